@@ -13,6 +13,7 @@ import type { AlertLab } from '../labs/needs.ts';
 import { runFirst } from '../labs/priority.ts';
 import { slowdown } from '../labs/slowdown.ts';
 import { type Messengers, startMessengers } from './messengers.ts';
+import { startScrapeRelay } from './scrape-relay.ts';
 
 /** The simulated rack, rackwatch, Prometheus, Alertmanager and receivers. */
 export interface AlertingStack extends Messengers {
@@ -66,19 +67,14 @@ async function startRackwatch(speed: number) {
   const config = parseConfig(configSchema(sources, insights), text, 'demo');
   const app = new App({ config, sources, insights, log: createLogger('fatal') });
   const server = buildServer(app);
-  let scrapes = Number.NaN;
-  server.addHook('onRequest', async ({ url }, reply) => {
-    // Prometheus would repeat the request after a closed connection.
-    if (url.startsWith('/metrics') && ++scrapes % 4 === 0) await reply.code(503).send('lost');
-  });
   await server.listen({ port: 0, host: '127.0.0.1' });
+  const relay = await startScrapeRelay((server.server.address() as AddressInfo).port);
   return {
     state: rack.state,
-    port: (server.server.address() as AddressInfo).port,
-    loseScrapes: () => {
-      scrapes = 0;
-    },
+    port: relay.port,
+    loseScrapes: relay.loseScrapes,
     close: async () => {
+      await relay.close();
       await server.close();
       await app.close();
       await rack.close();

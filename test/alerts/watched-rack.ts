@@ -15,6 +15,7 @@ import { insights } from '../../src/insights/index.ts';
 import { sources } from '../../src/sources/index.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
 import { slowdown } from '../labs/slowdown.ts';
+import { startScrapeRelay } from './scrape-relay.ts';
 
 const isRead = gauge('frr_repeater_there', { help: 'Whether the collector of this lab was read.', labels: [] });
 const flood = gauge('frr_repeater_flood', { help: 'Many series of the collector of this lab.', labels: ['number'] });
@@ -104,7 +105,8 @@ export async function startWatchedRack(speed: number): Promise<WatchedRack> {
   });
   const server = buildServer(app);
   await server.listen({ port: 0, host: '127.0.0.1' });
-  const forwarders = await Promise.all([1, 2].map(() => openForwarder((server.server.address() as AddressInfo).port)));
+  const relay = await startScrapeRelay((server.server.address() as AddressInfo).port);
+  const forwarders = await Promise.all([1, 2].map(() => openForwarder(relay.port)));
   return {
     state: rack.state,
     ports: forwarders.map(({ port }) => port),
@@ -135,6 +137,7 @@ export async function startWatchedRack(speed: number): Promise<WatchedRack> {
     stopAnswering: (index) => forwarders[index]?.close(),
     close: async () => {
       for (const forwarder of forwarders) forwarder.close();
+      await relay.close();
       await server.close();
       await app.close();
       await rack.close();
