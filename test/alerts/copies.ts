@@ -20,11 +20,17 @@ const duration = /\b(?:\d+[smhd])+\b/g;
 
 /** Minimum scrape and evaluation interval on a busy machine, independent of the factor. */
 const SCRAPE_MS = 1500 * slowdown;
-const EVALUATION_MS = 1000 * slowdown;
+
+/**
+ * Minimum `group_interval` of the pager. If it is not longer than the peer timeout of labs/alertmanager.ts, the second
+ * Alertmanager repeats a page after the first one has resolved it.
+ */
+const PAGER_INTERVAL_MS = 5000 * slowdown;
 
 const minIntervalMs = (line: string, scrapeMs: number): number => {
+  if (line.includes('group_interval: 1m')) return PAGER_INTERVAL_MS;
   if (/scrape_interval|scrape_timeout|refresh_interval/.test(line)) return scrapeMs;
-  return line.includes('evaluation_interval') ? EVALUATION_MS : 0;
+  return line.includes('evaluation_interval') ? SCRAPE_MS : 0;
 };
 
 /** Shortens all intervals by `factor`, within the limits of the machine. A scrape takes up to `scrapeMs`. */

@@ -13,7 +13,7 @@ interface Series {
   readonly values: readonly (readonly [seconds: number, value: string])[];
 }
 
-/** Maximum gap between samples of the same alert. Rules are evaluated every second. */
+/** Maximum gap between the points of one episode. The query returns a point for each second in which an alert fires. */
 const GAP_SECONDS = 2;
 
 /** Returns alerts that have fired since a time in milliseconds, by name. */

@@ -27,7 +27,7 @@ async function startCephRules(rackwatch: string): Promise<{ prometheus: Promethe
     global: {
       scrape_interval: `${1500 * slowdown}ms`,
       scrape_timeout: `${1500 * slowdown}ms`,
-      evaluation_interval: `${slowdown}s`,
+      evaluation_interval: `${1500 * slowdown}ms`,
     },
     rule_files: [join(folder, 'ceph.yml')],
     // The rules select this job name.

@@ -5,6 +5,7 @@ import { freePort } from '../free-port.ts';
 import { run, until } from './lab.ts';
 import { type AlertLab, programOf } from './needs.ts';
 import { start } from './process.ts';
+import { slowdown } from './slowdown.ts';
 
 /** An alert in the format of Alertmanager's API. */
 export interface HeldAlert {
@@ -47,7 +48,11 @@ export async function startAlertmanager({ caFile, file, lab, peers = [], port }:
   const data = mkdtempSync(join(tmpdir(), 'rackwatch-alertmanager-'));
   const url = `http://127.0.0.1:${port}`;
   const peer = `127.0.0.1:${await freePort()}`;
-  const mesh = [`--cluster.listen-address=${peer}`, '--cluster.peer-timeout=3s', '--cluster.settle-timeout=2s'];
+  const mesh = [
+    `--cluster.listen-address=${peer}`,
+    `--cluster.peer-timeout=${3 * slowdown}s`,
+    '--cluster.settle-timeout=2s',
+  ];
   const child = start(
     'alertmanager',
     programOf(lab, 'prometheus-alertmanager'),
