@@ -5,6 +5,7 @@ import { rackwatch } from '../cli/program.ts';
 import { endedClusters } from '../dashboards/ended-clusters.ts';
 import { describeLab, run } from '../labs/lab.ts';
 import { alertLabs, programOf } from '../labs/needs.ts';
+import { runPromtool } from '../labs/prometheus.ts';
 import { temporaryFile, temporaryFolder } from '../temporary.ts';
 import { endedSeries } from './ended-series.ts';
 import { firing, upgradeOfForty } from './forty-members.ts';
@@ -61,7 +62,7 @@ const ruleFiles = listShipped('rules', '.yml').map((file) => `${alertsFolder}rul
 
 for (const lab of alertLabs) {
   describeLab(lab, () => {
-    const promtool = (...args: readonly string[]) => run(programOf(lab, 'promtool'), args);
+    const promtool = (...args: readonly string[]) => runPromtool(args, lab);
     const amtool = (...args: readonly string[]) => run(programOf(lab, 'amtool'), args);
     const testRules = async (path: string) =>
       expect(await promtool('test', 'rules', ...isolateTests(path))).toContain('SUCCESS');

@@ -4,7 +4,8 @@ import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { alertsFolder, listShipped } from '../alerts/shipped.ts';
 import { buildCatalogue } from '../catalogue.ts';
-import { describeLab, run } from '../labs/lab.ts';
+import { describeLab } from '../labs/lab.ts';
+import { runPromtool } from '../labs/prometheus.ts';
 import { labelsOf } from '../promql.ts';
 import { temporaryFile } from '../temporary.ts';
 import { createCluster, faults, observe } from './clusters/cluster.ts';
@@ -33,7 +34,7 @@ describeLab('alertmanager', () => {
   test('no shipped alert fires for healthy clusters of any kind', async () => {
     const path = temporaryFile('clusters.yml');
     writeFileSync(path, twoHours(healthy, [[`ALERTS{${firing}}`, []]]));
-    expect(await run('promtool', ['test', 'rules', path])).toContain('SUCCESS');
+    expect(await runPromtool(['test', 'rules', path])).toContain('SUCCESS');
   });
 
   test('a fault in one cluster raises no alert for another one with the same names', async () => {
@@ -41,7 +42,7 @@ describeLab('alertmanager', () => {
     const others = [`ALERTS{${firing}, cluster!~"faulty.*"}`, []] as const;
     const own = [`count(ALERTS{${firing}, cluster=~"faulty.*"}) > bool 5`, [{ labels: '{}', value: 1 }]] as const;
     writeFileSync(path, twoHours([...healthy, ...faulty], [others, own]));
-    expect(await run('promtool', ['test', 'rules', path])).toContain('SUCCESS');
+    expect(await runPromtool(['test', 'rules', path])).toContain('SUCCESS');
   });
 });
 

@@ -2,10 +2,17 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePort } from '../free-port.ts';
-import { until } from './lab.ts';
+import { run, until } from './lab.ts';
 import { type AlertLab, programOf } from './needs.ts';
 import { Page } from './page.ts';
 import { start } from './process.ts';
+
+/** Saves a third of the CPU time of rule evaluations, at the cost of memory. */
+const LESS_GARBAGE_COLLECTION = { GOGC: '800' };
+
+/** Runs promtool and returns its output. */
+export const runPromtool = (args: readonly string[], lab: AlertLab = 'alertmanager'): Promise<string> =>
+  run(programOf(lab, 'promtool'), args, { env: LESS_GARBAGE_COLLECTION });
 
 /** A series in the response to an instant query. */
 interface Result {
@@ -43,11 +50,12 @@ export async function startPrometheus(
   if (typeof config !== 'string') writeFileSync(file, JSON.stringify(config));
   const port = wantedPort ?? (await freePort());
   const url = `http://127.0.0.1:${port}`;
-  const child = start('prometheus', programOf(lab, 'prometheus'), [
+  const args = [
     `--config.file=${file}`,
     `--storage.tsdb.path=${folder}/data`,
     `--web.listen-address=127.0.0.1:${port}`,
-  ]);
+  ];
+  const child = start('prometheus', programOf(lab, 'prometheus'), args, { env: LESS_GARBAGE_COLLECTION });
   const isReady = async () => (await fetch(`${url}/-/ready`)).ok;
   await until(isReady, { what: 'Prometheus is ready' }).catch(async (error) => {
     await child.stop();
