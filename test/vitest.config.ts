@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
-import { LongestFirst } from './labs/longest-first.ts';
+import { FileOrder } from './labs/file-order.ts';
 import { slowdown } from './labs/slowdown.ts';
 
 // Temporary folder of the unit tests, which build.ts deletes at the end.
@@ -13,7 +13,7 @@ const node = ['test/**/*.test.ts'];
 /** Tests of packages that test/preview has installed. */
 const installed = '**/node_modules/**';
 const labs = 'test/**/*.lab.test.ts';
-/** These tests wait for accelerated scenarios and use little CPU time. */
+/** These tests play scenarios with shortened intervals, which must not be delayed by other tests. */
 const scenarios = [
   'test/alerts/{delivery,every-alert,newest-delivery,real-faults,rolling-reboot}.lab.test.ts',
   'test/bundle/bundle.lab.test.ts',
@@ -31,7 +31,7 @@ export default defineConfig({
   test: {
     root: fileURLToPath(new URL('..', import.meta.url)),
     globalSetup: [fileURLToPath(new URL('build.ts', import.meta.url))],
-    sequence: { sequencer: LongestFirst },
+    sequence: { sequencer: FileOrder },
     // Keeps translated modules for the next run.
     experimental: { fsModuleCache: true },
     reporters: ['default', fileURLToPath(new URL('labs/totals-reporter.ts', import.meta.url))],
@@ -57,7 +57,8 @@ export default defineConfig({
           include: [labs],
           exclude: scenarios,
           ...timeouts,
-          maxWorkers: 4,
+          // Includes the workers that wait for a lab. labs/lock.ts limits the number of running suites.
+          maxWorkers: 9,
           sequence: { groupOrder: 1 },
         },
       },

@@ -1,3 +1,4 @@
+import type { Server } from 'node:net';
 import { tryLock } from '../try-lock.ts';
 import type { LabName } from './needs.ts';
 
@@ -19,20 +20,33 @@ const exclusive: readonly LabName[] = [
   'snmp',
 ];
 
+/** Number of suites that run at a time, in addition to one that uses the LXD lab. Most of them wait more than they compute. */
+export const SLOTS = 3;
+
 /**
- * Waits until all these labs are free and locks them together, to avoid deadlocks.
+ * Waits until all these labs and a slot are free, and locks them together to avoid deadlocks. Suites of the LXD lab need
+ * no slot, because the duration of the whole run depends on them.
  * @returns a function that unlocks them
  */
 export async function lockLabs(labs: readonly LabName[]): Promise<() => void> {
   const wanted = exclusive.filter((lab) => labs.includes(lab));
   for (;;) {
     const locks = await Promise.all(wanted.map((lab) => tryLock(`lab-${lab}`)));
+    if (!locks.includes(undefined) && !labs.includes('lxd')) locks.push(await tryLockSlot());
     const unlock = () => {
       for (const lock of locks) lock?.close();
     };
-    if (locks.every((lock) => lock !== undefined)) return unlock;
+    if (!locks.includes(undefined)) return unlock;
     unlock();
     // Random delay, so that waiting processes do not retry at the same time.
     await new Promise((resolve) => setTimeout(resolve, 100 + Math.random() * 200));
   }
+}
+
+async function tryLockSlot(): Promise<Server | undefined> {
+  for (let slot = 0; slot < SLOTS; slot++) {
+    const lock = await tryLock(`slot-${slot}`);
+    if (lock) return lock;
+  }
+  return undefined;
 }

@@ -1,0 +1,31 @@
+import { readFileSync } from 'node:fs';
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { SLOTS } from './lock.ts';
+
+/**
+ * Vitest starts the largest files first, because it expects them to take longest. These files are small, but take
+ * minutes.
+ */
+const LONG =
+  /\/(alerts\/(delivery|every-alert|newest-delivery|real-faults|rolling-reboot|shipped)|ceph\/(drills|releases)|checks\/scenarios|e2e\/rolling-reboot|incus\/cluster|sources\/services)\.lab\.test\.ts$/;
+
+const isLong = ({ moduleId }: TestSpecification): boolean => LONG.test(moduleId);
+
+const usesLxd = ({ moduleId, project }: TestSpecification): boolean =>
+  project.name === 'labs' && /describeLab\([^)]*'lxd'/.test(readFileSync(moduleId, 'utf8'));
+
+/**
+ * Starts long files first, and spreads the files of the LXD lab evenly. They run one at a time and together take as
+ * long as all others, so one of them must be ready whenever the lab is free.
+ */
+export class FileOrder extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const bySize = await super.sort(files);
+    const sorted = [...bySize.filter(isLong), ...bySize.filter((file) => !isLong(file))];
+    const labs = sorted.filter(({ project }) => project.name === 'labs');
+    const lxd = labs.filter(usesLxd);
+    const others = labs.filter((file) => !lxd.includes(file));
+    const spread = lxd.flatMap((file) => [file, ...others.splice(0, SLOTS - 1)]);
+    return [...sorted.filter((file) => !labs.includes(file)), ...spread, ...others];
+  }
+}
