@@ -13,10 +13,8 @@ import { badAbove0, texts } from './kit/colors.ts';
 import { defineDashboard } from './kit/dashboard.ts';
 import { graph, stat, timeline } from './kit/panels.ts';
 import { highestSeries, orNone, orZero } from './kit/query.ts';
-import { isAnswering, job, jobsOf, memberColumn, membersOf } from './kit/shared.ts';
+import { isAnswering, jobsOf, memberColumn, membersOf, ofMembers } from './kit/shared.ts';
 import { table } from './kit/table.ts';
-
-const bmcs = `${job}, member=~"$member"`;
 
 export const hardware = defineDashboard({
   uid: 'rackwatch-hardware',
@@ -31,7 +29,7 @@ export const hardware = defineDashboard({
         stat({
           title: 'BMCs unreachable',
           description: 'BMCs that do not answer. The hardware state of their servers is unknown.',
-          queries: { BMCs: `sum(max by (member) (bmc_up{${bmcs}}) == bool 0)` },
+          queries: { BMCs: `sum(max by (member) (bmc_up{${ofMembers}}) == bool 0)` },
           width: 4,
           thresholds: badAbove0,
         }),
@@ -40,7 +38,7 @@ export const hardware = defineDashboard({
           description: 'Power supplies that have failed or have no input power.',
           queries: {
             supplies: orZero(
-              `sum(max by (member, psu, id) (bmc_psu_failed{${bmcs}} or bmc_psu_input_lost{${bmcs}}))`,
+              `sum(max by (member, psu, id) (bmc_psu_failed{${ofMembers}} or bmc_psu_input_lost{${ofMembers}}))`,
               isAnswering('bmc'),
             ),
           },
@@ -52,7 +50,7 @@ export const hardware = defineDashboard({
           description: 'Sensors that the BMC reports as critical or worse.',
           queries: {
             sensors: orZero(
-              `sum(max by (${perSensor}) (bmc_sensor_state{${bmcs}, state=~"critical|nonrecoverable"}))`,
+              `sum(max by (${perSensor}) (bmc_sensor_state{${ofMembers}, state=~"critical|nonrecoverable"}))`,
               isAnswering('bmc'),
             ),
           },
@@ -63,7 +61,7 @@ export const hardware = defineDashboard({
           title: 'Hottest sensor',
           description:
             'Highest temperature of all sensors. The table “Temperatures and their limits” shows the limits.',
-          queries: { temperature: `max(bmc_temperature_celsius{${bmcs}})` },
+          queries: { temperature: `max(bmc_temperature_celsius{${ofMembers}})` },
           unit: 'celsius',
           decimals: 0,
           width: 4,
@@ -71,7 +69,7 @@ export const hardware = defineDashboard({
         stat({
           title: 'Power',
           description: 'Power consumption of all servers whose BMC measures it.',
-          queries: { power: `sum(max by (member) (bmc_power_consumption_watts{${bmcs}}))` },
+          queries: { power: `sum(max by (member) (bmc_power_consumption_watts{${ofMembers}}))` },
           unit: 'watt',
           width: 4,
         }),
@@ -79,7 +77,7 @@ export const hardware = defineDashboard({
           title: 'Chassis faults',
           description: 'Faults of power, cooling, drives or the chassis, and open lids.',
           queries: {
-            faults: `(${orZero(`sum(max by (member, fault) (bmc_chassis_fault{${bmcs}}))`, isAnswering('bmc'))}) + (${orZero(`sum(max by (member) (bmc_intrusion{${bmcs}}))`, isAnswering('bmc'))})`,
+            faults: `(${orZero(`sum(max by (member, fault) (bmc_chassis_fault{${ofMembers}}))`, isAnswering('bmc'))}) + (${orZero(`sum(max by (member) (bmc_intrusion{${ofMembers}}))`, isAnswering('bmc'))})`,
           },
           width: 4,
           thresholds: badAbove0,
@@ -89,19 +87,19 @@ export const hardware = defineDashboard({
     {
       title: 'Power',
       panels: [
-        supplies(bmcs, { width: 14 }),
-        powerLimits(bmcs, { width: 10 }),
+        supplies(ofMembers, { width: 14 }),
+        powerLimits(ofMembers, { width: 10 }),
         graph({
           title: 'Power by server',
           description: 'Power consumption of each server, as reported by its BMC.',
-          queries: { '{{member}}': `max by (member) (bmc_power_consumption_watts{${bmcs}})` },
+          queries: { '{{member}}': `max by (member) (bmc_power_consumption_watts{${ofMembers}})` },
           unit: 'watt',
           width: 14,
         }),
         timeline({
           title: 'Power state',
           description: 'Whether the server is switched on, according to its BMC.',
-          queries: { '{{member}}': `max by (member) (bmc_chassis_power_on{${bmcs}})` },
+          queries: { '{{member}}': `max by (member) (bmc_chassis_power_on{${ofMembers}})` },
           mappings: texts({ value: 1, text: 'on', color: 'good' }, { value: 0, text: 'off', color: 'bad' }),
           width: 10,
         }),
@@ -110,26 +108,26 @@ export const hardware = defineDashboard({
     {
       title: 'Parts',
       panels: [
-        unhealthyParts(bmcs, { width: 14 }),
-        partsByKind(bmcs, { width: 10 }),
-        drives(bmcs, { width: 24 }),
-        networkPorts(bmcs, { width: 12 }),
-        partFirmware(bmcs, { width: 12 }),
+        unhealthyParts(ofMembers, { width: 14 }),
+        partsByKind(ofMembers, { width: 10 }),
+        drives(ofMembers, { width: 24 }),
+        networkPorts(ofMembers, { width: 12 }),
+        partFirmware(ofMembers, { width: 12 }),
       ],
     },
     {
       title: 'Temperatures and fans',
       panels: [
-        temperatures(bmcs, { width: 12, height: 10 }),
+        temperatures(ofMembers, { width: 12, height: 10 }),
         graph({
           title: 'Temperatures',
           description: 'The ten sensors with the highest temperature at any time.',
           queries: {
             '{{member}} {{sensor}}': highestSeries(
               10,
-              `max by (member, sensor) (bmc_temperature_celsius{${bmcs}})`,
+              `max by (member, sensor) (bmc_temperature_celsius{${ofMembers}})`,
               'member, sensor',
-              `max_over_time(bmc_temperature_celsius{${bmcs}}[$__range] @ end())`,
+              `max_over_time(bmc_temperature_celsius{${ofMembers}}[$__range] @ end())`,
             ),
           },
           unit: 'celsius',
@@ -141,7 +139,7 @@ export const hardware = defineDashboard({
         graph({
           title: 'Inlet temperature',
           description: 'Temperature of the inlet air, for servers whose BMC measures it.',
-          queries: { '{{member}}': `max by (member) (bmc_inlet_temperature_celsius{${bmcs}})` },
+          queries: { '{{member}}': `max by (member) (bmc_inlet_temperature_celsius{${ofMembers}})` },
           unit: 'celsius',
           fromZero: false,
           width: 12,
@@ -149,14 +147,14 @@ export const hardware = defineDashboard({
         graph({
           title: 'Fan speed in percent',
           description: 'Only for BMCs that do not report revolutions per minute.',
-          queries: { '{{member}} {{sensor}}': `max by (member, sensor) (bmc_fan_speed_ratio{${bmcs}})` },
+          queries: { '{{member}} {{sensor}}': `max by (member, sensor) (bmc_fan_speed_ratio{${ofMembers}})` },
           unit: 'percentunit',
           width: 12,
         }),
         graph({
           title: 'Fans',
           description: 'Speed of each fan. Fans at 0 have failed or were removed.',
-          queries: { '{{member}} {{sensor}}': `max by (member, sensor) (bmc_fan_speed_rpm{${bmcs}})` },
+          queries: { '{{member}} {{sensor}}': `max by (member, sensor) (bmc_fan_speed_rpm{${ofMembers}})` },
           unit: 'rotrpm',
           table: true,
           width: 12,
@@ -165,9 +163,9 @@ export const hardware = defineDashboard({
           title: 'Voltages and their limits',
           description: 'Voltages with their critical limits.',
           queries: [
-            `max by (${perSensor}) (bmc_voltage_volts{${bmcs}})`,
-            `max by (${perSensor}) (bmc_sensor_threshold{${bmcs}, threshold="lower_critical"}) and on(${perSensor}) bmc_voltage_volts{${bmcs}}`,
-            `min by (${perSensor}) (bmc_sensor_threshold{${bmcs}, threshold="upper_critical"}) and on(${perSensor}) bmc_voltage_volts{${bmcs}}`,
+            `max by (${perSensor}) (bmc_voltage_volts{${ofMembers}})`,
+            `max by (${perSensor}) (bmc_sensor_threshold{${ofMembers}, threshold="lower_critical"}) and on(${perSensor}) bmc_voltage_volts{${ofMembers}}`,
+            `min by (${perSensor}) (bmc_sensor_threshold{${ofMembers}, threshold="upper_critical"}) and on(${perSensor}) bmc_voltage_volts{${ofMembers}}`,
           ],
           columns: [
             memberColumn,
@@ -186,7 +184,7 @@ export const hardware = defineDashboard({
         table({
           title: 'Firmware',
           description: 'Model of each server, and firmware version of its BMC.',
-          queries: [`max by (member, manufacturer, product, firmware) (bmc_info{${bmcs}})`],
+          queries: [`max by (member, manufacturer, product, firmware) (bmc_info{${ofMembers}})`],
           columns: [
             memberColumn,
             { field: 'manufacturer', title: 'Vendor' },
@@ -200,7 +198,7 @@ export const hardware = defineDashboard({
           description:
             'Number of entries by severity, with IPMI also by type of sensor. Long logs are read in the background, and appear when they are complete, which takes hours on slow BMCs.',
           queries: [
-            `max by (member, log, severity) (bmc_log_entries{${bmcs}}) or max by (member, kind, severity) (bmc_sel_held_entries{${bmcs}})`,
+            `max by (member, log, severity) (bmc_log_entries{${ofMembers}}) or max by (member, kind, severity) (bmc_sel_held_entries{${ofMembers}})`,
           ],
           columns: [
             memberColumn,
@@ -214,14 +212,18 @@ export const hardware = defineDashboard({
         graph({
           title: 'New entries by kind',
           description: 'New entries per hour. `ipmitool sel list` shows their text.',
-          queries: orNone(`max by (member, kind) (increase(bmc_sel_events_total{${bmcs}}[1h])) > 0`, 'member', 'kind'),
+          queries: orNone(
+            `max by (member, kind) (increase(bmc_sel_events_total{${ofMembers}}[1h])) > 0`,
+            'member',
+            'kind',
+          ),
           count: true,
           width: 12,
         }),
         graph({
           title: 'Free space in the event log',
           description: 'Free bytes. A full log drops new entries.',
-          queries: { '{{member}}': `min by (member) (bmc_sel_free_bytes{${bmcs}})` },
+          queries: { '{{member}}': `min by (member) (bmc_sel_free_bytes{${ofMembers}})` },
           unit: 'bytes',
           width: 12,
         }),

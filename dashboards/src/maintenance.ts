@@ -3,11 +3,9 @@ import { instancesDown } from './kit/common-panels.ts';
 import { defineDashboard } from './kit/dashboard.ts';
 import { graph, stat, timeline } from './kit/panels.ts';
 import { orNone, orZero } from './kit/query.ts';
-import { isAnswering, job, jobsOf, membersOf } from './kit/shared.ts';
+import { isAnswering, job, jobsOf, membersOf, ofMembers } from './kit/shared.ts';
 import { table } from './kit/table.ts';
 import { outstanding } from './maintenance/outstanding.ts';
-
-const selected = `${job}, member=~"$member"`;
 
 export const maintenance = defineDashboard({
   uid: 'rackwatch-maintenance',
@@ -23,7 +21,7 @@ export const maintenance = defineDashboard({
         stat({
           title: 'Members in maintenance',
           description: 'From the start of an evacuation to the end of the restore.',
-          queries: { members: `sum(max by (member) (rackwatch_member_maintenance{${selected}}))` },
+          queries: { members: `sum(max by (member) (rackwatch_member_maintenance{${ofMembers}}))` },
           width: 5,
           thresholds: steps([0, 'good'], [1, 'neutral'], [2, 'bad']),
         }),
@@ -32,7 +30,7 @@ export const maintenance = defineDashboard({
           description: 'Duration of the longest current maintenance.',
           queries: {
             time: orZero(
-              `max(time() - rackwatch_member_maintenance_start_timestamp_seconds{${selected}})`,
+              `max(time() - rackwatch_member_maintenance_start_timestamp_seconds{${ofMembers}})`,
               isAnswering('lxd|incus'),
             ),
           },
@@ -69,7 +67,7 @@ export const maintenance = defineDashboard({
           title: 'Phases',
           description: 'Evacuating, evacuated or restoring; empty during normal operation.',
           queries: {
-            '{{member}}': `max by (member) (rackwatch_member_maintenance_phase{${selected}, phase="evacuating"}) + 2 * max by (member) (rackwatch_member_maintenance_phase{${selected}, phase="evacuated"}) + 3 * max by (member) (rackwatch_member_maintenance_phase{${selected}, phase="restoring"})`,
+            '{{member}}': `max by (member) (rackwatch_member_maintenance_phase{${ofMembers}, phase="evacuating"}) + 2 * max by (member) (rackwatch_member_maintenance_phase{${ofMembers}, phase="evacuated"}) + 3 * max by (member) (rackwatch_member_maintenance_phase{${ofMembers}, phase="restoring"})`,
           },
           mappings: texts(
             { value: 0, text: 'normal', color: 'good' },
@@ -83,7 +81,7 @@ export const maintenance = defineDashboard({
         timeline({
           title: 'Reachable',
           description: 'Whether rackwatch reaches each member directly. Shows reboots and failures.',
-          queries: { '{{member}}': `max by (member) (rackwatch_member_reachable{${selected}})` },
+          queries: { '{{member}}': `max by (member) (rackwatch_member_reachable{${ofMembers}})` },
           mappings: upOrDown,
           width: 24,
           height: 6,
@@ -92,7 +90,7 @@ export const maintenance = defineDashboard({
           title: 'Ready for a reboot',
           description:
             'Times of the last week at which `rackwatch preflight` would have allowed a reboot of each member.',
-          queries: { '{{member}}': `min by (member) (rackwatch_preflight_ready{${selected}})` },
+          queries: { '{{member}}': `min by (member) (rackwatch_preflight_ready{${ofMembers}})` },
           mappings: texts({ value: 1, text: 'yes', color: 'good' }, { value: 0, text: 'no', color: 'warning' }),
           width: 24,
           height: 6,
@@ -107,7 +105,7 @@ export const maintenance = defineDashboard({
           title: 'Instances by member',
           description: 'Number of instances on each member.',
           queries: {
-            '{{member}}': `count by (member) (max by (project, name, member) ({__name__=~"(lxd|incus)_instance_info", ${selected}}))`,
+            '{{member}}': `count by (member) (max by (project, name, member) ({__name__=~"(lxd|incus)_instance_info", ${ofMembers}}))`,
           },
           stacked: true,
           width: 12,

@@ -1,10 +1,8 @@
 import { texts, upOrDown } from '../kit/colors.ts';
 import type { Row } from '../kit/dashboard.ts';
 import { firingAlerts, orNoRow } from '../kit/query.ts';
-import { alertColumn, job, memberColumn, planned } from '../kit/shared.ts';
+import { alertColumn, job, memberColumn, ofMembers, planned } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
-
-const selected = `${job}, member=~"$member"`;
 
 /** Whether the cluster started the instances of an offline member on other members. */
 const healedTexts = texts(
@@ -40,13 +38,13 @@ export const currentState: Row = {
       title: 'Members',
       description: 'State of each member. Members in maintenance are evacuated on purpose.',
       queries: [
-        `max by (member) (rackwatch_member_maintenance{${selected}})`,
-        `max by (member) (rackwatch_member_reachable{${selected}})`,
-        `max by (member) ({__name__=~"(lxd|incus)_cluster_member_load_average", ${selected}, window="5m"})`,
-        `max by (member) (bmc_power_consumption_watts{${selected}})`,
-        `max by (member) (bmc_temperature_celsius{${selected}})`,
-        `max by (member, status) ({__name__=~"(lxd|incus)_cluster_member_status", ${selected}} == 1)`,
-        `max by (member) (rackwatch_member_healed{${selected}} + rackwatch_member_healed_while_powered{${selected}})`,
+        `max by (member) (rackwatch_member_maintenance{${ofMembers}})`,
+        `max by (member) (rackwatch_member_reachable{${ofMembers}})`,
+        `max by (member) ({__name__=~"(lxd|incus)_cluster_member_load_average", ${ofMembers}, window="5m"})`,
+        `max by (member) (bmc_power_consumption_watts{${ofMembers}})`,
+        `max by (member) (bmc_temperature_celsius{${ofMembers}})`,
+        `max by (member, status) ({__name__=~"(lxd|incus)_cluster_member_status", ${ofMembers}} == 1)`,
+        `max by (member) (rackwatch_member_healed{${ofMembers}} + rackwatch_member_healed_while_powered{${ofMembers}})`,
       ],
       columns: [
         memberColumn,
@@ -70,7 +68,7 @@ export const currentState: Row = {
       description:
         'Running operations of LXD or Incus by type, with the start of the oldest. Operations that take hours may hang.',
       queries: [
-        `max by (member, description) ({__name__=~"(lxd|incus)_operations_oldest_start_timestamp_seconds", ${selected}}) * 1000`,
+        `max by (member, description) ({__name__=~"(lxd|incus)_operations_oldest_start_timestamp_seconds", ${ofMembers}}) * 1000`,
       ],
       columns: [
         memberColumn,

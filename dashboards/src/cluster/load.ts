@@ -2,9 +2,7 @@ import { cpuUsed, traffic } from '../instances/selectors.ts';
 import { steps } from '../kit/colors.ts';
 import type { Row } from '../kit/dashboard.ts';
 import { bars, graph } from '../kit/panels.ts';
-import { job } from '../kit/shared.ts';
-
-const selected = `${job}, member=~"$member"`;
+import { job, ofMembers } from '../kit/shared.ts';
 
 export const load: Row = {
   title: 'Load',
@@ -13,7 +11,7 @@ export const load: Row = {
       title: 'CPU by member',
       description: 'CPU usage of the instances of each member, as a share of its CPUs.',
       queries: {
-        '{{member}}': `${cpuUsed(selected, '$__rate_interval', 'member')} / on(member) max by (member) ({__name__=~"(lxd|incus)_cluster_member_cpus", ${job}})`,
+        '{{member}}': `${cpuUsed(ofMembers, '$__rate_interval', 'member')} / on(member) max by (member) ({__name__=~"(lxd|incus)_cluster_member_cpus", ${job}})`,
       },
       unit: 'percentunit',
       width: 8,
@@ -22,7 +20,7 @@ export const load: Row = {
       title: 'Memory by member',
       description: 'Used memory of each member, as a share of its total.',
       queries: {
-        '{{member}}': `max by (member) ({__name__=~"(lxd|incus)_cluster_member_memory_used_bytes", ${selected}}) / max by (member) ({__name__=~"(lxd|incus)_cluster_member_memory_total_bytes", ${selected}})`,
+        '{{member}}': `max by (member) ({__name__=~"(lxd|incus)_cluster_member_memory_used_bytes", ${ofMembers}}) / max by (member) ({__name__=~"(lxd|incus)_cluster_member_memory_total_bytes", ${ofMembers}})`,
       },
       unit: 'percentunit',
       max: 1,
@@ -40,14 +38,14 @@ export const load: Row = {
     bars({
       title: 'Instances with the most CPU',
       description: 'CPU usage in cores, for the ten busiest instances.',
-      queries: { '{{project}}/{{name}}': `topk(10, ${cpuUsed(selected, '5m')})` },
+      queries: { '{{project}}/{{name}}': `topk(10, ${cpuUsed(ofMembers, '5m')})` },
       decimals: 2,
       width: 12,
     }),
     bars({
       title: 'Instances with the most network traffic',
       description: 'Traffic in both directions, for the ten busiest instances.',
-      queries: { '{{project}}/{{name}}': `topk(10, ${traffic(selected, '5m')})` },
+      queries: { '{{project}}/{{name}}': `topk(10, ${traffic(ofMembers, '5m')})` },
       unit: 'bps',
       width: 12,
     }),

@@ -1,13 +1,13 @@
 import { texts } from '../kit/colors.ts';
 import type { Row } from '../kit/dashboard.ts';
-import { job, memberColumn, memberOrNone, tolerance } from '../kit/shared.ts';
+import { job, memberColumn, memberOrNone, ofMembers, tolerance } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
 
-const ofMember = `${job}, ${memberOrNone}`;
+const ofMembersOrNone = `${job}, ${memberOrNone}`;
 const enoughTexts = texts({ value: 1, text: '✓ enough', color: 'good' }, { value: 0, text: '✗ lost', color: 'bad' });
 
 const survives = (resource: string): string =>
-  `min by (member) (rackwatch_survives_member_loss{${job}, member=~"$member", resource=~"${resource}"})`;
+  `min by (member) (rackwatch_survives_member_loss{${ofMembers}, resource=~"${resource}"})`;
 
 /** Components without redundancy, and the impact of losing a member. */
 export const nextFailure: Row = {
@@ -18,10 +18,10 @@ export const nextFailure: Row = {
       description:
         'Number of further failures that each component tolerates. At 0, the next failure causes an outage. Below 0, there is one.',
       queries: [
-        `min by (component, member, name) (rackwatch_redundancy_faults_tolerated{${ofMember}})`,
-        `min by (component, member, name) (rackwatch_redundancy_current{${ofMember}})`,
-        `max by (component, member, name) (rackwatch_redundancy_expected{${ofMember}})`,
-        `max by (component, member, name) (rackwatch_redundancy_minimum{${ofMember}})`,
+        `min by (component, member, name) (rackwatch_redundancy_faults_tolerated{${ofMembersOrNone}})`,
+        `min by (component, member, name) (rackwatch_redundancy_current{${ofMembersOrNone}})`,
+        `max by (component, member, name) (rackwatch_redundancy_expected{${ofMembersOrNone}})`,
+        `max by (component, member, name) (rackwatch_redundancy_minimum{${ofMembersOrNone}})`,
       ],
       columns: [
         { field: 'Value #A', title: 'Tolerates', thresholds: tolerance, width: 120 },

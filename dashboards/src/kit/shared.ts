@@ -7,6 +7,9 @@ import type { Column } from './table.ts';
 /** Selects the cluster and the job. */
 export const job = `${ofCluster}, job=~"$job"`;
 
+/** Selects the members in the variable `member`. */
+export const ofMembers = `${job}, member=~"$member"`;
+
 /** The selected members, and series without a member. */
 export const memberOrNone = 'member=~"$member|"';
 

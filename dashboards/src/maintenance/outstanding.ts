@@ -1,10 +1,9 @@
 import { steps } from '../kit/colors.ts';
 import type { Row } from '../kit/dashboard.ts';
 import { orNoRow } from '../kit/query.ts';
-import { isAnswering, job, memberColumn } from '../kit/shared.ts';
+import { isAnswering, job, memberColumn, ofMembers } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
 
-const selected = `${job}, member=~"$member"`;
 const DAY = 86_400;
 
 const clockOffset = (selector: string) =>
@@ -21,9 +20,9 @@ export const outstanding: Row = {
       description:
         'Versions and uptime of each member, to find incomplete upgrades and missing reboots. The clock is compared with the median of all members. From 5 s, the other members treat it as offline.',
       queries: [
-        `max by (member, version, kernel, os) ({__name__=~"(lxd|incus)_cluster_member_software_info", ${selected}})`,
-        `max by (member) ({__name__=~"(lxd|incus)_cluster_member_uptime_seconds", ${selected}})`,
-        `abs(${clockOffset(selected)} - on() group_left() quantile(0.5, ${clockOffset(job)}))`,
+        `max by (member, version, kernel, os) ({__name__=~"(lxd|incus)_cluster_member_software_info", ${ofMembers}})`,
+        `max by (member) ({__name__=~"(lxd|incus)_cluster_member_uptime_seconds", ${ofMembers}})`,
+        `abs(${clockOffset(ofMembers)} - on() group_left() quantile(0.5, ${clockOffset(job)}))`,
       ],
       columns: [
         memberColumn,
@@ -47,7 +46,7 @@ export const outstanding: Row = {
       description:
         'Time until each certificate expires. After the expiry of the cluster certificate, members cannot connect to each other.',
       queries: [
-        `(${certificateExpiry('(lxd|incus|ovn|ceph)', job)} or ${certificateExpiry('(bmc)', selected)}) - time()`,
+        `(${certificateExpiry('(lxd|incus|ovn|ceph)', job)} or ${certificateExpiry('(bmc)', ofMembers)}) - time()`,
       ],
       columns: [
         { field: 'kind', title: 'Kind', width: 90 },
@@ -67,7 +66,7 @@ export const outstanding: Row = {
     table({
       title: 'Roles',
       description: 'Roles of each member. The server assigns a role to another member if its member is offline.',
-      queries: [`max by (member, role) ({__name__=~"(lxd|incus)_cluster_member_role", ${selected}}) == 1`],
+      queries: [`max by (member, role) ({__name__=~"(lxd|incus)_cluster_member_role", ${ofMembers}}) == 1`],
       columns: [memberColumn, { field: 'role', title: 'Role' }],
       sortBy: { title: 'Member' },
       width: 10,
@@ -77,7 +76,7 @@ export const outstanding: Row = {
       description: 'Unacknowledged warnings of LXD or Incus. `lxc warning list` shows their text.',
       queries: [
         orNoRow(
-          `max by (member, severity_level, warning) ({__name__=~"(lxd|incus)_warnings", ${selected}}) > 0`,
+          `max by (member, severity_level, warning) ({__name__=~"(lxd|incus)_warnings", ${ofMembers}}) > 0`,
           isAnswering('lxd|incus'),
           'warning',
         ),

@@ -3,8 +3,8 @@ import { badAbove0, steps, warningAbove0 } from '../kit/colors.ts';
 import type { Row } from '../kit/dashboard.ts';
 import { stat } from '../kit/panels.ts';
 import { orZero } from '../kit/query.ts';
-import { isAnswering, job } from '../kit/shared.ts';
-import { ofLink, ofNetwork } from './selectors.ts';
+import { isAnswering, job, ofMembers, tolerance } from '../kit/shared.ts';
+import { ofNetwork } from './selectors.ts';
 
 export const health: Row = {
   title: 'Health',
@@ -14,7 +14,7 @@ export const health: Row = {
       description: 'Links of the members without carrier. A bond counts as one link.',
       queries: {
         links: orZero(
-          `sum(max by (member, device) ({__name__=~"(lxd|incus)_link_up", ${ofLink}}) == bool 0)`,
+          `sum(max by (member, device) ({__name__=~"(lxd|incus)_link_up", ${ofMembers}}) == bool 0)`,
           isAnswering('lxd|incus'),
         ),
       },
@@ -26,7 +26,7 @@ export const health: Row = {
       description: 'Ports of bonds without carrier. The bond has less bandwidth and redundancy.',
       queries: {
         legs: orZero(
-          `sum(max by (member, device) ({__name__=~"(lxd|incus)_link_bond_legs", ${ofLink}}) - min by (member, device) ({__name__=~"(lxd|incus)_link_bond_legs_up", ${ofLink}}))`,
+          `sum(max by (member, device) ({__name__=~"(lxd|incus)_link_bond_legs", ${ofMembers}}) - min by (member, device) ({__name__=~"(lxd|incus)_link_bond_legs_up", ${ofMembers}}))`,
           isAnswering('lxd|incus'),
         ),
       },
@@ -41,7 +41,7 @@ export const health: Row = {
       },
       width: 4,
       showNames: true,
-      thresholds: steps([-1000, 'bad'], [0, 'warning'], [1, 'good']),
+      thresholds: tolerance,
     }),
     stat({
       title: 'Networks without gateway',
@@ -60,7 +60,7 @@ export const health: Row = {
     stat({
       title: 'Slowest chassis',
       description: 'Number of configuration changes that the slowest ovn-controller has not applied.',
-      queries: { changes: `max(ovn_chassis_nb_cfg_lag{${ofLink}})` },
+      queries: { changes: `max(ovn_chassis_nb_cfg_lag{${ofMembers}})` },
       width: 4,
       thresholds: steps([0, 'good'], [5, 'warning'], [50, 'bad']),
     }),

@@ -2,10 +2,9 @@ import { steps, upOrDown } from '../kit/colors.ts';
 import type { Row } from '../kit/dashboard.ts';
 import { graph } from '../kit/panels.ts';
 import { highestSeries, ofCluster } from '../kit/query.ts';
-import { job, memberColumn } from '../kit/shared.ts';
+import { job, memberColumn, ofMembers } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
 import { portsByRole } from '../switch/selectors.ts';
-import { ofLink } from './selectors.ts';
 
 const usageSteps = steps([0, 'good'], [0.7, 'warning'], [0.9, 'bad']);
 const utilization = `max by (member, device, role) (member_device:link_utilization:ratio5m{${ofCluster}, member=~"$member"})`;
@@ -55,11 +54,11 @@ export const links: Row = {
       description:
         'State of each link, its bond ports, and the usage of the busier direction in the last five minutes.',
       queries: [
-        `max by (member, device, role) ({__name__=~"(lxd|incus)_link_up", ${ofLink}})`,
-        `min by (member, device, role) ({__name__=~"(lxd|incus)_link_bond_legs_up", ${ofLink}})`,
-        `max by (member, device, role) ({__name__=~"(lxd|incus)_link_bond_legs", ${ofLink}})`,
-        `8 * max by (member, device, role) ({__name__=~"(lxd|incus)_link_speed_bytes_per_second", ${ofLink}})`,
-        `max by (member, device, role) ({__name__=~"(lxd|incus)_link_mtu_bytes", ${ofLink}})`,
+        `max by (member, device, role) ({__name__=~"(lxd|incus)_link_up", ${ofMembers}})`,
+        `min by (member, device, role) ({__name__=~"(lxd|incus)_link_bond_legs_up", ${ofMembers}})`,
+        `max by (member, device, role) ({__name__=~"(lxd|incus)_link_bond_legs", ${ofMembers}})`,
+        `8 * max by (member, device, role) ({__name__=~"(lxd|incus)_link_speed_bytes_per_second", ${ofMembers}})`,
+        `max by (member, device, role) ({__name__=~"(lxd|incus)_link_mtu_bytes", ${ofMembers}})`,
         utilization,
       ],
       columns: [

@@ -2,9 +2,9 @@ import { badAbove0, steps, texts, upOrDown, warningAbove0, yesIsBad, yesIsGood }
 import type { Row } from '../kit/dashboard.ts';
 import { graph, timeline } from '../kit/panels.ts';
 import { ofCluster, orNone, orNoRow } from '../kit/query.ts';
-import { job, projectColumn } from '../kit/shared.ts';
+import { job, ofMembers, projectColumn } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
-import { ofLink, ofNetwork, withLxdName } from './selectors.ts';
+import { ofNetwork, withLxdName } from './selectors.ts';
 
 const leaderTexts = texts(
   { value: 1, text: '★ leader', color: 'neutral' },
@@ -55,7 +55,7 @@ export const databases: Row = {
       description: 'Time until northd and each chassis have applied the latest change.',
       queries: {
         northd: `max(ovn_northd_delay_seconds{${job}})`,
-        '{{member}}': `max by (member) (ovn_chassis_delay_seconds{${ofLink}})`,
+        '{{member}}': `max by (member) (ovn_chassis_delay_seconds{${ofMembers}})`,
       },
       unit: 's',
       width: 12,
@@ -65,7 +65,7 @@ export const databases: Row = {
       description: 'Number of configuration changes that northd and each ovn-controller have not applied.',
       queries: {
         northd: `max(ovn_nb_cfg{${job}}) - max(ovn_sb_cfg{${job}})`,
-        '{{member}}': `max by (member) (ovn_chassis_nb_cfg_lag{${ofLink}})`,
+        '{{member}}': `max by (member) (ovn_chassis_nb_cfg_lag{${ofMembers}})`,
       },
       count: true,
       width: 12,
@@ -73,7 +73,7 @@ export const databases: Row = {
   ],
 };
 
-const vswitchConnections = `max by (member) (ovn_vswitch_connections{${ofLink}}) / (max by (member) (ovn_vswitch_connections_limit{${ofLink}}) > 0)`;
+const vswitchConnections = `max by (member) (ovn_vswitch_connections{${ofMembers}}) / (max by (member) (ovn_vswitch_connections_limit{${ofMembers}}) > 0)`;
 const ofHost = `${ofCluster}, member=~"$member"`;
 const hostConnections = `max by (member, instance) (node_nf_conntrack_entries{${ofHost}}) / (max by (member, instance) (node_nf_conntrack_entries_limit{${ofHost}}) > 0)`;
 
@@ -84,7 +84,7 @@ export const vswitches: Row = {
     timeline({
       title: 'Tunnels',
       description: 'Whether each member reaches the others through its tunnels, according to BFD.',
-      queries: { '{{member}} → {{peer}}': `min by (member, peer) (ovn_tunnel_up{${ofLink}})` },
+      queries: { '{{member}} → {{peer}}': `min by (member, peer) (ovn_tunnel_up{${ofMembers}})` },
       mappings: upOrDown,
       needs: 'Open vSwitch in the source ovn, and BFD',
       width: 8,
@@ -93,7 +93,7 @@ export const vswitches: Row = {
       title: 'Errors and drops',
       description: 'Packets per second with errors or dropped, on uplinks and bridges.',
       queries: {
-        '{{member}} {{interface}}': `sum by (member, interface) (max by (member, interface, direction) (rate(ovn_vswitch_interface_errors_total{${ofLink}}[$__rate_interval]) + rate(ovn_vswitch_interface_drops_total{${ofLink}}[$__rate_interval])))`,
+        '{{member}} {{interface}}': `sum by (member, interface) (max by (member, interface, direction) (rate(ovn_vswitch_interface_errors_total{${ofMembers}}[$__rate_interval]) + rate(ovn_vswitch_interface_drops_total{${ofMembers}}[$__rate_interval])))`,
       },
       unit: 'pps',
       needs: 'Open vSwitch in the source ovn',
@@ -104,7 +104,7 @@ export const vswitches: Row = {
       description:
         'Packets without a cached flow. Lost ones were dropped because ovs-vswitchd was overloaded. Requires its control socket.',
       queries: {
-        '{{member}} {{result}}': `sum by (member, result) (max by (member, datapath, result) (rate(ovn_vswitch_datapath_lookups_total{${ofLink}, result=~"missed|lost"}[$__rate_interval])))`,
+        '{{member}} {{result}}': `sum by (member, result) (max by (member, datapath, result) (rate(ovn_vswitch_datapath_lookups_total{${ofMembers}, result=~"missed|lost"}[$__rate_interval])))`,
       },
       unit: 'pps',
       needs: 'the control socket of ovs-vswitchd',
@@ -133,8 +133,8 @@ export const vswitches: Row = {
       description: 'Starts of northd, full recomputations of ovn-controller and tunnel failures per hour.',
       queries: {
         'northd started': `max(changes(ovn_northd_start_timestamp_seconds{${job}}[1h]))`,
-        '{{member}} computed all flows': `max by (member) (increase(ovn_controller_flow_computations_total{${ofLink}, kind="full"}[1h]))`,
-        '{{member}} → {{peer}} lost': `max by (member, peer) (increase(ovn_tunnel_flaps_total{${ofLink}}[1h]))`,
+        '{{member}} computed all flows': `max by (member) (increase(ovn_controller_flow_computations_total{${ofMembers}, kind="full"}[1h]))`,
+        '{{member}} → {{peer}} lost': `max by (member, peer) (increase(ovn_tunnel_flaps_total{${ofMembers}}[1h]))`,
       },
       count: true,
       width: 8,

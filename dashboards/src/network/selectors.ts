@@ -1,8 +1,5 @@
 import { job } from '../kit/shared.ts';
 
-/** Links of the selected members. */
-export const ofLink = `${job}, member=~"$member"`;
-
 /** OVN networks, selected by their name in OVN. */
 export const ofNetwork = `${job}, network=~"$network"`;
 

@@ -2,7 +2,7 @@ import { steps } from '../kit/colors.ts';
 import type { Row } from '../kit/dashboard.ts';
 import { bars, graph } from '../kit/panels.ts';
 import { orNoRow } from '../kit/query.ts';
-import { job, routerColumn } from '../kit/shared.ts';
+import { job, routerColumn, tolerance } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
 import { selected } from './selectors.ts';
 
@@ -70,7 +70,7 @@ export const routes: Row = {
       queries: {
         '{{name}}': `min by (name) (rackwatch_redundancy_faults_tolerated{${job}, component="anycast_origin"})`,
       },
-      thresholds: steps([-1000, 'bad'], [0, 'warning'], [1, 'good']),
+      thresholds: tolerance,
       needs: 'anycast prefixes in the configuration',
       width: 8,
     }),

@@ -1,9 +1,9 @@
-import { badAbove0, steps, texts, upOrDown, warningAbove0, yesIsGood } from '../kit/colors.ts';
+import { badAbove0, texts, upOrDown, warningAbove0, yesIsGood } from '../kit/colors.ts';
 import { cephHealth } from '../kit/common-panels.ts';
 import type { Row } from '../kit/dashboard.ts';
 import { stat } from '../kit/panels.ts';
 import { orNoRow, orZero } from '../kit/query.ts';
-import { hasCephData, job, memberColumn } from '../kit/shared.ts';
+import { hasCephData, job, memberColumn, tolerance } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
 import { ofClass, ofPool } from './selectors.ts';
 
@@ -31,7 +31,7 @@ export const health: Row = {
       description: 'Number of monitors that may still fail. At 0, the next failure stops the cluster.',
       queries: { monitors: `min(rackwatch_redundancy_faults_tolerated{${job}, component="ceph_mon"})` },
       width: 3,
-      thresholds: steps([-1000, 'bad'], [0, 'warning'], [1, 'good']),
+      thresholds: tolerance,
     }),
     stat({
       title: 'OSDs down',

@@ -2,9 +2,8 @@ import { type DemoNetwork, forwards, instances, loadBalancers, members, networks
 import type { RackState } from '../state.ts';
 import { uuidOf } from '../uuid.ts';
 import type { ProgressClock } from './progress.ts';
-import type { Contents, Row } from './values.ts';
+import type { Contents, Row, Rows } from './values.ts';
 
-type Rows = Record<string, Row>;
 type AddRow = (table: string, uuid: string, row: Row) => void;
 
 /** Projects that use the LXD ACL 1. One port group has its rules for all of them. */

@@ -2,9 +2,7 @@ import { type DemoInstance, instances, loadBalancers, members, networks } from '
 import type { RackState } from '../state.ts';
 import { uuidOf } from '../uuid.ts';
 import type { ProgressClock } from './progress.ts';
-import type { Contents, Row } from './values.ts';
-
-type Rows = Record<string, Row>;
+import type { Contents, Row, Rows } from './values.ts';
 
 /** The system-id of Open vSwitch on the member. */
 export const systemIdOf = (member: string): string => uuidOf('system-id', member);

@@ -9,6 +9,8 @@ export type Value =
   | Readonly<Record<string, string | number>>
   | undefined;
 export type Row = Readonly<Record<string, Value>>;
+/** Rows by UUID. */
+export type Rows = Record<string, Row>;
 /** `{ table: { uuid: row } }` */
 export type Contents = Readonly<Record<string, Readonly<Record<string, Row>>>>;
 

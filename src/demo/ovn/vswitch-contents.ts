@@ -2,9 +2,7 @@ import { members } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { uuidOf } from '../uuid.ts';
 import { systemIdOf } from './southbound-contents.ts';
-import type { Contents, Row } from './values.ts';
-
-type Rows = Record<string, Row>;
+import type { Contents, Row, Rows } from './values.ts';
 
 /** Interval at which ovs-vswitchd writes its counters (ovs-vswitchd.conf.db(5), `stats-update-interval`). */
 const STATISTICS_MS = 5000;
