@@ -1,7 +1,7 @@
 import { createPrivateKey, generateKeyPairSync, randomBytes, sign, X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
 
-/** A self-signed certificate and its key in PEM. */
+/** A self-signed certificate and its private key, both in PEM format. */
 export interface Identity {
   readonly certificate: string;
   readonly key: string;
@@ -12,10 +12,10 @@ export interface Identity {
 interface Subject {
   readonly commonName: string;
   readonly usage: 'server' | 'client';
-  /** Remaining validity; ten years by default, as in LXD. */
+  /** Days until the certificate expires; ten years by default, as in LXD. */
   readonly validDays?: number;
   readonly ageDays?: number;
-  /** Host names and addresses. */
+  /** Host names and IP addresses for the subject alternative name. */
   readonly hosts?: readonly string[];
 }
 
@@ -33,7 +33,7 @@ export function createIdentity({ commonName, usage, ageDays = 1, hosts = [], val
   });
   const name = sequence(attribute(oid.organization, 'rackwatch demo'), attribute(oid.commonName, commonName));
   const serial = randomBytes(16);
-  // A positive integer of minimal length (RFC 5280 section 4.1.2.2).
+  // The serial number must be a positive integer without a leading zero byte (RFC 5280 section 4.1.2.2).
   serial[0] = ((serial[0] as number) & 0x7f) | 0x40;
   const now = Date.now();
   const toBeSigned = sequence(
@@ -56,7 +56,7 @@ export function createIdentity({ commonName, usage, ageDays = 1, hosts = [], val
   };
 }
 
-/** Tag, length and value (ITU-T X.690 section 8.1). */
+/** Encodes tag, length and value (ITU-T X.690 section 8.1). */
 function der(tag: number, ...parts: readonly Uint8Array[]): Buffer {
   const value = Buffer.concat(parts);
   if (value.length < 0x80) return Buffer.concat([Buffer.from([tag, value.length]), value]);
@@ -90,7 +90,7 @@ const extension = (type: Buffer, critical: boolean, value: Buffer): Buffer =>
   sequence(type, ...(critical ? [der(0x01, Buffer.from([0xff]))] : []), der(0x04, value));
 
 function extensions(usage: Subject['usage'], hosts: readonly string[]): Buffer[] {
-  // Digital signature and key encipherment (RFC 5280 section 4.2.1.3), not a certificate authority.
+  // The key is for digital signatures and key encipherment (RFC 5280 section 4.2.1.3). The certificate is not a CA.
   return [
     extension(oid.keyUsage, true, der(0x03, Buffer.from([5, 0xa0]))),
     extension(oid.extendedKeyUsage, false, sequence(oid[usage])),

@@ -14,7 +14,7 @@ interface Service {
   readonly answer: (instance: DemoInstance, command: string) => string | undefined;
 }
 
-/** Starts a unix socket for each instance that accepts one command per connection, like unbound, NSD and HAProxy. */
+/** Listens on a unix socket per instance. It accepts one command per connection, like unbound, NSD and HAProxy. */
 export async function startControlSockets(state: RackState, { answer, instanceNames }: Service): Promise<DemoPart> {
   const folder = await mkdtemp(join(tmpdir(), 'rackwatch-control-'));
   const serviceInstances = instances.filter(({ name }) => instanceNames.test(name));

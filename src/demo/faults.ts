@@ -12,15 +12,15 @@ export type SwitchPortFault =
   | 'misbundled'
   | 'replugged';
 
-/** A growing pool. */
-export interface Filling {
+/** Growth of a Ceph pool that is filling up. */
+export interface PoolGrowth {
   readonly sinceMs: number;
-  /** Used space at the start, and its growth. */
+  /** Ratio of used space at `sinceMs`. */
   readonly usedRatio: number;
   readonly ratioPerDay: number;
 }
 
-/** The active faults. Those of members and instances are in `RackState`. */
+/** The active faults, except outages of members, links and instances, which `RackState` tracks itself. */
 export type RackFaults = ReturnType<typeof noFaults>;
 
 export const noFaults = () => ({
@@ -30,20 +30,20 @@ export const noFaults = () => ({
   /** Faults by port: `Gi1/0/23`. */
   switchPorts: new Map<string, SwitchPortFault>(),
   /** `supply`, `fan`, `temperature`, or the `ring` of a stack. */
-  switchParts: new Set<string>(),
+  faultySwitchParts: new Set<string>(),
 
   // Hardware
-  /** Power supplies by member: `abydos/PS1`. */
+  /** Keys are member and power supply: `abydos/PS1`. */
   failedSupplies: new Set<string>(),
-  /** Power supplies in another state, by member. */
+  /** Other abnormal states, by member and power supply. */
   supplyStates: new Map<string, SupplyState>(),
-  /** Unusual readings by member and sensor: `abydos/CPU1 Temp`. */
+  /** Abnormal readings by member and sensor: `abydos/CPU1 Temp`. */
   readings: new Map<string, number>(),
   /** Faults that a chassis reports: `abydos/cooling`, `abydos/drive`. */
   chassisFaults: new Set<string>(),
   /** Drives with a predicted failure: `orilla/Disk.Bay.2`. */
   failingDrives: new Set<string>(),
-  /** Different firmware versions of BMCs, by member. */
+  /** BMC firmware versions that replace the default, by member. */
   firmwares: new Map<string, string>(),
   /** Members whose BMC has logged a critical event. */
   criticalEvents: new Set<string>(),
@@ -69,25 +69,25 @@ export const noFaults = () => ({
   inconsistentPgs: new Map<string, number>(),
   /** Number of slow operations, by OSD id. */
   slowOps: new Map<number, number>(),
-  /** Factor of the latency, by OSD id. */
+  /** Multiplier of the commit latency, by OSD id. */
   slowOsds: new Map<number, number>(),
   /** Ratio of used space, by OSD id. */
-  osdFill: new Map<number, number>(),
+  osdUsedRatios: new Map<number, number>(),
   /** Flags of the OSD map: `norebalance`. */
   osdFlags: new Set<string>(),
-  /** Start of flags that stop all clients: `pausewr`. */
-  pauses: new Map<string, number>(),
-  fillingPools: new Map<string, Filling>(),
+  /** Time at which a flag that blocks client IO was set, by flag: `pausewr`. */
+  pauseFlags: new Map<string, number>(),
+  fillingPools: new Map<string, PoolGrowth>(),
   /** Used ratio of the quota, by pool. */
-  usedQuotas: new Map<string, number>(),
+  quotaRatios: new Map<string, number>(),
 
   // Routing
-  /** Names of peers whose sessions are down on every router: `192.0.2.1`. */
+  /** Addresses of peers whose sessions are down on every router: `192.0.2.1`. */
   downPeers: new Set<string>(),
   /** Peers that are shut down on every router. */
-  shutPeers: new Set<string>(),
+  shutdownPeers: new Set<string>(),
   /** Peers that exceeded their prefix limit. */
-  limitedPeers: new Set<string>(),
+  peersOverLimit: new Set<string>(),
   /** Expected prefixes that are not announced. */
   withdrawnPrefixes: new Set<string>(),
   /** Unexpected prefixes that a host announces. */
@@ -95,14 +95,14 @@ export const noFaults = () => ({
   /** Crashed daemons that do not restart: `frr1/bfdd`. */
   downDaemons: new Set<string>(),
   /** Disabled daemons: `frr1/bgpd`. */
-  goneDaemons: new Set<string>(),
-  /** Routers that are VRRP master in addition to another one. */
-  greedyRouters: new Set<string>(),
+  disabledDaemons: new Set<string>(),
+  /** Routers that are VRRP master although another router is master. */
+  extraVrrpMasters: new Set<string>(),
 
   // OVN
-  /** Members whose server of a database is down: `OVN_Northbound/abydos`. */
+  /** Database servers that are down: `OVN_Northbound/abydos`. */
   downDatabases: new Set<string>(),
-  /** Database servers with a separate cluster: `OVN_Northbound/abydos`. */
+  /** Database servers that have formed their own cluster: `OVN_Northbound/abydos`. */
   splitDatabases: new Set<string>(),
   /** Members whose ovn-northd hangs while it holds the lock. */
   stuckNorthds: new Set<string>(),
@@ -115,46 +115,46 @@ export const noFaults = () => ({
   /** Names of networks whose gateway is not bound. */
   unboundNetworks: new Set<string>(),
   /** Networks without free addresses. */
-  reservedNetworks: new Set<string>(),
-  /** Members whose datapath is close to its limit of connections. */
-  crowdedDatapaths: new Set<string>(),
+  exhaustedNetworks: new Set<string>(),
+  /** Members whose datapath is close to its limit of tracked connections. */
+  fullConntrackTables: new Set<string>(),
   /** Instances whose port is bound but not up: `infra/mail`. */
   downPorts: new Set<string>(),
   /** Instances whose port is not bound. */
   unboundPorts: new Set<string>(),
-  /** Wrong member on which the port of an instance is bound. */
+  /** The member on which the port is wrongly bound, by instance. */
   misplacedPorts: new Map<string, string>(),
 
   // LXD
   /** Members that wait for the others to be upgraded. */
   blockedMembers: new Set<string>(),
   /** Ratio of used memory, by member. */
-  hostMemory: new Map<string, number>(),
+  hostMemoryRatios: new Map<string, number>(),
   /** Number of OOM kills since the start, by instance: `ci/runner1`. */
   oomKills: new Map<string, number>(),
   /** Ratio of used disk space, by instance: `infra/mail`. */
   fullDisks: new Map<string, number>(),
   /** Instances with a NIC whose name forges a series: `ci/runner1`. */
-  forgers: new Set<string>(),
+  forgingInstances: new Set<string>(),
   /** How far the clock of a member is ahead, in milliseconds. */
-  clocks: new Map<string, number>(),
+  clockOffsets: new Map<string, number>(),
   /** Members that were not rebooted after an upgrade. */
   oldKernels: new Set<string>(),
   /** Instances and volumes whose scheduled snapshots fail: `db/mariadb`. */
   failedSnapshots: new Set<string>(),
-  /** Changed limits of instances, by project. */
+  /** Overrides of `limits.instances`, by project. */
   instanceLimits: new Map<string, number>(),
   /** Ratio of used space of the local storage pool, by member. */
-  localPools: new Map<string, number>(),
+  localPoolRatios: new Map<string, number>(),
   /** Certificates that expire within days: `cluster`, or the name of a client in the trust store. */
-  endingCertificates: new Set<string>(),
+  expiringCertificates: new Set<string>(),
   /** Virtual machines whose agent does not answer: `lab/vm-win`. */
   silentAgents: new Set<string>(),
   /** Networks that LXD could not start: `web/cdn`. */
   failedNetworks: new Set<string>(),
   /** Networks whose peer was deleted at the other end: `home/home`. */
   deletedPeers: new Set<string>(),
-  /** Start of hanging deletions, by instance. */
+  /** Start time of deletions that hang, by instance. */
   stuckDeletions: new Map<string, number>(),
   /** Days since the last update of images, by project. */
   imageAges: new Map<string, number>(),
@@ -180,6 +180,5 @@ export const noFaults = () => ({
   deadWebServers: new Set<string>(),
   /** Time since which a backend has no server. */
   lostBackends: new Map<string, number>(),
-  /** Overloaded backends. */
   busyBackends: new Set<string>(),
 });

@@ -3,14 +3,14 @@ import type { DemoPart } from './part.ts';
 import { type DemoInstance, instances } from './rack.ts';
 import type { RackState } from './state.ts';
 
-/** At each load balancer. */
+/** Per frontend of each load balancer. */
 const REQUESTS_PER_SECOND = 25;
 const DAY_SECONDS = 86_400;
-/** Names of the instances of each backend. */
+/** Pattern for the names of the server instances, by backend. */
 const backends: Readonly<Record<string, RegExp>> = { www: /^www\d$/, blog: /^blog$/ };
 const SESSION_LIMIT = 1000;
 
-/** The load balancers in haproxy1 to haproxy3 with the same backends. */
+/** Simulates HAProxy in the instances haproxy1 to haproxy3, which all have the same backends. */
 export async function startHaproxy(state: RackState): Promise<DemoPart> {
   const part = await startControlSockets(state, {
     instanceNames: /^haproxy\d$/,
@@ -21,7 +21,7 @@ export async function startHaproxy(state: RackState): Promise<DemoPart> {
       return `#<PID> <type> <reloads> <uptime> <version>\n7 master 3 [failed: ${failed}] 0d01h00m00s 2.6.12\n`;
     },
   });
-  // The master uses the same socket here, and is recognized by its command.
+  // One socket serves as both stats socket and master socket. The command determines the response.
   const { servers } = part.config as { servers: readonly { socket: string }[] };
   return { ...part, config: { servers: servers.map((server) => ({ ...server, master_socket: server.socket })) } };
 }
@@ -54,7 +54,7 @@ function proxyLines(state: RackState, proxy: string, names: RegExp): readonly Li
   const serversUp = servers.filter(isUp).length;
   const requests = requestsAt(state.clock.now());
   const lostAt = state.faults.lostBackends.get(proxy);
-  // Earlier requests must not change: a counter that decreases by one counts as reset.
+  // Only requests since the loss fail. If the 2xx counter decreased even by one, Prometheus would see a reset.
   const failed = lostAt === undefined ? 0 : Math.max(0, requests - requestsAt(lostAt));
   const isBusy = state.faults.busyBackends.has(proxy);
   const traffic = { stot: requests, bin: requests * 700, bout: requests * 21_000, req_tot: requests };

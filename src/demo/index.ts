@@ -13,7 +13,7 @@ import { type DemoServer, RackState } from './state.ts';
 import { startSwitch } from './switch/index.ts';
 import { startUnbound } from './unbound.ts';
 
-/** Starts a simulated system, by the source that monitors it. `lxd` can also simulate Incus. */
+/** The function that starts each simulated system, by source name. `lxd` can also simulate Incus. */
 const startFunctions: Readonly<Record<string, (state: RackState) => Promise<DemoPart>>> = {
   bmc: (state) => startBmcs({ isPowered: (member) => state.isPowered(member), faults: state.faults }),
   ceph: startCeph,
@@ -40,7 +40,7 @@ export interface DemoRack {
 
 /**
  * Starts the simulated cluster on loopback. If a system fails to start, the others are stopped.
- * @param speed factor for moves and failovers
+ * @param speed factor by which instance moves and failovers are faster than in reality
  */
 export async function startDemoRack(
   clock: WallClock = systemClock,

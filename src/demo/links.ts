@@ -87,10 +87,10 @@ function bytesOf(member: string, link: HostLink, direction: Direction, state: Ra
   return Math.floor(bytes) + surgeBytes(member, link, state);
 }
 
-/** Maximum usable ratio of the speed, without the overhead of Ethernet. */
+/** Ratio of the port speed that remains after the Ethernet overhead. */
 const USABLE_RATIO = 0.94;
 
-/** Bytes in each direction while the port was fully used. */
+/** Additional bytes in each direction from the periods in which the port was saturated. */
 function surgeBytes(member: string, { name, speed = 0 }: HostLink, state: RackState): number {
   const now = state.clock.now();
   const surgeMs = sumOf(state.surges.spansOf(`${member}/${name}`), ({ from, to = now }) =>
@@ -114,7 +114,7 @@ function flowsOf(member: string, link: HostLink, direction: Direction): readonly
 const vlansOn = (bond: string): readonly string[] =>
   hostLinks.filter(({ kind, lower }) => kind === 'vlan' && lower.includes(bond)).map(({ name }) => name);
 
-/** Times without a carrier. Devices other than physical ports are down while all their lower devices are down. */
+/** Periods without a carrier. Devices other than physical ports are down while all their lower devices are down. */
 function outagesOf(member: string, link: HostLink, state: RackState): readonly Span[] {
   if (link.kind !== 'physical') {
     const lowerOutages = link.lower.map((name) => outagesOf(member, findLink(name), state));
@@ -140,7 +140,6 @@ const overlap = (a: Span, b: Span): readonly Span[] => {
   return [to === Number.POSITIVE_INFINITY ? { from } : { from, to }];
 };
 
-/** Joins overlapping spans. */
 function merge(spans: readonly Span[]): readonly Span[] {
   const merged: Span[] = [];
   for (const span of [...spans].sort((a, b) => a.from - b.from)) {

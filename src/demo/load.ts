@@ -10,7 +10,7 @@ const DAY_MS = 86_400_000;
 export const hostCpu = { sockets: 2, coresPerSocket: 12, threadsPerCore: 2, threads: 48 } as const;
 export const hostMemoryBytes = 256 * GIB;
 
-/** Resource usage of an instance. Counters start with the instance. */
+/** Resource usage of an instance. Counters start at 0 when the instance starts. */
 export interface InstanceLoad {
   readonly cpuSeconds: number;
   readonly memoryBytes: number;
@@ -33,7 +33,7 @@ interface Profile {
   readonly send: Wave;
   readonly read: Wave;
   readonly write: Wave;
-  /** Ratio of the memory limit. */
+  /** Used ratio of the memory limit. */
   readonly memoryShare: number;
   readonly processes: number;
   readonly diskSizeBytes: number;
@@ -120,7 +120,7 @@ export function hostLoadOf(member: string, state: RackState): HostLoad {
     total.processes += processes;
     total.load += rateAt((profiles.get(instance) as Profile).cpu, now);
   }
-  const usedRatio = state.faults.hostMemory.get(member);
+  const usedRatio = state.faults.hostMemoryRatios.get(member);
   const memoryUsedBytes = usedRatio === undefined ? total.memoryUsedBytes : usedRatio * hostMemoryBytes;
   return { ...total, memoryUsedBytes: roundToPages(memoryUsedBytes) };
 }

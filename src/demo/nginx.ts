@@ -6,7 +6,7 @@ import type { RackState } from './state.ts';
 const REQUESTS_PER_SECOND = 25;
 const DAY_SECONDS = 86_400;
 
-/** The web server in www1, started at the last midnight. */
+/** Simulates nginx in the instance www1. Its counters start at midnight. */
 export async function startNginx({ clock }: RackState): Promise<DemoPart> {
   const status = createServer((_request, response) => {
     const requests = Math.floor(((clock.now() / 1000) % DAY_SECONDS) * REQUESTS_PER_SECOND);

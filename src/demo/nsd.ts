@@ -4,10 +4,10 @@ import type { DemoPart } from './part.ts';
 import type { RackState } from './state.ts';
 
 const QUERIES_PER_SECOND = 40;
-/** The servers started at midnight. */
+/** The simulated servers restart at midnight. */
 const DAY_SECONDS = 86_400;
 
-/** The authoritative servers in dns1 to dns3. */
+/** Simulates NSD in the instances dns1 to dns3. */
 export const startNsd = (state: RackState): Promise<DemoPart> =>
   startControlSockets(state, {
     instanceNames: /^dns\d$/,

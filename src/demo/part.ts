@@ -2,7 +2,7 @@
 export interface DemoPart {
   /** Configuration of the source that monitors it. */
   readonly config: Readonly<Record<string, unknown>>;
-  /** Configuration of insights, for values that cannot be derived because all servers have the same address. */
+  /** Configuration of insights: mappings that rackwatch cannot derive because all servers listen on 127.0.0.1. */
   readonly insights?: Readonly<Record<string, object>>;
   /** Stops the servers and resolves when their ports are free. */
   close(): Promise<void>;

@@ -32,7 +32,7 @@ export class Placements {
   }
 
   /** Removes planned moves to and from a member. */
-  dropPlans(member: string): void {
+  cancelPlannedMoves(member: string): void {
     for (const instance of instances) {
       const planned = this.#allOf(instance).at(-1) as Placement;
       const affectedMembers = [planned.location, planned.origin, this.current(instance).location];
@@ -40,7 +40,7 @@ export class Placements {
     }
   }
 
-  /** Past placements and the current one. */
+  /** Returns the past placements and the current one, without planned ones. */
   #startedOf(instance: DemoInstance): readonly Placement[] {
     const now = this.#clock.now();
     return this.#allOf(instance).filter(({ since }) => since <= now);

@@ -51,12 +51,12 @@ export interface DemoInstance {
   readonly externalRoute?: string;
 }
 
-/** An address on the uplink that is forwarded to one instance or load balanced between several. */
+/** A network forward or load balancer: an address on the uplink, and the instances that receive its traffic. */
 export interface DemoListener {
   readonly network: string;
   readonly listenAddress: string;
   readonly port: number;
-  /** Names of the instances behind it. */
+  /** Names of instances. */
   readonly backends: readonly string[];
 }
 
@@ -78,7 +78,7 @@ export const members: readonly DemoMember[] = createList(size.members, (index) =
   failureDomain: `pdu${index + 1}`,
 }));
 
-/** Members with Ceph monitors and managers, and voters of OVN and LXD. */
+/** The members that run a Ceph monitor and manager, and vote in the databases of OVN and LXD. */
 export const voters: readonly DemoMember[] = members.slice(0, members.length < 5 ? 3 : 5);
 
 const memberName = (index: number): string => (members[index % members.length] as DemoMember).name;
@@ -167,7 +167,7 @@ export const loadBalancers: readonly DemoListener[] = [
   { network: 'cdn', listenAddress: '203.0.113.81', port: 443, backends: ['www1', 'cdn1'] },
 ];
 
-/** Distributed evenly. Half of the OSDs of a member are hdd. */
+/** OSDs are distributed evenly over the members. Half of the OSDs of a member are hdd. */
 export const osds: readonly DemoOsd[] = members.flatMap(({ name: member }, index) => {
   const firstId = Math.floor((index * size.osds) / members.length);
   const count = Math.floor(((index + 1) * size.osds) / members.length) - firstId;

@@ -16,7 +16,7 @@ export interface Chapter {
 }
 
 export interface Step {
-  /** Delay after the previous step at speed 1. */
+  /** Delay after the previous step, before it is divided by the speed factor. */
   readonly afterSeconds: number;
   /** Message for the user, in the present tense. */
   readonly message: string;
@@ -29,7 +29,7 @@ export interface Play {
   readonly log: readonly { readonly at: number; readonly text: string }[];
   /** Resolves after the last step or `stop`. */
   readonly ended: Promise<void>;
-  /** Does not reset the cluster. */
+  /** Cancels the remaining steps, but does not reset the cluster. */
   stop(): void;
 }
 

@@ -9,9 +9,9 @@ export interface RunningServer {
   close(): Promise<void>;
 }
 
-/** Starts a server on a port of loopback, or on the unix socket `address`. */
+/** Listens on loopback if `address` is a port (0 selects a free one), or on a unix socket if it is a path. */
 export async function listen(server: Server, address: number | string = 0): Promise<RunningServer> {
-  // Includes connections during a TLS handshake, which an HTTP server does not track.
+  // Also tracks connections that are still in the TLS handshake, which an HTTP server does not track.
   const connections = new Set<Socket>();
   server.on('connection', (connection: Socket) => {
     connections.add(connection);

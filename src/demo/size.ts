@@ -1,4 +1,3 @@
-/** Size of the simulated cluster. */
 export interface RackSize {
   readonly members: number;
   readonly instances: number;
@@ -9,7 +8,7 @@ export interface RackSize {
 
 const reference: RackSize = { members: 3, instances: 63, osds: 12, peers: 9 };
 
-/** Limited by the schemes of addresses and names. */
+/** The addressing and naming schemes do not allow more. */
 const maximum: RackSize = { members: 200, instances: 10_000, osds: 4000, peers: 4000 };
 
 let currentSize = reference;
@@ -22,7 +21,7 @@ export function chooseRackSize(options: Partial<RackSize>): void {
     instances: reference.instances,
     // One hdd and one ssd per server.
     osds: 2 * members,
-    // Providers, hosts and other routers.
+    // Four provider sessions, two other routers, and each host.
     peers: 6 + members,
   };
   const size = { members, instances: 21 * members, osds: 4 * members, peers: minimum.peers, ...options };

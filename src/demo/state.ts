@@ -47,7 +47,7 @@ export class RackState {
   readonly #placements: Placements;
   /** Outages of routing sessions, by the address of the peer. */
   readonly sessionOutages = new Outages();
-  /** Periods in which a port was fully used: `abydos/enp3s0f0`. */
+  /** Periods in which a port was saturated, by member and port: `abydos/enp3s0f0`. */
   readonly surges = new Outages();
   /** Unresolved warnings of LXD. */
   readonly warnings = new Set<DemoWarning & { readonly at: number }>();
@@ -99,7 +99,7 @@ export class RackState {
     return running && this.isReachable(location);
   }
 
-  /** The member with the gateway of the network; undefined if no member can have it. */
+  /** The member that hosts the gateway of the network; undefined if the gateway is not bound. */
   gatewayOf(network: DemoNetwork): string | undefined {
     if (this.faults.unboundNetworks.has(network.name)) return undefined;
     const candidates = members.map((_, index) => members[(index + network.id) % members.length]?.name as string);
@@ -112,7 +112,7 @@ export class RackState {
     return this.isReachable(peer) && !cutTunnels.has(`${member}/${peer}`) && !cutTunnels.has(`${peer}/${member}`);
   }
 
-  /** Running evacuations, healings and restores. */
+  /** Evacuations, healings and restores that are in progress. */
   get maintenance(): readonly Maintenance[] {
     const now = this.clock.now();
     return this.#maintenance.filter(({ from, to }) => from <= now && now < to);
@@ -134,7 +134,7 @@ export class RackState {
     const targets = members.map(({ name }) => name).filter((name) => name !== member && this.#canHost(name));
     if (targets.length === 0) throw new Error(`no other member is available for the instances of ${member}`);
     this.#update(member, { evacuated: true });
-    this.#placements.dropPlans(member);
+    this.#placements.cancelPlannedMoves(member);
     const affected = instances.filter((instance) => {
       const { location, running } = this.placementOf(instance);
       return location === member && (running || !instance.pinned);
@@ -149,7 +149,7 @@ export class RackState {
   /** Moves evacuated instances back and starts pinned ones. */
   restore(member: string): void {
     this.#update(member, { evacuated: false });
-    this.#placements.dropPlans(member);
+    this.#placements.cancelPlannedMoves(member);
     const affected = instances.filter((instance) => {
       const { location, origin, running } = this.placementOf(instance);
       return origin === member || (location === member && instance.pinned && !running);
@@ -171,7 +171,7 @@ export class RackState {
     this.#outages.begin(this.#checkName(member), this.clock.now());
   }
 
-  /** Starts the instances of an unreachable member on others, like LXD after `cluster.healing_threshold`. */
+  /** Starts the instances of an unreachable member on other members, like LXD after `cluster.healing_threshold`. */
   heal(member: string): void {
     if (!this.isReachable(member)) this.#moveAway('heal', member);
   }
@@ -185,7 +185,7 @@ export class RackState {
     for (const { name } of members) {
       this.revive(name);
       this.#update(name, { evacuated: false });
-      this.#placements.dropPlans(name);
+      this.#placements.cancelPlannedMoves(name);
     }
     this.#maintenance = [];
     for (const instance of instances) {

@@ -5,10 +5,10 @@ import type { RackState } from './state.ts';
 const QUERIES_PER_SECOND = 120;
 /** Ratio of queries that need recursion. */
 const MISS_RATIO = 0.15;
-/** The resolvers started at midnight. */
+/** The simulated resolvers restart at midnight. */
 const DAY_SECONDS = 86_400;
 
-/** The resolvers in dns1 to dns3. */
+/** Simulates unbound in the instances dns1 to dns3. */
 export const startUnbound = (state: RackState): Promise<DemoPart> =>
   startControlSockets(state, {
     instanceNames: /^dns\d$/,

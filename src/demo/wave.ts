@@ -1,23 +1,23 @@
 const DAY_SECONDS = 86_400;
 const RIPPLE_SECONDS = 420;
-/** The sum of both must be below 1: otherwise rates could be negative, and counters could fall. */
-const DAY_SWING = 0.55;
-const RIPPLE_SWING = 0.3;
+/** The sum of both amplitudes must be below 1: otherwise rates could be negative, and counters could fall. */
+const DAY_AMPLITUDE = 0.55;
+const RIPPLE_AMPLITUDE = 0.3;
 const FULL_CIRCLE = 2 * Math.PI;
 
-/** A rate that changes with the time of day and within minutes. */
+/** A rate that follows two sine waves: one with a period of a day, and a ripple of a few minutes. */
 export interface Wave {
   /** Average, in units per second. */
   readonly mean: number;
-  /** Phase of the short wave, from 0 to 1. */
+  /** Phase of the ripple, from 0 to 1. */
   readonly phase: number;
 }
 
 /** The rate at a moment, in units per second. */
 export function rateAt({ mean, phase }: Wave, atMs: number): number {
   const seconds = atMs / 1000;
-  const day = DAY_SWING * Math.sin(FULL_CIRCLE * (seconds / DAY_SECONDS - 0.375));
-  return mean * (1 + day + RIPPLE_SWING * Math.sin(FULL_CIRCLE * (seconds / RIPPLE_SECONDS + phase)));
+  const day = DAY_AMPLITUDE * Math.sin(FULL_CIRCLE * (seconds / DAY_SECONDS - 0.375));
+  return mean * (1 + day + RIPPLE_AMPLITUDE * Math.sin(FULL_CIRCLE * (seconds / RIPPLE_SECONDS + phase)));
 }
 
 /** Integral of the rate: the value at `toMs` of a counter that started at `fromMs`. */
@@ -25,9 +25,9 @@ export function totalOver({ mean, phase }: Wave, fromMs: number, toMs: number): 
   if (toMs <= fromMs) return 0;
   const integral = (ms: number) => {
     const seconds = ms / 1000;
-    const day = DAY_SWING * (DAY_SECONDS / FULL_CIRCLE) * Math.cos(FULL_CIRCLE * (seconds / DAY_SECONDS - 0.375));
+    const day = DAY_AMPLITUDE * (DAY_SECONDS / FULL_CIRCLE) * Math.cos(FULL_CIRCLE * (seconds / DAY_SECONDS - 0.375));
     const ripple =
-      RIPPLE_SWING * (RIPPLE_SECONDS / FULL_CIRCLE) * Math.cos(FULL_CIRCLE * (seconds / RIPPLE_SECONDS + phase));
+      RIPPLE_AMPLITUDE * (RIPPLE_SECONDS / FULL_CIRCLE) * Math.cos(FULL_CIRCLE * (seconds / RIPPLE_SECONDS + phase));
     return seconds - day - ripple;
   };
   return mean * (integral(toMs) - integral(fromMs));
@@ -37,7 +37,7 @@ export function totalOver({ mean, phase }: Wave, fromMs: number, toMs: number): 
 export function fractionOf(name: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < name.length; i++) hash = Math.imul(hash ^ name.charCodeAt(i), 0x01000193);
-  // The last bytes have little effect on the high bits of FNV-1a.
+  // Mixes the bits again, because the last bytes have little effect on the high bits of FNV-1a.
   hash = Math.imul(hash ^ (hash >>> 15), 0x2c1b3c6d);
   return ((hash ^ (hash >>> 12)) >>> 0) / 2 ** 32;
 }

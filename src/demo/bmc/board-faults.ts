@@ -20,7 +20,7 @@ export function createFaultUpdater(board: Board, faults: RackFaults): () => void
   const updateSensors = createSensorUpdater(board, faults);
   const updateLog = createLogUpdater(board, faults);
   const normalFirmware = board.firmware;
-  /** Faults of this board, without its name. */
+  /** Selects the faults of this board, and removes the prefix `member/`. */
   const select = (names: ReadonlySet<string>) =>
     new Set(
       [...names].map((name) => name.split('/')).flatMap(([member, part = '']) => (member === board.name ? part : [])),
@@ -84,10 +84,10 @@ const clearedEvent: BoardEvent = {
   data: [0x02, 0xff, 0xff],
 };
 
-/** Entries of a log that is nearly full. It has space for 512. */
+/** Number of entries in a nearly full log. The capacity is 512. */
 const NEARLY_FULL = 470;
 
-/** Entries stay in the log after the fault. A full log is cleared by the program that saves it. */
+/** Entries stay in the log after their fault ends. Only the end of the fault `fullEventLogs` clears the log. */
 function createLogUpdater(board: Board, { criticalEvents, fullEventLogs, memoryErrors }: RackFaults): () => void {
   let wasCritical = false;
   let loggedErrors = 0;

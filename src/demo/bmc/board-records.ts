@@ -16,7 +16,7 @@ export function buildSensorRecords(board: Board): Buffer[] {
   );
 }
 
-/** A text with its type (8-bit ASCII) and length (§43.15). */
+/** Encodes a text after its type/length byte, as 8-bit ASCII (§43.15). */
 const encodeText = (text: string): number[] => [0xc0 | text.length, ...Buffer.from(text, 'latin1')];
 
 const appendName = (body: number[], name: string): number[] => [...body, ...encodeText(name)];
@@ -40,7 +40,7 @@ function compactRecord(sensor: BoardSensor): number[] {
   return appendName([...head, ...masks, 0xc0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0], sensor.name);
 }
 
-/** Raw byte of a value. */
+/** Converts a value to the raw byte that the sensor reports. */
 const rawOf = ({ b, exponent, m }: Scale, value: number): number => Math.round((value / 10 ** exponent - b) / m) & 0xff;
 
 export const rawLimits = (scale: Scale): Scale['limits'] =>
@@ -66,7 +66,7 @@ export function buildEventRecord(event: BoardEvent, id: number, seconds: number)
   return record;
 }
 
-/** The inventory: common header, board area and product area, padded to 256 bytes. */
+/** The FRU inventory: common header, board area and product area, padded to 256 bytes. */
 export function buildInventory({ inventory }: Board): Buffer {
   const board = encodeArea([1, 0, 25, 0x20, 0x5a, 0x9c, ...inventory.board.flatMap(encodeText), 0xc0, 0xc1]);
   const product = encodeArea([1, 0, 25, ...inventory.product.flatMap(encodeText), 0xc0, 0xc0, 0xc1]);
@@ -76,7 +76,7 @@ export function buildInventory({ inventory }: Board): Buffer {
   return bytes;
 }
 
-/** Pads to a multiple of eight, adds the length in units of eight, and ends with a checksum that makes the sum 0. */
+/** Pads a FRU area to a multiple of 8 bytes, sets its length field, and appends a checksum that makes the sum 0. */
 function encodeArea(body: number[]): number[] {
   const padded = [...body];
   while (padded.length % 8 !== 7) padded.push(0);

@@ -27,7 +27,7 @@ export interface BoardEvent {
   readonly deasserted: boolean;
   readonly readingType: number;
   readonly data: readonly [number, number, number];
-  /** Critical according to Redfish. */
+  /** Whether Redfish reports the event with the severity `Critical`. */
   readonly isCritical?: boolean;
 }
 
@@ -41,7 +41,7 @@ export interface Board {
   readonly name: string;
   readonly sensors: BoardSensor[];
   readonly events: BoardEvent[];
-  /** Time of the last clearing of the log, in seconds after its first entry. */
+  /** Time at which the event log was last cleared, in seconds after its first entry. */
   eventsClearedAt: number;
   /** Only reported by a BMC with Redfish; empty if the BMC does not support the controller. */
   readonly drives: BoardDrive[];
@@ -50,7 +50,7 @@ export interface Board {
   /** Active faults of the chassis: `cooling` or `drive`. */
   chassisFaults: ReadonlySet<string>;
   readonly inventory: { readonly board: readonly string[]; readonly product: readonly string[] };
-  /** Version of the BMC, with two digits after the point. */
+  /** Firmware version of the BMC, with two digits after the point. */
   firmware: string;
   powerOn: boolean;
   intruded: boolean;

@@ -45,7 +45,7 @@ export function createCommands(board: Board): RunCommand {
 const u16 = (value: number): number[] => [value & 0xff, (value >> 8) & 0xff];
 const u32 = (value: number): number[] => [...u16(value & 0xffff), ...u16(value >>> 16)];
 
-/** By network function and command, in hexadecimal. */
+/** Keys are the network function and the command number in hexadecimal. */
 const commands: Readonly<Record<string, CommandHandler>> = {
   // Get Device ID: firmware, IPMI 2.0, Supermicro (10876), product 0865h.
   '0601': {

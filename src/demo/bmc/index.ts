@@ -41,7 +41,7 @@ export async function startBmcs({
     const board = boards.get(member) as Board;
     const isSilent = () => faults.silentBmcs.has(member);
     const updateFaults = createFaultUpdater(board, faults);
-    // Updated at each request, so that no client gets a state from before an active fault.
+    // Runs before each request, so that every response reflects the active faults.
     const refresh = () => {
       setPower(board, isPowered(member));
       updateFaults();

@@ -94,7 +94,7 @@ function buildSystem(board: Board): Json {
 
 const STORAGE = '/redfish/v1/Systems/1/Storage';
 
-/** A controller with its drives (DSP2046, Storage and Drive); empty if the BMC supports none. */
+/** A controller with its drives (DSP2046, Storage and Drive); empty if the BMC reports no drives. */
 function buildStorage(
   drives: readonly BoardDrive[],
   collection: (name: string, ...members: string[]) => Json,

@@ -11,7 +11,7 @@ export interface RedfishServerOptions {
 
 const SESSIONS = '/redfish/v1/SessionService/Sessions';
 
-/** Responds to GET with Basic or session authentication; the root needs none (DSP0266 §13). */
+/** Requires Basic or session authentication for all resources except the service root (DSP0266 §13). */
 export function createRedfishServer(options: RedfishServerOptions): Server {
   /** Tokens by the path of their session. */
   const tokens = new Map<string, string>();

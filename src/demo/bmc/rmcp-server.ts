@@ -17,7 +17,7 @@ export interface RmcpServerOptions {
   readonly algorithms: readonly number[];
   readonly bmcKey?: string | Buffer;
   readonly sessionLimit?: number;
-  /** Completion code for every change of the privilege level, for BMCs that only check a user's limit at this point. */
+  /** Rejects Set Session Privilege Level with this code, like BMCs that check a user's limit only at that command. */
   readonly levelRefusal?: number;
   /** Computes authentication codes over the privilege level instead of the whole requested role, as some boards do. */
   readonly hashesLevelOnly?: boolean;
@@ -35,7 +35,7 @@ interface ServerSession {
   /** Role and user name, as they are used in authentication codes. */
   roleAndName: Buffer;
   password: Buffer;
-  /** Level that RAKP 1 requested. The session starts with USER. */
+  /** Privilege level that RAKP 1 requested. The session starts at the level USER. */
   maxPrivilege: number;
   privilege: number;
   signingKey: Buffer | undefined;
@@ -44,7 +44,7 @@ interface ServerSession {
   lastUse: number;
 }
 
-/** Hash functions by authentication algorithm, and the length of their codes in messages. */
+/** Hash function and length of the truncated authentication code, by authentication algorithm. */
 const hashes: Readonly<Record<number, { name: string; codeBytes: number }>> = {
   1: { name: 'sha1', codeBytes: 12 },
   3: { name: 'sha256', codeBytes: 16 },

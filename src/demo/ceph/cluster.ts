@@ -4,7 +4,7 @@ import type { RackState } from '../state.ts';
 /** Version of all daemons. */
 export const VERSION = 'ceph version 17.2.7 (b12291d110049b2f35e32e0de30d70e9a4c060d2) quincy (stable)';
 
-/** Ratios at which Ceph warns about an OSD (mon_osd_nearfull_ratio, mon_osd_full_ratio). */
+/** Used ratios at which Ceph reports an OSD as nearly full or full (mon_osd_nearfull_ratio, mon_osd_full_ratio). */
 const NEARLY_FULL = 0.85;
 const FULL = 0.95;
 
@@ -17,19 +17,19 @@ const checks: readonly (readonly [name: string, severity: Severity, isRaised: (c
   ['OSD_HOST_DOWN', 'HEALTH_WARN', (cluster) => cluster.hasDeadHost],
   ['PG_DEGRADED', 'HEALTH_WARN', ({ incompleteMembers }) => incompleteMembers.length > 0],
   ['OSDMAP_FLAGS', 'HEALTH_WARN', ({ flags }) => flags.size > 0],
-  ['MDS_ALL_DOWN', 'HEALTH_ERR', ({ mdss }) => mdss.length === 0],
+  ['MDS_ALL_DOWN', 'HEALTH_ERR', ({ mdsMembers }) => mdsMembers.length === 0],
   ['OBJECT_UNFOUND', 'HEALTH_WARN', ({ state }) => state.faults.unfoundObjects.size > 0],
   ['OSD_SCRUB_ERRORS', 'HEALTH_ERR', ({ state }) => state.faults.inconsistentPgs.size > 0],
   ['PG_DAMAGED', 'HEALTH_ERR', ({ state }) => state.faults.inconsistentPgs.size > 0],
   ['SLOW_OPS', 'HEALTH_WARN', ({ state }) => state.faults.slowOps.size > 0],
-  ['OSD_NEARFULL', 'HEALTH_WARN', ({ state }) => hasFilledOsd(state, NEARLY_FULL, FULL)],
-  ['OSD_FULL', 'HEALTH_ERR', ({ state }) => hasFilledOsd(state, FULL, Number.POSITIVE_INFINITY)],
+  ['OSD_NEARFULL', 'HEALTH_WARN', ({ state }) => hasOsdUsageBetween(state, NEARLY_FULL, FULL)],
+  ['OSD_FULL', 'HEALTH_ERR', ({ state }) => hasOsdUsageBetween(state, FULL, Number.POSITIVE_INFINITY)],
 ];
 
-const hasFilledOsd = ({ faults }: RackState, fromRatio: number, toRatio: number): boolean =>
-  [...faults.osdFill.values()].some((ratio) => ratio >= fromRatio && ratio < toRatio);
+const hasOsdUsageBetween = ({ faults }: RackState, fromRatio: number, toRatio: number): boolean =>
+  [...faults.osdUsedRatios.values()].some((ratio) => ratio >= fromRatio && ratio < toRatio);
 
-/** Time until the monitors replace a silent manager (mon_mgr_beacon_grace), including the start of the next one. */
+/** Time until a standby replaces an unresponsive manager: mon_mgr_beacon_grace plus the startup of the standby. */
 const FAILOVER_MS = 32_000;
 
 /** Each voter has a monitor, a manager and an MDS, and each member has OSDs. Daemons are named after their member. */
@@ -56,13 +56,13 @@ export class CephCluster {
 
   /** Undefined if no MDS serves the file system. */
   get activeMds(): string | undefined {
-    const { mdss } = this;
-    if (!mdss.includes(this.#activeMds)) this.#activeMds = mdss.at(-1) ?? this.#activeMds;
-    return mdss.length === 0 ? undefined : this.#activeMds;
+    const { mdsMembers } = this;
+    if (!mdsMembers.includes(this.#activeMds)) this.#activeMds = mdsMembers.at(-1) ?? this.#activeMds;
+    return mdsMembers.length === 0 ? undefined : this.#activeMds;
   }
 
   /** Members whose MDS is up. */
-  get mdss(): readonly string[] {
+  get mdsMembers(): readonly string[] {
     return this.#reachableVoters.filter((name) => !this.state.faults.downMds.has(name));
   }
 
@@ -92,8 +92,8 @@ export class CephCluster {
   /** Flags of the OSD map, including noout, which an administrator sets before a planned reboot. */
   get flags(): ReadonlySet<string> {
     const isRebootPlanned = members.some(({ name }) => this.state.isEvacuated(name));
-    const { osdFlags, pauses } = this.state.faults;
-    return new Set([...osdFlags, ...pauses.keys(), ...(isRebootPlanned ? ['noout'] : [])]);
+    const { osdFlags, pauseFlags } = this.state.faults;
+    return new Set([...osdFlags, ...pauseFlags.keys(), ...(isRebootPlanned ? ['noout'] : [])]);
   }
 
   /** The checks that a manager lists: active checks, and checks that were raised in the past. */

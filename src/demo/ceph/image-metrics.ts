@@ -3,7 +3,7 @@ import { poolOf } from '../lxd/storage.ts';
 import { instances } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { fractionOf } from '../wave.ts';
-import type { Line, PageWriter } from './page.ts';
+import type { Line, MetricsWriter } from './metrics-writer.ts';
 
 /** Mean latency of an operation on an image in nanoseconds, by pool. */
 const latencies = { hdd: { read: 9_400_000, write: 23_500_000 }, ssd: { read: 480_000, write: 1_450_000 } };
@@ -11,8 +11,8 @@ const latencies = { hdd: { read: 9_400_000, write: 23_500_000 }, ssd: { read: 48
 const READ_BYTES = 18_000;
 const WRITE_BYTES = 9000;
 
-/** Images of running instances in the pools of rbd_stats_pools, named as LXD names them. */
-export function writeImages(page: PageWriter, state: RackState): void {
+/** Writes the RBD metrics (rbd_stats_pools) of the images of running instances, with the image names of LXD. */
+export function writeImages(writer: MetricsWriter, state: RackState): void {
   const images = instances
     .filter((instance) => state.isRunning(instance))
     .map((instance) => {
@@ -35,9 +35,9 @@ export function writeImages(page: PageWriter, state: RackState): void {
     const linesOf = (property: 'bytes' | 'nanoseconds' | 'ops') =>
       images.map((image): Line => [image.labels, image[direction][property]]);
     const latencyHelp = `RBD image ${direction}s latency (msec)`;
-    page.family(`rbd_${direction}_ops`, 'counter', `RBD image ${direction}s count`, linesOf('ops'));
-    page.family(`rbd_${direction}_bytes`, 'counter', `RBD image bytes ${direction}`, linesOf('bytes'));
-    page.family(`rbd_${direction}_latency_sum`, 'counter', `${latencyHelp} Total`, linesOf('nanoseconds'));
-    page.family(`rbd_${direction}_latency_count`, 'counter', `${latencyHelp} Count`, linesOf('ops'));
+    writer.family(`rbd_${direction}_ops`, 'counter', `RBD image ${direction}s count`, linesOf('ops'));
+    writer.family(`rbd_${direction}_bytes`, 'counter', `RBD image bytes ${direction}`, linesOf('bytes'));
+    writer.family(`rbd_${direction}_latency_sum`, 'counter', `${latencyHelp} Total`, linesOf('nanoseconds'));
+    writer.family(`rbd_${direction}_latency_count`, 'counter', `${latencyHelp} Count`, linesOf('ops'));
   }
 }

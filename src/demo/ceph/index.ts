@@ -10,15 +10,15 @@ import { renderMetrics } from './metrics.ts';
 /** The banner of a monitor on its v2 port, followed by its features. */
 const greeting = Buffer.from('ceph v2\n\x10\0\x01\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0', 'latin1');
 
-/** Starts a manager and a monitor for each voter. Those of a dead member close connections at once. */
+/** Starts a manager and a monitor for each voter. The daemons of a dead member close connections at once. */
 export async function startCeph(state: RackState): Promise<DemoPart> {
   const cluster = new CephCluster(state);
   const servers: RunningServer[] = [];
   const managers: string[] = [];
   const monitors: { name: string; addresses: string[] }[] = [];
-  const renderPage = createPageRenderer(cluster);
+  const renderText = createMetricsRenderer(cluster);
   for (const { name } of voters) {
-    const manager = await listen(createManager(state, name, renderPage));
+    const manager = await listen(createManager(state, name, renderText));
     const monitor = await listen(createMonitor(cluster, name));
     servers.push(manager, monitor);
     managers.push(`http://127.0.0.1:${manager.port}`);
@@ -30,21 +30,21 @@ export async function startCeph(state: RackState): Promise<DemoPart> {
   };
 }
 
-/** The page of a manager, empty unless it is active. Without a quorum it keeps serving its last page. */
-function createPageRenderer(cluster: CephCluster): (member: string) => string {
-  let lastPage = '';
+/** A standby manager returns an empty text. Without a quorum, the active manager keeps returning its last metrics. */
+function createMetricsRenderer(cluster: CephCluster): (member: string) => string {
+  let lastText = '';
   return (member) => {
     if (cluster.activeManager !== member) return '';
-    if (cluster.hasQuorum || lastPage === '') lastPage = renderMetrics(cluster, member);
-    return lastPage;
+    if (cluster.hasQuorum || lastText === '') lastText = renderMetrics(cluster, member);
+    return lastText;
   };
 }
 
-const createManager = (state: RackState, member: string, renderPage: (member: string) => string): Server =>
+const createManager = (state: RackState, member: string, renderText: (member: string) => string): Server =>
   createHttpServer(({ socket, url }, response) => {
     if (!state.isReachable(member)) socket.destroy();
     else if (url !== '/metrics') response.writeHead(404).end();
-    else response.writeHead(200, { 'content-type': 'text/plain;charset=utf-8' }).end(renderPage(member));
+    else response.writeHead(200, { 'content-type': 'text/plain;charset=utf-8' }).end(renderText(member));
   });
 
 const createMonitor = (cluster: CephCluster, member: string): Server =>

@@ -2,25 +2,25 @@ import { voters } from '../rack.ts';
 import { sumOf } from '../sum.ts';
 import { type CephCluster, VERSION } from './cluster.ts';
 import { writeImages } from './image-metrics.ts';
+import { MetricsWriter } from './metrics-writer.ts';
 import { writeOsds } from './osd-metrics.ts';
-import { PageWriter } from './page.ts';
 import { FILESYSTEM, writePools } from './pool-metrics.ts';
 
-/** Interval at which the module collects at speed 1, independently of requests. */
+/** Collection interval of the prometheus module at speed 1. It collects independently of requests. */
 const COLLECT_MS = 15_000;
 
 const osdFlags = 'noup nodown noout noin nobackfill norebalance norecover noscrub nodeep_scrub'.split(' ');
 
 export function renderMetrics(cluster: CephCluster, activeManager: string): string {
-  const page = new PageWriter();
-  writeHealth(page, cluster);
-  writeDaemons(page, cluster, activeManager);
-  writeOsds(page, cluster);
-  writePools(page, cluster);
-  writeImages(page, cluster.state);
+  const writer = new MetricsWriter();
+  writeHealth(writer, cluster);
+  writeDaemons(writer, cluster, activeManager);
+  writeOsds(writer, cluster);
+  writePools(writer, cluster);
+  writeImages(writer, cluster.state);
   const { clock, speed } = cluster.state;
   const collections = Math.floor(((clock.now() - cluster.state.bootedAt(activeManager)) * speed) / COLLECT_MS);
-  page.average(
+  writer.average(
     'prometheus_collect_duration_seconds',
     'The sum of seconds took to collect all metrics of this exporter',
     [
@@ -28,37 +28,37 @@ export function renderMetrics(cluster: CephCluster, activeManager: string): stri
       [{ method: 'get_osd_stats' }, collections * 0.0017, collections],
     ],
   );
-  return page.end();
+  return writer.end();
 }
 
-function writeHealth(page: PageWriter, cluster: CephCluster): void {
+function writeHealth(writer: MetricsWriter, cluster: CephCluster): void {
   const checks = cluster.listChecks();
   const activeChecks = checks.filter(({ isActive }) => isActive);
   const hasError = activeChecks.some(({ severity }) => severity === 'HEALTH_ERR');
   const status = hasError ? 2 : Math.min(activeChecks.length, 1);
-  page.value('health_status', 'untyped', 'Cluster health status', status);
-  page.family(
+  writer.value('health_status', 'untyped', 'Cluster health status', status);
+  writer.family(
     'health_detail',
     'gauge',
     'healthcheck status by type (0=inactive, 1=active)',
     checks.map(({ isActive, name, severity }) => [{ name, severity }, isActive ? 1 : 0]),
   );
   const slowOps = sumOf([...cluster.state.faults.slowOps.values()], (count) => count);
-  page.value('healthcheck_slow_ops', 'gauge', 'OSD or Monitor requests taking a long time to process', slowOps);
+  writer.value('healthcheck_slow_ops', 'gauge', 'OSD or Monitor requests taking a long time to process', slowOps);
   const { flags } = cluster;
-  for (const flag of osdFlags) page.value(`osd_flag_${flag}`, 'untyped', `OSD Flag ${flag}`, flags.has(flag) ? 1 : 0);
+  for (const flag of osdFlags) writer.value(`osd_flag_${flag}`, 'untyped', `OSD Flag ${flag}`, flags.has(flag) ? 1 : 0);
 }
 
-function writeDaemons(page: PageWriter, cluster: CephCluster, activeManager: string): void {
-  const { activeMds, mdss, monitors, state } = cluster;
+function writeDaemons(writer: MetricsWriter, cluster: CephCluster, activeManager: string): void {
+  const { activeMds, mdsMembers, monitors, state } = cluster;
   const managers = voters.map(({ name }) => name).filter((name) => state.isReachable(name));
-  page.family(
+  writer.family(
     'mon_quorum_status',
     'gauge',
     'Monitors in quorum',
     voters.map(({ name }) => [{ ceph_daemon: `mon.${name}` }, monitors.includes(name) ? 1 : 0]),
   );
-  page.family(
+  writer.family(
     'mon_metadata',
     'untyped',
     'MON Metadata',
@@ -67,27 +67,27 @@ function writeDaemons(page: PageWriter, cluster: CephCluster, activeManager: str
       1,
     ]),
   );
-  page.family(
+  writer.family(
     'mgr_metadata',
     'gauge',
     'MGR metadata',
     managers.map((name) => [{ ceph_daemon: `mgr.${name}`, hostname: name, ceph_version: VERSION }, 1]),
   );
-  page.family(
+  writer.family(
     'mgr_status',
     'gauge',
     'MGR status (0=standby, 1=active)',
     managers.map((name) => [{ ceph_daemon: `mgr.${name}` }, name === activeManager ? 1 : 0]),
   );
-  page.family('fs_metadata', 'untyped', 'FS Metadata', [
+  writer.family('fs_metadata', 'untyped', 'FS Metadata', [
     [{ data_pools: FILESYSTEM.data, fs_id: 1, metadata_pool: FILESYSTEM.metadata, name: FILESYSTEM.name }, 1],
   ]);
-  page.family(
+  writer.family(
     'mds_metadata',
     'untyped',
     'MDS Metadata',
     voters
-      .filter(({ name }) => mdss.includes(name))
+      .filter(({ name }) => mdsMembers.includes(name))
       .map(({ address, name }) => {
         const publicAddress = `${address}:6800/1`;
         const labels = {

@@ -37,7 +37,7 @@ export function osdLoadsOf(osds: readonly DemoOsd[], state: RackState): readonly
 
 function osdLoadOf(osd: DemoOsd, state: RackState, classBytes: number): OsdLoad {
   const name = `osd.${osd.id}`;
-  const now = Math.min(state.clock.now(), ...state.faults.pauses.values());
+  const now = Math.min(state.clock.now(), ...state.faults.pauseFlags.values());
   const bootedAt = state.bootedAt(osd.member);
   const countOps = (kind: 'read' | 'write', perSecond: number) => {
     const mean = perSecond * (osd.deviceClass === 'ssd' ? 3 : 1);
@@ -48,7 +48,7 @@ function osdLoadOf(osd: DemoOsd, state: RackState, classBytes: number): OsdLoad 
   // Disks differ slightly in speed.
   const latencyFactor = 0.85 + 0.3 * fractionOf(`${name}/latency`);
   const { commit, read, write } = latencies[osd.deviceClass];
-  const usedRatio = state.faults.osdFill.get(osd.id);
+  const usedRatio = state.faults.osdUsedRatios.get(osd.id);
   return {
     usedBytes: Math.floor(usedRatio === undefined ? classBytes * shareOf(osd) : usedRatio * osd.sizeBytes),
     pgs: Math.round((osd.deviceClass === 'ssd' ? 80 : 96) * (0.94 + 0.12 * fractionOf(`${name}/pgs`))),

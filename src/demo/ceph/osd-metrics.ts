@@ -1,8 +1,8 @@
 import { type DemoOsd, members, osds } from '../rack.ts';
 import { sumOf } from '../sum.ts';
 import { type CephCluster, VERSION } from './cluster.ts';
+import type { Line, MetricsWriter } from './metrics-writer.ts';
 import { type OsdLoad, osdLoadsOf } from './osd-load.ts';
-import type { Line, PageWriter } from './page.ts';
 
 type OsdWithLoad = DemoOsd & { readonly load: OsdLoad };
 
@@ -24,14 +24,14 @@ const families: readonly (readonly [
   ['osd_op_w_in_bytes', 'counter', 'Client data written', ({ load }) => load.writtenBytes],
 ];
 
-export function writeOsds(page: PageWriter, cluster: CephCluster): void {
+export function writeOsds(writer: MetricsWriter, cluster: CephCluster): void {
   const loads = osdLoadsOf(osds, cluster.state);
   const osdsWithLoad = osds.map((osd, index) => ({ ...osd, load: loads[index] as OsdLoad }));
-  writeOsdMap(page, cluster);
+  writeOsdMap(writer, cluster);
   // The manager drops the statistics of dead OSDs. `osd_up` and `osd_in` come from the monitors and remain.
   const osdsUp = osdsWithLoad.filter((osd) => cluster.isUp(osd));
   const { slowOps } = cluster.state.faults;
-  page.family(
+  writer.family(
     'daemon_health_metrics',
     'gauge',
     'Health metrics for Ceph daemons',
@@ -39,29 +39,29 @@ export function writeOsds(page: PageWriter, cluster: CephCluster): void {
   );
   for (const [name, type, help, value] of families) {
     const lines = osdsUp.map((osd): Line => [labelsOf(osd), value(osd)]);
-    page.family(name, type, help, lines);
+    writer.family(name, type, help, lines);
   }
   const average = (name: string, help: string, value: (load: OsdLoad) => readonly [sum: number, count: number]) => {
     const lines = osdsUp.map((osd) => [labelsOf(osd), ...value(osd.load)] as const);
-    page.average(name, help, lines);
+    writer.average(name, help, lines);
   };
   average('osd_op_r_latency', 'Latency of read operation', ({ reads, readSeconds }) => [readSeconds, reads]);
   average('osd_op_w_latency', 'Latency of write operation', ({ writeSeconds, writes }) => [writeSeconds, writes]);
   average('bluestore_commit_lat', 'Average commit latency', ({ commitSeconds, writes }) => [commitSeconds, writes]);
   const usedBytes = sumOf(osdsWithLoad, ({ load }) => load.usedBytes);
-  page.value(
+  writer.value(
     'cluster_total_bytes',
     'gauge',
     'DF total_bytes',
     sumOf(osds, ({ sizeBytes }) => sizeBytes),
   );
-  page.value('cluster_total_used_bytes', 'gauge', 'DF total_used_bytes', usedBytes);
-  page.value('cluster_total_used_raw_bytes', 'gauge', 'DF total_used_raw_bytes', usedBytes);
+  writer.value('cluster_total_used_bytes', 'gauge', 'DF total_used_bytes', usedBytes);
+  writer.value('cluster_total_used_raw_bytes', 'gauge', 'DF total_used_raw_bytes', usedBytes);
 }
 
 const labelsOf = ({ id }: DemoOsd) => ({ ceph_daemon: `osd.${id}` });
 
-function writeOsdMap(page: PageWriter, cluster: CephCluster): void {
+function writeOsdMap(writer: MetricsWriter, cluster: CephCluster): void {
   const metadata = osds.map((osd): Line => {
     const address = members.find(({ name }) => name === osd.member)?.address ?? '';
     const labels = {
@@ -77,11 +77,11 @@ function writeOsdMap(page: PageWriter, cluster: CephCluster): void {
     };
     return [labels, 1];
   });
-  page.family('osd_metadata', 'untyped', 'OSD Metadata', metadata);
+  writer.family('osd_metadata', 'untyped', 'OSD Metadata', metadata);
   const linesOf = (value: (osd: DemoOsd) => number) => osds.map((osd): Line => [labelsOf(osd), value(osd)]);
   const up = linesOf((osd) => (cluster.isUp(osd) ? 1 : 0));
   const allOnes = linesOf(() => 1);
-  page.family('osd_up', 'untyped', 'OSD status up', up);
-  page.family('osd_in', 'untyped', 'OSD status in', allOnes);
-  page.family('osd_weight', 'untyped', 'OSD status weight', allOnes);
+  writer.family('osd_up', 'untyped', 'OSD status up', up);
+  writer.family('osd_in', 'untyped', 'OSD status in', allOnes);
+  writer.family('osd_weight', 'untyped', 'OSD status weight', allOnes);
 }

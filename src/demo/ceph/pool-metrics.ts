@@ -2,8 +2,8 @@ import { members, osds } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { sumOf } from '../sum.ts';
 import type { CephCluster } from './cluster.ts';
+import type { Line, MetricsWriter } from './metrics-writer.ts';
 import { CEPHFS_BYTES, COPIES, classUsedBytes, osdLoadsOf } from './osd-load.ts';
-import type { Line, PageWriter } from './page.ts';
 
 interface DemoPool {
   readonly id: number;
@@ -57,7 +57,7 @@ const pools: readonly DemoPool[] = [
 const FULL_RATIO = 0.95;
 const OBJECT_BYTES = 4 * 2 ** 20;
 
-export function writePools(page: PageWriter, cluster: CephCluster): void {
+export function writePools(writer: MetricsWriter, cluster: CephCluster): void {
   const { state } = cluster;
   const poolStates = pools.map((pool) => ({
     ...pool,
@@ -67,12 +67,12 @@ export function writePools(page: PageWriter, cluster: CephCluster): void {
   }));
   const write = (type: 'counter' | 'gauge', name: string, value: (pool: PoolState) => number) => {
     const lines = poolStates.map((pool): Line => [pool.labels, value(pool)]);
-    page.family(`pool_${name}`, type, `DF pool ${name}`, lines);
+    writer.family(`pool_${name}`, type, `DF pool ${name}`, lines);
   };
   const gauge = (name: string, value: (pool: PoolState) => number) => write('gauge', name, value);
   const counter = (name: string, value: (pool: PoolState) => number) => write('counter', name, value);
   const metadata = { type: 'replicated', description: `replica:${COPIES}`, compression_mode: 'none' };
-  page.family(
+  writer.family(
     'pool_metadata',
     'untyped',
     'POOL Metadata',
@@ -85,7 +85,7 @@ export function writePools(page: PageWriter, cluster: CephCluster): void {
   gauge('percent_used', ({ available, stored }) => stored / (stored + available));
   gauge('objects', ({ stored }) => Math.ceil(stored / OBJECT_BYTES));
   gauge('quota_bytes', ({ name, stored }) => {
-    const usedRatio = state.faults.usedQuotas.get(name);
+    const usedRatio = state.faults.quotaRatios.get(name);
     return usedRatio === undefined ? 0 : Math.floor(stored / usedRatio);
   });
   gauge('quota_objects', () => 0);
@@ -94,7 +94,7 @@ export function writePools(page: PageWriter, cluster: CephCluster): void {
   counter('rd_bytes', ({ readBytes }) => readBytes);
   counter('wr_bytes', ({ writtenBytes }) => writtenBytes);
   for (const unit of ['bytes', 'objects', 'keys']) gauge(`recovering_${unit}_per_sec`, () => 0);
-  writePgs(page, poolStates, state);
+  writePgs(writer, poolStates, state);
 }
 
 const DAY_MS = 86_400_000;
@@ -149,10 +149,10 @@ type PoolState = DemoPool &
   ReturnType<typeof statisticsOf> &
   ReturnType<typeof missingCopiesOf> & { readonly labels: Line[0] };
 
-function writePgs(page: PageWriter, poolStates: readonly PoolState[], { faults }: RackState): void {
+function writePgs(writer: MetricsWriter, poolStates: readonly PoolState[], { faults }: RackState): void {
   const write = (name: string, help: string, count: (pool: PoolState) => number) => {
     const lines = poolStates.map((pool): Line => [pool.labels, count(pool)]);
-    page.family(`pg_${name}`, 'gauge', help, lines);
+    writer.family(`pg_${name}`, 'gauge', help, lines);
   };
   const pgStates: Readonly<Record<string, (pool: PoolState) => number>> = {
     active: ({ inactivePgs, pgs }) => pgs - inactivePgs,
@@ -169,9 +169,9 @@ function writePgs(page: PageWriter, poolStates: readonly PoolState[], { faults }
     Math.floor(Math.ceil(stored / OBJECT_BYTES) * missingCopies),
   );
   const unfoundObjects = sumOf([...faults.unfoundObjects.values()], (count) => count);
-  page.value('num_objects_degraded', 'gauge', 'Number of degraded objects', degradedObjects);
-  page.value('num_objects_misplaced', 'gauge', 'Number of misplaced objects', 0);
-  page.value('num_objects_unfound', 'gauge', 'Number of unfound objects', unfoundObjects);
+  writer.value('num_objects_degraded', 'gauge', 'Number of degraded objects', degradedObjects);
+  writer.value('num_objects_misplaced', 'gauge', 'Number of misplaced objects', 0);
+  writer.value('num_objects_unfound', 'gauge', 'Number of unfound objects', unfoundObjects);
 }
 
 const unusedPgStates = 'peering down remapped recovering backfilling incomplete stale unknown scrubbing deep'.split(

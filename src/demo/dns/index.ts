@@ -13,7 +13,7 @@ const NXDOMAIN = 3;
 
 const dnsInstances = instances.filter(({ name }) => /^dns\d$/.test(name));
 
-/** The instances dns1 to dns3 with their own addresses and the anycast address, like NSD and unbound. */
+/** Answers queries like NSD and unbound in dns1 to dns3: on one port per instance, and on one for anycast. */
 export async function startDns(state: RackState): Promise<DemoPart> {
   const anycast = await startServer((datagram) => answerAnycast(state, datagram));
   const unicast = await Promise.all(
@@ -31,7 +31,7 @@ export async function startDns(state: RackState): Promise<DemoPart> {
   };
 }
 
-/** Responds on one port by UDP and TCP. */
+/** Listens on the same port for UDP and TCP. */
 async function startServer(reply: (datagram: Buffer) => Buffer | undefined): Promise<RunningServer> {
   const tcpServer = createServer((connection) => {
     connection.on('error', () => undefined);

@@ -49,6 +49,6 @@ export function soaData(serial: number): Buffer {
   return Buffer.concat([server, server, times]);
 }
 
-/** Numbers of 16 bits. */
+/** Encodes 16-bit numbers in network byte order. */
 const packWords = (...values: readonly number[]): Buffer =>
   Buffer.from(values.flatMap((value) => [value >> 8, value & 0xff]));

@@ -101,7 +101,7 @@ function describeVrrp(model: RoutingModel, router: DemoRouter): object[] {
   ];
 }
 
-/** Sessions with the providers. A peer that is shut down has none. */
+/** BFD sessions with the providers. A peer that is shut down has no session. */
 function bfdPeers(model: RoutingModel, router: DemoRouter) {
   return model
     .peersOf(router)

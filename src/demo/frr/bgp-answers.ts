@@ -43,7 +43,7 @@ function summarizePeer(peer: DemoPeer, received: number, sent: number, now: numb
     tableVersion: 0,
     outq: 0,
     inq: 0,
-    peerUptimeMsec: roundToSeconds(now - peer.since),
+    peerUptimeMsec: floorToSeconds(now - peer.since),
     pfxRcd: peer.established ? received : 0,
     pfxSnt: peer.established ? sent : 0,
     state: peer.idle ? `Idle (${peer.idle})` : stateOf(peer),
@@ -57,7 +57,7 @@ function summarizePeer(peer: DemoPeer, received: number, sent: number, now: numb
 
 const stateOf = ({ established, idle }: DemoPeer): string => (established ? 'Established' : idle ? 'Idle' : 'Active');
 
-const roundToSeconds = (ms: number): number => Math.max(0, Math.floor(ms / 1000) * 1000);
+const floorToSeconds = (ms: number): number => Math.max(0, Math.floor(ms / 1000) * 1000);
 
 const countKeepalives = ({ since }: DemoPeer, now: number): number =>
   Math.floor(Math.max(0, now - since) / KEEPALIVE_MS);
@@ -74,7 +74,7 @@ export function describeNeighbor(model: RoutingModel, router: DemoRouter, name: 
   const countPaths = (family: Family) => paths.filter((path) => path.family === family).length;
   const session = {
     remoteRouterId: '192.0.2.1',
-    bgpTimerUpMsec: roundToSeconds(now - peer.since),
+    bgpTimerUpMsec: floorToSeconds(now - peer.since),
     bgpTimerHoldTimeMsecs: 9000,
     neighborCapabilities: { multiprotocolExtensions: byFamily(() => ({ advertisedAndReceived: true })) },
     hostLocal: peer.address.includes(':') ? '2001:db8:17::2' : `172.17.0.${2 + router.index}`,

@@ -4,10 +4,9 @@ import { delay } from '../../engine/clock.ts';
 import { answer } from './answers.ts';
 import { type DemoRouter, type RoutingModel, routers } from './model.ts';
 
-/** Start time of vtysh. */
+/** Time that vtysh needs to start. */
 const VTYSH_MS = 40;
 
-/** A run of vtysh. */
 interface Run {
   readonly stdout: string;
   readonly exitCode: number;

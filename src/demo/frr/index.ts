@@ -10,7 +10,7 @@ import { answer, daemonNames, daemonOf } from './answers.ts';
 import { createExecApi } from './exec-server.ts';
 import { type DemoRouter, RoutingModel, routers } from './model.ts';
 
-/** Starts the three routers: the first two with their sockets, the third as an LXD instance in which vtysh runs. */
+/** Starts the three routers. The first two have vty sockets; the third is read by running vtysh through LXD. */
 export async function startFrr(state: RackState): Promise<DemoPart> {
   const model = new RoutingModel(state);
   const folder = await mkdtemp(join(tmpdir(), 'rackwatch-frr-'));

@@ -19,7 +19,7 @@ export interface DemoPeer {
   readonly established: boolean;
   /** Why a peer is `Idle`: shut down, or over its prefix limit. */
   readonly idle: 'Admin' | 'PfxCt' | undefined;
-  /** Lost sessions since the start of the router. */
+  /** Number of times that the session was lost since the router started. */
   readonly dropped: number;
   /** Time of the last change, in milliseconds since the epoch. */
   readonly since: number;
@@ -71,10 +71,10 @@ export class RoutingModel {
     return this.state.placementOf(router.instance).since;
   }
 
-  /** Whether the router has the virtual addresses: the first running router has them. */
+  /** Whether the router is VRRP master. Without a fault, only the first running router is master. */
   isMaster(router: DemoRouter): boolean {
     return (
-      routers.find((other) => this.isRunning(other)) === router || this.state.faults.greedyRouters.has(router.name)
+      routers.find((other) => this.isRunning(other)) === router || this.state.faults.extraVrrpMasters.has(router.name)
     );
   }
 
@@ -83,7 +83,7 @@ export class RoutingModel {
   }
 
   hasDaemon(router: DemoRouter, daemon: string): boolean {
-    return !this.state.faults.goneDaemons.has(`${router.name}/${daemon}`);
+    return !this.state.faults.disabledDaemons.has(`${router.name}/${daemon}`);
   }
 
   peersOf(router: DemoRouter): DemoPeer[] {
@@ -150,9 +150,9 @@ export class RoutingModel {
     const { faults, sessionOutages } = this.state;
     const outages = sessionOutages.spansOf(address).filter(({ from }) => from >= startedAt);
     const hasOutage = sessionOutages.isActive(address);
-    const idle: DemoPeer['idle'] = faults.shutPeers.has(address)
+    const idle: DemoPeer['idle'] = faults.shutdownPeers.has(address)
       ? 'Admin'
-      : faults.limitedPeers.has(address)
+      : faults.peersOverLimit.has(address)
         ? 'PfxCt'
         : undefined;
     const established = isPeerUp && !idle && !faults.downPeers.has(address) && !hasOutage;
@@ -164,7 +164,7 @@ export class RoutingModel {
     };
   }
 
-  /** All paths of the table: default routes from the providers, the others from the hosts, as LXD announces them. */
+  /** All paths in the BGP table: default routes from the providers, and the routes that LXD announces on the hosts. */
   pathsOf(router: DemoRouter): DemoPath[] {
     const established = new Map(this.#announcersOf(router).map((peer) => [peer.address, peer.established]));
     return [...defaultRoutes, ...this.#announcedPaths()].filter(

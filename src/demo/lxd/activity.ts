@@ -42,7 +42,7 @@ const describeWarning = (
 
 const HEARTBEAT_MS = 10_000;
 
-/** Reported by the leader for each heartbeat without a response; resolved when the member returns. */
+/** The warning that the leader raises for each missed heartbeat. It is resolved when the member returns. */
 function describeOutage(member: string, { from, to }: Span, address: string, state: RackState) {
   const missedHeartbeats = Math.floor(((to ?? state.clock.now()) - from) / HEARTBEAT_MS);
   const reporter = members.find(({ name }) => name !== member && state.isReachable(name))?.name;
@@ -62,7 +62,7 @@ function describeOutage(member: string, { from, to }: Span, address: string, sta
 const BACKUP_INTERVAL_MS = 600_000;
 const BACKUP_DURATION_MS = 90_000;
 
-/** `GET /1.0/operations?recursion=1`: by status; a status without operations has no key. */
+/** `GET /1.0/operations?recursion=1`: operations grouped by status. Empty groups are omitted. */
 export function listOperations(request: Pick<ApiRequest, 'query' | 'state'>) {
   const { state } = request;
   const running = [...maintenanceOperations(state), ...backupOperations(state), ...stuckOperations(state)]
@@ -77,7 +77,7 @@ export const maintenanceOperations = (state: RackState) =>
     member,
     operation: describeOperation(
       maintenanceKinds[kind],
-      // The leader heals, because the member is dead.
+      // A healing operation runs on the leader, because the member is dead.
       kind === 'heal' ? leaderOf(state) : member,
       from,
       kind === 'heal' ? {} : { cluster_members: [`/1.0/cluster/members/${member}`] },

@@ -13,13 +13,13 @@ function identityOf(name: string, isExpiring: boolean): Identity {
   return identity;
 }
 
-/** Reported instead of the cluster certificate when that is about to expire. TLS keeps using the valid one. */
+/** The certificate that the API reports to simulate an expiring cluster certificate. TLS keeps the original one. */
 export const expiringClusterCertificate = (): string => identityOf('cluster', true).certificate;
 
 /** `GET /1.0/certificates?recursion=1` */
 export const listCertificates = ({ state }: ApiRequest) =>
   ['rackwatch', 'deploy'].map((name) => {
-    const { certificate, fingerprint } = identityOf(name, state.faults.endingCertificates.has(name));
+    const { certificate, fingerprint } = identityOf(name, state.faults.expiringCertificates.has(name));
     const isRestricted = name === 'deploy';
     const projects = isRestricted ? ['web'] : [];
     return { name, type: 'client', restricted: isRestricted, projects, certificate, fingerprint };

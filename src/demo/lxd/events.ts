@@ -12,7 +12,7 @@ import { acceptWebSocket } from './websocket.ts';
 type MemberOperation = ReturnType<typeof maintenanceOperations>[number];
 
 interface Client {
-  /** Member to which it is connected. */
+  /** Member to which the client is connected. */
   readonly member: string;
   readonly socket: Duplex;
   readonly send: (text: string) => void;
@@ -27,20 +27,20 @@ const memberActions: Readonly<Record<string, string>> = {
   'Restoring cluster member': 'cluster-member-restored',
 };
 
-/** Faults without an operation. Real ones develop slowly, or are caused by a command for which LXD sends an event. */
+/** A change of these faults sends `config-updated`. In real LXD, they develop slowly or follow an event. */
 const serverFaults = [
-  'clocks',
+  'clockOffsets',
   'deletedPeers',
-  'endingCertificates',
+  'expiringCertificates',
   'failedNetworks',
   'failedPools',
-  'hostMemory',
+  'hostMemoryRatios',
   'imageAges',
   'instanceLimits',
-  'localPools',
+  'localPoolRatios',
   'oldKernels',
 ] as const satisfies (keyof RackFaults)[];
-/** Faults of instances without an operation. */
+/** A change of these faults sends `instance-updated`. */
 const instanceFaults = ['failedSnapshots', 'fullDisks', 'silentAgents'] as const satisfies (keyof RackFaults)[];
 
 /**
@@ -64,7 +64,7 @@ export class EventServer {
   /** Accepts a client that has connected to the member. */
   accept(member: string, request: IncomingMessage, socket: Duplex): void {
     if (this.#clients.size === 0) {
-      // Records the current state. The events of earlier changes reach nobody.
+      // Records the current state before the client is added, so that it receives no events for earlier changes.
       this.#poll();
       this.#timer = setInterval(() => this.#poll(), POLL_MS).unref();
     }

@@ -1,4 +1,4 @@
-/** Name, type and help of the families of LXD 5.21, in its order. Some types are wrong, like those of LXD. */
+/** The metric families of LXD 5.21 in the order of its output. Types that are wrong in LXD are also wrong here. */
 export const families: readonly (readonly [name: string, type: 'counter' | 'gauge', help: string])[] = [
   ['lxd_api_requests_completed_total', 'counter', 'The total number of completed API requests.'],
   ['lxd_api_requests_ongoing', 'gauge', 'The number of API requests currently being handled.'],

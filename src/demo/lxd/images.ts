@@ -9,7 +9,7 @@ interface DemoImage {
   readonly release: string;
   readonly type: 'container' | 'virtual-machine';
   readonly sizeBytes: number;
-  /** Alias on the image server. An image without one was created here and is not updated. */
+  /** Alias on the image server. An image without an alias was created locally and is not updated. */
   readonly alias?: string;
 }
 

@@ -3,8 +3,8 @@ import type { DemoInstance } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { fractionOf } from '../wave.ts';
 
-/** Name of the host interface of the network card. */
-export const hostNameOf = ({ kind, mac }: DemoInstance): string =>
+/** Name of the host-side interface of the instance's NIC. */
+export const hostInterfaceOf = ({ kind, mac }: DemoInstance): string =>
   `${kind === 'container' ? 'veth' : 'tap'}${mac.replaceAll(':', '').slice(4)}`;
 
 const stoppedState = {
@@ -57,7 +57,7 @@ function eth0(instance: DemoInstance, { receivedBytes, receivedPackets, sentByte
       ...noErrors,
     },
     hwaddr: instance.mac,
-    host_name: hostNameOf(instance),
+    host_name: hostInterfaceOf(instance),
     mtu: 1442,
     state: 'up',
     type: 'broadcast',

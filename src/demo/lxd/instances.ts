@@ -3,7 +3,7 @@ import type { Placement } from '../placements.ts';
 import { type DemoInstance, instances } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { fractionOf } from '../wave.ts';
-import { hostNameOf, instanceState } from './instance-state.ts';
+import { hostInterfaceOf, instanceState } from './instance-state.ts';
 import { allProjects } from './projects.ts';
 import { ApiError, type ApiRequest, formatTime, isForAllProjects, projectOf, urlOf } from './request.ts';
 import { poolOf } from './storage.ts';
@@ -98,9 +98,9 @@ function configOf(instance: DemoInstance, { origin, running }: Placement): Recor
   const { cpus, kind, memoryBytes, pinned, stopped, uuid } = instance;
   const gib = memoryBytes / 2 ** 30;
   // Evacuations stop pinned instances, which LXD starts again afterwards.
-  const isLastPowerOn = running || (pinned && !stopped);
+  const wasRunning = running || (pinned && !stopped);
   return {
-    // Instances of the project `games` have no setting. By default, they start with their host if they ran before.
+    // The project `games` does not set boot.autostart. Its instances start with their host if they ran before.
     ...(instance.project === 'games' ? {} : { 'boot.autostart': String(!stopped) }),
     ...(pinned ? { 'cluster.evacuate': 'stop' } : {}),
     'image.architecture': 'amd64',
@@ -113,11 +113,11 @@ function configOf(instance: DemoInstance, { origin, running }: Placement): Recor
     'limits.memory': gib % 2 === 0 ? `${gib}GiB` : `${gib * 1024}MiB`,
     'volatile.base_image': BASE_IMAGE,
     'volatile.cloud-init.instance-id': uuid,
-    'volatile.eth0.host_name': hostNameOf(instance),
+    'volatile.eth0.host_name': hostInterfaceOf(instance),
     'volatile.eth0.hwaddr': instance.mac,
     ...(instance.project === 'db' ? { 'snapshots.schedule': snapshotSchedule } : {}),
     ...(origin ? { 'volatile.evacuate.origin': origin } : {}),
-    'volatile.last_state.power': isLastPowerOn ? 'RUNNING' : 'STOPPED',
+    'volatile.last_state.power': wasRunning ? 'RUNNING' : 'STOPPED',
     'volatile.uuid': uuid,
     'volatile.uuid.generation': uuid,
   };
@@ -158,7 +158,7 @@ function snapshotsOf(instance: DemoInstance, state: RackState) {
   }));
 }
 
-/** `GET /1.0/instances/NAME/files?path=PATH`: only the directory by which routers are discovered. */
+/** `GET /1.0/instances/NAME/files?path=PATH`: only /etc/frr, which rackwatch lists to discover routers. */
 export function listFiles(request: ApiRequest): readonly string[] {
   const isRouter = /^frr\d$/.test(findInstance(request).name);
   if (request.query.get('path') !== '/etc/frr' || !isRouter) throw new ApiError(404, 'Not Found');

@@ -63,7 +63,7 @@ const describeBridge = (member: string, link: HostLink) => ({
 
 const indexOf = (member: string): number => members.findIndex(({ name }) => name === member);
 
-/** The devices of the switch bond have the same address, and so do the ports of each mesh bond. */
+/** The devices of the switch bond have the same MAC address, and so do the ports of each mesh bond. */
 export function hardwareAddress(member: string, device: string): string {
   const card = device.startsWith('bond-mesh') || device.startsWith('enp') ? Number(device.at(-1)) % 2 : 2;
   return `0c:c4:7a:5e:${(0x10 + indexOf(member)).toString(16)}:${(0xa0 + card).toString(16)}`;

@@ -13,7 +13,7 @@ const FORGED_DEVICE = 'eth1"} 0\nrackwatch_member_maintenance{member="abydos';
 
 /**
  * `GET /1.0/metrics`: the running instances of one member and its daemon. As in LXD, labels are sorted and not escaped,
- * there is no label for the member, the page of an unknown project is empty, and the last line is `# EOF`.
+ * there is no label for the member, an unknown project has no metrics, and the last line is `# EOF`.
  */
 export function renderMetrics(request: Omit<ApiRequest, 'path'>): string {
   const { member, query, state } = request;
@@ -27,7 +27,7 @@ export function renderMetrics(request: Omit<ApiRequest, 'path'>): string {
   );
   for (const instance of localInstances)
     if (state.isRunning(instance)) addInstance(addSample, instance, loadOf(instance, state));
-  for (const instance of localInstances.filter(({ key }) => state.faults.forgers.has(key)))
+  for (const instance of localInstances.filter(({ key }) => state.faults.forgingInstances.has(key)))
     addSample('lxd_network_receive_errs_total', formatLabels({ device: FORGED_DEVICE, ...labelsOf(instance) }), 1);
   addCounts(addSample, localInstances);
   if (!project) addDaemon(addSample, request);
@@ -35,8 +35,8 @@ export function renderMetrics(request: Omit<ApiRequest, 'path'>): string {
     const familySamples = samples.get(name) as string[];
     return familySamples.length === 0 ? [] : [`# HELP ${name} ${help}`, `# TYPE ${name} ${type}`, ...familySamples];
   });
-  const page = [...lines, '# EOF', ''].join('\n');
-  return state.server === 'incus' ? page.replaceAll(/^(# (?:HELP|TYPE) )?lxd_/gm, '$1incus_') : page;
+  const text = [...lines, '# EOF', ''].join('\n');
+  return state.server === 'incus' ? text.replaceAll(/^(# (?:HELP|TYPE) )?lxd_/gm, '$1incus_') : text;
 }
 
 const labelsOf = ({ kind, name, project }: DemoInstance) => ({ name, project, type: kind });
@@ -63,7 +63,7 @@ function addInstance(addSample: AddSample, instance: DemoInstance, load: Instanc
   addSample('lxd_procs_total', labels, load.processes);
 }
 
-/** On cgroup v2 a container has the sum of all CPUs as `cpu="0"`; the agent of a virtual machine reports each CPU. */
+/** On cgroup v2 a container reports the sum of all CPUs as `cpu="0"`; a virtual machine reports each CPU. */
 function addCpu(addSample: AddSample, instance: DemoInstance, cpuSeconds: number): void {
   const isContainer = instance.kind === 'container';
   const cpus = isContainer ? 1 : instance.cpus;
@@ -126,7 +126,6 @@ function addNetwork(addSample: AddSample, instance: DemoInstance, load: Instance
   }
 }
 
-/** Counts of instances by project and type. */
 function addCounts(addSample: AddSample, localInstances: readonly DemoInstance[]): void {
   for (const project of new Set(localInstances.map((instance) => instance.project)))
     for (const type of ['container', 'virtual-machine']) {
@@ -166,7 +165,7 @@ function formatLabels(labels: Readonly<Record<string, string>>): string {
   return `{${names.map((name) => `${name}="${labels[name]}"`).join(',')}}`;
 }
 
-/** Formats like `%g` of Go: from a million and below 0.0001 with an exponent of at least two digits. */
+/** Formats like `%g` in Go: values from 1e6 up and below 1e-4 have an exponent of at least two digits. */
 export function formatValue(value: number): string {
   const magnitude = Math.abs(value);
   if (magnitude === 0 || (magnitude >= 1e-4 && magnitude < 1e6)) return String(value);

@@ -71,7 +71,7 @@ const hostDevices = [{ name: 'lo', kind: 'loopback' }, ...hostLinks].map(({ kind
   locations: null,
 }));
 
-/** `GET /1.0/networks/NAME/state`: of a network or a host interface. */
+/** `GET /1.0/networks/NAME/state`, where NAME is a network or a host interface. */
 export function showNetworkState(request: ApiRequest) {
   const { member, state } = request;
   const [name] = request.path;

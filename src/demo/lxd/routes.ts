@@ -40,7 +40,7 @@ const routes: Readonly<Record<string, Handler>> = {
   '/1.0/warnings': listWarnings,
 };
 
-/** All patterns, for the test that compares them with recorded responses. */
+/** Exported for the test that compares each route with a recorded response. */
 export const routePatterns: readonly string[] = Object.keys(routes);
 
 /** Returns the metadata of the response. @throws ApiError */

@@ -82,7 +82,7 @@ export function showServer({ addresses, certificate, fingerprint, member, state 
     client_certificate: true,
     environment: {
       addresses: [address],
-      certificate: state.faults.endingCertificates.has('cluster') ? expiringClusterCertificate() : certificate,
+      certificate: state.faults.expiringCertificates.has('cluster') ? expiringClusterCertificate() : certificate,
       certificate_fingerprint: fingerprint,
       ...platform,
       ...(state.server === 'incus' ? { server: 'incus', server_version: '7.0.2' } : {}),
@@ -130,7 +130,7 @@ export const listClusterMembers = (request: ApiRequest) => {
 
 const OFFLINE_AFTER_MS = 20_000;
 
-/** An evacuated member keeps that status when it dies; a dead member counts as online for 20 s. */
+/** An evacuated member stays `Evacuated` when it dies. Any other member stays `Online` for 20 s after it dies. */
 function memberStatus(name: string, { state }: ApiRequest): { status: string; message: string } {
   const maintenance = state.maintenance.find(({ member }) => member === name);
   const message = 'Unavailable due to maintenance';

@@ -41,14 +41,13 @@ export function createMemberServer(options: MemberOptions): Server {
   server.on('upgrade', (request, socket) => subscribe(options, request, socket));
   // Like LXD, it keeps idle connections open and announces no timeout.
   server.keepAliveTimeout = 0;
-  // A member without power resets connections. The port stays reserved for its return.
+  // An unreachable member resets connections. It keeps listening, so that it returns on the same port.
   server.on('connection', (socket) => {
     if (!options.state.isReachable(options.member)) socket.destroy();
   });
   return server;
 }
 
-/** Handles a subscription to the event stream. */
 function subscribe({ events, member, state, trusted }: MemberOptions, request: IncomingMessage, socket: Duplex): void {
   const { pathname } = new URL(request.url ?? '/', 'https://lxd');
   if (!state.isReachable(member)) socket.destroy();
@@ -65,7 +64,7 @@ function rawErrorResponse(status: number, message: string): string {
 
 async function respond(options: MemberOptions, request: IncomingMessage, response: ServerResponse): Promise<void> {
   const { addresses, identity, state } = options;
-  const clockOffsetMs = state.faults.clocks.get(options.member);
+  const clockOffsetMs = state.faults.clockOffsets.get(options.member);
   if (clockOffsetMs !== undefined) response.setHeader('Date', new Date(Date.now() + clockOffsetMs).toUTCString());
   const url = new URL(request.url ?? '/', 'https://lxd');
   if (!isTrusted(request, options.trusted)) {
@@ -84,7 +83,7 @@ async function respond(options: MemberOptions, request: IncomingMessage, respons
 
 let lastTurn: Promise<void> = Promise.resolve();
 
-/** One response per turn of the event loop, so that a hundred members still accept connections under load. */
+/** Allows one response per turn of the event loop, so that a hundred members still accept connections under load. */
 function waitForTurn(): Promise<void> {
   lastTurn = lastTurn.then(() => setImmediate());
   return lastTurn;

@@ -67,11 +67,11 @@ const LOCAL_POOL_BYTES = 200e9;
 export function resourcesOfPool(name: string, member: string, state: RackState) {
   if (name === 'local') {
     const growth = (state.clock.now() - state.bootedAt(member)) * 0.05;
-    const initialRatio = state.faults.localPools.get(member) ?? 0.1 + 0.2 * fractionOf(`${member}/local`);
+    const initialRatio = state.faults.localPoolRatios.get(member) ?? 0.1 + 0.2 * fractionOf(`${member}/local`);
     const used = Math.min(LOCAL_POOL_BYTES, Math.floor(LOCAL_POOL_BYTES * initialRatio + growth));
     return { space: { used, total: LOCAL_POOL_BYTES }, inodes: { used: 0, total: 0 } };
   }
-  // Everything has three copies. The free space of a pool is that of its device class.
+  // Ceph stores three copies. The free space of a pool is that of its device class.
   const deviceClass = name === 'ssd' ? 'ssd' : 'hdd';
   const osdsOfClass = osds.filter((osd) => osd.deviceClass === deviceClass);
   const total = Math.floor((sumOf(osdsOfClass, ({ sizeBytes }) => sizeBytes) / 3) * 0.95);

@@ -12,7 +12,7 @@ const PONG = 0x8a;
 const HEADER_BYTES = 6;
 
 /**
- * A WebSocket on which the server sends text, and the client only control frames.
+ * Accepts a WebSocket on which the server sends text, and the client sends only control frames.
  * @returns a function that sends text
  */
 export function acceptWebSocket(request: IncomingMessage, socket: Duplex): (text: string) => void {
@@ -32,7 +32,7 @@ function answerFrames(bytes: Buffer, socket: Duplex): Buffer {
   let offset = 0;
   while (bytes.length - offset >= HEADER_BYTES) {
     const length = (bytes[offset + 1] ?? 0) & 0x7f;
-    // Control frames are not longer, and no data frames are expected.
+    // Control frames have at most 125 bytes, and no data frames are expected.
     if (length > 125) {
       socket.destroy();
       return Buffer.alloc(0);

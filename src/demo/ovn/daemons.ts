@@ -34,7 +34,7 @@ export async function startDaemons(state: RackState) {
     }),
   );
   let northdStartedAt = 0;
-  /** A new process creates its socket again; clients see its creation time. */
+  /** A restarted ovn-northd recreates its socket, so clients read the start time from the socket file. */
   const restartNorthd = () => {
     northdStartedAt = state.clock.now();
     utimesSync(northd, northdStartedAt / 1000, northdStartedAt / 1000);
@@ -69,12 +69,12 @@ const MAX_CONNECTIONS = 3_000_000;
 const DATAPATH = 'netdev@ovs-netdev';
 
 function vswitchdAnswers({ clock, faults }: RackState, member: string): Answers {
-  const isCrowded = faults.crowdedDatapaths.has(member);
+  const isNearlyFull = faults.fullConntrackTables.has(member);
   const seconds = Math.floor(clock.now() / 1000) % 1e9;
   return {
     'upcall/show': `${DATAPATH}:\n  flows         : (current 412) (avg 398) (max 960) (limit 200000)\n`,
     'dpctl/show': `${DATAPATH}:\n  lookups: hit:${seconds * 1100} missed:${seconds * 3} lost:0\n  flows: 412\n`,
-    'dpctl/ct-get-nconns': String(isCrowded ? 0.96 * MAX_CONNECTIONS : 6200),
+    'dpctl/ct-get-nconns': String(isNearlyFull ? 0.96 * MAX_CONNECTIONS : 6200),
     'dpctl/ct-get-maxconns': String(MAX_CONNECTIONS),
   };
 }

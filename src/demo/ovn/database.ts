@@ -53,7 +53,7 @@ export class DemoDatabase {
     return this.#leader;
   }
 
-  /** Updates the contents. A change is a transaction. */
+  /** Reads the contents again, and records a transaction if they have changed. */
   refresh(): void {
     const contents = this.#read();
     const json = JSON.stringify(contents);
@@ -65,7 +65,7 @@ export class DemoDatabase {
     this.#transaction = uuidOf(this.name, ++this.index);
   }
 
-  /** The response to `monitor_cond_since`: the changes since the transaction, or everything if it is unknown. */
+  /** The response to `monitor_cond_since`: the changes since the transaction, or all rows for an unknown one. */
   since(transaction: string, requests: Requests): readonly [found: boolean, last: string, updates: object] {
     if (transaction === this.#transaction) return [true, transaction, {}];
     const earlier = this.#history.find(({ id }) => id === transaction);

@@ -22,7 +22,7 @@ export async function startOvn(state: RackState): Promise<DemoPart> {
   const databases = new Set<DemoDatabase>();
   const ovsdbServers: DemoOvsdbServer[] = [];
   const listeners: RunningServer[] = [];
-  /** Returns the address. */
+  /** Starts a database server and returns its address. */
   const start = async (member: string, database: DemoDatabase) => {
     const server = new DemoOvsdbServer(member, state, database);
     const listener = await listen(server.listener);

@@ -6,10 +6,10 @@ import type { Contents, Row, Rows } from './values.ts';
 
 type AddRow = (table: string, uuid: string, row: Row) => void;
 
-/** Projects that use the LXD ACL 1. One port group has its rules for all of them. */
+/** Projects that use the LXD ACL with id 1. The port group `lxd_acl1` holds its rules for all of them. */
 const ACL_PROJECTS = ['web', 'db', 'infra'];
 const ACL_ACTIONS = ['allow-related', 'allow-related', 'drop', 'reject'];
-/** ACLs that LXD adds to every switch. */
+/** Actions of the ACLs that LXD adds to every switch. */
 const SWITCH_ACTIONS = Array.from({ length: 7 }, () => 'allow');
 
 const createUuids = (table: string, count: number, name: string): readonly string[] =>
@@ -19,7 +19,7 @@ const instancesOf = ({ name }: DemoNetwork) => instances.filter(({ network }) =>
 const listenersOf = ({ name }: DemoNetwork) =>
   [...forwards, ...loadBalancers].filter(({ network }) => network === name);
 
-/** Rows that LXD writes for the networks and that do not change (lxd/network/driver_ovn.go). */
+/** The constant rows that LXD writes for the networks (lxd/network/driver_ovn.go). */
 const networkTables = buildNetworkTables();
 
 export function northboundContents(state: RackState, progress: ProgressClock): Contents {
@@ -34,13 +34,13 @@ export function northboundContents(state: RackState, progress: ProgressClock): C
     hv_cfg_timestamp: slowest?.at,
     options: { northd_internal_version: '23.03.1-20.27.0-70.6' },
   };
-  const switches = { ...networkTables['Logical_Switch'], ...reservedSwitches(state) };
+  const switches = { ...networkTables['Logical_Switch'], ...exhaustedSwitches(state) };
   return { ...networkTables, Logical_Switch: switches, NB_Global: { [uuidOf('NB_Global')]: global } };
 }
 
 /** Switches of networks without free addresses. */
-function reservedSwitches({ faults }: RackState): Rows {
-  const reserved = networks.filter(({ name }) => faults.reservedNetworks.has(name));
+function exhaustedSwitches({ faults }: RackState): Rows {
+  const reserved = networks.filter(({ name }) => faults.exhaustedNetworks.has(name));
   return Object.fromEntries(
     reserved.map((network) => {
       const uuid = uuidOf('Logical_Switch', `lxd-net${network.id}-ls-int`);
@@ -77,7 +77,7 @@ function addNamedRow(addRow: AddRow, table: string, name: string, columns: Row =
   addRow(table, uuidOf(table, name), { name, ...columns });
 }
 
-/** Returns the UUIDs. */
+/** Returns the UUIDs of the new ACLs. */
 function addAcls(addRow: AddRow, owner: string, actions: readonly string[]): readonly string[] {
   const uuids = createUuids('ACL', actions.length, owner);
   for (const [index, uuid] of uuids.entries()) addRow('ACL', uuid, { action: actions[index] });

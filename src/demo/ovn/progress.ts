@@ -1,20 +1,20 @@
 import { members } from '../rack.ts';
 import type { RackState } from '../state.ts';
 
-/** Interval at which LXD writes at speed 1. Every write increments `nb_cfg`. */
+/** Interval at which LXD writes to the northbound database at speed 1. Every write increments `nb_cfg`. */
 const CHANGE_MS = 97_000;
 const FIRST_CFG = 4711;
 /** Time that northd needs for a change. */
 const NORTHD_MS = 64;
 
 export interface Progress {
-  /** Number of the configuration, `nb_cfg`. */
+  /** Sequence number of the configuration, `nb_cfg`. */
   readonly cfg: number;
-  /** Time of its last change. */
+  /** Time at which this number was reached, in milliseconds since the epoch. */
   readonly at: number;
 }
 
-/** Progress of the newest configuration, derived from the clock and the outages of members. */
+/** Tracks which `nb_cfg` the databases and each chassis have reached, from the clock, faults and outages. */
 export class ProgressClock {
   readonly #state: RackState;
   readonly #startedAt: number;

@@ -1,4 +1,4 @@
-/** Types of columns by their name in the demo. */
+/** OVSDB column types, by the short names that the tables below use. */
 const types = {
   text: 'string',
   integer: 'integer',

@@ -8,7 +8,7 @@ import { encodeValue, type Row } from './values.ts';
 
 const NO_TRANSACTION = '00000000-0000-0000-0000-000000000000';
 
-/** An ovsdb-server: the database and `_Server`, over JSON-RPC 1.0 (RFC 7047 section 4). */
+/** Simulates an ovsdb-server, which serves one database and `_Server` over JSON-RPC 1.0 (RFC 7047 section 4). */
 export class DemoOvsdbServer {
   readonly listener: Server;
   readonly #member: string;

@@ -20,7 +20,7 @@ export const southboundContents = (state: RackState, progress: ProgressClock): C
   Datapath_Binding: datapaths(),
 });
 
-/** A chassis whose daemons have died stays registered, but confirms nothing. */
+/** A chassis whose daemons have died stays registered, but its `nb_cfg` stops advancing. */
 function chassisTables(progress: ProgressClock): Contents {
   const tables: Record<'Chassis' | 'Chassis_Private' | 'Encap', Rows> = { Chassis: {}, Chassis_Private: {}, Encap: {} };
   for (const { address, name } of members) {

@@ -1,6 +1,6 @@
 import type { Shape } from './schema.ts';
 
-/** A value of the demo; undefined is the default of the column. */
+/** A column value before encoding; undefined stands for the default of the column. */
 export type Value =
   | string
   | number

@@ -2,7 +2,7 @@ import { members, osds } from '../rack.ts';
 import type { Scenario, Step } from '../scenario.ts';
 import { assign, fault, forEach, REPAIR_SECONDS, toggle } from './fault.ts';
 
-/** Their placement groups lose two of three copies. */
+/** If these OSDs are down, their placement groups lose two of three copies. */
 const hddOsdsOfTwoMembers = osds.filter(({ deviceClass, member }) => deviceClass === 'hdd' && member !== 'abydos');
 
 /** An OSD is down for two minutes, and up for two. */
@@ -57,7 +57,7 @@ export const cephScenarios: readonly Scenario[] = [
   ),
   fault(
     'scrub-errors',
-    'A scrub finds different copies in a placement group of lxd-ssd.',
+    'A scrub finds inconsistent copies in a placement group of lxd-ssd.',
     assign((state) => state.faults.inconsistentPgs, 'lxd-ssd', 1),
     'a placement group of lxd-ssd is inconsistent',
     'the placement group of lxd-ssd is repaired',
@@ -79,14 +79,14 @@ export const cephScenarios: readonly Scenario[] = [
   fault(
     'osd-fills-up',
     'An OSD of abydos is nearly full.',
-    assign((state) => state.faults.osdFill, 0, 0.87),
+    assign((state) => state.faults.osdUsedRatios, 0, 0.87),
     'osd.0 is 87 % full',
     'osd.0 is as full as the others',
   ),
   fault(
     'osd-full',
     'An OSD of orilla is full.',
-    assign((state) => state.faults.osdFill, 8, 0.955),
+    assign((state) => state.faults.osdUsedRatios, 8, 0.955),
     'osd.8 is 95.5 % full',
     'osd.8 is as full as the others',
   ),
@@ -104,7 +104,7 @@ export const cephScenarios: readonly Scenario[] = [
   fault(
     'pool-near-quota',
     'lxd-ssd has used 96 % of its quota.',
-    assign((state) => state.faults.usedQuotas, 'lxd-ssd', 0.96),
+    assign((state) => state.faults.quotaRatios, 'lxd-ssd', 0.96),
     'lxd-ssd has a quota and has used 96 % of it',
     'lxd-ssd has no quota',
   ),
@@ -120,8 +120,8 @@ export const cephScenarios: readonly Scenario[] = [
     'The command ceph osd pause stops all reads and writes.',
     forEach(
       ['pauserd', 'pausewr'],
-      ({ clock, faults }, flag) => faults.pauses.set(flag, clock.now()),
-      ({ faults }, flag) => faults.pauses.delete(flag),
+      ({ clock, faults }, flag) => faults.pauseFlags.set(flag, clock.now()),
+      ({ faults }, flag) => faults.pauseFlags.delete(flag),
     ),
     'all clients of Ceph are paused',
     'the clients of Ceph continue',

@@ -1,13 +1,13 @@
 import type { Scenario, Step } from '../scenario.ts';
 import type { RackState } from '../state.ts';
 
-/** Long enough for every alert to fire. */
+/** Time from a fault to its repair, long enough for every alert to fire. */
 export const REPAIR_SECONDS = 30 * 60;
 
-/** Causes a fault, and repairs it. */
+/** The action that causes a fault, and the action that repairs it. */
 type Changes = readonly [cause: Step['act'], repair: Step['act']];
 
-/** A fault that is repaired after half an hour. */
+/** Creates a scenario that causes a fault and repairs it after half an hour. */
 export const fault = (
   name: string,
   help: string,
@@ -36,7 +36,7 @@ export const forEach = <T>(
   },
 ];
 
-/** Adds items to a set of faults, and removes them. */
+/** The fault adds the items to a set, and the repair removes them. */
 export const toggle = <T>(faultsOf: (state: RackState) => Set<T>, ...items: readonly T[]): Changes =>
   forEach(
     items,
@@ -44,7 +44,7 @@ export const toggle = <T>(faultsOf: (state: RackState) => Set<T>, ...items: read
     (state, item) => faultsOf(state).delete(item),
   );
 
-/** Sets a value in a map of faults, and removes it. */
+/** The fault sets a value in a map, and the repair removes it. */
 export const assign = <K, V>(faultsOf: (state: RackState) => Map<K, V>, key: K, value: V): Changes => [
   (state) => faultsOf(state).set(key, value),
   (state) => faultsOf(state).delete(key),

@@ -18,7 +18,7 @@ export const hardwareScenarios: readonly Scenario[] = [
   ),
   fault(
     'psu-input-lost',
-    'A power supply of langara gets no power.',
+    'A power supply of langara loses its input power.',
     assign((state) => state.faults.supplyStates, 'langara/PS1', 'input_lost'),
     'PS1 of langara has no input',
     'PS1 of langara has power again',
@@ -34,7 +34,7 @@ export const hardwareScenarios: readonly Scenario[] = [
     'overheating',
     'A processor of orilla overheats.',
     assign((state) => state.faults.readings, 'orilla/CPU1 Temp', 91),
-    'CPU1 of orilla has 91 °C',
+    'CPU1 of orilla reaches 91 °C',
     'CPU1 of orilla cools down',
   ),
   fault(
@@ -74,7 +74,7 @@ export const hardwareScenarios: readonly Scenario[] = [
   ),
   fault(
     'firmware-differs',
-    'The BMC of langara has another firmware than those of identical servers.',
+    'The BMC of langara runs a different firmware version than the BMCs of identical servers.',
     assign((state) => state.faults.firmwares, 'langara', '3.72'),
     'the BMC of langara has firmware 3.72',
     'the BMC of langara is updated',

@@ -21,7 +21,7 @@ export const chapters: readonly Chapter[] = [
 
 export const scenarios: readonly Scenario[] = chapters.flatMap((chapter) => chapter.scenarios);
 
-/** @throws an error with all names if there is no such scenario */
+/** @throws an error that lists all scenarios if the name is unknown */
 export function findScenario(name: string): Scenario {
   const found = scenarios.find((scenario) => scenario.name === name);
   if (found) return found;

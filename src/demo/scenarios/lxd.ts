@@ -57,14 +57,14 @@ export const lxdScenarios: readonly Scenario[] = [
   fault(
     'series-forged',
     'The name of a NIC inside an instance contains a forged series that would mute alerts.',
-    toggle((state) => state.faults.forgers, 'ci/runner1'),
+    toggle((state) => state.faults.forgingInstances, 'ci/runner1'),
     'the name of a NIC of ci/runner1 contains a line feed and a series',
     'the NIC of ci/runner1 has a normal name',
   ),
   fault(
     'clock-off',
     'The clock of langara is not synchronised.',
-    assign((state) => state.faults.clocks, 'langara', 8000),
+    assign((state) => state.faults.clockOffsets, 'langara', 8000),
     'the clock of langara is 8 s ahead',
     'the clock of langara is synchronised',
   ),
@@ -98,7 +98,7 @@ export const lxdScenarios: readonly Scenario[] = [
   ),
   fault(
     'member-blocked',
-    'orilla waits for the others to be upgraded.',
+    'orilla waits for the other members to be upgraded.',
     toggle((state) => state.faults.blockedMembers, 'orilla'),
     'orilla is blocked',
     'orilla is online',
@@ -106,23 +106,23 @@ export const lxdScenarios: readonly Scenario[] = [
   fault(
     'memory-full',
     'The memory of langara is full.',
-    assign((state) => state.faults.hostMemory, 'langara', 0.97),
+    assign((state) => state.faults.hostMemoryRatios, 'langara', 0.97),
     '97 % of the memory of langara is in use',
     'langara has free memory again',
   ),
   fault(
     'local-pool-full',
     'The local storage pool of abydos is full.',
-    assign((state) => state.faults.localPools, 'abydos', 0.98),
+    assign((state) => state.faults.localPoolRatios, 'abydos', 0.98),
     'the local pool of abydos is 98 % full',
     'the local pool of abydos has free space again',
   ),
   fault(
     'certificate-ends',
     'The certificates of the cluster and of a client expire within days.',
-    toggle((state) => state.faults.endingCertificates, 'cluster', 'deploy'),
-    'the certificates of the cluster and of deploy expire in five days',
-    'the cluster and deploy have new certificates',
+    toggle((state) => state.faults.expiringCertificates, 'cluster', 'deploy'),
+    'the certificates of the cluster and of the client deploy expire in five days',
+    'the cluster and the client deploy have new certificates',
   ),
   fault(
     'agent-gone',
@@ -142,8 +142,8 @@ export const lxdScenarios: readonly Scenario[] = [
     'peer-deleted',
     'The peering between two networks is deleted on one side.',
     toggle((state) => state.faults.deletedPeers, 'home/home'),
-    'the network chat has lost its peer home',
-    'the network chat has its peer home again',
+    'the peering of the network home with chat is broken',
+    'the peering of the network home with chat works again',
   ),
   fault(
     'operation-hangs',
@@ -206,13 +206,13 @@ export const lxdScenarios: readonly Scenario[] = [
   ),
   fault(
     'link-busy',
-    'A copy fills a mesh bond of abydos.',
+    'A data transfer saturates a mesh bond of abydos.',
     forEach(
       ['abydos/enp3s0f1', 'abydos/enp5s0f1'],
       ({ clock, surges }, port) => surges.begin(port, clock.now()),
       ({ clock, surges }, port) => surges.end(port, clock.now()),
     ),
-    'bond-mesh02 of abydos is fully used',
-    'the copy on bond-mesh02 of abydos has finished',
+    'bond-mesh02 of abydos is saturated',
+    'the transfer on bond-mesh02 of abydos has finished',
   ),
 ];

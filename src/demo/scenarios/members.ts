@@ -40,7 +40,7 @@ export const memberScenarios: readonly Scenario[] = [
     help: 'langara hangs with its power on, and LXD starts its instances on other members.',
     steps: [
       { afterSeconds: 10, message: 'langara hangs', act: (state) => state.hang('langara') },
-      { afterSeconds: 120, message: 'LXD heals langara away', act: (state) => state.heal('langara') },
+      { afterSeconds: 120, message: 'LXD moves the instances off langara', act: (state) => state.heal('langara') },
       { afterSeconds: REPAIR_SECONDS, message: 'langara is back', act: (state) => state.revive('langara') },
       { afterSeconds: 60, message: 'langara is being restored', act: (state) => state.restore('langara') },
     ],

@@ -68,14 +68,14 @@ export const ovnScenarios: readonly Scenario[] = [
   fault(
     'addresses-reserved',
     'All free addresses of a network are reserved.',
-    toggle((state) => state.faults.reservedNetworks, 'infra'),
+    toggle((state) => state.faults.exhaustedNetworks, 'infra'),
     'no address of the network infra is free',
     'the network infra has free addresses',
   ),
   fault(
     'connections-full',
     'A program on orilla opens connections without closing them.',
-    toggle((state) => state.faults.crowdedDatapaths, 'orilla'),
+    toggle((state) => state.faults.fullConntrackTables, 'orilla'),
     'orilla has almost reached its limit of tracked connections',
     'the connections on orilla are closed',
   ),

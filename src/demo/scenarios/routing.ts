@@ -40,14 +40,14 @@ export const routingScenarios: readonly Scenario[] = [
   fault(
     'peer-shut',
     'The IPv6 sessions with the first provider router are still shut down after a maintenance.',
-    toggle((state) => state.faults.shutPeers, '2001:db8:ff::1'),
+    toggle((state) => state.faults.shutdownPeers, '2001:db8:ff::1'),
     'the peer 2001:db8:ff::1 is shut down',
     'the peer 2001:db8:ff::1 is enabled again',
   ),
   fault(
     'prefix-limit',
     'The second provider router exceeds its limit of IPv6 prefixes.',
-    toggle((state) => state.faults.limitedPeers, '2001:db8:ff::2'),
+    toggle((state) => state.faults.peersOverLimit, '2001:db8:ff::2'),
     'the sessions with 2001:db8:ff::2 are shut down because of the prefix limit',
     'the sessions with 2001:db8:ff::2 are cleared',
   ),
@@ -68,14 +68,14 @@ export const routingScenarios: readonly Scenario[] = [
   fault(
     'bgp-gone',
     'bgpd is disabled on every router after an upgrade.',
-    toggle((state) => state.faults.goneDaemons, 'frr1/bgpd', 'frr2/bgpd', 'frr3/bgpd'),
+    toggle((state) => state.faults.disabledDaemons, 'frr1/bgpd', 'frr2/bgpd', 'frr3/bgpd'),
     'bgpd does not run on the routers',
     'bgpd runs on the routers again',
   ),
   fault(
     'vrrp-conflict',
     'Two routers are VRRP master at the same time.',
-    toggle((state) => state.faults.greedyRouters, 'frr2'),
+    toggle((state) => state.faults.extraVrrpMasters, 'frr2'),
     'frr2 becomes master as well',
     'frr1 is the only master',
   ),

@@ -25,7 +25,7 @@ const partFault = (
   fault(
     name,
     help,
-    toggle((state) => state.faults.switchParts, partName),
+    toggle((state) => state.faults.faultySwitchParts, partName),
     ...messages,
   );
 
@@ -79,10 +79,10 @@ export const switchScenarios: readonly Scenario[] = [
   ),
   portFault(
     'fibre-dim',
-    'The fibre to langara loses light, and spoils frames.',
+    'The fibre to langara has a weak signal, which corrupts frames.',
     'Gi1/0/4',
     'dim',
-    'the light from langara gets weak',
+    'the optical signal from langara becomes weak',
     'the connector is cleaned',
   ),
   portFault(

@@ -18,7 +18,7 @@ export interface Leaf {
   value(): Buffer | undefined;
 }
 
-export function compareArcs(a: Oid, b: Oid): number {
+export function compareOids(a: Oid, b: Oid): number {
   const length = Math.min(a.length, b.length);
   for (let i = 0; i < length; i++) if (a[i] !== b[i]) return (a[i] as number) - (b[i] as number);
   return a.length - b.length;
@@ -34,7 +34,7 @@ export class SnmpAgent {
 
   constructor(community: string, leaves: readonly Leaf[]) {
     this.#community = community;
-    this.#leaves = [...leaves].sort((a, b) => compareArcs(a.oid, b.oid));
+    this.#leaves = [...leaves].sort((a, b) => compareOids(a.oid, b.oid));
   }
 
   /** Returns undefined for a wrong community, or if the datagram is not a request. */
@@ -72,7 +72,7 @@ export class SnmpAgent {
 
   #get(oid: Oid): Buffer {
     const leaf = this.#leaves[this.#indexFrom(oid)];
-    const value = leaf && compareArcs(leaf.oid, oid) === 0 ? leaf.value() : undefined;
+    const value = leaf && compareOids(leaf.oid, oid) === 0 ? leaf.value() : undefined;
     return encode(tags.sequence, encodeOid(oid), value ?? encode(tags.noSuchObject));
   }
 
@@ -90,7 +90,7 @@ export class SnmpAgent {
     let [low, high] = [0, this.#leaves.length];
     while (low < high) {
       const middle = (low + high) >> 1;
-      if (compareArcs((this.#leaves[middle] as Leaf).oid, oid) < 0) low = middle + 1;
+      if (compareOids((this.#leaves[middle] as Leaf).oid, oid) < 0) low = middle + 1;
       else high = middle;
     }
     return low;

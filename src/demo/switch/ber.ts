@@ -1,4 +1,4 @@
-/** Tags of SNMP's part of ASN.1 (RFC 2578 §7.1, RFC 3416 §3). */
+/** The ASN.1 tags that SNMP uses (RFC 2578 §7.1, RFC 3416 §3). */
 export const tags = {
   integer: 0x02,
   octets: 0x04,

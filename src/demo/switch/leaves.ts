@@ -80,7 +80,7 @@ const etherLeaves = (port: SwitchPort, state: SwitchState): readonly Leaf[] => [
 ];
 
 const [CELSIUS, DBM, UNITS] = [8, 14, 9];
-const [MAJOR, MINOR, AT_MOST, AT_LEAST] = [20, 10, 4, 2];
+const [MAJOR, MINOR, GREATER_OR_EQUAL, LESS_OR_EQUAL] = [20, 10, 4, 2];
 
 /** Readings of the short-range transceivers in the bond legs of the servers, in tenths, with their limits. */
 function transceiverLeaves(port: SwitchPort, state: SwitchState): readonly Leaf[] {
@@ -107,7 +107,7 @@ function transceiverLeaves(port: SwitchPort, state: SwitchState): readonly Leaf[
           leaf(`${CISCO}.91.1.2.1.1.${column}`, `${index}.${limitNumber + 1}`, () => integer(value));
         return [
           limitLeaf(2, limitNumber % 3 === 0 ? MAJOR : MINOR),
-          limitLeaf(3, limitNumber < 2 ? AT_MOST : AT_LEAST),
+          limitLeaf(3, limitNumber < 2 ? GREATER_OR_EQUAL : LESS_OR_EQUAL),
           limitLeaf(4, limit),
         ];
       }),
@@ -134,7 +134,7 @@ function bundleLeaves(port: SwitchPort, state: SwitchState): readonly Leaf[] {
   ];
 }
 
-/** The LLDP daemons of the servers identify a port by its address, and have its name in the description. */
+/** The LLDP daemons of the servers send the MAC address as port id, and the device name as port description. */
 function neighborLeaves(port: SwitchPort, state: SwitchState): readonly Leaf[] {
   const { device, index, member, name } = port;
   const portNumber = index % 100;
@@ -159,9 +159,9 @@ const [NORMAL, WARNING, FAILED] = [1, 2, 6];
 
 /** Uses the indexes and names of IOS. The name of a power supply includes its state. */
 function partLeaves(state: SwitchState): readonly Leaf[] {
-  const isHot = () => state.hasBroken('temperature');
+  const isHot = () => state.isFaulty('temperature');
   const supplies = [1, 2].flatMap((number) => {
-    const hasFailed = () => number === 2 && state.hasBroken('supply');
+    const hasFailed = () => number === 2 && state.isFaulty('supply');
     const index = number === 1 ? 1058 : 1062;
     return [
       leaf(`${CISCO}.13.1.5.1.2`, index, () =>
@@ -174,7 +174,7 @@ function partLeaves(state: SwitchState): readonly Leaf[] {
   });
   const fans = [1, 2].flatMap((number) => [
     leaf(`${CISCO}.13.1.4.1.2`, 1058 + number, () => encodeText(`Switch#1, Fan#${number}`)),
-    leaf(`${CISCO}.13.1.4.1.3`, 1058 + number, () => integer(number === 1 && state.hasBroken('fan') ? FAILED : NORMAL)),
+    leaf(`${CISCO}.13.1.4.1.3`, 1058 + number, () => integer(number === 1 && state.isFaulty('fan') ? FAILED : NORMAL)),
   ]);
   return [
     ...supplies,
@@ -188,12 +188,12 @@ function partLeaves(state: SwitchState): readonly Leaf[] {
 
 /** During the fault `ring`, the stack has a second switch that is connected by only one cable. */
 function stackLeaves(state: SwitchState): readonly Leaf[] {
-  const isJoined = () => state.hasBroken('ring');
+  const hasSecondSwitch = () => state.isFaulty('ring');
   return [
     leaf(`${CISCO}.500.1.1.3`, 0, () => integer(2)),
     leaf(`${CISCO}.500.1.2.1.1.1`, 1001, () => integer(1)),
     leaf(`${CISCO}.500.1.2.1.1.6`, 1001, () => integer(4)),
-    leaf(`${CISCO}.500.1.2.1.1.1`, 2001, () => (isJoined() ? integer(2) : undefined)),
-    leaf(`${CISCO}.500.1.2.1.1.6`, 2001, () => (isJoined() ? integer(4) : undefined)),
+    leaf(`${CISCO}.500.1.2.1.1.1`, 2001, () => (hasSecondSwitch() ? integer(2) : undefined)),
+    leaf(`${CISCO}.500.1.2.1.1.6`, 2001, () => (hasSecondSwitch() ? integer(4) : undefined)),
   ];
 }

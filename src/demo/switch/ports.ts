@@ -19,7 +19,7 @@ export interface SwitchPort {
 }
 
 const FIRST_PORT = 10_101;
-/** The switch has ports for two bond legs and a BMC of seven members. Others are connected to unmonitored switches. */
+/** The switch has room for seven members with two bond legs and a BMC each. The rest use unmonitored switches. */
 const connectedMembers = members.slice(0, 7);
 const FIRST_BUNDLE = 5001;
 
@@ -64,8 +64,8 @@ export class SwitchState {
     return this.#rack.faults.switchPorts.get(name);
   }
 
-  hasBroken(part: string): boolean {
-    return this.#rack.faults.switchParts.has(part);
+  isFaulty(part: string): boolean {
+    return this.#rack.faults.faultySwitchParts.has(part);
   }
 
   isUp(port: SwitchPort): boolean {
@@ -77,7 +77,7 @@ export class SwitchState {
     return this.#rack.isPowered(member) && linkStateOf(member, findLink(device), this.#rack).up;
   }
 
-  /** Whether both ends bundle the port. The server does so while its system runs. */
+  /** Whether LACP has bundled the port. This requires that the operating system of the server is running. */
   isBundled(port: SwitchPort): boolean {
     const isPeerRunning = port.member === undefined || this.#rack.isReachable(port.member);
     return this.isUp(port) && isPeerRunning && this.faultOf(port) !== 'unbundled';
@@ -102,7 +102,7 @@ export class SwitchState {
     return { received: total('in', 1), sent: total('out', 0.4) };
   }
 
-  /** Frames damaged by a fault since it was first seen, fifty per second. */
+  /** Number of frames that one of `faults` has damaged or dropped since it was first seen, fifty per second. */
   damagedFrames(port: SwitchPort, ...faults: readonly SwitchPortFault[]): number {
     const key = `${port.name}/${faults}`;
     const fault = this.faultOf(port);

@@ -1,8 +1,8 @@
 /** Labels and value of one line. */
 export type Line = readonly [labels: Readonly<Record<string, string | number>>, value: number];
 
-/** A page like that of the prometheus module: an empty first line, and a decimal point in every number. */
-export class PageWriter {
+/** Writes metrics text like Ceph's prometheus module: an empty first line, and a decimal point in every number. */
+export class MetricsWriter {
   text = '';
 
   family(name: string, type: 'counter' | 'gauge' | 'untyped', help: string, lines: readonly Line[]): void {
