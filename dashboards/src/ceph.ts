@@ -30,7 +30,7 @@ const clients: Row = {
   ],
 };
 
-/** The metadata family of each kind of daemon contains its version, also without access to the monitors. */
+/** The `*_metadata` families report the version of each daemon, even without access to the monitors. */
 const daemonMetadata = `{__name__=~"(ceph_mon|ceph_mgr|ceph_osd|ceph_mds)_metadata", ${job}}`;
 
 const daemons: Row = {
@@ -39,7 +39,7 @@ const daemons: Row = {
     table({
       title: 'OSDs',
       description:
-        'In: receives data. Usage and placement groups need metrics of managers, ceph-exporter or monitors; `rackwatch doctor` lists missing ones.',
+        'State and usage of each OSD. An OSD that is “in” receives data. Usage and placement groups require metrics from managers, ceph-exporter or monitors; `rackwatch doctor` lists missing metrics.',
       queries: [
         `max by (osd, member, device_class) (rackwatch_ceph_osd_up{${ofClass}})`,
         `max by (osd, member, device_class) (rackwatch_ceph_osd_in{${ofClass}})`,

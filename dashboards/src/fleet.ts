@@ -36,7 +36,8 @@ export const fleet = defineDashboard({
       panels: [
         stat({
           title: 'Clusters',
-          description: 'Clusters that Prometheus scrapes, and others for an hour after their last state.',
+          description:
+            'Clusters that Prometheus scrapes. A removed cluster is counted for an hour after its last sample.',
           queries: { clusters: `count(${knownClusters})` },
           width: 8,
         }),
@@ -51,7 +52,7 @@ export const fleet = defineDashboard({
         }),
         stat({
           title: 'Unknown',
-          description: 'Clusters that send no data, or have unknown but no broken parts.',
+          description: 'Clusters that send no data, or that have a part in an unknown state and no broken part.',
           queries: {
             clusters: `sum(max by (cluster) (rackwatch_verdict{${job}, part="cluster", state="unknown"}) or on(cluster) 0 * ${knownClusters} + 1)`,
           },

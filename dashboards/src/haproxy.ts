@@ -6,7 +6,6 @@ import { orZero } from './kit/query.ts';
 import { job, jobsOf, variable } from './kit/shared.ts';
 import { table } from './kit/table.ts';
 
-/** Selected frontends and backends. */
 const selected = `${job}, proxy=~"$proxy"`;
 
 /** Sum over all load balancers. */
@@ -28,7 +27,7 @@ const health: Row = {
     }),
     stat({
       title: 'Servers down',
-      description: 'Servers that a load balancer does not reach, without those in maintenance.',
+      description: 'Servers that a load balancer cannot reach, excluding servers in maintenance.',
       queries: {
         servers: `sum(max by (project, proxy) (haproxy_backend_agg_server_status{${selected}, state="DOWN"}))`,
       },
@@ -82,14 +81,15 @@ const traffic: Row = {
     }),
     graph({
       title: 'Traffic to clients',
-      description: 'Bytes per second that the load balancers send to clients.',
+      description: 'Bits per second that the load balancers send to clients.',
       queries: { '{{proxy}}': `8 * ${rateOf('haproxy_frontend_bytes_out_total')}` },
       unit: 'bps',
       width: 8,
     }),
     graph({
       title: 'Sessions',
-      description: 'Sessions of the load balancer with the highest usage, as a share of its limit.',
+      description:
+        'Current sessions as a share of the session limit, on the load balancer that is closest to its limit.',
       queries: {
         '{{proxy}}': `max by (project, proxy) (haproxy_frontend_current_sessions{${selected}} / (haproxy_frontend_limit_sessions{${selected}} > 0))`,
       },
@@ -111,7 +111,7 @@ const balancers: Row = {
   panels: [
     table({
       title: 'Backends',
-      description: 'Number of servers by state, from the load balancer that reaches the fewest.',
+      description: 'Number of servers by state, as reported by the load balancer that reaches the fewest servers.',
       queries: [
         `max by (project, proxy) (haproxy_backend_agg_server_status{${selected}, state="DOWN"})`,
         `min by (project, proxy) (haproxy_backend_agg_server_status{${selected}, state="UP"})`,

@@ -121,7 +121,7 @@ export const hardware = defineDashboard({
         temperatures(ofMembers, { width: 12, height: 10 }),
         graph({
           title: 'Temperatures',
-          description: 'The ten sensors with the highest temperature at any time.',
+          description: 'The ten sensors with the highest peak temperature in the selected time range.',
           queries: {
             '{{member}} {{sensor}}': highestSeries(
               10,
@@ -146,7 +146,7 @@ export const hardware = defineDashboard({
         }),
         graph({
           title: 'Fan speed in percent',
-          description: 'Only for BMCs that do not report revolutions per minute.',
+          description: 'Speed of each fan, for BMCs that do not report revolutions per minute.',
           queries: { '{{member}} {{sensor}}': `max by (member, sensor) (bmc_fan_speed_ratio{${ofMembers}})` },
           unit: 'percentunit',
           width: 12,
@@ -196,7 +196,7 @@ export const hardware = defineDashboard({
         table({
           title: 'Event log entries',
           description:
-            'Number of entries by severity, with IPMI also by type of sensor. Long logs are read in the background, and appear when they are complete, which takes hours on slow BMCs.',
+            'Number of entries by severity and, with IPMI, by sensor type. A long log appears only after rackwatch has read all of it in the background, which takes hours on slow BMCs.',
           queries: [
             `max by (member, log, severity) (bmc_log_entries{${ofMembers}}) or max by (member, kind, severity) (bmc_sel_held_entries{${ofMembers}})`,
           ],

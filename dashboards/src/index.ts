@@ -12,9 +12,9 @@ import { routing } from './routing.ts';
 import { self } from './self.ts';
 import { server } from './server.ts';
 import { storage } from './storage.ts';
-import { theSwitch } from './switch.ts';
+import { switchDashboard } from './switch.ts';
 
-/** By file name. */
+/** Each key is the name of the generated JSON file. */
 export const dashboards = {
   ceph,
   cluster,
@@ -30,5 +30,5 @@ export const dashboards = {
   self,
   server,
   storage,
-  switch: theSwitch,
+  switch: switchDashboard,
 };

@@ -20,7 +20,7 @@ export const maintenance = defineDashboard({
       panels: [
         stat({
           title: 'Members in maintenance',
-          description: 'From the start of an evacuation to the end of the restore.',
+          description: 'A member is in maintenance from the start of its evacuation to the end of its restore.',
           queries: { members: `sum(max by (member) (rackwatch_member_maintenance{${ofMembers}}))` },
           width: 5,
           thresholds: steps([0, 'good'], [1, 'neutral'], [2, 'bad']),
@@ -40,7 +40,7 @@ export const maintenance = defineDashboard({
         }),
         stat({
           title: 'Displaced instances',
-          description: 'Evacuated instances that have not returned, although their member has.',
+          description: 'Evacuated instances that have not returned to their member, although the member is back.',
           queries: {
             instances: orZero(
               `sum(max by (project, name) (rackwatch_instance_displaced{${job}}))`,
@@ -65,7 +65,7 @@ export const maintenance = defineDashboard({
       panels: [
         timeline({
           title: 'Phases',
-          description: 'Evacuating, evacuated or restoring; empty during normal operation.',
+          description: 'Maintenance phase of each member: evacuating, evacuated, restoring, or normal operation.',
           queries: {
             '{{member}}': `max by (member) (rackwatch_member_maintenance_phase{${ofMembers}, phase="evacuating"}) + 2 * max by (member) (rackwatch_member_maintenance_phase{${ofMembers}, phase="evacuated"}) + 3 * max by (member) (rackwatch_member_maintenance_phase{${ofMembers}, phase="restoring"})`,
           },
@@ -89,7 +89,7 @@ export const maintenance = defineDashboard({
         timeline({
           title: 'Ready for a reboot',
           description:
-            'Times of the last week at which `rackwatch preflight` would have allowed a reboot of each member.',
+            'Periods in the last week in which `rackwatch preflight` would have allowed a reboot of each member.',
           queries: { '{{member}}': `min by (member) (rackwatch_preflight_ready{${ofMembers}})` },
           mappings: texts({ value: 1, text: 'yes', color: 'good' }, { value: 0, text: 'no', color: 'warning' }),
           width: 24,
@@ -112,7 +112,7 @@ export const maintenance = defineDashboard({
         }),
         graph({
           title: 'Events',
-          description: 'Lifecycle events of LXD in five minutes, such as moves, starts and stops.',
+          description: 'Lifecycle events of LXD per five minutes, such as moves, starts and stops.',
           queries: orNone(`max by (action) (increase(rackwatch_lifecycle_events_total{${job}}[5m])) > 0`, 'action'),
           count: true,
           width: 12,

@@ -58,7 +58,7 @@ export const self = defineDashboard({
       panels: [
         table({
           title: 'Targets',
-          description: 'Targets with the age and number of their series. Unreachable ones come first.',
+          description: 'Age of the data and number of series of each target. Unreachable targets come first.',
           queries: [
             `min by (source, target) (rackwatch_target_up{${selected}})`,
             `max by (source, target) (rackwatch_snapshot_age_seconds{${selected}})`,
@@ -137,7 +137,7 @@ export const self = defineDashboard({
         graph({
           title: 'Errors of the process',
           description:
-            'Rejected configurations, failed insights, and, per hour, unexpected errors and dropped log lines.',
+            'Rejected configurations, failures to save the state, and failed insights. Unexpected errors and dropped log lines are counted per hour.',
           queries: {
             '{{instance}} refused its configuration': `1 - rackwatch_config_last_reload_successful{${job}}`,
             '{{instance}} cannot save its state': `1 - rackwatch_expectations_saved{${job}}`,
@@ -184,7 +184,7 @@ export const self = defineDashboard({
       panels: [
         graph({
           title: 'Slowest collectors',
-          description: 'The ten collectors with the longest duration at any time.',
+          description: 'The ten collectors with the highest peak duration in the selected time range.',
           queries: {
             '{{source}} {{target}} {{collector}}': highestSeries(
               10,

@@ -6,7 +6,7 @@ import { health } from './switch/health.ts';
 import { parts } from './switch/parts.ts';
 import { ports } from './switch/ports.ts';
 
-export const theSwitch = defineDashboard({
+export const switchDashboard = defineDashboard({
   uid: 'rackwatch-switch',
   title: 'Switch',
   next: 'network',

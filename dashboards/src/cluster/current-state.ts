@@ -1,10 +1,10 @@
 import { texts, upOrDown } from '../kit/colors.ts';
 import type { Row } from '../kit/dashboard.ts';
 import { firingAlerts, orNoRow } from '../kit/query.ts';
-import { alertColumn, job, memberColumn, ofMembers, planned } from '../kit/shared.ts';
+import { alertColumn, job, maintenanceTexts, memberColumn, ofMembers } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
 
-/** Whether the cluster started the instances of an offline member on other members. */
+/** 1: the cluster started the instances of an offline member on other members. 2: that member still has power. */
 const healedTexts = texts(
   { value: 0, text: 'no', color: 'unknown' },
   { value: 1, text: '✗ yes', color: 'bad' },
@@ -52,7 +52,7 @@ export const currentState: Row = {
         {
           field: 'Value #A',
           title: 'Maintenance',
-          mappings: planned,
+          mappings: maintenanceTexts,
         },
         { field: 'status', title: 'Status' },
         { field: 'Value #G', title: 'Healed', mappings: healedTexts },

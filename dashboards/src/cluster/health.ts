@@ -12,7 +12,7 @@ export const health: Row = {
   panels: [
     stat({
       title: 'State',
-      description: 'State of the worst part. The status page of rackwatch lists the faults.',
+      description: 'Worst state of any part of the cluster. The status page of rackwatch lists the faults.',
       queries: { cluster: verdictOf(`${job}, part="cluster"`, 'part') },
       width: 3,
       mappings: verdictTexts,
@@ -20,7 +20,7 @@ export const health: Row = {
     stat({
       title: 'Unreachable targets',
       next: 'self',
-      description: 'Targets that do not answer. Their parts of the cluster are unknown.',
+      description: 'Targets that do not answer. The state of the parts that they monitor is unknown.',
       queries: { targets: `sum(min by (source, target) (rackwatch_target_up{${job}}) == bool 0)` },
       width: 3,
       thresholds: warningAbove0,
@@ -59,14 +59,14 @@ export const health: Row = {
     instancesDown(),
     findings({
       title: 'Faults',
-      description: 'Root causes with their start. Faults that they cause are not listed.',
+      description: 'Root causes and their start times. Faults that result from them are not listed.',
       causesOnly: true,
       ofMember: true,
     }),
     timeline({
       title: 'State by part',
       next: 'maintenance',
-      description: 'State of each part over time. Grey and gaps are unknown.',
+      description: 'State of each part over time. Grey areas and gaps mean that the state is unknown.',
       queries: { '{{part}}': verdictOf(`${job}, part!="cluster"`, 'part') },
       mappings: verdictTexts,
       width: 24,

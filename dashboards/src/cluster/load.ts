@@ -28,7 +28,7 @@ export const load: Row = {
     }),
     graph({
       title: 'Ceph capacity by device class',
-      description: 'Used share of the raw capacity. Ceph warns at 0.85 and blocks writes at 0.95.',
+      description: 'Used share of the raw capacity. Ceph warns at 85 % and blocks writes at 95 %.',
       queries: { '{{device_class}}': `max by (device_class) (rackwatch_ceph_device_class_used_ratio{${job}})` },
       unit: 'percentunit',
       max: 1,

@@ -1,6 +1,6 @@
 import { texts } from '../kit/colors.ts';
 import type { Row } from '../kit/dashboard.ts';
-import { job, memberColumn, memberOrNone, ofMembers, tolerance } from '../kit/shared.ts';
+import { job, memberColumn, memberOrNone, ofMembers, toleranceSteps } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
 
 const ofMembersOrNone = `${job}, ${memberOrNone}`;
@@ -9,14 +9,13 @@ const enoughTexts = texts({ value: 1, text: '✓ enough', color: 'good' }, { val
 const survives = (resource: string): string =>
   `min by (member) (rackwatch_survives_member_loss{${ofMembers}, resource=~"${resource}"})`;
 
-/** Components without redundancy, and the impact of losing a member. */
 export const nextFailure: Row = {
   title: 'Impact of the next failure',
   panels: [
     table({
       title: 'Redundancy',
       description:
-        'Number of further failures that each component tolerates. At 0, the next failure causes an outage. Below 0, there is one.',
+        'Number of further failures that each component tolerates. At 0, the next failure causes an outage. Below 0, the component is already down.',
       queries: [
         `min by (component, member, name) (rackwatch_redundancy_faults_tolerated{${ofMembersOrNone}})`,
         `min by (component, member, name) (rackwatch_redundancy_current{${ofMembersOrNone}})`,
@@ -24,7 +23,7 @@ export const nextFailure: Row = {
         `max by (component, member, name) (rackwatch_redundancy_minimum{${ofMembersOrNone}})`,
       ],
       columns: [
-        { field: 'Value #A', title: 'Tolerates', thresholds: tolerance, width: 120 },
+        { field: 'Value #A', title: 'Tolerates', thresholds: toleranceSteps, width: 120 },
         { field: 'component', title: 'Component' },
         memberColumn,
         { field: 'name', title: 'Name' },
@@ -39,7 +38,7 @@ export const nextFailure: Row = {
     table({
       title: 'Loss of a server',
       description:
-        'Whether the other members can replace each one: memory for its instances, a copy of all data, quorums and gateways. It does not consider where Ceph could recreate the lost copies; with three servers and three copies, this is impossible.',
+        'Whether the cluster survives the loss of each member: the other members need memory for its instances, a copy of all data, quorums and gateways. The table ignores whether Ceph could recreate the lost copies, which is impossible with three servers and three copies.',
       queries: [
         survives('memory'),
         survives('storage_availability'),

@@ -29,7 +29,7 @@ export const answers: Row = {
     }),
     table({
       title: 'Zones and names',
-      description: 'Response of each server for each zone and name. Wrong ones come first.',
+      description: 'Response of each server for each zone and name. Wrong responses come first.',
       queries: [
         perQuestion('dns_answer_correct', 'zone', 'domain'),
         perQuestion('dns_zone_serial', 'zone'),
@@ -52,7 +52,8 @@ export const answers: Row = {
     }),
     timeline({
       title: 'Servers behind the anycast address',
-      description: 'Several servers can alternate. Unknown servers are a fault.',
+      description:
+        'NSID of the server that answered. It is normal that servers alternate, but an unknown server is a fault.',
       queries: {
         '{{nsid}}': `max by (nsid) (dns_server_info{${selected}, role="anycast"})`,
         '{{name}}: one of ours': `min by (name) (dns_anycast_server_known{${selected}})`,

@@ -39,7 +39,8 @@ export const health: Row = {
     }),
     stat({
       title: 'Outdated zones',
-      description: 'Zones that are older on a server than on others. This is normal for seconds after a change.',
+      description:
+        'Zones with a lower serial on one server than on others. This is normal for a few seconds after a change.',
       queries: { zones: orZero(`count(max by (${SERVER}, zone) (dns_zone_serial_lag{${selected}}) > 0)`, hasServers) },
       width: 6,
       thresholds: warningAbove0,

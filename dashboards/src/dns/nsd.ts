@@ -6,7 +6,7 @@ import { job } from '../kit/shared.ts';
 const selected = `${job}, name=~"$name"`;
 const needs = 'the source nsd';
 
-/** Only the value 2 affects clients. */
+/** Only an expired zone affects clients. */
 const zoneStateTexts = texts(
   { value: 0, text: '✓ fresh', color: 'good' },
   { value: 1, text: '! not refreshed', color: 'warning' },

@@ -10,7 +10,6 @@ const perServer = (family: string): string =>
 
 const dropReason = (family: string): string => family.replace(/^unbound_(queries_)?|_total$/g, '').replaceAll('_', ' ');
 
-/** Counters of dropped queries, by reason. */
 const dropCounters = [
   'unbound_request_list_exceeded_total',
   'unbound_queries_discard_timeout_total',

@@ -4,7 +4,7 @@ import { orNoRow } from '../kit/query.ts';
 import { memberColumn } from '../kit/shared.ts';
 import { type Column, table } from '../kit/table.ts';
 
-// Tables for several dashboards. The selector chooses the BMCs.
+// Tables that several dashboards use. The parameter `bmcs` contains the label matchers that select the BMCs.
 
 interface Size {
   readonly width: number;
@@ -13,7 +13,7 @@ interface Size {
 
 export const perSensor = 'member, sensor, number';
 
-/** Families with the health of parts, and the label with the name of the part. */
+/** For each kind of part: the label that names the part, and the family that reports its health. */
 const partKinds = [
   ['drive', 'bmc_drive_health'],
   ['module', 'bmc_memory_health'],
@@ -65,7 +65,7 @@ export const unhealthyParts = (bmcs: string, size: Size): SizedPanel =>
 export const partsByKind = (bmcs: string, size: Size): SizedPanel =>
   table({
     title: 'Parts by kind',
-    description: 'Number of healthy parts of each kind, and of all that are present.',
+    description: 'Number of healthy parts and of installed parts, by kind.',
     queries: [
       perKind((metric) => `sum by (member) (max by (member, id) (${metric}{${bmcs}, state="ok"}))`),
       perKind((metric) => `sum by (member) (max by (member, id) (${metric}{${bmcs}, state=~"ok|warning|critical"}))`),
@@ -125,7 +125,7 @@ const presentColumn: Column = {
 export const supplies = (bmcs: string, size: Size): SizedPanel =>
   table({
     title: 'Power supplies',
-    description: 'State of each power supply. Missing ones are shown as removed.',
+    description: 'State of each power supply. Missing supplies are shown as removed.',
     queries: [
       `max by (member, psu, id) (bmc_psu_present{${bmcs}})`,
       `max by (member, psu, id) (bmc_psu_failed{${bmcs}})`,
@@ -212,7 +212,7 @@ const upperCritical = (bmcs: string) =>
 export const temperatures = (bmcs: string, size: Size): SizedPanel =>
   table({
     title: 'Temperatures and their limits',
-    description: 'Temperatures with their critical limits. Those closest to the limit come first.',
+    description: 'Temperatures with their critical limits. The sensors closest to their limit come first.',
     queries: [
       `max by (${perSensor}) (bmc_temperature_celsius{${bmcs}})`,
       `${upperCritical(bmcs)} and on(${perSensor}) bmc_temperature_celsius{${bmcs}}`,

@@ -14,7 +14,7 @@ export const services: Row = {
   panels: [
     timeline({
       title: 'DNS responses',
-      description: 'Whether the responses at its own address are correct.',
+      description: 'Whether the DNS server in the instance responds correctly at its own address.',
       queries: { '{{zone}}{{domain}}': `max by (role, zone, domain) (dns_answer_correct{${selected}})` },
       mappings: correctTexts,
       needs: 'the source dns',

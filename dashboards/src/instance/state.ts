@@ -2,7 +2,7 @@ import { cpuUsed, diskUsed, memoryUsed } from '../instances/selectors.ts';
 import { badAbove0, steps, texts, upOrDown, yesIsBad } from '../kit/colors.ts';
 import type { Row } from '../kit/dashboard.ts';
 import { stat } from '../kit/panels.ts';
-import { job, memberColumn, running } from '../kit/shared.ts';
+import { job, memberColumn, runningTexts } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
 import { selected } from './selectors.ts';
 
@@ -20,11 +20,11 @@ export const state: Row = {
       description: 'Whether the instance is running, according to LXD.',
       queries: { state: `max({__name__=~"(lxd|incus)_instance_state", ${selected}, state="running"})` },
       width: 4,
-      mappings: running,
+      mappings: runningTexts,
     }),
     stat({
       title: 'Expected',
-      description: 'Whether the instance runs if it should; unknown while its member does not answer.',
+      description: 'Shows a fault if the instance should run but does not. Unknown while its member does not answer.',
       queries: { down: `max(rackwatch_instance_down{${selected}})` },
       width: 4,
       mappings: texts(
@@ -49,7 +49,7 @@ export const state: Row = {
     }),
     stat({
       title: 'Fullest disk',
-      description: 'Usage of its fullest file system.',
+      description: 'Usage of the fullest file system of the instance.',
       queries: { '{{name}}': diskUsed(selected) },
       ...usageRatio,
       width: 4,
@@ -68,7 +68,7 @@ const expectedTexts = texts({ value: 1, text: 'yes', color: 'good' }, { value: 0
 const ROUTE = 'prefix, nexthop';
 const routes = `max by (${ROUTE}) (rackwatch_instance_route_info{${selected}})`;
 
-/** Number of routers with this value, for each route of the instance. */
+/** Number of routers on which the metric is 1, for each route of the instance. */
 const countRouters = (metric: string): string =>
   `sum by (${ROUTE}) (max by (router, ${ROUTE}) (${metric}{${job}})) and on(${ROUTE}) ${routes}`;
 
@@ -77,7 +77,8 @@ export const placement: Row = {
   panels: [
     table({
       title: 'Placement',
-      description: 'Member of the instance, its network with the member of the gateway, and its storage pool.',
+      description:
+        'Member, network and storage pool of the instance, and the member that hosts the gateway of the network.',
       queries: [
         `max by (project, name, member, network, gateway_member, pool) (rackwatch_instance_placement_info{${selected}})`,
       ],
@@ -112,7 +113,7 @@ export const placement: Row = {
     }),
     table({
       title: 'Ports',
-      description: 'Its OVN ports: whether they are up, and bound on the member of the instance.',
+      description: 'Whether each OVN port of the instance is up, and whether it is bound on the wrong member.',
       queries: [
         `max by (device, network, member) (ovn_port_up{${selected}})`,
         `max by (device, network, member) (ovn_port_location_mismatch{${selected}})`,
@@ -128,7 +129,7 @@ export const placement: Row = {
     table({
       title: 'Routes',
       description:
-        'Routes of the instance (`ipvX.routes.external`): whether they are currently expected, also from other instances with the same route, and how many routers have or lack them. Unreachable routers are not counted.',
+        'Routes of the instance (`ipvX.routes.external`), and how many routers have or lack them. A route can also be expected because another instance has the same route. Unreachable routers are not counted.',
       queries: [
         `${routes} * on(${ROUTE}) max by (${ROUTE}) (rackwatch_route_expected{${job}, origin="instance"}) or 0 * ${routes}`,
         countRouters('rackwatch_route_received'),

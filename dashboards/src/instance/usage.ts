@@ -63,7 +63,7 @@ export const storage: Row = {
   panels: [
     graph({
       title: 'Latency in Ceph',
-      description: 'Mean duration of operations on its RBD image, as the client measures it.',
+      description: 'Mean duration of operations on the RBD image of the instance, as the client measures it.',
       queries: {
         '{{operation}}': `max by (operation) (rate(rackwatch_ceph_rbd_latency_seconds_sum{${selected}}[$__rate_interval]) / (rate(rackwatch_ceph_rbd_latency_seconds_count{${selected}}[$__rate_interval]) > 0))`,
       },
@@ -73,7 +73,7 @@ export const storage: Row = {
     }),
     graph({
       title: 'Operations in Ceph',
-      description: 'Operations per second on its RBD image.',
+      description: 'Operations per second on the RBD image of the instance.',
       queries: {
         '{{operation}}': `max by (operation) (rate(rackwatch_ceph_rbd_operations_total{${selected}}[$__rate_interval]))`,
       },
@@ -83,7 +83,7 @@ export const storage: Row = {
     }),
     graph({
       title: 'File systems',
-      description: 'Usage of its file systems.',
+      description: 'Usage of each file system of the instance.',
       queries: {
         '{{mountpoint}}': `max by (mountpoint) (1 - {__name__=~"(lxd|incus)_filesystem_avail_bytes", ${selected}} / ({__name__=~"(lxd|incus)_filesystem_size_bytes", ${selected}} > 0))`,
       },
@@ -129,7 +129,7 @@ export const network: Row = {
     }),
     graph({
       title: 'Lost',
-      description: 'Dropped packets and errors per second. Normal is 0.',
+      description: 'Dropped packets and errors per second. The normal value is 0.',
       queries: {
         'received on {{device}}': `max by (device) (${rateOf('network_receive_drop_total')} + ${rateOf('network_receive_errs_total')})`,
         'sent on {{device}}': `max by (device) (${rateOf('network_transmit_drop_total')} + ${rateOf('network_transmit_errs_total')})`,

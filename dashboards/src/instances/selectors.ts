@@ -1,6 +1,6 @@
 import { job, lxdOrIncus } from '../kit/shared.ts';
 
-/** Selected instances in the metrics of LXD and of the insights, which all have the label `member`. */
+/** Selects instances by project and member, in families that have the label `member`. */
 export const selected = `${job}, project=~"$project", member=~"$member"`;
 
 /** For families without the label `member`. */

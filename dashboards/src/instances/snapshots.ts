@@ -14,7 +14,7 @@ export const snapshots: Row = {
     table({
       title: 'Snapshots by schedule',
       description:
-        'Instances and custom volumes with a snapshot schedule. Overdue means that two snapshots are missing, so that recent changes cannot be reverted.',
+        'Instances and custom volumes with a snapshot schedule. A snapshot is overdue after two intervals of the schedule without one. Recent changes then cannot be reverted.',
       queries: [
         `${snapshotTimes('snapshot_deadline')} - time()`,
         `time() - ${snapshotTimes('newest_snapshot')} and on(project, name, volume) ${snapshotTimes('snapshot_deadline')}`,
@@ -37,7 +37,8 @@ export const snapshots: Row = {
     }),
     bars({
       title: 'Newest image by project',
-      description: 'Time since the server last downloaded a new image. The packages of new instances are as old.',
+      description:
+        'Time since LXD or Incus last downloaded a new image. New instances have packages of at least this age.',
       queries: {
         '{{project}}': `time() - max by (project) ({__name__=~"(lxd|incus)_project_images_auto_updated_timestamp_seconds", ${ofProject}})`,
       },

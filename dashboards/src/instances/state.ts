@@ -2,7 +2,7 @@ import { badAbove0, steps, warningAbove0 } from '../kit/colors.ts';
 import type { Row } from '../kit/dashboard.ts';
 import { stat } from '../kit/panels.ts';
 import { orNoRow, orZero } from '../kit/query.ts';
-import { instanceColumn, isAnswering, lxdOrIncus, memberColumn, projectColumn, running } from '../kit/shared.ts';
+import { instanceColumn, isAnswering, lxdOrIncus, memberColumn, projectColumn, runningTexts } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
 import {
   cpuUsed,
@@ -43,7 +43,7 @@ export const state: Row = {
     }),
     stat({
       title: 'Displaced',
-      description: 'Evacuated instances that have not returned, although their member has.',
+      description: 'Evacuated instances that have not returned to their member, although the member is back.',
       queries: {
         instances: orZero(
           `sum(max by (project, name) (rackwatch_instance_displaced{${selected}}))`,
@@ -75,7 +75,7 @@ export const state: Row = {
     }),
     stat({
       title: 'Ports misplaced',
-      description: 'Ports that OVN has bound on another member than that of the instance.',
+      description: 'Ports that OVN has bound on a different member than the one that hosts the instance.',
       queries: {
         ports: orZero(
           `sum(max by (project, name, device) (ovn_port_location_mismatch{${selected}}))`,
@@ -128,7 +128,7 @@ export const lists: Row = {
       columns: [
         projectColumn,
         instanceColumn,
-        { field: 'Value #B', title: 'State', mappings: running, width: 110 },
+        { field: 'Value #B', title: 'State', mappings: runningTexts, width: 110 },
         memberColumn,
         { field: 'kind', title: 'Kind', width: 110 },
         { field: 'Value #C', title: 'Processors', decimals: 2 },

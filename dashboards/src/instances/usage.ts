@@ -54,7 +54,8 @@ export const load: Row = {
   panels: [
     graph({
       title: 'Instances by member',
-      description: 'Number of instances on each member. Steps are caused by evacuations, restores and failures.',
+      description:
+        'Number of instances on each member. Sudden changes are caused by evacuations, restores and failures.',
       queries: {
         '{{member}}': `count by (member) (max by (project, name, member) ({__name__=~"(lxd|incus)_instance_info", ${selected}}))`,
       },

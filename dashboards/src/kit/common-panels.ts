@@ -3,13 +3,13 @@ import { type SizedPanel, stat } from './panels.ts';
 import { orZero } from './query.ts';
 import { isAnswering, job } from './shared.ts';
 
-// Panels of several dashboards.
+// Panels that several dashboards use.
 
 export const cephHealth = (title: string, width: number): SizedPanel =>
   stat({
     title,
     next: 'storage',
-    description: 'Health that Ceph reports; unknown while its data are outdated.',
+    description: 'Health status that Ceph reports. Unknown while the data from Ceph are outdated.',
     queries: {
       health: `max(2 * rackwatch_ceph_health_state{${job}, state="error"} or rackwatch_ceph_health_state{${job}, state="warn"})`,
     },

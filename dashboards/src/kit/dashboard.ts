@@ -21,7 +21,7 @@ export interface Variable {
   readonly label: string;
   /** `label_values(metric, label)`, with preceding variables as selectors. */
   readonly values: string;
-  /** Part of each result that is the value. */
+  /** Extracts the value from each query result. */
   readonly regex?: string;
   /** Allows several values and "All"; otherwise exactly one. */
   readonly multi: boolean;
@@ -39,7 +39,7 @@ interface DashboardOptions {
   readonly description: string;
   readonly variables: readonly Variable[];
   readonly rows: readonly Row[];
-  /** Dashboard to which values link, if they have none of their own. */
+  /** Default link target for values whose labels and panel select no other dashboard. */
   readonly next: DashboardName;
   readonly from?: string;
   /** Allows several clusters and "All"; otherwise exactly one. */
@@ -48,7 +48,7 @@ interface DashboardOptions {
   readonly runbooks?: boolean;
 }
 
-/** Default of the dashboard variable for the address of the runbooks. For Alertmanager, `links.tmpl` contains it. */
+/** Default base URL of the runbooks in dashboards. Alertmanager has its own setting in `links.tmpl`. */
 const RUNBOOKS = 'https://git.example.net/rackwatch/alerts';
 
 const COLUMNS = 24;
@@ -93,7 +93,7 @@ function addRows(builder: DashboardBuilder, { next: defaultNext, rows, uid }: Da
     let x = 0;
     let lineHeight = 0;
     for (const { height, next: panelNext = defaultNext, panel, width } of panels) {
-      // Some panels are also on the dashboard to which they link.
+      // A shared panel must not link to the dashboard that it is on.
       const next = uid === `rackwatch-${panelNext}` ? defaultNext : panelNext;
       if (x + width > COLUMNS) {
         y += lineHeight;
@@ -110,13 +110,13 @@ function addRows(builder: DashboardBuilder, { next: defaultNext, rows, uid }: Da
 }
 
 /**
- * Series of clusters that Prometheus scrapes, and of others for an hour after their last sample, because a renamed or
- * removed cluster must not appear as unreachable for longer.
+ * Returns the last value of a series for a day if Prometheus still scrapes its cluster, and otherwise for an hour, so
+ * that a renamed or removed cluster soon stops appearing as unreachable.
  */
 export const ofKnownClusters = (series: string, up = 'up'): string =>
   `last_over_time(${series}[1h]) or last_over_time(${series}[1d]) and on(cluster, job) ${up}`;
 
-/** One cluster at a time. Without the label `cluster`, the value is empty and selects everything. */
+/** Selects one cluster. If series have no label `cluster`, the value is empty and selects all of them. */
 const clusterVariable = () =>
   createVariable({
     name: 'cluster',
@@ -137,7 +137,7 @@ function createVariable({ label, multi, name, regex, values }: Variable): QueryV
   return multi ? allowAll(variable) : variable;
 }
 
-/** Allows several values; default: "All", which includes series without the label. */
+/** Allows several values. The default is "All", which includes series without the label. */
 const allowAll = (variable: QueryVariableBuilder): QueryVariableBuilder =>
   variable.multi(true).includeAll(true).allValue('.*').current({ text: 'All', value: '$__all', selected: true });
 

@@ -10,22 +10,22 @@ interface FindingsOptions {
   readonly part?: string;
   /** Whether the dashboard has a variable for members. */
   readonly ofMember?: boolean;
-  /** Whether to omit faults that another one causes. */
+  /** Whether to omit faults that are caused by another fault. */
   readonly causesOnly?: boolean;
 }
 
 const THING = 'cluster, check, thing';
 
-/** Current findings with their start. Names link to the runbook. */
+/** A table of the current findings with their start times. The name of each check links to its runbook. */
 export function findings({ causesOnly, description, ofMember, part, title }: FindingsOptions): SizedPanel {
   const selected = [job, ...(part ? [`part="${part}"`] : []), ...(ofMember ? [memberOrNone] : [])].join(', ');
   const faults = `max by (${THING}, name, member, state) (rackwatch_finding{${selected}, state=~"broken|degraded"})`;
-  const listed = causesOnly ? `(${faults} unless on(${THING}) rackwatch_finding_cause_info{${job}})` : faults;
+  const shownFaults = causesOnly ? `(${faults} unless on(${THING}) rackwatch_finding_cause_info{${job}})` : faults;
   const since = `max by (${THING}) (rackwatch_finding_since_timestamp_seconds{${job}}) * 1000`;
   return table({
     title,
     description,
-    queries: [orNoRow(`${listed} * on(${THING}) group_left() ${since}`, `rackwatch_verdict{${job}}`, 'name')],
+    queries: [orNoRow(`${shownFaults} * on(${THING}) group_left() ${since}`, `rackwatch_verdict{${job}}`, 'name')],
     columns: [
       { field: 'state', title: 'State', width: 100 },
       { field: 'name', title: 'Name' },

@@ -1,6 +1,6 @@
 import type { Panel } from '@grafana/grafana-foundation-sdk/dashboard';
 
-/** Texts of links to dashboards, by the name of the dashboard. UIDs are `rackwatch-` and the name. */
+/** Link titles by dashboard name. The UID of a dashboard is `rackwatch-<name>`. */
 const titles = {
   cluster: 'Cluster overview',
   server: 'Server',
@@ -20,10 +20,10 @@ const titles = {
 export type DashboardName = keyof typeof titles;
 
 const BASE_PARAMETERS = '${datasource:queryparam}&${job:queryparam}&${__url_time_range}';
-/** URL parameters of all links. */
+/** URL parameters that keep the data source, cluster, job and time range. */
 export const LINK_PARAMETERS = BASE_PARAMETERS.replace('&', '&${cluster:queryparam}&');
 
-/** Dashboards by the labels that identify a series; the first match is used. */
+/** A series links to the dashboard of the first entry whose labels are all in its legend. */
 const targets: readonly (readonly [labels: readonly string[], dashboard: DashboardName, variables: string])[] = [
   [['project', 'name'], 'instance', 'var-project=${__field.labels.project}&var-name=${__field.labels.name}'],
   [['router'], 'routing', 'var-router=${__field.labels.router}'],
@@ -51,8 +51,8 @@ function linkOf(legends: readonly string[], next: DashboardName): Link {
 }
 
 /**
- * Adds links to the values of a panel that has none: to the dashboard of the object that a series describes, otherwise
- * to `next`.
+ * Adds a link to the values of a panel, unless its columns already have links. The link leads to the dashboard of the
+ * object that the series describes, or to `next` if there is no such dashboard.
  */
 export function withLinks(panel: Panel, next: DashboardName): Panel {
   const { defaults, overrides = [] } = panel.fieldConfig ?? {};

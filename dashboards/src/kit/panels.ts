@@ -53,9 +53,9 @@ export interface PanelOptions {
   readonly max?: number;
   readonly thresholds?: ThresholdsConfigBuilder;
   readonly mappings?: ValueMapping[];
-  /** Configuration that this panel requires. */
+  /** Configuration that the panel requires. An empty panel displays it after "needs". */
   readonly needs?: string;
-  /** Target of links, if it differs from that of the dashboard. */
+  /** Link target that overrides `next` of the dashboard. */
   readonly next?: DashboardName;
 }
 
@@ -73,7 +73,7 @@ interface CommonBuilder extends Builder<Panel> {
   thresholds(thresholds: ThresholdsConfigBuilder): this;
 }
 
-/** Text of empty panels, which cannot distinguish "no problem" from "no data". */
+/** Text of an empty panel. It is neutral, because an empty result can mean "no problem" or "no data". */
 export const emptyText = (needs: string | undefined): string =>
   needs === undefined ? 'nothing known' : `nothing known, needs ${needs}`;
 

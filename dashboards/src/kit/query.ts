@@ -7,23 +7,23 @@ export const datasource = { type: 'prometheus', uid: '${datasource}' };
 export type Queries = Readonly<Record<string, string>>;
 
 /**
- * Returns a series with the value 0 for a query without a result. The label `series` contains the values of the
- * legend's labels, because the series itself has none of them.
+ * Shows a series "none" with the value 0 if the query has no result. That series has none of `labels`, so the legend
+ * uses the label `series`, into which the values of `labels` are joined.
  */
 export const orNone = (expr: string, ...labels: readonly string[]): Queries => ({
   '{{series}}': `label_join(${expr}, "series", " ", ${labels.map((label) => `"${label}"`).join(', ')}) or on() label_replace(vector(0), "series", "none", "", "")`,
 });
 
-/** Returns 0 for an expression without a result if `condition` has one, because a missing value is not 0. */
+/** Returns 0 if `expr` is empty but `condition` is not. If both are empty, the value is unknown and stays absent. */
 export const orZero = (expr: string, condition: string): string => `${expr} or 0 * max(${condition})`;
 
-/** For tables: returns a row "none" for an expression without a result if `condition` has one. */
+/** For tables: returns a row "none" if `expr` is empty but `condition` is not. */
 export const orNoRow = (expr: string, condition: string, label: string): string =>
   `${expr} or on() label_replace(0 * max(${condition}), "${label}", "none", "", "")`;
 
 /**
  * Selects the series with the highest values at any time of the range, and shows them for the whole range; `topk` alone
- * would select other series at each point. `maximum` is that of each series in the range.
+ * would select different series at each step. `maximum` is a query for the maximum of each series over the range.
  */
 export const highestSeries = (count: number, expr: string, labels: string, maximum: string): string =>
   `${expr} and on(${labels}) topk(${count}, max by (${labels}) (${maximum}))`;
@@ -38,20 +38,20 @@ const createTarget = (expr: string, index: number): DataqueryBuilder =>
 export const rangeTargets = (queries: Queries) =>
   Object.entries(queries).map(([legend, expr], index) => createTarget(expr, index).legendFormat(legend).range());
 
-/** At the end of the time range, for single values and bars. */
+/** Instant queries at the end of the time range, for single values and bars. */
 export const instantTargets = (queries: Queries) =>
   Object.entries(queries).map(([legend, expr], index) => createTarget(expr, index).legendFormat(legend).instant());
 
-/** At the end of the time range, as a table. */
+/** Instant queries at the end of the time range, in table format. */
 export const tableTargets = (queries: readonly string[]) =>
   queries.map((expr, index) => createTarget(expr, index).format(PromQueryFormat.Table).instant());
 
-/** Firing alerts of the cluster. Without the label `cluster`, only those of rackwatch: others may be about anything. */
+/** Firing alerts of the cluster. Alerts without `cluster` need the label `component`, to exclude unrelated rules. */
 export const firingAlerts = (matchers: string): string =>
   `(ALERTS{cluster=~"$cluster", alertstate="firing", ${matchers}} or ALERTS{cluster="", component!="", alertstate="firing", ${matchers}})`;
 
 /**
- * Selects the cluster, and series without the label `cluster`. With `external_labels`, only alerts have it, and links in
- * notifications set the variable to a value that no series has.
+ * Selects the cluster, and series without the label `cluster`. If the label is set by `external_labels`, only alerts
+ * have it, so links in notifications set the variable to a value that no series has.
  */
 export const ofCluster = 'cluster=~"$cluster|"';

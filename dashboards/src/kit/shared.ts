@@ -13,19 +13,19 @@ export const ofMembers = `${job}, member=~"$member"`;
 /** The selected members, and series without a member. */
 export const memberOrNone = 'member=~"$member|"';
 
-/** Series of a source, but only while it answers. */
+/** A condition for `orZero` and `orNoRow`: it has a result while a target of the source answers. */
 export const isAnswering = (source: 'lxd|incus' | 'ovn' | 'frr' | 'bmc'): string =>
   `rackwatch_target_up{${job}, source${source.includes('|') ? '=~' : '='}"${source}"} == 1`;
 
-/** Series of Ceph, but only while its data are up to date. */
+/** A condition for `orZero` and `orNoRow`: it has a result while the data from Ceph are up to date. */
 export const hasCephData = `rackwatch_ceph_data_fresh{${job}} == 1`;
 
-/** A selector. `(lxd|incus)_*` selects the families of both servers. */
+/** Builds a selector. A family that starts with a parenthesis, such as `(lxd|incus)_*`, is a regular expression. */
 const select = (family: string, matchers: string): string =>
   family.startsWith('(') ? `{__name__=~"${family}", ${matchers}}` : `${family}{${matchers}}`;
 
 /**
- * Applies `rate()` or a similar function to the families of LXD and Incus separately, because it removes the name.
+ * Applies `rate()` or a similar function to the families of LXD and Incus separately, because it drops `__name__`.
  * After a migration from one to the other, a panel would otherwise fail because of duplicate series.
  */
 export const lxdOrIncus = (
@@ -36,7 +36,7 @@ export const lxdOrIncus = (
 ): string =>
   `(${rangeFunction}(lxd_${family}{${matchers}}[${window}]) or ${rangeFunction}(incus_${family}{${matchers}}[${window}]))`;
 
-/** First variable of all dashboards, with values from a metric that the dashboard shows. */
+/** The variable `job`, with values from a metric that the dashboard shows. */
 export const jobsOf = (metric: string): Variable => ({
   name: 'job',
   label: 'Job',
@@ -85,12 +85,15 @@ export const instanceColumn: Column = {
 };
 export const projectColumn: Column = { field: 'project', title: 'Project' };
 
-/** Tolerated failures: 0 is a warning, and less is an outage. */
-export const tolerance = steps([-1000, 'bad'], [0, 'warning'], [1, 'good']);
+/** Colours for the number of tolerated failures: 0 is a warning, and a negative number is an outage. */
+export const toleranceSteps = steps([-1000, 'bad'], [0, 'warning'], [1, 'good']);
 
-export const planned = texts({ value: 0, text: 'no', color: 'unknown' }, { value: 1, text: '⚒ yes', color: 'neutral' });
+export const maintenanceTexts = texts(
+  { value: 0, text: 'no', color: 'unknown' },
+  { value: 1, text: '⚒ yes', color: 'neutral' },
+);
 
-export const running = texts(
+export const runningTexts = texts(
   { value: 1, text: '✓ running', color: 'good' },
   { value: 0, text: '✗ not running', color: 'bad' },
 );

@@ -11,7 +11,7 @@ import { steps } from './colors.ts';
 import { emptyText, type PanelOptions, type SizedPanel } from './panels.ts';
 import { datasource, tableTargets } from './query.ts';
 
-/** A label of the series, or the value of a query by its letter (`Value #A`). */
+/** A table column. `field` is a label of the series, or `Value #A` for the value of query A. */
 export interface Column {
   readonly field: string;
   readonly title: string;

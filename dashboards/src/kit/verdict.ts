@@ -1,6 +1,6 @@
 import { texts } from './colors.ts';
 
-/** State of a part as a number, for the colours of a panel; absent without a state. */
+/** State of a part as a number that `verdictTexts` maps to text and colour; absent if no state is reported. */
 export const verdictOf = (matchers: string, labels: string): string =>
   `max by (${labels}) (3 * rackwatch_verdict{${matchers}, state="broken"} or 2 * rackwatch_verdict{${matchers}, state="unknown"} or rackwatch_verdict{${matchers}, state="degraded"})`;
 

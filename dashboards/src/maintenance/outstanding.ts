@@ -18,7 +18,7 @@ export const outstanding: Row = {
     table({
       title: 'Versions and clocks',
       description:
-        'Versions and uptime of each member, to find incomplete upgrades and missing reboots. The clock is compared with the median of all members. From 5 s, the other members treat it as offline.',
+        'Versions and uptime of each member, to find incomplete upgrades and missing reboots. The clock is compared with the median of all members. From an offset of 5 s, the other members treat the member as offline.',
       queries: [
         `max by (member, version, kernel, os) ({__name__=~"(lxd|incus)_cluster_member_software_info", ${ofMembers}})`,
         `max by (member) ({__name__=~"(lxd|incus)_cluster_member_uptime_seconds", ${ofMembers}})`,
@@ -65,7 +65,7 @@ export const outstanding: Row = {
     }),
     table({
       title: 'Roles',
-      description: 'Roles of each member. The server assigns a role to another member if its member is offline.',
+      description: 'Roles of each member. LXD or Incus reassigns the roles of an offline member to another member.',
       queries: [`max by (member, role) ({__name__=~"(lxd|incus)_cluster_member_role", ${ofMembers}}) == 1`],
       columns: [memberColumn, { field: 'role', title: 'Role' }],
       sortBy: { title: 'Member' },

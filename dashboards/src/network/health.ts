@@ -3,7 +3,7 @@ import { badAbove0, steps, warningAbove0 } from '../kit/colors.ts';
 import type { Row } from '../kit/dashboard.ts';
 import { stat } from '../kit/panels.ts';
 import { orZero } from '../kit/query.ts';
-import { isAnswering, job, ofMembers, tolerance } from '../kit/shared.ts';
+import { isAnswering, job, ofMembers, toleranceSteps } from '../kit/shared.ts';
 import { ofNetwork } from './selectors.ts';
 
 export const health: Row = {
@@ -41,7 +41,7 @@ export const health: Row = {
       },
       width: 4,
       showNames: true,
-      thresholds: tolerance,
+      thresholds: toleranceSteps,
     }),
     stat({
       title: 'Networks without gateway',

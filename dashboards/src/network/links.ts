@@ -78,7 +78,7 @@ export const links: Row = {
     }),
     graph({
       title: 'Busiest links',
-      description: 'Usage of the busier direction, for the five links with the highest maximum.',
+      description: 'Usage of the busier direction, for the five links with the highest peak in the time range.',
       queries: {
         '{{member}} {{device}}': highestSeries(
           5,

@@ -77,7 +77,7 @@ const vswitchConnections = `max by (member) (ovn_vswitch_connections{${ofMembers
 const ofHost = `${ofCluster}, member=~"$member"`;
 const hostConnections = `max by (member, instance) (node_nf_conntrack_entries{${ofHost}}) / (max by (member, instance) (node_nf_conntrack_entries_limit{${ofHost}}) > 0)`;
 
-/** Only for members whose Open vSwitch is configured as a source. */
+/** Most panels only show members whose Open vSwitch is configured in the source `ovn`. */
 export const vswitches: Row = {
   title: 'Open vSwitch',
   panels: [
@@ -102,7 +102,7 @@ export const vswitches: Row = {
     graph({
       title: 'Flow misses',
       description:
-        'Packets without a cached flow. Lost ones were dropped because ovs-vswitchd was overloaded. Requires its control socket.',
+        'Packets without a cached flow. “lost” counts those that were dropped because ovs-vswitchd was overloaded. Requires the control socket of ovs-vswitchd.',
       queries: {
         '{{member}} {{result}}': `sum by (member, result) (max by (member, datapath, result) (rate(ovn_vswitch_datapath_lookups_total{${ofMembers}, result=~"missed|lost"}[$__rate_interval])))`,
       },
@@ -177,7 +177,7 @@ export const networks: Row = {
     table({
       title: 'Path to the internet',
       description:
-        'First interrupted part of the path for each network: gateway, member, uplink port, switch port, route or provider. Empty if all work.',
+        'First point at which the path from each network to the internet is interrupted: gateway, member, uplink port, switch port, route or provider. The column is empty if the path works.',
       queries: [
         `min by (project, network, cut_at) (rackwatch_network_egress{${job}})`,
         `min by (project, network) ({__name__=~"(lxd|incus)_network_up", ${ofNetwork}})`,
@@ -197,7 +197,7 @@ export const networks: Row = {
     }),
     graph({
       title: 'Gateways by member',
-      description: 'Number of gateways on each member. Steps are failovers and returns.',
+      description: 'Number of gateways on each member. Changes show failovers and failbacks.',
       queries: {
         '{{member}}': `sum by (member) (max by (network, chassis, member) (ovn_gateway_active{${ofNetwork}}))`,
       },
@@ -207,7 +207,7 @@ export const networks: Row = {
     }),
     graph({
       title: 'Gateway moves',
-      description: 'Gateways per hour that moved to another chassis.',
+      description: 'Number of times per hour that a gateway moved to another chassis.',
       queries: orNone(
         `${withLxdName(`max by (network) (increase(ovn_gateway_moves_total{${ofNetwork}}[1h]))`)} > 0`,
         'project',

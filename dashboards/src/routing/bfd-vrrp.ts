@@ -30,7 +30,7 @@ export const bfdAndVrrp: Row = {
     graph({
       title: 'VRRP masters',
       description:
-        'Number of masters of each virtual address. Without a master it is unreachable, and several masters cause packet loss.',
+        'Number of masters of each virtual address. An address without a master is unreachable, and several masters cause packet loss.',
       queries: { '{{vrid}} {{address}}': `max by (vrid, address) (frr_vrrp_masters{${job}})` },
       count: true,
       width: 8,

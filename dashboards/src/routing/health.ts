@@ -19,7 +19,7 @@ export const health: Row = {
     transitPeers(),
     stat({
       title: 'BGP sessions down',
-      description: 'BGP sessions that are not established, without disabled ones.',
+      description: 'BGP sessions that are not established, excluding disabled sessions.',
       queries: {
         sessions: orZero(
           `sum((${established} == bool 0) * on(${SESSION}) (max by (${SESSION}) (frr_bgp_peer_admin_down{${selected}}) == bool 0))`,
@@ -31,7 +31,7 @@ export const health: Row = {
     }),
     stat({
       title: 'BFD sessions down',
-      description: 'BFD sessions that are not up, without disabled ones.',
+      description: 'BFD sessions that are not up, excluding disabled sessions.',
       queries: {
         sessions: orZero(
           `sum((max by (router, local, peer, vrf, interface) (frr_bfd_peer_state{${selected}}) == bool 0) * (max by (router, local, peer, vrf, interface) (frr_bfd_peer_admin_down{${selected}}) == bool 0))`,

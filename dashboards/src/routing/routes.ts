@@ -2,7 +2,7 @@ import { steps } from '../kit/colors.ts';
 import type { Row } from '../kit/dashboard.ts';
 import { bars, graph } from '../kit/panels.ts';
 import { orNoRow } from '../kit/query.ts';
-import { job, routerColumn, tolerance } from '../kit/shared.ts';
+import { job, routerColumn, toleranceSteps } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
 import { selected } from './selectors.ts';
 
@@ -38,7 +38,7 @@ export const expectedRoutes: Row = {
     table({
       title: 'Routers by prefix',
       description:
-        'Number of routers with each expected prefix. Prefixes without a router are unreachable from outside.',
+        'Number of routers that have each expected prefix. A prefix that no router has is unreachable from outside.',
       queries: [`sum by (prefix) (max by (router, prefix) (rackwatch_route_received{${selected}}))`],
       columns: [
         { field: 'prefix', title: 'Prefix' },
@@ -70,7 +70,7 @@ export const routes: Row = {
       queries: {
         '{{name}}': `min by (name) (rackwatch_redundancy_faults_tolerated{${job}, component="anycast_origin"})`,
       },
-      thresholds: tolerance,
+      thresholds: toleranceSteps,
       needs: 'anycast prefixes in the configuration',
       width: 8,
     }),

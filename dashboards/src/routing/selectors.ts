@@ -1,6 +1,5 @@
 import { job } from '../kit/shared.ts';
 
-/** Selected routers. */
 export const selected = `${job}, router=~"$router"`;
 
 /** Labels that identify a BGP session. */

@@ -58,7 +58,7 @@ export const sessions: Row = {
     }),
     graph({
       title: 'Sessions lost',
-      description: 'Established sessions per hour that went down.',
+      description: 'Number of times per hour that an established session went down.',
       queries: orNone(
         `max by (router, peer) (increase(frr_bgp_peer_dropped_total{${selected}}[1h])) > 0`,
         'router',
@@ -69,7 +69,8 @@ export const sessions: Row = {
     }),
     graph({
       title: 'Prefixes received',
-      description: 'Received prefixes before filtering. Steps show prefixes that a neighbour has withdrawn.',
+      description:
+        'Prefixes that were received and accepted. A sudden decrease means that a neighbour has withdrawn prefixes.',
       queries: {
         '{{router}} {{peer}} {{afi}}': `max by (router, peer, afi) (frr_bgp_peer_prefixes_received_count_total{${selected}, safi="unicast"})`,
       },

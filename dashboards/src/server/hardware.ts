@@ -10,7 +10,8 @@ export const power: Row = {
     supplies(selected, { width: 8 }),
     graph({
       title: 'Power',
-      description: 'Power consumption of the server, and input and output of each power supply.',
+      description:
+        'Power consumption of the server, and input of each power supply, or its output if the input is unknown.',
       queries: {
         server: `max(bmc_power_consumption_watts{${selected}})`,
         '{{psu}}': `max by (psu, id) (bmc_psu_input_power_watts{${selected}} or bmc_psu_output_power_watts{${selected}})`,
@@ -32,7 +33,7 @@ export const parts: Row = {
     drives(selected, { width: 12 }),
     table({
       title: 'States of discrete sensors',
-      description: 'Sensors without a measured value. Presence is not shown.',
+      description: 'Active states of sensors that have no numeric reading. The state `presence_detected` is omitted.',
       queries: [`max by (member, sensor, state) (bmc_discrete_state{${selected}, state!="presence_detected"}) == 1`],
       columns: [
         { field: 'sensor', title: 'Sensor' },
@@ -42,7 +43,7 @@ export const parts: Row = {
     }),
     table({
       title: 'Currents, power and other readings',
-      description: 'Single sensors, in the unit that the BMC reports.',
+      description: 'Readings of individual sensors, in the unit that the BMC reports.',
       queries: [
         `max by (member, sensor, unit) (${withUnit('bmc_current_amperes', 'amperes')} or ${withUnit('bmc_power_watts', 'watts')} or bmc_sensor_value{${selected}})`,
       ],

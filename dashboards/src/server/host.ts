@@ -12,7 +12,7 @@ export const disksAndClock: Row = {
   panels: [
     graph({
       title: 'File systems',
-      description: "Usage of the host's file systems, from node_exporter. Daemons fail if theirs is full.",
+      description: "Usage of the host's file systems, from node_exporter. Daemons fail if their file system is full.",
       queries: {
         '{{mountpoint}}': `1 - max by (mountpoint) (node_filesystem_avail_bytes{${fileSystems}}) / max by (mountpoint) (node_filesystem_size_bytes{${fileSystems}})`,
       },
@@ -25,7 +25,7 @@ export const disksAndClock: Row = {
     }),
     table({
       title: 'Software RAID',
-      description: 'Required and available disks of each array. An array with fewer disks is degraded.',
+      description: 'Required and available disks of each array. An array with fewer disks than required is degraded.',
       queries: [
         `max by (device) (node_md_disks_required{${host}})`,
         `max by (device) (node_md_disks{${host}, state="active"})`,
@@ -48,7 +48,7 @@ export const disksAndClock: Row = {
     stat({
       title: 'Clock flag of the kernel',
       description:
-        'Set while the clock is synchronised. chrony only sets it with `rtcsync`; otherwise use the error beside it.',
+        'Set while the clock is synchronised. chrony only sets the flag with `rtcsync`. Without that option, use the panel “Clock”.',
       queries: { flag: `max(node_timex_sync_status{${host}})` },
       width: 3,
       height: 8,

@@ -3,7 +3,7 @@ import { steps, texts, upOrDown, yesIsGood } from '../kit/colors.ts';
 import type { Row } from '../kit/dashboard.ts';
 import { graph, stat } from '../kit/panels.ts';
 import { firingAlerts, orNoRow } from '../kit/query.ts';
-import { alertColumn, planned } from '../kit/shared.ts';
+import { alertColumn, maintenanceTexts } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
 import { selected } from './selectors.ts';
 
@@ -31,12 +31,12 @@ export const state: Row = {
       description: 'Whether the member is evacuated for maintenance.',
       queries: { maintenance: `max(rackwatch_member_maintenance{${selected}})` },
       width: 4,
-      mappings: planned,
+      mappings: maintenanceTexts,
     }),
     stat({
       title: 'Others can replace it',
       description:
-        'Whether the other members have the memory for its instances, a copy of all data, quorums and gateways.',
+        'Whether the cluster survives the loss of this member: the others need memory for its instances, a copy of all data, quorums and gateways.',
       queries: { survives: `min(rackwatch_survives_member_loss{${selected}, resource!="storage_recovery"})` },
       width: 4,
       mappings: yesIsGood,

@@ -14,7 +14,7 @@ export const capacity: Row = {
   panels: [
     bars({
       title: 'Used by class',
-      description: `Used share of the raw capacity. Ceph warns at ${NEARFULL} and blocks writes at ${FULL}.`,
+      description: `Used share of the raw capacity. Ceph warns at ${100 * NEARFULL} % and blocks writes at ${100 * FULL} %.`,
       queries: { '{{device_class}}': `max by (device_class) (rackwatch_ceph_device_class_used_ratio{${ofClass}})` },
       unit: 'percentunit',
       decimals: 0,
@@ -45,7 +45,7 @@ export const capacity: Row = {
     table({
       title: 'Pools',
       description:
-        'Stored data, raw usage with all copies, and available space. The fullest pools come first. Inconsistent: placement groups with different copies. Unfound: placement groups with objects that have no valid copy.',
+        'Stored data, raw usage with all copies, and available space. The fullest pools come first. “Inconsistent” counts placement groups whose copies differ. “Unfound” counts placement groups with objects that have no valid copy.',
       queries: [
         `max by (pool) (rackwatch_ceph_pool_used_ratio{${ofPool}})`,
         `max by (pool) (rackwatch_ceph_pool_stored_bytes{${ofPool}})`,
@@ -83,7 +83,7 @@ export const capacity: Row = {
     }),
     graph({
       title: 'Used by class over time',
-      description: `Used share of the raw capacity. Ceph warns at ${NEARFULL} and blocks writes at ${FULL}.`,
+      description: `Used share of the raw capacity. Ceph warns at ${100 * NEARFULL} % and blocks writes at ${100 * FULL} %.`,
       queries: { '{{device_class}}': `max by (device_class) (rackwatch_ceph_device_class_used_ratio{${ofClass}})` },
       unit: 'percentunit',
       max: 1,

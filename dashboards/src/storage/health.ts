@@ -3,7 +3,7 @@ import { cephHealth } from '../kit/common-panels.ts';
 import type { Row } from '../kit/dashboard.ts';
 import { stat } from '../kit/panels.ts';
 import { orNoRow, orZero } from '../kit/query.ts';
-import { hasCephData, job, memberColumn, tolerance } from '../kit/shared.ts';
+import { hasCephData, job, memberColumn, toleranceSteps } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
 import { ofClass, ofPool } from './selectors.ts';
 
@@ -31,7 +31,7 @@ export const health: Row = {
       description: 'Number of monitors that may still fail. At 0, the next failure stops the cluster.',
       queries: { monitors: `min(rackwatch_redundancy_faults_tolerated{${job}, component="ceph_mon"})` },
       width: 3,
-      thresholds: tolerance,
+      thresholds: toleranceSteps,
     }),
     stat({
       title: 'OSDs down',
@@ -42,7 +42,7 @@ export const health: Row = {
     }),
     stat({
       title: 'PGs not clean',
-      description: 'Placement groups that are not active and clean, for example because they recover.',
+      description: 'Placement groups that are not active and clean, for example during recovery.',
       queries: {
         groups: orZero(
           `sum(max by (pool) (rackwatch_ceph_pool_pgs{${ofPool}})) - sum(min by (pool) (rackwatch_ceph_pool_pgs_state{${ofPool}, state="clean"}))`,

@@ -4,7 +4,7 @@ import { orNone } from '../kit/query.ts';
 import { job } from '../kit/shared.ts';
 import { ofPool } from './selectors.ts';
 
-const missingObjects = `max(rackwatch_ceph_objects_degraded{${job}}) + max(rackwatch_ceph_objects_misplaced{${job}})`;
+const objectsToRecover = `max(rackwatch_ceph_objects_degraded{${job}}) + max(rackwatch_ceph_objects_misplaced{${job}})`;
 const recoveredPerSecond = `sum(max by (pool) (rackwatch_ceph_pool_recovery_objects_per_second{${job}}))`;
 
 export const recovery: Row = {
@@ -30,7 +30,7 @@ export const recovery: Row = {
     }),
     graph({
       title: 'PGs by state',
-      description: 'Placement groups of all pools by state, without active and clean ones.',
+      description: 'Placement groups of all pools by state, excluding the states active and clean.',
       queries: orNone(
         `sum by (state) (max by (pool, state) (rackwatch_ceph_pool_pgs_state{${ofPool}, state!~"active|clean"})) > 0`,
         'state',
@@ -41,7 +41,7 @@ export const recovery: Row = {
     stat({
       title: 'Remaining time',
       description: 'Time until all copies are restored and in place, at the current rate.',
-      queries: { left: `(${missingObjects}) / (${recoveredPerSecond} > 0)` },
+      queries: { left: `(${objectsToRecover}) / (${recoveredPerSecond} > 0)` },
       unit: 's',
       decimals: 0,
       width: 3,

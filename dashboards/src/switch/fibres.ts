@@ -18,7 +18,7 @@ export const fibres: Row = {
     table({
       title: 'Fibres',
       description:
-        'Received light with its minimum, and frames per second with errors at both ends. Values of members are from node_exporter.',
+        'Optical power with the minimum that the receiver needs, and damaged frames per second at both ends. The errors at members come from node_exporter.',
       queries: [
         toDbm(opticalPower('received')),
         toDbm(minimumPower),
@@ -42,7 +42,7 @@ export const fibres: Row = {
     graph({
       title: 'Received light',
       description:
-        'A step is caused by a bent fibre or a dirty connector, a slow decrease by the laser at the other end. 3 dB less is half of the light.',
+        'A sudden drop indicates a bent fibre or a dirty connector. A slow decrease indicates a failing laser at the other end. A loss of 3 dB halves the power.',
       queries: { '{{switch}} {{ifName}}': toDbm(opticalPower('received')) },
       unit: 'dBm',
       needs: 'transceivers that measure their light',

@@ -18,7 +18,8 @@ export const health: Row = {
     }),
     stat({
       title: 'Ports down',
-      description: 'Enabled ports with a description but without link, because of a cable or a device that is off.',
+      description:
+        'Enabled ports that have a description but no link, because of a cable fault or a device that is off.',
       queries: {
         ports: orZero(
           `count((max by (${port}) (ifOperStatus{${selected}, ifAlias!=""}) != 1) and on(${port}) (max by (${port}) (ifAdminStatus{${selected}}) == 1))`,
@@ -30,7 +31,7 @@ export const health: Row = {
     }),
     stat({
       title: 'Ports out of their bond',
-      description: 'Ports with a link that are not part of their bond, which has less bandwidth and redundancy.',
+      description: 'Ports that have a link but have left their bond. The bond then has less bandwidth and redundancy.',
       queries: {
         ports: orZero(
           `count((max by (${port}) (switch_lag_member_in_sync{${selected}}) == 0) and on(${port}) (max by (${port}) (ifOperStatus{${selected}}) == 1))`,
@@ -42,7 +43,7 @@ export const health: Row = {
     }),
     stat({
       title: 'Disabled by an error',
-      description: 'Ports that the switch has disabled to protect itself. Somebody must enable them.',
+      description: 'Ports that the switch has disabled to protect itself. An administrator must enable them again.',
       queries: { ports: orZero(`count(max by (${port}) (cErrDisableIfStatusCause{${selected}}))`, hasSwitch) },
       width: 4,
       thresholds: warningAbove0,
@@ -58,7 +59,7 @@ export const health: Row = {
     }),
     stat({
       title: 'Unhealthy parts',
-      description: 'Power supplies, fans and sensors that the switch reports as faulty, without empty slots.',
+      description: 'Power supplies, fans and sensors that the switch reports as faulty, excluding empty slots.',
       queries: { parts: orZero(`count(${unhealthyParts})`, hasSwitch) },
       width: 4,
       thresholds: badAbove0,

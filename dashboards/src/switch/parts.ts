@@ -15,7 +15,7 @@ const partStateTexts = texts(
 );
 
 /**
- * States of all parts, with the name that the switch uses in the label `part`. Without CISCO-ENVMON-MIB, the state is
+ * States of all parts. The label `part` contains the name that the switch uses. Without CISCO-ENVMON-MIB, the state is
  * only ok (1) or failed (6).
  */
 const partStates = [
@@ -67,7 +67,7 @@ export const parts: Row = {
     }),
     graph({
       title: 'Memory usage',
-      description: 'Usage by pool. An increase over weeks is a memory leak of the firmware, which ends with a restart.',
+      description: 'Usage by memory pool. An increase over weeks indicates a firmware leak, which ends with a restart.',
       queries: {
         '{{switch}} {{ciscoMemoryPoolName}}': `max by (${memoryPool}) (ciscoMemoryPoolUsed{${selected}}) / (max by (${memoryPool}) (ciscoMemoryPoolUsed{${selected}}) + max by (${memoryPool}) (ciscoMemoryPoolFree{${selected}}))`,
       },

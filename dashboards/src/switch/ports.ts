@@ -105,7 +105,7 @@ export const ports: Row = {
     }),
     graph({
       title: 'Lost frames',
-      description: 'Damaged and dropped frames per second by port. Normal is 0.',
+      description: 'Damaged and dropped frames per second by port. The normal value is 0.',
       queries: {
         '{{ifName}} {{ifAlias}} damaged': `max by (${describedPort}) (${rate('dot3StatsFCSErrors')}) > 0`,
         '{{ifName}} {{ifAlias}} dropped': `max by (${describedPort}) (${rate('ifOutDiscards')}) > 0`,

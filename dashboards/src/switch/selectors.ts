@@ -1,13 +1,12 @@
 import { job } from '../kit/shared.ts';
 
-/** Selected switches. */
 export const selected = `${job}, switch=~"$switch"`;
 
 export const port = 'switch, ifName';
-/** Port with its description. */
+/** Labels that identify a port, and its description. */
 export const describedPort = `${port}, ifAlias`;
 
-/** Series while at least one switch answers. */
+/** A condition for `orZero`: it has a result while at least one switch answers. */
 export const hasSwitch = `switch_up{${selected}} == 1`;
 
 /** Bits per second by role of the port, in the direction of the family. */
