@@ -9,8 +9,8 @@ const RULES_MARK = '      # Generated from src/checks by `npm run docs`: change 
 const INDEX_MARK = '<!-- Generated from src/checks by `npm run docs` -->';
 
 /**
- * The rules, tests and runbooks of the alerts that are generated from checks.
- * @param root the repository, with a slash
+ * Generates the rule, test and runbook of each check that has an alert.
+ * @param root path of the repository, with a trailing slash
  */
 export function* describeCheckAlerts(checks: readonly Check[], root: string): Generator<[file: string, text: string]> {
   const alertingChecks = checks.filter((check): check is AlertingCheck => check.alert !== undefined);
@@ -18,7 +18,7 @@ export function* describeCheckAlerts(checks: readonly Check[], root: string): Ge
     const fileChecks = alertingChecks.filter(({ alert }) => alert.file === file);
     const path = `alerts/rules/${file}.yml`;
     const [head = ''] = readFileSync(root + path, 'utf8').split(RULES_MARK);
-    yield [path, `${head.trimEnd()}\n\n${RULES_MARK}\n${recordingOf(file)}\n${fileChecks.map(ruleOf).join('\n')}`];
+    yield [path, `${head.trimEnd()}\n\n${RULES_MARK}\n${recordingRuleOf(file)}\n${fileChecks.map(ruleOf).join('\n')}`];
     yield [`alerts/tests/checks-${file}.yml`, testsOf(file, fileChecks)];
   }
   for (const check of alertingChecks) yield [`alerts/runbooks/${check.name}.md`, runbookOf(check)];
@@ -34,10 +34,10 @@ export function* describeCheckAlerts(checks: readonly Check[], root: string): Ge
 const quote = (text: string): string => JSON.stringify(text);
 
 /**
- * Records the findings of the newest scrape, like the other recordings of the file. Removes the label `state`, so that
- * `for` continues when the fault gets worse.
+ * A recording rule that keeps the last findings while scrapes fail, like the other recording rules of the file. It
+ * removes the label `state`, so that `for` does not restart when the fault gets worse.
  */
-function recordingOf(file: string): string {
+function recordingRuleOf(file: string): string {
   const name = `rackwatch_scrapes:${file}_finding`;
   const newest =
     'max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"}))';
@@ -67,15 +67,15 @@ const testLabels = { name: 'THING', member: 'abydos' };
 const fillTemplate = (text: string): string =>
   text.replaceAll(/\{\{ \$labels\.(name|member) \}\}/g, (_, label: 'name' | 'member') => testLabels[label]);
 
-/** Minutes after a fault within which its alert ends. */
-const END_MINUTES = 10;
+/** An alert must resolve within this many minutes after its fault ends. */
+const RESOLVE_MINUTES = 10;
 
-/** The fault lasts long enough, ends, and returns while its member is in maintenance. */
+/** Each test expects that the alert fires, resolves, and fires again while the member is in maintenance. */
 function testsOf(file: string, checks: readonly AlertingCheck[]): string {
   const tests = checks.map(({ alert, name, part }) => {
     const waitMinutes = Number.parseInt(alert.for[0], 10);
     const faultEnd = 10 + waitMinutes + 2;
-    const secondFault = faultEnd + END_MINUTES + 5;
+    const secondFault = faultEnd + RESOLVE_MINUTES + 5;
     const series = `rackwatch_finding{check="${name}",part="${part}",member="abydos",thing="t.1",name="THING",state="degraded"}`;
     const alertLabels = {
       check: name,
@@ -106,7 +106,7 @@ function testsOf(file: string, checks: readonly AlertingCheck[]): string {
       name,
       interval: '1m',
       input_series: [
-        { series, values: `_x10 1x${waitMinutes + 1} _x${END_MINUTES + 5} 1x${waitMinutes + 5}` },
+        { series, values: `_x10 1x${waitMinutes + 1} _x${RESOLVE_MINUTES + 5} 1x${waitMinutes + 5}` },
         {
           series: 'rackwatch_member_maintenance{member="abydos"}',
           values: `0x${secondFault - 1} 1x${waitMinutes + 5}`,
@@ -115,7 +115,7 @@ function testsOf(file: string, checks: readonly AlertingCheck[]): string {
       alert_rule_test: [
         expectAt(9),
         expectAt(10 + waitMinutes + 1, [{ exp_labels: alertLabels, exp_annotations }]),
-        expectAt(faultEnd + END_MINUTES + 2),
+        expectAt(faultEnd + RESOLVE_MINUTES + 2),
       ],
       promql_expr_test: [
         {

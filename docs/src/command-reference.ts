@@ -4,7 +4,7 @@ import { optionOf } from '../../src/cli/options.ts';
 
 const escapeCell = (text: string): string => text.replaceAll('|', '\\|');
 
-/** Every command with its options, with the texts of `rackwatch help COMMAND`. */
+/** Generates the reference of all commands and options from the texts of `rackwatch help COMMAND`. */
 export function describeCommands(): string {
   const sections = Object.entries(commands).flatMap(([name, command]) => {
     const { fails, help, more, takes = [] } = command;
@@ -14,7 +14,7 @@ export function describeCommands(): string {
     return [
       ...['', `## ${name}`, '', '```', `rackwatch ${synopsisOf(name, command)}`, '```', ''],
       [sentence(help), more, fails && `It exits with 1 if ${fails}.`].filter(Boolean).join(' '),
-      ...(rows.length > 0 ? ['', '| option | what |', '|---|---|', ...rows] : []),
+      ...(rows.length > 0 ? ['', '| option | meaning |', '|---|---|', ...rows] : []),
     ];
   });
   const codes = exitCodes.map(([code, meaning]) => `| ${code} | ${meaning} |`);

@@ -98,7 +98,7 @@ function renderMapping(node: SchemaNode, example: Readonly<Record<string, unknow
 
 /** The lines of one key, not indented. */
 function renderKey(name: string, node: SchemaNode, value: unknown, depth: number): string[] {
-  // Of several forms, the example has the mapping.
+  // If a key accepts several forms, the example shows the mapping.
   const mapping =
     node.properties || value === undefined ? node : (node.anyOf?.find(({ properties }) => properties) ?? node);
   if (mapping.properties && !isScalar(value)) {

@@ -1,12 +1,12 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
-/** The repository, with a slash at the end. */
+/** Path of the repository, with a trailing slash. */
 export const root = fileURLToPath(new URL('../../', import.meta.url));
 
 /**
  * Writes generated files that have changed. With `--check`, lists them and exits with 1.
- * @param command that writes them
+ * @param command the npm command that the error message recommends
  */
 export function updateFiles(files: Iterable<readonly [file: string, text: string]>, command: string): void {
   const outdated = [...files].filter(
@@ -14,7 +14,7 @@ export function updateFiles(files: Iterable<readonly [file: string, text: string
   );
   if (!process.argv.includes('--check')) for (const [file, text] of outdated) writeFileSync(root + file, text);
   else if (outdated.length > 0) {
-    process.stderr.write(`not current, run ${command}: ${outdated.map(([file]) => file).join(', ')}\n`);
+    process.stderr.write(`out of date, run ${command}: ${outdated.map(([file]) => file).join(', ')}\n`);
     process.exitCode = 1;
   }
 }

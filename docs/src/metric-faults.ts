@@ -82,7 +82,7 @@ const informativeMetrics = `
   rackwatch_verdict rackwatch_finding_since_timestamp_seconds rackwatch_preflight_ready rackwatch_expected_things
 `;
 
-/** Metrics that no alert reads, by the alert that reports the same fault. */
+/** Metrics that no alert reads. Each key is the alert that reports the same fault from other metrics. */
 const metricsByAlert = {
   CephDataStale: 'rackwatch_ceph_data_stale_state rackwatch_ceph_data_age_seconds rackwatch_ceph_monitors_asked',
   CephManagersConflict: 'rackwatch_ceph_witness_conflict_state rackwatch_ceph_manager_differences',
@@ -151,8 +151,7 @@ const metricsByAlert = {
 
 const splitNames = (names: string): readonly string[] => names.trim().split(/\s+/);
 
-/** Alerts by metric. */
-export const reporters: ReadonlyMap<string, string> = new Map(
+export const alertByMetric: ReadonlyMap<string, string> = new Map(
   Object.entries(metricsByAlert).flatMap(([alert, names]) =>
     splitNames(names).map((metric) => [metric, alert] as const),
   ),
@@ -160,12 +159,12 @@ export const reporters: ReadonlyMap<string, string> = new Map(
 
 const informative = new Set(splitNames(informativeMetrics));
 
-/** Whether the metric is marked as information. */
+/** Whether METRICS.md marks the metric with "(information)". */
 export const isInformative = (metric: string): boolean =>
-  informative.has(listedName(metric)) || (metric.endsWith('_info') && !reporters.has(metric));
+  informative.has(listedName(metric)) || (metric.endsWith('_info') && !alertByMetric.has(metric));
 
-/** All metrics in these lists. */
-export const listed: readonly string[] = [...reporters.keys(), ...informative];
+/** All names in `metricsByAlert` and `informativeMetrics`. */
+export const listedMetrics: readonly string[] = [...alertByMetric.keys(), ...informative];
 
-/** The name of the metric in these lists. */
+/** Converts the name of an Incus metric to the LXD name that the lists use. */
 export const listedName = (metric: string): string => metric.replace(/^incus_/, 'lxd_');

@@ -19,7 +19,7 @@ export const describeSource = ({ collectors, name }: AnySource): string =>
 
 const expectations = {
   name: 'expectations',
-  help: 'Missing things: they existed before, or are named in the configuration.',
+  help: 'Things that are missing although they existed before or are named in the configuration.',
   metrics: expectationMetrics,
 };
 
@@ -27,7 +27,7 @@ export const describeInsights = (): string => renderPage('Metrics of the insight
 
 export function describeOwnMetrics(): string {
   const help =
-    'rackwatch also exposes default metrics of prom-client: `process_*`, and heap, garbage collection and version of `nodejs_*`. ' +
+    'rackwatch also exposes these default metrics of prom-client: `process_*`, and the `nodejs_*` metrics for heap, garbage collection and version. ' +
     'The other defaults are disabled because they make each scrape slow.';
   return renderPage('Metrics of rackwatch itself', [{ name: 'self', help, metrics: selfMetrics }]);
 }
@@ -41,7 +41,8 @@ export function describeErrors(): string {
 
 function renderPage(title: string, groups: readonly MetricGroup[]): string {
   const sections = groups.flatMap(({ name, help, metrics }) => ['', `## ${name}`, '', help, ...renderTable(metrics)]);
-  const intro = 'Metrics marked as information do not show faults. The others have alerts for their faults.';
+  const intro =
+    'Metrics marked with "(information)" do not indicate faults. For all others, an alert reports the fault.';
   return [`# ${title}`, '', notice, '', intro, ...sections, ''].join('\n');
 }
 

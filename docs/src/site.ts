@@ -81,9 +81,9 @@ function summarizeSource(name: string): string {
   return [
     '## Metrics, alerts and dashboards',
     '',
-    `- [${metrics.size} families of metrics](METRICS.md), by collector`,
+    `- [${metrics.size} metric families](METRICS.md), by collector`,
     `- ${alerts.length} alerts read them: ${alerts.map((alert) => `[${alert.name}](../../../alerts/runbooks/${alert.name}.md)`).join(', ')}`,
-    `- [Dashboards](../../../dashboards/README.md) with panels of them: ${[...panelCounts].map(([dashboard, count]) => `${dashboard} (${count})`).join(', ')}`,
+    `- [Dashboards](../../../dashboards/README.md) with panels that use them: ${[...panelCounts].map(([dashboard, count]) => `${dashboard} (${count})`).join(', ')}`,
     '',
   ].join('\n');
 }

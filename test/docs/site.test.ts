@@ -32,6 +32,6 @@ test('the page of each source has its permissions, metrics, alerts and dashboard
     expect(html, name).toMatch(/\b[Rr]ights?\b/);
     expect(html, name).toContain('href="METRICS.html"');
     expect(html, name).toMatch(/<a href="\.\.\/\.\.\/\.\.\/alerts\/runbooks\/\w+\.html">/);
-    expect(html, name).toMatch(/with panels of them: \w+/);
+    expect(html, name).toMatch(/with panels that use them: \w+/);
   }
 });
