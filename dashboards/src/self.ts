@@ -30,7 +30,7 @@ export const self = defineDashboard({
         }),
         stat({
           title: 'Failing collectors',
-          description: 'Collectors without data. The table below lists them.',
+          description: 'Collectors without data. The panel “Errors by code” shows the kinds of error.',
           queries: {
             collectors: `sum(min by (source, target, collector) (rackwatch_collector_success{${selected}}) == bool 0)`,
           },
