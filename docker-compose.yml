@@ -7,7 +7,7 @@
 # 9095 and 9948, and 9094 and 9096 between the Alertmanagers. They use the host network, so the files in alerts/ work with and
 # without containers.
 # Secrets are files: those of rackwatch in ./rackwatch, those of Alertmanager in ./alerts. They must be readable for the uid in
-# `user`. Set ALERTS_FOLDER=./rackwatch/alerts to use the files from `rackwatch init`.
+# the `user` of the service. Set ALERTS_FOLDER=./rackwatch/alerts to use the files from `rackwatch init`.
 # Settings: see .env.example. Access from another machine: ssh -L 3000:127.0.0.1:3000 HOST, then http://127.0.0.1:3000.
 # Docker Desktop: turn on "Enable host networking" in Settings, Resources, Network.
 x-contained: &contained
@@ -75,7 +75,7 @@ services:
     profiles: [ha]
     command: [serve, --config, /etc/rackwatch/rackwatch.yaml, --listen, "127.0.0.1:9948"]
     volumes: [*configuration, "rackwatch-b:/var/lib/rackwatch"]
-    healthcheck: # the image's own asks at 9947
+    healthcheck: # the health check of the image uses port 9947
       test: [CMD, node, /app/dist/healthy.js, "127.0.0.1:9948"]
 
   rackwatch-demo:
@@ -123,7 +123,7 @@ services:
       - --storage.tsdb.retention.time=${PROMETHEUS_RETENTION:-90d}
       - --rules.alert.for-grace-period=1m
       - --web.listen-address=127.0.0.1:9091
-      # URL of the first server, so that both send identical alerts.
+      # The URL of prometheus-a, so that both send identical alerts.
       - --web.external-url=${PROMETHEUS_URL:-http://127.0.0.1:9090}
       - --web.route-prefix=/
     volumes: ["${ALERTS_FOLDER:-./alerts}:/etc/prometheus:ro", "prometheus-b:/prometheus"]
@@ -189,7 +189,7 @@ services:
       - ./dashboards:/var/lib/grafana/dashboards:ro
       - grafana:/var/lib/grafana
 
-  grafana-ha: # the same with both Prometheus to choose from
+  grafana-ha: # has a data source for each Prometheus server
     <<: *grafana
     profiles: [ha]
     volumes:

@@ -1,6 +1,6 @@
 # Alertmanager for the rules in this folder. Replace the addresses, put the secrets into the named files, and choose a
-# pager in the line marked "the pager". Receivers that are commented out are complete: uncomment the lines in which no space
-# follows the `#`.
+# pager in the line marked "the pager". To use a receiver that is commented out, remove the `#` from its lines, but
+# not from the sentence above it.
 # Works with Alertmanager 0.25 and later. Check the file with `amtool check-config alertmanager.yml`, and send a test
 # alert with `rackwatch rehearse MemberOffline`.
 global:
@@ -20,17 +20,18 @@ route:
   receiver: mail
   # Groups alerts with a common cause, such as a failed PDU or disk shelf, in one notification.
   group_by: [cluster, component]
-  group_wait: 30s # long enough to group the OSDs of a member, and to receive muting alerts first
+  group_wait: 30s # long enough to group the alerts about the OSDs of a member, and for the alerts that mute them to arrive
   group_interval: 5m
   repeat_interval: 12h
   routes:
-    # Sent every minute, because the dead man's switch notifies after five minutes of silence. Must be the first route,
-    # so that nothing delays it.
+    # Watchdog is sent every minute, because the dead man's switch notifies after five minutes of silence. This must be the first
+    # route, so that nothing delays it.
     - matchers: [alertname="Watchdog"]
       receiver: deadmansswitch
       group_by: [cluster]
       group_wait: 0s
-      # Repeated at the first group_interval after repeat_interval. With one minute for both, that is every two minutes.
+      # Alertmanager repeats a notification at the first group_interval after repeat_interval has passed. With one minute for
+      # both, it would send Watchdog only every two minutes.
       group_interval: 30s
       repeat_interval: 50s
     # These alerts only mute others.
@@ -38,24 +39,23 @@ route:
       receiver: nobody
     - matchers: [severity="critical"]
       receiver: pager # the pager: pager, webhook, or one of the receivers that are commented out
-      # Critical alerts. A pager only notifies once per group, so alerts that join an acknowledged group are not
-      # noticed.
+      # Small groups, because a pager notifies only once per group: nobody would notice an alert that joins an acknowledged group.
       group_by: [cluster, alertname, member]
       group_wait: 10s
       group_interval: 1m
       repeat_interval: 4h
-      # Also sent by mail.
+      # Critical alerts are also sent by mail.
       continue: true
     - matchers: [severity=~"critical|warning"]
       receiver: mail
-      #active_time_intervals: [working-hours] # delays warnings until then, and also the mails about pages
-    # One mail a day with minor problems. Not sent without changes.
+      #active_time_intervals: [working-hours] # delays mails until working hours, including those about critical alerts
+    # At most one mail a day with minor problems. If the alerts have not changed, it is only repeated after four days.
     - matchers: [severity="info"]
       receiver: digest
       group_by: [cluster]
       group_wait: 30m
       group_interval: 1d
-      repeat_interval: 4d # longer than Alertmanager remembers (--data.retention, five days) it would be sent at random
+      repeat_interval: 4d # must be shorter than Alertmanager's --data.retention (five days), or the mail repeats at random
 
 #time_intervals:
 #  - name: working-hours
@@ -64,7 +64,8 @@ route:
 #        times: [{ start_time: "08:00", end_time: "18:00" }]
 #        location: Europe/Berlin
 
-# `equal` treats a missing label as empty. A label that the source alert always has excludes targets without it.
+# `equal` treats a missing label as empty. If the source alert always has a label in `equal`, the rule does not mute alerts
+# without this label.
 inhibit_rules:
   # Without rackwatch, the state of the cluster is unknown. Mutes "resolved" notifications that only result from missing
   # series.
@@ -75,15 +76,15 @@ inhibit_rules:
   - source_matchers: [alertname=~"MemberInMaintenance|MemberOffline|MemberHealedAway"]
     target_matchers: [severity=~"warning|info"]
     equal: [cluster, absent]
-  # … alerts of links to it …
+  # … alerts about its links to other members, which have its name in `member` …
   - source_matchers: [alertname=~"MemberInMaintenance|MemberOffline|MemberHealedAway"]
     target_matchers: [maintenance="expected"]
     equal: [cluster, member]
-  # … and alerts that the absence of any member can cause, if their member is unknown.
+  # … and alerts that the absence of any member can cause, if they have no label `absent`.
   - source_matchers: [alertname=~"MemberInMaintenance|MemberOffline|MemberHealedAway"]
     target_matchers: [maintenance="expected", absent=""]
     equal: [cluster]
-  # If the whole cluster or the connection to it is down, send only one page.
+  # If the whole cluster or the connection to it is down, notify the pager only once.
   - source_matchers: [alertname="AllSourcesSilent"]
     target_matchers: [alertname=~"ClusterSilent|MemberSilent|CephSilent|OvnSilent|FrrAllRoutersSilent|FrrRouterSilent|TargetSilent"]
     equal: [cluster]
@@ -100,7 +101,7 @@ inhibit_rules:
   - source_matchers: [alertname="OvnDatabaseNoQuorum"]
     target_matchers: [alertname="OvnDatabaseNoLeader"]
     equal: [cluster, db]
-  # Mutes alerts about parts: address family, provider router, session.
+  # The wider fault mutes the narrower one: all providers of an address family, then one router of a provider, then one session.
   - source_matchers: [alertname="BgpTransitLost"]
     target_matchers: [alertname=~"BgpTransitPeerDown|BgpTransitSessionDown"]
     equal: [cluster, vrf, afi]
@@ -148,11 +149,11 @@ inhibit_rules:
   - source_matchers: [alertname=~"LinkDown|MeshLinkDown"]
     target_matchers: [alertname=~"BondLegLost|MeshBondLegLost"]
     equal: [cluster, member, device]
-  # If a server does not respond, its control channel is not reported.
+  # A DNS server that does not respond mutes the alert about its control channel.
   - source_matchers: [alertname="DnsOriginDown"]
     target_matchers: [alertname=~"UnboundDown|NsdDown"]
     equal: [cluster, project, name]
-  # If all servers are down, single servers and wrong answers are not reported.
+  # A backend without any working server mutes the alerts about single servers and about error responses.
   - source_matchers: [alertname="HaproxyNoServers"]
     target_matchers: [alertname=~"HaproxyServerDown|HaproxyErrors"]
     equal: [cluster, project, proxy]
@@ -160,7 +161,7 @@ inhibit_rules:
   - source_matchers: [alertname="NsdZoneExpired"]
     target_matchers: [alertname="DnsAnswerWrong"]
     equal: [cluster, project, name, zone]
-  # If rackwatch is down, its replica is not reported.
+  # If all rackwatch replicas are down, mute the alerts about single replicas, collectors and targets.
   - source_matchers: [alertname="RackwatchDown"]
     target_matchers: [alertname=~"Rackwatch(ReplicaDown|ScrapesFailing|ConfigReloadFailed|CollectorFailing|InsightFailing)|JoinIncomplete|AllSourcesSilent|TargetSilent"]
     equal: [cluster]

@@ -50,7 +50,7 @@ scrape_configs:
   # BMCs that are listed under `bmc: fleet:`. Each is a separate target that is scraped through each rackwatch replica.
   # Without a fleet, the lists are empty.
   - job_name: bmc
-    scrape_interval: 1m # a BMC takes seconds for its sensors
+    scrape_interval: 1m # reading the sensors of a BMC takes seconds
     scrape_timeout: 30s
     metrics_path: /probe
     params:
@@ -65,8 +65,8 @@ scrape_configs:
         target_label: __param_target
       - source_labels: [__meta_rackwatch_module]
         target_label: __param_module
-      # Scrapes through the replica that listed the target, and adds its name to `instance`, so that both write
-      # different series. The rules remove `instance`; another label would duplicate all alerts.
+      # Scrapes through the replica that listed the target, and adds the address of the replica to `instance`, so that the two
+      # replicas produce different series. The rules remove `instance`; another label would duplicate all alerts.
       - source_labels: [__meta_url]
         regex: http://([^/]+)/.*
         target_label: __address__

@@ -1,5 +1,5 @@
-# Prometheus for one cluster. Copy this folder to the configuration folder of Prometheus, and replace the values in <
-# and >.
+# Prometheus for one cluster. Copy this folder to the configuration folder of Prometheus, and set `cluster` and the
+# addresses of the targets.
 # Works with Prometheus 2.42 and later. Check the file with `promtool check config prometheus.yml`.
 global:
   scrape_interval: 15s
@@ -34,9 +34,8 @@ alerting:
         - targets: ["127.0.0.1:9093"]
 
 scrape_configs:
-  # All rackwatch replicas. The rules use the maximum of their values.
-  # The label `exporter` identifies these scrapes for any job name. It is only kept on `up` and the other scrape
-  # metrics.
+  # All rackwatch replicas. The rules use the maximum of their values, and recognise these scrapes by the label `exporter`,
+  # whatever the job is called. The label is only kept on `up` and the other scrape metrics.
   - job_name: rackwatch
     static_configs:
       - targets: ["127.0.0.1:9947"]
@@ -48,7 +47,7 @@ scrape_configs:
   # BMCs that are listed under `bmc: fleet:`. Each is a separate target, so that several Prometheus servers can share
   # them. Without a fleet, the list is empty.
   - job_name: bmc
-    scrape_interval: 1m # a BMC takes seconds for its sensors
+    scrape_interval: 1m # reading the sensors of a BMC takes seconds
     scrape_timeout: 30s
     metrics_path: /probe
     params:

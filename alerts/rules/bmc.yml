@@ -1,11 +1,11 @@
-# Hardware of the servers, as reported by their BMCs. A reboot only explains a server without power. BMCs of a fleet are scraped
-# separately, so lost scrapes are detected by the member.
+# Hardware of the servers, as reported by their BMCs. Maintenance mutes only BmcPoweredOff. BMCs of a fleet are scraped
+# separately, so the rules detect lost scrapes for each member.
 groups:
   - name: bmc
     rules:
-      # Maximum of the current values of all rackwatch replicas. While scrapes fail, the last values remain for five minutes
-      # (lost). After that, they return for one evaluation every few minutes (down): `keep_firing_for` then keeps alerts firing,
-      # and `for` prevents new ones. See README.md.
+      # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
+      # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
+      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
       - record: bmc:rackwatch_scrapes:lost
         expr: group by (cluster, member) (last_over_time(bmc_up[5m])) unless on (cluster, member) bmc_up
       - record: bmc:rackwatch_scrapes:down
@@ -59,7 +59,7 @@ groups:
           description: "{{ $labels.member }} only has its other power supply. ipmitool sdr type 'Power Supply' shows the states. Replace {{ $labels.psu }}; the server can keep running."
           runbook_url: /runbooks/BmcPsuFailed.md
           dashboard_url: /d/rackwatch-hardware
-          # Summary of the status page, for mails. Only queries the cluster of the alert.
+          # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
             {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
             {{ reReplaceAll "[.]" " " .Labels.cause_thing }} ({{ .Labels.cause_check }}) explains {{ .Value }} other fault{{ if ne .Value 1.0 }}s{{ end }}
@@ -72,7 +72,7 @@ groups:
 
       - alert: BmcPsuInputLost
         expr: rackwatch_scrapes:bmc_psu_input_lost == 1
-        for: 2m # a transfer switch, or a short voltage drop
+        for: 2m # ignores the switchover of a transfer switch, and short voltage drops
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
         annotations:
@@ -110,9 +110,9 @@ groups:
           dashboard_url: /d/rackwatch-hardware
           verdict: *verdict
 
-      # Sensors that measure, also those without a current reading, because a failed fan may have none. States of power supplies,
-      # drives and memory have their own alerts: a BMC reports a failed power supply as "critical", although the server has
-      # another one. The fans and voltages of a server that is switched off can be "critical" as well. Aggregated over the two
+      # Covers threshold sensors, including those without a current reading, because a failed fan may have none. States of power
+      # supplies, drives and memory have their own alerts: a BMC reports a failed power supply as "critical", although the server
+      # has another one. The fans and voltages of a server that is switched off can be "critical" as well. Aggregated over the two
       # critical states.
       - alert: BmcSensorCritical
         expr: >-
@@ -150,7 +150,7 @@ groups:
           rackwatch_scrapes:bmc_chassis_fault == 1
           or label_replace(rackwatch_scrapes:bmc_intrusion == 1, "fault", "intrusion", "", "")
           unless on (cluster, member) rackwatch_scrapes:bmc_state{state="general_chassis_intrusion"}
-        for: 5m # some boards report it while they start
+        for: 5m # some boards report a fault while they start
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
         annotations:
@@ -214,7 +214,8 @@ groups:
           verdict: *verdict
 
       # States of discrete sensors, except those of power supplies and drives, which have their own alerts. Power units and cables
-      # use the same states as power supplies and processors, which also report their presence.
+      # share the states failure_detected and configuration_error with power supplies and processors. The rule excludes the latter
+      # two, which it recognises by their state presence_detected.
       - alert: BmcSensorFault
         expr: >-
           rackwatch_scrapes:bmc_state{state=~"ierr|therm.*|frb.*|.*uncorr.*|parity|scrub.*|.*limit_(reached|exceeded)|critical.*|redundancy_lost|insuf.*|pci.*|bus_(f|t).*|.*_nmi|eisa.*|undet.*|fault.*|run_time.*|ac_lost|soft_p.*|.*_intrusion|nonrecov.*|battery_(f|l).*|(sensor|fru)_failure|controller_(off|unav).*|post_(e|h).*"} == 1
@@ -231,7 +232,8 @@ groups:
           verdict: *verdict
 
       # Aggregated over the servers of one product, which should have equal versions of the BMC, and of the BIOS if it is
-      # reported. Each protocol writes the same version differently: "2.78" and "iLO 5 v2.78".
+      # reported. Versions are compared per protocol, because IPMI and Redfish format the same version differently: "2.78" and
+      # "iLO 5 v2.78".
       - alert: BmcFirmwareDiffers
         expr: >-
           max by (cluster, manufacturer, product) (count by (cluster, manufacturer, product, protocol) (count by (cluster, manufacturer, product, protocol, firmware) (rackwatch_scrapes:bmc_info{product!="", firmware!=""}))) > 1
@@ -246,14 +248,14 @@ groups:
           dashboard_url: /d/rackwatch-hardware
           verdict: *verdict
 
-      # Aggregated over the logs of one BMC, because many write the same event to two logs. Over IPMI, it only includes events
-      # that can end before their sensor is read again: a machine check, or an error of the bus. For other events, there are
-      # alerts on sensors.
+      # Aggregated over the logs of one BMC, because many BMCs write the same event to two logs. Over IPMI, the alert only covers
+      # events that can end before their sensor is read again: machine checks and bus errors. The sensor alerts cover the other
+      # events.
       - alert: BmcLogCritical
         expr: >-
           max by (cluster, member) (rackwatch_scrapes:bmc_log_entries{severity="critical"} - max without (instance, replica, job) (min_over_time(bmc_log_entries{severity="critical"}[1h]))) > 0
           or max by (cluster, member) (increase(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h])) > 0 and on (cluster, member) rackwatch_scrapes:bmc_sel_events
-        for: 1m # the range of the query already delays it
+        for: 1m # the range of the query already delays the alert
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
         annotations:
@@ -262,13 +264,14 @@ groups:
           runbook_url: /runbooks/BmcLogCritical.md
           dashboard_url: /d/rackwatch-hardware
           verdict: *verdict
-      # A series that starts with its first error has fewer samples than those of other kinds, and increase() does not count this
-      # error. Aggregated over the kinds, to compare with the oldest one.
+      # The series for memory events can first appear with the first error, which increase() does not count. The rule detects such
+      # a new series because it has fewer samples than the series of other kinds. Aggregated over the kinds, to compare with the
+      # oldest series.
       - alert: BmcMemoryErrors
         expr: >-
           max without (instance, replica, job, kind) (increase(bmc_sel_events_total{kind="memory"}[1h]) > 0 or last_over_time(bmc_sel_events_total{kind="memory"}[1h]) > 0 and ignoring (kind) count_over_time(bmc_sel_events_total{kind="memory"}[1h]) < ignoring (kind) max without (kind) (count_over_time(bmc_sel_events_total[1h])))
           and on (cluster, member) rackwatch_scrapes:bmc_sel_events
-        for: 1m # the range of the query already delays it
+        for: 1m # the range of the query already delays the alert
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
         annotations:

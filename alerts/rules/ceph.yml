@@ -1,11 +1,12 @@
-# Ceph, with rackwatch's own metrics. They disappear if the managers do not know the current state, whereas those of the managers
-# keep old values or disappear. Only alerts that a rebooting member explains have the label `absent` or `maintenance: expected`.
+# Ceph. The rules use the metrics `rackwatch_ceph_*`, which disappear if the managers do not know the current state. The native
+# metrics of the managers may keep old values in that case. Only alerts that a rebooting member explains have the label `absent`
+# or `maintenance: expected`.
 groups:
   - name: ceph
     rules:
-      # Maximum of the current values of all rackwatch replicas. While scrapes fail, the last values remain for five minutes
-      # (lost). After that, they return for one evaluation every few minutes (down): `keep_firing_for` then keeps alerts firing,
-      # and `for` prevents new ones. See README.md.
+      # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
+      # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
+      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
       - record: ceph:rackwatch_scrapes:lost
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
       - record: ceph:rackwatch_scrapes:down
@@ -40,7 +41,7 @@ groups:
         expr: max without (instance, replica, job) (changes(rackwatch_ceph_osd_up[30m]) and rackwatch_ceph_osd_up) or rackwatch_scrapes:ceph_osd_up_changes30m and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_osd_up_changes30m[5m]) and on (cluster) ceph:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ceph_osd_used_ratio
         expr: max without (instance, replica, job) (rackwatch_ceph_osd_used_ratio) or rackwatch_scrapes:ceph_osd_used_ratio and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_osd_used_ratio[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      # Of all pools, as counted by the monitors. A state without placement groups has no series.
+      # Inactive placement groups of all pools, as counted by the monitors. A state without placement groups has no series.
       - record: rackwatch_scrapes:ceph_pgs_inactive
         expr: max without (instance, replica, job) (rackwatch_ceph_pgs - ignoring (state) rackwatch_ceph_pgs_state{state="active"} or rackwatch_ceph_pgs unless ignoring (state) rackwatch_ceph_pgs_state{state="active"}) or rackwatch_scrapes:ceph_pgs_inactive and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_pgs_inactive[5m]) and on (cluster) ceph:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ceph_pool_pgs
@@ -57,7 +58,8 @@ groups:
         expr: max without (instance, replica, job) (rackwatch_ceph_quorum_state) or rackwatch_scrapes:ceph_quorum_state and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_quorum_state[5m]) and on (cluster) ceph:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ceph_health_warning
         expr: max without (level) (rackwatch_scrapes:ceph_health_check_active{level="warn", check!~"POOL_FULL|OSD_FULL|MDS_READ_ONLY"}) or max without (level) (rackwatch_scrapes:ceph_health_check_active{level="error", check=~"AUTH_(EMERGENCY|INSECURE)_.*"}) or label_replace(max without (state) (rackwatch_scrapes:ceph_health_state{state="warn"}) unless on (cluster) rackwatch_scrapes:ceph_health_check_active, "check", "HEALTH_WARN", "", "")
-      # `keep_firing_for` of the alert is too short for an outage of rackwatch, so the alert itself continues until the next scrape.
+      # Keeps CephHealthWarning firing until the next successful scrape, because its `keep_firing_for` is too short to bridge an
+      # outage of rackwatch.
       - record: rackwatch_scrapes:ceph_health_warning_before
         expr: max without (alertname, alertstate, component, instance, job, maintenance, replica, severity) (ALERTS{alertname="CephHealthWarning", alertstate="firing"}) and on (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
       - record: rackwatch_scrapes:ceph_pgs_inactive_before
@@ -65,9 +67,9 @@ groups:
       - record: rackwatch_scrapes:ceph_operations
         expr: sum by (cluster) (increase(rackwatch_ceph_pool_operations_total[5m]))
 
-      # A replica without access to the storage network finds no quorum either, so one with current data takes precedence. A
-      # rackwatch before 0.2 does not evaluate the evidence: then some monitors respond, too few for a quorum, and no manager
-      # confirms that its data is current.
+      # A rackwatch replica without access to the storage network also reports no quorum, so a replica with current data takes
+      # precedence. rackwatch before 0.2 has no rackwatch_ceph_quorum_state. For these releases, the alert fires if some monitors
+      # respond, but too few for a quorum, and no manager has current data.
       - alert: CephQuorumLost
         expr: >-
           max without (state) (rackwatch_scrapes:ceph_quorum_state{state="no"}) == 1
@@ -75,14 +77,14 @@ groups:
           or (rackwatch_scrapes:ceph_monitors_reachable < rackwatch_scrapes:ceph_mons_majority) > 0
           unless on (cluster) (rackwatch_scrapes:ceph_quorum_state or rackwatch_scrapes:ceph_data_fresh == 1)
         for: 1m # monitors elect a new quorum within seconds
-        keep_firing_for: 10m # its warnings end later: managers return after the monitors
+        keep_firing_for: 10m # the warnings that it mutes end later, because managers return after the monitors
         labels: { severity: critical, component: ceph }
         annotations:
           summary: Ceph has no quorum
           description: Fewer than half of the monitors respond, or they do not agree. Clients hang as soon as they need a monitor, and with them every instance on Ceph. Start the monitors that are down with systemctl start ceph-mon@HOST. With rackwatch's inhibition rules, this mutes 12 kinds of alert about its effects.
           runbook_url: /runbooks/CephQuorumLost.md
           dashboard_url: /d/rackwatch-storage
-          # Summary of the status page, for mails. Only queries the cluster of the alert.
+          # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
             {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
             {{ reReplaceAll "[.]" " " .Labels.cause_thing }} ({{ .Labels.cause_check }}) explains {{ .Value }} other fault{{ if ne .Value 1.0 }}s{{ end }}
@@ -93,10 +95,11 @@ groups:
             {{ if $index }}, {{ else }}State of the cluster: {{ end }}{{ .Labels.part }} {{ .Labels.state }}
             {{- end }}
 
-      # Inactive placement groups can block the managers, and with them these metrics: since 20.2, a manager waits for the list of
-      # images of each RBD pool. So the last known state counts until a pool has a newer one, or until monitors report one, which
-      # is in the finding. Aggregated over the other labels of the finding, whose thing is the pool. A placement group without any
-      # remaining OSD keeps its last state and is stale.
+      # Inactive placement groups can block the managers, and with them these metrics: since Ceph 20.2, a manager waits for the
+      # list of images of each RBD pool. The alert therefore keeps the last known state of a pool until a manager or the monitors
+      # report a newer one. The state from the monitors is in the finding CephPgsInactive, whose label `thing` names the pool.
+      # Aggregated over the other labels of the finding. A placement group without any remaining OSD keeps its last state and is
+      # stale.
       - alert: CephPgsInactive
         expr: >-
           max without (check, member, thing, name) (label_replace(rackwatch_scrapes:ceph_finding{check="CephPgsInactive"}, "pool", "$1", "thing", "cephpool[.](.+)"))
@@ -141,8 +144,8 @@ groups:
           dashboard_url: /d/rackwatch-storage
           verdict: *verdict
 
-      # One alert per error, so that a permanent one does not hide others. Since 19.2.6 and 20.2.4, Ceph reports old keys of
-      # clients and daemons as errors; CephHealthWarning covers them. Aggregated over the levels, which the selector fixes.
+      # One alert per health check, so that a permanent error does not hide others. Since 19.2.6 and 20.2.4, Ceph reports old keys
+      # of clients and daemons as errors; CephHealthWarning covers them. Aggregated over `level`, which has only one value here.
       - alert: CephHealthError
         expr: >-
           max without (level) (rackwatch_scrapes:ceph_health_check_active{level="error", check!~"AUTH_(EMERGENCY|INSECURE)_.*"}) == 1
@@ -157,7 +160,7 @@ groups:
           dashboard_url: /d/rackwatch-storage
           verdict: *verdict
 
-      # A daemon reports an operation as slow after 30 s. Those of a failing disk remain slow.
+      # A daemon reports an operation as slow after 30 s. With a failing disk, slow operations persist.
       - alert: CephSlowOps
         expr: rackwatch_scrapes:ceph_daemon_slow_ops > 0
         for: 5m # peering after a reboot slows some operations down for a minute
@@ -174,8 +177,8 @@ groups:
           verdict: *verdict
 
       # Ceph reports most of these as warnings, but clients that write hang or get an error. A full OSD also raises POOL_FULL for
-      # its pools, so that check only counts if a pool has reached its quota. It needs two readings in five minutes, because one
-      # may be a peak. Aggregated over the levels, which both stop writes.
+      # its pools, so that check only counts if a pool has reached its quota. Aggregated over `level`, because these checks stop
+      # writes whether they are warnings or errors.
       - alert: CephWritesRefused
         expr: >-
           max without (level) (rackwatch_scrapes:ceph_health_check_active{check=~"OSD_FULL|MDS_READ_ONLY"}) == 1
@@ -196,8 +199,8 @@ groups:
           dashboard_url: /d/rackwatch-storage
           verdict: *verdict
 
-      # The table in the runbook shows which checks the absence of a member explains, and their meaning. Managers before 16.2.8
-      # only report that there is a warning, without its name.
+      # The table in the runbook describes each check, and shows whether the absence of a member explains it. Managers before
+      # 16.2.8 only report that there is a warning, without its name.
       - alert: CephHealthWarning
         expr: >-
           label_replace(rackwatch_scrapes:ceph_health_warning or rackwatch_scrapes:ceph_health_warning_before, "maintenance", "expected", "check", "MON_(DOWN|NETSPLIT)|MGR_DOWN|OSD_([A-Z_]+_)?DOWN|OSD(MAP)?_FLAGS|OSD_SLOW_PING_TIME_.*|PG_(AVAILABILITY|DEGRADED)|OBJECT_MISPLACED|TOO_FEW_OSDS|FS_(DEGRADED|WITH_FAILED_MDS)|MDS_(INSUFFICIENT_STANDBY|UP_LESS_THAN_MAX)|HOST_IN_MAINTENANCE|(CEPHADM|UPGRADE)_.*|NVMEOF_GATEWAY_DOWN|(DEGRADED|RECOVERING)_STRETCH_MODE|HEALTH_WARN") == 1
@@ -274,9 +277,9 @@ groups:
           verdict: *verdict
 
       # After `ceph osd pause`, all clients hang, and Ceph reports a warning. Managers do not report these flags. Without a key
-      # for the monitors, a pause is assumed if an unknown flag is set and the clients of a normally busy cluster are idle: other
-      # unknown flags, such as nosnaptrim, stop no client. Aggregated over the flags, because a pause sets two, and over the
-      # pools.
+      # for the monitors, the rule assumes a pause if Ceph raises OSDMAP_FLAGS, no reported flag explains it, and the clients of a
+      # normally busy cluster are idle. The last condition excludes other unreported flags, such as nosnaptrim, which stop no
+      # client. Aggregated over the flags, because a pause sets two, and over the pools.
       - alert: CephPaused
         expr: >-
           (max by (cluster) (rackwatch_scrapes:ceph_flag_set{flag=~"pauserd|pausewr|full"}) == 1 or max by (cluster) (rackwatch_scrapes:ceph_health_check_active{check="OSDMAP_FLAGS"}) == 1 unless on (cluster) (rackwatch_scrapes:ceph_flag_set == 1 or rackwatch_scrapes:ceph_flag_set{flag="pauserd"}) and on (cluster) rackwatch_scrapes:ceph_operations == 0 and on (cluster) quantile_over_time(0.5, sum by (cluster) (rate(rackwatch_ceph_pool_operations_total[5m]))[1d:5m]) > 0)
@@ -290,8 +293,8 @@ groups:
           dashboard_url: /d/rackwatch-storage
           verdict: *verdict
 
-      # Flags that disable scrubs and a pause have their own alerts. nosnaptrim, notieragent and noautoscale do not prevent
-      # recovery; CephHealthWarning reports them.
+      # CephScrubDisabled and CephPaused cover the flags that disable scrubs or pause the cluster. nosnaptrim, notieragent and
+      # noautoscale do not prevent recovery; CephHealthWarning reports them.
       - alert: CephFlagLeftSet
         expr: rackwatch_scrapes:ceph_flag_set{flag!~"noscrub|nodeep_scrub|nosnaptrim|notieragent|noautoscale|full|pause|pauserd|pausewr"} == 1
         for: 1h # work on an OSD takes less time
@@ -328,8 +331,8 @@ groups:
           dashboard_url: /d/rackwatch-storage
           verdict: *verdict
 
-      # The median latency of writes that an OSD reports, 0 when idle, and the mean latency of reads if performance counters are
-      # available.
+      # For writes, the median of the commit latency of an OSD, without idle OSDs, which report 0. For reads, the mean latency, if
+      # performance counters are available.
       - record: osd:rackwatch_ceph_latency_seconds:typical
         expr: >-
           label_replace(max without (instance, replica, job) (quantile_over_time(0.5, rackwatch_ceph_osd_commit_latency_seconds[4m])) > 0, "operation", "write", "", "")
@@ -355,10 +358,11 @@ groups:
           dashboard_url: /d/rackwatch-storage
           verdict: *verdict
 
-      # A reboot or an upgrade stops an OSD once, not twice in half an hour. Each time, Ceph starts to move its data.
+      # A reboot or an upgrade stops an OSD once, not twice in half an hour. Each time that the OSD stops, Ceph starts to move its
+      # data.
       - alert: CephOsdFlapping
         expr: rackwatch_scrapes:ceph_osd_up_changes30m >= 4
-        for: 1m # the range of the query already delays it
+        for: 1m # the range of the query already delays the alert
         keep_firing_for: 15m # an OSD that has been up for a while may still be unstable
         labels: { severity: warning, component: ceph }
         annotations:
@@ -382,8 +386,8 @@ groups:
           verdict: *verdict
 
       # A disk with five times the median latency of its class slows all its placement groups down. Any latency below 10 ms is
-      # fine. Idle OSDs report 0 and are ignored. Reads come from the performance counters. Aggregated over the OSDs of a class,
-      # to get their median, or the faster one of two.
+      # fine. Idle OSDs report 0 and are ignored. The latency of reads comes from the performance counters. A class with two OSDs
+      # uses the faster one instead of the median. Aggregated over reads and writes.
       - alert: CephOsdSlow
         expr: >-
           max without (operation) (rackwatch_scrapes:ceph_osd_latency > 0.01 and on (cluster, osd, operation) rackwatch_scrapes:ceph_osd_latency > on (cluster, device_class, operation) group_left () 5 * device_class:rackwatch_ceph_latency_seconds:typical)
@@ -413,8 +417,8 @@ groups:
           verdict: *verdict
 
       # Ceph does not move data to an OSD above 0.9 (backfillfull), and stops all writes at 0.95 (full). One full OSD stops its
-      # pools. If the cluster has lower limits and reports them, they are used. Aggregated over all labels, because two rackwatch
-      # may have different ones, and the limits are those of the cluster.
+      # pools. If Ceph reports lower ratios, the rule uses them. Aggregated over all labels of the ratios, because they apply to
+      # the whole cluster, and two rackwatch replicas may label them differently.
       - alert: CephOsdNearlyFull
         expr: >-
           rackwatch_scrapes:ceph_osd_used_ratio > 0.8
@@ -434,7 +438,7 @@ groups:
         expr: >-
           rackwatch_scrapes:ceph_osd_used_ratio > 0.9
           or rackwatch_scrapes:ceph_osd_used_ratio > on (cluster) group_left () (max by (cluster) (rackwatch_scrapes:ceph_full_ratio{threshold="full"}) - 0.05)
-        for: 5m # it may be full within minutes
+        for: 5m # short, because the remaining space can run out within minutes
         keep_firing_for: 5m
         labels: { severity: critical, component: ceph }
         annotations:
@@ -444,10 +448,11 @@ groups:
           dashboard_url: /d/rackwatch-storage
           verdict: *verdict
 
-      # Ceph does not warn before a quota is reached, because mon_pool_quota_warn_threshold is 0. Clients hang then.
+      # Ceph does not warn before a quota is reached, because mon_pool_quota_warn_threshold is 0. At the quota, clients that write
+      # hang.
       - alert: CephPoolNearQuota
         expr: rackwatch_scrapes:ceph_pool_quota_bytes_used >= 0.9 or rackwatch_scrapes:ceph_pool_quota_objects_used >= 0.9
-        for: 5m # a large file that is deleted again
+        for: 5m # ignores a large file that is soon deleted
         keep_firing_for: 5m
         labels: { severity: warning, component: ceph }
         annotations:
@@ -457,14 +462,14 @@ groups:
           dashboard_url: /d/rackwatch-storage
           verdict: *verdict
 
-      # Two weeks are sufficient to order disks. The last day must have the same growth, because a restore that has ended is no
-      # trend.
+      # Two weeks are sufficient to order disks. The growth of the last day must also fill the pool, so that a finished restore
+      # does not count as a trend.
       - alert: CephPoolFillingUp
         expr: >-
           rackwatch_scrapes:ceph_pool_used_ratio > 0.5
           and predict_linear(max without (instance, replica, job) (rackwatch_ceph_pool_used_ratio)[3d:10m], 14 * 86400) > 0.85
           and rackwatch_scrapes:ceph_pool_used_ratio + 14 * max without (instance, replica, job) (delta(rackwatch_ceph_pool_used_ratio[1d])) > 0.85
-        for: 6h # one large import is no trend
+        for: 6h # one large import is not a trend
         keep_firing_for: 5m
         labels: { severity: info, component: ceph }
         annotations:

@@ -1,7 +1,7 @@
 # Metrics with the names of prometheus-ipmi-exporter, for a migration. Only load this file while dashboards or alerts use them.
-# `name` is the name of the sensor and `id` its number; FreeIPMI's id was that of the record, which changes. Two values have
-# another meaning: by default, FreeIPMI reported a non-critical threshold as "nominal" (0), and here it is a warning (1).
-# ipmi_chassis_*_fault_state is 1 if there is no fault.
+# `name` is the name of the sensor and `id` its number; FreeIPMI uses the id of the SDR record, which can change. Two values may
+# surprise you. A sensor beyond a non-critical threshold has the state 1 (warning) here, whereas FreeIPMI reports 0 (nominal) by
+# default. ipmi_chassis_*_fault_state is 1 if there is no fault.
 groups:
   - name: compat-ipmi-exporter
     rules:

@@ -1,10 +1,10 @@
-# DNS: responses of each server at its own address, and at the anycast address of the clients.
+# DNS: responses of each server at its own address, and at the anycast address that clients use.
 groups:
   - name: dns
     rules:
-      # Maximum of the current values of all rackwatch replicas. While scrapes fail, the last values remain for five minutes
-      # (lost). After that, they return for one evaluation every few minutes (down): `keep_firing_for` then keeps alerts firing,
-      # and `for` prevents new ones. See README.md.
+      # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
+      # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
+      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
       - record: dns:rackwatch_scrapes:lost
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
       - record: dns:rackwatch_scrapes:down
@@ -18,20 +18,20 @@ groups:
       - record: rackwatch_scrapes:dns_zone_serial_lag
         expr: max without (instance, replica, job) (dns_zone_serial_lag) or rackwatch_scrapes:dns_zone_serial_lag and on (cluster) dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_zone_serial_lag[5m]) and on (cluster) dns:rackwatch_scrapes:down
 
-      # Aggregated over servers, because one is sufficient. Each anycast address counts separately.
+      # Aggregated over servers, because one working server is sufficient. Each anycast address counts separately.
       - alert: DnsServiceDown
         expr: >-
           max by (cluster, role, name) (rackwatch_scrapes:dns_up{role="anycast"}) == 0
           or max by (cluster, role) (rackwatch_scrapes:dns_up{role!="anycast"}) == 0
         for: 1m # a route moves to the next server within seconds
-        keep_firing_for: 7m # what it mutes is read once a minute
+        keep_firing_for: 7m # the alerts that it mutes end later, because their data is read once a minute
         labels: { severity: critical, component: services }
         annotations:
           summary: No DNS server answers ({{ $labels.role }}{{ with $labels.name }} {{ . }}{{ end }})
           description: No server with the role {{ $labels.role }} responds to any query; with the role anycast, none at the address {{ $labels.name }}. Everything that needs names fails. Run dig @ADDRESS for the own address of each server, then check whether the anycast route is announced.
           runbook_url: /runbooks/DnsServiceDown.md
           dashboard_url: /d/rackwatch-dns
-          # Summary of the status page, for mails. Only queries the cluster of the alert.
+          # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
             {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
             {{ reReplaceAll "[.]" " " .Labels.cause_thing }} ({{ .Labels.cause_check }}) explains {{ .Value }} other fault{{ if ne .Value 1.0 }}s{{ end }}
@@ -45,7 +45,7 @@ groups:
       - alert: DnsOriginDown
         expr: rackwatch_scrapes:dns_up{role!="anycast"} == 0
         for: 2m # longer than a restart, or the start of a container that was moved
-        keep_firing_for: 7m # NSD and unbound, which it mutes, are read once a minute
+        keep_firing_for: 7m # NsdDown and UnboundDown, which it mutes, end later: their data is read once a minute
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: DNS server {{ $labels.name }} does not answer ({{ $labels.role }})
@@ -56,7 +56,7 @@ groups:
 
       - alert: DnsAnswerWrong
         expr: rackwatch_scrapes:dns_answer_correct{role!="anycast"} == 0 and on (cluster, project, name, role) rackwatch_scrapes:dns_up == 1
-        for: 5m # a resolver with a new default route, or a zone that is loading
+        for: 5m # ignores a resolver whose default route has just changed, and a zone that is loading
         keep_firing_for: 5m
         labels: { severity: warning, component: services }
         annotations:
@@ -66,8 +66,8 @@ groups:
           dashboard_url: /d/rackwatch-dns
           verdict: *verdict
 
-      # The difference decreases when a server fetches a newer version. Zones that always change are never equal everywhere: the
-      # serial of a network zone of LXD and Incus is the current time.
+      # Ignores a server whose lag has decreased within ten minutes, because it still transfers the zone. Some zones never have
+      # the same serial on all servers: LXD and Incus use the current time as the serial of a network zone.
       - alert: DnsSerialLag
         expr: rackwatch_scrapes:dns_zone_serial_lag > 0 unless resets(rackwatch_scrapes:dns_zone_serial_lag[10m]) > 0
         for: 15m # a server that missed the notification checks for changes after the refresh time of the zone
@@ -80,10 +80,10 @@ groups:
           dashboard_url: /d/rackwatch-dns
           verdict: *verdict
 
-      # Servers take turns, so the unknown one only responds now and then.
+      # Queries to the anycast address reach different servers, so an unknown server answers only some of them.
       - alert: DnsOriginMismatch
         expr: rackwatch_scrapes:dns_anycast_server_known_min10m == 0
-        for: 15m # a new server is found a minute after its route, and still counts for ten more minutes
+        for: 15m # a new server is discovered a minute after its route appears, and stays in the range for ten more minutes
         keep_firing_for: 5m
         labels: { severity: warning, component: services }
         annotations:

@@ -1,12 +1,12 @@
 # Routing: BGP with providers and inside the cluster, VRRP, BFD. A router that does not respond has no samples, so FrrRouterSilent
-# (rackwatch.yml) fires instead of alerts about its sessions. Its last values remain for three minutes; alerts for which one
-# established session is sufficient ignore them.
+# (rackwatch.yml) fires instead of alerts about its sessions. rackwatch exposes its last values for three more minutes. Alerts
+# that one established session would prevent ignore these values.
 groups:
   - name: frr
     rules:
-      # Maximum of the current values of all rackwatch replicas. While scrapes fail, the last values remain for five minutes
-      # (lost). After that, they return for one evaluation every few minutes (down): `keep_firing_for` then keeps alerts firing,
-      # and `for` prevents new ones. See README.md.
+      # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
+      # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
+      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
       - record: frr:rackwatch_scrapes:lost
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
       - record: frr:rackwatch_scrapes:down
@@ -57,7 +57,7 @@ groups:
           description: No router has an established session with any provider for {{ $labels.afi }}. The cluster has no internet access for this address family. Run vtysh -c 'show bgp summary' on each router, check the WAN links, then call the provider.
           runbook_url: /runbooks/BgpTransitLost.md
           dashboard_url: /d/rackwatch-routing
-          # Summary of the status page, for mails. Only queries the cluster of the alert.
+          # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
             {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
             {{ reReplaceAll "[.]" " " .Labels.cause_thing }} ({{ .Labels.cause_check }}) explains {{ .Value }} other fault{{ if ne .Value 1.0 }}s{{ end }}
@@ -69,7 +69,8 @@ groups:
             {{- end }}
 
       # If bgpd is disabled or has lost its configuration, no session is reported as down. Aggregated over routers and peers,
-      # because one known session is sufficient, up or down. Roles may be a day old, because details are read later than states.
+      # because one configured session is sufficient, whether it is up or down. The rule uses the roles of the last day, because
+      # rackwatch reads the role of a peer later than its state.
       - alert: BgpTransitGone
         expr: >-
           max by (cluster, vrf, afi) (max_over_time(frr_bgp_peer_state{safi="unicast"}[1d]) and on (cluster, router, vrf, local_as, peer, peer_as) max_over_time(frr_bgp_peer_info{role="transit"}[1d])) == 1
@@ -101,7 +102,7 @@ groups:
       # Aggregated over our routers, because one session is sufficient.
       - alert: BgpTransitPeerDown
         expr: max by (cluster, vrf, afi, peer, peer_as) (rackwatch_scrapes:frr_transit_up) == 0
-        for: 3m # a reset, or a restart of the only router with a session
+        for: 3m # ignores a reset, and a restart of the only router with a session
         keep_firing_for: 5m
         labels: { severity: warning, component: frr }
         annotations:
@@ -131,7 +132,7 @@ groups:
           ((rackwatch_scrapes:frr_bgp_peer_state == 0) * on (cluster, router, vrf, peer) group_left (absent, member) rackwatch_scrapes:frr_absent or ignoring (absent, member) rackwatch_scrapes:frr_bgp_peer_state == 0)
           unless on (cluster, router, vrf, local_as, peer, peer_as) rackwatch_scrapes:frr_bgp_peer_info{role="transit"}
           unless on (cluster, router, vrf, afi, safi, peer) rackwatch_scrapes:frr_bgp_peer_state == 1
-        for: 10m # a host that reboots without an evacuation
+        for: 10m # ignores a host that reboots without an evacuation
         keep_firing_for: 5m
         labels: { severity: warning, component: frr, maintenance: expected }
         annotations:
@@ -141,10 +142,10 @@ groups:
           dashboard_url: /d/rackwatch-routing
           verdict: *verdict
 
-      # Maintenance of either side causes fewer than three losses in half an hour.
+      # Maintenance of either side drops the session fewer than three times in half an hour.
       - alert: BgpSessionFlapping
         expr: rackwatch_scrapes:frr_bgp_peer_dropped_increase30m >= 3
-        for: 1m # the range of the query already delays it
+        for: 1m # the range of the query already delays the alert
         keep_firing_for: 5m
         labels: { severity: warning, component: frr }
         annotations:
@@ -154,12 +155,12 @@ groups:
           dashboard_url: /d/rackwatch-routing
           verdict: *verdict
 
-      # Aggregated over peers. watchfrr restarts bgpd within seconds, so scrapes may not detect that it was down. Releases before
-      # 10 do not report the start time of bgpd, but the counters of most of its peers restart. The counters of a single peer also
-      # restart if it is in a listen range and reconnects.
+      # Aggregated over peers. watchfrr restarts bgpd within seconds, so scrapes may not detect that it was down. FRR before 10
+      # does not report the start time of bgpd, so the rule counts a restart when the message counters of most peers are reset.
+      # One peer is not enough, because the counters of a peer in a listen range are also reset when it reconnects.
       - alert: BgpdCrashing
         expr: rackwatch_scrapes:bgpd_restarts30m >= 3
-        for: 1m # the range of the query already delays it
+        for: 1m # the range of the query already delays the alert
         keep_firing_for: 5m
         labels: { severity: warning, component: frr }
         annotations:
@@ -169,10 +170,10 @@ groups:
           dashboard_url: /d/rackwatch-routing
           verdict: *verdict
 
-      # The address may move between two scrapes, which then both find one master.
+      # VrrpMasterCount misses an address that moves between two scrapes, because each scrape finds one master.
       - alert: VrrpFlapping
         expr: rackwatch_scrapes:frr_vrrp_state_transitions_increase30m > 6
-        for: 1m # the range of the query already delays it
+        for: 1m # the range of the query already delays the alert
         keep_firing_for: 5m
         labels: { severity: warning, component: frr }
         annotations:
@@ -220,10 +221,10 @@ groups:
           dashboard_url: /d/rackwatch-routing
           verdict: *verdict
 
-      # Maintenance of either side causes fewer than three losses in half an hour.
+      # Maintenance of either side drops the session fewer than three times in half an hour.
       - alert: BfdSessionFlapping
         expr: rackwatch_scrapes:frr_bfd_peer_session_down_increase30m >= 3
-        for: 1m # the range of the query already delays it
+        for: 1m # the range of the query already delays the alert
         keep_firing_for: 5m
         labels: { severity: warning, component: frr }
         annotations:
@@ -233,7 +234,7 @@ groups:
           dashboard_url: /d/rackwatch-routing
           verdict: *verdict
 
-      # Aggregated over caches, because one is sufficient.
+      # Aggregated over caches, because one connected cache is sufficient.
       - alert: RpkiCachesGone
         expr: max by (cluster, router, vrf) (rackwatch_scrapes:frr_rpki_cache_state) == 0
         for: 10m # a cache loads its data for minutes after a restart

@@ -1,10 +1,10 @@
-# HAProxy, with the metric names of its own endpoint, so that the rules also work with that.
+# HAProxy. The metrics have the same names as in HAProxy's built-in exporter, so the rules also work with that exporter.
 groups:
   - name: haproxy
     rules:
-      # Maximum of the current values of all rackwatch replicas. While scrapes fail, the last values remain for five minutes
-      # (lost). After that, they return for one evaluation every few minutes (down): `keep_firing_for` then keeps alerts firing,
-      # and `for` prevents new ones. See README.md.
+      # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
+      # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
+      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
       - record: haproxy:rackwatch_scrapes:lost
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
       - record: haproxy:rackwatch_scrapes:down
@@ -35,13 +35,13 @@ groups:
         expr: max without (instance, replica, job) (haproxy_up) or rackwatch_scrapes:haproxy_up and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_up[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
 
       # A backend without configured servers is not down. Aggregated over load balancers, because one that reaches a server is
-      # sufficient. Backends with the same name are independent if their load balancers have no common server, which only
-      # rackwatch knows.
+      # sufficient. Backends with the same name are independent if their load balancers have no common server. Only rackwatch can
+      # determine this, so the rule also uses its finding.
       - alert: HaproxyNoServers
         expr: >-
           min without (name, member, state) (rackwatch_scrapes:haproxy_backend_status{state="DOWN"}) == 1
           or max without (check, member, thing, name) (label_replace(label_replace(rackwatch_scrapes:haproxy_backend_lost, "proxy", "$1", "name", "(?:.+/)?([^ /]+)(?: of .+)?"), "project", "$1", "name", "(.+)/.+")) == 1
-        for: 2m # the only server restarts, or moves to another member
+        for: 2m # ignores a restart of the only server, or its move to another member
         keep_firing_for: 12m # longer than the alerts that it mutes, which would otherwise be sent after the repair
         labels: { severity: critical, component: services }
         annotations:
@@ -49,7 +49,7 @@ groups:
           description: No load balancer reaches any server of the backend {{ $labels.proxy }}, so its users get errors. Check the servers first, then the network between them and the load balancer. show stat at the socket of HAProxy shows the result of each health check.
           runbook_url: /runbooks/HaproxyNoServers.md
           dashboard_url: /d/rackwatch-haproxy
-          # Summary of the status page, for mails. Only queries the cluster of the alert.
+          # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
             {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
             {{ reReplaceAll "[.]" " " .Labels.cause_thing }} ({{ .Labels.cause_check }}) explains {{ .Value }} other fault{{ if ne .Value 1.0 }}s{{ end }}
@@ -72,14 +72,14 @@ groups:
           dashboard_url: /d/rackwatch-haproxy
           verdict: *verdict
 
-      # Servers in maintenance and drained servers are intended. HAProxy's own count is used if the insights are disabled.
-      # Aggregated over load balancers, with the highest number of missing servers.
+      # Ignores servers that an operator has drained or set to maintenance. HAProxy's own count is used if the insights are
+      # disabled. Aggregated over load balancers, with the highest number of missing servers.
       - alert: HaproxyServerDown
         expr: >-
           label_replace(rackwatch_scrapes:backend_servers_down > 0, "absent", "$1", "member", "(.*)")
           or max without (name, member, state) (rackwatch_scrapes:haproxy_backend_agg_server_status{state="DOWN"}) > 0
           unless on (cluster, project, proxy) rackwatch_scrapes:backend_servers_down
-        for: 5m # a restart, or an instance that moves
+        for: 5m # ignores a restart, and an instance that moves
         keep_firing_for: 5m
         labels: { severity: warning, component: services, maintenance: expected }
         annotations:
@@ -89,11 +89,12 @@ groups:
           dashboard_url: /d/rackwatch-haproxy
           verdict: *verdict
 
-      # Aggregated over load balancers and response codes, for the ratio. With few requests, a single failed one is a large part.
+      # Aggregated over load balancers and response codes, for the ratio. Requires 0.2 requests per second, because with fewer, a
+      # single failure gives a high ratio.
       - alert: HaproxyErrors
         expr: >-
           sum without (name, member, code) (rackwatch_scrapes:haproxy_frontend_http_responses_rate5m{code="5xx"}) / (sum without (name, member, code) (rackwatch_scrapes:haproxy_frontend_http_responses_rate5m) > 0.2) > 0.05
-        for: 5m # deployment of a new version
+        for: 5m # ignores the deployment of a new version
         keep_firing_for: 5m
         labels: { severity: warning, component: services }
         annotations:
@@ -106,7 +107,7 @@ groups:
       # Aggregated over load balancers, which have the same servers.
       - alert: HaproxyQueue
         expr: max without (name, member) (rackwatch_scrapes:haproxy_backend_current_queue) > 0
-        for: 5m # a short peak of requests
+        for: 5m # ignores a short peak of requests
         keep_firing_for: 5m
         labels: { severity: warning, component: services }
         annotations:
@@ -120,7 +121,7 @@ groups:
         expr: >-
           rackwatch_scrapes:haproxy_frontend_current_sessions / (rackwatch_scrapes:haproxy_frontend_limit_sessions > 0) > 0.9
           or rackwatch_scrapes:haproxy_process_current_connections / (rackwatch_scrapes:haproxy_process_max_connections > 0) > 0.9
-        for: 5m # a short peak of requests
+        for: 5m # ignores a short peak of requests
         keep_firing_for: 5m
         labels: { severity: warning, component: services }
         annotations:
@@ -132,7 +133,7 @@ groups:
 
       - alert: HaproxyReloadFailed
         expr: rackwatch_scrapes:haproxy_failed_reloads > 0
-        for: 1m # a mistake that is corrected immediately
+        for: 1m # ignores a mistake that is corrected immediately
         keep_firing_for: 5m
         labels: { severity: warning, component: services }
         annotations:

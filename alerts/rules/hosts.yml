@@ -1,5 +1,5 @@
 # Metrics of node_exporter on the members, if prometheus.yml scrapes it. Without it, these alerts cannot fire. `instance`
-# identifies the host: other scrape jobs than that of prometheus.yml do not add the label `member`.
+# identifies the host: only the scrape job in prometheus.yml adds the label `member`, and your own job may not.
 groups:
   - name: hosts
     rules:
@@ -15,7 +15,7 @@ groups:
       # File systems of the operating system and of Ceph's monitors. Instances have their own disks and alerts.
       - alert: HostDiskNearlyFull
         expr: host:node_filesystem_used:ratio > 0.9
-        for: 5m # unpacking a package
+        for: 5m # unpacking a package temporarily needs space
         keep_firing_for: 5m
         labels: { severity: warning, component: lxd }
         annotations:
@@ -23,7 +23,7 @@ groups:
           description: "{{ $labels.mountpoint }} on {{ or $labels.member $labels.instance }} is {{ $value | humanizePercentage }} full. When it is full, the log, the database of LXD and upgrades stop. Ceph's monitor stops at 95 %. du -xh -d2 {{ $labels.mountpoint }} shows the large directories."
           runbook_url: /runbooks/HostDiskNearlyFull.md
           dashboard_url: /d/rackwatch-server
-          # Summary of the status page, for mails. Only queries the cluster of the alert.
+          # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
             {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
             {{ reReplaceAll "[.]" " " .Labels.cause_thing }} ({{ .Labels.cause_check }}) explains {{ .Value }} other fault{{ if ne .Value 1.0 }}s{{ end }}
@@ -34,8 +34,8 @@ groups:
             {{ if $index }}, {{ else }}State of the cluster: {{ end }}{{ .Labels.part }} {{ .Labels.state }}
             {{- end }}
 
-      # Without `rtcsync`, chrony does not set the flag of the kernel. The estimated error only reaches 16 s, the limit of the
-      # kernel, if nothing sets the clock.
+      # Without `rtcsync`, chrony does not set the kernel's sync status, so the rule also checks the maximum error. That reaches
+      # 16 s, the limit of the kernel, only if nothing adjusts the clock.
       - alert: HostClockFree
         expr: host:node_timex_sync_status:newest == 0 unless host:node_timex_maxerror_seconds:newest < 16
         for: 15m # after a boot, synchronisation takes some time
@@ -50,7 +50,7 @@ groups:
 
       - alert: HostArrayDegraded
         expr: host:node_md_disks:missing > 0
-        for: 5m # a disk that returns after a reset
+        for: 5m # ignores a disk that returns after a reset
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
         annotations:

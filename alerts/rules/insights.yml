@@ -1,10 +1,10 @@
-# Results from the data of several sources: missing routes, exhausted redundancy, and failures that the cluster would not survive.
+# Alerts that combine several sources: missing routes, exhausted redundancy, and failures that the cluster would not survive.
 groups:
   - name: insights
     rules:
-      # Maximum of the current values of all rackwatch replicas. While scrapes fail, the last values remain for five minutes
-      # (lost). After that, they return for one evaluation every few minutes (down): `keep_firing_for` then keeps alerts firing,
-      # and `for` prevents new ones. See README.md.
+      # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
+      # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
+      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
       - record: insights:rackwatch_scrapes:lost
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
       - record: insights:rackwatch_scrapes:down
@@ -37,7 +37,7 @@ groups:
           description: "{{ $labels.prefix }} should be announced, but no responding router has a route to it. Its service is not reachable from the internet. Run vtysh -c 'show bgp {{ $labels.prefix }}' on a router, then check the instance or network of this prefix."
           runbook_url: /runbooks/PrefixUnreachable.md
           dashboard_url: /d/rackwatch-routing
-          # Summary of the status page, for mails. Only queries the cluster of the alert.
+          # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
             {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
             {{ reReplaceAll "[.]" " " .Labels.cause_thing }} ({{ .Labels.cause_check }}) explains {{ .Value }} other fault{{ if ne .Value 1.0 }}s{{ end }}
@@ -74,8 +74,8 @@ groups:
           dashboard_url: /d/rackwatch-routing
           verdict: *verdict
 
-      # Power supplies, fans, bonds and links have their own alerts, which name the part. Aggregated without component, because
-      # the alert has its own label component; the value is in part.
+      # Power supplies, fans, bonds and links have their own alerts, which name the part. The label `component` of the metric is
+      # renamed to `part`, because alerts have their own label `component`.
       - alert: RedundancyExhausted
         expr: rackwatch_scrapes:redundancy_faults_tolerated{part!~"psu|fan|bond_leg|mesh_link"} == 0 and rackwatch_scrapes:redundancy_designed > 0
         for: 10m # longer than a restart
@@ -88,8 +88,8 @@ groups:
           dashboard_url: /d/rackwatch-cluster
           verdict: *verdict
 
-      # Quorums, gateways, VRRP and providers have their own alerts, which describe the effect on users. Aggregated without
-      # component, because the alert has its own label component; the value is in part.
+      # Quorums, gateways, VRRP and providers have their own alerts, which describe the effect on users. The label `component` of
+      # the metric is renamed to `part`, because alerts have their own label `component`.
       - alert: RedundancyBelowMinimum
         expr: rackwatch_scrapes:redundancy_faults_tolerated{part=~"ceph_mgr|ceph_mds|ceph_osd_host|ovn_northd|lxd_voter|anycast_origin"} < 0
         for: 3m # failovers take at most a minute
@@ -102,9 +102,9 @@ groups:
           dashboard_url: /d/rackwatch-cluster
           verdict: *verdict
 
-      # Without storage_recovery: if a pool has as many copies as hosts, Ceph can never restore the copies of a lost host. Only
-      # losses that the cluster would have survived for most of the last day: during an evacuation, a cluster with little memory
-      # temporarily survives one.
+      # Ignores storage_recovery: if a pool has as many copies as hosts, Ceph can never restore the copies of a lost host. The
+      # alert fires only if the cluster would have survived the loss for most of the last day. A shorter time is not enough,
+      # because a cluster with too little memory would survive the loss of a member while that member is evacuated.
       - alert: MemberLossNotSurvivable
         expr: >-
           rackwatch_scrapes:survives_member_loss{resource!="storage_recovery"} == 0
@@ -119,7 +119,7 @@ groups:
           dashboard_url: /d/rackwatch-cluster
           verdict: *verdict
 
-      # Aggregated over OSDs, which are counted.
+      # Aggregated over OSDs, to count them.
       - alert: OsdLossNotSurvivable
         expr: count without (osd) (rackwatch_scrapes:survives_osd_loss == 0) > 0
         for: 1h # recovery moves data between OSDs
@@ -132,7 +132,7 @@ groups:
           dashboard_url: /d/rackwatch-storage
           verdict: *verdict
 
-      # Below 1, the member of some instance or OSD is unknown, and alerts about it lack their member.
+      # Below 1, the member of some instance or OSD is unknown, and alerts about it lack the label `member`.
       - alert: JoinIncomplete
         expr: rackwatch_scrapes:join_coverage_ratio < 1
         for: 1h # data about new or moved instances is temporarily incomplete

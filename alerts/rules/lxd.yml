@@ -1,15 +1,15 @@
-# LXD and Incus: the cluster, its instances and storage, and the links of its hosts. For inhibition rules, see alertmanager.yml:
-# the label `absent` names the member whose absence explains the alert. `maintenance: expected` marks alerts without this label
-# that the absence of any member explains, and with it those that the absence of the alert's own `member` also explains.
-# rackwatch_absence_info has the member at the other end of a link, and the member of a server. Alerts use its values of the last
-# hour, because a rebooting member does not report them, and prefer the current one. `scope: member` is for an alertmanager.yml of
-# release 0.1.0, whose inhibition rules use it.
+# LXD and Incus: the cluster, its instances and storage, and the links of its hosts. The inhibition rules in alertmanager.yml use
+# two labels. `absent` names the member whose absence explains the alert. `maintenance: expected` without `absent` means that the
+# absence of any member explains the alert. Together with `absent`, it means that the absence of the alert's own `member` explains
+# it too. rackwatch_absence_info names the member at the other end of a link, and the member that runs a server. If it has no
+# current value, alerts use the value of the last hour, because a rebooting member reports none. The inhibition rules of release
+# 0.1.0 use `scope: member`, so the alerts still have this label.
 groups:
   - name: lxd
     rules:
-      # Maximum of the current values of all rackwatch replicas. While scrapes fail, the last values remain for five minutes
-      # (lost). After that, they return for one evaluation every few minutes (down): `keep_firing_for` then keeps alerts firing,
-      # and `for` prevents new ones. See README.md.
+      # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
+      # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
+      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
       - record: lxd:rackwatch_scrapes:lost
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
       - record: lxd:rackwatch_scrapes:down
@@ -99,14 +99,14 @@ groups:
       # soon as a restore starts, and remains "evacuated" if the member does not return.
       - alert: MemberInMaintenance
         expr: rackwatch_scrapes:member_maintenance == 1
-        keep_firing_for: 12m # mutes alerts that end within five minutes after the restore for five more minutes
+        keep_firing_for: 12m # muted faults may last five minutes after the restore, and their alerts five minutes longer
         labels: { severity: none, component: lxd, absent: "{{ $labels.member }}" }
         annotations:
           summary: "{{ $labels.member }} is in maintenance"
           description: An evacuation of {{ $labels.member }} has started, and its restore has not ended. Expected alerts are muted, all others are not.
           runbook_url: /runbooks/MemberInMaintenance.md
           dashboard_url: /d/rackwatch-maintenance
-          # Summary of the status page, for mails. Only queries the cluster of the alert.
+          # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
             {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
             {{ reReplaceAll "[.]" " " .Labels.cause_thing }} ({{ .Labels.cause_check }}) explains {{ .Value }} other fault{{ if ne .Value 1.0 }}s{{ end }}
@@ -120,7 +120,7 @@ groups:
       - alert: MemberOffline
         expr: max without (status) (rackwatch_scrapes:member_status{status="offline"}) == 1
         for: 1m # LXD itself waits for 20 s (cluster.offline_threshold)
-        keep_firing_for: 12m # the consequences end later, and would otherwise be sent after this alert
+        keep_firing_for: 12m # the alerts that it mutes end later, and would otherwise be sent after the recovery
         labels: { severity: critical, component: lxd, absent: "{{ $labels.member }}" }
         annotations:
           summary: Member {{ $labels.member }} is offline
@@ -178,8 +178,8 @@ groups:
           dashboard_url: /d/rackwatch-maintenance
           verdict: *verdict
 
-      # Two of forty members are no problem. Half of all members are, and so are two members of the same quorum, pool or gateway
-      # without any redundancy left. Aggregated over members, which are counted.
+      # Two of forty members in maintenance are not a problem. The alert fires if at least half of all members are in maintenance,
+      # or if a quorum, pool or gateway lacks two members and has no redundancy left. Aggregated over members, to count them.
       - alert: SeveralMembersInMaintenance
         expr: >-
           count by (cluster) (rackwatch_scrapes:member_maintenance == 1) > 1
@@ -219,9 +219,9 @@ groups:
           dashboard_url: /d/rackwatch-cluster
           verdict: *verdict
 
-      # Selected by name, because severities are not useful: a failed autostart, a wrong clock and a certificate that cannot be
-      # updated all are "low". Warnings about missing features of the kernel or the host are ignored, and an offline member has
-      # its own alert. Aggregated over projects, because warnings of the server are counted.
+      # Selected by name, because LXD's severities are not useful: a failed autostart, a wrong clock and a certificate that cannot
+      # be updated all are "low". Warnings about missing features of the kernel or the host are ignored, and an offline member has
+      # its own alert. Aggregated over projects, to count all warnings of a member.
       - alert: ServerWarningActive
         expr: >-
           sum without (project, severity_level) (rackwatch_scrapes:warnings{warning!~".*CGroup.*|.*AppArmor.*|SELinux.*|.*netfilter.*|Missing virtiofsd|IPv6 networks.*|Instance type not operational|Offline cluster member"}) > 0
@@ -247,7 +247,7 @@ groups:
           dashboard_url: /d/rackwatch-cluster
           verdict: *verdict
 
-      # Image servers have a new version every day, or at least every two or three weeks, so 45 d is a fault.
+      # Image servers have a new version every day, or at least every two or three weeks, so 45 days without one indicate a fault.
       - alert: ImagesNotUpdated
         expr: time() - rackwatch_scrapes:project_images_auto_updated_timestamp_seconds > 45 * 86400
         keep_firing_for: 5m
@@ -259,8 +259,8 @@ groups:
           dashboard_url: /d/rackwatch-instances
           verdict: *verdict
 
-      # This fault is known years in advance, and stops a whole cluster. The server renews certificates by ACME 18 to 30 days before
-      # they expire. If they have less than 14 days left, the renewal has failed.
+      # An expired certificate can stop the whole cluster. LXD and Incus renew ACME certificates 18 to 30 days before they expire.
+      # If they have less than 14 days left, the renewal has failed.
       - alert: CertificateExpiring
         expr: >-
           rackwatch_scrapes:certificate_expiry_timestamp_seconds{kind!="pinned"} - time() < 30 * 86400
@@ -277,7 +277,7 @@ groups:
 
       - alert: CertificateExpiresSoon
         expr: rackwatch_scrapes:member_certificate_expiry_timestamp_seconds{kind=~"cluster|own|server|ovn"} - time() < 7 * 86400
-        for: 10m # a wrong clock of this host may be corrected first
+        for: 10m # time to correct a wrong clock on the host of Prometheus
         keep_firing_for: 5m
         labels: { severity: critical, component: lxd }
         annotations:
@@ -303,7 +303,7 @@ groups:
           verdict: *verdict
 
       # Only compares members with the same architecture, because others have other kernels. Uses one architecture per member,
-      # because two rackwatch may have different labels. Aggregated over members, because different versions are counted.
+      # because two rackwatch replicas may report different labels. Aggregated over members, to count the different versions.
       - alert: MemberVersionsDiffer
         expr: >-
           max by (cluster) (count by (cluster, architecture) (count by (cluster, architecture, version, kernel, os) (
@@ -345,9 +345,9 @@ groups:
           dashboard_url: /d/rackwatch-instance
           verdict: *verdict
 
-      # Ignores virtual machines that never had an agent, such as those with another operating system. Uses both metric names,
-      # because functions remove them: on the day of a migration from LXD to Incus, there are two series, which would then be
-      # duplicates.
+      # Ignores virtual machines that never had an agent, such as those with another operating system. The recording rule
+      # `instance_agent_seen` queries the metrics of LXD and Incus separately, because max_over_time() removes the metric name: on
+      # the day of a migration from LXD to Incus, one selector for both would return duplicate series.
       - alert: InstanceAgentGone
         expr: rackwatch_scrapes:instance_agent_up == 0 and rackwatch_scrapes:instance_agent_seen
         for: 30m # the agent of a virtual machine starts last, also during upgrades
@@ -360,7 +360,7 @@ groups:
           dashboard_url: /d/rackwatch-instance
           verdict: *verdict
 
-      # The deadline is two intervals of the schedule after the last snapshot, so a single failed one is not reported.
+      # The deadline is two intervals of the schedule after the last snapshot, so a single failed snapshot is not reported.
       - alert: SnapshotOverdue
         expr: time() - rackwatch_scrapes:snapshot_deadline_timestamp_seconds > 0
         for: 1h # the server creates its snapshots one after the other
@@ -375,7 +375,7 @@ groups:
 
       - alert: InstanceDisplaced
         expr: rackwatch_scrapes:instance_displaced == 1
-        for: 2h # time to move it manually
+        for: 2h # time to move the instance back manually
         keep_firing_for: 5m
         labels: { severity: info, component: instances, absent: "{{ $labels.origin }}", maintenance: expected }
         annotations:
@@ -386,10 +386,10 @@ groups:
           verdict: *verdict
 
       # 0.9 leaves time to react. Uses the file systems that the kernel of the instance reports. If the root disk has no file
-      # system of its own, it uses disk devices with their quotas: for containers on dir and btrfs, Incus reports no file system,
-      # and LXD that of the whole pool, without a device, which StoragePoolNearlyFull reports once. The disk usage of a virtual
-      # machine is ignored, because deleted data still counts, and snapshots may count as well. Aggregated over members, because a
-      # moved instance has been on two.
+      # system of its own, the rule uses the disk devices and their quotas. This applies to containers on dir and btrfs: Incus
+      # reports no file system for them, and LXD reports the whole pool with an empty label `device`. StoragePoolNearlyFull covers
+      # the pool. The disk usage of a virtual machine is ignored, because deleted data still counts, and snapshots may count as
+      # well. Aggregated over members, because a moved instance has series on two members.
       - alert: InstanceDiskNearlyFull
         expr: >-
           rackwatch_scrapes:filesystem_used_ratio{device!=""} > 0.9
@@ -405,7 +405,7 @@ groups:
           dashboard_url: /d/rackwatch-instance
           verdict: *verdict
 
-      # Aggregated over members, because a moved instance has been on two.
+      # Aggregated over members, because a moved instance has series on two members.
       - alert: InstanceOutOfMemory
         expr: sum without (member) (rackwatch_scrapes:instance_out_of_memory) > 0
         keep_firing_for: 30m # a job that fails every few minutes is one fault
@@ -458,7 +458,7 @@ groups:
       # 0.97, because file systems such as btrfs and ZFS reject writes before they are completely full.
       - alert: StoragePoolFull
         expr: rackwatch_scrapes:local_pool_used_ratio > 0.97 or rackwatch_scrapes:local_pool_inodes_used_ratio > 0.97
-        for: 2m # it may be full within minutes
+        for: 2m # short, because the remaining space can run out within minutes
         keep_firing_for: 5m
         labels: { severity: critical, component: lxd }
         annotations:
@@ -505,7 +505,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           verdict: *verdict
 
-      # A mesh link leads to another member, and is down while that one reboots.
+      # Excludes mesh links, which are down while the member at the other end reboots. MeshLinkDown covers them.
       - alert: LinkDown
         expr: rackwatch_scrapes:link_up{role!="mesh"} == 0
         for: 2m # spanning tree and LACP take up to a minute

@@ -2,9 +2,9 @@
 groups:
   - name: ovn
     rules:
-      # Maximum of the current values of all rackwatch replicas. While scrapes fail, the last values remain for five minutes
-      # (lost). After that, they return for one evaluation every few minutes (down): `keep_firing_for` then keeps alerts firing,
-      # and `for` prevents new ones. See README.md.
+      # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
+      # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
+      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
       - record: ovn:rackwatch_scrapes:lost
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
       - record: ovn:rackwatch_scrapes:down
@@ -84,7 +84,7 @@ groups:
           description: The gateway of {{ $labels.network }} has had no chassis for two minutes. Its instances have no external connection in either direction. Run ovn-sbctl show, then systemctl status ovn-controller on the members that can have the gateway.
           runbook_url: /runbooks/OvnGatewayUnbound.md
           dashboard_url: /d/rackwatch-network
-          # Summary of the status page, for mails. Only queries the cluster of the alert.
+          # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
             {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
             {{ reReplaceAll "[.]" " " .Labels.cause_thing }} ({{ .Labels.cause_check }}) explains {{ .Value }} other fault{{ if ne .Value 1.0 }}s{{ end }}
@@ -95,11 +95,11 @@ groups:
             {{ if $index }}, {{ else }}State of the cluster: {{ end }}{{ .Labels.part }} {{ .Labels.state }}
             {{- end }}
 
-      # A single server that is connected to a majority proves that there is one, even if rackwatch reaches no other server.
+      # A single server that is connected to a majority proves that there is a quorum, even if rackwatch reaches no other server.
       - alert: OvnDatabaseNoQuorum
         expr: rackwatch_scrapes:ovn_db_servers_connected == 0 and rackwatch_scrapes:ovn_db_servers > 0
         for: 1m # an election takes one to two election timers, which are seconds
-        keep_firing_for: 10m # servers and daemons reconnect after it
+        keep_firing_for: 10m # mutes warnings until servers and daemons have reconnected
         labels: { severity: critical, component: ovn }
         annotations:
           summary: OVN's {{ $labels.db }} database has no quorum
@@ -109,7 +109,7 @@ groups:
           verdict: *verdict
 
       # Aggregated over servers, because one leader is sufficient. A server that is connected to a majority has a leader, even if
-      # rackwatch does not read that one.
+      # rackwatch does not read the leader.
       - alert: OvnDatabaseNoLeader
         expr: >-
           max without (server) (rackwatch_scrapes:ovn_db_leader) == 0
@@ -125,7 +125,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           verdict: *verdict
 
-      # In a busy network, northd is always one or two changes behind. It is only stuck if it makes no progress either.
+      # In a busy network, northd is always one or two changes behind. It is only stuck if it is behind and makes no progress.
       - alert: OvnNorthdStuck
         expr: rackwatch_scrapes:ovn_nb_cfg - rackwatch_scrapes:ovn_sb_cfg > 0 unless rackwatch_scrapes:ovn_sb_cfg_changes5m > 0
         for: 5m # northd takes seconds, even for a large change
@@ -138,10 +138,10 @@ groups:
           dashboard_url: /d/rackwatch-network
           verdict: *verdict
 
-      # Each new process takes over and responds, so no other alert detects this.
+      # After each crash, a new northd process takes over and responds, so no other alert detects the crashes.
       - alert: OvnNorthdCrashing
         expr: rackwatch_scrapes:ovn_northd_start_timestamp_seconds_changes15m >= 4
-        for: 1m # the range of the query already delays it
+        for: 1m # the range of the query already delays the alert
         keep_firing_for: 15m # a process that has been up for a while may still be unstable
         labels: { severity: warning, component: ovn }
         annotations:
@@ -219,7 +219,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           verdict: *verdict
 
-      # Aggregated over servers and their ids, because the ids of a database are counted.
+      # Aggregated over servers, to count the different cluster ids of a database.
       - alert: OvnDatabaseSplit
         expr: count by (cluster, db) (count by (cluster, db, cid) (rackwatch_scrapes:ovn_db_info{cid!=""})) > 1
         for: 5m # a server that is being recreated temporarily has its own cluster
@@ -233,8 +233,8 @@ groups:
           verdict: *verdict
 
       # A stopped ovn-controller is only detected at the next change of a network. A chassis is not stuck if it remains equally
-      # far behind while the configuration changes. Aggregated over all labels of the configuration, because two rackwatch may
-      # have different ones. If only the southbound database is read, a chassis that still confirms changes is not stuck.
+      # far behind while the configuration changes. Aggregated over all labels of ovn_sb_cfg, because two rackwatch replicas may
+      # label it differently. If only the southbound database is read, a chassis that still confirms changes is not stuck.
       - alert: OvnChassisBehind
         expr: >-
           rackwatch_scrapes:ovn_chassis_nb_cfg_lag > 0
@@ -250,7 +250,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           verdict: *verdict
 
-      # Normally, ovn-controller only computes the difference. A full computation takes seconds of CPU time in a large network.
+      # Normally, ovn-controller computes flows incrementally. A full computation takes seconds of CPU time in a large network.
       - alert: OvnControllerRecomputing
         expr: max without (kind) (rackwatch_scrapes:ovn_controller_flow_computations_rate5m{kind="full"}) > 1
         for: 10m # many starting instances cause some full computations
@@ -263,7 +263,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           verdict: *verdict
 
-      # Known faults of the other member mute this alert.
+      # Muted while the member at either end is offline or in maintenance.
       - alert: OvnTunnelDown
         expr: rackwatch_scrapes:ovn_tunnel_up == 0
         for: 2m # BFD takes seconds, and the failure of a member is detected by then
@@ -279,7 +279,7 @@ groups:
       # BFD counts both the loss and the return, so a reboot counts as two.
       - alert: OvnTunnelFlapping
         expr: rackwatch_scrapes:ovn_tunnel_flaps_increase30m > 6
-        for: 1m # the range of the query already delays it
+        for: 1m # the range of the query already delays the alert
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn }
         annotations:
@@ -306,7 +306,7 @@ groups:
       # A reboot moves a gateway twice: to another chassis and back.
       - alert: OvnGatewayMoving
         expr: rackwatch_scrapes:ovn_gateway_moves_increase30m > 6
-        for: 1m # the range of the query already delays it
+        for: 1m # the range of the query already delays the alert
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn }
         annotations:
@@ -323,7 +323,7 @@ groups:
           or ignoring (absent) rackwatch_scrapes:ovn_service_monitor_state{state=~"offline|error"} == 1
           or rackwatch_scrapes:load_balancer_backend_state{state=~"offline|error"} == 1
           unless on (cluster) rackwatch_scrapes:ovn_service_monitor_state
-        for: 5m # restart of a backend
+        for: 5m # ignores the restart of a backend
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, maintenance: expected }
         annotations:
@@ -333,8 +333,8 @@ groups:
           dashboard_url: /d/rackwatch-network
           verdict: *verdict
 
-      # The table of the kernel comes from node_exporter, if prometheus.yml scrapes it. Open vSwitch reports the table of a
-      # datapath in user space.
+      # node_exporter reports the kernel's connection tracking table, if prometheus.yml scrapes it. Open vSwitch reports the table
+      # of a userspace datapath.
       - alert: ConnectionsNearlyFull
         expr: rackwatch_scrapes:ovn_vswitch_connections_ratio > 0.9 or host:node_nf_conntrack_entries:ratio > 0.9
         for: 5m # closed connections remain in the table for up to two minutes
@@ -361,7 +361,8 @@ groups:
           verdict: *verdict
 
       # Counts dropped packets whose connection would have the same addresses and ports after NAT as another one. Two simultaneous
-      # packets of a new connection sometimes cause one; more than one a second for minutes means that NAT has no free port.
+      # packets of a new connection sometimes cause such a drop. More than one drop a second for minutes means that NAT has no
+      # free port.
       - alert: NatPortsExhausted
         expr: max without (replica, job) (rate(node_nf_conntrack_stat_insert_failed[5m])) > 1
         for: 5m # a burst of connections takes less time

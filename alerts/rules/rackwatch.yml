@@ -1,12 +1,12 @@
-# rackwatch itself, the delivery of its alerts, and sources that do not respond. Without their data, no other alert can fire.
-# Expressions use the maximum of all replicas of rackwatch, so that two replicas send one alert. last_over_time() uses the newest
-# sample, so that a lost scrape neither ends nor delays an alert (see README.md).
+# rackwatch itself, the delivery of its alerts, and sources that do not respond. Without the data of a source, no other alert
+# about it can fire. Expressions use the maximum of all replicas of rackwatch, so that two replicas send one alert.
+# last_over_time() uses the newest sample, so that a lost scrape neither ends nor delays an alert (see README.md).
 groups:
   - name: rackwatch
     rules:
-      # Maximum of the current values of all rackwatch replicas. While scrapes fail, the last values remain for five minutes
-      # (lost). After that, they return for one evaluation every few minutes (down): `keep_firing_for` then keeps alerts firing,
-      # and `for` prevents new ones. See README.md.
+      # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
+      # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
+      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
       - record: rackwatch:rackwatch_scrapes:lost
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
       - record: rackwatch:rackwatch_scrapes:down
@@ -42,10 +42,10 @@ groups:
       - record: instance:alertmanager_notifications_failed:increase15m
         expr: increase(alertmanager_notifications_failed_total[15m]) and alertmanager_notifications_failed_total or instance:alertmanager_notifications_failed:increase15m and on (cluster, instance) max_over_time(up[5m]) > up
 
-      # Scrapes of rackwatch: those of targets with the label `exporter: rackwatch` from prometheus.yml, those of a job with this
-      # name, and those of any job in which a rackwatch has responded within the last day, except for targets that responded as
-      # another program. A target that has never responded may be another rackwatch.
-      # The window is three minutes. The name was released with two.
+      # A scrape target counts as rackwatch if it has the label `exporter: rackwatch` from prometheus.yml, if its job is called
+      # rackwatch, or if a rackwatch has responded in its job within the last day. The last case excludes targets that responded
+      # as another program, and includes targets that have never responded. The window is three minutes, but the name keeps its
+      # released suffix `2m`.
       - record: instance:rackwatch_scrapes:success_ratio2m
         expr: >-
           avg_over_time(up{exporter="rackwatch"}[3m]) or avg_over_time(up{job="rackwatch"}[3m])
@@ -67,11 +67,8 @@ groups:
           runbook_url: /runbooks/Watchdog.md
           dashboard_url: /d/rackwatch-self
 
-      # Aggregated over replicas, because one that responds is sufficient. Per replica, targets that were never scraped would be
-      # missing, because absent() has no instance. The limit is a quarter, because single successful scrapes are not sufficient,
-      # and a restart fails two to four of eight scrapes. Clusters are known from scrapes of the last hour; if there are none,
-      # absent() reports all. Across clusters, because the same rackwatch with a new label `cluster` within the last hour was
-      # renamed, and is not down.
+      # Aggregated over replicas, because one that responds is sufficient. The limit is a quarter: an occasional successful scrape
+      # is not enough to monitor the cluster, and a restart fails only two to four scrapes.
       - alert: RackwatchDown
         expr: max by (cluster) (instance:rackwatch_scrapes:success_ratio2m) < 0.25
         for: 1m # with the three minutes of the average, this is over twice the duration of a restart
@@ -82,7 +79,7 @@ groups:
           description: Less than a quarter of the scrapes of any rackwatch have succeeded for three minutes, now {{ $value | humanizePercentage }}. Other alerts of this cluster may neither fire nor end. Start with systemctl status rackwatch, and the page of targets in Prometheus. With rackwatch's inhibition rules, this mutes 185 kinds of alert.
           runbook_url: /runbooks/RackwatchDown.md
           dashboard_url: /d/rackwatch-self
-          # Summary of the status page, for mails. Only queries the cluster of the alert.
+          # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
             {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
             {{ reReplaceAll "[.]" " " .Labels.cause_thing }} ({{ .Labels.cause_check }}) explains {{ .Value }} other fault{{ if ne .Value 1.0 }}s{{ end }}
@@ -106,7 +103,7 @@ groups:
           dashboard_url: /d/rackwatch-self
           verdict: *verdict
 
-      # Per replica, because this alert is about a single one.
+      # Per replica, because RackwatchDown covers the loss of all replicas.
       - alert: RackwatchReplicaDown
         expr: instance:rackwatch_scrapes:success_ratio2m < 0.25
         for: 10m # the host of the replica may be rebooting
@@ -158,7 +155,7 @@ groups:
 
       - alert: RackwatchSamplesRefused
         expr: rackwatch_scrapes:samples_refused > 0
-        for: 10m # a daemon may return an incomplete page during an upgrade
+        for: 10m # a daemon may return incomplete metrics during an upgrade
         keep_firing_for: 5m
         labels: { severity: warning, component: rackwatch }
         annotations:
@@ -227,14 +224,14 @@ groups:
           dashboard_url: /d/rackwatch-self
           verdict: *verdict
 
-      # Each target belongs to one of these alerts, which test/alerts/targets.test.ts checks. This alert fires before those about
-      # single sources, and mutes them. BMCs and switches work without the servers, and services are read rarely, so they are
-      # ignored. Aggregated over all sources, because there is one cause.
+      # Each target is covered by one of the following *Silent alerts, which test/alerts/targets.test.ts checks. This alert fires
+      # before those about single sources, and mutes them. It ignores BMCs and switches, which work without the servers, and
+      # services, which are read less often. Aggregated over all sources, because there is one cause.
       - alert: AllSourcesSilent
         expr: >-
           max by (cluster) (rackwatch_scrapes:target_up{source=~"lxd|incus|ceph|ovn|frr"}) == 0
           and count by (cluster) (count by (cluster, source) (rackwatch_scrapes:target_up{source=~"lxd|incus|ceph|ovn|frr"})) > 1
-        for: 2m # like the first alert about a single source
+        for: 2m # same as FrrAllRoutersSilent, the fastest alert about a single source
         keep_firing_for: 14m # longer than the alerts of single sources, which it mutes
         labels: { severity: critical, component: rackwatch }
         annotations:
@@ -271,7 +268,7 @@ groups:
           dashboard_url: /d/rackwatch-self
           verdict: *verdict
 
-      # Aggregated over source and target, whose name is in the label member.
+      # Aggregated over source and target, because the label `member` has the name of the target.
       - alert: MemberSilent
         expr: >-
           max without (source, target) (label_replace(rackwatch_scrapes:target_up{source=~"lxd|incus", target!~"cluster|instances"}, "member", "$1", "target", "(.*)")) == 0
@@ -290,7 +287,7 @@ groups:
       - alert: CephSilent
         expr: max without (target) (rackwatch_scrapes:target_up{source="ceph"}) == 0 unless on (cluster) rackwatch_scrapes:monitors_reachable > 0
         for: 3m # a failover of the manager takes half a minute, and the monitors respond meanwhile
-        keep_firing_for: 10m # its warnings end later: managers return after the monitors
+        keep_firing_for: 10m # the warnings that it mutes end later, because managers return after the monitors
         labels: { severity: critical, component: ceph }
         annotations:
           summary: Ceph does not respond
@@ -303,7 +300,7 @@ groups:
       - alert: OvnSilent
         expr: max without (target) (rackwatch_scrapes:target_up{source="ovn"}) == 0
         for: 3m # an election of the databases takes seconds
-        keep_firing_for: 10m # servers and daemons reconnect after it
+        keep_firing_for: 10m # mutes warnings until servers and daemons have reconnected
         labels: { severity: critical, component: ovn }
         annotations:
           summary: No OVN database responds
@@ -329,7 +326,7 @@ groups:
         expr: >-
           (max without (source) (rackwatch_scrapes:target_up{source="frr"}) == 0) * on (cluster, target) group_left (absent) rackwatch_scrapes:target_absent
           or ignoring (absent) max without (source) (rackwatch_scrapes:target_up{source="frr"}) == 0
-        for: 5m # restart of an instance with its daemons and route tables
+        for: 5m # time for the instance to restart and for its daemons to load their routes
         keep_firing_for: 5m
         labels: { severity: warning, component: frr, maintenance: expected }
         annotations:
@@ -339,8 +336,8 @@ groups:
           dashboard_url: /d/rackwatch-routing
           verdict: *verdict
 
-      # A BMC has standby power, so a reboot of its server does not explain this alert. Aggregated over the protocols that read
-      # it.
+      # A BMC has standby power, so a reboot of its server does not explain this alert. Aggregated over the protocols with which
+      # rackwatch reads the BMC.
       - alert: BmcSilent
         expr: max without (protocol) (rackwatch_scrapes:bmc_up) == 0
         for: 15m # BMCs sometimes hang and recover, and take minutes to restart
@@ -366,14 +363,14 @@ groups:
           verdict: *verdict
 
       # Alertmanager repeats a failed notification with the next one of its group, so only repeated failures in more than half of
-      # all attempts count. Aggregated over the Alertmanagers and the reasons, because they use the same receivers. Separate for
-      # each receiver if Alertmanager reports it (--enable-feature=receiver-name-in-metrics); otherwise the frequent notifications
-      # of the dead man's switch hide a failing webhook.
+      # all attempts count. Aggregated over the reasons, and over the Alertmanagers, which use the same receivers. There is one
+      # alert per receiver if Alertmanager runs with --enable-feature=receiver-name-in-metrics. Without this flag, the frequent
+      # notifications to the dead man's switch hide a failing webhook.
       - alert: AlertmanagerNotificationsFailing
         expr: >-
           sum by (cluster, integration, receiver_name) (instance:alertmanager_notifications_failed:increase15m) > 1.5
           and sum by (cluster, integration, receiver_name) (instance:alertmanager_notifications_failed:increase15m) / sum by (cluster, integration, receiver_name) (increase(alertmanager_notifications_total[15m])) > 0.5
-        for: 1m # the range of the query already delays it
+        for: 1m # the range of the query already delays the alert
         keep_firing_for: 15m # there may be no notifications to send for a while
         labels: { severity: critical, component: rackwatch }
         annotations:
@@ -383,7 +380,8 @@ groups:
           dashboard_url: /d/rackwatch-self
           verdict: *verdict
 
-      # Per replica, because each has its own connection to them. Aggregated over the known Alertmanagers.
+      # Per replica, because each Prometheus has its own connections to the Alertmanagers. Aggregated over the known
+      # Alertmanagers.
       - alert: PrometheusAlertsDropped
         expr: sum without (alertmanager) (increase(prometheus_notifications_dropped_total[5m])) > 0
         for: 5m # a restart of Alertmanager loses nothing, because firing alerts are sent again every minute
@@ -412,7 +410,7 @@ groups:
       # Aggregated over the scraped Alertmanagers, each of which should know all others.
       - alert: AlertmanagerMeshBroken
         expr: min by (cluster) (instance:alertmanager_cluster_members:newest) < count by (cluster) (instance:alertmanager_cluster_members:newest)
-        for: 15m # longer than a restart with the following name resolution
+        for: 15m # longer than a restart and the subsequent DNS lookup of the peers
         keep_firing_for: 5m
         labels: { severity: info, component: rackwatch }
         annotations:
@@ -422,8 +420,8 @@ groups:
           dashboard_url: /d/rackwatch-self
           verdict: *verdict
 
-      # Things that depend on a missing one are not listed separately. Discovered targets, such as DNS servers, are missing while
-      # an evacuation has stopped their instances.
+      # Things that depend on a missing thing get no alert of their own. Discovered targets, such as DNS servers, are missing
+      # while an evacuation has stopped their instances.
       - alert: ExpectedMissing
         expr: label_replace(rackwatch_scrapes:expected_missing, "maintenance", "expected", "kind", "target") == 1
         for: 15m # longer than any restart

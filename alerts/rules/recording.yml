@@ -1,6 +1,6 @@
 # Recording rules that both panels and alerts use, or that join many series. Replicas of rackwatch expose the same series except
-# for `instance`, and the maximum selects one of them. The names of LXD's and Incus' series are kept, because rate() removes them,
-# and after a migration both would be duplicates.
+# for `instance`, and the maximum selects one of them. The rules query the metrics of LXD and Incus separately, because rate()
+# removes the metric name: after a migration, one selector for both would return duplicate series.
 groups:
   - name: traffic
     rules:

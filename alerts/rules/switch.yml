@@ -1,11 +1,11 @@
-# The switch that connects the servers. It is read once a minute, so the rules use its values of the last three minutes. Metrics
-# that start with if, dot3 or cisco have the names of its MIBs.
+# The switch that connects the servers. rackwatch reads it once a minute. Metrics that start with if, dot3 or cisco are named
+# after their MIB objects.
 groups:
   - name: switch
     rules:
-      # Maximum of the current values of all rackwatch replicas. While scrapes fail, the last values remain for five minutes
-      # (lost). After that, they return for one evaluation every few minutes (down): `keep_firing_for` then keeps alerts firing,
-      # and `for` prevents new ones. See README.md.
+      # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
+      # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
+      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
       - record: switch:rackwatch_scrapes:lost
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
       - record: switch:rackwatch_scrapes:down
@@ -47,7 +47,7 @@ groups:
 
       - alert: SwitchDown
         expr: rackwatch_scrapes:switch_up == 0
-        for: 2m # a busy switch answers SNMP last
+        for: 2m # a busy switch gives SNMP the lowest priority
         keep_firing_for: 5m
         labels: { severity: critical, component: switch }
         annotations:
@@ -55,7 +55,7 @@ groups:
           description: "{{ $labels.switch }} has not responded for two minutes. If members do not respond either, the switch has failed. Otherwise the cause is its management port, its SNMP agent or the login. Check its lights, then run rackwatch doctor."
           runbook_url: /runbooks/SwitchDown.md
           dashboard_url: /d/rackwatch-switch
-          # Summary of the status page, for mails. Only queries the cluster of the alert.
+          # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
             {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
             {{ reReplaceAll "[.]" " " .Labels.cause_thing }} ({{ .Labels.cause_check }}) explains {{ .Value }} other fault{{ if ne .Value 1.0 }}s{{ end }}
@@ -70,7 +70,7 @@ groups:
       - alert: SwitchPortDown
         expr: >-
           (rackwatch_scrapes:ifOperStatus != 1 and on (cluster, switch, ifName) rackwatch_scrapes:ifAdminStatus == 1 and on (cluster, switch, ifName) min_over_time(ifOperStatus[7d]) == 1) * on (cluster, switch, ifName) group_left (role) rackwatch_scrapes:switch_port_info
-        for: 2m # the device at the other end restarts its port
+        for: 2m # ignores a port reset by the device at the other end
         keep_firing_for: 5m
         labels: { severity: warning, component: switch }
         annotations:
@@ -80,8 +80,8 @@ groups:
           dashboard_url: /d/rackwatch-switch
           verdict: *verdict
 
-      # Without a link, the server is off or LinkDown fires instead. While a server starts, its port has a link but is not in the
-      # bundle.
+      # Ignores ports without a link: either the server is off, or LinkDown fires. While a server starts, its port has a link but
+      # is not in the bundle.
       - alert: SwitchLagLegMissing
         expr: >-
           ((rackwatch_scrapes:switch_lag_member_in_sync == 0) * on (cluster, switch, ifName) group_left (absent) rackwatch_scrapes:switch_absent or ignoring (absent) rackwatch_scrapes:switch_lag_member_in_sync == 0)
@@ -135,7 +135,7 @@ groups:
 
       - alert: SwitchHalfDuplex
         expr: rackwatch_scrapes:dot3StatsDuplexStatus == 2 and on (cluster, switch, ifName) rackwatch_scrapes:ifOperStatus == 1
-        for: 15m # a BMC may change it while its server starts
+        for: 15m # a BMC may change the duplex mode while its server starts
         keep_firing_for: 5m
         labels: { severity: warning, component: switch }
         annotations:
@@ -145,7 +145,8 @@ groups:
           dashboard_url: /d/rackwatch-switch
           verdict: *verdict
 
-      # These three states exclude 5, which is an empty bay. Switches without CISCO-ENVMON-MIB only have switch_part_healthy.
+      # The alerts for supplies, fans and temperature ignore the state 5 (notPresent), which is an empty bay. Switches without
+      # CISCO-ENVMON-MIB only have switch_part_healthy.
       - alert: SwitchSupplyFailed
         expr: >-
           rackwatch_scrapes:ciscoEnvMonSupplyState > 1 != 5
@@ -191,7 +192,7 @@ groups:
           dashboard_url: /d/rackwatch-switch
           verdict: *verdict
 
-      # Neighbours of the last hour that are missing while another one is present.
+      # Fires if a port has lost a neighbour of the last hour and now has a different one.
       - alert: SwitchNeighborChanged
         expr: >-
           max without (instance, replica, job) (last_over_time(switch_neighbor_info[1h]))
@@ -229,7 +230,7 @@ groups:
       # Only stacks of two or more switches have this series.
       - alert: SwitchStackRingOpen
         expr: rackwatch_scrapes:cswRingRedundant == 2
-        for: 5m # a switch of the stack restarts
+        for: 5m # ignores the restart of a switch in the stack
         keep_firing_for: 5m
         labels: { severity: warning, component: switch }
         annotations:

@@ -2,9 +2,9 @@
 groups:
   - name: unbound
     rules:
-      # Maximum of the current values of all rackwatch replicas. While scrapes fail, the last values remain for five minutes
-      # (lost). After that, they return for one evaluation every few minutes (down): `keep_firing_for` then keeps alerts firing,
-      # and `for` prevents new ones. See README.md.
+      # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
+      # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
+      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
       - record: unbound:rackwatch_scrapes:lost
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
       - record: unbound:rackwatch_scrapes:down
@@ -26,7 +26,7 @@ groups:
           description: "{{ $labels.name }}{{ with $labels.member }} on {{ . }}{{ end }} runs, but unbound in it has stopped or hangs. If its control channel hangs, it does not answer DNS queries either. unbound-control status in the instance shows which."
           runbook_url: /runbooks/UnboundDown.md
           dashboard_url: /d/rackwatch-dns
-          # Summary of the status page, for mails. Only queries the cluster of the alert.
+          # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
             {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
             {{ reReplaceAll "[.]" " " .Labels.cause_thing }} ({{ .Labels.cause_check }}) explains {{ .Value }} other fault{{ if ne .Value 1.0 }}s{{ end }}
@@ -40,7 +40,7 @@ groups:
       # Aggregated over threads, because each has its own request list.
       - alert: UnboundQueriesDropped
         expr: max without (thread) (rackwatch_scrapes:unbound_dropped) > 0 and on (cluster, project, name) rackwatch_scrapes:unbound_up == 1
-        for: 5m # a peak after a restart with an empty cache
+        for: 5m # ignores the peak after a restart with an empty cache
         keep_firing_for: 5m
         labels: { severity: warning, component: services }
         annotations:
@@ -50,7 +50,8 @@ groups:
           dashboard_url: /d/rackwatch-dns
           verdict: *verdict
 
-      # Aggregated over response codes, for the ratio. With few queries, a single failed one is a large part.
+      # Aggregated over response codes, for the ratio. Requires 0.2 queries per second, because with fewer, a single failure gives
+      # a high ratio.
       - alert: UnboundServfail
         expr: >-
           sum without (rcode) (rackwatch_scrapes:unbound_answers{rcode="SERVFAIL"}) / (sum without (rcode) (rackwatch_scrapes:unbound_answers) > 0.2) > 0.1
