@@ -12,6 +12,7 @@ export function fingerprintOfFile(file: string): string {
   try {
     return normalizeFingerprint(new X509Certificate(readFileSync(file)).fingerprint256);
   } catch (error) {
-    throw new Error(`${file}: not a certificate in PEM`, { cause: error });
+    const isReadError = error instanceof Error && 'syscall' in error;
+    throw new Error(`${file}: ${isReadError ? 'cannot be read' : 'not a certificate in PEM'}`, { cause: error });
   }
 }
