@@ -1,8 +1,8 @@
 import { isIPv6 } from 'node:net';
 
 /**
- * Normalizes an address or name of a host: IPv6 without brackets, lower case and short (RFC 5952), mapped IPv4 as IPv4,
- * anything else in lower case.
+ * Returns an IPv6 address in its canonical form (RFC 5952) without brackets, an IPv4-mapped address as IPv4, and any
+ * other address or host name in lower case.
  */
 export function normalizeHost(text: string): string {
   const unbracketed = text.startsWith('[') && text.endsWith(']') ? text.slice(1, -1) : text;

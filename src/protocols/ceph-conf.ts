@@ -1,7 +1,7 @@
 /**
  * Returns the sections of a ceph.conf or a keyring. The last value of a repeated key applies. Keys before the first
- * section are in `global`. Ceph treats spaces, hyphens and underscores in a key as the same, joins a line that ends
- * with a backslash and the next one, starts comments with # or ;, and accepts values in quotes
+ * section are in `global`. Spaces, hyphens and underscores in a key are equivalent. A backslash at the end of a line
+ * continues the line, # and ; start a comment, and values can be quoted
  * (doc/rados/configuration/ceph-conf.rst, src/common/ConfUtils.cc).
  */
 export function readSections(text: string): ReadonlyMap<string, ReadonlyMap<string, string>> {

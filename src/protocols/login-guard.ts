@@ -6,8 +6,8 @@ const MAX_REFUSALS = 3;
 const PAUSE_MS = 600_000;
 
 /**
- * Prevents a wrong password from locking an account: after three rejected logins, it only allows one every ten minutes.
- * A reload resets it.
+ * Prevents a wrong password from locking an account: after three rejected logins, only one attempt is allowed every ten
+ * minutes. Reloading the configuration resets the guard.
  */
 export class LoginGuard {
   readonly #clock: Clock;
@@ -19,7 +19,7 @@ export class LoginGuard {
     this.#clock = clock;
   }
 
-  /** Throws `auth` during the pause. */
+  /** Call before each login. @throws SourceError `auth` during the pause */
   enter(): void {
     const remainingMs = this.#pausedUntil - this.#clock.monotonic();
     if (remainingMs <= 0) return;

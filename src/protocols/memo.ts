@@ -1,6 +1,6 @@
 interface Entry {
   readonly requestedAt: number;
-  /** Infinite for successful responses. */
+  /** How long an error is cached. Infinite for pending and successful requests. */
   readonly maxAgeMs: number;
   readonly response: Promise<unknown>;
 }
@@ -37,7 +37,7 @@ export class Memo {
 
   /**
    * Caches a value or an error for the current cycle. A target runs one cycle at a time, identified by its signal, so
-   * values of earlier cycles are dropped. A WeakMap would keep them until the signal times out.
+   * a new signal drops the old values. A WeakMap keyed by signal would keep them until the signal times out.
    */
   during<T>(cycle: AbortSignal, key: string, create: () => T): T {
     if (this.#cycle !== cycle) {

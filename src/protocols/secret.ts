@@ -8,7 +8,7 @@ export class Secret {
     this.#read = read;
   }
 
-  /** Only for use in requests. Files are read again at each call, so that they can be rotated. */
+  /** Only for use in requests. A secret file is read again at each call, so that it can be rotated. */
   reveal(): string {
     return this.#read();
   }

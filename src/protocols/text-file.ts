@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 
-/** Content of a file, or an error that completes a sentence starting with the name of the file. */
+/** Content of a file, or a fault to print after the file name, such as `is not a text file`. */
 export type FileText =
   | { readonly text: string; readonly fault?: never }
   | { readonly text?: never; readonly fault: string };
@@ -10,9 +10,9 @@ const utf16Fault = 'is saved as UTF-16 (“Unicode” in Windows): save it as UT
 /** Decodes UTF-8, removes the byte order mark and converts line endings. */
 export function decodeText(bytes: Buffer): FileText {
   const [first, second] = bytes;
-  const hasMark = (first === 0xff && second === 0xfe) || (first === 0xfe && second === 0xff);
+  const hasUtf16Bom = (first === 0xff && second === 0xfe) || (first === 0xfe && second === 0xff);
   // In UTF-16, one byte of each Latin letter is 0.
-  if (hasMark || (bytes.length > 1 && (first === 0) !== (second === 0))) return { fault: utf16Fault };
+  if (hasUtf16Bom || (bytes.length > 1 && (first === 0) !== (second === 0))) return { fault: utf16Fault };
   if (bytes.includes(0)) return { fault: 'is not a text file' };
   const text = bytes.toString('utf8').replace(/^\ufeff/, '');
   return { text: text.replaceAll(/\r\n?/g, '\n') };

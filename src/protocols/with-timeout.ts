@@ -1,8 +1,8 @@
 import { setMaxListeners } from 'node:events';
 
 /**
- * Aborts with the signal or after a timeout. Replaces `AbortSignal.any` because Node 20 garbage-collects an
- * unreferenced timeout signal, which then never fires.
+ * Returns a signal that aborts when `signal` does, or after `ms`. `AbortSignal.any` with `AbortSignal.timeout` is not
+ * used, because Node 20 garbage-collects an unreferenced timeout signal, which then never fires.
  */
 export function withTimeout(signal: AbortSignal, ms: number): AbortSignal {
   if (signal.aborted) return signal;

@@ -8,7 +8,7 @@ const ZERO_IV = Buffer.alloc(BLOCK);
 const ENCRYPTION = 0xaa;
 const INTEGRITY = 0x55;
 
-/** KDF-HMAC-SHA2 (RFC 8009 section 3): at most one block of the hash is needed. */
+/** KDF-HMAC-SHA2 (RFC 8009 section 3): one iteration is enough, because no key is longer than the hash. */
 function derive(key: Buffer, usage: number, purpose: number, bits: number): Buffer {
   const input = Buffer.alloc(14);
   input.writeUInt32BE(1, 0);

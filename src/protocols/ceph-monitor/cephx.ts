@@ -1,7 +1,7 @@
 import { type CephKey, decodeKey, proveKey, unseal, usages } from './key.ts';
 import { blob, Reader, u8, u16, u32, u64 } from './wire.ts';
 
-/* Payloads of cephx (doc/dev/cephx_protocol.rst, and auth/cephx of the releases that the tests name). */
+/* Payloads of cephx (doc/dev/cephx_protocol.rst, and src/auth/cephx of the tested Ceph releases). */
 
 const AUTH_MODE_MON = 10;
 const ENTITY_CLIENT = 8;
@@ -14,7 +14,7 @@ const AUTHENTICATE_VERSION = 3;
 const SERVICE_AUTH = 0x20;
 const SERVICE_MON = 0x01;
 
-/** Data from a login, with which the next login continues as the same client. */
+/** Result of a login. The next login presents it to keep the same global id. */
 export interface Identity {
   readonly globalId: bigint;
   readonly secretId: bigint;
@@ -25,7 +25,7 @@ export interface Identity {
   readonly validSeconds: number;
 }
 
-/** @param id without `client.` */
+/** @param id user name without the prefix `client.` */
 export const encodeAuthRequest = (id: string, globalId: bigint): Buffer =>
   Buffer.concat([u8(AUTH_MODE_MON), u32(ENTITY_CLIENT), blob(id), u64(globalId)]);
 
@@ -57,7 +57,7 @@ export function encodeAuthenticate(
 export function decodeAuthDone(payload: Buffer, globalId: bigint, key: CephKey, previous: Identity | undefined) {
   const reader = new Reader(payload, 'ticket');
   const type = reader.u16();
-  if (type !== GET_AUTH_SESSION_KEY) throw reader.fault(`an answer of type ${type}`);
+  if (type !== GET_AUTH_SESSION_KEY) throw reader.fault(`unexpected response type ${type}`);
   const status = reader.i32();
   if (status !== 0) throw reader.fault(`status ${status}`);
   const ticket = decodeTickets(reader, key, previous).get(SERVICE_AUTH);
@@ -96,7 +96,7 @@ function decodeTickets(reader: Reader, key: CephKey, previous: Identity | undefi
 
 /** The blob of a renewed ticket is encrypted with the session key of the previous ticket. */
 function decryptTicketBlob(bytes: Buffer, previous: Identity | undefined): Buffer {
-  if (!previous) throw new Reader(bytes, 'ticket').fault('encrypted for another client');
+  if (!previous) throw new Reader(bytes, 'ticket').fault('encrypted, although the client has no previous session key');
   return unseal(previous.sessionKey, usages.ticketBlob, bytes, "a ticket's blob").blob();
 }
 

@@ -18,7 +18,7 @@ export interface MonitorClientOptions {
   readonly modes: readonly Mode[];
   /** Timeout for connecting and logging in. */
   readonly loginMs: number;
-  /** Time after which the next monitor is tried concurrently. */
+  /** If a login takes longer than this, the next monitor is tried in parallel. */
   readonly hedgeMs: number;
   readonly maxFrameBytes: number;
   readonly keepaliveMs: number;
@@ -69,7 +69,7 @@ export class MonitorClient {
     const { prefix } = readCommands[name];
     const { session } = await this.connect(signal);
     const command = encodeCommand(readCommands[name]);
-    if (session.isStuck(command)) throw new SourceError('timeout', 'no manager has answered yet');
+    if (session.isStuck(command)) throw new SourceError('timeout', 'no manager has answered the previous request yet');
     const { code, status, output } = await session.run(command, signal);
     if (code === EACCES) throw new SourceError('forbidden', `the key does not allow "${prefix}"`);
     if (code !== 0) throw new SourceError('unavailable', `error ${code} ${status.slice(0, 200)}`.trim());
@@ -94,7 +94,7 @@ export class MonitorClient {
 
   /**
    * Opens a session if necessary. Concurrent calls share one attempt.
-   * @throws SourceError the most useful error of all monitors: `auth` before `connect`
+   * @throws SourceError if all monitors fail: the most useful of their errors, such as `auth` rather than `connect`
    */
   async connect(signal: AbortSignal): Promise<OpenSession> {
     const open = this.#openSession?.session.isOpen ? this.#openSession : undefined;
@@ -153,14 +153,14 @@ export class MonitorClient {
       return { session, endpoint, mode, renewAtMs: now() + identity.validSeconds * 1000 * RENEW_AFTER };
     } catch (error) {
       frames.end(error as SourceError);
-      throw nameEndpoint(error, endpoint);
+      throw prefixWithEndpoint(error, endpoint);
     } finally {
       deadline.removeEventListener('abort', onAbort);
     }
   }
 }
 
-function nameEndpoint(error: unknown, endpoint: MonitorEndpoint): unknown {
+function prefixWithEndpoint(error: unknown, endpoint: MonitorEndpoint): unknown {
   if (!(error instanceof SourceError)) return error;
   return new SourceError(error.code, `${formatEndpoint(endpoint)}: ${error.message}`, { cause: error.cause });
 }

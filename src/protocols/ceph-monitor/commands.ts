@@ -14,7 +14,7 @@ export interface ReadCommand {
   /** Name of the command, as in the capability `mon 'allow command "…"'`. */
   readonly prefix: string;
   readonly detail?: 'detail';
-  /** The monitor forwards it to the active manager, and does not answer if there is none. */
+  /** The monitor forwards the command to the active manager, and does not answer while no manager is active. */
   readonly manager?: true;
   /** The answer is large and rarely changes, so it is cached. */
   readonly stable?: true;

@@ -39,14 +39,14 @@ export const encodeAddresses = (addresses: readonly EntityAddress[]): Buffer =>
 
 export function decodeAddress(reader: Reader): EntityAddress {
   const marker = reader.u8();
-  if (marker !== 1) throw reader.fault(`an address of kind ${marker}`);
+  if (marker !== 1) throw reader.fault(`unexpected address marker ${marker}`);
   const body = reader.structure(1);
   return { type: body.u32(), nonce: body.u32(), socket: decodeSocket(body.blob()) };
 }
 
 export function decodeAddresses(reader: Reader): EntityAddress[] {
   const marker = reader.u8();
-  if (marker !== 2) throw reader.fault(`addresses of kind ${marker}`);
+  if (marker !== 2) throw reader.fault(`unexpected address list marker ${marker}`);
   return Array.from({ length: reader.count(7) }, () => decodeAddress(reader));
 }
 
@@ -57,11 +57,11 @@ function decodeSocket(bytes: Buffer): EntityAddress['socket'] {
   const port = reader.take(2).readUInt16BE();
   if (family === IPV4) return { host: [...reader.take(4)].join('.'), port };
   if (family !== IPV6) return undefined;
-  reader.take(4); // flow
+  reader.take(4); // sin6_flowinfo
   return { host: formatIpv6(reader.take(16)), port };
 }
 
-/** @param host accepted by `isIPv6` */
+/** Returns zeros if `host` is not an IPv6 address. */
 function parseIpv6(host: string): Buffer {
   const bytes = Buffer.alloc(16);
   if (!isIPv6(host)) return bytes;
@@ -74,7 +74,7 @@ function parseIpv6(host: string): Buffer {
   return bytes;
 }
 
-/** Without `::`, which is sufficient for comparisons. */
+/** Does not compress zeros to `::`, because the result is never displayed. */
 const formatIpv6 = (bytes: Buffer): string =>
   Array.from({ length: 8 }, (_, i) => bytes.readUInt16BE(2 * i).toString(16)).join(':');
 

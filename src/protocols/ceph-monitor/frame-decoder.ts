@@ -1,20 +1,20 @@
-import type { FrameHead, FrameReading, ReceivedFrame } from './frame.ts';
+import type { FrameHead, FrameParser, ReceivedFrame } from './frame.ts';
 
 /**
  * Splits a byte stream into frames. The mode can change between two frames of the same chunk. After an error, the
  * stream cannot be used any more.
  */
 export class FrameDecoder {
-  /** Received bytes, joined when enough are available. */
+  /** Received chunks. They are only concatenated when enough bytes for the next read have arrived. */
   #chunks: Buffer[] = [];
   #availableBytes = 0;
-  #reading: FrameReading;
+  #parser: FrameParser;
   #maxBytes: number;
   #head: { readonly bytes: Buffer; readonly head: FrameHead } | undefined;
 
-  /** @param maxBytes limit for all segments of a frame */
-  constructor(reading: FrameReading, maxBytes: number) {
-    this.#reading = reading;
+  /** @param maxBytes limit for the total size of the segments of a frame */
+  constructor(parser: FrameParser, maxBytes: number) {
+    this.#parser = parser;
     this.#maxBytes = maxBytes;
   }
 
@@ -24,8 +24,8 @@ export class FrameDecoder {
   }
 
   /** Sets the mode and the maximum size of the following frames. */
-  change(reading: FrameReading, maxBytes: number): void {
-    this.#reading = reading;
+  setMode(parser: FrameParser, maxBytes: number): void {
+    this.#parser = parser;
     this.#maxBytes = maxBytes;
   }
 
@@ -45,9 +45,9 @@ export class FrameDecoder {
    */
   next(): ReceivedFrame | undefined {
     if (!this.#head) {
-      const bytes = this.takeBytes(this.#reading.headBytes);
+      const bytes = this.takeBytes(this.#parser.headBytes);
       if (!bytes) return undefined;
-      this.#head = { bytes, head: this.#reading.openHead(bytes, this.#maxBytes) };
+      this.#head = { bytes, head: this.#parser.openHead(bytes, this.#maxBytes) };
     }
     const { bytes, head } = this.#head;
     const body = this.takeBytes(head.bodyBytes);

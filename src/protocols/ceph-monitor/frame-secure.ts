@@ -6,7 +6,7 @@ import {
   decodePreamble,
   encodePreamble,
   type Frame,
-  type FrameReading,
+  type FrameParser,
   PREAMBLE_BYTES,
   type Preamble,
   requireComplete,
@@ -48,7 +48,7 @@ export interface SecureKeys {
 /** The connection secret of AUTH_DONE has one key for both directions, and a first nonce for each. */
 export function splitConnectionSecret(secret: Buffer): SecureKeys {
   if (secret.length < KEY_BYTES + 2 * NONCE_BYTES)
-    throw new SourceError('protocol', `a connection secret of ${secret.length} bytes`);
+    throw new SourceError('protocol', `the connection secret is too short: ${secret.length} bytes`);
   return {
     key: secret.subarray(0, KEY_BYTES),
     receiveNonce: secret.subarray(KEY_BYTES, KEY_BYTES + NONCE_BYTES),
@@ -56,7 +56,7 @@ export function splitConnectionSecret(secret: Buffer): SecureKeys {
   };
 }
 
-/** Returns an encoder for the frames of one direction, which must be called in the order of sending. */
+/** Returns a function that encrypts the frames of one direction. Call it in the order of sending. */
 export function createSealer(key: Buffer, firstNonce: Buffer): (frame: Frame) => Buffer {
   const nonce = new Nonce(firstNonce);
   const seal = (plain: Buffer): Buffer => {
@@ -84,7 +84,7 @@ const pad = (segments: readonly Buffer[]): Buffer =>
   Buffer.concat(segments.flatMap((segment) => [segment, Buffer.alloc(paddedLength(segment.length) - segment.length)]));
 
 /** Decodes frames of one direction in the order of arrival. */
-export function createSecureReading(key: Buffer, firstNonce: Buffer): FrameReading {
+export function createSecureParser(key: Buffer, firstNonce: Buffer): FrameParser {
   const nonce = new Nonce(firstNonce);
   const open = (sealed: Buffer): Buffer => {
     const end = sealed.length - TAG_BYTES;

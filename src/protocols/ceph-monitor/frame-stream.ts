@@ -1,10 +1,10 @@
 import type { Duplex } from 'node:stream';
 import { codeOf, SourceError } from '../../engine/errors.ts';
-import { crcReading, encodeCrcFrame, type Frame } from './frame.ts';
+import { crcParser, encodeCrcFrame, type Frame } from './frame.ts';
 import { FrameDecoder } from './frame-decoder.ts';
-import { createSealer, createSecureReading, type SecureKeys } from './frame-secure.ts';
+import { createSealer, createSecureParser, type SecureKeys } from './frame-secure.ts';
 
-/** Size limit until the peer is authenticated. */
+/** Maximum size of a frame until the peer is authenticated. */
 const HANDSHAKE_MAX_BYTES = 64 * 1024;
 
 /** All bytes of each direction up to AUTH_DONE. */
@@ -13,12 +13,12 @@ export interface Handshake {
   readonly received: Buffer[];
 }
 
-/** Frames over a stream. The login reads them one by one; afterwards they are passed to a listener. */
+/** Sends and receives frames. The login reads them one by one; afterwards they are passed to a listener. */
 export class FrameStream {
   /** Resolves with the reason when the stream ends; never rejects. */
   readonly closed: Promise<SourceError>;
   readonly #stream: Duplex;
-  readonly #decoder = new FrameDecoder(crcReading, HANDSHAKE_MAX_BYTES);
+  readonly #decoder = new FrameDecoder(crcParser, HANDSHAKE_MAX_BYTES);
   #handshake: Handshake | undefined = { sent: [], received: [] };
   #encode: (frame: Frame) => Buffer = encodeCrcFrame;
   #resolveClosed: (reason: SourceError) => void = () => {};
@@ -64,12 +64,12 @@ export class FrameStream {
   }
 
   /**
-   * Sets the mode and the maximum size of all following frames. Returns the previous bytes, which both sides sign.
+   * Sets the mode and the maximum size of all following frames. Returns the bytes so far, which both sides sign.
    * @param keys undefined for mode crc
    */
-  protect(keys: SecureKeys | undefined, maxBytes: number): Handshake {
+  endHandshake(keys: SecureKeys | undefined, maxBytes: number): Handshake {
     if (keys) this.#encode = createSealer(keys.key, keys.sendNonce);
-    this.#decoder.change(keys ? createSecureReading(keys.key, keys.receiveNonce) : crcReading, maxBytes);
+    this.#decoder.setMode(keys ? createSecureParser(keys.key, keys.receiveNonce) : crcParser, maxBytes);
     const handshake = this.#handshake ?? { sent: [], received: [] };
     this.#handshake = undefined;
     return handshake;

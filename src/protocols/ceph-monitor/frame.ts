@@ -9,8 +9,8 @@ export interface Frame {
   readonly segments: readonly Buffer[];
 }
 
-/** Reads frames of one mode: a head of fixed size, which contains the size of the body. */
-export interface FrameReading {
+/** Parses frames of one mode, `crc` or `secure`. A frame has a head of fixed size, which gives the size of the body. */
+export interface FrameParser {
   readonly headBytes: number;
   openHead(bytes: Buffer, maxBytes: number): FrameHead;
 }
@@ -45,7 +45,7 @@ export const tags = {
 
 export const PREAMBLE_BYTES = 32;
 const MAX_SEGMENTS = 4;
-/** Low half of the first byte of the epilogue: complete (0x0e) or aborted by the sender (0x01). */
+/** Low four bits of the first byte of the epilogue: complete (0x0e) or aborted by the sender (0x01). */
 export const COMPLETE = 0x0e;
 
 const MESSAGE_DATA_SEGMENT = 3;
@@ -74,18 +74,18 @@ export function encodePreamble(tag: number, segments: readonly Buffer[]): Buffer
 }
 
 /**
- * @param maxBytes limit for all segments, checked before memory is allocated
+ * @param maxBytes limit for the total size of the segments, checked before memory is allocated
  * @throws SourceError `protocol` or `too_large`
  */
 export function decodePreamble(bytes: Buffer, maxBytes: number): Preamble {
   const fault = (reason: string) => new SourceError('protocol', `frame: ${reason}`);
   if (bytes.readUInt32LE(28) !== crc32c(bytes.subarray(0, 28), 0)) throw fault('the checksum of the preamble is wrong');
   const [tag, count, flags] = [bytes[0] as number, bytes[1] as number, bytes[26] as number];
-  if (count < 1 || count > MAX_SEGMENTS) throw fault(`${count} segments`);
+  if (count < 1 || count > MAX_SEGMENTS) throw fault(`invalid number of segments: ${count}`);
   // Bit 0 is compression, which the client does not offer.
   if (flags !== 0) throw fault(`flags ${flags} were not negotiated`);
   const allLengths = Array.from({ length: MAX_SEGMENTS }, (_, i) => bytes.readUInt32LE(2 + 6 * i));
-  if (allLengths.slice(count).some((length) => length > 0)) throw fault('a segment beyond the last one');
+  if (allLengths.slice(count).some((length) => length > 0)) throw fault('an unused segment has a length');
   const lengths = allLengths.slice(0, count);
   const total = lengths.reduce((sum, length) => sum + length, 0);
   if (total > maxBytes) throw new SourceError('too_large', `a frame has ${total} bytes, more than ${maxBytes}`);
@@ -129,7 +129,7 @@ export function encodeCrcFrame(frame: Frame): Buffer {
   return Buffer.concat(parts);
 }
 
-export const crcReading: FrameReading = {
+export const crcParser: FrameParser = {
   headBytes: PREAMBLE_BYTES,
   openHead(bytes, maxBytes) {
     const preamble = decodePreamble(bytes, maxBytes);

@@ -32,7 +32,7 @@ export function checkBanner(bytes: Buffer): void {
     throw new SourceError('protocol', 'does not send the banner of a monitor');
   const reader = new Reader(bytes.subarray(GREETING.length), 'banner');
   const length = reader.u16();
-  if (length !== PAYLOAD_BYTES) throw reader.fault(`a payload of ${length} bytes`);
+  if (length !== PAYLOAD_BYTES) throw reader.fault(`unexpected payload length ${length}`);
   const [supported, required] = [reader.u64(), reader.u64()];
   if ((supported & REVISION_1) === 0n)
     throw new SourceError('unsupported', 'only supports messenger 2.0, which is insecure');
@@ -89,7 +89,7 @@ export function decodeAuthBadMethod(payload: Buffer) {
 const LOSSY = 1n;
 /** MSG_ADDR2: the address format of this client. */
 const REQUIRED_FEATURES = 1n << 59n;
-/** All features of Pacific. Monitors require the features that their maps need, but this client decodes no maps. */
+/** All features of Pacific. Monitors require those of their maps; claiming them is safe, as no map is decoded. */
 export const PACIFIC_FEATURES = 0x3f01cfbdfffdffffn;
 
 export const encodeClientIdent = (

@@ -1,6 +1,6 @@
 import { type ErrorCode, SourceError } from '../../engine/errors.ts';
 
-/** Errors that need an administrator come first. */
+/** Order in which errors are preferred if all attempts fail. Errors that an administrator must fix come first. */
 const errorPriority: readonly ErrorCode[] = [
   'auth',
   'forbidden',
@@ -12,7 +12,7 @@ const errorPriority: readonly ErrorCode[] = [
 
 /**
  * Returns the result of the first attempt that succeeds. Starts the next attempt when the previous one has failed or
- * has taken `hedgeMs`. The remaining attempts are aborted, and closed if they succeed nevertheless.
+ * has taken `hedgeMs`. The other attempts are then aborted; if one still succeeds, its session is closed.
  * @throws SourceError the most useful error
  */
 export function hunt<T extends { readonly session: { close(): void } }>(

@@ -18,7 +18,7 @@ export interface CephKey {
   readonly secret: Buffer;
 }
 
-/** Purposes of encryption. Only `aes256k` uses different keys for them. */
+/** Key usage numbers. `aes256k` derives a separate key for each usage, and `aes` ignores them. */
 export const usages = { connectionSecret: 3, sessionKey: 4, ticketBlob: 5 } as const;
 
 export type Usage = (typeof usages)[keyof typeof usages];
@@ -30,12 +30,12 @@ export function decodeKey(reader: Reader): CephKey {
   const secret = reader.take(reader.u16());
   const keyType = keyTypes[type];
   if (!keyType)
-    throw new SourceError('unsupported', `a key of type ${type}: this client knows aes (1) and aes256k (2)`);
-  if (secret.length !== keyType.bytes) throw reader.fault(`an ${keyType.name} key of ${secret.length} bytes`);
+    throw new SourceError('unsupported', `unknown key type ${type}: only aes (1) and aes256k (2) are supported`);
+  if (secret.length !== keyType.bytes) throw reader.fault(`invalid length ${secret.length} for type ${keyType.name}`);
   return { type: keyType.name, secret };
 }
 
-/** Parses the value of `key` in a keyring. Errors never contain it. */
+/** Parses the value of `key` in a keyring. Error messages never contain the key. */
 export function parseKey(base64: string): CephKey {
   const text = base64.trim();
   if (!/^[A-Za-z0-9+/]+={0,2}$/.test(text)) throw new SourceError('auth', 'the key is not base64');
@@ -62,12 +62,12 @@ export function readKeyring(keyring: string, entity: string): CephKey {
 }
 
 const AES_IV = Buffer.from('cephsageyudagreg', 'latin1');
-/** Precedes all encrypted data, to detect a wrong key. */
+/** Precedes the plain text of all encrypted data, so that decryption with a wrong key is detected. */
 const MAGIC = 0xff009cad8826aa55n;
 const ENVELOPE_VERSION = 1;
 
 /**
- * @param name of the data for the error message
+ * @param name describes the data in error messages
  * @throws SourceError `protocol` if the data was encrypted with another key or for another usage
  */
 export function unseal(key: CephKey, usage: Usage, bytes: Buffer, name: string): Reader {

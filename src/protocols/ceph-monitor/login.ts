@@ -34,7 +34,7 @@ export interface Credentials {
 
 export interface LoginOptions {
   readonly credentials: Credentials;
-  /** From an earlier login. */
+  /** Identity from the previous login; undefined for the first one. */
   readonly previous: Identity | undefined;
   /** Accepted modes in order of preference. */
   readonly modes: readonly Mode[];
@@ -62,7 +62,7 @@ export async function login(
   if (mode === 'secure' && !connectionSecret)
     throw new SourceError('protocol', 'secure mode without a connection secret');
   const keys = mode === 'secure' && connectionSecret ? splitConnectionSecret(connectionSecret) : undefined;
-  const handshake = frames.protect(keys, options.maxFrameBytes);
+  const handshake = frames.endHandshake(keys, options.maxFrameBytes);
   await exchangeSignatures(frames, handshake, identity.sessionKey.secret);
   await exchangeIdents(frames, clientAddress, identity.globalId, options);
   return { identity, mode };
@@ -86,7 +86,7 @@ async function authenticate(
   const id = entity.replace(/^client\./, '');
   const request = encodeAuthRequest(id, previous?.globalId ?? 0n);
   frames.send(tags.authRequest, encodeAuthRequestFrame(modes, request));
-  const more = await Promise.race([frames.next(), frames.closed.then(refuseOutOfQuorum)]);
+  const more = await Promise.race([frames.next(), frames.closed.then(throwNotInQuorum)]);
   const challenge = decodeChallenge(decodeAuthReplyMore(payloadOf(more, tags.authReplyMore)));
   const clientChallenge = random(8).readBigUInt64LE();
   frames.send(tags.authRequestMore, blob(encodeAuthenticate(key, challenge, clientChallenge, previous)));
@@ -97,7 +97,7 @@ async function authenticate(
 }
 
 /** A monitor outside the quorum sends its banner, and closes the connection when the client logs in. */
-function refuseOutOfQuorum(reason: SourceError): never {
+function throwNotInQuorum(reason: SourceError): never {
   if (reason.code !== 'connect') throw reason;
   throw new SourceError('unavailable', 'closed the connection during the login: not in the quorum', { cause: reason });
 }
@@ -126,19 +126,19 @@ async function exchangeIdents(
     return frames.next();
   };
   let answer = await identify(PACIFIC_FEATURES);
-  // Newer releases require features for maps, which this client does not decode.
+  // Newer releases require more features for their maps. The client can claim them, because it decodes no maps.
   if (answer.tag === tags.identMissingFeatures)
     answer = await identify(PACIFIC_FEATURES | decodeMissingFeatures(payloadOf(answer, tags.identMissingFeatures)));
   const addresses = decodeServerIdent(payloadOf(answer, tags.serverIdent));
   if (!addresses.some((address) => isSameSocket(address, monitor)))
-    throw new SourceError('protocol', 'the monitor reports another address than the configured one');
+    throw new SourceError('protocol', 'the address that the monitor reports differs from the configured one');
 }
 
 function payloadOf({ tag, segments: [payload] }: Frame, expectedTag: number): Buffer {
   if (tag === expectedTag && payload) return payload;
   if (tag === tags.authBadMethod && payload) throw explainRefusal(payload);
   if (tag === tags.identMissingFeatures)
-    throw new SourceError('unsupported', 'the monitor requires more features after they were added');
+    throw new SourceError('unsupported', 'the monitor still reports missing features after the client added them');
   throw new SourceError('protocol', `received frame ${tag} instead of ${expectedTag}`);
 }
 

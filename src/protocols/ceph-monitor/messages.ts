@@ -30,7 +30,7 @@ export function encodeMessage(sequence: bigint, { type, tid, front, data }: Mess
 /** @throws SourceError `protocol` for an invalid message */
 export function decodeMessage([header = EMPTY, front = EMPTY, , data = EMPTY]: readonly Buffer[]): Message {
   const reader = new Reader(header, 'message');
-  if (header.length !== HEADER_BYTES) throw reader.fault(`a header of ${header.length} bytes`);
+  if (header.length !== HEADER_BYTES) throw reader.fault(`unexpected header length ${header.length}`);
   reader.u64(); // sequence
   const tid = reader.u64();
   return { type: reader.u16(), tid, front, data };

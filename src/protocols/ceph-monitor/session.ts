@@ -55,8 +55,8 @@ export class Session {
   }
 
   /**
-   * Whether the command has timed out but is still pending in the monitor. Monitors keep commands for a manager while
-   * none is active.
+   * Whether the command has timed out but is still pending in the monitor. A monitor queues the commands that a
+   * manager must answer until a manager is active.
    */
   isStuck(command: string): boolean {
     return [...this.#pending.values()].some((pending) => pending.command === command && pending.hasTimedOut);
@@ -88,7 +88,7 @@ export class Session {
     this.#end(reason);
   }
 
-  /** Commands must name the cluster. Its id is in the monitor map, which is requested once. */
+  /** Each command must contain the fsid of the cluster. It is read from the monitor map, which is requested once. */
   async #readFsid(signal: AbortSignal): Promise<Buffer> {
     this.#fsid ??= new Promise((resolve, reject) => {
       this.#onMonMap = (front) => resolve(decodeMonMapFsid(front));

@@ -6,7 +6,7 @@ export class Reader {
   readonly #name: string;
   #offset = 0;
 
-  /** @param name of the data for error messages */
+  /** @param name describes the data in error messages */
   constructor(bytes: Buffer, name: string) {
     this.#bytes = bytes;
     this.#name = name;
@@ -42,7 +42,7 @@ export class Reader {
     return this.#bytes.subarray(start, start + length);
   }
 
-  /** Reads a length and the bytes. */
+  /** Reads a u32 length, then that many bytes. */
   blob(): Buffer {
     return this.take(this.u32());
   }
@@ -52,12 +52,12 @@ export class Reader {
   }
 
   /**
-   * Reads the number of the following items.
-   * @param itemBytes minimum size of an item, to reject impossible numbers before memory is allocated
+   * Reads the length of a list.
+   * @param itemBytes minimum size of an item, to reject impossible lengths before memory is allocated
    */
   count(itemBytes: number): number {
     const count = this.u32();
-    if (count * itemBytes > this.remaining) throw this.fault(`${count} items do not fit`);
+    if (count * itemBytes > this.remaining) throw this.fault(`${count} items do not fit in the remaining bytes`);
     return count;
   }
 
@@ -81,7 +81,7 @@ export class Reader {
   }
 
   #advance(length: number): number {
-    if (length > this.remaining) throw this.fault('cut short');
+    if (length > this.remaining) throw this.fault('truncated');
     const start = this.#offset;
     this.#offset += length;
     return start;
@@ -108,7 +108,7 @@ export function u64(value: bigint): Buffer {
   return bytes;
 }
 
-/** Writes a length and the bytes. Strings have the same format. */
+/** Encodes a u32 length, then the bytes. Strings have the same format. */
 export function blob(value: Uint8Array | string): Buffer {
   const bytes = Buffer.from(value as string);
   return Buffer.concat([u32(bytes.length), bytes]);

@@ -1,6 +1,6 @@
 import type { Identity } from '../tls/identity.ts';
 
-/** Response of a daemon, or the reason if it is known to be unresponsive. Errors mean that its state is unknown. */
+/** Response of a daemon, or in `silence` why it counts as unresponsive. If its state is unknown, `ask` throws. */
 export type Reply =
   | { readonly text: string; readonly silence?: never }
   | { readonly text?: never; readonly silence: string };

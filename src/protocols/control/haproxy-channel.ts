@@ -17,7 +17,7 @@ export class HaproxyChannel implements ControlChannel {
   readonly #workers: ControlSocket;
   readonly #master: ControlSocket | undefined;
 
-  /** @param masterSocket on this host; without it, reloads and old workers are unknown */
+  /** @param masterSocket path on the host of rackwatch; without it, reloads and old workers are unknown */
   constructor(workers: ControlAddress, masterSocket?: string) {
     this.#workers = new ControlSocket(workers, [STATUS]);
     this.#master = masterSocket === undefined ? undefined : new ControlSocket({ socket: masterSocket }, [PROCESSES]);
@@ -46,7 +46,7 @@ ask($ARGV[0], '${STATUS}') or die "connect $ARGV[0]: $!\\n";
 ask($ARGV[1], '${PROCESSES}');
 `;
 
-/** Command that reads the same data on the host of HAProxy. */
+/** Command that runs on the host of HAProxy and prints the same text as `HaproxyChannel` returns. */
 export const haproxyProgram = ({ masterSocket, socket }: HaproxySockets): readonly string[] => [
   ...['perl', '-MIO::Socket::UNIX', '-e', SCRIPT, socket, masterSocket],
 ];

@@ -54,7 +54,7 @@ function readDomains(text: string): ReadonlyMap<string, string> | undefined {
   const read = (row: readonly string[], column: string) => row[columns.indexOf(column)] ?? '-';
   return new Map(
     rows.flatMap((row) => {
-      // With SRV records, each slot has its own name.
+      // With SRV records, `srv_fqdn` differs between the slots, so the name of the SRV record is preferred.
       const domain = [read(row, 'srvrecord'), read(row, 'srv_fqdn')].find((name) => name !== '-');
       return domain === undefined ? [] : [[`${read(row, 'be_name')}/${read(row, 'srv_name')}`, domain]];
     }),
@@ -70,7 +70,7 @@ function decodeRow(values: readonly string[], columns: ReadonlyMap<string, numbe
   return [{ proxy: text('pxname'), kind, name: text('svname'), text, number }];
 }
 
-/** HAProxy's default buffer for a line has 16 kB (`tune.bufsize`). */
+/** Longer lines are truncated. HAProxy's default buffer for a line has only 16 kB (`tune.bufsize`). */
 const MAX_LINE = 65_536;
 
 /** Values that contain commas or quotes are quoted. */

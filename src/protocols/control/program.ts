@@ -21,8 +21,8 @@ const timeoutCodes: readonly number[] = [124, 143];
 const NOT_FOUND = 127;
 
 /**
- * Reads a service with its own control program, on its host and with a timeout. So a slow network or a stopped
- * rackwatch cannot block the service.
+ * Reads a service by running its control program, such as unbound-control, on its host under `timeout`. This way, a
+ * slow network or a suspended rackwatch cannot block the service.
  */
 export class ControlProgram implements ControlChannel {
   readonly #exec: Exec;

@@ -30,7 +30,7 @@ export class ControlSocket implements ControlChannel {
       for (const command of this.#commands)
         responses.push(await exchange(this.#open(), this.#address, command, withTimeout(signal, TIMEOUT_MS)));
     } catch (error) {
-      // Other errors, such as missing permissions, do not mean that the program is unresponsive.
+      // Other errors, such as missing permissions, do not mean that the daemon is unresponsive.
       if (signal.aborted || !['connect', 'timeout'].includes(codeOf(error))) throw error;
       return { silence: describeError(error) };
     }
@@ -78,7 +78,7 @@ const explainEmptyResponse = (address: ControlAddress): SourceError =>
     ? new SourceError('auth', 'the response is empty: the client certificate was rejected or has expired')
     : new SourceError('connect', 'the connection was closed without a response');
 
-/** A socket file can remain after its program has ended, so a missing file means a wrong path. */
+/** A daemon that has exited can leave its socket file behind, so a missing file is reported as a wrong path. */
 function explain(error: Error, address: ControlAddress): Error {
   if (!('socket' in address) || !('code' in error)) return error;
   if (error.code === 'ENOENT') return new SourceError('not_found', `${address.socket} does not exist`);

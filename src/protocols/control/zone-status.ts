@@ -2,11 +2,11 @@ export interface ZoneStatus {
   readonly zone: string;
   readonly state: string;
   /**
-   * Serials by state in NSD: `served`; `commit`, transferred but not yet served; `notified`, announced but not yet
-   * transferred.
+   * SOA serials by NSD's name for them: `served`, `commit` (transferred but not yet served) and `notified` (announced
+   * but not yet transferred).
    */
   readonly serials: Readonly<Record<string, number>>;
-  /** For catalog zones. NSD neither adds nor removes zones of an invalid catalog. */
+  /** Only set for catalog zones. NSD neither adds nor removes zones of an invalid catalog. */
   readonly isValidCatalog?: boolean;
 }
 

@@ -12,7 +12,7 @@ export interface DnsAddress {
 }
 
 export interface TimedAnswer extends DnsAnswer {
-  /** Since the datagram was sent, or since the connection was started. */
+  /** Response time, measured from sending the datagram or from opening the TCP connection. */
   readonly seconds: number;
 }
 
@@ -20,7 +20,7 @@ export interface TimedAnswer extends DnsAnswer {
 const TIMEOUT_MS = 1500;
 
 /**
- * Responses of servers without EDNS: FORMERR, SERVFAIL, NOTIMP and BADVERS.
+ * Response codes of servers that do not support EDNS: FORMERR, SERVFAIL, NOTIMP and BADVERS.
  * https://www.rfc-editor.org/rfc/rfc2671#section-5.3
  */
 const noEdnsCodes: readonly number[] = [1, 2, 4, 16];
@@ -82,7 +82,7 @@ async function askByUdp(
         const answer = decodeAnswer(bytes, id, question);
         if (answer) return answer === 'truncated' ? answer : withDuration(sentAt, answer);
       } catch (error) {
-        // The datagram may be forged, so the response can still arrive.
+        // The invalid datagram may be forged, so keep waiting for the real response.
         decodeError = error;
       }
     }

@@ -5,7 +5,7 @@ import { delegationsFor, selectDelegations } from './delegation.ts';
 export interface DnsQuestion {
   readonly name: string;
   readonly type: 'SOA' | 'A' | 'AAAA' | 'MX' | 'SRV' | 'PTR' | 'DNSKEY' | 'DS';
-  /** Resolvers refuse queries without recursion; authoritative servers are queried without it. */
+  /** Sets the RD flag: true for resolvers, which refuse queries without it, and false for authoritative servers. */
   readonly recurse: boolean;
   readonly edns?: boolean;
 }
@@ -38,11 +38,11 @@ export interface DnsAnswer {
   readonly nsid?: string;
 }
 
-/** Maximum size that avoids fragmentation. https://www.dnsflagday.net/2020/ */
+/** Maximum UDP payload that avoids fragmentation. https://www.dnsflagday.net/2020/ */
 const UDP_BYTES = 1232;
-/** https://www.rfc-editor.org/rfc/rfc5001; missing in the types of the package. */
+/** EDNS option code that the types of dns-packet lack. https://www.rfc-editor.org/rfc/rfc5001 */
 const NSID = 3 as number as OptAnswer['options'][number]['code'];
-const MAX_NSID = 64;
+const MAX_NSID_LENGTH = 64;
 /** https://www.rfc-editor.org/rfc/rfc3225#section-3 */
 const DNSSEC_OK = 0x8000;
 
@@ -55,7 +55,7 @@ export const encodeQuestion = (id: number, { edns = true, name, recurse, type }:
     additionals: edns ? [createOptions(signedTypes.includes(type))] : [],
   });
 
-/** The signatures of other types are not used. */
+/** Record types for which signatures are requested. */
 const signedTypes: readonly DnsQuestion['type'][] = ['SOA', 'DNSKEY'];
 
 const createOptions = (requestSignatures: boolean): OptAnswer => ({
@@ -130,10 +130,10 @@ function matchesQuestion({ questions = [] }: DecodedPacket, { name, type }: DnsQ
 const isSameName = (a: string, b: string): boolean => normalizeName(a) === normalizeName(b);
 const normalizeName = (name: string): string => name.toLowerCase().replace(/\.$/, '');
 
-/** Text if it is printable, as most servers configure it, otherwise hexadecimal. */
+/** Returns the NSID as text if it is printable, as on most servers, and otherwise in hexadecimal. */
 function readNsid(opt: OptAnswer | undefined): string | undefined {
   const data = opt?.options.find(({ code }) => code === NSID)?.data;
   if (!data || data.length === 0) return undefined;
   const isText = data.every((byte) => byte >= 0x20 && byte < 0x7f);
-  return (isText ? data.toString('latin1') : data.toString('hex')).slice(0, MAX_NSID);
+  return (isText ? data.toString('latin1') : data.toString('hex')).slice(0, MAX_NSID_LENGTH);
 }

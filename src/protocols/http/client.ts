@@ -3,14 +3,14 @@ import { codeOf, SourceError } from '../../engine/errors.ts';
 import { clockOffsetSeconds } from '../clock-offset.ts';
 import { createConnector, socketPathOf, type TlsOptions } from '../tls/connector.ts';
 import { credentialsIn } from './authorization.ts';
-import { checkScheme, explainPlainHttp } from './plain-at-tls.ts';
+import { checkScheme, explainPlainHttp } from './requires-tls.ts';
 import { ByteBudget, type HttpResponse, ResponseReader } from './response.ts';
 
 export interface HttpOptions extends TlsOptions {
   /** `https://HOST:PORT`, `http://HOST:PORT` or `unix:///PATH`. */
   readonly endpoint: string;
   readonly maxBodyBytes: number;
-  /** Limit for all bodies within a minute; none by default. */
+  /** Limit for the total size of all response bodies within a minute; none by default. */
   readonly maxBytesPerMinute?: number | undefined;
   /** Returns the Authorization header. Called for each request, so that secrets are not stored. */
   readonly authorization?: (() => string) | undefined;
@@ -37,9 +37,7 @@ interface Progress {
 /** The request was not sent because the connection failed, so it can be sent to another server. */
 export class NotSentError extends SourceError {}
 
-/**
- * Client of one HTTP server. Resolves for every status and does not follow redirects. The size of bodies is limited.
- */
+/** Client of one HTTP server. Requests resolve for every status, do not follow redirects, and limit the body size. */
 export class HttpClient {
   readonly endpoint: string;
   readonly #options: HttpOptions;
@@ -64,7 +62,7 @@ export class HttpClient {
    */
   async request(request: HttpRequest): Promise<HttpResponse> {
     const progress: Progress = { isSent: false, isAnswered: false };
-    // undici treats an invalid path as a bug of the program, and its connection cannot be used afterwards.
+    // undici treats an invalid path as a programming error, and the connection cannot be used afterwards.
     if (!/^\/[\x21-\xff]*$/.test(request.path))
       throw new NotSentError('protocol', `${JSON.stringify(request.path.slice(0, 80))} is not a path`);
     try {

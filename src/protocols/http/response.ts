@@ -8,7 +8,7 @@ export interface HttpResponse {
   /** Names are in lower case. */
   readonly headers: Readonly<Record<string, string | string[] | undefined>>;
   readonly body: Buffer;
-  /** Kind of credentials in the request; undefined without. */
+  /** Kind of credentials in the request; undefined if it had none. */
   readonly credentials?: Credentials | undefined;
   /** Local time in milliseconds since the epoch: when the request was sent, and when the response began. */
   readonly requestedAt: number;
@@ -59,8 +59,8 @@ export class ResponseReader {
 const BUDGET_PERIOD_MS = 60_000;
 
 /**
- * Limits the total size of a server's responses, because hundreds of responses below the limit for one could still fill
- * the memory.
+ * Limits the total size of a server's responses, because hundreds of responses could fill the memory even if each is
+ * below `maxBodyBytes`.
  */
 export class ByteBudget {
   readonly #bytesPerPeriod: number;
@@ -84,7 +84,7 @@ export class ByteBudget {
   }
 }
 
-/** Maximum memory that is allocated according to Content-Length, because the body may be shorter. */
+/** Largest Content-Length for which memory is allocated in advance, because the actual body may be shorter. */
 const MAX_ALLOCATED_BYTES = 4 * 1024 * 1024;
 
 /** Small chunks are copied into blocks of this size, because each buffer has an overhead. */

@@ -5,7 +5,7 @@ import { HttpClient, type HttpOptions } from '../http/client.ts';
 import { parseJson } from '../json.ts';
 
 export interface ApiOptions extends Omit<HttpOptions, 'endpoint' | 'maxBodyBytes'> {
-  /** Address, with the prefix of a reverse proxy: `https://example.net/prometheus`. */
+  /** Base URL, which can include the path prefix of a reverse proxy: `https://example.net/prometheus`. */
   readonly url: string;
 }
 

@@ -8,14 +8,14 @@ export interface SshAccess {
   readonly port: number;
   readonly user: string;
   readonly key_file: Secret;
-  /** Public keys of the host in the format of known_hosts, without names: `ssh-ed25519 AAAA…`. */
+  /** Public keys of the host as in known_hosts, but without host names: `ssh-ed25519 AAAA…`. */
   readonly host_keys: readonly string[];
 }
 
 const HANDSHAKE_TIMEOUT_MS = 5_000;
 const KEEPALIVE_MS = 15_000;
 
-/** RFC 8332: keys of type ssh-rsa sign with SHA-2, whose algorithms have other names. */
+/** RFC 8332: SHA-2 signatures of ssh-rsa keys have algorithm names that differ from the key type. */
 const signatureAlgorithms: Readonly<Record<string, readonly string[]>> = {
   'ssh-rsa': ['rsa-sha2-512', 'rsa-sha2-256'],
 };
@@ -104,7 +104,7 @@ function explain(
   return new SourceError(code === 'internal' ? 'protocol' : code, `${address}: ${error.message}`, { cause: error });
 }
 
-/** RFC 4254 section 5.1: 1 prohibited, 2 connect failed. */
+/** Reason codes of RFC 4254 section 5.1: 1 is "administratively prohibited", 2 is "connect failed". */
 function explainForwardError(error: Error & { reason?: number }, path: string): SourceError {
   if (error.reason === 1) return new SourceError('forbidden', `the host does not forward ${path}`, { cause: error });
   return new SourceError('connect', `${path}: ${error.message}`, { cause: error });

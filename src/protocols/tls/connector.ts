@@ -45,7 +45,7 @@ export function createConnector(
   const pinned = pin === undefined ? undefined : normalizeFingerprint(pin);
   let connect: buildConnector.connector | undefined;
   return (options, callback) => {
-    // Built here, so that invalid certificates cause an error of the connection, not of the program.
+    // Built here, so that an invalid certificate fails the connection instead of the creation of the client.
     connect ??= build();
     connect(options, (...[error, socket]) => {
       if (error) return callback(error, null);
@@ -72,7 +72,7 @@ function refusePlain(endpoint: string): buildConnector.connector {
   return (_options, callback) => setImmediate(callback, error, null);
 }
 
-/** Empty if there is none. Must not throw, because it runs in a callback of a socket. */
+/** Empty if the server sent no certificate. Must not throw, because it runs in a callback of a socket. */
 function fingerprintOf(socket: TLSSocket): string {
   try {
     return normalizeFingerprint(socket.getPeerCertificate().fingerprint256 ?? '');

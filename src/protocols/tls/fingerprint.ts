@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 /** SHA-256 of a certificate in lower case hexadecimal without colons. */
 export const normalizeFingerprint = (fingerprint: string): string => fingerprint.replaceAll(':', '').toLowerCase();
 
-/** Twelve digits, as in the commands of LXD and Incus. */
+/** The first twelve digits, as the commands of LXD and Incus print them. */
 export const shortFingerprint = ({ fingerprint }: { readonly fingerprint: string }): string => fingerprint.slice(0, 12);
 
 /** SHA-256 of the first certificate in a PEM file. @throws an error that names the file */

@@ -24,13 +24,14 @@ export function readIdentity(certificateFile: string, keyFile: string): Identity
   return { certificate, key };
 }
 
-/** Subject and fingerprint, to find the certificate on the server. Neither is secret. */
+/** Returns subject and fingerprint, so that an operator can find the certificate on the server. Neither is secret. */
 export function describeIdentity({ certificate }: Identity): string {
   const { fingerprint256, subject, validTo } = new X509Certificate(certificate);
   const name = `${subject?.replaceAll('\n', ', ') ?? 'no subject'} (${normalizeFingerprint(fingerprint256).slice(0, 12)})`;
   return isExpired(certificate) ? `${name}, expired on ${validTo}` : name;
 }
 
+/** Also true for a certificate that is not valid yet. */
 export function isExpired(certificate: string, nowMs = Date.now()): boolean {
   const { validFrom, validTo } = new X509Certificate(certificate);
   return nowMs > Date.parse(validTo) || nowMs < Date.parse(validFrom);

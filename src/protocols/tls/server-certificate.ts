@@ -2,7 +2,6 @@ import type { Duplex } from 'node:stream';
 import { TLSSocket } from 'node:tls';
 import { normalizeFingerprint } from './fingerprint.ts';
 
-/** Certificate of a server. */
 export interface ServerCertificate {
   /** SHA-256. */
   readonly fingerprint: string;
@@ -11,8 +10,8 @@ export interface ServerCertificate {
 }
 
 /**
- * Undefined without TLS or if the certificate is unreadable. Uses `getPeerCertificate`, because Node returns the
- * X509Certificate only once.
+ * Undefined without TLS or if the certificate is unreadable. Uses `getPeerCertificate`, because
+ * `getPeerX509Certificate` returns the certificate only on the first call.
  */
 export function readCertificate(stream: Duplex | null): ServerCertificate | undefined {
   if (!(stream instanceof TLSSocket)) return undefined;

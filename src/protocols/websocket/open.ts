@@ -26,7 +26,7 @@ const MAX_REFUSAL_BYTES = 64 * 1024;
 
 /**
  * Opens a paused WebSocket: attach listeners, then call `resume()`. Resolves to the HTTP response if the server rejects
- * it.
+ * the upgrade.
  * @throws SourceError connect, tls, timeout, closed, protocol, too_large
  */
 export function openWebSocket(options: WebSocketOptions, signal: AbortSignal): Promise<WebSocket | Refusal> {

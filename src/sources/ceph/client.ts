@@ -8,7 +8,7 @@ import {
   countCollections,
   countCommits,
   decodeCluster,
-  isBlank,
+  isAwaitingOsdReports,
   isDecoded,
 } from '../../protocols/ceph/manager/cluster.ts';
 import { decodeDaemons } from '../../protocols/ceph/manager/daemons.ts';
@@ -19,7 +19,7 @@ import { MonitorProbe, type ProbedMonitor } from '../../protocols/ceph/monitor/p
 import { withTimeout } from '../../protocols/with-timeout.ts';
 import { type CephSettings, loadMonitors } from './config.ts';
 import { type CycleData, type Freshness, FreshnessTracker } from './freshness-tracker.ts';
-import { combinePages, type ManagerPages, type Pages } from './monitor-data/combine.ts';
+import { type ClusterMetrics, combineMetrics, type ManagerMetrics } from './monitor-data/combine.ts';
 import { type MonitorData, type MonitorReader, openMonitorReader } from './monitor-data/reader.ts';
 import { findRemoved, joinMonitors } from './monitor-join.ts';
 import { readPerfCounters } from './perf-counters.ts';
@@ -30,21 +30,22 @@ export interface Reading {
   readonly monitors: readonly ProbedMonitor[];
   /** Configured monitors that do not answer, and that the cluster does not list. */
   readonly removedMonitors: readonly ProbedMonitor[];
-  /** Error of each requested exporter, or undefined if it answered. */
+  /** Error of each exporter that was queried, or undefined if it answered. */
   readonly exporters: Awaited<ReturnType<typeof readPerfCounters>>['exporters'];
   readonly freshness: Freshness;
   /** Responses of a monitor in this cycle, even without a quorum; undefined without a monitor key. */
   readonly receivedMonitorData: MonitorData | undefined;
   /** The same responses, but only if the monitor has a quorum. */
   readonly monitorData: MonitorData | undefined;
-  /** Number of differences between the page of the active manager and the monitors, by subject. */
+  /** Number of differences between the metrics of the active manager and the data of the monitors, by subject. */
   readonly differences: ReadonlyMap<string, number>;
-  /** Undefined if there was never a page, or if the last one is too old. */
-  readonly pages: Pages | undefined;
-  /** Latest page of any age, for names, which do not change. */
+  /** Undefined if no monitor with a quorum was read and the managers' metrics are missing or too old. */
+  readonly metrics: ClusterMetrics | undefined;
+  /** Latest decoded metrics, however old. Used to look up names, which do not change. */
   readonly lastCluster: Cluster | undefined;
 }
 
+/** The metrics text that a manager serves at /metrics, with its parsed samples. */
 interface ManagerPage {
   readonly manager: string;
   readonly body: Buffer;
@@ -54,9 +55,9 @@ interface ManagerPage {
 /** Share of the cycle's timeout for HTTP requests, so that a hanging manager does not delay the whole cycle. */
 const HTTP_TIMEOUT_SHARE = 2 / 3;
 
-/** Reads a cluster through all of its managers and monitors. Only keeps the last page. */
+/** Reads a cluster through all of its managers and monitors. Only keeps the latest metrics. */
 export class CephClient {
-  /** Requests the pages of managers and exporters. */
+  /** Fetches the metrics of managers and exporters. */
   readonly http: HttpTextClient;
   readonly #settings: CephSettings;
   readonly #clock: Clock;
@@ -65,14 +66,14 @@ export class CephClient {
   readonly #monitors: MonitorProbe;
   /** Undefined without a monitor key. */
   readonly #monitorReader: MonitorReader | undefined;
-  /** Whether the last cycle was incomplete or had contradicting results. */
-  #isDoubtful = true;
+  /** True in the first cycle, and after a cycle with outdated or contradictory data. */
+  #refreshStandbys = true;
   /** The collectors of a cycle have the same signal and share one reading. */
   readonly #readings = new WeakMap<AbortSignal, Promise<Reading>>();
-  #managerPages: ManagerPages | undefined;
+  #managerMetrics: ManagerMetrics | undefined;
   #lastCluster: Cluster | undefined;
   /** Last time at which the monitors reported an available manager. */
-  #measuredAtMs = Number.NEGATIVE_INFINITY;
+  #managerAvailableAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(settings: CephSettings, clock: Clock) {
     const monitors = loadMonitors(settings);
@@ -86,9 +87,9 @@ export class CephClient {
   }
 
   /**
-   * Calls with the same signal return the same reading, one after the other, so that the collectors of a large cluster
-   * do not block the event loop together. Unreachable daemons are part of the result, so it only rejects after an
-   * unexpected error.
+   * Calls with the same signal share one reading. They resolve one after the other, so that the collectors of a large
+   * cluster do not block the event loop together. Unreachable daemons are part of the result, so the promise only
+   * rejects after an unexpected error.
    */
   async read(signal: AbortSignal): Promise<Reading> {
     let reading = this.#readings.get(signal);
@@ -125,7 +126,7 @@ export class CephClient {
     const httpSignal = withTimeout(signal, Math.floor(this.#settings.timeout * HTTP_TIMEOUT_SHARE));
     setMaxListeners(0, httpSignal);
     const [managers, probedMonitors, receivedMonitorData] = await Promise.all([
-      this.#managers.read(httpSignal, this.#clock.monotonic(), this.#isDoubtful),
+      this.#managers.read(httpSignal, this.#clock.monotonic(), this.#refreshStandbys),
       this.#monitors.run(signal),
       this.#monitorReader?.read(signal),
     ]);
@@ -135,25 +136,25 @@ export class CephClient {
       fetch: (url) => this.http.fetch(url, httpSignal),
       queryOsds: (command) => this.queryOsds(command, httpSignal),
     });
-    const monitorAddresses = listMonitors(receivedMonitorData, this.#managerPages, pages);
+    const monitorAddresses = listMonitorAddresses(receivedMonitorData, this.#managerMetrics, pages);
     const removedMonitors = findRemoved(probedMonitors, monitorAddresses);
     const monitors = probedMonitors.filter((monitor) => !removedMonitors.includes(monitor));
     const freshness = this.#freshness.evaluate({
       nowMs: this.#clock.monotonic(),
-      ...summarize(managers, monitors, pages, receivedMonitorData),
+      ...toCycleData(managers, monitors, pages, receivedMonitorData),
       exporters: perfCounters.commits,
       monitorCount: monitorAddresses.length,
     });
-    this.#isDoubtful = freshness.reasons.size + freshness.conflicts.size > 0;
+    this.#refreshStandbys = freshness.reasons.size + freshness.conflicts.size > 0;
     const selected = pages.find(({ manager }) => manager === freshness.selected);
     if (selected) {
       const samples = mergeSamples([selected.samples, ...perfCounters.samples]);
       const bodies = [selected.body, ...perfCounters.bodies];
-      this.#managerPages = { bodies, samples, cluster: decodeCluster(samples) };
+      this.#managerMetrics = { bodies, samples, cluster: decodeCluster(samples) };
     }
     const monitorData = freshness.areMonitorsTrusted ? receivedMonitorData : undefined;
-    const combined = await this.#combinePages(freshness, monitorData);
-    this.#lastCluster = combined.pages?.cluster ?? this.#lastCluster;
+    const combined = await this.#combineMetrics(freshness, monitorData);
+    this.#lastCluster = combined.metrics?.cluster ?? this.#lastCluster;
     return {
       monitors,
       removedMonitors,
@@ -163,17 +164,17 @@ export class CephClient {
       lastCluster: this.#lastCluster,
       ...combined,
       exporters: perfCounters.exporters,
-      managers: managers.map((answer) => correctState(answer, freshness)),
+      managers: managers.map((answer) => markSilentStandby(answer, freshness)),
     };
   }
 
-  async #combinePages({ freshAtMs, reasons }: Freshness, monitorData: MonitorData | undefined) {
+  async #combineMetrics({ freshAtMs, reasons }: Freshness, monitorData: MonitorData | undefined) {
     const nowMs = this.#clock.monotonic();
     const isCurrent = (atMs = Number.NEGATIVE_INFINITY) => nowMs - atMs < this.#settings.stale_after;
-    const managerPages = isCurrent(freshAtMs) ? this.#managerPages : undefined;
-    if (monitorData?.answers.managers?.isAvailable) this.#measuredAtMs = nowMs;
-    const isMeasured = isCurrent(this.#measuredAtMs);
-    return combinePages(managerPages, monitorData, { isFresh: reasons.size === 0, isMeasured });
+    const managerMetrics = isCurrent(freshAtMs) ? this.#managerMetrics : undefined;
+    if (monitorData?.answers.managers?.isAvailable) this.#managerAvailableAtMs = nowMs;
+    const hasCurrentUsage = isCurrent(this.#managerAvailableAtMs);
+    return combineMetrics(managerMetrics, monitorData, { isFresh: reasons.size === 0, hasCurrentUsage });
   }
 }
 
@@ -183,10 +184,10 @@ async function parsePages(managers: readonly ManagerAnswer[]): Promise<readonly 
       .filter((answer) => answer.state === 'active')
       .map(async ({ body, manager }) => ({ manager, body, samples: await parseSamples(body, isDecoded) })),
   );
-  return pages.filter(({ samples }) => !isBlank(samples));
+  return pages.filter(({ samples }) => !isAwaitingOsdReports(samples));
 }
 
-function summarize(
+function toCycleData(
   managers: readonly ManagerAnswer[],
   monitors: readonly ProbedMonitor[],
   pages: readonly ManagerPage[],
@@ -222,19 +223,19 @@ function summarize(
   };
 }
 
-/** Addresses of the cluster's monitors according to a monitor, the last page, or the first pages. */
-function listMonitors(
+/** Addresses of the cluster's monitors according to a monitor, else the last selected manager, else any manager. */
+function listMonitorAddresses(
   monitorData: MonitorData | undefined,
-  lastPages: ManagerPages | undefined,
+  lastMetrics: ManagerMetrics | undefined,
   pages: readonly ManagerPage[],
 ): readonly (string | undefined)[] {
   const lists = pages.map(({ samples }) => decodeDaemons(samples).mons).toSorted((a, b) => b.length - a.length);
-  const mons = monitorData?.answers.quorum?.mons ?? lastPages?.cluster.daemons.mons ?? lists[0] ?? [];
+  const mons = monitorData?.answers.quorum?.mons ?? lastMetrics?.cluster.daemons.mons ?? lists[0] ?? [];
   return mons.map(({ address }) => address);
 }
 
-/** A standby can close its port. It counts as a standby if the selected page lists it. */
-const correctState = (answer: ManagerAnswer, { silentStandbys }: Freshness): ManagerAnswer =>
+/** A standby can close its port. It still counts as a standby if the active manager reports it. */
+const markSilentStandby = (answer: ManagerAnswer, { silentStandbys }: Freshness): ManagerAnswer =>
   answer.state === 'unavailable' && silentStandbys.includes(answer.manager)
     ? { manager: answer.manager, state: 'standby', code: answer.code }
     : answer;

@@ -38,7 +38,7 @@ const monitor = () =>
     { error: ({ input }) => (Array.isArray(input) ? 'put the brackets in quotes: "[v2:…,v1:…]"' : undefined) },
   );
 
-/** Only the host if the ports are the default ones. */
+/** Returns the host of the first address, with its port unless that is a default port. */
 function labelOf(addresses: readonly MonitorAddress[]): string {
   const { host, port } = addresses[0] as MonitorAddress;
   return port === 3300 || port === 6789 ? host : formatAddress({ host, port });
@@ -84,7 +84,7 @@ export const cephConfig = z
       .string()
       .regex(/^client\../, 'not a user such as client.rackwatch')
       .default('client.rackwatch')
-      .describe('Name of the user of the key.'),
+      .describe('Ceph user whose key is in `monitor_keyring`.'),
     monitor_modes: z
       .array(z.enum(['secure', 'crc']))
       .min(1)
@@ -100,7 +100,9 @@ export const cephConfig = z
     families: z
       .enum(['core', 'all'])
       .default('core')
-      .describe('Native Ceph metrics to expose: the list in the documentation of the source, or all.'),
+      .describe(
+        'Native Ceph metrics to expose: `core` omits most performance counters, and `all` omits nothing. The README of the source has the list.',
+      ),
     exporters: z
       .array(httpUrl())
       .default([])
@@ -127,7 +129,7 @@ export const cephConfig = z
     frozen_after: duration()
       .prefault('60s')
       .describe(
-        'Time without progress after which the data of the managers and monitors count as outdated; at least three times `scrape_interval` of the module.',
+        'Time without progress after which the data of the managers and monitors count as outdated. rackwatch waits for at least three times the `scrape_interval` of the prometheus module.',
       ),
   })
   .superRefine(checkAccess)

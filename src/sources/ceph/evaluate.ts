@@ -14,11 +14,11 @@ import {
   timeWithoutMajority,
 } from './quorum-rules.ts';
 
-/** Reasons why the page of the managers is outdated. They serve their last page forever, including HEALTH_OK. */
+/** Reasons why the managers' metrics are outdated. A manager keeps serving its last metrics, including HEALTH_OK. */
 export const staleReasons = {
   no_manager: 'no manager serves metrics',
   no_quorum: 'too few monitors are reachable for a quorum, or they no longer commit anything',
-  quorum_unclear: 'too few monitors are reachable for a quorum, but it is too early for a decision',
+  quorum_unclear: 'too few monitors are reachable for a quorum, but it is too early to conclude that it is lost',
   frozen: "the active manager's collection counter has stopped",
 } as const;
 
@@ -45,7 +45,7 @@ export function evaluate(observations: Observations, settings: EvaluationSetting
   const areMonitorsTrusted = provesQuorum(monitor, lostForMs);
   const activeManager = areMonitorsTrusted ? monitor?.activeManager : undefined;
   const page = selectPage(pages, selected, activeManager);
-  const { quorum, isUndecided, isUnreachable } = findQuorum(observations, {
+  const { quorum, isUndecided, areMonitorsUnreachable } = findQuorum(observations, {
     page,
     monitorCount,
     majority,
@@ -61,14 +61,14 @@ export function evaluate(observations: Observations, settings: EvaluationSetting
   const reportedManagers = new Set([activeManager, page?.activeManager].filter((name) => name !== undefined));
   const foundConflicts = new Set<Conflict>();
   if (countManagers(pages) > 1) foundConflicts.add('several_active');
-  if (isUnreachable) foundConflicts.add('monitors_unreachable');
+  if (areMonitorsUnreachable) foundConflicts.add('monitors_unreachable');
   if (reportedManagers.size > 1) foundConflicts.add('other_active');
   const currentPage = reasons.size === 0 ? page : undefined;
   return {
     /** Manager whose page is used; undefined if there is no page. */
     selected: page?.manager,
     quorum,
-    /** Whether the response of a monitor proves a quorum. It then has precedence over all pages. */
+    /** Whether the response of a monitor proves a quorum. The response then has precedence over all managers. */
     areMonitorsTrusted,
     /** Monitors required for a quorum; undefined while their number is unknown. */
     majority,
@@ -115,14 +115,14 @@ function countManagers(pages: readonly PageObservation[]): number {
   return distinct.length;
 }
 
-/** Silent monitors, except those that a current page still lists in the quorum although it was collected later. */
+/** Unreachable monitors, except those that the manager still lists in the quorum well after they became unreachable. */
 const findAbsentMonitors = (banners: readonly BannerObservation[], page: PageObservation | undefined): string[] =>
   banners.flatMap(({ monitor, reachable, unchangedMs }) => {
     const isInQuorum = page?.quorum?.includes(monitor) && unchangedMs >= 2 * reportDelayMs(page);
     return reachable || isInQuorum ? [] : [monitor];
   });
 
-/** Silent standbys. If the page has fewer standbys than there are silent addresses, it is unknown which they are. */
+/** Managers that do not answer count as standbys if the active manager reports enough standbys for all of them. */
 function findSilentStandbys({ standbys = 0 }: PageObservation, ports: readonly PortObservation[]): string[] {
   const silent = ports.flatMap(({ answers, manager }) => (answers ? [] : [manager]));
   return standbys - (ports.length - silent.length) >= silent.length ? silent : [];

@@ -42,7 +42,7 @@ export interface CephFacts {
   readonly mgrs: readonly (Pick<CephMonitorFacts, 'name' | 'member' | 'host'> & {
     readonly active: boolean | undefined;
   })[];
-  /** Always present: responses of the configured managers, by address with port. */
+  /** Always present: states of the configured managers, by address with port. */
   readonly managers: readonly { readonly manager: string; readonly state: ManagerAnswer['state'] }[];
   /**
    * Exporters that were read, by address with port; absent if the managers have the performance counters. The member is
@@ -59,10 +59,10 @@ export interface CephFacts {
   readonly unreported: readonly UnreportedValue[];
 }
 
-/** A raised health check. Only monitors that are read with a key return its texts. */
+/** A raised health check. `summary` and `details` are only known if the monitors are read with a key. */
 export interface CephCheckFacts extends HealthCheck {
   readonly summary?: string;
-  /** One sentence for each affected thing. */
+  /** One sentence for each affected item, such as an OSD. */
   readonly details?: readonly string[];
 }
 
@@ -109,6 +109,6 @@ export interface UnreportedValue {
   readonly what: string;
   /** Missing metrics. Alerts that use them cannot fire. */
   readonly metrics: readonly string[];
-  /** Command or configuration key that enables it. */
+  /** Command or configuration key that enables the missing metrics. */
   readonly remedy: string;
 }

@@ -1,7 +1,7 @@
 import { type Evaluation, evaluate } from './evaluate.ts';
 import type { BannerObservation, CommitObservation, Observations, PageObservation } from './observations.ts';
 
-/** Commits by monitor. */
+/** `ceph_paxos_commit` by monitor. */
 interface Commits {
   readonly commits: ReadonlyMap<string, number>;
 }
@@ -23,7 +23,7 @@ export interface Freshness extends Evaluation {
   readonly freshAtMs: number | undefined;
 }
 
-/** Number of stored periods. Their median is used, so that a single long one has no effect. */
+/** Number of intervals between increases that a counter keeps. Their median is used, so one outlier has no effect. */
 const PERIODS = 5;
 
 interface Counter {
@@ -33,7 +33,7 @@ interface Counter {
   readonly periods: readonly number[];
 }
 
-/** Follows counters from cycle to cycle and evaluates them. Does no I/O. */
+/** Tracks collection and commit counters across cycles to decide whether the data are current. Does no I/O. */
 export class FreshnessTracker {
   readonly #frozenAfterMs: number;
   readonly #collections = new Map<string, Counter>();
@@ -105,8 +105,8 @@ export class FreshnessTracker {
 }
 
 /**
- * @param isResetIncrease whether a decrease, which indicates a restart, counts as an increase: a manager has collected
- * since its start, but a monitor may have had no quorum since then
+ * @param isResetIncrease whether a decrease, which indicates a restart, counts as an increase. True for a manager,
+ * which has collected since the restart. False for a monitor, which may have had no quorum since the restart.
  */
 function updateCounter(last: Counter | undefined, value: number, nowMs: number, isResetIncrease: boolean): Counter {
   if (!last) return { value, changedAtMs: nowMs, hasIncreased: false, periods: [] };

@@ -70,7 +70,7 @@ const listUnreached = ({
   removedMonitors,
 }: Reading): readonly UnreachedAddress[] => [
   ...managers.flatMap((answer) =>
-    // The response of a standby is not awaited after that of the active manager, so its timeout has no meaning.
+    // Requests to the other managers are aborted soon after the active one answers, so a timeout proves nothing.
     answer.state === 'unavailable' && answer.code !== 'timeout'
       ? [{ address: answer.manager, code: answer.code, cause: answer.cause }]
       : [],

@@ -12,12 +12,12 @@ export function joinMonitors(monitors: readonly ProbedMonitor[], daemons: readon
     host: daemon?.host,
     /** Undefined if it is not configured. */
     probed,
-    /** Latest data of a manager; undefined if none has ever reported it. */
+    /** Latest data that the cluster reported about this monitor; undefined if it never listed the monitor. */
     daemon,
   }));
 }
 
-/** Finds a monitor by its configured name, or by its address if no other monitor has the same. */
+/** Finds a monitor by its configured name, or by its address if no other monitor has the same address. */
 function findDaemon(
   probed: ProbedMonitor,
   monitors: readonly ProbedMonitor[],
@@ -39,7 +39,7 @@ const hostsOf = ({ monitor, peers }: ProbedMonitor): readonly string[] => [
 
 /**
  * Returns configured monitors that do not answer because they were removed from the cluster. MicroCeph, for example,
- * leaves them in its ceph.conf. A missing address is only conclusive if that of another monitor is listed.
+ * leaves them in its ceph.conf. Returns nothing unless `listed` has the address of at least one configured monitor.
  * @param listed addresses of the monitors of the cluster
  */
 export function findRemoved(

@@ -1,6 +1,6 @@
 /* Observations about a Ceph cluster. The README of the source lists what each of them proves. */
 
-/** Page of a manager. */
+/** Summary of a manager's page: the metrics text that it serves at /metrics. */
 export interface PageObservation {
   /** Address of the manager. */
   readonly manager: string;
@@ -10,9 +10,11 @@ export interface PageObservation {
   readonly standbys?: number | undefined;
   /** Monitors in the quorum, named as in `BannerObservation`. */
   readonly quorum?: readonly string[] | undefined;
+  /** Collection counter: how often the manager has collected its metrics. */
   readonly collections?: number | undefined;
   /** Time since the collection counter increased or was first seen; undefined without a counter. */
   readonly unchangedMs?: number | undefined;
+  /** Whether the counter has ever increased since rackwatch first read it. */
   readonly hasIncreased: boolean;
   /** Whether the counter has increased since the last cycle. True without a counter. */
   readonly isIncreasing: boolean;
@@ -20,14 +22,14 @@ export interface PageObservation {
   readonly periodMs?: number | undefined;
 }
 
-/** Port of a manager without a page. */
+/** A manager that serves no metrics. */
 export interface PortObservation {
   readonly manager: string;
   /** Whether it responds like a standby. */
   readonly answers: boolean;
 }
 
-/** Banner of a monitor. */
+/** Whether a monitor sends its banner when rackwatch connects. */
 export interface BannerObservation {
   readonly monitor: string;
   readonly reachable: boolean;
@@ -69,6 +71,6 @@ export interface EvaluationSettings {
   readonly monitorCount: number;
   /** Manager that was selected in the last cycle. */
   readonly selected?: string | undefined;
-  /** Whether the quorum was lost in the last cycle. After its return, pages are outdated until the next collection. */
+  /** Whether the quorum was lost in the last cycle. Pages then count as outdated until the next collection. */
   readonly hadLostQuorum: boolean;
 }

@@ -21,7 +21,7 @@ interface PerfCounterAccess {
 
 interface ExporterAnswer {
   readonly url: string;
-  readonly page?: { readonly body: Buffer; readonly samples: Samples };
+  readonly text?: { readonly body: Buffer; readonly samples: Samples };
   readonly failure?: ExporterFailure;
 }
 
@@ -35,12 +35,12 @@ export async function readPerfCounters(
 ) {
   const isNeeded = pages.length > 0 && !pages.some(({ samples }) => samples.has(PERF_COUNTER_FAMILY));
   const answers = await Promise.all((isNeeded ? exporters : []).map((url) => readExporter(url, fetch)));
-  const samples = answers.flatMap(({ page }) => page?.samples ?? []);
-  if (isNeeded && !samples.some((page) => page.has(PERF_COUNTER_FAMILY))) samples.push(await readPerfDumps(queryOsds));
+  const samples = answers.flatMap(({ text }) => text?.samples ?? []);
+  if (isNeeded && !samples.some((text) => text.has(PERF_COUNTER_FAMILY))) samples.push(await readPerfDumps(queryOsds));
   return {
     exporters: new Map(answers.map(({ failure, url }) => [url, failure])),
-    commits: answers.flatMap(({ page }) => (page ? [{ commits: countCommits(page.samples) }] : [])),
-    bodies: answers.flatMap(({ page }) => page?.body ?? []),
+    commits: answers.flatMap(({ text }) => (text ? [{ commits: countCommits(text.samples) }] : [])),
+    bodies: answers.flatMap(({ text }) => text?.body ?? []),
     samples,
   };
 }
@@ -50,9 +50,9 @@ async function readExporter(url: string, fetch: PerfCounterAccess['fetch']): Pro
     const response = await fetch(metricsUrl(url));
     requireOk(response);
     const { body } = response;
-    // An exporter on a host without daemons can return an empty page.
+    // An exporter on a host without daemons can return an empty body.
     if (body.length > 0 && !body.includes('ceph_')) throw notMetrics(body, 'a ceph-exporter');
-    return { url, page: { body, samples: await parseSamples(body, isDecoded) } };
+    return { url, text: { body, samples: await parseSamples(body, isDecoded) } };
   } catch (error) {
     return { url, failure: { code: codeOf(error), cause: causeOf(error) } };
   }

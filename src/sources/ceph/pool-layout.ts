@@ -3,11 +3,11 @@ import type { CrushRule } from '../../protocols/ceph-monitor/answers/crush-map.t
 import type { CephConfig } from './config.ts';
 import type { MonitorData } from './monitor-data/reader.ts';
 
-/** Placement of the copies of a pool; undefined if unknown. */
+/** Placement of the copies of a pool. Unknown values are undefined. */
 export interface PoolLayout extends Omit<CrushRule, 'name' | 'roots'> {
   /** Copies of each object, or data and coding chunks. */
   readonly size: number | undefined;
-  /** Minimum for IO. Ceph's default for the size if it is neither reported nor configured. */
+  /** Minimum number of copies for IO. If it is neither reported nor configured, Ceph's default for `size` is used. */
   readonly minSize: number | undefined;
   /** Name of the CRUSH rule. Like the device class and the failure domain, only known from the monitors or the configuration. */
   readonly rule: string | undefined;
@@ -17,7 +17,7 @@ export interface PoolLayout extends Omit<CrushRule, 'name' | 'roots'> {
 
 const unknownRule = { name: undefined, deviceClass: undefined, failureDomain: undefined };
 
-/** Layouts by pool name, according to the monitors' maps. Without a CRUSH map, only the number of copies. */
+/** Layouts by pool name, according to the monitors' maps. Without a CRUSH map, only the sizes are known. */
 export function reportedLayouts(monitorData: MonitorData | undefined): ReadonlyMap<string, PoolLayout> {
   const { osdMap, crushMap } = monitorData?.answers ?? {};
   return new Map(
@@ -61,8 +61,8 @@ function sizeOf(redundancy: Redundancy | undefined): number | undefined {
 }
 
 /**
- * Ceph's default for new pools while `osd_pool_default_min_size` is 0: more than half of the copies; with erasure
- * coding, one chunk more than the data if possible.
+ * Ceph's default for new pools while `osd_pool_default_min_size` is 0: half of the copies, rounded up. With erasure
+ * coding it is k + 1, or k if there is only one coding chunk.
  * https://docs.ceph.com/en/latest/rados/configuration/pool-pg-config-ref/ and
  * https://docs.ceph.com/en/latest/rados/operations/erasure-code/
  */

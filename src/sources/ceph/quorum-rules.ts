@@ -2,7 +2,7 @@ import type { BannerObservation, MonitorObservation, Observations, PageObservati
 
 /** Default `scrape_interval` of managers, used until the actual one is known. */
 const USUAL_PERIOD_MS = 15_000;
-/** Limit while the period is unknown: three times the maximum scrape interval of Prometheus. */
+/** Maximum time without a collection while the period is unknown: three default scrape intervals of Prometheus. */
 const MAX_WAIT_MS = 180_000;
 /** Number of collections that may be missed, because one can be slow and one can fall between two reads. */
 const MISSED_PERIODS = 3;
@@ -11,11 +11,11 @@ const LOSS_DETECTION_MS = 30_000;
 /** Monitors send their counters to the manager every five seconds. */
 const REPORT_MS = 5_000;
 
-/** Maximum time without an increase of the page's counter. */
+/** Time without an increase after which the collection counter of a manager counts as stopped. */
 const maxUnchangedMs = ({ periodMs }: PageObservation, frozenAfterMs: number): number =>
   Math.max(frozenAfterMs, periodMs === undefined ? MAX_WAIT_MS : MISSED_PERIODS * periodMs);
 
-/** Time after which a change is certainly on the page. */
+/** Maximum delay until a change in the cluster appears in the metrics of the manager. */
 export const reportDelayMs = (page: PageObservation | undefined): number =>
   (page?.periodMs ?? USUAL_PERIOD_MS) + REPORT_MS;
 
@@ -34,8 +34,8 @@ export function isSuperseded(current: PageObservation, other: PageObservation): 
 }
 
 /**
- * Time since too few monitors are reachable; undefined if there are enough. Monitors that are not configured count as
- * reachable.
+ * For how long fewer than a majority of the monitors have been reachable; undefined if a majority is reachable.
+ * Monitors that are not configured count as reachable.
  */
 export function timeWithoutMajority(
   banners: readonly BannerObservation[],
@@ -62,7 +62,7 @@ interface QuorumContext {
   readonly page: PageObservation | undefined;
   readonly monitorCount: number;
   readonly majority: number | undefined;
-  /** Time since too few monitors are reachable. */
+  /** For how long fewer than a majority of the monitors have been reachable. */
   readonly lostForMs: number | undefined;
   readonly areMonitorsTrusted: boolean;
   readonly frozenAfterMs: number;
@@ -70,10 +70,10 @@ interface QuorumContext {
 
 interface QuorumState {
   readonly quorum: 'yes' | 'no' | 'unknown';
-  /** Whether too few monitors are reachable, but it is too early for a decision. */
+  /** Whether too few monitors are reachable, but it is too early to conclude that the quorum is lost. */
   readonly isUndecided?: boolean;
   /** Whether too few monitors are reachable, although other data show a quorum. */
-  readonly isUnreachable?: boolean;
+  readonly areMonitorsUnreachable?: boolean;
 }
 
 /** Uses the responses of the monitors first, then their commits, and finally whether rackwatch reaches them. */
@@ -81,7 +81,7 @@ export function findQuorum(observations: Observations, context: QuorumContext): 
   const { areMonitorsTrusted, frozenAfterMs, lostForMs, majority, monitorCount, page } = context;
   const { commits, monitor } = observations;
   if (majority === undefined) return { quorum: 'unknown' };
-  if (areMonitorsTrusted) return { quorum: 'yes', isUnreachable: lostForMs !== undefined };
+  if (areMonitorsTrusted) return { quorum: 'yes', areMonitorsUnreachable: lostForMs !== undefined };
   if (monitor?.quorum.length === 0 && monitorCount - 1 < majority) return { quorum: 'no' };
   if (lostForMs !== undefined) return findQuorumAfterLoss(observations, lostForMs, page);
   const limitMs = page ? maxUnchangedMs(page, frozenAfterMs) : frozenAfterMs;
@@ -92,9 +92,9 @@ export function findQuorum(observations: Observations, context: QuorumContext): 
 }
 
 /**
- * Decides about the quorum if too few monitors are reachable. Later commits prove that there is one. If no monitor is
- * reachable and no commits are known, a manager that continues to collect makes the quorum unknown, because it needs a
- * monitor. Increases that are seen shortly after the loss do not count, because they may be older.
+ * Decides about the quorum if too few monitors are reachable. Later commits prove a quorum. If no monitor is
+ * reachable and no commits are known, a manager that still collects makes the quorum unknown, because collecting needs
+ * a monitor. Increases that appear shortly after the loss do not count, because they may have happened before it.
  */
 function findQuorumAfterLoss(
   { banners, commits }: Observations,
@@ -111,6 +111,6 @@ function findQuorumAfterLoss(
     ({ hasIncreased, increasedAgoMs }) =>
       hasIncreased && lostForMs - increasedAgoMs >= delayMs && increasedAgoMs < 2 * delayMs,
   );
-  if (hasIncreasedSince) return { quorum: commits.length > 0 ? 'yes' : 'unknown', isUnreachable: true };
+  if (hasIncreasedSince) return { quorum: commits.length > 0 ? 'yes' : 'unknown', areMonitorsUnreachable: true };
   return lostForMs < 2 * delayMs ? { quorum: 'unknown', isUndecided: true } : { quorum: 'no' };
 }

@@ -87,21 +87,21 @@ describe('a keyring', () => {
       'not_found',
       'the keyring has no key of client.other, only of client.admin, client.rackwatch',
     ],
-    ['a truncated key', 'client.admin', keyring, 'protocol', 'key: cut short'],
+    ['a truncated key', 'client.admin', keyring, 'protocol', 'key: truncated'],
     ['a key that is not base64', 'client.x', '[client.x]\nkey = hello, world', 'auth', 'the key is not base64'],
     [
       'an unknown type',
       'client.x',
       `[client.x]\nkey = ${Buffer.concat([Buffer.of(3, 0), Buffer.alloc(8), Buffer.of(1, 0, 9)]).toString('base64')}`,
       'unsupported',
-      'a key of type 3: this client knows aes (1) and aes256k (2)',
+      'unknown key type 3: only aes (1) and aes256k (2) are supported',
     ],
     [
       'a secret of the wrong length',
       'client.x',
       `[client.x]\nkey = ${Buffer.concat([Buffer.of(1, 0), Buffer.alloc(8), Buffer.of(1, 0, 9)]).toString('base64')}`,
       'protocol',
-      'key: an aes key of 1 bytes',
+      'key: invalid length 1 for type aes',
     ],
   ])('%s has its own error, which does not contain the key', (_, entity, text, code, message) => {
     expect(() => readKeyring(text, entity)).toThrow(expect.objectContaining({ code, message }));

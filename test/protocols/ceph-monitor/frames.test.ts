@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { crcReading, encodeCrcFrame, type Frame } from '../../../src/protocols/ceph-monitor/frame.ts';
+import { crcParser, encodeCrcFrame, type Frame } from '../../../src/protocols/ceph-monitor/frame.ts';
 import { FrameDecoder } from '../../../src/protocols/ceph-monitor/frame-decoder.ts';
 import {
   createSealer,
-  createSecureReading,
+  createSecureParser,
   splitConnectionSecret,
 } from '../../../src/protocols/ceph-monitor/frame-secure.ts';
 import { plainFrames, sealedFrames } from '../../fakes/ceph-messenger/frames.ts';
@@ -18,13 +18,13 @@ const kinds = [
   {
     kind: 'crc',
     peer: () => plainFrames,
-    decoder: () => new FrameDecoder(crcReading, MAX_BYTES),
+    decoder: () => new FrameDecoder(crcParser, MAX_BYTES),
     encoder: () => encodeCrcFrame,
   },
   {
     kind: 'secure',
     peer: () => sealedFrames(secret),
-    decoder: () => new FrameDecoder(createSecureReading(key, receiveNonce), MAX_BYTES),
+    decoder: () => new FrameDecoder(createSecureParser(key, receiveNonce), MAX_BYTES),
     encoder: () => createSealer(key, sendNonce),
   },
 ];
@@ -146,21 +146,21 @@ describe('rejects a header with', () => {
   };
 
   test.each([
-    ['no segment', 1, 0, '0 segments'],
-    ['five segments', 1, 5, '5 segments'],
+    ['no segment', 1, 0, 'invalid number of segments: 0'],
+    ['five segments', 1, 5, 'invalid number of segments: 5'],
     ['compression', 26, 1, 'flags 1 were not negotiated'],
-    ['a length beyond the last segment', 8, 1, 'a segment beyond the last one'],
+    ['a length beyond the last segment', 8, 1, 'an unused segment has a length'],
   ])('%s', (_, offset, value, message) => {
     const bytes = headWith((head) => {
       head[offset] = value;
     });
-    expect(() => decodeAll(new FrameDecoder(crcReading, MAX_BYTES), [bytes])).toThrow(message);
+    expect(() => decodeAll(new FrameDecoder(crcParser, MAX_BYTES), [bytes])).toThrow(message);
   });
 
   test('the status of an aborted frame', () => {
     const bytes = plainFrames.encode(17, segmentsOf([3, 4]));
     bytes[bytes.length - 13] = 0x01;
-    expect(() => decodeAll(new FrameDecoder(crcReading, MAX_BYTES), [bytes])).toThrow('aborted by the sender');
+    expect(() => decodeAll(new FrameDecoder(crcParser, MAX_BYTES), [bytes])).toThrow('aborted by the sender');
   });
 });
 

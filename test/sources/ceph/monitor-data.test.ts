@@ -244,7 +244,7 @@ describe('an error only affects its own data', () => {
     expect(electing.value('rackwatch_ceph_monitors_asked')).toBe(0);
     expect(electing.family('ceph_health_status')).toEqual([]);
     expect(electing.family('ceph_osd_up')).toEqual([]);
-    expect(watched.failures()['truths']).toBe('unavailable: the monitor that answers is in no quorum');
+    expect(watched.failures()['truths']).toBe('unavailable: the connected monitor is not in a quorum');
     cluster.answers['quorum_status'] = quorum;
     expect((await watched.scrape()).value('rackwatch_ceph_monitors_asked')).toBe(1);
     // Two of three are down, and the third one has not detected it yet.

@@ -5,11 +5,9 @@ export interface CrushRule {
   readonly name: string;
   /** Device class that the rule is limited to. */
   readonly deviceClass: string | undefined;
-  /**
-   * Bucket type over which copies are distributed: `host`, `rack`, `osd`. Undefined if the rule has an unusual form.
-   */
+  /** Bucket type over which copies are distributed, such as `host`. Undefined if the steps do not determine it. */
   readonly failureDomain: string | undefined;
-  /** Chunks per failure domain if there is more than one. */
+  /** Number of copies or chunks in each failure domain; absent if it is one. */
   readonly copiesPerUnit?: number;
   /** Buckets in the `take` steps of the rule, such as `default`. Copies are only stored below them. */
   readonly roots: readonly string[];
@@ -66,9 +64,9 @@ function locateDevices(allBuckets: readonly Item[]): ReadonlyMap<number, Readonl
 /**
  * `take default~hdd, chooseleaf 0 host, emit` distributes copies over hosts. `take, choose 3 rack, chooseleaf 2 host,
  * emit` stores two copies in each of three racks, on different hosts. The failure domain is the type of the last step
- * that chooses several buckets. If that step chooses OSDs below several buckets, as in `choose 3 host, choose 2 osd`
- * for erasure coding, it is the type of these buckets, and each has several chunks. The same applies to OSDs below each of
- * several `take` steps, as for the sites of a stretched cluster.
+ * that chooses several items. If that step chooses OSDs within several buckets, as in `choose 3 host, choose 2 osd` for
+ * erasure coding, the failure domain is the type of these buckets, and each bucket holds several chunks. The same
+ * applies if several `take` steps each choose OSDs, as for the sites of a stretch cluster.
  */
 function readSteps(steps: readonly Item[], types: ReadonlyMap<string, string | undefined>): Omit<CrushRule, 'name'> {
   const takes = steps.flatMap((step, start) => {
@@ -85,7 +83,7 @@ function readSteps(steps: readonly Item[], types: ReadonlyMap<string, string | u
   return { ...(first && areEqual ? first : { deviceClass: undefined, failureDomain: undefined }), roots };
 }
 
-/** @param siteType type of the bucket in `take` if the rule takes several */
+/** @param siteType type of the bucket in the `take` step; undefined unless the rule takes several buckets */
 function readChoices(
   steps: readonly Item[],
   siteType: string | undefined,

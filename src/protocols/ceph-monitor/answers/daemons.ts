@@ -5,7 +5,7 @@ export function decodeManagers(answer: unknown) {
   const stat = requireItem(answer, 'mgr stat');
   return {
     active: textAt(stat, 'active_name'),
-    /** Whether a manager is active and has started. Up to 30 s late. */
+    /** Whether a manager is active and has finished starting. Can be up to 30 s out of date. */
     isAvailable: stat['available'] === true,
     standbys: numberAt(stat, 'num_standby') ?? numberAt(stat, 'num_standbys'),
   };
@@ -38,9 +38,9 @@ export function decodeFileSystems(answer: unknown) {
 function decodeMds(info: Item, fileSystem: string | undefined) {
   const [name, rank] = [textAt(info, 'name'), numberAt(info, 'rank')];
   if (name === undefined) return [];
-  // Such as active, replay, standby and standby-replay.
+  // States include active, replay, standby and standby-replay.
   const state = (textAt(info, 'state') ?? 'unknown').replace(/^up:/, '');
-  // Standbys hold no rank, including those that follow one.
+  // A standby holds no rank, although a standby-replay daemon reports the rank that it follows.
   const holdsRank = rank !== undefined && rank >= 0 && state !== 'standby-replay';
   // Without a standby, a dead MDS keeps its rank and state. No health check reports it.
   const isLaggy = info['laggy_since'] !== undefined;
@@ -48,8 +48,8 @@ function decodeMds(info: Item, fileSystem: string | undefined) {
 }
 
 /**
- * Metadata that daemons reported when they started (`mon metadata`, `mgr metadata` …), by name or OSD number. Ceph only
- * returns the name of a daemon that is down.
+ * Metadata that daemons reported when they started (`mon metadata`, `mgr metadata` …), by name or OSD number. For a
+ * daemon that is down, Ceph returns only the name.
  */
 export function decodeMetadata(answer: unknown) {
   return new Map(

@@ -19,9 +19,9 @@ export function decodeHealth(answer: unknown) {
       level: check['severity'] === 'HEALTH_ERR' ? ('error' as const) : ('warn' as const),
       /** Whether an operator has muted the check. `status` ignores muted checks. */
       muted: check['muted'] === true,
-      /** Number of affected things; absent before Octopus. */
+      /** Number of affected items, such as OSDs or PGs; absent before Octopus. */
       count: numberAt(itemAt(check, 'summary'), 'count'),
-      /** Free text, never used as a label. `details` has a sentence for each affected thing. */
+      /** Free text, never used as a label. `details` has a sentence for each affected item. */
       summary: textAt(itemAt(check, 'summary'), 'message') ?? '',
       details: itemsAt(check, 'detail')
         .slice(0, MAX_DETAILS)

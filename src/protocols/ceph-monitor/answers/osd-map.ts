@@ -1,7 +1,7 @@
 import { type Item, itemAt, itemsAt, numberAt, requireItem, textAt, textsAt } from './json.ts';
 
-export type MappedOsd = ReturnType<typeof decodeOsdMap>['osds'][number];
-export type MappedPool = ReturnType<typeof decodeOsdMap>['pools'][number];
+export type OsdMapOsd = ReturnType<typeof decodeOsdMap>['osds'][number];
+export type OsdMapPool = ReturnType<typeof decodeOsdMap>['pools'][number];
 
 const ERASURE = 3;
 
@@ -13,8 +13,8 @@ export function decodeOsdMap(answer: unknown) {
     /** Without destroyed OSDs and OSDs that have never started; managers leave them out as well. */
     osds: itemsAt(map, 'osds').flatMap((osd) => {
       const id = numberAt(osd, 'osd');
-      if (id === undefined || isNumberOnly(osd)) return [];
-      // The weight is the reweight, 0 to 1.
+      if (id === undefined || isPlaceholder(osd)) return [];
+      // `weight` is the value of `ceph osd reweight` (0 to 1), not the CRUSH weight.
       return [{ id, up: osd['up'] === 1, in: osd['in'] === 1, weight: numberAt(osd, 'weight') }];
     }),
     pools: itemsAt(map, 'pools').flatMap((pool) => {
@@ -46,10 +46,8 @@ export function decodeOsdMap(answer: unknown) {
   };
 }
 
-/**
- * `ceph osd destroy` keeps the number for the next disk. `ceph osd new` allocates a number before the daemon starts.
- */
-function isNumberOnly(osd: Item): boolean {
+/** `ceph osd destroy` keeps the OSD number for the next disk. `ceph osd new` allocates one before the OSD starts. */
+function isPlaceholder(osd: Item): boolean {
   const states = textsAt(osd, 'state');
   return states.includes('destroyed') || (states.includes('new') && osd['up'] !== 1);
 }

@@ -16,7 +16,7 @@ export function decodeQuorum(answer: unknown) {
   };
 }
 
-/** `[2001:db8::1]:6789/0` or `10.0.0.1:6789/0`. */
+/** Returns the IP address in `[2001:db8::1]:6789/0` or `10.0.0.1:6789/0`. */
 const hostOf = (address: string | undefined): string | undefined =>
   /^\[?([0-9a-fA-F.:]+?)\]?:\d+\/\d+$/.exec(address ?? '')?.[1];
 

@@ -27,13 +27,13 @@ export function decodePerfDump(osd: string, dump: unknown): [family: string, sam
 }
 
 /** The axis is called "Latency (usec)", but a measurement with a known load shows nanoseconds (test/sources/ceph). */
-const PER_SECOND = 1e9;
+const NS_PER_SECOND = 1e9;
 
 const histogramNames = { read: 'op_r_latency_out_bytes_histogram', write: 'op_w_latency_in_bytes_histogram' } as const;
 
 /**
  * Decodes `perf histogram dump` of an OSD, which is two-dimensional: `values[i][j]` counts latency bucket i and size
- * bucket j (src/common/perf_histogram.h). Returns the sum over all sizes since the start of the OSD.
+ * bucket j (src/common/perf_histogram.h). Sums over all sizes. Counts start when the OSD starts.
  */
 export function decodeHistogram(dump: unknown, direction: 'read' | 'write') {
   const histogram = field(field(dump, 'osd'), histogramNames[direction]);
@@ -50,7 +50,7 @@ export function decodeHistogram(dump: unknown, direction: 'read' | 'write') {
     const max = field(range, 'max');
     // The first bucket contains negative values, and the last one has no upper bound.
     if (typeof max !== 'number' || max < 0) continue;
-    boundsSeconds.push((max + 1) / PER_SECOND);
+    boundsSeconds.push((max + 1) / NS_PER_SECOND);
     cumulative.push(count);
   }
   return { boundsSeconds, cumulative, count };

@@ -23,7 +23,7 @@ function explainSlowness(body: Buffer): string | undefined {
   return seconds && `collecting takes ${seconds} s, longer than its scrape_interval: increase it (${remedy})`;
 }
 
-/** Error for a response that is not a metrics page. @param service such as `HAProxy` */
+/** Error for a response that is not a metrics text. @param service such as `HAProxy` */
 export function notMetrics(body: Buffer, service: string): SourceError {
   const isHtml = /^\s*<(!doctype|html|head|body)/i.test(body.toString('latin1', 0, 200));
   return new SourceError('protocol', `not the metrics of ${service}${isHtml ? ': HTML' : ''}`);
@@ -42,7 +42,7 @@ const certificateErrors: readonly (readonly [RegExp, string])[] = [
   [/WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG/, 'it does not use TLS on this port: use http://'],
 ];
 
-/** Describes in one sentence why a page could not be read. Contains no secrets. */
+/** Describes in one sentence why the metrics could not be read. Contains no secrets. */
 export function causeOf(error: unknown): string {
   for (let e = error, depth = 0; e instanceof Error && depth < 8; e = e.cause, depth++) {
     const code = 'code' in e ? String(e.code) : '';

@@ -48,19 +48,19 @@ export function decodeCluster(samples: Samples) {
     sizeBytes: single(samples, 'ceph_cluster_total_bytes'),
     usedBytes: single(samples, 'ceph_cluster_total_used_raw_bytes'),
     classes: decodeClasses(samples, osds),
-    /** Limits for the usage of OSDs, since 20.2. */
+    /** Usage at which an OSD is nearfull or full. Managers expose these ratios since 20.2. */
     ratios: { nearfull: single(samples, 'ceph_osd_nearfull_ratio'), full: single(samples, 'ceph_osd_full_ratio') },
   };
 }
 
 /**
  * Returns how often the manager has collected its metrics. If the manager loses all monitors, this number stops
- * increasing, and its page no longer changes.
+ * increasing, and its metrics no longer change.
  */
 export const countCollections = (samples: Samples): number | undefined =>
   indexBy(samples, COLLECT_COUNT_FAMILY, 'method').get('get_health');
 
-/** Number of commits of each monitor since its start. */
+/** Number of Paxos commits of each monitor since its start. */
 export const countCommits = (samples: Samples): ReadonlyMap<string, number> =>
   new Map(
     [...indexBy(samples, COMMIT_FAMILY, 'ceph_daemon')].flatMap(([daemon, count]) => {
@@ -74,10 +74,10 @@ export const countCommits = (samples: Samples): ReadonlyMap<string, number> =>
 const COLLECTIONS_UNTIL_REPORTS = 3;
 
 /**
- * After a failover, the new manager has no reports of OSDs yet. Its first page lacks the capacity, all placement groups
- * are unknown, and counters are 0. If this persists, no OSD is reachable.
+ * After a failover, the new manager has no reports of OSDs yet. At first it reports a capacity of 0, all placement
+ * groups as unknown, and counters of 0. After three collections the values count as real: no OSD is reachable.
  */
-export const isBlank = (samples: Samples): boolean =>
+export const isAwaitingOsdReports = (samples: Samples): boolean =>
   single(samples, 'ceph_cluster_total_bytes') === 0 &&
   (countCollections(samples) ?? COLLECTIONS_UNTIL_REPORTS) < COLLECTIONS_UNTIL_REPORTS &&
   (samples.get('ceph_osd_up') ?? []).some(({ value }) => value === 1);

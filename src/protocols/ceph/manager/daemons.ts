@@ -17,7 +17,7 @@ export function decodeDaemons(samples: Samples) {
     mons: metadataOf(samples, 'mon').map(({ daemon, id, host, labels }) => ({
       id,
       host,
-      /** Without port. */
+      /** IP address without the port. */
       address: labels['public_addr']?.replace(/^\[(.*)\]$/, '$1') || undefined,
       inQuorum: toBoolean(quorum.get(daemon)),
     })),
@@ -33,7 +33,7 @@ export function decodeDaemons(samples: Samples) {
       return {
         id,
         host,
-        /** File system that it serves or follows. Undefined for a standby of all file systems, which has -1 for both. */
+        /** File system that the MDS serves or follows. Undefined for a general standby, whose `fs_id` is -1. */
         filesystem: filesystems.get(labels['fs_id'] ?? ''),
         /** Undefined for a standby. */
         rank: rank >= 0 ? rank : undefined,

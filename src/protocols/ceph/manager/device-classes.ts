@@ -9,8 +9,8 @@ export interface ClassCapacity {
 }
 
 /**
- * Returns the capacity that the cluster reports (Reef and later, and monitors), or the sum over its OSDs. Omits a class
- * if one of its OSDs is `in` without a size, and all classes if such an OSD has no known class.
+ * Returns the capacity of each class as reported by monitors and, since Reef, by managers. Otherwise it sums the OSDs,
+ * and omits a class if one of its OSDs is `in` but has no size, and all classes if the class of such an OSD is unknown.
  */
 export function decodeClasses(samples: Samples, osds: readonly Osd[]): ReadonlyMap<string, ClassCapacity> {
   const sizes = indexBy(samples, 'ceph_cluster_by_class_total_bytes', 'device_class');

@@ -6,7 +6,7 @@ export interface HealthCheck {
   readonly name: string;
   /** Monitors report the current severity, managers of release 18 the severity when the check was first raised. */
   readonly level: 'warn' | 'error';
-  /** Muted by an operator. Only known while the status is ok, because then all raised checks are muted. */
+  /** Muted by an operator. Managers do not report this, but a check that is raised during HEALTH_OK must be muted. */
   readonly muted?: boolean;
 }
 
@@ -16,7 +16,6 @@ const statuses = ['ok', 'warn', 'error'] as const;
 
 export type Health = ReturnType<typeof decodeHealth>;
 
-/** Health of the whole cluster. */
 export function decodeHealth(samples: Samples) {
   const status = single(samples, 'ceph_health_status');
   return {

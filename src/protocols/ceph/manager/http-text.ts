@@ -2,16 +2,16 @@ import { HttpClient, type HttpOptions } from '../../http/client.ts';
 import type { HttpResponse } from '../../http/response.ts';
 import type { ServerCertificate } from '../../tls/server-certificate.ts';
 
-/** Larger than the page of any known cluster: 30 MB with a thousand OSDs. Up to three copies are in memory. */
+/** The largest known metrics text has 30 MB, for a thousand OSDs. Up to three copies of a body are in memory. */
 const MAX_BODY_BYTES = 48 * 1024 * 1024;
 
-/** Requests a page. Resolves for every HTTP status, and throws a SourceError if there is no complete response. */
+/** Sends a GET request. Resolves for every HTTP status, and throws a SourceError if there is no complete response. */
 export type FetchText = (url: string, signal: AbortSignal) => Promise<HttpResponse>;
 
-/** Authentication of both sides. */
+/** Credentials, TLS settings and limits for all servers. */
 export type PageAccess = Partial<Omit<HttpOptions, 'endpoint'>>;
 
-/** Reads pages of several servers. Opens a connection for each request, because requests are several seconds apart. */
+/** Reads metrics from several servers. Opens a connection for each request, because requests are seconds apart. */
 export class HttpTextClient {
   /** Latest certificate of each server by origin; empty for servers without TLS. */
   readonly certificates = new Map<string, ServerCertificate>();

@@ -1,11 +1,11 @@
 import { groupBy, sumAndCount } from './lookup.ts';
 import type { Samples } from './samples.ts';
 
-/** The other families of images describe their mirrors. */
+/** Excludes the other `ceph_rbd_` families, which describe mirroring. */
 export const imageFamilyPrefixes: readonly string[] = ['ceph_rbd_read_', 'ceph_rbd_write_'];
 
 /** All releases report latencies in nanoseconds, although some HELP texts say msec (ceph#51090 and before). */
-const PER_SECOND = 1e9;
+const NS_PER_SECOND = 1e9;
 
 /** An RBD image with IO. Managers only list the pools in `mgr/prometheus/rbd_stats_pools`. */
 export type RbdImage = ReturnType<typeof decodeImages>[number];
@@ -27,6 +27,6 @@ function decodeIo(values: ReadonlyMap<string, number>, direction: 'read' | 'writ
   return {
     operations: values.get(`${direction}_ops`),
     bytes: values.get(`${direction}_bytes`),
-    latency: sumAndCount(latencySum && latencySum / PER_SECOND, values.get(`${direction}_latency_count`)),
+    latency: sumAndCount(latencySum && latencySum / NS_PER_SECOND, values.get(`${direction}_latency_count`)),
   };
 }

@@ -8,7 +8,7 @@ import type { FetchText } from './http-text.ts';
 
 /**
  * - `active`: returns the metrics of the cluster.
- * - `standby`: returns an empty page.
+ * - `standby`: returns an empty body, or redirects to another host.
  * - `unavailable`: anything else.
  */
 export type ManagerAnswer =
@@ -18,7 +18,7 @@ export type ManagerAnswer =
       readonly body: Buffer;
       readonly clockOffsetSeconds?: number | undefined;
     }
-  /** With a code, the manager itself does not answer, and another one reports it as a standby. */
+  /** `code` is set if the request to this manager failed, but the active manager reports it as a standby. */
   | { readonly manager: string; readonly state: 'standby'; readonly code?: ErrorCode }
   | {
       readonly manager: string;
@@ -30,14 +30,14 @@ export type ManagerAnswer =
 
 /** Timeout of the other managers after the active one has answered. */
 const GRACE_MS = 500;
-/** Time to wait for the active manager before the cached standbys are requested. */
+/** If no manager has answered as the active one after this time, the standbys are queried despite the cache. */
 const ACTIVE_TIMEOUT_MS = 1000;
-/** Slightly less than a minute, so that every fourth scrape at an interval of 15 s qualifies. */
+/** Slightly less than a minute, so that every fourth scrape queries the standbys at an interval of 15 s. */
 const STANDBY_MAX_AGE_MS = 55_000;
 
 /**
- * Reads the metrics of all managers. An empty page costs a standby as much as a full page costs the active manager, so
- * standbys are only requested once a minute while the active one answers.
+ * Reads the metrics of all managers. An empty response costs a standby as much as a full one costs the active manager,
+ * so standbys are only queried once a minute while the active manager answers.
  */
 export class Managers {
   readonly #managers: readonly string[];
@@ -51,12 +51,12 @@ export class Managers {
 
   /**
    * Returns the results in the order of the managers. Never rejects.
-   * @param isDoubtful whether to request standbys now
+   * @param refreshStandbys whether to query the standbys even if their responses are cached
    */
-  async read(signal: AbortSignal, nowMs: number, isDoubtful: boolean): Promise<readonly ManagerAnswer[]> {
+  async read(signal: AbortSignal, nowMs: number, refreshStandbys: boolean): Promise<readonly ManagerAnswer[]> {
     const cached = new Map<string, ManagerAnswer>();
     for (const [manager, { answer, expiresAtMs }] of this.#standbys)
-      if (!isDoubtful && nowMs < expiresAtMs) cached.set(manager, answer);
+      if (!refreshStandbys && nowMs < expiresAtMs) cached.set(manager, answer);
     const answers = await this.#request(signal, cached);
     for (const answer of answers) {
       if (answer.state !== 'standby') this.#standbys.delete(answer.manager);
@@ -67,8 +67,8 @@ export class Managers {
   }
 
   /**
-   * Requests the pages of all managers at once, because any of them can be the active one after a failover. The cached
-   * standbys are only requested if no other manager is active.
+   * Queries all managers at once, because any of them can be the active one after a failover. Standbys with a cached
+   * response are only queried if no other manager is active.
    */
   async #request(signal: AbortSignal, cached: ReadonlyMap<string, ManagerAnswer>): Promise<readonly ManagerAnswer[]> {
     const grace = new AbortController();
@@ -131,7 +131,7 @@ function classify(manager: string, response: HttpResponse) {
     return { state: 'standby' } as const;
   requireOk(response);
   if (body.length === 0) return { state: 'standby' } as const;
-  if (!isMetricsPage(body)) throw notMetrics(body, 'a Ceph cluster');
+  if (!hasClusterMetrics(body)) throw notMetrics(body, 'a Ceph cluster');
   if (body.at(-1) !== LINE_FEED) throw new SourceError('protocol', 'the response is truncated');
   return { state: 'active', body, clockOffsetSeconds: clockOffsetOf(response) } as const;
 }
@@ -142,5 +142,5 @@ const isOtherHost = (manager: string, location: string): boolean =>
 
 const LINE_FEED = 10;
 
-const isMetricsPage = (body: Buffer): boolean =>
+const hasClusterMetrics = (body: Buffer): boolean =>
   body.includes('\nceph_health_status ') || body.includes('\nceph_health_status{');

@@ -1,10 +1,10 @@
 import { groupBy, sumAndCount, toBoolean } from './lookup.ts';
 import type { Sample, Samples } from './samples.ts';
 
-/** Metrics pages with this family have performance counters of OSDs. Managers no longer expose them since Reef. */
+/** Indicates that performance counters of OSDs are present. Since Reef, managers omit them by default. */
 export const PERF_COUNTER_FAMILY = 'ceph_osd_op_r_latency_count';
 
-/** Metrics of an OSD. Those that no manager or exporter returns are undefined. */
+/** Metrics of an OSD. A value is undefined if no manager or exporter reports it. */
 export type Osd = ReturnType<typeof decodeOsds>[number];
 
 /**
@@ -16,7 +16,7 @@ export function decodeOsds(samples: Samples) {
   const osds = [...groupBy(samples, 'ceph_', osdOf)].flatMap(([osd, values]) => {
     if (!['osd_metadata', 'osd_up', 'osd_in', 'osd_stat_bytes'].some((name) => values.has(name))) return [];
     const latency = (name: string) => sumAndCount(values.get(`${name}_sum`), values.get(`${name}_count`));
-    // 0 until the OSD has started for the first time.
+    // Ceph reports a size of 0 until the OSD has started for the first time.
     const sizeBytes = values.get('osd_stat_bytes') || undefined;
     return [
       {

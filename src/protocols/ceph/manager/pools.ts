@@ -8,7 +8,7 @@ export type Redundancy =
 export const POOL_FAMILY_PREFIX = 'ceph_pool_';
 export const PG_FAMILY_PREFIX = 'ceph_pg_';
 
-/** Metrics of a pool; undefined if the pages lack them. */
+/** Metrics of a pool. A value is undefined if Ceph does not report it. */
 export type Pool = ReturnType<typeof decodePools>[number];
 
 export function decodePools(samples: Samples) {
@@ -24,7 +24,7 @@ export function decodePools(samples: Samples) {
     return {
       id,
       name,
-      /** Copies of each object, or data and coding chunks; undefined if the release does not describe pools. */
+      /** Copies of each object, or data and coding chunks; undefined if the label `description` is missing. */
       redundancy: parseRedundancy(labels['description']),
       /** User data, without copies. */
       storedBytes: value('stored'),
@@ -32,7 +32,7 @@ export function decodePools(samples: Samples) {
       usedBytes: value('bytes_used'),
       /** User data that can be written before the first OSD of the pool's rule is full. */
       availableBytes: value('max_avail'),
-      /** A ratio despite the name of the metric. */
+      /** From 0 to 1, although Ceph calls it a percentage. */
       usedRatio: value('percent_used'),
       // 0 means no quota.
       quotaBytes: value('quota_bytes') || undefined,

@@ -7,10 +7,10 @@ export interface Sample {
   readonly value: number;
 }
 
-/** Samples by family. Families that the page lacks are missing. */
+/** Samples by family. A family without samples has no entry. */
 export type Samples = ReadonlyMap<string, readonly Sample[]>;
 
-/** Yields to the event loop after this many lines: parsing the page of a large cluster takes several 100 ms. */
+/** Yields to the event loop after this many lines: parsing the metrics of a large cluster takes hundreds of ms. */
 const LINES_PER_TURN = 1024;
 
 /** Name, labels and value. Label values can contain braces and spaces. */
@@ -18,17 +18,17 @@ const samplePattern = /^([^\s{#][^\s{]*)(?=[\s{])(\{.*\})?\s*(\S+)/s;
 const labelPattern = /\s*([^=\s]+)="((?:[^"\\]|\\.)*)",?/gsy;
 
 /**
- * Reads the samples of selected families from a page in the Prometheus text format. Ignores invalid lines, and
- * comments, because managers repeat them with wrong types. A family can be split into several sections.
+ * Reads the samples of selected families from the Prometheus text format. Ignores invalid lines. Also ignores HELP and
+ * TYPE lines, because managers repeat them with wrong types. A family can be split into several sections.
  * https://prometheus.io/docs/instrumenting/exposition_formats/#text-format-details
  */
-export async function parseSamples(page: Buffer, isWanted: (family: string) => boolean): Promise<Samples> {
+export async function parseSamples(body: Buffer, isWanted: (family: string) => boolean): Promise<Samples> {
   const families = new Map<string, Sample[]>();
-  // Most pages are ASCII, and `latin1` decodes twice as fast.
-  const encoding = isAscii(page) ? 'latin1' : 'utf8';
+  // The text is usually ASCII, and `latin1` decodes twice as fast.
+  const encoding = isAscii(body) ? 'latin1' : 'utf8';
   const readLine = createLineReader();
-  for (const { start, end } of wantedSections(page, isWanted)) {
-    for (const [i, line] of page.toString(encoding, start, end).split('\n').entries()) {
+  for (const { start, end } of wantedSections(body, isWanted)) {
+    for (const [i, line] of body.toString(encoding, start, end).split('\n').entries()) {
       if (i % LINES_PER_TURN === 0) await yieldNow();
       const [family, sample] = readLine(line);
       if (!sample || !isWanted(family)) continue;
@@ -40,7 +40,7 @@ export async function parseSamples(page: Buffer, isWanted: (family: string) => b
   return families;
 }
 
-/** Many families have the same labels, which are parsed once. */
+/** Many families have the same label sets, so the reader caches the parsed labels. */
 function createLineReader(): (line: string) => readonly [family: string, sample?: Sample] {
   const parsedLabels = new Map<string, Sample['labels'] | undefined>();
   return (line) => {
@@ -63,10 +63,10 @@ function parseLabels(text: string): Sample['labels'] | undefined {
   return rest.trim() === '' ? labels : undefined;
 }
 
-export function mergeSamples(pages: readonly Samples[]): Samples {
+export function mergeSamples(sources: readonly Samples[]): Samples {
   const merged = new Map<string, readonly Sample[]>();
-  for (const page of pages) {
-    for (const [family, samples] of page) merged.set(family, merged.get(family)?.concat(samples) ?? samples);
+  for (const source of sources) {
+    for (const [family, samples] of source) merged.set(family, merged.get(family)?.concat(samples) ?? samples);
   }
   return merged;
 }

@@ -66,8 +66,8 @@ function parseAddress(text: string): MonitorAddress[] {
 }
 
 /**
- * Addresses for messenger v2. A monitor with the default port of v1 also has that of v2, although some ceph.conf only
- * list v1, such as `[10.0.0.11]:6789` of incus-deploy.
+ * Addresses for messenger v2. Some ceph.conf files only list v1: incus-deploy writes `[10.0.0.11]:6789`. A monitor on
+ * the default port of v1 is assumed to listen on the default port of v2 as well.
  */
 export function v2AddressesOf(addresses: readonly MonitorAddress[]): readonly MonitorAddress[] {
   const configured = addresses.filter(({ messenger }) => messenger !== 'v1');

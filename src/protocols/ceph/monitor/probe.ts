@@ -20,8 +20,8 @@ export interface ProbedMonitor {
 }
 
 /**
- * Monitors answer in milliseconds, or seconds on a bad network. A stopped monitor accepts the connection and sends
- * nothing.
+ * Monitors answer in milliseconds, or seconds on a bad network. If a monitor is suspended, the kernel accepts
+ * the connection, but no banner arrives.
  */
 const TIMEOUT_MS = 4000;
 
@@ -29,8 +29,8 @@ const TIMEOUT_MS = 4000;
 const HEDGE_MS = 300;
 
 /**
- * Probes monitors with few connections. While all monitors are reachable, each cycle probes one working address, each
- * time of another monitor, so the loss of two out of three monitors is detected in the second cycle at the latest.
+ * Probes monitors with few connections. While all monitors are reachable, each cycle probes one working address and
+ * rotates through the monitors, so the loss of two out of three monitors is detected within two cycles.
  * Addresses that failed in the last cycle are always probed. If the probe of the working address fails, all addresses
  * are probed, in every cycle until all monitors are reachable again.
  */

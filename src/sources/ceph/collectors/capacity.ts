@@ -1,12 +1,14 @@
 import { emitKnown, gauge } from '../../../engine/metric.ts';
-import { type CephCollector, requirePages } from './collector.ts';
+import { type CephCollector, requireMetrics } from './collector.ts';
 
 const clusterSize = gauge('rackwatch_ceph_cluster_size_bytes', { help: 'Raw capacity of all OSDs.' });
 const clusterUsed = gauge('rackwatch_ceph_cluster_used_bytes', {
   help: 'Raw capacity in use: all copies and overhead.',
 });
 const clusterAvailable = gauge('rackwatch_ceph_cluster_available_bytes', { help: 'Raw capacity not in use.' });
-const clusterRatio = gauge('rackwatch_ceph_cluster_used_ratio', { help: 'Raw capacity in use, of the whole.' });
+const clusterRatio = gauge('rackwatch_ceph_cluster_used_ratio', {
+  help: 'Fraction of the raw capacity that is in use.',
+});
 
 const labels = ['device_class'] as const;
 
@@ -15,15 +17,15 @@ const classSize = gauge('rackwatch_ceph_device_class_size_bytes', {
   labels,
 });
 const classUsed = gauge('rackwatch_ceph_device_class_used_bytes', {
-  help: 'Raw capacity in use of a device class.',
+  help: 'Used raw capacity of a device class.',
   labels,
 });
 const classAvailable = gauge('rackwatch_ceph_device_class_available_bytes', {
-  help: 'Raw capacity not in use of a device class.',
+  help: 'Unused raw capacity of a device class.',
   labels,
 });
 const classRatio = gauge('rackwatch_ceph_device_class_used_ratio', {
-  help: 'Raw capacity in use of a device class, of its whole.',
+  help: 'Fraction of the raw capacity of a device class that is in use.',
   labels,
 });
 
@@ -34,14 +36,14 @@ const threshold = gauge('rackwatch_ceph_full_ratio', {
 
 export const capacity: CephCollector = {
   name: 'capacity',
-  help: 'Raw capacity of the cluster and of each device class, and the limits for the fill level of OSDs.',
+  help: 'Raw capacity of the cluster and of each device class, and the full ratios of OSDs.',
   metrics: [
     ...[clusterSize, clusterUsed, clusterAvailable, clusterRatio],
     ...[classSize, classUsed, classAvailable, classRatio, threshold],
   ],
   async collect({ client, emit, signal }) {
     const reading = await client.read(signal);
-    const { classes, ratios, sizeBytes, usedBytes } = requirePages(reading).cluster;
+    const { classes, ratios, sizeBytes, usedBytes } = requireMetrics(reading).cluster;
     const thresholds = { ...ratios, ...reading.monitorData?.answers.osdMap?.ratios };
     for (const [name, value] of Object.entries(thresholds)) emitKnown(emit, threshold, { threshold: name }, value);
     emitKnown(emit, clusterSize, {}, sizeBytes);

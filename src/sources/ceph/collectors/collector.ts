@@ -7,13 +7,13 @@ import type { CephClient, Reading } from '../client.ts';
 import type { CephSettings } from '../config.ts';
 import { staleReasons } from '../evaluate.ts';
 import type { CephFacts } from '../facts.ts';
-import type { Pages } from '../monitor-data/combine.ts';
+import type { ClusterMetrics } from '../monitor-data/combine.ts';
 
 export type CephCollector = Collector<CephClient, CephFacts, CephSettings>;
 
-/** Returns the current pages. @throws if there are none, or if they are too old */
-export function requirePages({ freshness, managers, pages }: Reading): Pages {
-  if (pages) return pages;
+/** @throws SourceError `unavailable` if there are no metrics, or if they are too old */
+export function requireMetrics({ freshness, managers, metrics }: Reading): ClusterMetrics {
+  if (metrics) return metrics;
   const reasons = [...freshness.reasons].map((reason) => staleReasons[reason]);
   const causes = managers.map(
     (answer) => `${answer.manager}: ${answer.state === 'unavailable' ? answer.cause : answer.state}`,

@@ -1,18 +1,18 @@
 import { emitKnown, gauge } from '../../../engine/metric.ts';
 import { memberOf } from '../config.ts';
-import { type CephCollector, requirePages } from './collector.ts';
+import { type CephCollector, requireMetrics } from './collector.ts';
 
 const mgrActive = gauge('rackwatch_ceph_mgr_active', {
   help: '1 if the manager is active, 0 if it is a standby.',
   labels: ['mgr', 'member'],
 });
-const mgrStandbys = gauge('rackwatch_ceph_mgrs_standby', { help: 'Managers that stand by.' });
+const mgrStandbys = gauge('rackwatch_ceph_mgrs_standby', { help: 'Number of standby managers.' });
 const mdsRank = gauge('rackwatch_ceph_mds_rank', {
   help: 'Rank of an MDS in its file system.',
   labels: ['mds', 'member', 'filesystem'],
 });
 const fsRanks = gauge('rackwatch_ceph_filesystem_ranks', {
-  help: 'Ranks of a file system that an MDS holds.',
+  help: 'Number of ranks of a file system that are held by an MDS.',
   labels: ['filesystem'],
 });
 const mdsStandbys = gauge('rackwatch_ceph_mds_standbys', { help: 'Standby MDS daemons.' });
@@ -22,7 +22,7 @@ export const daemons: CephCollector = {
   help: 'Active and standby managers and MDS.',
   metrics: [mgrActive, mgrStandbys, mdsRank, fsRanks, mdsStandbys],
   async collect({ client, config, emit, signal }) {
-    const { mgrs, mdss, filesystems } = requirePages(await client.read(signal)).cluster.daemons;
+    const { mgrs, mdss, filesystems } = requireMetrics(await client.read(signal)).cluster.daemons;
     for (const { id, host, active } of mgrs) {
       emitKnown(emit, mgrActive, { mgr: id, member: memberOf(config, host) }, active);
     }
@@ -32,7 +32,7 @@ export const daemons: CephCollector = {
     for (const { id, host, filesystem = '', rank = 0 } of serving) {
       emit(mdsRank, { mds: id, member: memberOf(config, host), filesystem }, rank);
     }
-    // Managers report an MDS that follows a rank like the one that serves it.
+    // Managers report the same rank for a standby-replay MDS as for the active one, so each rank is counted once.
     const ranks = new Map(serving.map((mds) => [`${mds.filesystem}/${mds.rank}`, mds.filesystem]));
     for (const filesystem of filesystems) {
       emit(fsRanks, { filesystem }, [...ranks.values()].filter((name) => name === filesystem).length);

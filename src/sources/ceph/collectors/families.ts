@@ -1,7 +1,7 @@
 import { regroupText } from '../../../engine/text/regroup-text.ts';
 import { wantedSections } from '../../../protocols/ceph/manager/sections.ts';
 import { healthFamilies, isCore } from '../native-families.ts';
-import { type CephCollector, isHealthKnown, requirePages } from './collector.ts';
+import { type CephCollector, isHealthKnown, requireMetrics } from './collector.ts';
 
 export const families: CephCollector = {
   name: 'families',
@@ -12,7 +12,7 @@ export const families: CephCollector = {
     const isKnown = isHealthKnown(reading);
     const isSelected = (name: string) =>
       name.startsWith('ceph_') && (config.families === 'all' || isCore(name)) && (isKnown || !healthFamilies.has(name));
-    for (const { bytes, replacedFamilies } of requirePages(reading).bodies) {
+    for (const { bytes, replacedFamilies } of requireMetrics(reading).bodies) {
       const isExposed = (name: string) => isSelected(name) && !replacedFamilies.has(name);
       await regroupText(readSections(bytes, isExposed), { family, keep: isExposed });
     }
@@ -20,6 +20,6 @@ export const families: CephCollector = {
   },
 };
 
-function* readSections(page: Buffer, isExposed: (family: string) => boolean): Generator<Buffer> {
-  for (const { start, end } of wantedSections(page, isExposed)) yield page.subarray(start, end);
+function* readSections(text: Buffer, isExposed: (family: string) => boolean): Generator<Buffer> {
+  for (const { start, end } of wantedSections(text, isExposed)) yield text.subarray(start, end);
 }

@@ -8,10 +8,10 @@ import type { CephCollector } from './collector.ts';
 
 const fresh = gauge('rackwatch_ceph_data_fresh', { help: '1 if the values of the cluster are current.' });
 const stale = gauge('rackwatch_ceph_data_stale_state', {
-  help: 'Reasons why the pages of the managers are out of date: 1 for each reason that applies.',
+  help: 'Reasons why the metrics of the managers are out of date: 1 for each reason that applies.',
   labels: ['state'],
 });
-const age = gauge('rackwatch_ceph_data_age_seconds', { help: 'Age of the newest current data.' });
+const age = gauge('rackwatch_ceph_data_age_seconds', { help: 'Time since the data of the cluster were last current.' });
 const quorum = gauge('rackwatch_ceph_quorum_state', {
   help: 'State of the quorum according to all observations: yes, no or unknown.',
   labels: ['state'],
@@ -96,9 +96,9 @@ function exporterFacts(reading: Reading, config: CephSettings): Partial<CephFact
     member: memberAt(reading, config, url),
     up: failure === undefined,
   }));
-  // The list of sockets is only complete if all exporters answer and the page is current.
+  // The list of sockets is only complete if all exporters answer and the managers' metrics are current.
   if (exporters.some(({ up }) => !up) || reading.freshness.reasons.size > 0) return { exporters };
-  const { sockets = [] } = reading.pages?.cluster ?? {};
+  const { sockets = [] } = reading.metrics?.cluster ?? {};
   return {
     exporters,
     sockets: sockets.map(({ answers, daemon, host }) => ({ daemon, answers, member: memberOf(config, host) })),

@@ -4,10 +4,10 @@ import type { Health } from '../../../protocols/ceph/manager/health.ts';
 import { memberOf } from '../config.ts';
 import type { CephCheckFacts } from '../facts.ts';
 import { inactivePgsOf } from '../monitor-data/inactive-pgs.ts';
-import { type CephCollector, isHealthKnown, requirePages } from './collector.ts';
+import { type CephCollector, isHealthKnown, requireMetrics } from './collector.ts';
 
 const status = gauge('rackwatch_ceph_health_state', {
-  help: 'Health of the cluster: 1 for the current state of ok, warn and error, 0 for the others.',
+  help: 'Health of the cluster (ok, warn or error): 1 for the current state, 0 for the others.',
   labels: ['state'],
 });
 const check = gauge('rackwatch_ceph_health_check_active', {
@@ -33,7 +33,7 @@ const degraded = gauge('rackwatch_ceph_objects_degraded', { help: 'Copies of obj
 const misplaced = gauge('rackwatch_ceph_objects_misplaced', {
   help: 'Copies of objects that are not on their designated OSD.',
 });
-const unfound = gauge('rackwatch_ceph_objects_unfound', { help: 'Objects of which no valid copy can be found.' });
+const unfound = gauge('rackwatch_ceph_objects_unfound', { help: 'Objects for which Ceph finds no valid copy.' });
 
 export const health: CephCollector = {
   name: 'health',
@@ -41,11 +41,11 @@ export const health: CephCollector = {
   metrics: [status, check, muted, recentCrash, flag, slowOps, degraded, misplaced, unfound],
   async collect({ client, config, emit, signal }) {
     const reading = await client.read(signal);
-    const { cluster } = requirePages(reading);
+    const { cluster } = requireMetrics(reading);
     const { degradedObjects, misplacedObjects, unfoundObjects } = cluster.health;
     const { health: monitorHealth, osdMap } = reading.monitorData?.answers ?? {};
     const isKnown = isHealthKnown(reading);
-    // Only monitors report mutes and texts.
+    // Only monitors report whether a check is muted, and its messages.
     const checks: readonly CephCheckFacts[] = isKnown ? (monitorHealth?.checks ?? cluster.health.checks) : [];
     if (isKnown) {
       emitHealth(emit, cluster.health, checks);

@@ -1,7 +1,7 @@
 import { yieldNow } from '../../../engine/event-loop.ts';
 import { counter, emitKnown } from '../../../engine/metric.ts';
 import { parseLxdVolume } from '../lxd-volume.ts';
-import { type CephCollector, emitSummary, requirePages, summary } from './collector.ts';
+import { type CephCollector, emitSummary, requireMetrics, summary } from './collector.ts';
 
 const labels = ['pool', 'namespace', 'image', 'project', 'name', 'operation'] as const;
 
@@ -20,7 +20,7 @@ export const images: CephCollector = {
   help: 'IO and latency of RBD images by LXD instance, for the pools in mgr/prometheus/rbd_stats_pools.',
   metrics: [operations, bytes, latency],
   async collect({ client, emit, family, signal }) {
-    const { cluster } = requirePages(await client.read(signal));
+    const { cluster } = requireMetrics(await client.read(signal));
     const joinedImages = cluster.images.map((image) => ({ ...image, volume: parseLxdVolume(image.image) }));
     for (const { pool, namespace, image, volume, read, write } of joinedImages) {
       const name = volume && volume.kind !== 'custom' ? volume.name : '';

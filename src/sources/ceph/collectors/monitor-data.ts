@@ -6,7 +6,7 @@ import type { MonitorData } from '../monitor-data/reader.ts';
 import type { CephCollector } from './collector.ts';
 
 const difference = gauge('rackwatch_ceph_manager_differences', {
-  help: 'Differences between the page of the active manager and the monitors.',
+  help: 'Number of values that the active manager reports differently from the monitors.',
   labels: ['subject'],
 });
 const leader = gauge('rackwatch_ceph_mon_leader', {
@@ -21,7 +21,7 @@ const clockOffset = gauge('rackwatch_ceph_mon_clock_offset_seconds', {
   labels: ['mon', 'member'],
 });
 const checkCount = gauge('rackwatch_ceph_health_check_count', {
-  help: 'Number of things that an active health check reports.',
+  help: 'Number of items, such as OSDs or placement groups, that an active health check affects.',
   labels: ['check', 'level'],
 });
 const pgs = gauge('rackwatch_ceph_pgs', { help: 'Placement groups of all pools.' });
@@ -30,11 +30,11 @@ const pgState = gauge('rackwatch_ceph_pgs_state', {
   labels: ['state'],
 });
 const mdsState = gauge('rackwatch_ceph_mds_state', {
-  help: 'The state of an MDS (1), in the words of Ceph: active serves a rank, replay does not yet, standby-replay follows one.',
+  help: '1 for the current state of an MDS as Ceph names it, such as active, replay or standby-replay.',
   labels: ['mds', 'member', 'filesystem', 'state'],
 });
 const ranksWanted = gauge('rackwatch_ceph_filesystem_ranks_wanted', {
-  help: 'Ranks that a file system is to have (max_mds).',
+  help: 'Configured number of ranks of a file system (max_mds).',
   labels: ['filesystem'],
 });
 const crashes = gauge('rackwatch_ceph_crashes_new', {
@@ -65,7 +65,7 @@ export const monitorData: CephCollector = {
     for (const [name, error] of failures) reportItemError(readCommands[name].prefix, error);
     // Without permission to read the quorum, the responses are not reliable.
     if (!data)
-      throw failures.get('quorum') ?? new SourceError('unavailable', 'the monitor that answers is in no quorum');
+      throw failures.get('quorum') ?? new SourceError('unavailable', 'the connected monitor is not in a quorum');
     for (const [subject, count] of differences) emit(difference, { subject }, count);
     const hosts = new Map(lastCluster?.daemons.mons.map(({ id, host }) => [id, host]));
     emitQuorum(emit, data, (mon) => memberOf(config, hosts.get(mon)));

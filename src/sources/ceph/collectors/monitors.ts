@@ -16,7 +16,7 @@ const inQuorum = gauge('rackwatch_ceph_mon_in_quorum', {
   help: '1 if the monitor is in the quorum.',
   labels: ['mon', 'member'],
 });
-const monitorCount = gauge('rackwatch_ceph_mons', { help: 'Monitors of the cluster according to the active manager.' });
+const monitorCount = gauge('rackwatch_ceph_mons', { help: 'Number of monitors that the cluster reports.' });
 const quorumSize = gauge('rackwatch_ceph_mons_in_quorum', { help: 'Monitors in the quorum.' });
 const reachableCount = gauge('rackwatch_ceph_mons_reachable', { help: 'Configured monitors that send their banner.' });
 const majority = gauge('rackwatch_ceph_mons_majority', { help: 'Monitors required for a quorum.' });
@@ -24,12 +24,12 @@ const majority = gauge('rackwatch_ceph_mons_majority', { help: 'Monitors require
 export const monitors: CephCollector = {
   name: 'monitors',
   provesReachable: false,
-  help: 'Monitors: connection from rackwatch, and quorum.',
+  help: 'Whether rackwatch can reach each monitor, and whether the monitor is in the quorum.',
   metrics: [reachable, addressReachable, inQuorum, monitorCount, quorumSize, reachableCount, majority],
   async collect({ client, config, emit, signal }) {
     const reading = await client.read(signal);
     const { freshness, lastCluster } = reading;
-    const isQuorumKnown = reading.pages !== undefined && isHealthKnown(reading);
+    const isQuorumKnown = reading.metrics !== undefined && isHealthKnown(reading);
     const mons = joinMonitors(reading.monitors, lastCluster?.daemons.mons).map(({ name, host, probed, daemon }) => {
       const member = memberOf(config, host);
       const isReachable = probed?.reachable.includes(true);

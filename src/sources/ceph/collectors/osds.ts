@@ -3,7 +3,7 @@ import { type Emit, emitKnown, gauge } from '../../../engine/metric.ts';
 import type { ClassCapacity } from '../../../protocols/ceph/manager/device-classes.ts';
 import type { Osd } from '../../../protocols/ceph/manager/osds.ts';
 import { memberOf } from '../config.ts';
-import { type CephCollector, emitSummary, requirePages, summary } from './collector.ts';
+import { type CephCollector, emitSummary, requireMetrics, summary } from './collector.ts';
 
 const labels = ['osd', 'member', 'device_class'] as const;
 
@@ -12,24 +12,24 @@ const gauges = {
   up: gauge('rackwatch_ceph_osd_up', { help: '1 if the OSD is up, 0 if not.', labels }),
   in: gauge('rackwatch_ceph_osd_in', { help: '1 if the OSD is in and receives data, 0 if not.', labels }),
   sizeBytes: gauge('rackwatch_ceph_osd_size_bytes', { help: 'Raw capacity of an OSD.', labels }),
-  usedBytes: gauge('rackwatch_ceph_osd_used_bytes', { help: 'Raw capacity in use of an OSD.', labels }),
+  usedBytes: gauge('rackwatch_ceph_osd_used_bytes', { help: 'Used raw capacity of an OSD.', labels }),
   pgs: gauge('rackwatch_ceph_osd_pgs', { help: 'Placement groups on an OSD.', labels }),
   commitLatencySeconds: gauge('rackwatch_ceph_osd_commit_latency_seconds', {
-    help: 'Recent time that an OSD takes to commit a write.',
+    help: 'Average time that an OSD took to commit a write in the last seconds.',
     labels,
   }),
   applyLatencySeconds: gauge('rackwatch_ceph_osd_apply_latency_seconds', {
-    help: 'Recent time that an OSD takes to apply a write.',
+    help: 'Average time that an OSD took to apply a write in the last seconds.',
     labels,
   }),
 } as const;
-const ratio = gauge('rackwatch_ceph_osd_used_ratio', { help: 'Raw capacity in use of an OSD, of its whole.', labels });
+const ratio = gauge('rackwatch_ceph_osd_used_ratio', { help: "Used fraction of an OSD's raw capacity.", labels });
 const deviation = gauge('rackwatch_ceph_osd_deviation_ratio', {
   help: 'Relative difference between the usage of the OSD and that of its device class.',
   labels,
 });
 const operation = summary('rackwatch_ceph_osd_operation_latency_seconds', {
-  help: 'Time of the client operations of an OSD since its start, including replication.',
+  help: 'Duration of client operations on an OSD, including replication, since the start of the OSD.',
   labels: [...labels, 'operation'],
 });
 const bluestore = summary('rackwatch_ceph_osd_bluestore_commit_latency_seconds', {
@@ -43,7 +43,7 @@ export const osds: CephCollector = {
   metrics: [...Object.values(gauges), ratio, deviation, operation, bluestore],
   async collect({ client, config, emit, family, reportItemError, signal }) {
     const reading = await client.read(signal);
-    const { cluster } = requirePages(reading);
+    const { cluster } = requireMetrics(reading);
     const devices = reading.monitorData?.answers.crushMap?.devices;
     return {
       osds: cluster.osds.map((osd) => {

@@ -3,19 +3,19 @@ import { counter, type Emit, emitKnown, gauge } from '../../../engine/metric.ts'
 import type { Pool } from '../../../protocols/ceph/manager/pools.ts';
 import { type InactivePgs, inactivePgsOf } from '../monitor-data/inactive-pgs.ts';
 import { reportedLayouts, resolveLayout } from '../pool-layout.ts';
-import { type CephCollector, requirePages } from './collector.ts';
+import { type CephCollector, requireMetrics } from './collector.ts';
 
 const labels = ['pool'] as const;
 
 /** Gauges by the property of a pool that they expose. */
 const gauges = {
-  storedBytes: gauge('rackwatch_ceph_pool_stored_bytes', { help: 'User data in a pool, counted once.', labels }),
+  storedBytes: gauge('rackwatch_ceph_pool_stored_bytes', { help: 'User data in a pool, excluding copies.', labels }),
   usedBytes: gauge('rackwatch_ceph_pool_used_bytes', {
     help: 'Raw space used by the pool, including all copies.',
     labels,
   }),
   availableBytes: gauge('rackwatch_ceph_pool_available_bytes', {
-    help: 'User data that a pool can still take before the first of its OSDs is full.',
+    help: 'User data that can still be written to a pool before the first of its OSDs is full.',
     labels,
   }),
   usedRatio: gauge('rackwatch_ceph_pool_used_ratio', {
@@ -48,9 +48,7 @@ const pgStates = gauge('rackwatch_ceph_pool_pgs_state', {
   labels: ['pool', 'state'],
 });
 
-/**
- * These states are also exposed with 0, so that alerts on them can end. The others are only exposed when they occur.
- */
+/** These states are exposed even with a count of 0, so that their alerts can resolve. Other states only above 0. */
 const alwaysExposedStates = new Set([
   ...['active', 'clean', 'degraded', 'undersized', 'remapped', 'recovering', 'backfilling'],
   ...['peering', 'down', 'incomplete', 'inconsistent', 'stale', 'unknown'],
@@ -62,7 +60,7 @@ export const pools: CephCollector = {
   metrics: [...Object.values(gauges), operations, bytes, pgStates],
   async collect({ client, config, emit, reportItemError, signal }) {
     const reading = await client.read(signal);
-    const { cluster } = requirePages(reading);
+    const { cluster } = requireMetrics(reading);
     for (const id of cluster.unnamedPools)
       reportItemError(`pool ${id}`, new SourceError('not_found', 'no manager reports its name'));
     const layouts = reportedLayouts(reading.monitorData);
@@ -103,7 +101,7 @@ function emitPool(emit: Emit, pool: Pool): void {
   }
 }
 
-/** Undefined if the monitors have not listed all inactive placement groups. */
+/** Undefined if the monitors list no placement group of the pool, but their list is incomplete. */
 function countInactivePgs(pool: string, { byPool, total }: InactivePgs): number | undefined {
   const listed = [...byPool.values()].reduce((sum, count) => sum + count, 0);
   return byPool.get(pool) ?? (listed < total ? undefined : 0);

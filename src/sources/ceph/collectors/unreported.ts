@@ -4,7 +4,7 @@ import type { CephSettings } from '../config.ts';
 import type { UnreportedValue } from '../facts.ts';
 import type { CephCollector } from './collector.ts';
 
-type Cluster = NonNullable<Reading['pages']>['cluster'];
+type Cluster = NonNullable<Reading['metrics']>['cluster'];
 
 interface Subject extends Omit<UnreportedValue, 'remedy'> {
   isUnreported(cluster: Cluster, reading: Reading): boolean;
@@ -14,10 +14,10 @@ interface Subject extends Omit<UnreportedValue, 'remedy'> {
 const prefixed = (...names: string[]): readonly string[] => names.map((name) => `rackwatch_ceph_${name}`);
 
 /**
- * Since Reef, managers omit the counters by default. cephadm starts a ceph-exporter on each host, and MicroCeph has
- * none.
+ * Since Reef, managers omit performance counters by default. cephadm starts a ceph-exporter on each host, but
+ * MicroCeph has none.
  */
-function explainCounters({ exporters }: CephSettings, reading: Reading): string {
+function perfCounterRemedy({ exporters }: CephSettings, reading: Reading): string {
   const silent = [...reading.exporters].flatMap(([url, failure]) => (failure ? [new URL(url).host] : []));
   if (silent.length > 0) return `start the ceph-exporter that does not answer: ${silent.join(', ')}`;
   const missing = exporters.length > 0 ? 'the other ceph-exporters' : 'every ceph-exporter';
@@ -35,7 +35,7 @@ const subjects: readonly Subject[] = [
     // OSDs that are out have no size.
     isUnreported: ({ osds }) =>
       osds.some(({ in: isIn, sizeBytes, up }) => up && isIn !== false && sizeBytes === undefined),
-    remedy: explainCounters,
+    remedy: perfCounterRemedy,
   },
   {
     subject: 'osd_latency',
@@ -44,7 +44,7 @@ const subjects: readonly Subject[] = [
       prefixed(name, `${name}_sum`, `${name}_count`),
     ),
     isUnreported: ({ osds }) => osds.some(({ readLatency, up, writeLatency }) => up && !readLatency && !writeLatency),
-    remedy: explainCounters,
+    remedy: perfCounterRemedy,
   },
   {
     subject: 'rbd_images',
@@ -55,14 +55,14 @@ const subjects: readonly Subject[] = [
   },
   {
     subject: 'monitors',
-    what: 'whether each monitor is there: a lost quorum goes unnoticed',
+    what: 'whether each monitor is reachable, so a lost quorum is not detected',
     metrics: prefixed('mon_reachable', 'mon_address_reachable', 'mons_reachable'),
     isUnreported: (_, { monitors }) => monitors.length === 0,
     remedy: () => 'list the monitors under monitors:',
   },
   {
     subject: 'monitors_word',
-    what: 'what the monitors alone know: why a check is raised and whether it is muted, how pools are placed and whether they survive the loss of a host, clocks, crashes, wear, versions',
+    what: 'data that only the monitors have: details and mutes of health checks, placement of pools and whether they survive the loss of a host, clock offsets, crashes, device wear, versions',
     metrics: [
       ...prefixed('manager_differences', 'mon_leader', 'quorum_age_seconds', 'mon_clock_offset_seconds'),
       // Excludes the placement groups, because managers report them as well, and the alert uses both.
@@ -71,7 +71,7 @@ const subjects: readonly Subject[] = [
     ],
     isUnreported: (_, { receivedMonitorData }) => receivedMonitorData === undefined,
     remedy: ({ monitor_user: user }) =>
-      `name under monitor_keyring: the file that this writes: ceph auth get-or-create ${user} mon '${requiredCapabilities}' -o /etc/rackwatch/ceph.${user}.keyring`,
+      `set monitor_keyring to the file that this command writes: ceph auth get-or-create ${user} mon '${requiredCapabilities}' -o /etc/rackwatch/ceph.${user}.keyring`,
   },
 ];
 
@@ -82,10 +82,10 @@ export const unreported: CephCollector = {
   metrics: [],
   async collect({ client, config, signal }) {
     const reading = await client.read(signal);
-    const { pages } = reading;
-    // Without any data, another fault is reported.
-    if (!pages) return { unreported: [] };
-    const missing = subjects.filter(({ isUnreported }) => isUnreported(pages.cluster, reading));
+    const { metrics: clusterMetrics } = reading;
+    // If there are no data at all, the other collectors report the failure.
+    if (!clusterMetrics) return { unreported: [] };
+    const missing = subjects.filter(({ isUnreported }) => isUnreported(clusterMetrics.cluster, reading));
     return {
       unreported: missing.map(({ metrics, remedy, subject, what }) => ({
         subject,

@@ -3,58 +3,58 @@ import { parseSamples, type Samples } from '../../../protocols/ceph/manager/samp
 import { wantedSections } from '../../../protocols/ceph/manager/sections.ts';
 import { healthFamilies } from '../native-families.ts';
 import { nativeDaemons } from './native-daemons.ts';
-import { renderNativePage } from './native-family.ts';
+import { renderNativeText } from './native-family.ts';
 import { nativeOsds } from './native-osds.ts';
 import { nativePools } from './native-pools.ts';
 import type { MonitorData } from './reader.ts';
 
-/** Pages of the manager and, since Reef, of the ceph-exporter on each host. */
-export interface ManagerPages {
+/** Metrics of the active manager and, since Reef, of the ceph-exporter on each host. */
+export interface ManagerMetrics {
   readonly bodies: readonly Buffer[];
   readonly samples: Samples;
   readonly cluster: Cluster;
 }
 
-/** Pages of a cluster without duplicate families. */
-export interface Pages {
+/** Metrics of a cluster from all sources. The `replacedFamilies` of a text are skipped in favour of the monitors. */
+export interface ClusterMetrics {
   readonly bodies: readonly { readonly bytes: Buffer; readonly replacedFamilies: ReadonlySet<string> }[];
   readonly cluster: Cluster;
 }
 
 /**
- * Combines the data of the monitors and the managers' page. Monitors have precedence for their own data, and the page
- * for measured values. If the page is missing or outdated, all data come from the monitors.
- * @param isFresh whether the managers' page is current
- * @param isMeasured whether a working manager measures capacity and IO; otherwise these values can be outdated
+ * Combines the data of monitors and managers. Monitors have precedence for health, quorum and the state of OSDs, and
+ * managers for the rest. If the managers' metrics are missing or outdated, monitors have precedence for everything.
+ * @param isFresh whether the managers' metrics are current
+ * @param hasCurrentUsage whether a manager has recently updated capacity and IO in the monitors; else they are omitted
  */
-export async function combinePages(
-  managers: ManagerPages | undefined,
+export async function combineMetrics(
+  managers: ManagerMetrics | undefined,
   monitorData: MonitorData | undefined,
-  { isFresh, isMeasured }: { readonly isFresh: boolean; readonly isMeasured: boolean },
-): Promise<{ readonly pages: Pages | undefined; readonly differences: ReadonlyMap<string, number> }> {
-  if (!monitorData) return { pages: managers && toPages(managers), differences: new Map() };
+  { isFresh, hasCurrentUsage }: { readonly isFresh: boolean; readonly hasCurrentUsage: boolean },
+): Promise<{ readonly metrics: ClusterMetrics | undefined; readonly differences: ReadonlyMap<string, number> }> {
+  if (!monitorData) return { metrics: managers && toClusterMetrics(managers), differences: new Map() };
   const { bodies = [], samples: managerSamples = new Map() } = managers ?? {};
   const managerFamilies = listFamilies(bodies);
   const families = [
     ...nativeDaemons(monitorData),
     ...nativeOsds(monitorData),
-    ...nativePools(monitorData, isMeasured),
+    ...nativePools(monitorData, hasCurrentUsage),
   ].filter(
     ({ name, samples }) =>
       samples.length > 0 && (areMonitorsPreferred(name, monitorData) || !isFresh || !managerFamilies.has(name)),
   );
-  const bytes = renderNativePage(families);
+  const bytes = renderNativeText(families);
   const samples = await parseSamples(bytes, isDecoded);
   const replacedFamilies = new Set([...families.map(({ name }) => name), ...(isFresh ? [] : healthFamilies)]);
   const remainingSamples = [...managerSamples].filter(([family]) => !replacedFamilies.has(family));
-  const pages: Pages = {
+  const metrics: ClusterMetrics = {
     bodies: [...bodies.map((body) => ({ bytes: body, replacedFamilies })), { bytes, replacedFamilies: new Set() }],
     cluster: correctMdsRanks(decodeCluster(new Map([...remainingSamples, ...samples])), monitorData),
   };
-  return { pages, differences: countDifferences(isFresh ? managerSamples : new Map(), samples) };
+  return { metrics, differences: countDifferences(isFresh ? managerSamples : new Map(), samples) };
 }
 
-const toPages = ({ bodies, cluster }: ManagerPages): Pages => ({
+const toClusterMetrics = ({ bodies, cluster }: ManagerMetrics): ClusterMetrics => ({
   bodies: bodies.map((bytes) => ({ bytes, replacedFamilies: new Set() })),
   cluster,
 });
@@ -81,8 +81,8 @@ const areMonitorsPreferred = (family: string, { answers }: MonitorData): boolean
   Object.values(comparedFamilies).includes(family);
 
 /**
- * A rank during replay, and one with only a follower, is not active, although managers count both. Omits dead MDS, which
- * keep their rank without a standby, and file systems that are stopped (`ceph fs set NAME down true`).
+ * Managers also report a rank for an MDS in replay or standby-replay; here only an active MDS has one. Omits dead MDS,
+ * which keep their rank if there is no standby, and file systems that are stopped (`ceph fs set NAME down true`).
  */
 function correctMdsRanks(cluster: Cluster, { answers: { filesystems, mdsMetadata } }: MonitorData): Cluster {
   if (!filesystems) return cluster;
@@ -98,7 +98,7 @@ function correctMdsRanks(cluster: Cluster, { answers: { filesystems, mdsMetadata
   return { ...cluster, daemons: { ...cluster.daemons, mdss, filesystems: running } };
 }
 
-/** Families that both managers and monitors report, by the subject of differences. */
+/** Families that both managers and monitors report, by the label `subject` of the differences metric. */
 const comparedFamilies: Readonly<Record<string, string>> = {
   health: 'ceph_health_status',
   quorum: 'ceph_mon_quorum_status',
@@ -106,7 +106,7 @@ const comparedFamilies: Readonly<Record<string, string>> = {
   osd_in: 'ceph_osd_in',
 };
 
-/** Number of differences between a manager's page and the monitors, by subject. Omits missing subjects. */
+/** Number of differences between a manager and the monitors, by subject. Omits a subject that either side lacks. */
 function countDifferences(managerSamples: Samples, monitorSamples: Samples): ReadonlyMap<string, number> {
   return new Map(
     Object.entries(comparedFamilies).flatMap(([subject, family]) => {

@@ -3,7 +3,7 @@ import type { MonitorData } from './reader.ts';
 /** Inactive placement groups according to the monitors. */
 export interface InactivePgs {
   readonly total: number;
-  /** By pool, as listed by `ceph health detail`: at most fifty, and none in the first minute. */
+  /** By pool, as listed by `ceph health detail`: at most fifty PGs, and only after a minute of inactivity. */
   readonly byPool: ReadonlyMap<string, number>;
 }
 

@@ -24,7 +24,7 @@ export const nativeFamily = (
   samples: samples.flatMap(([labels, value]) => (value === undefined ? [] : [[labels, value] as const])),
 });
 
-export const renderNativePage = (families: readonly NativeFamily[]): Buffer =>
+export const renderNativeText = (families: readonly NativeFamily[]): Buffer =>
   Buffer.from(families.map(renderFamily).join(''));
 
 function renderFamily({ name, type, help, samples }: NativeFamily): string {

@@ -1,5 +1,5 @@
 import { textAt } from '../../../protocols/ceph-monitor/answers/json.ts';
-import type { MappedOsd } from '../../../protocols/ceph-monitor/answers/osd-map.ts';
+import type { OsdMapOsd } from '../../../protocols/ceph-monitor/answers/osd-map.ts';
 import { type NativeFamily, nativeFamily } from './native-family.ts';
 import type { MonitorData } from './reader.ts';
 
@@ -9,7 +9,7 @@ const flags = ['noup', 'nodown', 'noout', 'noin', 'nobackfill', 'norebalance', '
 export function* nativeOsds({ answers }: MonitorData): Generator<NativeFamily> {
   const { osdMap, osdLatency, osdUsage } = answers;
   if (!osdMap) return;
-  const family = (name: string, help: string, read: (osd: MappedOsd) => number | undefined) => {
+  const family = (name: string, help: string, read: (osd: OsdMapOsd) => number | undefined) => {
     const samples = osdMap.osds.map((osd) => [{ ceph_daemon: `osd.${osd.id}` }, read(osd)] as const);
     return nativeFamily(`ceph_osd_${name}`, 'untyped', help, samples);
   };
@@ -47,5 +47,5 @@ function metadata({ osdMap, osdMetadata, crushMap }: MonitorData['answers']): Na
   return nativeFamily('ceph_osd_metadata', 'untyped', 'OSD Metadata', samples);
 }
 
-/** `[v2:10.0.0.1:6800/1,v1:10.0.0.1:6801/1]` or `10.0.0.1:6800/1`. */
+/** Returns the first IP address in `[v2:10.0.0.1:6800/1,v1:10.0.0.1:6801/1]` or `10.0.0.1:6800/1`. */
 const hostOf = (address = ''): string => /^\[?(?:v\d:)?(.+?):\d+\/\d+/.exec(address)?.[1] ?? '';

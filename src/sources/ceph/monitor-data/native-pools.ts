@@ -1,24 +1,24 @@
 import { numberAt } from '../../../protocols/ceph-monitor/answers/json.ts';
-import type { MappedPool } from '../../../protocols/ceph-monitor/answers/osd-map.ts';
+import type { OsdMapPool } from '../../../protocols/ceph-monitor/answers/osd-map.ts';
 import { type NativeFamily, nativeFamily } from './native-family.ts';
 import type { MonitorData } from './reader.ts';
 
 /** Values of `df` that managers expose with the same name. */
-const measuredNames = [
+const dfStatNames = [
   ...['max_avail', 'avail_raw', 'stored', 'stored_raw', 'objects', 'dirty', 'bytes_used', 'percent_used'],
   ...['rd', 'rd_bytes', 'wr', 'wr_bytes', 'compress_bytes_used', 'compress_under_bytes'],
 ];
 const counterNames = new Set(['rd', 'rd_bytes', 'wr', 'wr_bytes']);
 
-/** Pools and total capacity. Monitors only know the totals of the placement group states. */
-export function* nativePools(monitorData: MonitorData, isMeasured: boolean): Generator<NativeFamily> {
+/** Pools and total capacity. Placement group states are missing, because `status` does not list them by pool. */
+export function* nativePools(monitorData: MonitorData, hasCurrentUsage: boolean): Generator<NativeFamily> {
   const { osdMap } = monitorData.answers;
-  if (osdMap) yield* mappedPools(osdMap.pools);
-  if (isMeasured) yield* measuredPools(monitorData.answers);
+  if (osdMap) yield* poolSettings(osdMap.pools);
+  if (hasCurrentUsage) yield* poolUsage(monitorData.answers);
 }
 
-function* mappedPools(pools: readonly MappedPool[]): Generator<NativeFamily> {
-  const family = (name: string, help: string, read: (pool: MappedPool) => number | undefined) => {
+function* poolSettings(pools: readonly OsdMapPool[]): Generator<NativeFamily> {
+  const family = (name: string, help: string, read: (pool: OsdMapPool) => number | undefined) => {
     const samples = pools.map((pool) => [{ pool_id: String(pool.id) }, read(pool)] as const);
     return nativeFamily(name, 'gauge', help, samples);
   };
@@ -33,7 +33,7 @@ function* mappedPools(pools: readonly MappedPool[]): Generator<NativeFamily> {
   yield family('ceph_pool_quota_objects', 'DF pool quota_objects', ({ quotaObjects }) => quotaObjects);
 }
 
-function* measuredPools({ capacity, poolActivity, status }: MonitorData['answers']): Generator<NativeFamily> {
+function* poolUsage({ capacity, poolActivity, status }: MonitorData['answers']): Generator<NativeFamily> {
   const single = (name: string, help: string, value: number | undefined) =>
     nativeFamily(name, 'gauge', help, [[{}, value]]);
   if (capacity) {
@@ -44,7 +44,7 @@ function* measuredPools({ capacity, poolActivity, status }: MonitorData['answers
       const samples = capacity.classes.map((usage) => [{ device_class: usage.name }, usage[key]] as const);
       yield nativeFamily(`ceph_cluster_by_class_${name}`, 'gauge', `DF ${name}`, samples);
     }
-    for (const name of measuredNames) {
+    for (const name of dfStatNames) {
       const samples = [...capacity.pools].map(
         ([id, stats]) => [{ pool_id: String(id) }, numberAt(stats, name)] as const,
       );

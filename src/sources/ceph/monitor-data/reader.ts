@@ -15,7 +15,7 @@ type Answers = { readonly [K in ReadCommandName]?: ReturnType<(typeof readComman
 /** Responses of a monitor in one cycle. */
 export interface MonitorData {
   readonly answers: Answers;
-  /** Errors of the other commands. */
+  /** Errors of the commands that failed. */
   readonly failures: ReadonlyMap<ReadCommandName, unknown>;
 }
 
@@ -23,7 +23,7 @@ const MAX_ANSWER_BYTES = 64 * 1024 * 1024;
 /** Monitors close connections that are idle for five minutes. */
 const KEEPALIVE_MS = 10_000;
 const SILENCE_MS = 30_000;
-/** If a monitor takes longer, the next one is tried concurrently. */
+/** If a login takes longer than this, the next monitor is tried in parallel. */
 const HEDGE_MS = 500;
 /** Maximum age of responses that rarely change (`stable`). */
 const STABLE_MS = 60_000;
@@ -115,6 +115,6 @@ function decode(name: ReadCommandName, answer: unknown): unknown {
     return readCommands[name].decode(answer);
   } catch (error) {
     if (error instanceof SourceError) throw error;
-    throw new SourceError('protocol', `${readCommands[name].prefix}: the answer has another form`, { cause: error });
+    throw new SourceError('protocol', `${readCommands[name].prefix}: unexpected response format`, { cause: error });
   }
 }

@@ -134,7 +134,7 @@ test('returns the clock offset of the active manager in seconds', async () => {
   expect(Math.abs(offset - 3600)).toBeLessThan(30);
 });
 
-test('a standby is read once a minute, unless the active manager does not answer or isDoubtful is set', async () => {
+test('a standby is read once a minute, unless the active manager does not answer or refreshStandbys is set', async () => {
   const [active, standby] = (await startManagers({ kind: 'active', body }, { kind: 'standby' })) as [
     FakeManager,
     FakeManager,
@@ -143,9 +143,9 @@ test('a standby is read once a minute, unless the active manager does not answer
   closers.push(() => http.close());
   const managers = new Managers([active.url, standby.url], http.fetch);
   /** Responses, and whether the standby was read for them. */
-  const read = async (seconds: number, isDoubtful = false) => {
+  const read = async (seconds: number, refreshStandbys = false) => {
     const before = standby.requests;
-    const answers = await managers.read(AbortSignal.timeout(10_000), seconds * 1000, isDoubtful);
+    const answers = await managers.read(AbortSignal.timeout(10_000), seconds * 1000, refreshStandbys);
     return [...answers.map(({ state }) => state), standby.requests > before];
   };
   expect(await read(0)).toEqual(['active', 'standby', true]);

@@ -1,8 +1,8 @@
 import { SourceError } from '../../engine/errors.ts';
 
 /**
- * Messages of Go (LXD, Prometheus), nginx, Apache and cheroot (Ceph managers) for plain HTTP on a TLS port, with status
- * 400.
+ * Go (LXD, Prometheus), nginx, Apache and cheroot (Ceph managers) answer plain HTTP on a TLS port with status 400 and
+ * one of these messages.
  */
 const tlsHints =
   /HTTP request to an HTTPS server|plain HTTP request was sent to HTTPS port|plain HTTP to an SSL-enabled|only speaks HTTPS/i;
@@ -15,7 +15,7 @@ const isTlsAlert = (error: unknown): boolean =>
 const isConnectionClosed = (error: unknown): boolean =>
   error instanceof Error && 'code' in error && /^(UND_ERR_SOCKET|ECONNRESET)$/.test(String(error.code));
 
-/** @throws SourceError `tls` if the response says that the port requires TLS */
+/** @throws SourceError `tls` if the response shows that the port requires TLS */
 export function checkScheme(
   endpoint: string,
   { body, status }: { readonly body: Buffer; readonly status: number },
