@@ -11,6 +11,7 @@ import {
   encodeKeepalive,
   encodeMessage,
   encodeMonCommand,
+  type Message,
   messageTypes,
 } from './messages.ts';
 
@@ -98,7 +99,7 @@ export class Session {
     return raceAbort(this.#fsid, signal, () => new SourceError('timeout', 'request for the monitor map timed out'));
   }
 
-  #send(message: Parameters<typeof encodeMessage>[1]): void {
+  #send(message: Message): void {
     this.#frames.send(tags.message, ...encodeMessage(++this.#sequence, message));
   }
 

@@ -1,4 +1,3 @@
-import { setMaxListeners } from 'node:events';
 import { openAccess } from '../../config/http-access.ts';
 import type { Clock } from '../../engine/clock.ts';
 import { yieldNow } from '../../engine/event-loop.ts';
@@ -124,7 +123,6 @@ export class CephClient {
 
   async #read(signal: AbortSignal): Promise<Reading> {
     const httpSignal = withTimeout(signal, Math.floor(this.#settings.timeout * HTTP_TIMEOUT_SHARE));
-    setMaxListeners(0, httpSignal);
     const [managers, probedMonitors, receivedMonitorData] = await Promise.all([
       this.#managers.read(httpSignal, this.#clock.monotonic(), this.#refreshStandbys),
       this.#monitors.run(signal),

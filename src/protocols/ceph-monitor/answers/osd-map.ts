@@ -59,7 +59,7 @@ function ratioAt(map: Item, key: string): number | undefined {
 }
 
 /** Erasure code profiles contain numbers as strings. */
-function chunksOf(profile: Readonly<Record<string, unknown>>) {
+function chunksOf(profile: Item) {
   const [data, coding] = [Number(profile['k']), Number(profile['m'])];
   return Number.isInteger(data) && Number.isInteger(coding) ? { data, coding } : undefined;
 }

@@ -1,4 +1,3 @@
-import { setMaxListeners } from 'node:events';
 import { connect } from 'node:net';
 import { delay } from '../../../engine/clock.ts';
 import { withTimeout } from '../../with-timeout.ts';
@@ -54,7 +53,6 @@ export class MonitorProbe {
   /** Returns the latest result of each address. Never rejects. */
   async run(signal: AbortSignal): Promise<readonly ProbedMonitor[]> {
     const deadline = withTimeout(signal, TIMEOUT_MS);
-    setMaxListeners(0, deadline);
     const probe = async (address: MonitorAddress) => {
       const isReachable = await sendsBanner(address, deadline, (peer) => this.#peers.set(address, peer));
       this.#reachable.set(address, isReachable);

@@ -1,10 +1,9 @@
+import type { Cluster } from '../../../protocols/ceph/manager/cluster.ts';
 import { requiredCapabilities } from '../../../protocols/ceph-monitor/commands.ts';
 import type { Reading } from '../client.ts';
 import type { CephSettings } from '../config.ts';
 import type { UnreportedValue } from '../facts.ts';
 import type { CephCollector } from './collector.ts';
-
-type Cluster = NonNullable<Reading['metrics']>['cluster'];
 
 interface Subject extends Omit<UnreportedValue, 'remedy'> {
   isUnreported(cluster: Cluster, reading: Reading): boolean;

@@ -1,4 +1,3 @@
-import { setMaxListeners } from 'node:events';
 import type { Clock } from '../../../engine/clock.ts';
 import { SourceError } from '../../../engine/errors.ts';
 import { formatAddress, v2AddressesOf } from '../../../protocols/ceph/monitor/address.ts';
@@ -79,7 +78,6 @@ export class MonitorReader {
   async read(signal: AbortSignal): Promise<MonitorData> {
     const limit = (share: number) => withTimeout(signal, Math.floor(this.#timeoutMs * share));
     const [monitorSignal, managerSignal] = [limit(MONITOR_TIMEOUT_SHARE), limit(MANAGER_TIMEOUT_SHARE)];
-    setMaxListeners(0, monitorSignal, managerSignal);
     const answers: Record<string, unknown> = {};
     const failures = new Map<ReadCommandName, unknown>();
     await Promise.all(
