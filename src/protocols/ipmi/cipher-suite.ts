@@ -15,11 +15,11 @@ export const cipherSuites = {
 
 export type CipherSuiteId = keyof typeof cipherSuites;
 
-export const strongestFirst: readonly CipherSuite[] = [cipherSuites[17], cipherSuites[3]];
+export const suitesByStrength: readonly CipherSuite[] = [cipherSuites[17], cipherSuites[3]];
 
 interface HashAlgorithm {
   readonly name: string;
-  /** Length of the codes in RAKP 4 and in packets, which are truncated (§13.28.1, §13.28.4). */
+  /** Length to which the authentication codes of RAKP 4 and of packets are truncated (§13.28.1, §13.28.4). */
   readonly codeBytes: number;
 }
 

@@ -3,7 +3,7 @@ import { raceAbort } from '../../engine/abort.ts';
 import { type Clock, systemClock } from '../../engine/clock.ts';
 import { SourceError } from '../../engine/errors.ts';
 import { LoginGuard } from '../login-guard.ts';
-import { type CipherSuite, type CipherSuiteId, cipherSuites, strongestFirst } from './cipher-suite.ts';
+import { type CipherSuite, type CipherSuiteId, cipherSuites, suitesByStrength } from './cipher-suite.ts';
 import { getDeviceId } from './device-id.ts';
 import { offeredSuites, supportsIpmi2 } from './discovery.ts';
 import { type Credentials, type EstablishedSession, establish, privilegeLevels } from './handshake.ts';
@@ -16,11 +16,11 @@ import { defaultRetry, newStatistics, type RetryPolicy, Wire, type WireStatistic
 export interface IpmiClientOptions {
   readonly transport: OpenTransport;
   readonly credentials: Credentials;
-  /** Number of a suite, or `auto` for the strongest that the BMC supports. */
+  /** Id of a cipher suite, or `auto` for the strongest suite that the BMC supports. */
   readonly cipherSuite?: CipherSuiteId | 'auto' | undefined;
   /**
-   * `keep` sends a request every 20 s to keep the session open; `close` closes it after two idle seconds. Default:
-   * `close`.
+   * What to do with an idle session: `keep` sends a request every 20 s to keep it open, `close` closes it after two
+   * seconds. Default: `close`.
    */
   readonly idle?: 'keep' | 'close' | undefined;
   /** Maximum number of pending requests, 1 to 8. Default: 4. */
@@ -89,7 +89,7 @@ export class IpmiClient {
     }
   }
 
-  /** False without a session, or if it is known to be closed. */
+  /** Whether the client has a session that has not ended. */
   get isOpen(): boolean {
     return this.#session !== undefined && !this.#session.ended;
   }
@@ -128,7 +128,7 @@ export class IpmiClient {
     );
   }
 
-  /** Independent of the caller's signal, because other requests can wait for the same session. Has its own timeouts. */
+  /** Uses its own timeouts instead of the caller's signal, because other requests may wait for the same session. */
   async #openSession(): Promise<Session> {
     await this.#closing;
     this.#guard.enter();
@@ -191,7 +191,7 @@ export class IpmiClient {
     const { cipherSuite = 'auto' } = this.#options;
     if (cipherSuite !== 'auto') return [cipherSuites[cipherSuite]];
     const offered = await offeredSuites(wire, discoveryRetry, signal);
-    return offered.length > 0 ? offered : strongestFirst;
+    return offered.length > 0 ? offered : suitesByStrength;
   }
 
   #scheduleIdle(): void {

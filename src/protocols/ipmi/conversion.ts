@@ -1,4 +1,4 @@
-/** 0 unsigned, 1 one's complement, 2 two's complement. 3 is a sensor without analogue reading. */
+/** 0 unsigned, 1 one's complement, 2 two's complement. Format 3 means that the sensor has no analogue reading. */
 export type AnalogFormat = 0 | 1 | 2;
 
 const linearizations: readonly ((x: number) => number)[] = [
@@ -16,7 +16,7 @@ const linearizations: readonly ((x: number) => number)[] = [
   Math.cbrt,
 ];
 
-/** From 70h, the factors depend on the raw value and must be read with each reading (§35.5). */
+/** For codes from 70h up, the factors depend on the raw value and must be read with each reading (§35.5). */
 export const isNonLinear = (linearization: number): boolean => linearization >= 0x70;
 
 /** Factors to convert a raw sensor value (IPMI 2.0 §36.3): y = L[(M·x + B·10^K1)·10^K2]. */
@@ -55,7 +55,7 @@ export function convertRaw(
   return value !== undefined && Number.isFinite(value) ? value : undefined;
 }
 
-/** Division gives 12.189, while multiplication by the inverse gives 12.189000000000002. */
+/** Divides for negative exponents, because multiplying by 10 ** -3 gives results such as 12.189000000000002. */
 const scale = (value: number, exponent: number): number =>
   exponent < 0 ? value / 10 ** -exponent : value * 10 ** exponent;
 

@@ -12,7 +12,7 @@ export function decodeDeviceId(data: Buffer) {
   const version = data.readUInt8(4);
   return {
     deviceId: data.readUInt8(0),
-    /** `3.88`: major in binary, minor in BCD. */
+    /** For example `3.88`. The BMC encodes the major version in binary and the minor version in BCD. */
     firmware: `${data.readUInt8(2) & 0x7f}.${data.readUInt8(3).toString(16).padStart(2, '0')}`,
     ipmiVersion: `${version & 0x0f}.${version >> 4}`,
     /** IANA enterprise number. */

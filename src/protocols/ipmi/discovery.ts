@@ -9,7 +9,7 @@ const GET_CIPHER_SUITES = 0x54;
 const GET_SYSTEM_GUID = 0x37;
 const GUID_BYTES = 16;
 const RECORD_BYTES = 16;
-/** A list has at most 64 parts of 16 bytes (IPMI 2.0 §22.15). */
+/** The list of cipher suites has at most 64 parts of 16 bytes (IPMI 2.0 §22.15). */
 const MAX_PARTS = 64;
 
 /**

@@ -1,4 +1,4 @@
-/** States without severity, such as presence, do not concern health. */
+/** Only states that affect health have a severity. Presence, for example, has none. */
 export type Severity = 'ok' | 'noncritical' | 'critical' | 'nonrecoverable';
 
 export interface EventState {
@@ -13,7 +13,7 @@ const severityPrefixes: Readonly<Record<string, Severity>> = {
   '#': 'nonrecoverable',
 };
 
-/** Parses names in the order of their offsets, with a prefix for the severity. `-` is an unused offset. */
+/** Parses state names in the order of their offsets. A prefix marks the severity, and `-` an unused offset. */
 const parseStates = (text: string): readonly EventState[] =>
   text.split(' ').map((word) => {
     const severity = severityPrefixes[word[0] as string];

@@ -4,7 +4,7 @@ import { checksum, type IpmiRequest, netFns } from './message.ts';
 import { type Ask, RECORD_ATTEMPTS } from './sdr-repository.ts';
 import { CompletionError } from './status.ts';
 
-/** Inventory fields. Empty fields are omitted, as are those of missing or damaged areas. */
+/** Empty fields and missing or damaged areas are omitted. */
 export interface FruInventory {
   readonly board?: FruFields<'manufacturer' | 'product' | 'serial' | 'part'>;
   readonly product?: FruFields<'manufacturer' | 'product' | 'part' | 'version' | 'serial'>;
@@ -17,13 +17,11 @@ const AREA_UNIT_BYTES = 8;
 const NO_MORE_FIELDS = 0xc1;
 const boardFields = ['manufacturer', 'product', 'serial', 'part'] as const;
 const productFields = ['manufacturer', 'product', 'part', 'version', 'serial'] as const;
-/** Version, length and language precede the fields, and for the board also the date of manufacture. */
+/** The fields of an area follow its version, length and language, and in the board area the manufacturing date. */
 const BOARD_FIELDS_OFFSET = 6;
 const PRODUCT_FIELDS_OFFSET = 3;
 
-/**
- * Decodes an inventory (Platform Management FRU Information Storage Definition 1.0, §8, §11, §12). Omits damaged areas.
- */
+/** Decodes a FRU inventory (Platform Management FRU Information Storage Definition 1.0, §8, §11, §12). */
 export function decodeFru(bytes: Buffer): FruInventory {
   if (bytes.length < HEADER_BYTES || (bytes.readUInt8(0) & 0x0f) !== 1 || checksum(bytes, 0, HEADER_BYTES) !== 0)
     throw new SourceError('protocol', 'the FRU inventory has no valid header');

@@ -11,17 +11,17 @@ export interface RakpContext {
   readonly bmcRandom: Buffer;
   /** GUIDc, 16 bytes. */
   readonly bmcGuid: Buffer;
-  /** Role byte of RAKP 1: privilege, and bit 4 for the lookup by name. */
+  /** Role byte of RAKP 1: the privilege level, and bit 4 for name-only lookup. */
   readonly role: number;
   readonly userName: Buffer;
 }
 
-/** Invalid integrity check value (IPMI 2.0 §13.24), which aborts the login. */
+/** Status "invalid integrity check value" (IPMI 2.0 §13.24), which aborts the login. */
 const INVALID_INTEGRITY = 0x0f;
 
 /**
- * Start of all responses of the handshake; undefined if it is truncated. Errors can end after the status, see
- * `describeStatus`.
+ * Decodes the header that all handshake responses share; undefined if it is truncated. An error response can end after
+ * its status, which `describeStatus` explains.
  */
 export function decodeSetupHeader(payload: Buffer) {
   if (payload.length < 2) return undefined;
@@ -53,8 +53,8 @@ export function decodeOpenSessionResponse(payload: Buffer) {
 }
 
 /**
- * Three payloads of 8 bytes: type, two reserved bytes, length 8, algorithm, three reserved bytes. Undefined if the BMC
- * does not report them.
+ * Decodes three payloads of 8 bytes: type, two reserved bytes, length 8, algorithm, three reserved bytes. Undefined if
+ * one of them is missing.
  */
 function decodeAlgorithms(bytes: Buffer): CipherSuite | undefined {
   const [authentication, integrity, confidentiality] = [0, 1, 2].map((type) => {
@@ -139,7 +139,8 @@ export const rakp4Code = ({ suite, consoleRandom, bmcSessionId, bmcGuid }: RakpC
   authenticationHmac(suite, sik, consoleRandom, encodeSessionId(bmcSessionId), bmcGuid).subarray(0, rakp4Length(suite));
 
 /**
- * K1 authenticates packets, and the first 16 bytes of K2 encrypt them (§13.32). They are HMACs of 20 bytes 01h and 02h.
+ * Derives the packet keys from the SIK (§13.32): K1 and K2 are the HMACs of 20 bytes of 01h and of 02h. K1
+ * authenticates packets, and the first 16 bytes of K2 encrypt them.
  */
 export function packetKeys(suite: CipherSuite, sik: Buffer): { k1: Buffer; aes: Buffer } {
   const k1 = authenticationHmac(suite, sik, Buffer.alloc(20, 0x01));

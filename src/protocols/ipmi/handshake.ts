@@ -54,11 +54,11 @@ interface HandshakeOptions {
   readonly wire: Wire;
   readonly retry: RetryPolicy;
   readonly signal: AbortSignal;
-  /** Accepts another suite than requested if the BMC chooses it. */
+  /** Whether to accept a cipher suite that the BMC chooses instead of the requested one. */
   readonly acceptsOtherSuite: boolean;
 }
 
-/** Message of the handshake. */
+/** A request of the handshake: Open Session, RAKP 1 or RAKP 3. */
 interface SetupRequest<T> {
   readonly name: string;
   readonly payloadType: number;
@@ -80,9 +80,9 @@ const MAX_ATTEMPTS = 3;
 const TIMEOUT_FACTOR = 3;
 
 /**
- * Opens a session with one cipher suite; undefined if the BMC does not support it. RAKP 1 is sent only once, because a
- * BMC would generate another random number for a copy, and the codes would not match. After a timeout of RAKP 1 or 3,
- * the handshake starts again with Open Session. It does not start again if the BMC has not answered Open Session.
+ * Opens a session with one cipher suite; undefined if the BMC does not support it. RAKP 1 is sent only once, because
+ * the BMC would answer a retransmission with a new random number, and the codes would not match. If RAKP 1 or 3 times
+ * out, the handshake restarts with Open Session. If Open Session times out, the handshake fails.
  * @throws SourceError `auth`, `timeout`, `unsupported`, `forbidden`, `unavailable`
  */
 export async function establish(
@@ -93,7 +93,7 @@ export async function establish(
   const kuid = userKey(encodeSecret(credentials.password(), 'password'));
   const kg = credentials.bmcKey ? userKey(encodeBmcKey(credentials.bmcKey())) : kuid;
   const userName = Buffer.from(credentials.user, 'latin1');
-  if (userName.length > 16) throw new SourceError('auth', 'a user name has 16 bytes at most');
+  if (userName.length > 16) throw new SourceError('auth', 'the user name is longer than 16 bytes');
   const privilege = privilegeLevels[credentials.privilege];
   const role = privilege | (credentials.nameOnlyLookup === false ? 0 : NAME_ONLY);
   for (let attempt = 1; ; attempt++) {
@@ -124,7 +124,7 @@ async function openSession(options: HandshakeOptions, privilege: number, request
     consoleSessionId,
     decode: decodeOpenSessionResponse,
   };
-  // Each additional request occupies an entry in the BMC's session table.
+  // Retries slowly, because each retransmission occupies an entry in the BMC's session table.
   const slowRetry = { attempts: MAX_ATTEMPTS, firstMs: TIMEOUT_FACTOR * options.retry.firstMs, growth: 1 };
   const { result, tookMs } = await exchange({ ...options, retry: slowRetry }, request);
   const { response, status } = result;
@@ -154,14 +154,14 @@ async function authenticateBmc(
   const { bmcGuid, bmcRandom, keyExchangeCode } = result.response;
   const context = { ...request, bmcRandom, bmcGuid };
   if (isSame(keyExchangeCode, rakp2Code(context, kuid))) return context;
-  // Frees the BMC's session entry at once. Not sent before RAKP 1, because it would end pyghmi's simulated BMC.
+  // Frees the BMC's session entry at once. Never sent before RAKP 1, where it would terminate pyghmi's simulator.
   options.wire.send(encodeSetup(payloadTypes.rakp3, encodeRakpAbort(4, request.bmcSessionId)));
   throw describeMismatch(context, kuid, keyExchangeCode);
 }
 
 /**
- * Some boards (Supermicro X8DTH, Dell C5220, Sun) compute codes with the level of Open Session instead of the role of
- * RAKP 1. Both are equal without the lookup by name.
+ * Some boards (Supermicro X8DTH, Dell C5220, Sun) compute codes with the privilege level of Open Session instead of the
+ * role byte of RAKP 1. The two are equal if name-only lookup is disabled.
  */
 function describeMismatch(context: RakpContext, kuid: Buffer, receivedCode: Buffer): SourceError {
   const levelOnly = { ...context, role: context.role & ~NAME_ONLY };
@@ -206,7 +206,7 @@ async function authenticateUser(
   }
 }
 
-/** Sends a message and returns the response with the next payload type, the same tag and the id of the session. */
+/** Sends a request and waits for the response, which has the next payload type, the same tag and our session id. */
 function exchange<T>(
   { wire, retry, signal }: HandshakeOptions,
   { name, payloadType, payload, consoleSessionId, decode }: SetupRequest<T>,
@@ -228,7 +228,7 @@ function exchange<T>(
 
 const isSame = (a: Buffer, b: Buffer): boolean => a.length === b.length && timingSafeEqual(a, b);
 
-/** Up to 20 characters, or, as in most tools, 40 hexadecimal digits with optional 0x. */
+/** Accepts a key of up to 20 characters or, like most tools, 40 hexadecimal digits with an optional 0x. */
 function encodeBmcKey(secret: string): Buffer {
   const [, digits] = /^(?:0x)?([0-9a-f]{40})$/i.exec(secret) ?? /^0x((?:[0-9a-f]{2}){1,20})$/i.exec(secret) ?? [];
   return digits === undefined ? encodeSecret(secret, 'BMC key') : Buffer.from(digits, 'hex');

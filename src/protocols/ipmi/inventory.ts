@@ -5,7 +5,7 @@ import { eventStates } from './event-states.ts';
 import { decodeSdrRecord, type SdrRecord } from './sdr-record.ts';
 import { type Ask, readSdrVersion, SdrReader, type SdrStore } from './sdr-repository.ts';
 import { type Sensor, thresholdNames } from './sdr-sensor.ts';
-import { isMeasuring, isThresholdSensor, type Thresholds } from './sensor-value.ts';
+import { hasAnalogValue, isThresholdSensor, type Thresholds } from './sensor-value.ts';
 import { CompletionError } from './status.ts';
 
 /** Reason why a sensor is not read. */
@@ -23,9 +23,9 @@ const BMC_ADDRESS = 0x20;
 const SETS_PER_SENSOR = 8;
 
 /**
- * Classifies sensor data records. Counts and ignores invalid ones.
+ * Decodes sensor data records and selects the sensors to read. Invalid records are counted as `undecodable`.
  * @param assumeBmcOwner treats all sensors as the BMC's own (Fujitsu RX300)
- * @param unreadable number of records that could not be read, counted as `undecodable`
+ * @param unreadable number of records that could not be read, also counted as `undecodable`
  */
 export function decodeInventory(rawRecords: readonly Buffer[], assumeBmcOwner: boolean, unreadable = 0): Inventory {
   const records: SdrRecord[] = [];
@@ -61,11 +61,11 @@ function skipReason(sensor: Sensor, assumeBmcOwner: boolean): SkipReason | undef
   if ((ownerId & 0x01) !== 0) return 'system_software';
   if (ownerId !== BMC_ADDRESS && !assumeBmcOwner) return 'other_controller';
   const isDocumented =
-    isThresholdSensor(sensor) || isMeasuring(sensor) || eventStates(eventReadingType, sensorType).length > 0;
+    isThresholdSensor(sensor) || hasAnalogValue(sensor) || eventStates(eventReadingType, sensorType).length > 0;
   return isDocumented ? undefined : 'oem';
 }
 
-/** Shares sensor records and thresholds between boards of the same model, as long as one of them uses them. */
+/** Shares sensor records and thresholds between boards of the same model. Unused entries are garbage-collected. */
 export class InventoryPool {
   readonly #inventories = new Map<string, WeakRef<Inventory>>();
   readonly #thresholds = new WeakMap<Sensor, readonly Thresholds[]>();

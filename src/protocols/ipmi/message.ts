@@ -3,9 +3,9 @@ export interface IpmiRequest {
   readonly netFn: number;
   readonly command: number;
   readonly data?: Uint8Array | readonly number[];
-  /** Logical unit of the responder. Some sensors do not use 0. */
+  /** Logical unit (LUN) of the responder. Default: 0. Some sensors have another LUN. */
   readonly lun?: number;
-  /** Maximum number of attempts for requests whose failure has no consequences. */
+  /** Lowers the maximum number of attempts, for requests whose failure the caller can tolerate. */
   readonly attempts?: number;
 }
 

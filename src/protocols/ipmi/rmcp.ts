@@ -7,7 +7,7 @@ const SESSIONLESS_BYTES = 14;
 const RMCP_PLUS_HEADER_BYTES = 12;
 const RMCP_PLUS_PAYLOAD_OFFSET = 4 + RMCP_PLUS_HEADER_BYTES;
 
-/** Payload types of RMCP+ (IPMI 2.0 §13.27.3). The response to a message of the handshake has the next number. */
+/** Payload types of RMCP+ (IPMI 2.0 §13.27.3). A handshake response has the type of its request plus one. */
 export const payloadTypes = { ipmi: 0x00, openSession: 0x10, rakp1: 0x12, rakp3: 0x14 } as const;
 
 export const encodeRmcp = (...parts: readonly Uint8Array[]): Buffer => Buffer.concat([RMCP_IPMI, ...parts]);
@@ -23,7 +23,7 @@ export function encodeSessionless(message: Uint8Array): Buffer {
   return encodeRmcp(header, message);
 }
 
-/** Undefined for any other datagram. */
+/** Returns the message in an IPMI 1.5 datagram without a session; undefined for any other datagram. */
 export function decodeSessionless(datagram: Buffer): Buffer | undefined {
   if (!isIpmi(datagram) || datagram[4] !== AUTH_TYPE_NONE || datagram.length < SESSIONLESS_BYTES) return undefined;
   const end = SESSIONLESS_BYTES + datagram.readUInt8(13);

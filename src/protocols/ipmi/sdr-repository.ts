@@ -32,7 +32,7 @@ const MAX_RESERVATIONS = 10;
 const MAX_GAP = 16;
 /** Maximum number of timeouts before the repository counts as unresponsive. */
 const MAX_TIMEOUTS = 2;
-/** Limits the time for a single record that the BMC never returns. */
+/** Attempts per request, which limits the time lost on a record that the BMC never returns. */
 export const RECORD_ATTEMPTS = 3;
 
 interface SdrRecords {
@@ -42,8 +42,8 @@ interface SdrRecords {
 }
 
 /**
- * Returns a text that changes with the repository: number of records, and times of the last addition and erasure (IPMI
- * 2.0 §33.9).
+ * Returns a string that changes whenever the repository changes. It encodes the number of records and the times of the
+ * last addition and erasure (IPMI 2.0 §33.9).
  */
 export async function readSdrVersion(ask: Ask, store: SdrStore): Promise<string> {
   const { info, netFn } = commands[store];
@@ -66,8 +66,8 @@ export class SdrReader {
   }
 
   /**
-   * Returns the undecoded records in the BMC's order. Counts unreadable records and continues with the id in their
-   * header, or the next id that exists.
+   * Returns the undecoded records in the BMC's order, and counts unreadable ones. After an unreadable record, it
+   * continues with the next id from that record's header, or else with the next id that exists.
    */
   async readAll(ask: Ask): Promise<SdrRecords> {
     const records: Buffer[] = [];

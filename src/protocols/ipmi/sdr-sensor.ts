@@ -1,7 +1,7 @@
 import { type AnalogFormat, decodeFactors } from './conversion.ts';
 import { decodeTypedString } from './id-string.ts';
 
-/** Order of Get Sensor Thresholds and of the mask of readable thresholds. */
+/** Lower and upper non-critical, critical and non-recoverable threshold, in the order of Get Sensor Thresholds. */
 export const thresholdNames = ['lnc', 'lc', 'lnr', 'unc', 'uc', 'unr'] as const;
 export type ThresholdName = (typeof thresholdNames)[number];
 
@@ -11,7 +11,7 @@ export interface Sensor {
   readonly name: string;
   readonly number: number;
   readonly lun: number;
-  /** 20h is the BMC; odd ids are system software. */
+  /** Owner of the sensor: 20h is the BMC, and odd ids are system software. */
   readonly ownerId: number;
   readonly channel: number;
   readonly entityId: number;
@@ -22,7 +22,7 @@ export interface Sensor {
   /** Discrete sensors: readable states. Threshold sensors: readable thresholds in the order of `thresholdNames`. */
   readonly readableMask: number;
   readonly analog?: Analog;
-  /** Raw thresholds of the record. The current thresholds of the sensor can differ. */
+  /** Raw thresholds stored in the record. The current thresholds of the sensor can differ. */
   readonly rawThresholds?: Readonly<Record<ThresholdName, number>>;
 }
 

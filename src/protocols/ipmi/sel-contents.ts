@@ -6,11 +6,11 @@ export interface SelGroup extends Pick<SelEntry, 'kind' | 'severity'> {
 }
 
 /**
- * Current entries of a log in order. A full log overwrites its oldest entries. Stores one byte per entry, because a
- * thousand boards can have thousands each.
+ * Kind and severity of the entries in a log, oldest first, because a full log overwrites its oldest entries. Stores one
+ * byte per entry, because a thousand boards can have thousands of entries each.
  */
 export class SelContents {
-  /** Indexed by the stored bytes. There are fewer than 256 combinations. */
+  /** The byte of an entry is an index into this list. There are fewer than 256 combinations. */
   readonly #groups: Pick<SelEntry, 'kind' | 'severity'>[] = [];
   #older = Buffer.alloc(0);
   #newer = Buffer.alloc(0);
@@ -34,7 +34,7 @@ export class SelContents {
     this.#newer = Buffer.alloc(0);
   }
 
-  /** @param size number of entries in the log; older ones were overwritten */
+  /** Counts the last `size` entries by group, and drops earlier entries, which the BMC has overwritten. */
   group(size: number): readonly SelGroup[] {
     const all = Buffer.concat([this.#older, this.#newer]);
     this.#older = all.subarray(Math.max(0, all.length - size));

@@ -4,7 +4,7 @@ import { decodeSelEntry, decodeSelInfo, getSelEntry, getSelInfo, SEL_END, type S
 import { SelContents } from './sel-contents.ts';
 import { CompletionError, completionCodes } from './status.ts';
 
-/** If the log has more entries at the first read, the counter starts at 0 at once and only counts new ones. */
+/** If the log has more entries at the first read, the counters start at 0 and only count later entries. */
 const MAX_COUNTED_AT_START = 64;
 /** Maximum number of new entries per call, because a slow BMC needs half a minute for a full log. */
 const NEWER_PER_CALL = 64;
@@ -17,9 +17,9 @@ type StoredEntry = Awaited<ReturnType<typeof readEntry>>;
 export type SelState = Awaited<ReturnType<SelReader['read']>>;
 
 /**
- * Reads the system event log: its state each time, and new entries if it has changed. Never clears it. Counters restart
- * when another program clears the log. Entries that a long log had before the start are read in parts and not counted,
- * because they would look like new events.
+ * Reads the system event log (SEL) without ever clearing it. Each call reads the log's state, and any new entries. The
+ * counters restart when another program clears the log. If the log is long at the first read, its existing (older)
+ * entries are read over several calls and not counted, because they would look like new events.
  */
 export class SelReader {
   readonly #counts = new Map<string, number>();
@@ -33,9 +33,9 @@ export class SelReader {
   #older: { next: number; readonly last: number } | undefined;
 
   /**
-   * Returns `counts`, the number of entries by kind since the log was cleared, without deassertions, and `held`, the
-   * current entries. `counts` is missing until the end of the log was reached once, `held` while entries are unread.
-   * @param limit returns an `Ask` with a timeout for older entries, after which the next call continues
+   * Returns `counts`, the number of events by kind since the log was cleared, without deassertions, and `held`, the
+   * current entries. `counts` is missing until the end of the log is first reached, `held` while entries are unread.
+   * @param limit returns an `Ask` with a timeout for older entries; after a timeout, the next call continues
    */
   async read(ask: Ask, limit = () => ask) {
     const info = decodeSelInfo(await ask(getSelInfo));
@@ -53,8 +53,8 @@ export class SelReader {
   }
 
   /**
-   * Some boards do not store the time of the erasure, so fewer entries or more free space indicate it. OpenBMC also
-   * drops its oldest entries, but then the last entry is unchanged.
+   * Some boards do not store the erasure time, so fewer entries or more free space also indicate a cleared log. The
+   * exception is OpenBMC, which drops its oldest entries; in that case, the last known entry still exists.
    */
   async #isCleared(ask: Ask, { entries, freeBytes, lastErasure }: SelInfo): Promise<boolean> {
     const previous = this.#previousInfo;
@@ -106,8 +106,8 @@ export class SelReader {
   }
 
   /**
-   * Called if the last known entry is gone. A full log has overwritten it, and nothing is counted twice. A log with
-   * free space was cleared, and all its entries are new.
+   * Called if the last known entry is gone. If the log has free space, it was cleared, and all its entries are new. If
+   * it is full, the entry was overwritten, and the reader skips to the end to avoid counting entries twice.
    */
   async #continueWithoutLast(ask: Ask, info: SelInfo): Promise<boolean> {
     if (info.freeBytes > 0) {
@@ -118,7 +118,7 @@ export class SelReader {
     return true;
   }
 
-  /** Skips the entries of a long log, which are older than this process and would take minutes. */
+  /** Skips to the end of a long log, because reading it would take minutes. `#readOlder` reads the skipped entries. */
   async #skipToEnd(ask: Ask, info: SelInfo): Promise<void> {
     this.#contents.clear();
     const last = await this.#get(ask, SEL_END);
@@ -185,7 +185,7 @@ async function readEntry(ask: Ask, id: number) {
   return { ...decodeSelEntry(data), record: data.subarray(2, 18) };
 }
 
-/** In the last entry, some boards return its own id as the next one. */
+/** Some boards mark the last entry by returning its own id as the next id. */
 const isLast = ({ next }: StoredEntry, id: number): boolean => next === SEL_END || next === id;
 
 /** Whether the error only concerns one entry. */

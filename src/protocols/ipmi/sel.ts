@@ -36,7 +36,7 @@ export function decodeSelInfo(data: Buffer) {
 
 export const getSelTime: IpmiRequest = { netFn: netFns.storage, command: 0x48 };
 
-/** Smaller times are relative to the start of the BMC, and FFFFFFFFh is unspecified (IPMI 2.0 §37). */
+/** Times up to this value are relative to the start of the BMC, and FFFFFFFFh means unspecified (IPMI 2.0 §37). */
 const LAST_RELATIVE_TIME = 0x20000000;
 const NO_TIME = 0xffffffff;
 
@@ -75,10 +75,10 @@ function decodeRecord(record: Buffer): SelEntry {
 }
 
 const THRESHOLD = 1;
-/** Severities of threshold events. Each has two offsets, first for lower thresholds, then for upper ones (§42.1). */
+/** Severities of threshold events (§42.1). Each has two offsets. Offsets 0 to 5 are lower, 6 to 11 upper thresholds. */
 const thresholdSeverities: readonly Severity[] = ['noncritical', 'critical', 'nonrecoverable'];
 
-/** Severity of a state when it is entered. */
+/** Severity of an assertion event. */
 function severityOf(event: { eventReadingType: number; offset: number }, sensorType: number): Severity | undefined {
   const { eventReadingType, offset } = event;
   if (eventReadingType === THRESHOLD) return thresholdSeverities[Math.floor(offset / 2) % 3];

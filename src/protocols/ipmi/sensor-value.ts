@@ -26,7 +26,7 @@ const GET_THRESHOLDS = 0x27;
 const GET_READING = 0x2d;
 const THRESHOLD = 0x01;
 const THRESHOLD_BITS = 0x3f;
-/** The sensor exists but has no reading. */
+/** Completion codes for a sensor that exists but has no reading. */
 const noReadingCodes: ReadonlySet<number> = new Set([
   completionCodes.notPresent,
   completionCodes.illegalForSensor,
@@ -92,17 +92,15 @@ async function readRawThresholds(ask: Ask, sensor: Sensor): Promise<Thresholds> 
   }
 }
 
-/**
- * Whether the sensor has an analogue value. Includes discrete sensors with unit and slope, which the HP DL380 G7 has.
- */
-export const isMeasuring = (sensor: Sensor): boolean => {
+/** Also true for discrete sensors with a unit and a slope, which the HP DL380 G7 has. */
+export const hasAnalogValue = (sensor: Sensor): boolean => {
   const { analog } = sensor;
   return analog !== undefined && (isThresholdSensor(sensor) || (analog.baseUnit !== 0 && analog.factors.m !== 0));
 };
 
 async function convert(ask: Ask, sensor: Sensor, raw: number): Promise<number | undefined> {
   const { analog } = sensor;
-  if (!analog || !isMeasuring(sensor)) return undefined;
+  if (!analog || !hasAnalogValue(sensor)) return undefined;
   const { format, linearization } = analog;
   if (!isNonLinear(linearization)) return convertRaw(raw, format, analog.factors, linearization);
   const data = await ask(request(sensor, GET_FACTORS, raw));

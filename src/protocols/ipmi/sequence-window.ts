@@ -1,5 +1,5 @@
-const AHEAD = 15;
-const BEHIND = 16;
+const MAX_AHEAD = 15;
+const MAX_BEHIND = 16;
 
 /**
  * Accepts each session sequence number once, up to 15 ahead of the latest and 16 behind it (IPMI 2.0 §6.12.13). Others
@@ -15,12 +15,12 @@ export class SequenceWindow {
     if (sequence === 0) return false;
     const step = sequence - this.#newest;
     if (step > 0) {
-      if (step > AHEAD && this.#newest !== 0) return false;
+      if (step > MAX_AHEAD && this.#newest !== 0) return false;
       this.#seen = step > 31 ? 1 : (this.#seen << step) | 1;
       this.#newest = sequence;
       return true;
     }
-    if (-step > BEHIND) return false;
+    if (-step > MAX_BEHIND) return false;
     const bit = 1 << -step;
     if ((this.#seen & bit) !== 0) return false;
     this.#seen |= bit;

@@ -32,15 +32,15 @@ interface AbortListener {
 }
 
 const SEQUENCES = 64;
-const queued = { attempts: 0, sequence: -1, responsesBefore: 0, timer: undefined };
+const initialCallState = { attempts: 0, sequence: -1, responsesBefore: 0, timer: undefined };
 /** If the response to Open Session takes longer, the BMC gets one request at a time. */
-const SLOW_MS = 250;
+const SLOW_ROUND_TRIP_MS = 250;
 const closeRetry: RetryPolicy = { attempts: 2, firstMs: 400, growth: 1 };
 
 /**
- * An authenticated session with a queue and at most `window` active requests. A repeated request has the same request
- * sequence and a new session sequence (IPMI 2.0 §6.12.8). After a timeout without any other response, the session sends
- * Get Device ID and ends if that also times out, because BMCs ignore packets of unknown sessions.
+ * An authenticated session with a queue and at most `window` active requests. A retransmission has the same request
+ * sequence and a new session sequence (IPMI 2.0 §6.12.8). BMCs ignore packets of unknown sessions. So if a request
+ * times out and nothing else has arrived, the session probes with Get Device ID, and ends if the probe times out too.
  */
 export class Session {
   readonly #wire: Wire;
@@ -49,11 +49,11 @@ export class Session {
   readonly #window: number;
   readonly #received = new SequenceWindow();
   readonly #queue: Call[] = [];
-  /** By request sequence. An array, because V8 keeps old tables of a Map with many insertions and deletions. */
+  /** Active calls by request sequence. Not a Map, because V8 retains the old tables of a Map that changes often. */
   readonly #active = new Array<Call | undefined>(SEQUENCES).fill(undefined);
   #activeCount = 0;
   readonly #abortListeners: AbortListener[] = [];
-  /** Sequences of repeated requests. They are reused as late as possible, because a second response can follow. */
+  /** Sequences of retried or aborted requests. Reused as late as possible, because a response can still arrive. */
   readonly #avoidedSequences = new Set<number>();
   #sent = 0;
   #responses = 0;
@@ -66,7 +66,7 @@ export class Session {
     this.#established = established;
     const { roundTripMs } = established;
     this.#retry = { ...options.retry, firstMs: Math.max(options.retry.firstMs, 2 * roundTripMs) };
-    this.#window = roundTripMs > SLOW_MS ? 1 : options.window;
+    this.#window = roundTripMs > SLOW_ROUND_TRIP_MS ? 1 : options.window;
     wire.listen(
       (datagram) => {
         const dropReason = this.#receive(datagram);
@@ -91,7 +91,7 @@ export class Session {
       if (this.#ended) return reject(this.#ended);
       if (signal.aborted) return reject(abortError(signal));
       this.#listenTo(signal);
-      const call: Call = { request, signal, resolve, reject, retry, isProbe, ...queued };
+      const call: Call = { request, signal, resolve, reject, retry, isProbe, ...initialCallState };
       if (isProbe) this.#queue.unshift(call);
       else this.#queue.push(call);
       this.#sendQueued();
@@ -147,7 +147,7 @@ export class Session {
     }
     const error = new SourceError('timeout', `${nameCommand(call.request)}: no response to ${call.attempts} attempts`);
     if (call.isProbe) {
-      // In case only the responses are lost.
+      // Closes the session in case the BMC still receives requests and only its responses are lost.
       this.#send(closeSession(this.#established.bmcSessionId), 0);
       this.end(error);
     } else if (this.#responses === call.responsesBefore) void this.#rejectAfterProbe(call, error);
@@ -173,7 +173,7 @@ export class Session {
     const packet = decodeRmcpPlus(datagram);
     if (!packet) return 'malformed';
     const { consoleSessionId, keys } = this.#established;
-    // A repeated response of the handshake has session 0.
+    // Session id 0 means a duplicate response from the handshake.
     if (packet.sessionId === 0) return 'late';
     if (packet.sessionId !== consoleSessionId) return 'foreign';
     if (!isAuthentic(keys, packet)) return 'forged';
@@ -189,7 +189,7 @@ export class Session {
   }
 
   #settle(call: Call, completionCode: number, data: Buffer): void {
-    // A busy BMC gets the request again after the timeout.
+    // If the BMC is busy, the running timer retransmits the request.
     const isBusy = completionCode === completionCodes.busy || completionCode === completionCodes.timeout;
     if (isBusy && mayRepeat(call)) return;
     if (completionCode !== completionCodes.ok) {
@@ -225,8 +225,8 @@ export class Session {
   }
 
   /**
-   * Uses one listener for all calls with the same signal. Removed listeners keep a reference to the next one, so an old
-   * one would retain all later calls and responses until the next full garbage collection.
+   * Uses one listener for all calls with the same signal. In Node, a removed listener still references the next one, so
+   * with one listener per call, an old listener would retain all later calls until the next full garbage collection.
    */
   #listenTo(signal: AbortSignal): void {
     const existing = this.#abortListeners.find((listener) => listener.signal === signal);

@@ -23,7 +23,7 @@ const statuses: Readonly<Record<number, readonly [code: ErrorCode, meaning: stri
   18: ['protocol', 'illegal or unrecognized parameter'],
 };
 
-/** Whether another cipher suite may be accepted. */
+/** Whether the status rejects only this cipher suite, so that another suite may work. */
 export const isSuiteRefusal = (status: number): boolean => [4, 5, 16, 17].includes(status);
 
 /** Explains an error status during the handshake. */
@@ -51,7 +51,7 @@ export const completionCodes = {
 
 const completions: Readonly<Record<number, readonly [code: ErrorCode, meaning: string]>> = {
   192: ['unavailable', 'node busy'],
-  193: ['unsupported', 'invalid command: this BMC does not have it'],
+  193: ['unsupported', 'invalid command: this BMC does not support it'],
   194: ['unsupported', 'command not valid for this LUN'],
   195: ['unavailable', 'timeout in the BMC'],
   197: ['unavailable', 'reservation lost'],
@@ -73,7 +73,7 @@ export class CompletionError extends SourceError {
   readonly completionCode: number;
 
   constructor(command: string, completionCode: number) {
-    const [code, meaning] = completions[completionCode] ?? ['protocol', 'not defined by the specification'];
+    const [code, meaning] = completions[completionCode] ?? ['protocol', 'unexpected error'];
     super(code, `${command}: completion code ${hex(completionCode)}: ${meaning}`);
     this.completionCode = completionCode;
   }

@@ -15,7 +15,7 @@ export const newStatistics = () => ({
 export type WireStatistics = ReturnType<typeof newStatistics>;
 export type DropReason = keyof WireStatistics['dropped'];
 
-/** Number of attempts and their timeouts. */
+/** Number of attempts, timeout of the first attempt, and factor by which each further timeout grows. */
 export interface RetryPolicy {
   readonly attempts: number;
   readonly firstMs: number;
@@ -36,7 +36,7 @@ export interface Exchanged<T> {
   readonly tookMs: number;
 }
 
-/** A UDP association with counters. First the handshake receives its datagrams, then the session. */
+/** UDP connection to a BMC, with traffic counters. It passes datagrams first to the handshake, then to the session. */
 export class Wire {
   readonly statistics: WireStatistics;
   #transport: DatagramTransport | undefined;
@@ -76,8 +76,8 @@ export class Wire {
   }
 
   /**
-   * Repeats the datagram until `matcher` accepts a response. Only one exchange at a time.
-   * @param name for error messages
+   * Retransmits the datagram until `matcher` accepts a response. Only one exchange may run at a time.
+   * @param name name of the request in error messages
    */
   exchange<T>(
     name: string,

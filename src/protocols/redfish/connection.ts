@@ -22,11 +22,11 @@ export interface RedfishOptions extends TlsOptions {
   readonly clock: Clock;
 }
 
-/** All responses of a board have a few megabytes. */
+/** Limit for the received data. All resources of a real board add up to a few megabytes. */
 const MAX_BYTES_PER_MINUTE = 64 * 1024 * 1024;
 
 const SESSIONS = '/redfish/v1/SessionService/Sessions';
-/** Status codes for a resource that is missing, or that the user or licence does not include. */
+/** Status codes for a resource that does not exist, or that needs more rights or a licence. */
 const missingStatuses: readonly number[] = [401, 403, 404, 405, 501];
 
 /** HTTPS connection to a BMC. Sends one request at a time. */
@@ -62,8 +62,8 @@ export class RedfishConnection {
   }
 
   /**
-   * Reads a resource; undefined if it is missing or not permitted. This is an error if the resource is `required`, like
-   * those that link to all others.
+   * Reads a resource; undefined if it is missing or access is denied. Both cases throw if the resource is `required`,
+   * which is meant for resources that link to all others, such as the service root.
    * @throws SourceError `auth` and `forbidden` (required resources only), `connect`, `tls`, `timeout`, `protocol`,
    * `too_large`, `unavailable`
    */
@@ -127,7 +127,7 @@ export class RedfishConnection {
     const token = response.headers['x-auth-token'];
     if (response.status === 401 || response.status === 403)
       throw this.#rejectLogin(`the BMC rejects the configured user or password (${response.status})`);
-    if (response.status >= 400) throw new SourceError('unavailable', `no session: HTTP ${response.status}`);
+    if (response.status >= 400) throw new SourceError('unavailable', `login failed: HTTP ${response.status}`);
     if (typeof token !== 'string') throw new SourceError('protocol', 'the response to the login has no X-Auth-Token');
     this.sessions++;
     const { location } = response.headers;
@@ -162,8 +162,8 @@ export class RedfishConnection {
 }
 
 /**
- * Returns the path with or without a slash at the end if the BMC redirects to it, as HPE's iLO does. Other redirects are
- * not followed.
+ * Returns the redirect target if it only adds or removes a trailing slash, as on HPE's iLO. Other redirects are not
+ * followed.
  */
 function slashRedirect(path: string, { headers, status }: HttpResponse): string | undefined {
   const { location } = headers;

@@ -12,7 +12,7 @@ const severities = ['ok', 'warning', 'critical'] as const;
 
 /** Interval between reads, because each log needs at least one slow request. */
 const INTERVAL_MS = 300_000;
-/** Long logs are read in parts, with this number of requests per call. */
+/** Maximum number of requests per call. A long log is read over several calls. */
 const REQUESTS_PER_CALL = 10;
 const MAX_CALL_MS = 3000;
 
@@ -24,7 +24,7 @@ const isEventLog = (service: Resource): boolean =>
 export class EventLogs {
   readonly #reader: RedfishReader;
   readonly #now: () => number;
-  /** By path. Includes logs that could not be read last time. */
+  /** Includes logs that could not be read last time. */
   readonly #logsByPath = new Map<string, EventLog>();
   #readableLogs: readonly EventLog[] = [];
   #listedAt = Number.NEGATIVE_INFINITY;
@@ -54,7 +54,7 @@ export class EventLogs {
   async #listLogs(owners: readonly Resource[], signal: AbortSignal, reportError: ReportError): Promise<EventLog[]> {
     const logs: EventLog[] = [];
     for (const owner of owners) {
-      const services = await this.#reader.members(linkOf(owner, 'LogServices'), signal, reportError);
+      const services = await this.#reader.readCollection(linkOf(owner, 'LogServices'), signal, reportError);
       for (const service of services.filter(isEventLog)) {
         const path = linkOf(service, 'Entries');
         const firstPage = await this.#reader.read(path, signal, reportError);
@@ -88,7 +88,7 @@ interface PendingRequest {
 
 /** One complete read of a log. */
 interface LogRead {
-  /** State of the log at the start. */
+  /** Entry count, first and last entry when the read started, to detect changes. */
   readonly state: string;
   readonly requests: PendingRequest[];
   readonly counts: Map<string, number>;
@@ -102,7 +102,7 @@ class EventLog {
   /** Severity of entries that are read one by one. They do not change, so each is read once. */
   readonly #severityByPath = new Map<string, string>();
   #current: LogRead | undefined;
-  /** State of the log at the start of the last complete read. */
+  /** `state` of the last complete read. */
   #lastState = '';
   /** Whether a page failed, which the next read must retry. */
   #hasFailed = false;
@@ -113,13 +113,13 @@ class EventLog {
 
   /** Processes the first page. Continues the current read unless the log was cleared. */
   startRead(firstPage: Resource, expands: boolean): void {
-    const members = listOf(firstPage, 'Members');
-    const entries = numberOf(firstPage, 'Members@odata.count') ?? members.length;
+    const pageEntries = listOf(firstPage, 'Members');
+    const entries = numberOf(firstPage, 'Members@odata.count') ?? pageEntries.length;
     if (entries < this.entries) this.#reset();
     this.entries = entries;
     this.#hasFailed = false;
-    const state = JSON.stringify([entries, members[0], members.at(-1)]);
-    const isComplete = members.length >= entries && members.every(isExpanded);
+    const state = JSON.stringify([entries, pageEntries[0], pageEntries.at(-1)]);
+    const isComplete = pageEntries.length >= entries && pageEntries.every(isExpanded);
     if (!isComplete && (this.#current || state === this.#lastState)) return;
     const current: LogRead = { state, requests: [], counts: new Map(), entries: 0 };
     this.#current = current;
@@ -165,18 +165,18 @@ class EventLog {
   }
 
   #addPage(current: LogRead, page: Resource): void {
-    const members = listOf(page, 'Members');
-    for (const member of members) {
-      const path = pathOf(member);
-      const severity = this.#severityByPath.get(path ?? '') ?? (isExpanded(member) ? severityOf(member) : undefined);
+    const pageEntries = listOf(page, 'Members');
+    for (const entry of pageEntries) {
+      const path = pathOf(entry);
+      const severity = this.#severityByPath.get(path ?? '') ?? (isExpanded(entry) ? severityOf(entry) : undefined);
       if (severity !== undefined) count(current, severity);
       else if (path !== undefined) current.requests.push({ path, isPage: false });
     }
     const next = nextPageOf(page);
-    if (next !== undefined && members.length > 0) current.requests.push({ path: next, isPage: true });
+    if (next !== undefined && pageEntries.length > 0) current.requests.push({ path: next, isPage: true });
   }
 
-  /** Entries of many manufacturers have no severity and are counted as unknown. */
+  /** Many BMCs return entries without a severity. These are counted as `unknown`. */
   #group({ counts, entries }: LogRead): LogSeverity[] {
     const known = severities.map((severity) => ({ log: this.name, severity, entries: counts.get(severity) ?? 0 }));
     const unknown = entries - known.reduce((sum, group) => sum + group.entries, 0);

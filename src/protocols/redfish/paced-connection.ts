@@ -18,15 +18,15 @@ interface CachedResponse {
 }
 
 /**
- * Spreads the requests for the resources of a slow BMC over several walks. Each walk continues where the previous one
- * ran out of time, and uses cached responses for the rest. If a BMC is fast enough, every walk requests everything.
+ * Spreads the requests to a slow BMC over several walks (passes over its resource tree). Each walk continues where the
+ * previous one ran out of time, and uses cached responses for the rest. On a fast BMC, every walk requests everything.
  */
 export class PacedConnection implements Connection {
   readonly #connection: Connection;
   readonly #now: () => number;
   readonly #cache = new Map<string, CachedResponse>();
   #walk = 0;
-  /** Number of the walk that started with the first resource. */
+  /** Number of the walk that last started over with the first resource. Responses from earlier walks are outdated. */
   #firstWalk = 0;
   #deadline = Number.POSITIVE_INFINITY;
   #ranOutOfTime = false;
@@ -48,7 +48,7 @@ export class PacedConnection implements Connection {
     if (this.#ranOutOfTime) return;
     const oldestWalk = Math.min(...[...this.#cache.values()].map(({ walk }) => walk));
     // If a single walk was sufficient, drops all responses, so that the next walk requests everything. Otherwise only
-    // drops those of removed resources.
+    // drops the responses for resources that no longer exist.
     for (const [path, { walk }] of this.#cache)
       if (oldestWalk === this.#walk - 1 || walk < this.#firstWalk) this.#cache.delete(path);
     this.#firstWalk = this.#walk;

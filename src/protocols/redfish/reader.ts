@@ -7,10 +7,10 @@ import { linkOf, listOf, pathOf, type Resource, textOf } from './resource.ts';
 /** Reports a resource that could not be read. */
 export type ReportError = (path: string, error: unknown) => void;
 
-/** Whether a member of a collection contains more than a link. */
-export const isExpanded = (member: Resource): boolean => Object.keys(member).some((key) => !key.startsWith('@odata'));
+/** Whether an item of a collection contains the resource itself, not only a link to it. */
+export const isExpanded = (item: Resource): boolean => Object.keys(item).some((key) => !key.startsWith('@odata'));
 
-/** Path of a collection with its members. */
+/** Path that requests a collection with its resources included. */
 export const expandPath = (path: string): string => `${path}?$expand=.($levels=1)`;
 
 /** Path of the next page of a collection. */
@@ -18,24 +18,24 @@ export const nextPageOf = (page: Resource): string | undefined =>
   textOf(page, 'Members@odata.nextLink', '@odata.nextLink');
 
 export const ROOT = '/redfish/v1/';
-/** Further members of a collection are reported as an error. */
-const MAX_MEMBERS = 512;
+/** A collection with more resources is truncated, and an error is reported. */
+const MAX_ITEMS = 512;
 const MAX_PAGES = 32;
-/** Maximum number of skipped walks after repeated failures, one or two hours by default. */
+/** Maximum backoff after repeated failures, in walks. This is one or two hours with the default settings. */
 const MAX_SKIPPED_WALKS = 128;
 
 /**
  * Reads resources one by one, each with its own timeout, so that a failure only affects one resource. Connection errors
- * and the timeout of the whole walk affect all.
+ * and the timeout of the whole walk affect all resources.
  */
 export class RedfishReader {
-  /** Whether collections are requested with their members. */
+  /** Whether collections are requested with `$expand`. */
   #expands = false;
   #isExpansionRejected = false;
-  /** Failed requests for collections with members, by path; the path of the root stands for all. */
+  /** Backoff of failed requests, by path. The entry for `ROOT` disables `$expand` for all collections. */
   readonly #backoff = new Backoff();
-  /** Whether a collection has more members than the older model, by path of the collection or its owner. */
-  readonly #hasMoreMembers = new Map<string, boolean>();
+  /** Whether a collection is longer than its list in Thermal or Power, by path of the collection or its subsystem. */
+  readonly #isLongerByPath = new Map<string, boolean>();
   readonly #connection: Pick<RedfishConnection, 'get'>;
   readonly #requestTimeoutMs: number;
 
@@ -44,13 +44,13 @@ export class RedfishReader {
     this.#requestTimeoutMs = requestTimeoutMs;
   }
 
-  /** Whether the BMC returns collections with their members, as far as known. */
+  /** Whether `$expand` is currently in use. */
   get expands(): boolean {
     return this.#expands;
   }
 
   /** Called once per walk. Enables `$expand` unless the BMC has rejected it before or it has just failed. */
-  offerExpansion(isOffered: boolean): void {
+  updateExpansion(isOffered: boolean): void {
     // The previous walk succeeded with `$expand`.
     if (this.#expands) this.#backoff.reset(ROOT);
     this.#backoff.startWalk();
@@ -80,22 +80,22 @@ export class RedfishReader {
     return resource && { '@odata.id': path, ...resource };
   }
 
-  /** Returns the members of all pages. Reads them one by one if the BMC does not include them. */
-  async members(path: string | undefined, signal: AbortSignal, reportError: ReportError): Promise<Resource[]> {
+  /** Returns the resources on all pages of a collection. Requests each resource that is only linked. */
+  async readCollection(path: string | undefined, signal: AbortSignal, reportError: ReportError): Promise<Resource[]> {
     const firstPage = path === undefined ? undefined : await this.#readFirstPage(path, signal, reportError);
     const readPage = (next: string) => this.read(next, signal, reportError);
-    const members: Resource[] = [];
-    for (const member of await this.#collectMembers(firstPage, readPage, reportError)) {
-      const resource = isExpanded(member) ? member : await this.read(pathOf(member), signal, reportError);
-      if (resource) members.push(resource);
+    const resources: Resource[] = [];
+    for (const item of await this.#collectItems(firstPage, readPage, reportError)) {
+      const resource = isExpanded(item) ? item : await this.read(pathOf(item), signal, reportError);
+      if (resource) resources.push(resource);
     }
-    return members;
+    return resources;
   }
 
   /**
-   * Returns the members of a collection if the response includes them and there are more than `knownCount`. Does not
-   * read them one by one, because each would cost a request. If there were no more, the collection is not requested
-   * again. If there were, later errors are reported.
+   * Returns the resources of a collection if `$expand` includes more than `knownCount` of them, otherwise an empty
+   * list. Never requests single resources. A collection that was not longer is not requested again. Errors are only
+   * reported for a collection that was longer before.
    */
   async readLongerCollection(
     path: string | undefined,
@@ -104,24 +104,24 @@ export class RedfishReader {
     reportError: ReportError,
   ): Promise<Resource[]> {
     if (path === undefined) return [];
-    const hadMore = this.#hasMoreMembers.get(path);
+    const hadMore = this.#isLongerByPath.get(path);
     if (hadMore === false || (!hadMore && (!this.#expands || this.#backoff.skips(path)))) return [];
     try {
       const firstPage = await this.get(expandPath(path), signal);
-      const members = await this.#collectMembers(firstPage, (next) => this.get(next, signal), reportError);
-      const expanded = members.filter(isExpanded);
-      this.#hasMoreMembers.set(path, expanded.length > knownCount);
+      const items = await this.#collectItems(firstPage, (next) => this.get(next, signal), reportError);
+      const expanded = items.filter(isExpanded);
+      this.#isLongerByPath.set(path, expanded.length > knownCount);
       return expanded.length > knownCount ? expanded : [];
     } catch (error) {
       if (codeOf(error) === 'closed') throw error;
       if (hadMore) reportError(path, error);
-      else if (isRejection(error)) this.#hasMoreMembers.set(path, false);
+      else if (isRejection(error)) this.#isLongerByPath.set(path, false);
       else if (!(error instanceof NotReadYetError)) this.#backoff.increase(path);
       return [];
     }
   }
 
-  /** Whether a collection of the newer model has more than `knownCount` members. The collection is only read once. */
+  /** Whether `collection` of the subsystem at `owner` has more than `knownCount` resources. The result is cached. */
   async hasMore(
     owner: string | undefined,
     collection: string,
@@ -129,13 +129,13 @@ export class RedfishReader {
     signal: AbortSignal,
   ): Promise<boolean> {
     if (owner === undefined || this.#backoff.skips(owner)) return false;
-    const hadMore = this.#hasMoreMembers.get(owner);
+    const hadMore = this.#isLongerByPath.get(owner);
     if (hadMore !== undefined) return hadMore;
     try {
       const path = linkOf((await this.get(owner, signal)) ?? {}, collection);
-      const members = path === undefined ? [] : listOf((await this.get(path, signal)) ?? {}, 'Members');
-      this.#hasMoreMembers.set(owner, members.length > knownCount);
-      return members.length > knownCount;
+      const items = path === undefined ? [] : listOf((await this.get(path, signal)) ?? {}, 'Members');
+      this.#isLongerByPath.set(owner, items.length > knownCount);
+      return items.length > knownCount;
     } catch (error) {
       if (codeOf(error) === 'closed') throw error;
       this.#backoff.increase(owner);
@@ -143,35 +143,35 @@ export class RedfishReader {
     }
   }
 
-  /** Returns the members of all pages, given the first page. */
+  /** Returns the items on all pages of a collection, given its first page. Items can be plain links. */
   async list(firstPage: Resource, path: string, signal: AbortSignal, reportError: ReportError): Promise<Resource[]> {
     const expandedPage = this.#expands ? await this.#readFirstPage(path, signal, () => undefined) : undefined;
-    return this.#collectMembers(expandedPage ?? firstPage, (next) => this.get(next, signal), reportError);
+    return this.#collectItems(expandedPage ?? firstPage, (next) => this.get(next, signal), reportError);
   }
 
-  async #collectMembers(
+  async #collectItems(
     firstPage: Resource | undefined,
     readPage: (path: string) => Promise<Resource | undefined>,
     reportError: ReportError,
   ): Promise<Resource[]> {
     // By path, to remove duplicates.
-    const members = new Map<unknown, Resource>();
-    const keyOf = (member: Resource) => pathOf(member) ?? member;
+    const items = new Map<unknown, Resource>();
+    const keyOf = (item: Resource) => pathOf(item) ?? item;
     let page = firstPage;
-    for (let pages = 0; page && pages < MAX_PAGES && members.size < MAX_MEMBERS; pages++) {
-      const remaining = MAX_MEMBERS - members.size;
-      const pageMembers = listOf(page, 'Members');
-      for (const member of pageMembers.slice(0, remaining)) members.set(keyOf(member), member);
-      if (pageMembers.length > remaining) break;
+    for (let pages = 0; page && pages < MAX_PAGES && items.size < MAX_ITEMS; pages++) {
+      const remaining = MAX_ITEMS - items.size;
+      const pageItems = listOf(page, 'Members');
+      for (const item of pageItems.slice(0, remaining)) items.set(keyOf(item), item);
+      if (pageItems.length > remaining) break;
       const next = nextPageOf(page);
       page = next === undefined ? undefined : await readPage(next);
     }
     // The last page of some BMCs links to itself.
-    if (listOf(page ?? {}, 'Members').some((member) => !members.has(keyOf(member)))) {
-      const message = `the collection is too long: only its first ${members.size} members are read`;
+    if (listOf(page ?? {}, 'Members').some((item) => !items.has(keyOf(item)))) {
+      const message = `the collection is too long: only its first ${items.size} resources are read`;
       reportError(pathOf(firstPage ?? {}) ?? '', new SourceError('too_large', message));
     }
-    return [...members.values()];
+    return [...items.values()];
   }
 
   async #readFirstPage(path: string, signal: AbortSignal, reportError: ReportError): Promise<Resource | undefined> {
@@ -193,7 +193,7 @@ export class RedfishReader {
 /** Some BMCs advertise `$expand` but return 400 or too much data. A timeout can be temporary. */
 const isRejection = (error: unknown): boolean => ['protocol', 'too_large'].includes(codeOf(error));
 
-/** Delays retries of failed requests: the next walk retries, then the second after it, then the fourth, and so on. */
+/** Exponential backoff for failed requests, counted in walks: retries after one walk, then two, four and so on. */
 class Backoff {
   readonly #delays = new Map<string, { readonly walks: number; remaining: number }>();
 

@@ -4,7 +4,7 @@ export type Resource = Readonly<Record<string, unknown>>;
 export const isResource = (value: unknown): value is Resource =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** An empty object for other types. */
+/** Returns an empty object if the property is not an object. */
 export const objectOf = (resource: Resource, key: string): Resource => {
   const value = resource[key];
   return isResource(value) ? value : {};
@@ -23,7 +23,7 @@ export const numberOf = (resource: Resource, key: string): number | undefined =>
   return typeof number === 'number' && Number.isFinite(number) ? number : undefined;
 };
 
-/** First text that is not empty. */
+/** Returns the first of these properties that is a non-empty string, trimmed. */
 export const textOf = (resource: Resource, ...keys: string[]): string | undefined => {
   for (const key of keys) {
     const value = resource[key];
@@ -37,7 +37,7 @@ export const linkOf = (resource: Resource, key: string): string | undefined => p
 
 export const pathOf = (resource: Resource): string | undefined => textOf(resource, '@odata.id');
 
-/** For comparisons: links to one resource can differ in their case and in a slash at the end. */
+/** Normalizes a path for comparisons, because links to one resource can differ in case and in a trailing slash. */
 export const keyOf = (path = ''): string => path.toLowerCase().replace(/\/+$/, '');
 
 /** From best to worst (DSP2046, Resource.Health), in lower case. */
@@ -45,7 +45,7 @@ export const healths = ['ok', 'warning', 'critical'] as const;
 export type Health = (typeof healths)[number];
 
 /**
- * The worse of a resource's own health and that of its parts; undefined if the BMC reports neither, or only unknown
+ * Returns the worse of a resource's `Health` and `HealthRollup`; undefined if the BMC reports neither, or only unknown
  * values.
  */
 export function healthOf(resource: Resource): Health | undefined {
@@ -66,7 +66,7 @@ export const isAbsent = (resource: Resource): boolean => stateOf(resource) === '
 export const isInactive = (resource: Resource): boolean =>
   ['absent', 'disabled', 'unavailableoffline', 'standbyoffline'].includes(stateOf(resource));
 
-/** Undefined for a unit that is off: some BMCs report it as healthy, but it does not work. */
+/** Like `healthOf`, but undefined for an inactive unit that the BMC reports as healthy, because it does not work. */
 export const unitHealthOf = (unit: Resource): Health | undefined => {
   const health = healthOf(unit);
   return health === 'ok' && isInactive(unit) ? undefined : health;
@@ -75,9 +75,8 @@ export const unitHealthOf = (unit: Resource): Health | undefined => {
 export const isOffline = (resource: Resource): boolean => stateOf(resource) === 'unavailableoffline';
 
 /**
- * Derives a short, stable id from a path, by omitting the names of collections: `1.A.0` for
- * /redfish/v1/Systems/1/Storage/A/Drives/0. For an element of a list, it consists of the id of the list's owner and
- * that of the element.
+ * Derives a short, stable id from a path by omitting the names of collections: `1.A.0` for
+ * /redfish/v1/Systems/1/Storage/A/Drives/0. The fragment and query of the path are ignored.
  */
 export function idOf(path: string): string {
   const segments = path
@@ -85,13 +84,13 @@ export function idOf(path: string): string {
     .split('/')
     .filter((segment) => segment !== '')
     .map(decodeSegment);
-  const members: string[] = [];
+  const ids: string[] = [];
   for (let index = 2; index < segments.length; index++) {
     if (singletons.includes(segments[index] as string)) continue;
-    const member = segments[++index];
-    if (member !== undefined) members.push(member);
+    const id = segments[++index];
+    if (id !== undefined) ids.push(id);
   }
-  return (members.length > 0 ? members : segments).join('.');
+  return (ids.length > 0 ? ids : segments).join('.');
 }
 
 /** Path segments that are single resources instead of collections. */

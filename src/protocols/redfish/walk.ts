@@ -6,7 +6,7 @@ export type Area = 'chassis' | 'sensors' | 'power' | 'systems' | 'managers';
 
 export type RedfishTree = Awaited<ReturnType<typeof walk>>;
 
-/** Reads values that change often. Follows links from the root, the only fixed path (DSP0266 §6.5). */
+/** Reads the resources that change often, following links from the root, the only fixed path (DSP0266 §6.5). */
 export async function walk(reader: RedfishReader, signal: AbortSignal) {
   const unreadable: { readonly area: Area; readonly path: string; readonly error: unknown }[] = [];
   const reportErrorOf =
@@ -15,17 +15,17 @@ export async function walk(reader: RedfishReader, signal: AbortSignal) {
       void unreadable.push({ area, path, error });
   const root = (await reader.get(ROOT, signal, { required: true })) as Resource;
   const features = objectOf(objectOf(root, 'ProtocolFeaturesSupported'), 'ExpandQuery');
-  reader.offerExpansion(features['Levels'] === true);
+  reader.updateExpansion(features['Levels'] === true);
   const chassisPath = linkOf(root, 'Chassis') ?? `${ROOT}Chassis`;
   await requireReadable(reader, [chassisPath, linkOf(root, 'Systems'), linkOf(root, 'Managers')], signal);
-  // Read first because they contain type and power state of the server, and other requests can be slow.
-  const systems = await reader.members(linkOf(root, 'Systems'), signal, reportErrorOf('systems'));
-  const managers = await reader.members(linkOf(root, 'Managers'), signal, reportErrorOf('managers'));
-  const members = await reader.members(chassisPath, signal, reportErrorOf('chassis'));
-  const paths = [...members.flatMap((member) => pathOf(member) ?? []), ...unreadable.map(({ path }) => path)];
+  // Systems come first, because they contain the model and power state of the server, and later requests can be slow.
+  const systems = await reader.readCollection(linkOf(root, 'Systems'), signal, reportErrorOf('systems'));
+  const managers = await reader.readCollection(linkOf(root, 'Managers'), signal, reportErrorOf('managers'));
+  const allChassis = await reader.readCollection(chassisPath, signal, reportErrorOf('chassis'));
+  const paths = [...allChassis.flatMap((resource) => pathOf(resource) ?? []), ...unreadable.map(({ path }) => path)];
   const chassis: ChassisTree[] = [];
-  for (const member of members)
-    chassis.push(await readChassis(reader, withoutForeignLinks(member, paths), signal, reportErrorOf));
+  for (const resource of allChassis)
+    chassis.push(await readChassis(reader, withoutForeignLinks(resource, paths), signal, reportErrorOf));
   return { root, chassis, systems, managers, unreadable };
 }
 
@@ -53,8 +53,8 @@ async function requireReadable(
 const relatedResources = ['Thermal', 'Power', 'Sensors', 'ThermalSubsystem', 'PowerSubsystem', 'EnvironmentMetrics'];
 
 /**
- * Removes links to resources of another chassis, because both would have the same power supplies and fans.
- * @param paths of all chassis
+ * Removes links to resources of another chassis, so that its power supplies and fans are not reported twice.
+ * @param paths paths of all chassis
  */
 function withoutForeignLinks(chassis: Resource, paths: readonly string[]): Resource {
   const isWithin = (path: string, owner: string) =>
@@ -66,7 +66,7 @@ function withoutForeignLinks(chassis: Resource, paths: readonly string[]): Resou
   );
 }
 
-/** Whether a list of the older model has the health of all its members. */
+/** Whether a list in Thermal or Power has entries, and reports the health of each installed part. */
 const hasHealth = (entries: readonly Resource[]): boolean =>
   entries.length > 0 && entries.every((entry) => isAbsent(entry) || healthOf(entry) !== undefined);
 
@@ -74,8 +74,8 @@ const hasHealth = (entries: readonly Resource[]): boolean =>
 export type ChassisTree = Awaited<ReturnType<typeof readChassis>>;
 
 /**
- * Reads sensors, fans, subsystems and power supplies of the newer model (DSP2046, 2020.4) if `thermal` or `power` lacks
- * them. BMCs that support both models can have some lists only in the older one, and others only in the newer one.
+ * Reads Thermal and Power (the older model). Reads Sensors, ThermalSubsystem and PowerSubsystem (the newer model,
+ * DSP2046 2020.4) if the older lists are incomplete. A BMC with both models can have some lists in only one of them.
  */
 async function readChassis(
   reader: RedfishReader,
@@ -98,15 +98,16 @@ async function readChassis(
   const sensors =
     temperatures > 0
       ? await reader.readLongerCollection(sensorsPath, knownSensors, signal, reportSensorError)
-      : await reader.members(sensorsPath, signal, reportSensorError);
+      : await reader.readCollection(sensorsPath, signal, reportSensorError);
   const thermalSubsystem = await readSubsystem(thermal, 'ThermalSubsystem', 'Fans', reportSensorError);
   const powerSubsystem = await readSubsystem(power, 'PowerSubsystem', 'PowerSupplies', reportPowerError);
   const powerSupplies: { readonly supply: Resource; readonly metrics: Resource }[] = [];
-  for (const supply of await reader.members(linkOf(powerSubsystem ?? {}, 'PowerSupplies'), signal, reportPowerError)) {
+  const suppliesPath = linkOf(powerSubsystem ?? {}, 'PowerSupplies');
+  for (const supply of await reader.readCollection(suppliesPath, signal, reportPowerError)) {
     const metrics = await reader.read(linkOf(supply, 'Metrics'), signal, reportPowerError);
     powerSupplies.push({ supply, metrics: metrics ?? {} });
   }
-  const fans = await reader.members(linkOf(thermalSubsystem ?? {}, 'Fans'), signal, reportSensorError);
+  const fans = await reader.readCollection(linkOf(thermalSubsystem ?? {}, 'Fans'), signal, reportSensorError);
   const environmentPath = listOf(power, 'PowerControl').length > 0 ? undefined : linkOf(chassis, 'EnvironmentMetrics');
   const environment = (await reader.read(environmentPath, signal, reportPowerError)) ?? {};
   const subsystems = [thermalSubsystem, powerSubsystem].filter((subsystem) => subsystem !== undefined);

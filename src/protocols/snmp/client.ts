@@ -26,7 +26,7 @@ export interface SnmpOptions {
 /** Rows by index, in the order of the agent. Missing values are absent. */
 export type Rows<C extends string> = ReadonlyMap<string, Readonly<Partial<Record<C, SnmpValue>>>>;
 
-/** Initial number of rows per response; the rest is requested separately. */
+/** Initial number of rows per GetBulk request (max-repetitions). */
 const REPETITIONS = 10;
 const MAX_ATTEMPTS = 3;
 /** More rows than any supported table has. */
@@ -37,8 +37,8 @@ const VALUES_PER_REQUEST = 16;
 type Send<T> = (session: Session, done: (error: Error | null, response?: T) => void) => void;
 
 /**
- * Client of one agent. Sends one request at a time, because agents have slow processors. Keeps the session, so that the
- * engine is not discovered again for each read.
+ * Client for one SNMP agent. Sends one request at a time, because switches have slow processors. Keeps the session, so
+ * that SNMPv3 engine discovery is not repeated for each read.
  */
 export class SnmpClient {
   readonly traffic = { requests: 0, retries: 0 };
@@ -48,7 +48,7 @@ export class SnmpClient {
   #session: Session | undefined;
   /** Whether the agent has answered in this session. If it has, a timeout only concerns one request. */
   #hasAnswered = false;
-  /** Error of the latest session without any response. */
+  /** Timeout error of the latest session in which the agent never responded. */
   #unreachable: SourceError | undefined;
   #lastRequest: Promise<unknown> = Promise.resolve();
   #isClosed = false;
@@ -69,7 +69,7 @@ export class SnmpClient {
     return values;
   }
 
-  /** Reads columns of tables with the same index concurrently. Missing tables are empty. */
+  /** Walks several columns with the same index in the same requests. Returns no rows for a missing table. */
   async walk<C extends string>(columns: Readonly<Partial<Record<C, string>>>, signal: AbortSignal): Promise<Rows<C>> {
     const rows = new Map<string, Partial<Record<C, SnmpValue>>>();
     let unfinished = (Object.entries(columns) as [C, string][]).map(([name, oid]) => {
@@ -94,7 +94,7 @@ export class SnmpClient {
     await this.#lastRequest;
   }
 
-  /** Waits for previous requests, then repeats the request until it is answered. */
+  /** Queues the request behind earlier ones, and sends it up to `MAX_ATTEMPTS` times. */
   #request<T>(signal: AbortSignal, send: Send<T>): Promise<T> {
     const previous = this.#unreachable;
     const result = this.#lastRequest.then(() => {
@@ -127,7 +127,7 @@ export class SnmpClient {
     }
   }
 
-  /** The next request opens a new session, because the agent may have been replaced or have recovered. */
+  /** Ends the session, because the agent may have been replaced or have recovered by the next request. */
   #handleTimeout(error: SourceError): void {
     if (!this.#hasAnswered) this.#unreachable = error;
     this.#endSession(error);
@@ -148,7 +148,7 @@ export class SnmpClient {
     }
   }
 
-  /** Whether to repeat the request. If the response was too big or late, further requests are smaller. */
+  /** Returns whether to retry after this error. A timeout or tooBig error halves the rows per request. */
   #recover(error: Error): boolean {
     if (isTimeout(error) || isTooBig(error)) {
       const isSmallest = this.#repetitions === 1;
@@ -161,14 +161,14 @@ export class SnmpClient {
 
   async #openSession(): Promise<Session> {
     const { host, port, timeoutMs } = this.#options;
-    // Reads the login first, because the socket would stay open after an error.
+    // Reads the credentials first, so that an error does not leave a socket open.
     const login = this.#readLogin();
     const dgramModule: SocketModule = await connectSocket(host, port, {
       sent: () => this.traffic.requests++,
       failure: (error) =>
         this.#endSession(new SourceError('connect', `nothing listens at ${this.#address}`, { cause: error })),
     });
-    // This client repeats requests itself, to make them smaller.
+    // Disables net-snmp's retries, because this client retries with smaller requests.
     const options = { timeout: timeoutMs, retries: 0, idBitsSize: 32, dgramModule };
     const session =
       'community' in login
@@ -227,8 +227,8 @@ interface Column<C extends string> {
 }
 
 /**
- * Adds values to the rows of a column; false at its end. Some agents return rows out of order, against RFC 3416 §4.2.2,
- * so only a repeated row indicates a loop.
+ * Adds the values of a column to `rows`; returns false at the end of the column. Some agents return rows out of order,
+ * in violation of RFC 3416 §4.2.2, so only a repeated row indicates a loop.
  */
 function addValues<C extends string>(
   rows: Map<string, Partial<Record<C, SnmpValue>>>,

@@ -9,10 +9,10 @@ interface SnmpError extends Error {
 
 const { ErrorStatus, ResponseInvalidCode } = snmp;
 
-/** No request was sent, so the state of the agent is unknown. */
+/** A secret could not be read. No request was sent, so the state of the agent is unknown. */
 export class UnreadableLogin extends SourceError {
   constructor(address: string, cause: unknown) {
-    super('auth', `the login for ${address} cannot be read`, { cause });
+    super('auth', `the credentials for ${address} cannot be read`, { cause });
   }
 }
 
@@ -25,7 +25,6 @@ export const isTimeout = ({ name }: Error): boolean => name === 'RequestTimedOut
 export const isOutsideTimeWindow = ({ code, message, name }: SnmpError): boolean =>
   name === 'ResponseInvalidError' && (code === ResponseInvalidCode.ENotInTimeWindow || /time window/i.test(message));
 
-/** Converts an error of net-snmp to a SourceError. */
 export function toSourceError(error: SnmpError, address: string, usesCommunity: boolean): SourceError {
   if (error instanceof SourceError) return error;
   const withCause = (code: ErrorCode, message: string) => new SourceError(code, message, { cause: error });

@@ -1,4 +1,4 @@
-/** The used part of net-snmp 3.29, which has no types. @types/net-snmp lacks newer errors. */
+/** Types for the used parts of net-snmp 3.29, which ships none. @types/net-snmp lacks the newer errors. */
 declare module 'net-snmp' {
   export interface Varbind {
     readonly oid: string;

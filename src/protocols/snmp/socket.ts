@@ -9,7 +9,8 @@ interface Handlers {
 }
 
 /**
- * Replaces net-snmp's UDP socket with a connected one. Errors of net-snmp while it parses a datagram are ignored instead of ending the process.
+ * Replaces net-snmp's UDP socket with a connected one. Ignores exceptions that net-snmp throws while it parses a
+ * datagram, because they would end the process.
  */
 export async function connectSocket(host: string, port: number, handlers: Handlers): Promise<SocketModule> {
   const socket = await connectUdp(host, port);
@@ -22,7 +23,7 @@ export async function connectSocket(host: string, port: number, handlers: Handle
       if (event === 'message') socket.on(event, ignoreErrors(listener as (bytes: Buffer) => void));
       else if (event === 'close') socket.on(event, listener);
     },
-    // A connected socket does not need offset, port and address.
+    // Ignores offset, length, port and host, because the socket is connected and sends the whole buffer.
     send: (bytes: Buffer, _offset: number, _length: number, _port: number, _host: string, done: Listener) => {
       handlers.sent();
       socket.send(bytes, done as (error: Error | null) => void);

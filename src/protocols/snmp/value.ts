@@ -5,7 +5,7 @@ export type SnmpValue = number | bigint | Buffer | string;
 
 const { Counter64, EndOfMibView, NoSuchInstance, NoSuchObject } = snmp.ObjectType;
 
-/** Compares object identifiers and row indexes in the order of agents. */
+/** Compares object identifiers and row indexes numerically, which is the order of an SNMP walk. */
 export const { compare: compareOids } = new Intl.Collator('en', { numeric: true });
 
 /** Returns undefined if the agent reports that the value does not exist. */
@@ -26,7 +26,7 @@ export function toNumber(value: SnmpValue | undefined): number | undefined {
 
 const utf8 = new TextDecoder('utf-8', { fatal: true });
 
-/** Text that people entered, in UTF-8 or Latin-1, without padding. */
+/** Decodes free text, such as a port description, from UTF-8 or Latin-1, and removes padding. */
 export function toText(value: SnmpValue | undefined): string {
   if (typeof value === 'string') return value;
   if (!Buffer.isBuffer(value)) return '';
@@ -43,7 +43,7 @@ function decode(bytes: Buffer): string {
   }
 }
 
-/** `0c:c4:7a:00:00:11`. Some agents return an address as text, with or without separators and leading zeros. */
+/** Formats as `0c:c4:7a:00:00:11`. Some agents return text, with or without separators and leading zeros. */
 export function toMac(value: SnmpValue | undefined): string {
   if (!Buffer.isBuffer(value)) return '';
   const text = value.toString('latin1').trim().toLowerCase();

@@ -3,8 +3,8 @@ const MAX_PAUSE_MS = 100;
 
 /**
  * Limits the number of BMCs that are read concurrently, because a running cycle needs much more memory than its result.
- * A BMC keeps its slot while it makes progress. Slow and unreachable BMCs lose it but continue. First come, first
- * served.
+ * A BMC keeps its slot while it makes progress. A slow or unreachable BMC loses its slot, but its cycle continues.
+ * Slots are assigned in the order of arrival.
  */
 export class Admission {
   readonly #waiting: (() => void)[] = [];

@@ -5,11 +5,11 @@ import { secretFile } from '../../config/secret.ts';
 
 const flag = (description: string) => z.boolean().optional().describe(description);
 
-/** Keys for login and protocol, which `defaults` and each target can have. */
+/** Login and protocol settings, which are allowed in `defaults` and in each target. */
 const loginKeys = {
   protocol: z.enum(['ipmi', 'redfish']).optional().describe('`ipmi` (default) or `redfish`.'),
-  port: z.int().min(1).max(65535).optional().describe('623 for IPMI, 443 for Redfish.'),
-  user: z.string().max(64).optional().describe('User of the BMC. IPMI allows 16 bytes, and "" for the null user.'),
+  port: z.int().min(1).max(65535).optional().describe('Default: 623 for IPMI, 443 for Redfish.'),
+  user: z.string().max(64).optional().describe('User of the BMC. IPMI allows 16 bytes; "" is the null user.'),
   password_file: passwordKeys.password_file.describe('File with the password. IPMI allows 20 bytes.'),
   password: passwordKeys.password,
   privilege: z
@@ -78,13 +78,13 @@ export const bmcConfig = z
     targets: z
       .array(
         z.strictObject({
-          member: z.string().min(1).describe('LXD member of the BMC, used as the label `member`.'),
+          member: z.string().min(1).describe('Name of the server in the cluster, used as the label `member`.'),
           address: z.string().min(1).describe('Address or host name of the BMC, without a port.'),
           ...loginKeys,
         }),
       )
       .default([])
-      .describe('BMCs that `/metrics` exposes. Their keys override `defaults`.'),
+      .describe('BMCs that `/metrics` exposes. Their settings override `defaults`.'),
     fleet: z
       .strictObject({
         modules: z
@@ -103,7 +103,7 @@ export const bmcConfig = z
             z.strictObject({
               member: z.string().min(1).describe('Value of the label `member`.'),
               address: z.string().min(1).describe('Address or host name of the BMC, as in the probe.'),
-              module: z.string().default('default').describe('Name of the credentials.'),
+              module: z.string().default('default').describe('Name of the credentials in `modules`.'),
             }),
           )
           .default([])

@@ -3,7 +3,7 @@ import type { Component, HealthState, PowerSupply } from './hardware/hardware.ts
 
 /** Facts of one BMC. Missing fields are unknown. */
 export interface BmcFacts {
-  /** LXD member with this hardware. */
+  /** Name of the server in the cluster. */
   readonly member: string;
   /** Configured address. */
   readonly address: string;
@@ -13,25 +13,25 @@ export interface BmcFacts {
   readonly chassisFaults: readonly string[];
   /** Whether the chassis is or was open. */
   readonly isIntruded: boolean;
-  /** Maximum power consumption that the BMC has recorded, otherwise the current one. */
+  /** Maximum power consumption that the BMC has recorded, or the current consumption if it records none. */
   readonly peakWatts: number;
   readonly powerSupplies: readonly PowerSupply[];
-  /** Whether all supplies were readable. Otherwise, a supply that is not in the list may still exist. */
+  /** Whether all supplies were readable. If false, a supply that is not in the list may still exist. */
   readonly powerSuppliesComplete: boolean;
   readonly fans: readonly FanFacts[];
   /** Whether all sensors were readable. */
   readonly fansComplete: boolean;
-  /** States of redundancy sensors with the names of the specification: `fully_redundant`, `redundancy_lost`. */
+  /** Asserted states of redundancy sensors, named as in the IPMI specification: `fully_redundant`. */
   readonly redundancies: readonly { readonly sensor: string; readonly kind: string; readonly state: string }[];
-  /** Asserted states of other discrete sensors with the names of the specification: `uncorrectable_ecc`. */
+  /** Asserted states of discrete sensors, named as in the IPMI specification: `uncorrectable_ecc`. */
   readonly sensorStates: readonly SensorStateFacts[];
-  /** Whether a discrete sensor also detects an open chassis. */
+  /** Whether a discrete sensor reports chassis intrusion, in addition to `isIntruded`. */
   readonly hasIntrusionSensor: boolean;
   /** Whether an event log has a new critical entry within the last hour. */
   readonly hasNewCriticalEvent: boolean;
-  /** Whether the event log has a new memory error within the last hour. IPMI reports them only there. */
+  /** Whether a memory event was logged within the last hour. IPMI reports memory errors only in the event log. */
   readonly hasNewMemoryEvent: boolean;
-  /** Inlet temperature, otherwise that inside the server, rounded. */
+  /** Rounded inlet temperature, or the system temperature if the board has no inlet sensor. */
   readonly airCelsius: number;
   /** Worst state of the temperatures, fans, voltages and other readings. */
   readonly worstSensorState: HealthState;

@@ -9,11 +9,11 @@ type Fleet = BmcConfig['fleet'];
 type OpenTarget = (login: BmcConfig['defaults'], target: BmcTargetConfig) => TargetSpec<BmcTarget>;
 
 /** Maximum number of probed BMCs with an open session. The least recently probed one is closed. */
-const MAX_OPEN = 2000;
+const MAX_OPEN_BMCS = 2000;
 
 /**
- * BMCs that are read by `/probe`. Credentials of a module are only used for configured addresses and ranges, because
- * another address could obtain a password hash.
+ * BMCs that are read through `/probe`. The credentials of a module are only used for configured addresses and ranges,
+ * because a server at another address could obtain a password hash.
  */
 export class ProbedBmcs {
   readonly #fleet: Fleet;
@@ -65,7 +65,7 @@ export class ProbedBmcs {
 
   #evict(): void {
     const [oldest] = this.#targets;
-    if (this.#targets.size <= MAX_OPEN || !oldest) return;
+    if (this.#targets.size <= MAX_OPEN_BMCS || !oldest) return;
     this.#targets.delete(oldest[0]);
     void oldest[1].client.bmc.close();
   }

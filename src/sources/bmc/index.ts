@@ -28,7 +28,7 @@ export const bmc = defineSource<typeof bmcConfig, BmcTarget, BmcFacts>({
   open,
   async describe({ client, signal }) {
     const { firmware: version } = await client.bmc.identity(signal);
-    // Without permission to read the clock, or without a clock, the version is still returned.
+    // Returns the version even if the BMC has no clock or denies access to it.
     const clockOffsetSeconds = await client.bmc.clockOffsetSeconds(signal).catch(() => undefined);
     const advice = client.hasVendorLogin() ? ["the login is the vendor's default: change its password"] : [];
     return { version, clockOffsetSeconds, advice };
@@ -36,10 +36,10 @@ export const bmc = defineSource<typeof bmcConfig, BmcTarget, BmcFacts>({
   collectors: [availability, sensors, powerSupplies, power, chassis, eventLogs, components],
 });
 
-/** Maximum number of BMCs that are read concurrently, not counting those that lost their slot. */
+/** Maximum number of BMCs that are read concurrently. Slow BMCs do not count, see `Admission`. */
 const MAX_CONCURRENT = 32;
 
-/** One target per BMC, which is read in the background, so that an unreachable BMC does not delay others. */
+/** Creates one target per BMC. Targets are read in the background, so that an unreachable BMC delays no others. */
 function open({ defaults, fleet, targets, timeout }: BmcConfig & TargetSettings, { clock }: Io): OpenSource<BmcTarget> {
   const shared = { clock, pool: new InventoryPool(), cycleMs: timeout };
   const admission = new Admission(MAX_CONCURRENT);

@@ -11,22 +11,22 @@ import { IpmiBmc } from './hardware/ipmi-bmc.ts';
 import { RedfishBmc } from './hardware/redfish-bmc.ts';
 import { RecentIncrease } from './recent-increase.ts';
 
-/** A BMC and its member, for collectors. */
+/** The client that the collectors of one BMC receive. */
 export interface BmcTarget {
   readonly member: string;
   /** Configured address or name without port. */
   readonly address: string;
   readonly bmc: Bmc;
-  /** Recent critical entries of the event logs, and those about memory. */
+  /** Track the critical entries and the memory entries that were added to the event logs within the last hour. */
   readonly criticalEvents: RecentIncrease;
   readonly memoryEvents: RecentIncrease;
-  /** Whether the configured login is a vendor's default. Only compares it. */
+  /** Whether the configured user and password are a vendor's default. Sends no request to the BMC. */
   hasVendorLogin(): boolean;
 }
 
 export type BmcCollector = Collector<BmcTarget, BmcFacts>;
 
-/** Records whether a list is complete while its errors are reported. */
+/** Wraps `reportItemError` to record whether a list is complete. Both callbacks set `isComplete` to false. */
 export function trackMissing(reportItemError: ReportItemError) {
   const state = {
     isComplete: true,
@@ -66,12 +66,12 @@ const vendorLogins = new Set([
   'root Huawei12#$', // Huawei, older
 ]);
 
-/** Combines the defaults and the keys of the target. @throws for missing keys and unreadable files */
+/** Creates the client for a target, whose settings override the defaults. @throws if a setting or file is missing */
 export function openTarget(defaults: BmcConfig['defaults'], target: BmcTargetConfig, shared: Shared): BmcTarget {
   const login = { ...defaults, ...omitUndefined(target) };
   const { address, member } = target;
   if (login.user === undefined) throw new Error(`BMC of ${member}: user is missing`);
-  // Both forms of the target's password have precedence over the default.
+  // The target's `password` and `password_file` both take precedence over either default.
   const secret = target.password ?? target.password_file ?? login.password ?? login.password_file;
   if (!secret) throw new Error(`BMC of ${member}: password_file or password is missing`);
   const open = login.protocol === 'redfish' ? openRedfish : openIpmi;

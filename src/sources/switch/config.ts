@@ -36,7 +36,7 @@ const target = z
     privacy: z
       .enum(['aes', 'aes256r', 'aes256b', 'des', 'none'])
       .default('aes')
-      .describe('Privacy protocol. `aes256r` is AES-256 of Cisco, `none` disables encryption.'),
+      .describe('Privacy protocol. `aes256r` is the Cisco variant of AES-256; `none` disables encryption.'),
     privacy_password_file: secretFile()
       .optional()
       .describe('File with the privacy password; default: the authentication password.'),

@@ -27,26 +27,26 @@ export interface Interfaces {
 }
 
 const MAX_INVENTORY_AGE_MS = 3_600_000;
-/** Cached data that are read again after parts were added or removed. */
+/** Keys of the cached data that are read again after parts were added or removed. */
 const inventoryKeys = ['entities', 'sensor limits', 'part readers', 'transceiver reader'];
 
-/** A switch, for collectors. */
+/** The client that the collectors of one switch receive. */
 export class SwitchDevice {
   readonly name: string;
   readonly snmp: SnmpClient;
-  /** Whether its community is sent unencrypted over the network. */
-  readonly isExposed: boolean;
+  /** Whether the SNMPv2c community is sent unencrypted over the network. */
+  readonly hasCleartextLogin: boolean;
   readonly #memo = new Memo();
   #partsChangedAt: number | undefined;
   #errors: ReadonlyMap<string, number> = new Map();
 
-  constructor(name: string, snmp: SnmpClient, isExposed = false) {
+  constructor(name: string, snmp: SnmpClient, hasCleartextLogin = false) {
     this.name = name;
     this.snmp = snmp;
-    this.isExposed = isExposed;
+    this.hasCleartextLogin = hasCleartextLogin;
   }
 
-  /** Read once per cycle, because most tables refer to interfaces by number. */
+  /** Reads the interfaces once per cycle. Most collectors need them, because other tables refer to `ifIndex`. */
   interfaces(signal: AbortSignal): Promise<Interfaces> {
     return this.#memo.during(signal, 'interfaces', async () => {
       const rows = await this.snmp.walk(interfaceColumns, signal);
@@ -90,7 +90,7 @@ export class SwitchDevice {
     return this.#memo.read(key, MAX_INVENTORY_AGE_MS, read);
   }
 
-  /** Reads a table for several collectors once per cycle. */
+  /** Reads a table at most once per cycle, even if several collectors need it. */
   walkOnce<C extends string>(columns: Readonly<Partial<Record<C, string>>>, signal: AbortSignal): Promise<Rows<C>> {
     return this.#memo.during(signal, JSON.stringify(columns), () => this.snmp.walk(columns, signal));
   }
@@ -127,9 +127,9 @@ const portsOf = (rows: Rows<Column>) =>
   [...rows].filter(([, { ifType }]) => ifType === undefined || ifType === ETHERNET);
 
 /**
- * Ports without a row in one of the two tables. Their names are requested individually, to distinguish rows that do not
- * exist from a truncated table. Management ports can lack a row (RFC 2863 §3.1.1), and some agents number the two
- * tables differently.
+ * Finds ports without a row in ifTable or ifXTable, and returns the OID of their name in that table. Requesting it
+ * distinguishes a row that does not exist from a truncated table. Management ports can lack a row (RFC 2863 §3.1.1),
+ * and some agents number the two tables differently.
  */
 const findMissingRows = (rows: Rows<Column>) =>
   portsOf(rows).flatMap(([index, row]) => {
@@ -141,8 +141,8 @@ const findMissingRows = (rows: Rows<Column>) =>
   });
 
 /**
- * If an agent fails during a table, it returns a truncated one without an error. Interfaces that are not ports can lack
- * counters, and agents do not support columns without any row.
+ * Counts the ports after the last row of each column, because an agent that fails during a walk truncates the table
+ * without an error. Ignores interfaces that are not ports, which can lack counters, and empty (unsupported) columns.
  */
 function countMissing(rows: Rows<Column>, isAbsent: IsAbsent): ReadonlyMap<Column, number> {
   const ports = portsOf(rows).map(([index]) => index);

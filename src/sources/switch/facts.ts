@@ -21,7 +21,7 @@ export interface SwitchPortFacts {
   readonly isEnabled: boolean;
   readonly isUp: boolean;
   readonly isHalfDuplex?: boolean;
-  /** Whether the switch has disabled it because of an error. */
+  /** Whether the switch has disabled the port because of an error. */
   readonly isErrDisabled?: boolean;
   /** Damaged frames since the previous read. */
   readonly newErrors?: number;
@@ -42,7 +42,7 @@ export interface BundleLegFacts {
   /** Name of the bundle; empty until the port has joined one. */
   readonly bundle: string;
   readonly isInSync: boolean;
-  /** LACP partner, equal for all ports of a bond, also on another switch. */
+  /** Identifies the LACP partner. It is the same for all ports of a bond, even on different switches. */
   readonly partner?: string;
 }
 
@@ -58,7 +58,7 @@ export interface SwitchPartFacts {
 export interface TransceiverFacts {
   readonly ifName: string;
   readonly kind: 'received' | 'transmitted' | 'temperature';
-  /** Number of the laser in modules with several. */
+  /** Lane number in a module with several lanes; otherwise empty. */
   readonly lane: string;
   readonly value: number;
   /** Limits that the module specifies. */

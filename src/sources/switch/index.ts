@@ -30,7 +30,7 @@ export const networkSwitch = defineSource<typeof switchConfig, SwitchDevice, Swi
   defaults: { min_age: '60s', timeout: '50s', stale_after: '5m' },
   open({ targets }, { log }) {
     const specs = targets.map((target) => ({ name: target.name, client: openDevice(target), background: true }));
-    for (const { client, name } of specs) if (client.isExposed) log.warn({ target: name }, communityAdvice);
+    for (const { client, name } of specs) if (client.hasCleartextLogin) log.warn({ target: name }, communityAdvice);
     return {
       targets: () => specs,
       close: async () => void (await Promise.all(specs.map(({ client }) => client.snmp.close()))),
@@ -38,13 +38,12 @@ export const networkSwitch = defineSource<typeof switchConfig, SwitchDevice, Swi
   },
   async describe({ client, signal }) {
     const { version } = await readSystem(client.snmp, signal);
-    return { version: version || undefined, advice: client.isExposed ? [communityAdvice] : [] };
+    return { version: version || undefined, advice: client.hasCleartextLogin ? [communityAdvice] : [] };
   },
   // The first collector determines whether the switch answers.
   collectors: [availability, interfaces, lags, neighbors, environment, entities, transceivers, processors, stacks],
 });
 
-/** Timeout of one request. */
 const REQUEST_TIMEOUT_MS = 5000;
 
 function openDevice(target: SwitchTargetConfig): SwitchDevice {

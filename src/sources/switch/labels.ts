@@ -1,6 +1,6 @@
 /**
- * Returns names by key. Adds the key to duplicate names except for the first one, so that all are exposed and do not
- * depend on the order of the response.
+ * Returns a unique name for each key. Appends the key to empty names, and to all but the first of several equal names,
+ * so that each row gets its own series.
  */
 export function uniqueNames(names: Iterable<readonly [key: string, name: string]>): ReadonlyMap<string, string> {
   const nameByKey = new Map<string, string>();
@@ -17,12 +17,12 @@ const iosName = /^(?:Sw\d+, PS\w+|Switch#\d+, Fan#\d+|SW#\d+, Sensor#\d+)/i;
 const trailingState =
   /(?:-state|[\s,:]+(?:[-(]\s*|is )?(?:normal|warning|critical|shut ?down|no (?:input|power|input power)|not ?(?:exist|present|functioning|powered|ok)|fail(?:ed|ure)?|faulty?|ok(?:ay)?|good|bad|green|yellow|red)\)?)$/i;
 
-/** IOS includes the state in the name, `Sw1, PS2 Faulty, RPS NotExist`, which must not change with a fault. */
+/** Removes the state that IOS includes in a name (`Sw1, PS2 Faulty`), so that a fault does not change the label. */
 export const withoutState = (name: string): string => iosName.exec(name)?.[0] ?? name.replace(trailingState, '');
 
 /**
- * Finds the port in the name of a sensor: `Gi1/0/52 Receive Power Sensor`, `Ethernet1/36(celsius)`. The number of a
- * laser follows the port, `for Ethernet49/1`, or the word lane. Plain numbers are ignored.
+ * Finds the port in the name of a sensor: `Gi1/0/52 Receive Power Sensor`, `Ethernet1/36(celsius)`. The lane number
+ * follows the port name (`Ethernet49/1`) or the word "lane". A word of only digits never counts as a port name.
  */
 export function findPort(name: string, ports: ReadonlySet<string>): { ifName: string; lane: string } | undefined {
   for (const word of name.split(/[ ()]/).filter((part) => /\D/.test(part))) {

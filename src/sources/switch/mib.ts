@@ -1,4 +1,4 @@
-/** Names and numbers from the MIBs. The columns of each list have the same index and are read together. */
+/** OIDs from the MIBs. The columns of each object are read together. "By interface" means indexed by interface. */
 
 const ifEntry = '1.3.6.1.2.1.2.2.1';
 const ifXEntry = '1.3.6.1.2.1.31.1.1.1';
@@ -34,9 +34,7 @@ export const interfaceColumns = {
 /** CISCO-ERR-DISABLE-MIB, by interface and VLAN. */
 export const errDisableColumns = { cErrDisableIfStatusCause: `${cisco}.548.1.3.1.1.2` } as const;
 
-/**
- * IEEE8023-LAG-MIB and CISCO-PAGP-MIB, by interface. The second one includes channels without a protocol (`mode on`).
- */
+/** IEEE8023-LAG-MIB and CISCO-PAGP-MIB, by interface. CISCO-PAGP-MIB includes static channels (`mode on`). */
 export const lagColumns = {
   channel: `${cisco}.98.1.1.1.1.8`,
   selected: '1.2.840.10006.300.43.1.2.1.1.12',
@@ -48,7 +46,7 @@ export const lagColumns = {
 } as const;
 
 /** IF-MIB, ifStackTable, by the upper and the lower interface. */
-export const stackingColumns = { ifStackStatus: '1.3.6.1.2.1.31.1.2.1.3' } as const;
+export const ifStackColumns = { ifStackStatus: '1.3.6.1.2.1.31.1.2.1.3' } as const;
 
 /** LLDP-MIB, by its own port numbers. */
 export const lldpPortColumns = { id: '1.0.8802.1.1.2.1.3.7.1.3', description: '1.0.8802.1.1.2.1.3.7.1.4' } as const;
@@ -56,7 +54,7 @@ export const lldpPortColumns = { id: '1.0.8802.1.1.2.1.3.7.1.3', description: '1
 /** BRIDGE-MIB: the interface of each bridge port. */
 export const bridgePortColumns = { ifIndex: '1.3.6.1.2.1.17.1.4.1.2' } as const;
 
-/** By time, port and neighbour. */
+/** LLDP-MIB, by time, port and neighbour. */
 export const lldpNeighborColumns = {
   chassisKind: '1.0.8802.1.1.2.1.4.1.1.4',
   chassis: '1.0.8802.1.1.2.1.4.1.1.5',

@@ -1,6 +1,6 @@
 import type { Metric, MetricType } from '../../engine/metric.ts';
 
-/** A family with the name of its MIB object, as in snmp_exporter, so that existing dashboards work. */
+/** Defines a metric with the name of its MIB object, as in snmp_exporter, so that existing dashboards work. */
 export const native = <const L extends string>(
   type: MetricType,
   name: string,

@@ -17,7 +17,7 @@ async function read(pages: readonly (readonly number[])[], last?: number): Promi
   );
   const errors: string[] = [];
   const reader = new RedfishReader({ get: async (path: string) => tree.get(path) }, 60_000);
-  const members = await reader.members(COLLECTION, signal, (path, error) => {
+  const members = await reader.readCollection(COLLECTION, signal, (path, error) => {
     errors.push(`${path}: ${describeError(error)}`);
   });
   return [members.length, ...errors];
@@ -27,7 +27,7 @@ const count = (from: number, length: number) => Array.from({ length }, (_, index
 
 test('reports a collection that exceeds the limits', async () => {
   const tooLong = (members: number) =>
-    `${COLLECTION}: the collection is too long: only its first ${members} members are read`;
+    `${COLLECTION}: the collection is too long: only its first ${members} resources are read`;
   expect(await read([count(0, 512)])).toEqual([512]);
   expect(await read([count(0, 513)])).toEqual([512, tooLong(512)]);
   expect(await read([count(0, 512), [512]])).toEqual([512, tooLong(512)]);

@@ -110,7 +110,7 @@ test('reports an unreadable login, and leaves no socket open', async () => {
   const client = new SnmpClient({ host: '127.0.0.1', port, timeoutMs: 60_000, login: { community } });
   await expect(client.get([NAMES], deadline())).rejects.toMatchObject({
     code: 'auth',
-    message: `the login for 127.0.0.1:${port} cannot be read`,
+    message: `the credentials for 127.0.0.1:${port} cannot be read`,
   });
   expect(sockets()).toBe(before);
   await client.close();

@@ -16,12 +16,12 @@ const requests = counter('bmc_requests_total', {
   labels: ['member'],
 });
 const retries = counter('bmc_retries_total', {
-  help: 'Requests that were sent again because no answer came.',
+  help: 'Requests that were retransmitted after a timeout.',
   labels: ['member'],
 });
-const sessions = counter('bmc_sessions_total', { help: 'Opened sessions.', labels: ['member'] });
+const sessions = counter('bmc_sessions_total', { help: 'Sessions opened on the BMC.', labels: ['member'] });
 const dropped = counter('bmc_dropped_datagrams_total', {
-  help: 'Datagrams that were thrown away: malformed, foreign (not our session), forged (not authentic), duplicate, late.',
+  help: 'Dropped datagrams by reason: malformed, foreign (other session), forged (not authentic), duplicate or late.',
   labels: ['member', 'reason'],
 });
 const certificateExpiry = gauge('bmc_certificate_expiry_timestamp_seconds', {

@@ -4,7 +4,7 @@ import type { BmcCollector } from '../target.ts';
 
 const powerOn = gauge('bmc_chassis_power_on', { help: '1 if the server is powered on, 0 if not.', labels: ['member'] });
 const fault = gauge('bmc_chassis_fault', {
-  help: '1 for an active fault of the chassis.',
+  help: '1 if the chassis reports this fault, 0 if not.',
   labels: ['member', 'fault'],
 });
 const intrusion = gauge('bmc_intrusion', { help: '1 if the chassis is or was open, 0 if not.', labels: ['member'] });

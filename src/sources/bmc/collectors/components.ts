@@ -10,7 +10,7 @@ const health = <const L extends string>(metric: string, label: L, part: string) 
   }),
 });
 
-/** Metric, and its label for the name of the component. */
+/** For each kind of component: its health metric, and the label that holds the component's name. */
 const healthMetrics = {
   drive: health('bmc_drive_health', 'drive', 'a drive'),
   memory: health('bmc_memory_health', 'module', 'a memory module'),
@@ -31,11 +31,11 @@ const nicLink = gauge('bmc_nic_link_up', {
   labels: ['member', 'nic', 'id'],
 });
 const firmware = info('bmc_firmware_info', {
-  help: 'Version of each firmware of the server (Redfish only).',
+  help: 'Version of each firmware component of the server (Redfish only).',
   labels: ['member', 'component', 'id', 'version'],
 });
 const lifeLeft = gauge('bmc_drive_life_left_ratio', {
-  help: 'Share of its rated writes that a drive has left.',
+  help: 'Remaining share of the rated write endurance of a drive.',
   labels: ['member', 'drive', 'id'],
 });
 const driveInfo = info('bmc_drive_info', {

@@ -45,7 +45,7 @@ export const eventLogs: BmcCollector = {
   },
 };
 
-/** Kinds of IPMI events that can end before the sensor is read again. Other faults show in the sensor's state. */
+/** Kinds of IPMI events whose fault can end before the sensor is read again. Other faults show in the sensor state. */
 const transientKinds = ['processor', 'critical_interrupt'];
 
 function countCritical({ counts, severities }: EventLog): number | undefined {

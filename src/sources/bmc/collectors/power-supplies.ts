@@ -1,10 +1,10 @@
 import { emitKnown, gauge } from '../../../engine/metric.ts';
 import { type BmcCollector, trackMissing } from '../target.ts';
 
-/** `id` is the key in the BMC. All supplies of a server can have the same name in `psu`. */
+/** `id` is the identifier that the BMC assigns. All supplies of a server can have the same name in `psu`. */
 const labels = ['member', 'psu', 'id'] as const;
 
-/** By property of `PowerSupply`. */
+/** The keys are properties of `PowerSupply`. */
 const metrics = {
   isPresent: gauge('bmc_psu_present', { help: '1 if the power supply is present, 0 if not.', labels }),
   hasFailed: gauge('bmc_psu_failed', { help: '1 if the power supply reports a failure, 0 if not.', labels }),
@@ -25,9 +25,9 @@ const metrics = {
     labels,
   }),
   inputWatts: gauge('bmc_psu_input_power_watts', { help: 'Power that the supply draws from the mains.', labels }),
-  outputWatts: gauge('bmc_psu_output_power_watts', { help: 'Power that the supply gives to the server.', labels }),
-  capacityWatts: gauge('bmc_psu_capacity_watts', { help: 'Power that the supply can give.', labels }),
-  inputVolts: gauge('bmc_psu_input_volts', { help: 'Voltage of the mains at the supply.', labels }),
+  outputWatts: gauge('bmc_psu_output_power_watts', { help: 'Power that the supply delivers to the server.', labels }),
+  capacityWatts: gauge('bmc_psu_capacity_watts', { help: 'Maximum output power of the supply.', labels }),
+  inputVolts: gauge('bmc_psu_input_volts', { help: 'Input voltage of the power supply.', labels }),
 } as const;
 
 export const powerSupplies: BmcCollector = {

@@ -3,27 +3,27 @@ import type { BmcCollector } from '../target.ts';
 
 const labels = ['member'] as const;
 
-/** By property of `ServerPower`. */
+/** The keys are properties of `ServerPower`. */
 const metrics = {
   watts: gauge('bmc_power_consumption_watts', { help: 'Power consumption of the server.', labels }),
   minimumWatts: gauge('bmc_power_minimum_watts', {
-    help: 'Least power that the server drew in the BMC’s own sampling period.',
+    help: 'Minimum power consumption of the server in the sampling period of the BMC.',
     labels,
   }),
   maximumWatts: gauge('bmc_power_maximum_watts', {
-    help: 'Most power that the server drew in the BMC’s own sampling period.',
+    help: 'Maximum power consumption of the server in the sampling period of the BMC.',
     labels,
   }),
   limitWatts: gauge('bmc_power_limit_watts', { help: 'Power limit of the server.', labels }),
   energyJoules: counter('bmc_energy_joules_total', {
-    help: 'Energy that the server has used since the BMC counts it (Redfish only).',
+    help: 'Energy consumption of the server as counted by the BMC (Redfish only).',
     labels,
   }),
 } as const;
 
 export const power: BmcCollector = {
   name: 'power',
-  help: 'Power consumption of the server, with its extremes and its limit.',
+  help: 'Power consumption of the server, with its minimum, maximum and limit.',
   metrics: Object.values(metrics),
   async collect({ client: { bmc, member }, emit, reportItemError, signal }) {
     const serverPower = await bmc.power(signal, reportItemError);

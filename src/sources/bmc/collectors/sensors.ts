@@ -7,33 +7,33 @@ const labels = ['member', 'sensor', 'number'] as const;
 
 const byQuantity = {
   temperature: gauge('bmc_temperature_celsius', { help: 'Temperature of a sensor.', labels }),
-  fan_rpm: gauge('bmc_fan_speed_rpm', { help: 'Fan speeds in revolutions per minute.', labels }),
+  fan_rpm: gauge('bmc_fan_speed_rpm', { help: 'Fan speed in revolutions per minute.', labels }),
   fan_ratio: gauge('bmc_fan_speed_ratio', { help: 'Fan speed as a ratio of full speed.', labels }),
-  voltage: gauge('bmc_voltage_volts', { help: 'Voltages of rails and batteries.', labels }),
-  current: gauge('bmc_current_amperes', { help: 'Currents.', labels }),
+  voltage: gauge('bmc_voltage_volts', { help: 'Voltage of a rail or battery.', labels }),
+  current: gauge('bmc_current_amperes', { help: 'Current that a sensor measures.', labels }),
   power: gauge('bmc_power_watts', {
     help: 'Power that a sensor measures, such as that of a power supply.',
     labels,
   }),
 } as const satisfies Record<Exclude<Quantity, 'other'>, unknown>;
 const other = gauge('bmc_sensor_value', {
-  help: 'Reading of a sensor with another unit.',
+  help: 'Reading of a sensor whose unit has no metric of its own.',
   labels: [...labels, 'unit'],
 });
 const thresholdValue = gauge('bmc_sensor_threshold', {
-  help: 'Thresholds of a sensor in its own unit: lower_ or upper_ noncritical, critical, nonrecoverable.',
+  help: 'Lower or upper noncritical, critical or nonrecoverable threshold of a sensor, in the unit of its reading.',
   labels: [...labels, 'threshold'],
 });
 const sensorState = gauge('bmc_sensor_state', {
-  help: 'State of the reading of a sensor: ok, noncritical, critical or nonrecoverable.',
+  help: '1 for the current state of a sensor (ok, noncritical, critical, nonrecoverable or absent), 0 for the others.',
   labels: [...labels, 'state'],
 });
 const discreteState = gauge('bmc_discrete_state', {
-  help: 'States of a discrete sensor.',
+  help: '1 if this state of a discrete sensor is asserted, 0 if not.',
   labels: [...labels, 'state'],
 });
 const skipped = gauge('bmc_sensors_skipped', {
-  help: 'Sensors without a value, by reason.',
+  help: 'Number of sensors that are not exposed, by reason.',
   labels: ['member', 'reason'],
 });
 
@@ -93,7 +93,7 @@ function airTemperature(reports: readonly SensorReport[], inlets: readonly numbe
 const isRedundancy = (state: string): boolean => /redundan|insufficient_resources/.test(state);
 
 function readFacts(reports: readonly SensorReport[]): Partial<BmcFacts> {
-  // Sensors with states report the faults of parts that have their own checks.
+  // Ignores discrete sensors, because the parts that they monitor have their own checks.
   const healths = reports.flatMap(({ health, states }) =>
     health && health !== 'absent' && states.length === 0 ? [health] : [],
   );
@@ -101,7 +101,7 @@ function readFacts(reports: readonly SensorReport[]): Partial<BmcFacts> {
   return {
     // Sensors without a speed report redundancy or presence, and are not fans.
     fans: reports.flatMap(({ health, kind, name, number, quantity, value = -1 }) =>
-      // A fan that reports its health may stop while the server is cool.
+      // If the BMC reports a health, a speed of 0 is not a fault, because fans may stop while the server is cool.
       kind === 'fan' && quantity
         ? [{ name, number, ...(health ? { health } : {}), turns: health ? value >= 0 : value > 0 }]
         : [],

@@ -3,10 +3,10 @@ import type { LogSeverity } from '../../../protocols/redfish/event-log.ts';
 import type { ServerCertificate } from '../../../protocols/tls/server-certificate.ts';
 
 /**
- * Hardware state of a server in a format that is independent of the protocol. Missing properties are unknown, because
- * the BMC does not support them or the user lacks permission. Unreadable items are passed to `reportItemError`; without
- * it, the method fails. `reportMissing` is called if items may be missing without an error, because some boards have a
- * sensor that never answers.
+ * Reads the hardware state of a server in a protocol-independent format. A missing property is unknown, because the BMC
+ * does not support it or the user lacks permission. Unreadable items are passed to `reportItemError`; without that
+ * callback, the method throws. `reportMissing` marks a list as possibly incomplete without reporting an error, because
+ * some boards have a sensor that never answers.
  */
 export interface Bmc {
   readonly protocol: 'ipmi' | 'redfish';
@@ -25,7 +25,7 @@ export interface Bmc {
     reportItemError?: ReportItemError,
     reportMissing?: () => void,
   ): Promise<readonly Component[]>;
-  /** Clock of the BMC minus local clock in whole seconds; undefined if it was never set. */
+  /** Clock of the BMC minus local clock in whole seconds; undefined if the BMC's clock was never set. */
   clockOffsetSeconds(signal: AbortSignal): Promise<number | undefined>;
   traffic(): Traffic;
   /** Latest certificate of a BMC with TLS. */
@@ -48,7 +48,7 @@ export interface ServerPower {
   readonly energyJoules?: number;
 }
 
-/** Removes values of 0 W from boards that cannot measure power. A server with a reachable BMC always uses power. */
+/** Omits values of 0, which boards without a power sensor report. A server with a reachable BMC always uses power. */
 export const omitZeroWatts = (power: { readonly [K in keyof ServerPower]: number | undefined }): ServerPower =>
   Object.fromEntries(Object.entries(power).filter(([, value]) => value));
 
@@ -75,9 +75,9 @@ export interface SensorReport {
   readonly name: string;
   /** Number of the sensor in the BMC. Unlike the id of the record, it does not change with firmware updates. */
   readonly number: string;
-  /** Key of the monitored part in the BMC: in IPMI, `10.1` is entity id and instance. */
+  /** Identifier of the monitored part. In IPMI, it is the entity id and instance, such as `10.1`. */
   readonly entity?: string;
-  /** Type of the sensor in the specification: `temperature`, `fan`, `power_supply`. */
+  /** Sensor type, named as in the IPMI specification: `temperature`, `fan`, `power_supply`. */
   readonly kind: string;
   readonly quantity?: Quantity;
   /** Whether it measures the inlet air. */
@@ -93,7 +93,7 @@ export interface SensorReport {
 
 export interface SensorScan {
   readonly sensors: readonly SensorReport[];
-  /** Number of sensors without a value, by reason. */
+  /** Number of sensors that are not in `sensors`, by reason. */
   readonly skipped: Readonly<Record<string, number>>;
 }
 
@@ -108,10 +108,10 @@ type ChassisFault = 'power_overload' | 'power_interlock' | 'power' | 'power_cont
 export interface PowerSupply {
   /** Name that the vendor assigned, which is not always unique. */
   readonly name: string;
-  /** Unique key in the BMC. */
+  /** Unique identifier that the BMC assigns. */
   readonly id: string;
   readonly isPresent?: boolean;
-  /** Whether it supplies nothing although no fault is reported, for example because it was disabled. */
+  /** Whether it delivers no power although no fault is reported, for example because it was disabled. */
   readonly isOff?: boolean;
   readonly hasFailed?: boolean;
   readonly isFailurePredicted?: boolean;
@@ -125,8 +125,8 @@ export interface PowerSupply {
 }
 
 /**
- * A reachable BMC gets power from one of the supplies. If it reports none as present, as some do while the server is
- * off, their presence is unknown.
+ * Omits the presence of all supplies if the BMC reports none as present, as some do while the server is off. This
+ * cannot be true, because a reachable BMC gets power from one of them.
  */
 export const omitImplausibleAbsence = (supplies: PowerSupply[]): PowerSupply[] =>
   supplies.some(({ isPresent }) => isPresent !== false) ? supplies : supplies.map(({ id, name }) => ({ id, name }));
@@ -165,7 +165,7 @@ export interface Component {
   readonly kind: ComponentKind;
   /** Name that the vendor assigned, which is not always unique. */
   readonly name: string;
-  /** Key in the BMC, unique within the kind. */
+  /** Identifier that the BMC assigns, unique among components of this kind. */
   readonly id: string;
   /** Missing if the BMC does not report it. */
   readonly health?: ComponentHealth;
@@ -177,7 +177,7 @@ export interface Component {
   readonly lifeLeftRatio?: number;
   /** Only for drives: model, serial number and slot. */
   readonly part?: Readonly<Partial<Record<'slot' | 'model' | 'serial' | 'media', string>>>;
-  /** The same part in other lists of the BMC. */
+  /** Ids and names under which other lists of the BMC contain the same part. */
   readonly repeats?: readonly { readonly id: string; readonly name: string }[];
 }
 
@@ -193,7 +193,7 @@ export interface Traffic {
 /** Matches the names that vendors use for inlet temperature sensors. */
 export const isInletName = (name: string): boolean => /inlet|intake|ambient/i.test(name);
 
-/** Makes ids unique by adding a number to duplicates with the same key. */
+/** Appends `#2`, `#3` and so on to the id of items that have the same id and key as an earlier item. */
 export const withUniqueIds = <T extends { readonly id: string }>(
   items: readonly T[],
   keyOf: (item: T) => string,
@@ -204,7 +204,7 @@ export const withUniqueIds = <T extends { readonly id: string }>(
     (item, count) => ({ ...item, id: `${item.id}#${count}` }),
   );
 
-/** Makes sensors with the same name and number unique, by their entity and an additional number. */
+/** Appends the entity and a counter to the number of sensors that have the same name and number as an earlier one. */
 export const withUniqueNumbers = (sensors: readonly SensorReport[]): SensorReport[] =>
   changeDuplicates(
     sensors,
@@ -212,7 +212,7 @@ export const withUniqueNumbers = (sensors: readonly SensorReport[]): SensorRepor
     (sensor, count) => ({ ...sensor, number: `${sensor.number}@${sensor.entity ?? ''}#${count}` }),
   );
 
-/** @param change receives the second and later items with a key, and their count */
+/** @param change called for the second and later items with the same key; `count` is 2 for the second item */
 function changeDuplicates<T>(
   items: readonly T[],
   keyOf: (item: T) => string,

@@ -31,7 +31,7 @@ import {
   type Traffic,
   withUniqueIds,
 } from './hardware.ts';
-import { isOfComponent, isOfPowerSupply, reportComponent, reportPowerSupply } from './ipmi-sensor.ts';
+import { isComponentSensor, isPowerSupplySensor, reportComponent, reportPowerSupply } from './ipmi-sensor.ts';
 import { type IpmiSensorOptions, IpmiSensorReader } from './ipmi-sensor-reader.ts';
 
 export interface IpmiBmcOptions extends Omit<IpmiClientOptions, keyof IpmiSensorOptions>, IpmiSensorOptions {
@@ -103,11 +103,11 @@ export class IpmiBmc implements Bmc {
 
   async powerSupplies(signal: AbortSignal, _?: ReportItemError, reportMissing?: () => void): Promise<PowerSupply[]> {
     const scan = await this.#sensors.read(signal);
-    const isComplete = scan.isComplete(isOfPowerSupply);
+    const isComplete = scan.isComplete(isPowerSupplySensor);
     if (!isComplete) reportMissing?.();
-    const all = scan.reports(isOfPowerSupply).flatMap((sensor) => reportPowerSupply(sensor) ?? []);
+    const all = scan.reports(isPowerSupplySensor).flatMap((sensor) => reportPowerSupply(sensor) ?? []);
     const supplies = omitImplausibleAbsence(withUniqueIds(all, ({ name }) => name));
-    // Power values are assigned to supplies by their order.
+    // PMBus addresses are matched to supplies by position, which is only correct if the list is complete.
     return this.#options.supermicroPmbus && isComplete ? this.#addInputPower(supplies, signal) : supplies;
   }
 
@@ -141,8 +141,8 @@ export class IpmiBmc implements Bmc {
   /** In IPMI, drives, memory and processors only have discrete sensors. */
   async components(signal: AbortSignal, _?: ReportItemError, reportMissing?: () => void): Promise<Component[]> {
     const scan = await this.#sensors.read(signal);
-    if (scan.hasLostSensor(isOfComponent)) reportMissing?.();
-    const all = scan.reports(isOfComponent).flatMap((sensor) => reportComponent(sensor) ?? []);
+    if (scan.hasLostSensor(isComponentSensor)) reportMissing?.();
+    const all = scan.reports(isComponentSensor).flatMap((sensor) => reportComponent(sensor) ?? []);
     return withUniqueIds(all, ({ kind, name }) => `${kind} ${name}`);
   }
 
@@ -168,7 +168,7 @@ export class IpmiBmc implements Bmc {
   }
 
   async #readDevice(signal: AbortSignal): Promise<Device> {
-    // Without an open session, the BMC may be down, so it must answer again.
+    // Without an open session, the BMC may be down, so the cached identity is not used.
     if (this.#client.isOpen && this.#device?.session === this.#client.sessionCount) return this.#device;
     this.#pendingDevice ??= this.#identify(signal).finally(() => {
       this.#pendingDevice = undefined;

@@ -21,7 +21,7 @@ export interface IpmiSensorOptions {
 }
 
 /**
- * Interval of the check whether the sensor records have changed. They are also checked in a new session, for example
+ * Interval at which the sensor records are checked for changes. They are also checked in each new session, for example
  * after a restart of the BMC.
  */
 const MAX_INVENTORY_AGE_MS = 600_000;
@@ -29,7 +29,7 @@ const MAX_INVENTORY_AGE_MS = 600_000;
 const MAX_THRESHOLDS_AGE_MS = 3_600_000;
 /** Timeout of a scan, longer than any working board needs. */
 const SCAN_TIMEOUT_MS = 600_000;
-/** Slower scans are cached for later callers. */
+/** The result of a scan that takes longer than this is cached for later callers. */
 const SLOW_SCAN_MS = 5000;
 
 export type IpmiScan = ReturnType<typeof describeScan>;
@@ -92,8 +92,8 @@ export class IpmiSensorReader {
   }
 
   /**
-   * Concurrent callers share a scan, which continues after their timeout, so that slow boards are read completely. The
-   * result of a slow scan is reused for as long as the scan took.
+   * Concurrent callers share one scan. The scan continues after a caller times out, so that slow boards are read
+   * completely. The result of a slow scan is reused for as long as the scan took.
    */
   read(signal: AbortSignal): Promise<IpmiScan> {
     const { clock } = this.#options;
@@ -119,7 +119,7 @@ export class IpmiSensorReader {
   /** Clears the timer after the scan, because thousands of boards would keep theirs for minutes. */
   async #scanWithTimeout(): Promise<IpmiScan> {
     const timeout = new AbortController();
-    const error = new SourceError('timeout', 'the sensors take too long');
+    const error = new SourceError('timeout', 'timed out while reading the sensors');
     const timer = setTimeout(() => timeout.abort(error), SCAN_TIMEOUT_MS).unref();
     try {
       return await this.#scan(AbortSignal.any([this.#closed.signal, timeout.signal]));

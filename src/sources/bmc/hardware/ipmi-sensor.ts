@@ -55,15 +55,15 @@ const units: Readonly<Record<number, Unit>> = {
   19: { quantity: 'other', unit: 'hertz', toBase: unchanged },
 };
 
-/** Entities of the inlet air (table 43-13): 37h, and 40h in DCMI. */
+/** Inlet air has the entity id 37h (table 43-13), or 40h in DCMI. */
 const isInlet = ({ entityId, name, sensorType }: Sensor): boolean =>
   sensorType === TEMPERATURE && (entityId === 0x37 || entityId === 0x40 || isInletName(name));
 
 type Draft<T> = { -readonly [K in keyof T]: T[K] };
 
 /**
- * Converts a sensor's value, states and thresholds to the common format. Assigns each field, because V8 would create a
- * hidden class for each object with a spread, which remains until the next full garbage collection.
+ * Converts a sensor's value, states and thresholds to the protocol-independent format. Avoids object spread, because V8
+ * would create a hidden class for each object and keep it until the next full garbage collection.
  */
 export function reportSensor(sensor: Sensor, value: SensorValue, thresholds: Thresholds): SensorReport {
   const unit = sensor.analog && unitOf(sensor, sensor.analog);
@@ -137,7 +137,7 @@ function isAbsent({ eventReadingType, readableMask, sensorType }: Sensor, states
   return hasPresenceBit && (readableMask & 0x01) !== 0 && states === 0;
 }
 
-/** States of the specification that the sensor supports, and any other asserted state. */
+/** Returns the standard states that the sensor supports or currently asserts. */
 function statesOf(sensor: Sensor, { isAvailable, states }: SensorValue): SensorReport['states'] {
   if (isThresholdSensor(sensor) || !isAvailable || states === undefined) return [];
   return eventStates(sensor.eventReadingType, sensor.sensorType).flatMap(({ name }, offset) => {
@@ -148,10 +148,10 @@ function statesOf(sensor: Sensor, { isAvailable, states }: SensorValue): SensorR
 }
 
 /**
- * Whether `reportPowerSupply` can convert it. Sensors in watts are not supplies, nor is the redundancy sensor of the
- * same type on Dell's boards.
+ * Whether this is the status sensor of a power supply. Power sensors (watts) and the redundancy sensor on Dell's boards
+ * have the same sensor type, but do not represent a supply.
  */
-export const isOfPowerSupply = ({ eventReadingType, sensorType }: Sensor): boolean =>
+export const isPowerSupplySensor = ({ eventReadingType, sensorType }: Sensor): boolean =>
   sensorType === POWER_SUPPLY && eventReadingType === SENSOR_SPECIFIC;
 
 /** Converts a discrete sensor of a power supply; undefined for other sensors. */
@@ -169,7 +169,7 @@ export function reportPowerSupply(sensor: SensorReport): PowerSupply | undefined
     name,
     id,
     isPresent: true,
-    // Supermicro's boards report both if the power cord is unplugged.
+    // Supermicro's boards report a failure in addition to the lost input if the power cord is unplugged.
     hasFailed: is('failure_detected') && !isInputLost,
     isFailurePredicted: is('predictive_failure'),
     isInputLost,
@@ -186,8 +186,7 @@ const componentHealths: Readonly<Record<HealthState, ComponentHealth>> = {
   absent: 'absent',
 };
 
-/** Whether `reportComponent` can convert it. */
-export const isOfComponent = ({ sensorType }: Sensor): boolean =>
+export const isComponentSensor = ({ sensorType }: Sensor): boolean =>
   sensorType === DRIVE || sensorType === MEMORY || sensorType === PROCESSOR;
 
 /** Converts a discrete sensor of a drive, memory module or processor; undefined for other sensors. */

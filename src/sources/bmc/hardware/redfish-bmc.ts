@@ -45,12 +45,11 @@ const intrusionStates: Readonly<Record<string, boolean>> = {
   tamperingdetected: true,
 };
 
-/** Default timeout of a cycle. */
 const DEFAULT_CYCLE_MS = 25_000;
 const MIN_REQUEST_TIMEOUT_MS = 2000;
 /** Share of a cycle after which no request for a component may start. */
 const COMPONENTS_SHARE = 0.8;
-/** The same for resources that are read in every cycle. */
+/** Share of a cycle after which the walk of sensors, power and chassis may start no request. */
 const WALK_SHARE = 0.6;
 
 /** A BMC with Redfish. Concurrent callers share one walk. */
@@ -60,7 +59,7 @@ export class RedfishBmc implements Bmc {
   readonly #reader: RedfishReader;
   readonly #paced: PacedConnection;
   /** Reads the resources that are needed in every cycle. */
-  readonly #walker: RedfishReader;
+  readonly #pacedReader: RedfishReader;
   readonly #components = new ComponentWalk();
   readonly #logs: EventLogs;
   readonly #clock: Clock;
@@ -77,7 +76,7 @@ export class RedfishBmc implements Bmc {
       options.requestTimeoutMs ?? Math.max(MIN_REQUEST_TIMEOUT_MS, Math.round(this.#cycleMs / 4));
     this.#reader = new RedfishReader(this.#connection, requestTimeoutMs);
     this.#paced = new PacedConnection(this.#connection, () => options.clock.monotonic());
-    this.#walker = new RedfishReader(this.#paced, requestTimeoutMs);
+    this.#pacedReader = new RedfishReader(this.#paced, requestTimeoutMs);
     this.#logs = new EventLogs(this.#reader, () => options.clock.monotonic());
   }
 
@@ -145,7 +144,7 @@ export class RedfishBmc implements Bmc {
     return this.#components.read(tree, this.#reader, signal, reportItemError, { now, deadline });
   }
 
-  /** Reads the manager again, because a walk takes too long to determine when the clock was read. */
+  /** Requests the manager again, because the offset needs the time of the request, which a walk does not record. */
   async clockOffsetSeconds(signal: AbortSignal): Promise<number | undefined> {
     const { managers } = (await this.#walk(signal)).tree;
     const [path] = managers.flatMap((manager) => pathOf(manager) ?? []);
@@ -187,9 +186,9 @@ export class RedfishBmc implements Bmc {
 
   async #startWalk(startedAt: number, signal: AbortSignal): Promise<WalkResult> {
     this.#paced.startWalk(startedAt + WALK_SHARE * this.#cycleMs);
-    const tree = await walk(this.#walker, signal);
+    const tree = await walk(this.#pacedReader, signal);
     this.#paced.endWalk();
-    this.#reader.offerExpansion(this.#walker.expands);
+    this.#reader.updateExpansion(this.#pacedReader.expands);
     return { startedAt, tree };
   }
 }

@@ -11,16 +11,16 @@ import {
   requestsOfResource,
   requestsOfTree,
 } from './redfish-components.ts';
-import { withoutRepeats } from './redfish-repeats.ts';
-import { reportBatteries, reportStrays } from './redfish-strays.ts';
+import { mergeDuplicates } from './redfish-duplicates.ts';
+import { reportBatteries, reportNestedFaults } from './redfish-nested.ts';
 
-/** Maximum age of components. Each memory module, processor, drive and volume needs a slow request. */
+/** Components are cached for this time, because each memory module, processor, drive and volume needs a request. */
 const MAX_AGE_MS = 300_000;
 /** Maximum age of firmware versions. There are many, and they only change with an update. */
 const MAX_VERSIONS_AGE_MS = 3_600_000;
 /** Unreadable and unhealthy components are read again sooner. */
 const RETRY_MS = 60_000;
-/** Components that could not be read again for this time are dropped. */
+/** A cached component is dropped if its refresh is overdue by this time. */
 const STALE_MS = 1_800_000;
 
 interface Result {
@@ -37,10 +37,10 @@ interface Result {
  */
 export class ComponentWalk {
   #results = new Map<string, Result>();
-  /** Requests of the last complete tree. */
+  /** Requests from the last walk in which all resources were readable. */
   #requests: readonly ComponentRequest[] = [];
 
-  /** @param time deadline after which no request may start, on the clock of `now` */
+  /** @param time no request starts after `deadline`, which is measured with `now` */
   async read(
     tree: RedfishTree,
     reader: RedfishReader,
@@ -69,14 +69,14 @@ export class ComponentWalk {
       }
     }
     this.#results = results;
-    // Sorted by path, so that duplicate ids always get the same number.
+    // Sorted by path, so that duplicate ids always get the same suffix.
     const components = [...results]
       .sort(([a], [b]) => (sortKeyOf(a) < sortKeyOf(b) ? -1 : 1))
       .flatMap(([path, result]) => {
-        const isSimple = /\/simplestorage(\/|$)/.test(path);
-        return result.components.map((component) => ({ ...component, path, isSimple }));
+        const isSimpleStorage = /\/simplestorage(\/|$)/.test(path);
+        return result.components.map((component) => ({ ...component, path, isSimpleStorage }));
       });
-    return withUniqueIds([...reportTree(tree), ...withoutRepeats(components)], ({ kind }) => kind);
+    return withUniqueIds([...reportTree(tree), ...mergeDuplicates(components)], ({ kind }) => kind);
   }
 
   /** Requests for the components of the tree, including those of a system that is currently unreadable. */
@@ -97,7 +97,7 @@ export class ComponentWalk {
     const cached = this.#results.get(keyOf(request.path));
     const age = now - this.#readAt(request);
     const maxAge = request.kind === 'firmware' || request.kind === 'update' ? MAX_VERSIONS_AGE_MS : MAX_AGE_MS;
-    const isDue = age >= (cached && isSettled(cached) ? maxAge : RETRY_MS);
+    const isDue = age >= (cached && isReadAndHealthy(cached) ? maxAge : RETRY_MS);
     if (isDue && mayRequest) return read();
     return age < maxAge + STALE_MS ? cached : undefined;
   }
@@ -116,7 +116,7 @@ async function requestComponent(
   try {
     const resource = await reader.get(request.path, signal);
     if (!resource) return { readAt, components: [], requests: [] };
-    if (request.isCollection) return { readAt, ...(await readCollection(request, resource, reader, signal)) };
+    if (request.isCollection) return { readAt, ...(await readComponents(request, resource, reader, signal)) };
     const { kind } = request;
     return { readAt, components: reportResource(kind, resource), requests: requestsOfResource(kind, resource) };
   } catch (error) {
@@ -124,8 +124,8 @@ async function requestComponent(
   }
 }
 
-/** Uses the members that the collection includes, and adds requests for the others. */
-async function readCollection(
+/** Converts the resources that the collection includes, and returns requests for those that it only links to. */
+async function readComponents(
   { kind, path }: ComponentRequest,
   firstPage: Resource,
   reader: RedfishReader,
@@ -137,23 +137,23 @@ async function readCollection(
   const reportError = (_: string, reason: unknown) => {
     error = reason;
   };
-  for (const member of await reader.list(firstPage, path, signal, reportError)) {
-    const memberPath = pathOf(member);
-    if (isExpanded(member)) {
-      components.push(...reportResource(kind, member));
-      requests.push(...requestsOfResource(kind, member));
-    } else if (memberPath !== undefined) requests.push({ kind, path: memberPath });
+  for (const resource of await reader.list(firstPage, path, signal, reportError)) {
+    const resourcePath = pathOf(resource);
+    if (isExpanded(resource)) {
+      components.push(...reportResource(kind, resource));
+      requests.push(...requestsOfResource(kind, resource));
+    } else if (resourcePath !== undefined) requests.push({ kind, path: resourcePath });
   }
   return { components, requests, error };
 }
 
-/** Components that are read in every cycle. */
+/** Converts the resources that the walk reads in every cycle: systems, chassis, managers and redundancy groups. */
 const reportTree = ({ chassis, managers, systems }: RedfishTree): Component[] => [
   ...systems.flatMap((system) => reportWithParts('system', system)),
   ...chassis.flatMap((chassisTree) => [
     ...reportWithParts('chassis', chassisTree.chassis),
     ...reportBatteries(chassisTree.chassis),
-    ...reportStrays('chassis', combineResources(chassisTree)),
+    ...reportNestedFaults('chassis', combineResources(chassisTree)),
   ]),
   ...managers.flatMap((manager) => reportWithParts('manager', manager)),
   ...chassis.flatMap(reportRedundancies),
@@ -171,10 +171,10 @@ const combineResources = ({ chassis, power, subsystems, thermal }: ChassisTree):
 /** A component, and unhealthy parts within it that have no resource of their own. */
 const reportWithParts = (kind: ComponentKind, resource: Resource): Component[] => [
   ...report(kind, resource),
-  ...reportStrays(kind, resource),
+  ...reportNestedFaults(kind, resource),
 ];
 
-const isSettled = ({ components, error }: Result): boolean =>
+const isReadAndHealthy = ({ components, error }: Result): boolean =>
   error === undefined && components.every(({ health = 'ok' }) => health === 'ok' || health === 'absent');
 
 /** Removes completed requests, and duplicates, because two lists can contain the same part. */
@@ -186,13 +186,13 @@ function withoutCompleted(
   return [...byPath].flatMap(([key, request]) => (results.has(key) ? [] : [request]));
 }
 
-/** Puts drives of SimpleStorage behind those of the newer Storage. */
+/** Sorts the drives of SimpleStorage after those of the newer Storage. */
 const sortKeyOf = (key: string): string => key.replace('/simplestorage/', '/~/');
 
 function reportResource(kind: ComponentRequest['kind'], resource: Resource): Component[] {
   if (kind === 'smart_storage' || kind === 'update') return [];
   if (kind !== 'storage') return reportWithParts(kind, resource);
   const controllers = listOf(resource, 'StorageControllers');
-  const controllerParts = controllers.flatMap((controller) => reportStrays('controller', controller));
+  const controllerParts = controllers.flatMap((controller) => reportNestedFaults('controller', controller));
   return [...reportStorage(resource), ...controllerParts, ...reportBatteries(resource)];
 }

@@ -16,7 +16,7 @@ import {
 } from '../../../protocols/redfish/resource.ts';
 import type { ChassisTree, RedfishTree } from '../../../protocols/redfish/walk.ts';
 import { type Component, type ComponentKind, omitUndefined } from './hardware.ts';
-import { serialOf } from './redfish-repeats.ts';
+import { serialOf } from './redfish-duplicates.ts';
 
 /** A request for a resource with components, or for a collection of such resources. */
 export interface ComponentRequest {
@@ -58,7 +58,7 @@ const hpeLinkOf = (resource: Resource, name: string): string | undefined =>
     .map((vendor) => linkOf(objectOf(objectOf(objectOf(resource, 'Oem'), vendor), 'Links'), name))
     .find((path) => path !== undefined);
 
-/** Drives of a chassis may be missing in `Storage`. */
+/** A chassis can list drives that are missing from the `Storage` of the system. */
 const requestsOfChassis = (chassis: Resource): ComponentRequest[] => [
   ...collection('drive', linkOf(chassis, 'Drives')),
   ...collection('pcie_device', linkOf(chassis, 'PCIeDevices') ?? hpeLinkOf(chassis, 'Devices')),
@@ -79,7 +79,7 @@ export function requestsOfResource(kind: ComponentRequest['kind'], resource: Res
       ...collection('storage', linkOf(links, 'HostBusAdapters')),
     ];
   if (kind !== 'storage') return [];
-  // Some BMCs list controllers in both properties.
+  // Some BMCs list controllers in both `StorageControllers` and `Controllers`.
   const hasControllers = listOf(resource, 'StorageControllers').some(isExpanded);
   return [
     ...listOf(resource, 'Drives').flatMap((link) => single('drive', pathOf(link))),
@@ -135,15 +135,15 @@ export const reportRedundancies = ({ chassis, power, subsystems, thermal }: Chas
 };
 
 /**
- * False for a group that is disabled or has one member: the BMC of a server with one power supply may report a warning
- * for it.
+ * False for a group that is disabled, not redundant, or has only one unit. The BMC of a server with one power supply
+ * may report a warning for such a group.
  */
 const isRedundant = (group: Resource): boolean =>
   textOf(objectOf(group, 'Status'), 'State') !== 'Disabled' &&
   textOf(group, 'Mode', 'RedundancyType') !== 'NotRedundant' &&
   [...listOf(group, 'RedundancySet'), ...listOf(group, 'RedundancyGroup')].length !== 1;
 
-/** Converts a resource to a component. Returns an empty list if the BMC reports no properties of it. */
+/** Converts a resource to a component. Returns an empty list if it has no health and no other property to expose. */
 export function report(
   kind: ComponentKind,
   resource: Resource,
@@ -156,7 +156,7 @@ export function report(
   return [{ kind, name, id, ...omitUndefined({ serial: serialOf(textOf(resource, 'SerialNumber')) }), ...properties }];
 }
 
-/** HpeMemoryExt, DIMMStatus. `MapOut` means that the server does not use the module. */
+/** Health by HPE's `DIMMStatus` (HpeMemoryExt). `MapOut` means that the server does not use the module. */
 const moduleHealths: Readonly<Record<string, Health>> = {
   Degraded: 'warning',
   ConfigurationError: 'warning',
@@ -193,19 +193,19 @@ function kindProperties(kind: ComponentKind, resource: Resource): Partial<Compon
   });
 }
 
-/** Drives can be used beyond their rated life, and report up to this value (NVMe, Percentage Used). */
+/** Maximum of "Percentage Used" in NVMe. It is above 100 because drives can be used beyond their rated life. */
 const MAX_USED_PERCENT = 255;
 
-/** Undefined for values of drives whose wear the BMC cannot read. */
+/** Returns the remaining life as a ratio; undefined for hard disks and drives whose wear the BMC cannot read. */
 function lifeLeftOf(drive: Resource): number | undefined {
   const used = numberOf(drive, 'SSDEnduranceUtilizationPercentage') ?? Number.POSITIVE_INFINITY;
-  // iLO 4 returns even higher values for some drives.
-  const leftByUse = used > MAX_USED_PERCENT ? -1 : Math.max(0, 100 - used);
-  const left = numberOf(drive, 'PredictedMediaLifeLeftPercent') ?? leftByUse;
+  // iLO 4 returns values above the maximum for some drives.
+  const leftFromUsed = used > MAX_USED_PERCENT ? -1 : Math.max(0, 100 - used);
+  const left = numberOf(drive, 'PredictedMediaLifeLeftPercent') ?? leftFromUsed;
   // Cisco's BMCs return 0 for hard disks, and Dell's for drives of other manufacturers.
   const dellDisk = objectOf(objectOf(objectOf(drive, 'Oem'), 'Dell'), 'DellPhysicalDisk');
-  const isUnread = left < 0 || (left === 0 && textOf(dellDisk, 'Certified') === 'No');
-  return isUnread || textOf(drive, 'MediaType') === 'HDD' ? undefined : left / 100;
+  const isInvalid = left < 0 || (left === 0 && textOf(dellDisk, 'Certified') === 'No');
+  return isInvalid || textOf(drive, 'MediaType') === 'HDD' ? undefined : left / 100;
 }
 
 /** Dell's list also contains previous and available versions. */

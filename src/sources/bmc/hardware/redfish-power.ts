@@ -22,9 +22,9 @@ import {
   type ServerPower,
   withUniqueIds,
 } from './hardware.ts';
-import { serialOf } from './redfish-repeats.ts';
+import { serialOf } from './redfish-duplicates.ts';
 
-/** Power of the whole server. Extremes, limit and energy are only returned if exactly one chassis reports them. */
+/** Power of the whole server. Minimum, maximum, limit and energy are omitted unless exactly one chassis has them. */
 export function reportPower({ chassis }: RedfishTree): ServerPower {
   const outermost = selectChassis(chassis);
   const singleValue = (read: (tree: ChassisTree) => number | undefined): number | undefined => {
@@ -41,8 +41,8 @@ export function reportPower({ chassis }: RedfishTree): ServerPower {
 }
 
 /**
- * Returns the chassis that are not part of another one. If none of them measures power, returns the only chassis that
- * does, unless it is a component.
+ * Returns the outermost chassis, which no other chassis contains. If none of them measures power but exactly one inner
+ * chassis does, returns that one. Cards and other components do not count.
  */
 function selectChassis(all: readonly ChassisTree[]): readonly ChassisTree[] {
   const linksOf = ({ chassis }: ChassisTree) => objectOf(chassis, 'Links');
@@ -62,7 +62,7 @@ const isComponent = ({ chassis }: ChassisTree): boolean =>
 
 const controlOf = ({ power }: ChassisTree): Resource => listOf(power, 'PowerControl')[0] ?? {};
 
-/** Value of iDRAC if there is no power limit. */
+/** iDRAC reports this value if no power limit is set. */
 const NO_LIMIT_WATTS = 32_767;
 
 function limitOf(tree: ChassisTree): number | undefined {
@@ -111,7 +111,7 @@ export function reportPowerSupplies({ chassis }: RedfishTree): PowerSupply[] {
       });
     });
     // Uses the newer model unless the older one lists more supplies.
-    return withOwnSerials(newer.length > 0 && newer.length >= older.length ? newer : older);
+    return omitSharedSerials(newer.length > 0 && newer.length >= older.length ? newer : older);
   });
   return omitImplausibleAbsence(withUniqueIds(mergeBySerial(supplies), () => ''));
 }
@@ -132,7 +132,7 @@ function reportSupply(resource: Resource, index: number, id: string, values: Inp
 }
 
 /** Two entries of one list are always two supplies, so a serial number that they share does not identify them. */
-const withOwnSerials = (supplies: readonly ListedSupply[]): ListedSupply[] =>
+const omitSharedSerials = (supplies: readonly ListedSupply[]): ListedSupply[] =>
   supplies.map((listed) => {
     const isShared = supplies.some((other) => other !== listed && other.serial === listed.serial);
     return isShared ? { ...listed, serial: undefined } : listed;

@@ -36,7 +36,7 @@ interface SensorType {
   readonly quantity: Quantity;
   /** Only for quantity `other`. */
   readonly unit?: string;
-  /** Converts readings of the BMC to the base unit. */
+  /** Factor that converts a reading to the base unit. */
   readonly factor?: number;
 }
 
@@ -73,8 +73,8 @@ const typesByUnit: Readonly<Record<string, string>> = {
 const unknownType: SensorType = { kind: 'other', quantity: 'other' };
 
 /**
- * Converts the sensors of all chassis. If several chassis have sensors, the number includes the id of the chassis.
- * @param hadSeveralChassis previous result, so that numbers do not change while a chassis is unreadable
+ * Converts the sensors of all chassis. If several chassis have sensors, each sensor number starts with the chassis id.
+ * @param hadSeveralChassis result of the previous call, so that numbers do not change while a chassis is unreadable
  */
 export function reportSensors(
   trees: readonly ChassisTree[],
@@ -91,7 +91,7 @@ export function reportSensors(
   return { sensors: withUniqueNumbers(all), hasSeveralChassis };
 }
 
-/** Selects the more complete model for each kind, because BMCs with both models list sensors twice by other names. */
+/** Selects the more complete model for each kind of sensor, because both models list a sensor under different names. */
 function selectMoreComplete(allOlder: readonly SensorReport[], allNewer: readonly SensorReport[]): SensorReport[] {
   const kinds = new Set([...allOlder, ...allNewer].map(({ kind }) => kind));
   return [...kinds].flatMap((kind) => {
@@ -134,7 +134,7 @@ function reportNewer({ fans, sensors }: ChassisTree): SensorReport[] {
     return report(sensor, type ?? unknownType, type && numberOf(sensor, 'Reading'), `s${index}`);
   });
   const fanReports = fans.map(reportFan);
-  // If the sensors have the speeds of the fans, a fault may still only be reported by the fan itself.
+  // If Sensors has the fan speeds, only faulty fans are added, because a speed sensor may not report the fault.
   const hasSpeeds = sensorReports.some(({ kind }) => kind === 'fan');
   return [...sensorReports, ...(hasSpeeds ? fanReports.filter(isFaulty) : fanReports)];
 }
@@ -156,11 +156,11 @@ function reportFan(fan: Resource, index: number): SensorReport {
 }
 
 /** Dell's boards report this temperature, the lowest possible one, for sensors without a reading. */
-const NO_CELSIUS = -128;
+const NO_READING_CELSIUS = -128;
 
 /** Lowest valid readings. Lower values mean that there is no reading. */
 const lowestReadings: Readonly<Partial<Record<Quantity, number>>> = {
-  temperature: NO_CELSIUS + 1,
+  temperature: NO_READING_CELSIUS + 1,
   fan_rpm: 0,
   fan_ratio: 0,
 };

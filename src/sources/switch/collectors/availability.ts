@@ -12,7 +12,7 @@ const up = gauge('switch_up', {
   labels: ['switch'],
 });
 const switchInfo = info('switch_info', {
-  help: 'Model of the switch, and its software version if the description contains it.',
+  help: 'System name of the switch, and its software version if sysDescr contains it.',
   labels: ['switch', 'system_name', 'version'],
 });
 const uptime = gauge('switch_uptime_seconds', {
@@ -21,7 +21,7 @@ const uptime = gauge('switch_uptime_seconds', {
 });
 const requests = counter('switch_requests_total', { help: 'Datagrams sent to the switch.', labels: ['switch'] });
 const retries = counter('switch_retries_total', {
-  help: 'Requests that were sent again because no answer came, or it did not fit.',
+  help: 'Requests that were retried, for example after a timeout or a response that was too big.',
   labels: ['switch'],
 });
 
@@ -61,7 +61,7 @@ export async function readSystem(snmp: SwitchDevice['snmp'], signal: AbortSignal
   return {
     name: toText(name),
     version: /\bVersion ([^\s,]+)/i.exec(toText(description))?.[1] ?? '',
-    // The counter of 1/100 s restarts after 497 days, the engine's seconds after 68 years.
+    // Prefers snmpEngineTime, which wraps after 68 years, because sysUpTime (in 1/100 s) wraps after 497 days.
     uptimeSeconds: toNumber(engineTime) ?? (hundredths === undefined ? undefined : hundredths / 100),
   };
 }

@@ -10,7 +10,7 @@ const powerStatus = native(
   'gauge',
   'cefcFRUPowerOperStatus',
   ['switch', 'entPhysicalName', 'cefcFRUPowerOperStatus'],
-  'State of a module: 1 for the current state, 0 for the others.',
+  'Power state of a module: 1 for the current state, 0 for the others.',
 );
 // CISCO-ENTITY-FRU-CONTROL-MIB, PowerOperType, starting at 1.
 const powerStates = [
@@ -18,7 +18,7 @@ const powerStates = [
   ...['onButFanFail', 'offCooling', 'offConnectorRating', 'onButInlinePowerFail'],
 ];
 const sensorValue = gauge('switch_sensor_value', {
-  help: 'Reading of a sensor of ENTITY-SENSOR-MIB or CISCO-ENTITY-SENSOR-MIB, in whole units.',
+  help: 'Reading of a sensor of ENTITY-SENSOR-MIB or CISCO-ENTITY-SENSOR-MIB, scaled to the unit in the label `unit`.',
   labels: ['switch', 'sensor', 'unit'],
 });
 const sensorFaulty = gauge('switch_sensor_faulty', {

@@ -7,7 +7,7 @@ import { environmentColumns } from '../mib.ts';
 import { native } from '../native.ts';
 import { nameEnvironment, readParts } from '../parts/parts.ts';
 
-const states = '1 normal, 2 warning, 3 critical, 4 shutdown, 5 not present, 6 not functioning.';
+const states = 'State: 1 normal, 2 warning, 3 critical, 4 shutdown, 5 not present, 6 not functioning.';
 const temperatureLabels = ['switch', 'ciscoEnvMonTemperatureStatusDescr'] as const;
 
 /** Metrics of CISCO-ENVMON-MIB by kind of part. Their last label is the name of the part. */

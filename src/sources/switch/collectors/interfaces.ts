@@ -27,7 +27,7 @@ const portMetrics = (
     ['counter', 'ifInDiscards', 'Valid received frames that were dropped.'],
     ['counter', 'ifOutDiscards', 'Frames dropped because the port was congested.'],
     ['counter', 'dot3StatsFCSErrors', 'Received frames with a wrong checksum.'],
-    ['gauge', 'dot3StatsDuplexStatus', '1 unknown, 2 half, 3 full.'],
+    ['gauge', 'dot3StatsDuplexStatus', 'Duplex mode of the port: 1 unknown, 2 half, 3 full.'],
   ] as const
 ).map(([type, name, help]) => ({ name, metric: native(type, name, labels, help) }));
 
@@ -39,7 +39,7 @@ const errDisabled = native(
 );
 const portInfo = info('switch_port_info', { help: 'Role of a port.', labels: ['switch', 'ifName', 'role'] });
 const missingRows = gauge('switch_column_rows_missing', {
-  help: 'Ports that a column of the interfaces lacks behind its last row: the agent has broken off in the middle.',
+  help: 'Number of ports that are missing at the end of an interface table column because the agent truncated it.',
   labels: ['switch', 'column'],
 });
 
@@ -60,7 +60,7 @@ export const interfaces: SwitchCollector<SwitchConfig> = {
     for (const [column, rows] of interfaceTable.missing) {
       emit(missingRows, { ...switchLabel, column }, rows);
       if (rows > 0)
-        reportItemError(column, new SourceError('protocol', `the table ends ${rows} ports before the others`));
+        reportItemError(column, new SourceError('protocol', `the column is truncated: ${rows} ports are missing`));
     }
     const disabled = emitDisabled(emit, client.name, interfaceTable, await client.snmp.walk(errDisableColumns, signal));
     // A port that is missing in a truncated table does not count as down.
@@ -90,7 +90,7 @@ function emitDisabled(
 }
 
 const UP = 1;
-const HALF = 2;
+const HALF_DUPLEX = 2;
 
 function describePort(
   { ifAlias, ifName, numbers }: Interface,
@@ -103,7 +103,7 @@ function describePort(
     ifAlias,
     isEnabled: numbers.ifAdminStatus === UP,
     isUp: numbers.ifOperStatus === UP,
-    ...(numbers.dot3StatsDuplexStatus === HALF ? { isHalfDuplex: true } : {}),
+    ...(numbers.dot3StatsDuplexStatus === HALF_DUPLEX ? { isHalfDuplex: true } : {}),
     ...(newErrors ? { newErrors } : {}),
     ...(role === undefined ? {} : { role }),
   };

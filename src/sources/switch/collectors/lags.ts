@@ -2,14 +2,14 @@ import { gauge } from '../../../engine/metric.ts';
 import { type SnmpValue, toMac, toNumber } from '../../../protocols/snmp/value.ts';
 import type { Interface, Interfaces, SwitchCollector, SwitchDevice } from '../device.ts';
 import type { BundleLegFacts } from '../facts.ts';
-import { lagColumns, stackingColumns } from '../mib.ts';
+import { ifStackColumns, lagColumns } from '../mib.ts';
 
 const inSync = gauge('switch_lag_member_in_sync', {
   help: '1 if the port carries traffic of its bundle, 0 if not.',
   labels: ['switch', 'ifName', 'lag'],
 });
 
-// IEEE 802.1AX-2020 §6.4.2.3. The first bit of SNMP BITS is the highest one.
+// Bits of the LACP port state (IEEE 802.1AX-2020 §6.4.2.3). In SNMP BITS, bit 0 is the most significant bit.
 const AGGREGATION = 0x20;
 const IN_SYNC_AND_ACTIVE = 0x10 | 0x08 | 0x04;
 const UP = 1;
@@ -23,14 +23,14 @@ export const lags: SwitchCollector = {
   async collect({ client, emit, signal }) {
     const interfaces = await client.interfaces(signal);
     const rows = await client.snmp.walk(lagColumns, signal);
-    const lacpMembers = [...rows].flatMap(([index, row]) => {
+    const lagMibPorts = [...rows].flatMap(([index, row]) => {
       const port = interfaces.byIndex.get(index);
       const bundle = port && (negotiatedBundle(index, row, interfaces) ?? staticBundle(index, row, port, interfaces));
       return bundle ? [{ port, ...bundle }] : [];
     });
-    const members = lacpMembers.length > 0 ? lacpMembers : await readStacking(client, interfaces, signal);
+    const bundlePorts = lagMibPorts.length > 0 ? lagMibPorts : await readInterfaceStack(client, interfaces, signal);
     return {
-      bundleLegs: members.map(({ bundle, isInSync, partner, port: { ifName } }): BundleLegFacts => {
+      bundleLegs: bundlePorts.map(({ bundle, isInSync, partner, port: { ifName } }): BundleLegFacts => {
         const lag = interfaces.byIndex.get(bundle)?.ifName ?? '';
         emit(inSync, { switch: client.name, ifName, lag }, isInSync ? 1 : 0);
         return { ifName, bundle: lag, isInSync, ...(partner === undefined ? {} : { partner }) };
@@ -39,14 +39,14 @@ export const lags: SwitchCollector = {
   },
 };
 
-/** Without IEEE8023-LAG-MIB, the interfaces below a bundle in the interface stack are its ports. */
-async function readStacking(
+/** Fallback without IEEE8023-LAG-MIB: the ports of a bundle are the interfaces below it in ifStackTable. */
+async function readInterfaceStack(
   client: SwitchDevice,
   { all, byIndex }: Interfaces,
   signal: AbortSignal,
 ): Promise<readonly (Bundle & { readonly port: Interface })[]> {
   if (!all.some(isBundle)) return [];
-  return [...(await client.snmp.walk(stackingColumns, signal)).keys()].flatMap((index) => {
+  return [...(await client.snmp.walk(ifStackColumns, signal)).keys()].flatMap((index) => {
     const [upper = '', lower = ''] = index.split('.');
     const port = byIndex.get(lower);
     return port && isBundle(byIndex.get(upper)) ? [{ port, bundle: upper, isInSync: isUp(port) }] : [];
@@ -67,8 +67,9 @@ interface Bundle {
 }
 
 /**
- * Undefined for bundles and for ports that cannot be bundled, because agents list all interfaces here. Also undefined
- * for ports without a partner that carry traffic, which are static, or whose bundle does not exist.
+ * Returns the LACP bundle of a port. Agents list all interfaces, so this is undefined for bundles themselves and for
+ * ports that cannot be aggregated. It is also undefined for a port without an LACP partner if the port carries traffic
+ * (static bundle) or its bundle does not exist.
  */
 function negotiatedBundle(index: string, row: Row, { byIndex }: Interfaces): Bundle | undefined {
   const actor = stateOf(row.actorState);
@@ -91,8 +92,8 @@ function partnerOf({ partnerKey, partnerSystem }: Row): string | undefined {
 }
 
 /**
- * Bundle of a port without LACP, which can be in `attached` or `channel`. Ports without a bundle have their own number
- * in `channel`. Without LACP, only the link shows the state of the other end.
+ * Returns the bundle of a port without LACP, from the column `attached` or `channel`. A port without a bundle has its
+ * own index in `channel`. Without LACP, the link state is the only information about the other end.
  */
 function staticBundle(index: string, { attached, channel }: Row, port: Interface, all: Interfaces): Bundle | undefined {
   const attachedTo = String(toNumber(attached));

@@ -12,7 +12,7 @@ const neighborInfo = info('switch_neighbor_info', {
 
 export const neighbors: SwitchCollector = {
   name: 'neighbors',
-  help: 'Neighbor of a port, reported by LLDP or CDP.',
+  help: 'Neighbors of all ports, reported by LLDP or CDP.',
   metrics: [neighborInfo],
   async collect({ client, emit, signal }) {
     const all = await readNeighbors(client, signal);
@@ -26,7 +26,7 @@ export const neighbors: SwitchCollector = {
   },
 };
 
-/** MIKROTIK-MIB, by neighbour. RouterOS uses the same index in LLDP-MIB, instead of time, port and neighbour. */
+/** MIKROTIK-MIB, indexed by neighbour. RouterOS also uses this index in LLDP-MIB, instead of time.port.neighbour. */
 const mikrotikNeighborColumns = { ifIndex: '1.3.6.1.4.1.14988.1.1.11.1.1.8' } as const;
 
 async function readNeighbors(client: SwitchDevice, signal: AbortSignal): Promise<readonly NeighborFacts[]> {
@@ -37,13 +37,13 @@ async function readNeighbors(client: SwitchDevice, signal: AbortSignal): Promise
   const isMikrotik = [...lldpNeighbors.keys()].some((index) => !index.includes('.'));
   const mikrotikPorts = isMikrotik ? await client.snmp.walk(mikrotikNeighborColumns, signal) : undefined;
   const byLldp = [...lldpNeighbors].flatMap(([index, row]): NeighborFacts[] => {
-    // The first number is the time of the last change.
+    // The index is time.port.neighbour, where time is that of the last change.
     const [, number = ''] = index.split('.');
     const ifName = mikrotikPorts
       ? (interfaces.byIndex.get(String(toNumber(mikrotikPorts.get(index)?.ifIndex)))?.ifName ?? '')
       : findPort(interfaces, number, ports.get(number), bridgePorts);
     const name = toText(row.name) || readId(row.chassis, row.chassisKind, chassisIds);
-    // Linux uses the MAC address as id of a port, and has its name in the description.
+    // Linux uses the MAC address as the port id, and puts the interface name in the port description.
     const portId = readId(row.port, row.portKind, portIds);
     const port = (isMac(portId) && toText(row.portDescription)) || portId;
     const hwaddrs = [readId(row.chassis, row.chassisKind, chassisIds), portId].filter(isMac);
@@ -75,8 +75,8 @@ function readId(
 const isMac = (text: string): boolean => /^([\da-f]{2}:){5}[\da-f]{2}$/.test(text);
 
 /**
- * LLDP has its own port numbers. The name of the interface is in the id or the description of the port. Otherwise, the
- * number is that of a bridge port (LldpPortNumber), or of the interface if the switch lacks BRIDGE-MIB.
+ * Returns the interface name for an LLDP port number. Looks for the name in the id and description of the LLDP port.
+ * Failing that, treats the number as a bridge port (LldpPortNumber), or as an ifIndex if the switch lacks BRIDGE-MIB.
  */
 function findPort(
   { all, byIndex }: Interfaces,

@@ -8,11 +8,11 @@ const state = native(
   'gauge',
   'cswSwitchState',
   ['switch', 'cswSwitchNumCurrent'],
-  'State of a member of the stack, such as 4 (ready) or 9 (removed).',
+  'State of a switch in the stack, such as 4 (ready) or 9 (removed).',
 );
 const ring = native('gauge', 'cswRingRedundant', ['switch'], '1 if the ring of the stack is closed, 2 if it is open.');
 
-const OPEN = 2;
+const RING_OPEN = 2;
 
 /** Whether the stack is a pair with StackWise Virtual, which has no ring, but reports an open one. */
 async function isVirtual(device: SwitchDevice, signal: AbortSignal): Promise<boolean> {
@@ -22,19 +22,19 @@ async function isVirtual(device: SwitchDevice, signal: AbortSignal): Promise<boo
 
 export const stacks: SwitchCollector = {
   name: 'stacks',
-  help: 'Members of a stack (Cisco StackWise), and its ring.',
+  help: 'Switches in a stack (Cisco StackWise), and the state of its ring.',
   metrics: [state, ring],
   async collect({ client, emit, signal }) {
-    const members = await client.snmp.walk(stackColumns, signal);
-    for (const { cswSwitchState, number } of members.values()) {
+    const switches = await client.snmp.walk(stackColumns, signal);
+    for (const { cswSwitchState, number } of switches.values()) {
       const cswSwitchNumCurrent = toNumber(number)?.toString();
       if (cswSwitchNumCurrent !== undefined)
         emitKnown(emit, state, { switch: client.name, cswSwitchNumCurrent }, toNumber(cswSwitchState));
     }
-    if (members.size < 2 || (await isVirtual(client, signal))) return undefined;
+    if (switches.size < 2 || (await isVirtual(client, signal))) return undefined;
     const ringState = toNumber((await client.snmp.get([cswRingRedundant], signal))[0]);
     if (ringState === undefined) return undefined;
     emit(ring, { switch: client.name }, ringState);
-    return { isRingOpen: ringState === OPEN };
+    return { isRingOpen: ringState === RING_OPEN };
   },
 };

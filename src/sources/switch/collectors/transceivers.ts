@@ -9,11 +9,11 @@ const lightLabels = ['switch', 'ifName', 'lane', 'direction'] as const;
 const moduleLabels = ['switch', 'ifName'] as const;
 
 const light = gauge('switch_optical_power_watts', {
-  help: 'Light that a transceiver receives or transmits, in watts: 1 mW is 0 dBm.',
+  help: 'Optical power that a transceiver receives or transmits, in watts (1 mW is 0 dBm).',
   labels: lightLabels,
 });
 const lightLimit = gauge('switch_optical_power_limit_watts', {
-  help: 'The least and the most light with which the transceiver works, by its own specification.',
+  help: 'Minimum or maximum optical power that the transceiver specifies.',
   labels: [...lightLabels, 'limit'],
 });
 const temperature = gauge('switch_transceiver_temperature_celsius', {
@@ -21,7 +21,7 @@ const temperature = gauge('switch_transceiver_temperature_celsius', {
   labels: moduleLabels,
 });
 const temperatureLimit = gauge('switch_transceiver_temperature_limit_celsius', {
-  help: 'The lowest and the highest temperature of a transceiver, by its own specification.',
+  help: 'Minimum or maximum temperature that the transceiver specifies.',
   labels: [...moduleLabels, 'limit'],
 });
 
@@ -40,7 +40,7 @@ async function readTransceivers(device: SwitchDevice, signal: AbortSignal): Prom
 
 export const transceivers: SwitchCollector = {
   name: 'transceivers',
-  help: 'Light and temperature of optical transceivers, with the limits that each module has itself.',
+  help: 'Optical power and temperature of transceivers, with the limits that each module specifies.',
   metrics: [light, lightLimit, temperature, temperatureLimit],
   async collect({ client, emit, signal }) {
     const readings = await readTransceivers(client, signal);

@@ -13,7 +13,7 @@ const kinds: Readonly<Record<number, SwitchPartFacts['kind']>> = { 6: 'supply', 
 export const kindOf = (entities: Entities, index: string): SwitchPartFacts['kind'] | undefined =>
   kinds[toNumber(entities.get(index)?.class) ?? 0];
 
-/** Names of entities. Without a name, the description or the name of the containing entity is used (RFC 6933). */
+/** Returns unique entity names. An entity without a name gets its description, or else its parent's name (RFC 6933). */
 export function nameEntities(entities: Entities, indexes: readonly string[]): ReadonlyMap<string, string> {
   const nameOf = (index: string, depth = 0): string => {
     const { description, name, parent } = entities.get(index) ?? {};
@@ -40,14 +40,14 @@ export async function readEntityStates(device: SwitchDevice, signal: AbortSignal
   }));
 }
 
-// ENTITY-STATE-TC-MIB (RFC 4268): EntityOperState, and EntityAlarmStatus with the first bit being the highest one.
+// ENTITY-STATE-TC-MIB (RFC 4268): EntityOperState, and EntityAlarmStatus, whose bit 0 is the most significant bit.
 const [DISABLED, ENABLED] = [2, 3];
 const CRITICAL_OR_MAJOR = 0x20 | 0x10;
 const MINOR_OR_WARNING = 0x08 | 0x04;
 
 function healthOf(state: SnmpValue | undefined, alarm: SnmpValue | undefined): SwitchPartFacts['health'] {
   const [bits = 0, ...otherBytes] = Buffer.isBuffer(alarm) ? alarm : [];
-  // EntityAlarmStatus has seven bits. Some agents return digits as text, which are the same for all parts.
+  // EntityAlarmStatus fits in one byte. Some agents instead return the same string of digits for all parts.
   if (otherBytes.some(Boolean)) return 'unknown';
   if (toNumber(state) === DISABLED || bits & CRITICAL_OR_MAJOR) return 'failed';
   if (bits & MINOR_OR_WARNING) return 'warning';

@@ -11,7 +11,7 @@ import { environmentStates, type StateTable, stateTables } from './state-tables.
 type Part = SwitchPartFacts;
 type Reader = (device: SwitchDevice, signal: AbortSignal) => Promise<readonly Part[]>;
 
-/** The most reliable reader first. */
+/** Ordered from the most reliable reader to the least. */
 const readers: readonly Reader[] = [
   readEntityStates,
   async (device, signal) => listEnvironment(await device.walkOnce(environmentColumns, signal)),
@@ -24,7 +24,7 @@ const readers: readonly Reader[] = [
           table.isByEntity ? await device.entities(signal) : new Map(),
         ),
   ),
-  readUnits,
+  readStackUnits,
   readTemperatures,
 ];
 
@@ -35,7 +35,7 @@ const kinds = ['temperature', 'fan', 'supply'] as const;
  * parts were added or removed.
  */
 export async function readParts(device: SwitchDevice, signal: AbortSignal): Promise<readonly Part[]> {
-  // Forgets the readers if parts have changed.
+  // Reading the entities invalidates the cached choice of readers if parts have changed.
   await unlessRejected(device.entities(signal), undefined);
   const readerByKind = await device.remember('part readers', () => chooseReaders(device, signal));
   const parts: Part[] = [];
@@ -69,7 +69,7 @@ const [EMPTY_BAY, DEFECTIVE] = [2, 3];
 
 function listTable(table: StateTable, rows: Rows<keyof StateTable['columns']>, entities: Entities): readonly Part[] {
   const indexes = [...rows.keys()];
-  // SONiC has its own numbers in a table that should have those of ENTITY-MIB, and lists only power supplies there.
+  // SONiC does not index this table by entPhysicalIndex as the MIB requires, and lists only power supplies in it.
   const isByEntity = table.isByEntity && indexes.some((index) => kindOf(entities, index) !== undefined);
   const names = isByEntity
     ? nameEntities(entities, indexes)
@@ -81,15 +81,15 @@ function listTable(table: StateTable, rows: Rows<keyof StateTable['columns']>, e
   });
 }
 
-const wordOf = (value: SnmpValue | undefined): string => String(toNumber(value) ?? toText(value)).toLowerCase();
+const lowerCaseOf = (value: SnmpValue | undefined): string => String(toNumber(value) ?? toText(value)).toLowerCase();
 
 const kindOfRow = ({ kind }: StateTable, { type }: Row): Part['kind'] | undefined =>
-  typeof kind === 'string' ? kind : kind.find(([pattern]) => pattern.test(wordOf(type)))?.[1];
+  typeof kind === 'string' ? kind : kind.find(([pattern]) => pattern.test(lowerCaseOf(type)))?.[1];
 
 function healthOf({ states }: StateTable, { presence, state }: Row): Part['health'] {
   if (toNumber(presence) === EMPTY_BAY) return 'absent';
   if (toNumber(presence) === DEFECTIVE) return 'failed';
-  const word = wordOf(state);
+  const word = lowerCaseOf(state);
   return states[word] ?? states[word.split(/[_ ]/)[0] ?? ''] ?? 'unknown';
 }
 
@@ -129,8 +129,8 @@ const unitColumns = { ...unitTemperature, ...Object.fromEntries(unitParts.map(({
 /** RlEnvMonState has two more states than CiscoEnvMonState: notAvailable, and a supply that backs up another one. */
 const unitStates: typeof environmentStates = { ...environmentStates, 7: 'absent', 8: 'ok' };
 
-/** Parts of Cisco's smaller switches (CBS), whose rows have several parts. */
-async function readUnits(device: SwitchDevice, signal: AbortSignal): Promise<readonly Part[]> {
+/** Reads the parts of Cisco's small business switches (CBS), which have one row with all parts per stack unit. */
+async function readStackUnits(device: SwitchDevice, signal: AbortSignal): Promise<readonly Part[]> {
   return [...(await device.walkOnce<string>(unitColumns, signal))].flatMap(([unit, row]): Part[] => {
     const [reading = 0, warning = 0, critical = 0] = Object.keys(unitTemperature).map((name) => toNumber(row[name]));
     const health = critical > 0 && reading >= critical ? 'failed' : reading >= warning ? 'warning' : 'ok';

@@ -60,7 +60,7 @@ const aristaLimitColumns = {
   highest: '1.3.6.1.4.1.30065.3.12.1.1.1.3',
 } as const;
 
-/** Limits by entity index of the sensor. Its function `scale` converts them. */
+/** Returns raw limits by entity index. The function `scale` of the sensor converts them to its unit. */
 export const readSensorLimits = (device: SwitchDevice, signal: AbortSignal): Promise<ReadonlyMap<string, Limits>> =>
   device.remember('sensor limits', async () => {
     const limits = new Map<string, { lowest: number[]; highest: number[] }>();

@@ -61,7 +61,7 @@ const entityTables = (column: string, states: States): readonly StateTable[] =>
 const fastpathStates = { 2: 'ok', 1: 'absent', 3: 'failed', 4: 'ok', 5: 'failed', 6: 'failed', 7: 'failed' } as const;
 /**
  * Some agents report the same state for a failed supply, a supply without input power and an empty slot. It is treated
- * as an empty slot, which counts as missing if it was used before.
+ * as an empty slot. If the slot held a working supply before, that supply is reported as missing.
  */
 const FAILED_OR_UNPLUGGED = 'absent';
 
@@ -202,7 +202,7 @@ export const stateTables: readonly StateTable[] = [
   stateColumn('supply', '6027.3.26.1.4.6.1.4', dellStates),
   stateColumn('fan', '6027.3.26.1.4.7.1.4', dellStates),
   ...environmentTables('674.10895.3000.1.2.110.7'),
-  // CISCOSB-HWENVIROMENT (CBS and SG), and the same MIB of other vendors with this software.
+  // CISCOSB-HWENVIROMENT (CBS and SG), and the same MIB on switches of other vendors that run the same software.
   ...environmentTables('9.6.1.101.83.1'),
   ...environmentTables('89.83.1'),
   // FASTPATH-BOXSERVICES-PRIVATE-MIB: UniFi and EdgeSwitch, Netgear.

@@ -46,8 +46,8 @@ export async function readHuaweiModules(
 }
 
 /**
- * Light of each laser in watts. The number for the module is in hundredths of dBm, as in the MIB, or in microwatts. The
- * text with all lasers is in dBm if its first value then agrees with this number, otherwise in hundredths of dBm.
+ * Returns the optical power of each lane in watts. The value for the whole module is in hundredths of dBm, as the MIB
+ * specifies, or in microwatts. The per-lane text is in dBm if its first value matches that, else in hundredths of dBm.
  */
 function wattsOf(kind: 'received' | 'transmitted', row: Row): readonly number[] {
   const value = toNumber(row[kind]);

@@ -10,12 +10,12 @@ type Row = Rows<string> extends ReadonlyMap<string, infer R> ? R : never;
 
 /** Columns of a vendor's table, by their numbers below `entry`. */
 interface Columns {
-  /** One per laser. */
+  /** One column per lane. */
   readonly values: readonly string[];
   readonly unit: Unit;
   readonly minimum?: string;
   readonly maximum?: string;
-  /** Unit of the limits if it differs. */
+  /** Unit of the limits, if it differs from `unit`. */
   readonly limitUnit?: Unit;
 }
 
@@ -25,7 +25,7 @@ interface TransceiverTable extends Readonly<Partial<Record<Kind, Columns>>> {
 
 const enterprises = '1.3.6.1.4.1';
 
-/** Uses the limits of the warning if the table also has those of an alarm. */
+/** If a table has both warning and alarm limits, the warning limits are used. */
 const tables: readonly TransceiverTable[] = [
   // JUNIPER-DOM-MIB.
   {
@@ -34,7 +34,7 @@ const tables: readonly TransceiverTable[] = [
     transmitted: { values: ['7'], unit: dbm(100), minimum: '20', maximum: '19' },
     temperature: { values: ['8'], unit: linear(1), minimum: '24', maximum: '23' },
   },
-  // ARUBAWIRED-PM-MIB: one row per port, and one per laser.
+  // ARUBAWIRED-PM-MIB: one row per port, and one per lane.
   {
     entry: `${enterprises}.47196.4.1.1.3.27.1.2`,
     received: { values: ['2.1.12'], unit: linear(1000), minimum: '1.1.31', maximum: '1.1.30' },
@@ -80,7 +80,7 @@ export const tableReaders = tables.map(
       return [...rows].flatMap(([index, row]) => {
         const [port = '', lane = ''] = index.split('.');
         const ifName = byIndex.get(port)?.ifName;
-        // Rows of lasers use the limits in the row of the port.
+        // The row of a lane uses the limits in the row of its port.
         const limits = { ...rows.get(port), ...row };
         return ifName === undefined
           ? []
@@ -125,7 +125,7 @@ const portTests = [
 ] as const;
 const ETHERNET = 6;
 
-/** Reads the transceivers of Cisco's smaller switches (CBS). */
+/** Reads the transceivers of Cisco's small business switches (CBS). */
 export async function readPortTests(device: SwitchDevice, signal: AbortSignal): Promise<readonly TransceiverFacts[]> {
   const ports = (await device.interfaces(signal)).all.filter(({ ifType }) => ifType === ETHERNET);
   const tests = ports.flatMap(({ ifName, index }) =>

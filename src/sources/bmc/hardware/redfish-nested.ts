@@ -18,10 +18,10 @@ const reportedSeparately: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Finds unhealthy objects within a resource, wherever a vendor has put them, such as a memory summary, a trusted module
- * or a port. Ignores the status of the resource itself.
+ * Finds objects anywhere within a resource whose health is worse than that of the resource itself, such as a memory
+ * summary, a trusted module or a port. Vendors put them in different places.
  */
-export function reportStrays(kind: ComponentKind, resource: Resource): Component[] {
+export function reportNestedFaults(kind: ComponentKind, resource: Resource): Component[] {
   const ownSeverity = healths.indexOf(healthOf(resource) ?? 'ok');
   const owner = idOf(pathOf(resource) ?? '');
   const find = (value: unknown, keys: readonly string[]): Component[] => {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import {
   type ListedComponent,
+  mergeDuplicates,
   serialOf,
-  withoutRepeats,
-} from '../../../../src/sources/bmc/hardware/redfish-repeats.ts';
+} from '../../../../src/sources/bmc/hardware/redfish-duplicates.ts';
 
 let resources = 0;
 const drive = (id: string, properties: Partial<ListedComponent> = {}): ListedComponent => ({
@@ -11,16 +11,16 @@ const drive = (id: string, properties: Partial<ListedComponent> = {}): ListedCom
   name: 'SSD',
   id,
   health: 'ok',
-  isSimple: false,
+  isSimpleStorage: false,
   path: `/${++resources}`,
   ...properties,
 });
-const idsOf = (...all: readonly ListedComponent[]) => withoutRepeats(all).map(({ id }) => id);
+const idsOf = (...all: readonly ListedComponent[]) => mergeDuplicates(all).map(({ id }) => id);
 
 test('a part in two lists is exposed once, with all known properties and the worst health', () => {
   const rich = drive('1.DE00.0', { serial: 'S1', lifeLeftRatio: 0.9 });
   const poor = drive('DE00.0', { serial: 'S1', health: 'critical' });
-  expect(withoutRepeats([poor, rich])).toEqual([
+  expect(mergeDuplicates([poor, rich])).toEqual([
     {
       kind: 'drive',
       name: 'SSD',
@@ -48,7 +48,7 @@ test('parts without a serial number are only the same if their id and name are e
 });
 
 test('SimpleStorage repeats drives by name, and lists a backplane', () => {
-  const simple = { isSimple: true };
+  const simple = { isSimpleStorage: true };
   expect(
     idsOf(
       ...[drive('1.C.0', { serial: 'S0' }), drive('1.C.1', { serial: 'S1' })],
