@@ -16,7 +16,7 @@ import {
 } from '../../../protocols/redfish/resource.ts';
 import type { ChassisTree, RedfishTree } from '../../../protocols/redfish/walk.ts';
 import { type Component, type ComponentKind, omitUndefined } from './hardware.ts';
-import { serialOf } from './redfish-duplicates.ts';
+import { isUnhealthy, serialOf } from './redfish-duplicates.ts';
 
 /** A request for a resource with components, or for a collection of such resources. */
 export interface ComponentRequest {
@@ -107,9 +107,7 @@ export function reportStorage(storage: Resource): Component[] {
   if (controllers.length === 0) return [...report('controller', storage, owner), ...devices];
   // Without `HealthRollup`, because drives report their own faults.
   const Status = { Health: textOf(objectOf(storage, 'Status'), 'Health') };
-  const unhealthy = report('controller', { ...storage, Status }, owner).filter(
-    ({ health }) => health === 'warning' || health === 'critical',
-  );
+  const unhealthy = report('controller', { ...storage, Status }, owner).filter(isUnhealthy);
   return [...controllers, ...unhealthy, ...devices];
 }
 

@@ -48,7 +48,7 @@ const isInChassis = ({ path }: ListedComponent): boolean => path.includes('/chas
 
 const listIdOf = ({ id }: ListedComponent): string => id.slice(0, Math.max(0, id.lastIndexOf('.')));
 
-const isUnhealthy = ({ health }: Component): boolean => health === 'warning' || health === 'critical';
+export const isUnhealthy = ({ health }: Component): boolean => health === 'warning' || health === 'critical';
 
 function merge(group: readonly ListedComponent[]): Component {
   const [best, ...others] = group.toSorted((a, b) => completenessOf(b) - completenessOf(a)) as [

@@ -1,5 +1,5 @@
 import type { SwitchPartFacts } from '../facts.ts';
-import { fanTrayColumns, powerColumns } from '../mib.ts';
+import { entityColumns, fanTrayColumns, powerColumns, sensorColumns } from '../mib.ts';
 
 type Kind = SwitchPartFacts['kind'];
 type Health = SwitchPartFacts['health'];
@@ -116,11 +116,8 @@ const equipmentSupplyStates: States = {
 /** chasEntPhysOperStatus: 5 is `secondary`, 7 `unpowered`, 8 `master`, 9 `idle` and 10 `pwrsave`. */
 const alcatelStates = { 1: 'ok', 2: 'failed', 5: 'ok', 6: 'absent', 7: 'failed', 8: 'ok', 9: 'ok', 10: 'ok' } as const;
 
-const entity = '1.3.6.1.2.1.47.1.1.1.1';
-const entitySensor = '1.3.6.1.2.1.99.1.1.1';
-
 /** entPhysicalDescr, which ends with the type of the sensor, and entPhysicalName. */
-const fortinetSensors = { type: `${entity}.2`, name: `${entity}.7` };
+const fortinetSensors = { type: entityColumns.description, name: entityColumns.name };
 
 const mikrotikGauges = {
   type: `${enterprises}.14988.1.1.3.100.1.2`,
@@ -267,12 +264,12 @@ export const stateTables: readonly StateTable[] = [
   // ENTITY-SENSOR-MIB of a FortiSwitch. The sensor of a supply is `unavailable` (2) without input power, which looks
   // like an empty slot.
   {
-    columns: { ...fortinetSensors, presence: `${entitySensor}.5`, state: `${entitySensor}.4` },
+    columns: { ...fortinetSensors, presence: sensorColumns.status, state: sensorColumns.value },
     kind: [[/type: power supply$/, 'supply']],
     states: { 1: 'ok', 2: 'failed' },
   },
   {
-    columns: { ...fortinetSensors, state: `${entitySensor}.5` },
+    columns: { ...fortinetSensors, state: sensorColumns.status },
     kind: [[/type: fan$/, 'fan']],
     states: { 1: 'ok', 3: 'failed' },
   },
