@@ -73,7 +73,7 @@ export class AnyServer implements LxdApi {
     return response;
   }
 
-  /** @throws the first error, or an error after which no other server may be tried */
+  /** @throws the first error if all servers fail, or at once an error for which `canRetry` is false */
   async #tryInTurn<T>(send: (server: LxdServer) => Promise<T>, canRetry: (error: unknown) => boolean): Promise<T> {
     let firstError: unknown;
     for (const server of this.#candidates()) {

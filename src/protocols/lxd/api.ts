@@ -4,8 +4,8 @@ export type ServerName = 'lxd' | 'incus';
 export const serverTitles: Readonly<Record<ServerName, string>> = { lxd: 'LXD', incus: 'Incus' };
 
 /**
- * The used parts of LXD's API; https://documentation.ubuntu.com/lxd/latest/api/ describes all of it. Fields are
- * optional if they require an API extension, or are null for stopped instances and offline members.
+ * The parts of LXD's API that rackwatch uses; https://documentation.ubuntu.com/lxd/latest/api/ describes all of it.
+ * Optional fields need an API extension, or are null for stopped instances and offline members.
  */
 export interface ServerInfo {
   readonly auth: 'trusted' | 'untrusted';
@@ -108,11 +108,11 @@ export interface InstanceState {
 
 export interface StoragePool {
   readonly name: string;
-  /** Missing without permission. */
+  /** Missing if the client may not read the configuration. */
   readonly config?: Readonly<Record<string, string>>;
   /** Empty if the server cannot load the pool. */
   readonly driver: string;
-  /** Created, Pending, Errored, Unavailable, Unknown. In clusters, the list omits the state of members. */
+  /** Created, Pending, Errored, Unavailable, Unknown. In clusters, this is not the state on each member. */
   readonly status?: string;
   /** URLs of the instances, images, profiles and custom volumes that the client may see. */
   readonly used_by?: readonly string[];
@@ -123,7 +123,7 @@ export interface PoolResources {
   readonly inodes?: { readonly used?: number; readonly total: number };
 }
 
-/** An object of a project. Names of buckets and volumes are only unique in their pool, or its part on a member. */
+/** An object of a project. Names of buckets and volumes are only unique per pool and, in local pools, member. */
 interface ProjectObject {
   readonly name: string;
   readonly project?: string;
@@ -166,7 +166,7 @@ export interface ProjectState {
 /** Includes images that LXD has downloaded for an instance, which are `cached`. */
 export interface Image {
   readonly size: number;
-  /** LXD regularly replaces the image with the latest one of its origin. */
+  /** LXD regularly replaces the image with the latest version from its source. */
   readonly auto_update: boolean;
   /** Time when the server stored the image. `created_at` is set by the author of the image. */
   readonly uploaded_at: string;
@@ -175,7 +175,7 @@ export interface Image {
 /** An identity of LXD 5.21 and later, extension access_management. */
 export interface AuthIdentity {
   readonly name: string;
-  /** PEM; empty for identities without TLS. Extension access_management_tls. */
+  /** In PEM; empty for identities without TLS. Extension access_management_tls. */
   readonly tls_certificate?: string;
 }
 
@@ -197,7 +197,7 @@ export interface Warning {
   readonly first_seen_at?: string;
   readonly last_seen_at?: string;
   readonly last_message?: string;
-  /** URL of the affected object; empty for members on LXD 5.0. */
+  /** URL of the affected object. LXD 5.0 leaves it empty in warnings about members. */
   readonly entity_url?: string;
 }
 

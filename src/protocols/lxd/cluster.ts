@@ -28,10 +28,10 @@ import { checkServer, explainInvalidClient, explainUntrusted } from './trust.ts'
 
 const INFO_PATH = '/1.0';
 
-/** Instances that have run for this time are on the metrics page, which LXD caches for 8 s. */
+/** An instance that has run for this time must appear in `/1.0/metrics`, which LXD caches for 8 s. */
 const METRICS_DELAY_MS = 60_000;
 
-/** Default if the server does not report it: https://documentation.ubuntu.com/lxd/latest/reference/storage_drivers/ */
+/** Used if the server lists no drivers: https://documentation.ubuntu.com/lxd/latest/reference/storage_drivers/ */
 const sharedDrivers: readonly string[] = ['ceph', 'cephfs', 'cephobject', 'powerflex', 'pure', 'alletra'];
 
 /** Members of the cluster; a standalone server is its only member. */
@@ -136,15 +136,15 @@ export class LxdCluster extends AnyServer implements MemberContext {
       Date.parse(startedAt) <= Date.now() - METRICS_DELAY_MS;
     const { listed } = this.instances;
     if (listed.length > 0 && !listed.some(isOnMember)) return false;
-    // There is no list in the first cycle, and instances may have moved since the last cycle. The collector of
-    // instances reports errors of the list.
+    // There is no list in the first cycle, and instances may have moved since the last cycle. Errors of the list are
+    // ignored, because the collector `instances` reports them.
     const current = await listInstances(this, { signal, brief: true }).catch(() => []);
     return current.some(isOnMember);
   }
 
   /**
-   * Returns running operations. Reads the members first: a member is online from the start of its restore, so a restore
-   * that begins between the two requests appears in one of them.
+   * Returns running operations. Reads the members first: a member is online as soon as its restore starts, so in the
+   * other order, a restore that starts between the two requests would look complete.
    */
   async operations(signal: AbortSignal): Promise<readonly Operation[]> {
     const requestedAt = Date.now();
@@ -201,7 +201,7 @@ export class LxdCluster extends AnyServer implements MemberContext {
     return { clustered, info, ...list };
   }
 
-  /** The list of members shows that the cluster answers, so the server information can be older. */
+  /** A cluster's `/1.0` is cached for longer, because the request for its members already shows that it answers. */
   async #readInfo(signal: AbortSignal): Promise<ServerInfo> {
     const maxAgeMs = this.isClustered ? maxAge.list : maxAge.scrape;
     const info = await this.#memo.read(INFO_PATH, maxAgeMs, () => this.get<ServerInfo>(INFO_PATH, signal));

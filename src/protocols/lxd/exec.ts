@@ -2,7 +2,7 @@ import { SourceError } from '../../engine/errors.ts';
 import type { LxdCluster } from './cluster.ts';
 import type { Command, Reply } from './server.ts';
 
-/** The used part of an operation. https://documentation.ubuntu.com/lxd/latest/rest-api/#operation */
+/** The operation fields that rackwatch uses. https://documentation.ubuntu.com/lxd/latest/rest-api/#operation */
 interface ExecOperation {
   readonly status_code?: number;
   readonly err?: string;
@@ -15,12 +15,12 @@ const SUCCESS = 200;
 const PROGRAM_NOT_FOUND = 127;
 
 const REQUEST_TIMEOUT_MS = 30_000;
-/** Maximum time of one request that waits for the program; repeated until it has ended. */
+/** Timeout of one `/wait` request. The request is repeated until the program has ended. */
 const WAIT_SECONDS = 15;
 
 /**
- * Runs programs in an instance through LXD's API; members forward the requests. LXD records the output, which is read
- * and deleted when the program has ended. So no WebSocket is necessary.
+ * Runs programs in an instance through LXD's API; members forward the requests. LXD records the output in files, which
+ * rackwatch reads and deletes after the program has ended, so no WebSocket is necessary.
  */
 export class LxdExec {
   readonly #cluster: LxdCluster;
@@ -41,7 +41,7 @@ export class LxdExec {
       body: { command: argv, 'record-output': true, interactive: false, 'wait-for-websocket': false },
     });
     if (operation === undefined)
-      throw new SourceError('protocol', `${this.#cluster.title}: ${error ?? 'started no operation'}`);
+      throw new SourceError('protocol', `${this.#cluster.title}: ${error ?? 'the response has no operation'}`);
     const { output, return: code = -1 } = (await this.#wait(operation, argv)) ?? {};
     const { 1: stdout, 2: stderr } = output ?? {};
     try {
@@ -59,7 +59,7 @@ export class LxdExec {
     url.searchParams.set('timeout', String(WAIT_SECONDS));
     for (;;) {
       let reply = await this.#send({ method: 'GET', path: url.pathname + url.search });
-      // An error while waiting does not contain the exit status, but the operation does.
+      // An error response of `/wait` lacks the exit status, so the operation itself is read.
       if (reply.error !== undefined) reply = await this.#send({ method: 'GET', path });
       const { err, metadata, status_code: status } = (reply.metadata ?? {}) as ExecOperation;
       if (status === RUNNING) continue;

@@ -23,7 +23,7 @@ export interface FoundInstance {
 
 /**
  * Finds the running instances of a service. If a member does not answer, LXD only returns the names of its instances,
- * and the previous result is used.
+ * and the finder uses its previous result for them.
  */
 export class InstanceFinder {
   readonly #cluster: LxdCluster;
@@ -57,7 +57,7 @@ export class InstanceFinder {
     return withoutSharedAddresses(instances);
   }
 
-  /** Empty while some instances are only known by name. */
+  /** Returns no rules while the configuration of an instance is unknown, because any rule may match it. */
   #findIdleRules(listed: readonly Instance[]): readonly number[] {
     if (listed.some((instance) => !instance.expanded_config)) return [];
     return this.#rules.flatMap((rule, index) =>
@@ -77,7 +77,7 @@ export class InstanceFinder {
     return { project, name, member: standaloneName || location, addresses };
   }
 
-  /** Not requested if the member is offline, because the request would time out. */
+  /** Sends no request if the member of the instance is offline, because the request would time out. */
   async #readState({ name, project, status }: Instance, signal: AbortSignal): Promise<InstanceState | undefined> {
     if (status === 'Error') return undefined;
     return this.#cluster.get(`/1.0/instances/${encodeURIComponent(name)}/state`, signal, { project });

@@ -14,13 +14,13 @@ export interface InstanceListOptions {
   readonly signal: AbortSignal;
   /** Omits state and snapshots, which cost LXD much more than the rest. */
   readonly brief?: boolean;
-  /** Called for projects whose instances cannot be read. Without it, this is an error. */
+  /** Called for projects whose instances cannot be read. Without this callback, `listInstances` throws. */
   readonly onFailure?: (project: string, error: unknown) => void;
   /** Called if projects may be hidden from this client. */
   readonly onRestriction?: () => void;
 }
 
-/** Errors of the whole list that a list per project can avoid: a restricted certificate, or a broken instance. */
+/** After these errors, listing each project can still work: a restricted certificate, or a broken instance. */
 const projectErrors: ReadonlySet<ErrorCode> = new Set(['forbidden', 'unavailable']);
 
 /**
@@ -58,8 +58,8 @@ async function listByProject(
 }
 
 /**
- * Removes temporary copies. Names with a random part are always removed, because only the copy exists for a moment
- * before it is renamed. Other names are removed if the UUID is that of another instance or unknown.
+ * A copy with a random name is always removed, because it outlives the original for a moment before it is renamed. A
+ * copy with another name is removed if its UUID is unknown or also belongs to another instance.
  */
 function withoutTemporaryCopies(instances: readonly Instance[]): Instance[] {
   return instances.filter((instance) => {

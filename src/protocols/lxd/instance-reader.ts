@@ -7,7 +7,7 @@ import { readEach } from './read-each.ts';
 import type { LxdApi } from './server.ts';
 
 export interface InstanceReadOptions extends InstanceListOptions {
-  /** Timeout for the state of one instance or of all, in milliseconds, so that a hanging one does not delay the list. */
+  /** Timeout of each request for states, so that a hanging instance does not delay the list. */
   readonly timeoutMs: number;
   /** Called at each read for instances whose state cannot be read. Such instances are returned without a state. */
   readonly onStateFailure: (instance: Instance, error: unknown) => void;
@@ -26,12 +26,12 @@ interface CachedDetails {
   readonly failure?: unknown;
 }
 
-/** Maximum age of a state without address or agent, which instances get soon after their start. Doubles at each read. */
+/** Maximum age of a state that has no address or agent yet, as shortly after a start. Doubles at each read. */
 const MIN_INCOMPLETE_AGE_MS = 10_000;
-/** If more instances than this number and this share need an update, reading all states at once is cheaper. */
+/** If the outdated instances exceed both this count and this share, one request for all states is cheaper. */
 const MIN_BULK_COUNT = 10;
 const MIN_BULK_SHARE = 0.25;
-/** Maximum number of single states per read; the others follow at the next read. */
+/** Maximum number of states that one `read` requests individually; the next `read` requests the others. */
 const MAX_SINGLE_READS = 50;
 
 /**
@@ -57,7 +57,7 @@ export class InstanceReader {
 
   /** Reads the list and the state of this instance again next time. */
   invalidate(instance: Key): void {
-    // Without the collector of instances, nothing would clear the set.
+    // If the collector `instances` is disabled, the list stays empty and nothing would clear the set.
     if (this.listed.length > 0) this.#changedKeys.add(keyOf(instance));
   }
 
@@ -75,7 +75,7 @@ export class InstanceReader {
 
   /** Returns false if the list with all states cannot be read, for example because one state hangs. */
   async #readAll(api: LxdApi, options: InstanceReadOptions, now: number): Promise<boolean> {
-    // Without `onFailure`, a missing project is an error.
+    // `onFailure` is omitted, so that an unreadable project fails the whole list.
     const { onFailure: _, signal, timeoutMs, ...rest } = options;
     const changedKeys = [...this.#changedKeys];
     this.#changedKeys.clear();
@@ -92,15 +92,15 @@ export class InstanceReader {
   }
 
   async #readChanged(api: LxdApi, options: InstanceReadOptions, now: number): Promise<void> {
-    const hasFailed = this.#allRequestedAt === now;
-    if (hasFailed || this.#changedKeys.size > 0 || now - this.#listedAt >= maxAge.list)
+    const readAllFailed = this.#allRequestedAt === now;
+    if (readAllFailed || this.#changedKeys.size > 0 || now - this.#listedAt >= maxAge.list)
       await this.#list(api, { ...options, brief: true }, now).catch((error: unknown) => {
-        // Retry, because the failure had another cause than the states.
-        if (hasFailed) this.#allRequestedAt = Number.NEGATIVE_INFINITY;
+        // The brief list fails too, so the states were not the cause: the next read requests them all again.
+        if (readAllFailed) this.#allRequestedAt = Number.NEGATIVE_INFINITY;
         throw error;
       });
-    // The attempt to read all states has used up the time for single ones.
-    if (hasFailed) return;
+    // The attempt to read all states has left no time to read them individually.
+    if (readAllFailed) return;
     const outdated = this.listed.filter((instance) => this.#isOutdated(instance, now));
     this.#changedKeys.clear();
     const isBulkCheaper = outdated.length > Math.max(MIN_BULK_COUNT, MIN_BULK_SHARE * this.listed.length);
@@ -133,7 +133,7 @@ export class InstanceReader {
     });
   }
 
-  /** The list is not cached if projects are missing, because these must be reported at each read. */
+  /** The list is not cached if projects are missing, because each read must report the missing projects. */
   async #list(
     api: LxdApi,
     { onFailure, onRestriction, ...options }: InstanceListOptions,

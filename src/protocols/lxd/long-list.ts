@@ -1,10 +1,10 @@
 import { yieldNow } from '../../engine/event-loop.ts';
 import { deeper, isOpeningBracket, parseJson } from '../json.ts';
 
-/** JSON.parse would block for several 100 ms for five thousand instances with state (15 MB). */
+/** Longer responses are parsed in chunks: JSON.parse blocks for several 100 ms on 5,000 instances (15 MB). */
 export const LONG_BYTES = 1024 * 1024;
 
-/** Minimum size of the parts that are parsed at once. */
+/** Minimum size of a chunk, except for the last one. */
 const CHUNK_BYTES = 256 * 1024;
 
 const LIST_START = '"metadata":[';

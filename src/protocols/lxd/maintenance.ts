@@ -9,7 +9,7 @@ export interface Maintenance {
   readonly startedAt: number;
 }
 
-/** By description, because operations have no other type. */
+/** Keyed by the description of the operation, because no other field identifies its type. */
 const kinds: Readonly<Record<string, Maintenance['kind']>> = {
   'Evacuating cluster member': 'evacuating',
   'Restoring cluster member': 'restoring',
@@ -18,16 +18,16 @@ const kinds: Readonly<Record<string, Maintenance['kind']>> = {
 /** Undefined for other operations. */
 export function maintenanceOf({ created_at, description, location, resources }: Operation): Maintenance | undefined {
   const kind = kinds[description];
-  // The operation runs on the affected member; LXD 5.0 does not name it elsewhere.
+  // The operation runs on the affected member; with LXD 5.0, only `location` names this member.
   const member = resources?.['cluster_members']?.[0]?.split('/').at(-1) ?? location;
   const startedAt = Date.parse(created_at ?? '');
   return kind && member && startedAt > 0 ? { member: decodeURIComponent(member), kind, startedAt } : undefined;
 }
 
 /**
- * Returns running evacuations and restores that are not listed. LXD 6 omits them for identities that can only view, but
+ * Returns running evacuations and restores that `/1.0/operations` omits. LXD 6 omits them for read-only identities, but
  * reports them in events and returns each by id.
- * @param ids ids from events; ended operations are removed
+ * @param ids operation ids from events; the ids of finished operations are removed from this set
  */
 export async function readUnlisted(
   api: LxdApi,

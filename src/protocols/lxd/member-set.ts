@@ -7,7 +7,7 @@ import { type LxdApi, LxdServer, type ServerOptions } from './server.ts';
 /** Options for the connections to a cluster. They apply to all members, which share one server certificate. */
 export interface ClusterOptions extends Omit<ServerOptions, 'endpoint' | 'title'> {
   readonly endpoints: readonly string[];
-  /** Required type of server; by default, both are accepted. */
+  /** Required type of server; by default, both LXD and Incus are accepted. */
   readonly server?: ServerName | undefined;
   /** Client certificate and port for `/1.0/metrics`, if they differ from those of the API. */
   readonly metrics?: { readonly identity: Identity; readonly port?: number | undefined } | undefined;

@@ -7,7 +7,7 @@ import type { LxdApi, LxdServer, Query, ServerDescription } from './server.ts';
 /** Properties of the cluster that a member needs. */
 export interface MemberContext {
   readonly server: ServerName;
-  /** The only member whose metrics about the whole cluster are exposed, because all members return the same. */
+  /** The member whose cluster-wide metrics are exposed. All members return the same values for them. */
   readonly clusterMetricsMember: string | undefined;
   readonly isClustered: boolean;
   hasExtension(extension: string): boolean;
@@ -15,7 +15,7 @@ export interface MemberContext {
   isShared(pool: Pick<StoragePool, 'driver'>): boolean;
   /** False for identities that can only read metrics. */
   readonly canListInstances: boolean;
-  /** Whether the member has instances that have run long enough to be on its metrics page. */
+  /** Whether the member has instances that have run long enough to appear in its `/1.0/metrics`. */
   runsInstances(member: string, signal: AbortSignal): Promise<boolean>;
 }
 
@@ -32,8 +32,8 @@ export interface MemberOptions {
   readonly servers?: readonly LxdServer[];
 }
 
-/** Samples of the latest page that were dropped or changed. */
-export interface PageFaults {
+/** Numbers of samples in the latest response of `/1.0/metrics` that rackwatch dropped or changed. */
+export interface SampleFaults {
   readonly refused: number;
   readonly impossible: number;
   readonly trimmed: number;
@@ -44,8 +44,8 @@ export const isConnectionError = (error: unknown): boolean =>
   ['connect', 'closed', 'timeout', 'tls'].includes(codeOf(error));
 
 /**
- * A member of the cluster. Uses the member's own address, so that other members cannot delay it, or the unix socket of
- * the local daemon.
+ * A member of the cluster. Requests go to the member's own address, so that other members cannot delay them, or to the
+ * unix socket of the local daemon.
  */
 export class LxdMember {
   readonly name: string;
@@ -54,7 +54,7 @@ export class LxdMember {
   readonly servers: readonly LxdServer[];
   /** Last known memory of the host, for limits in percent. */
   memoryTotalBytes: number | undefined;
-  pageFaults: PageFaults = { refused: 0, impossible: 0, trimmed: 0 };
+  sampleFaults: SampleFaults = { refused: 0, impossible: 0, trimmed: 0 };
   readonly #options: MemberOptions;
   /** Cached responses of this member. */
   readonly memo = new Memo();

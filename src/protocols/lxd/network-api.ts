@@ -1,4 +1,4 @@
-// The used part of LXD's network API; see api.ts.
+// The parts of LXD's network API that rackwatch uses; see api.ts.
 
 export interface Network {
   readonly name: string;
@@ -65,7 +65,7 @@ export interface NetworkPeer {
   readonly target_project?: string;
   readonly target_network?: string;
   readonly target_integration?: string;
-  /** Created; Pending until the other network has its peer; Errored if that was deleted. */
+  /** Created; Pending until the other network has a matching peer; Errored if that peer was deleted. */
   readonly status: string;
 }
 

@@ -39,8 +39,8 @@ export async function listNetworks(
 }
 
 /**
- * Reads the parts of a network. They are undefined if they are unreadable, or if this version or type of network does
- * not support them. `failure` is the error of an unreadable part.
+ * Reads the forwards, load balancers and peers of a network. A list is undefined if it is unreadable, or if the server
+ * or the type of network does not support it. `failure` is the last error of these requests.
  */
 async function readNetwork(cluster: LxdCluster, project: string, network: Network, signal: AbortSignal) {
   let failure: unknown;

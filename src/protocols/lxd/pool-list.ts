@@ -6,7 +6,7 @@ import type { LxdApi } from './server.ts';
 
 const PATH = '/1.0/storage-pools';
 
-/** Whether the pool itself failed, rather than the connection or permissions. */
+/** Whether the error comes from the pool itself, not from the connection or a missing permission. */
 export const isPoolError = (error: unknown): boolean => ['timeout', 'unavailable'].includes(codeOf(error));
 
 /** Errors of pools are cached like responses, because each request to a hanging pool leaves a process on the server. */

@@ -32,7 +32,7 @@ export async function listInProject<T>(
     const path = `/1.0/${feature}?recursion=1&project=${encodeURIComponent(project)}`;
     return await cluster.getCached<readonly T[]>(path, signal);
   } catch (error) {
-    // The `default` project cannot be deleted, so for it, the error means that the server does not support the list.
+    // The `default` project cannot be deleted, so there `not_found` means that the server does not support the list.
     if (codeOf(error) === 'not_found' && project !== 'default') return undefined;
     throw error;
   }

@@ -1,7 +1,7 @@
 import { codeOf, type ErrorCode } from '../../engine/errors.ts';
 import { withTimeout } from '../with-timeout.ts';
 
-/** Errors of the server, which affect all items, so that the collector fails. */
+/** These errors affect the whole server rather than one item, so they fail the collector. */
 const serverErrors: ReadonlySet<ErrorCode> = new Set(['connect', 'tls', 'auth', 'closed']);
 
 interface ReadOptions<I, T> {
@@ -9,7 +9,7 @@ interface ReadOptions<I, T> {
   readonly signal: AbortSignal;
   /** Timeout per item in milliseconds, so that a hanging item does not delay the others. */
   readonly timeoutMs: number;
-  /** Whether the server has answered in this cycle. If it has, timeouts of all items are not an error of the server. */
+  /** Whether the server has answered in this cycle. If so, `readEach` does not throw when all items time out. */
   readonly hasAnswered?: boolean;
   read(item: I, signal: AbortSignal): Promise<T>;
   onFailure(item: I, error: unknown): void;
@@ -17,7 +17,7 @@ interface ReadOptions<I, T> {
 
 /**
  * Reads all items concurrently. Reports and omits items that cannot be read.
- * @throws an error of the server, or a timeout if all items time out and the server has not answered
+ * @throws one of `serverErrors`, or a timeout if all items time out and the server has not answered
  */
 export async function readEach<I, T>(options: ReadOptions<I, T>): Promise<T[]> {
   const { hasAnswered = false, items, onFailure, read, signal, timeoutMs } = options;

@@ -94,7 +94,7 @@ export class LxdServer implements LxdApi {
     throw this.#explain(path, status < 300 ? (envelope.error_code ?? status) : status, envelope);
   }
 
-  /** Returns the body of a GET request that is not JSON. Errors are JSON nevertheless. */
+  /** Returns the body of a GET request that is not JSON. Error responses are still JSON. */
   async getText(path: string, signal: AbortSignal, query: Query = {}): Promise<Buffer> {
     const { body, status } = await this.#get(path, query, signal);
     if (status < 300) return body;
@@ -140,8 +140,7 @@ export class LxdServer implements LxdApi {
     try {
       return await this.#http.request(request);
     } catch (error) {
-      // LXD 6.9 also closes connections after 3 s without a request, possibly while this one is sent, so it is
-      // repeated.
+      // LXD 6.9 also closes connections after 3 s without a request. That can race with this request, so retry once.
       if (codeOf(error) !== 'connect' || error instanceof NotSentError) throw error;
       return this.#http.request(request);
     }
@@ -154,7 +153,7 @@ export class LxdServer implements LxdApi {
       envelope = parseJson(text) as Partial<Envelope> | null;
     } catch (error) {
       if (error instanceof SourceError) throw new SourceError(error.code, `${path}: ${error.message}`);
-      // The message of JSON.parse quotes the text, so it is not the cause.
+      // The error of JSON.parse quotes the response, so it is not attached as the cause.
       throw new SourceError(
         'protocol',
         `${path}: ${this.endpoint} returned ${text.length} characters that are not JSON: is it ${this.#title}?`,
@@ -171,7 +170,7 @@ export class LxdServer implements LxdApi {
     if (status === 404 && /^not found$/i.test(reason) && basicPaths.test(path))
       return new SourceError(
         'not_found',
-        `${path}: ${this.#title} serves only metrics at this port, that of core.metrics_address: write the port of core.https_address`,
+        `${path}: ${this.#title} serves only metrics at this port (core.metrics_address): use the port of core.https_address`,
       );
     return new SourceError(
       codeOfStatus(status, reason),
@@ -193,7 +192,7 @@ function withQuery(path: string, query: Query): string {
 }
 
 const statusCodes: Readonly<Record<number, ErrorCode>> = {
-  // The program cannot run because the instance is stopped.
+  // Returned for a request to run a program in a stopped instance.
   400: 'unavailable',
   401: 'auth',
   403: 'forbidden',

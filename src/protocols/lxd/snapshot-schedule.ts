@@ -35,9 +35,9 @@ const intervals = new Map<string, number | undefined>();
 const MAX_INTERVALS = 1000;
 
 /**
- * Returns the time by which the schedule must have created another snapshot: two of its longest intervals after the
- * latest of `times`, which are the newest snapshot and events that can delay the schedule. Undefined without a schedule,
- * and if snapshots expire before the next one.
+ * Returns the time by which the schedule must have created another snapshot: twice its longest interval after the
+ * latest of `times` (the newest snapshot, and events that can delay the schedule). Undefined without a schedule, or if
+ * each snapshot expires before the next one is due.
  */
 export function snapshotDeadline(config: Config, times: readonly (number | undefined)[]): number | undefined {
   const interval = longestInterval(config['snapshots.schedule']);
@@ -45,7 +45,7 @@ export function snapshotDeadline(config: Config, times: readonly (number | undef
   return Math.max(...times.map((time) => time ?? 0)) + 2 * interval;
 }
 
-/** Converts `snapshots.expiry`, such as "1w 2d", to seconds. Without it, snapshots are kept. */
+/** Converts `snapshots.expiry`, such as "1w 2d", to seconds. Infinite if it is not set. */
 function parseExpiry(expiry = ''): number {
   const parts = [...expiry.matchAll(/(\d+)([SMHdwmy])/g)];
   if (parts.length === 0) return Number.POSITIVE_INFINITY;
@@ -77,8 +77,8 @@ export class ScheduleHistory {
   }
 
   /**
-   * Time from which snapshots are expected; 0 if the schedule has not changed since the start of the process. Without
-   * any snapshot, the schedule may have been set shortly before the start.
+   * Time from which snapshots are expected: the last change of the schedule. If rackwatch saw no change, it is 0, or
+   * without any snapshot the start of rackwatch, because the schedule may have been set just before.
    */
   validSince(key: string, hasSnapshots: boolean): number {
     return this.#schedules?.get(key)?.changedAt || (hasSnapshots ? 0 : this.#startedAt);
@@ -98,7 +98,7 @@ export function longestInterval(schedule = ''): number | undefined {
   return intervals.get(schedule);
 }
 
-/** The shortest interval of all entries. Without a space, a comma belongs to a cron expression. */
+/** The shortest interval of all entries. A comma only separates entries if a space or `@` follows it. */
 function parseSchedule(schedule: string): number | undefined {
   const entries = schedule.split(/,\s+|,(?=@)/);
   const seconds = entries.flatMap((entry) => parseCron(aliases[entry] ?? entry) ?? []);
@@ -120,7 +120,7 @@ function parseCron(expression: string): number | undefined {
   return Math.max(overnight, longestGap(times)) * 60;
 }
 
-/** Matching days of four years, as numbers. As in cron, either day or weekday must match if both are limited. */
+/** Epoch days that match, over four years. As in cron, either day or weekday must match if both are restricted. */
 function findDays(dayField: string, monthField: string, weekdayField: string): number[] {
   const allowedDays = new Set(parseField(dayField, 1, 31));
   const allowedMonths = new Set(parseField(monthField, 1, 12, months));

@@ -13,19 +13,18 @@ export function explainInvalidClient(
   { authorization, identity }: Pick<ServerOptions, 'authorization' | 'identity'>,
   server: ServerName,
 ): SourceError {
-  if (identity) return new SourceError('auth', `the client certificate ${describeIdentity(identity)} is not valid now`);
+  if (identity)
+    return new SourceError('auth', `the client certificate ${describeIdentity(identity)} is expired or not yet valid`);
   const client = authorization ? 'the token' : 'this process on its unix socket';
   return new SourceError('auth', `${serverTitles[server]} does not trust ${client}`);
 }
 
-/**
- * `/1.0` returns "untrusted" for certificates of type metrics and for unknown ones. `canReadMetrics` distinguishes them.
- */
+/** `/1.0` returns "untrusted" for both metrics certificates and unknown ones; `canReadMetrics` distinguishes them. */
 export function explainUntrusted(identity: Identity, server: ServerName, canReadMetrics: boolean): SourceError {
   const certificate = `the client certificate ${describeIdentity(identity)}`;
   if (canReadMetrics)
     return new SourceError('forbidden', `${certificate} can only read /1.0/metrics: is its type metrics?`);
-  const advice = `add it with "${trustCommands[server]}" (one of type metrics for some projects goes under "metrics")`;
+  const advice = `add it with "${trustCommands[server]}" (a metrics certificate that is restricted to projects belongs under "metrics")`;
   return new SourceError('auth', `${serverTitles[server]} does not trust ${certificate}: ${advice}`);
 }
 

@@ -7,7 +7,7 @@ import { failureAge } from './pool-list.ts';
 
 /**
  * With this extension, Incus 6.19 and later return snapshots, backups and usage of all volumes of a pool at once, and
- * the plain list omits snapshots. LXD and earlier releases list snapshots as VOLUME/SNAPSHOT.
+ * the plain list omits snapshots. LXD and earlier releases of Incus list snapshots as VOLUME/SNAPSHOT.
  */
 export const volumeExtension = 'storage_volume_full';
 
@@ -63,7 +63,7 @@ export async function listSnapshots(
 ): Promise<readonly FullStorageVolume[]> {
   if (member) return listMemberVolumes(member, pool.name, signal);
   const hasFullList = cluster.hasExtension(volumeExtension);
-  // With usage, the server would count all objects of unmounted Ceph volumes.
+  // The full list includes the usage, for which the server would count all objects of unmounted Ceph volumes.
   if (hasFullList && pool.driver !== 'ceph') return listSharedVolumes(cluster, pool.name, signal);
   const path = pathOf(pool.name);
   const volumes = await cluster.getCached<readonly StorageVolume[]>(`${path}?recursion=1&all-projects=true`, signal);

@@ -18,7 +18,7 @@ const example = {
   ],
 };
 
-/** Both types of server have the same keys. */
+/** LXD and Incus have the same configuration keys. */
 export const serverConfig = (server: ServerName) =>
   z
     .strictObject({

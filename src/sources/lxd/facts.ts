@@ -3,7 +3,7 @@ import type { MemberJournal, RecentEvent } from '../../protocols/lxd/events/jour
 import type { Maintenance } from '../../protocols/lxd/maintenance.ts';
 import type { LimitFacts } from './limit-facts.ts';
 
-/** Facts of LXD or Incus in bytes and seconds since the epoch, with the names of LXD. */
+/** Facts of LXD or Incus, in the terms of LXD. Sizes are in bytes, and times in seconds since the epoch. */
 export interface LxdFacts extends LimitFacts {
   readonly clustered: boolean;
   readonly serverVersion: string;
@@ -14,27 +14,27 @@ export interface LxdFacts extends LimitFacts {
   readonly statesShowMaintenance: boolean;
   /** Running evacuations and restores. */
   readonly maintenance: readonly MaintenanceFacts[];
-  /** Observed history of the members, which is lost at a restart. */
+  /** Observed history of the members, which is lost when rackwatch restarts. */
   readonly histories: readonly HistoryFacts[];
   /** Latest events of members and instances, newest first. Their times are in milliseconds. */
   readonly recentEvents: readonly RecentEvent[];
   /** Members that do not answer heartbeats, according to LXD's warnings. */
   readonly silences: readonly SilenceFacts[];
-  /** Past outages. */
+  /** Past outages of members, according to LXD's resolved warnings. */
   readonly pastSilences: readonly PastSilenceFacts[];
   /** `pastSilences` only contains outages that ended after this time. */
   readonly pastSilencesSince: number;
-  /** Instances that ended without a request, as far as events were received. */
+  /** Instances that stopped by themselves. Only known if rackwatch received the event. */
   readonly endedInstances: readonly EndedInstanceFacts[];
   readonly instances: readonly InstanceFacts[];
   /** Set if instances are missing, because they are unreadable or the client may only see some projects. */
   readonly instancesPartial: true;
   /**
-   * Memory usage including caches of each of `instances` in the same order; undefined for stopped ones. Separate,
-   * because it changes more often.
+   * Memory usage including caches, in the order of `instances`; undefined for stopped instances. It is a separate fact,
+   * because it changes more often than `instances`.
    */
   readonly memoryUsedBytes: readonly (number | undefined)[];
-  /** Memory usage of a member's running instances, from the target of the member. */
+  /** Memory usage of a member's running instances without page cache, from the target of the member. */
   readonly memoryTaken: readonly MemoryFacts[];
   readonly projects: readonly ProjectFacts[];
   readonly placementGroups: readonly PlacementGroupFacts[];
@@ -72,10 +72,10 @@ export interface MemberFacts {
   readonly scheduling?: 'manual' | 'group';
 }
 
-/** The start is in seconds, unlike that of the operation. */
+/** `startedAt` is in seconds here, but in milliseconds in `Maintenance`. */
 export type MaintenanceFacts = Maintenance;
 
-/** The times are in seconds, unlike those of the journal. */
+/** The times are in seconds here, but in milliseconds in `MemberJournal`. */
 export interface HistoryFacts extends MemberJournal {
   readonly member: string;
 }
@@ -97,12 +97,12 @@ export interface PastSilenceFacts extends SilenceFacts {
   readonly until: number;
 }
 
-/** `evacuating` and `restoring` require Incus 6.20. Otherwise, only operations show them. */
+/** `evacuating` and `restoring` require Incus 6.20. On other servers, only operations show these phases. */
 export type MemberStatus = 'online' | 'offline' | 'evacuated' | 'evacuating' | 'restoring' | 'blocked';
 
 export interface ProjectFacts {
   readonly name: string;
-  /** `features.networks`: whether it has its own networks or uses those of the project default. */
+  /** `features.networks`: whether the project has its own networks instead of those of the project `default`. */
   readonly ownNetworks: boolean;
   /** `restricted.cluster.groups`: allowed cluster groups for its instances. */
   readonly clusterGroups?: readonly string[];
@@ -134,13 +134,13 @@ export interface FailedPoolFacts {
   readonly member?: string;
 }
 
-/** A managed network. Addresses are those of the configuration, and subnets include the host part. */
+/** A managed network. Addresses are as configured, so subnets include the host part: 10.100.0.1/24. */
 export interface NetworkFacts {
   readonly project: string;
   readonly name: string;
   /** Type in LXD: bridge, ovn, physical, … */
   readonly kind: string;
-  /** Uplink network of an OVN network, in the project default. */
+  /** Uplink network of an OVN network, in the project `default`. */
   readonly uplink?: string;
   readonly ipv4: NetworkFamilyFacts;
   readonly ipv6: NetworkFamilyFacts;
@@ -148,7 +148,7 @@ export interface NetworkFacts {
   readonly hasBgpPeers: boolean;
   /** First and last address of each DHCP range; empty for the whole subnet. Absent without DHCP for IPv4. */
   readonly dhcpRanges?: readonly (readonly [first: string, last: string])[];
-  /** Whether it works; absent if the server does not report it. */
+  /** Whether the status of the network is `Created`; absent if the server does not report it. */
   readonly up?: boolean;
   readonly forwards: readonly ListenerFacts[];
   readonly loadBalancers: readonly ListenerFacts[];
@@ -168,7 +168,7 @@ export interface NetworkFamilyFacts {
   readonly natAddress?: string;
   /** `bgp.ipvX.nexthop`, or the address of an OVN network's router on the uplink. */
   readonly nexthop?: string;
-  /** `bgp.ipvX.instances` of Incus 7.2: it announces the address of each running instance. */
+  /** `bgp.ipvX.instances` of Incus 7.2: the server announces the address of each running instance. */
   readonly announcesInstances?: true;
   /** `ipvX.routes`: additional prefixes for networks on this uplink or instances on this bridge. */
   readonly routes: readonly string[];
@@ -177,9 +177,9 @@ export interface NetworkFamilyFacts {
 /** A forward or a load balancer. */
 export interface ListenerFacts {
   readonly address: string;
-  /** Set if only this member has it. */
+  /** Set if the listener exists only on this member. */
   readonly member?: string;
-  /** A load balancer without ports, which not all servers announce. */
+  /** Set for a load balancer without ports. Not all servers announce its address by BGP. */
   readonly isIdle?: true;
 }
 
@@ -188,7 +188,7 @@ export interface HostFacts {
   readonly cpus: number;
   readonly memoryTotalBytes: number;
   readonly memoryUsedBytes: number;
-  /** Average of the last minute, rounded to a tenth, so that it changes rarely. */
+  /** Load average of the last minute per CPU, rounded to a tenth, so that it changes rarely. */
   readonly loadPerCpu?: number;
 }
 
@@ -205,7 +205,7 @@ export interface InstanceFacts {
   readonly member: string;
   /** In lower case: running, stopped, frozen, error (it is broken, or its member is offline), … */
   readonly state: string;
-  /** Its member does not answer, so LXD only returns the name, and its configuration is unknown. */
+  /** Set if the member of the instance does not answer: LXD then returns the name, but not the configuration. */
   readonly configUnknown?: true;
   /** Last start on any member. */
   readonly lastUsedAt?: number;
@@ -221,17 +221,17 @@ export interface InstanceFacts {
   readonly cpuLimit?: number;
   /** `boot.autostart`; absent means "as before the host was shut down". */
   readonly autostart?: boolean;
-  /** `boot.autorestart` of Incus: it is restarted when it ends by itself, up to ten times. */
+  /** `boot.autorestart` of Incus: the server restarts the instance if it stops by itself, up to ten times. */
   readonly autorestart?: true;
   /** Whether `volatile.last_state.power` was RUNNING. */
   readonly lastPowerRunning: boolean;
-  /** `volatile.evacuate.origin`: member to which it has not yet returned. */
+  /** `volatile.evacuate.origin`: member from which the instance was evacuated and to which it has not yet returned. */
   readonly evacuateOrigin?: string;
   /** `cluster.evacuate`: stop, migrate, …; absent means auto. */
   readonly evacuate?: string;
-  /** Whether it has a device of its member, such as a GPU or a host path, so it cannot run elsewhere. */
+  /** Set if the instance uses a device of its host, such as a GPU or a host path, and so cannot run elsewhere. */
   readonly hasLocalDevice?: true;
-  /** Bridges that its devices name as `parent`. Those that the server manages exist on all members. */
+  /** Bridges that its devices name as `parent`. Managed bridges among them exist on all members. */
   readonly parentBridges?: readonly string[];
   readonly nics: readonly NicFacts[];
   /** Pools of its disks, starting with that of the root disk. */
@@ -262,7 +262,7 @@ export interface LinkFacts {
   readonly up: boolean;
   /** Global addresses with prefix length: `10.0.0.11/24`; absent if there are none. */
   readonly addresses?: readonly string[];
-  /** Physical ports: those of the bond, also below a VLAN, or the port itself. */
+  /** Physical ports: the ports of a bond, the ports of a VLAN's parent, or else the device itself. */
   readonly ports: readonly HostPortFacts[];
   readonly bondLegs?: number;
   readonly bondLegsUp?: number;

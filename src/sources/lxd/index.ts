@@ -33,12 +33,12 @@ import { type LxdConfig, serverConfig } from './config.ts';
 import type { LxdFacts } from './facts.ts';
 
 /** Warns about dropped and changed samples of a member's native metrics. */
-function describePage({ pageFaults: { impossible, refused, trimmed } }: LxdMember): readonly string[] {
+function describeSampleFaults({ sampleFaults: { impossible, refused, trimmed } }: LxdMember): readonly string[] {
   return [
     ...(refused + impossible > 0
-      ? [`${refused + impossible} lines of /1.0/metrics are not shown: runbook RackwatchSamplesRefused`]
+      ? [`${refused + impossible} lines of /1.0/metrics were dropped: see the runbook RackwatchSamplesRefused`]
       : []),
-    ...(trimmed > 0 ? [`${trimmed} samples of /1.0/metrics have a label that this version of rackwatch removes`] : []),
+    ...(trimmed > 0 ? [`${trimmed} samples of /1.0/metrics have an unknown label, which rackwatch removes`] : []),
   ];
 }
 
@@ -60,7 +60,7 @@ async function adviseOnRights(
 
 const profile: Omit<SourceProfile, 'title'> = {
   healthy: { members: 'All members are online.', instances: 'All expected instances are running.' },
-  // Targets of members do not affect parts, because the cluster reports their state.
+  // The target of a member belongs to no part, because the target `cluster` reports the state of members.
   partsOf: (target) => (target === 'cluster' ? ['members', 'instances'] : target === 'instances' ? ['instances'] : []),
   silenceAlert: (target) => (target === 'cluster' || target === 'instances' ? 'ClusterSilent' : 'MemberSilent'),
   dashboards: {
@@ -90,8 +90,8 @@ export function named<Client, Facts extends object, Config>(
   };
 }
 
-/** Both types of server share the code. Their metrics only differ in the prefix. */
-const describeServer = (server: ServerName, rival: ServerName) =>
+/** LXD and Incus share the code. Their metrics only differ in the prefix. */
+const defineServerSource = (server: ServerName, rival: ServerName) =>
   defineSource<ReturnType<typeof serverConfig>, LxdCluster | LxdMember, LxdFacts>({
     name: server,
     rival,
@@ -107,7 +107,7 @@ const describeServer = (server: ServerName, rival: ServerName) =>
         unreached: (await cluster?.tryEndpoints(signal)) ?? [],
         advice: [
           ...(cluster ? await adviseOnRights(cluster, info, signal) : []),
-          ...('pageFaults' in client ? describePage(client) : []),
+          ...('sampleFaults' in client ? describeSampleFaults(client) : []),
         ],
       };
     },
@@ -132,8 +132,8 @@ const describeServer = (server: ServerName, rival: ServerName) =>
     ],
   });
 
-export const lxd = describeServer('lxd', 'incus');
-export const incus = describeServer('incus', 'lxd');
+export const lxd = defineServerSource('lxd', 'incus');
+export const incus = defineServerSource('incus', 'lxd');
 
 /**
  * Opens targets for the cluster, its instances and each member. The list of instances is a separate target, because LXD

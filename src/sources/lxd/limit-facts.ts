@@ -1,4 +1,4 @@
-/** Values for checks with a limit. */
+/** Values that checks compare with a threshold. */
 export interface LimitFacts {
   /** Only pools that report their size. */
   readonly poolUse: readonly PoolUseFacts[];
@@ -12,7 +12,7 @@ export interface LimitFacts {
   readonly warnings: readonly { readonly member: string; readonly type: string; readonly count: number }[];
   /** Time by which the schedule of an instance or volume must have created another snapshot. */
   readonly snapshotDeadlines: readonly SnapshotDeadlineFacts[];
-  /** File systems of a member's running instances according to their kernels. */
+  /** File systems of a member's running instances, from its `/1.0/metrics`. */
   readonly filesystems: readonly FilesystemFacts[];
   /** Disk devices of containers with a quota. */
   readonly disks: readonly FilesystemFacts[];

@@ -70,7 +70,7 @@ test.each([
 test('reports the port of core.metrics_address, which only has /1.0 and /1.0/metrics', async () => {
   const requestPath = (path: string, reason: string) =>
     failureOf((_request, response) => response.writeHead(404).end(errorBody(404, reason)), deadline(), 10_000, path);
-  const message = expect.stringContaining('write the port of core.https_address');
+  const message = expect.stringContaining('use the port of core.https_address');
   expect(await requestPath('/1.0/projects?recursion=1', 'not found')).toEqual({ code: 'not_found', message });
   for (const [path, reason] of [
     ['/1.0/warnings', 'not found'],

@@ -7,13 +7,13 @@ export interface FeedOptions {
   /** Opens a stream at any available member. */
   readonly connect: (signal: AbortSignal) => Promise<WebSocket>;
   readonly onEvent: (event: LxdEvent) => void;
-  /** Called after every connect, because events before it are missing. */
+  /** Called after every successful connection, to catch up on the events that were missed before it. */
   readonly onConnected: (signal: AbortSignal) => Promise<void>;
 }
 
 const MIN_RETRY_MS = 250;
 const MAX_RETRY_MS = 15_000;
-/** For errors that only an administrator can fix. */
+/** Retry delay after errors that only an administrator can fix. */
 const REFUSED_RETRY_MS = 300_000;
 
 const refusalCodes: ReadonlySet<ErrorCode> = new Set(['auth', 'forbidden', 'unsupported', 'not_found']);
@@ -27,7 +27,7 @@ export class EventFeed {
   failure: SourceError | undefined;
   #running: Promise<void> | undefined;
   #firstAttempt: Promise<void> | undefined;
-  /** Whether this client has received events before. */
+  /** Whether the server has accepted an event stream of this client before. */
   #wasAccepted = false;
 
   constructor(options: FeedOptions) {
@@ -35,8 +35,8 @@ export class EventFeed {
   }
 
   /**
-   * Whether LXD does not allow this client to receive events; the next attempt is much later. False if LXD allowed it
-   * before: then the server is probably starting, and rejects all clients until it has read its database.
+   * Whether LXD denies this client access to events, which delays the next attempt. False if LXD granted access before:
+   * then the server is probably starting, and rejects all clients until it has read its database.
    */
   get isRefused(): boolean {
     return !this.#wasAccepted && this.failure !== undefined && refusalCodes.has(this.failure.code);
@@ -70,7 +70,7 @@ export class EventFeed {
         this.failure = undefined;
         onFirstAttempt();
         this.failure = await ended;
-        // A connection that ends immediately counts as failed.
+        // Only a connection that lasted for a while resets the backoff.
         if (performance.now() - startedAt > MAX_RETRY_MS) retryMs = MIN_RETRY_MS;
       } catch (error) {
         this.failure = asSourceError(error);
@@ -87,7 +87,7 @@ const asSourceError = (error: unknown): SourceError =>
   error instanceof SourceError ? error : new SourceError(codeOf(error), describeError(error), { cause: error });
 
 const PING_INTERVAL_MS = 10_000;
-/** Two pings without a response. TCP would detect a lost peer much later. */
+/** Allows for two unanswered pings. TCP would detect a lost peer much later. */
 const MAX_SILENCE_MS = 25_000;
 
 /** Resolves with the reason when the stream ends. Invalid messages and errors of `onEvent` end it. */
@@ -102,7 +102,7 @@ function receiveEvents(socket: WebSocket, onEvent: FeedOptions['onEvent'], signa
     const noteActivity = () => {
       lastActivityAt = performance.now();
     };
-    const onAbort = () => terminate(new SourceError('closed', 'rackwatch ended the event stream'));
+    const onAbort = () => terminate(new SourceError('closed', 'rackwatch closed the event stream'));
     const timer = setInterval(() => {
       if (performance.now() - lastActivityAt <= MAX_SILENCE_MS) socket.ping();
       else terminate(new SourceError('timeout', `no data on the event stream for ${MAX_SILENCE_MS / 1000} s`));
@@ -138,6 +138,6 @@ function explainSocketError(error: Error): SourceError {
   if (code === 'WS_ERR_UNSUPPORTED_MESSAGE_LENGTH')
     return new SourceError('too_large', 'a message on the event stream is too long', { cause: error });
   if (code.startsWith('WS_ERR_'))
-    return new SourceError('protocol', `the event stream is not a WebSocket: ${error.message}`, { cause: error });
+    return new SourceError('protocol', `the event stream has an invalid frame: ${error.message}`, { cause: error });
   return new SourceError('connect', 'the event stream failed', { cause: error });
 }

@@ -3,7 +3,7 @@ import { parseJson } from '../../json.ts';
 import type { Operation } from '../api.ts';
 import { type Maintenance, maintenanceOf } from '../maintenance.ts';
 
-/** The used part of LXD's events. https://documentation.ubuntu.com/lxd/latest/reference/events/ */
+/** The event fields that rackwatch uses. https://documentation.ubuntu.com/lxd/latest/reference/events/ */
 export type LxdEvent =
   | {
       readonly kind: 'lifecycle';
@@ -13,7 +13,7 @@ export type LxdEvent =
       /** Set for events about an instance, its snapshots or backups. */
       readonly instance?: { readonly project: string; readonly name: string };
       /**
-       * Whether a client requested the action. Missing for instances that end by themselves, and for actions of an
+       * Whether a client requested the action. Missing for instances that stop by themselves, and for actions of an
        * evacuation.
        */
       readonly requested?: true;
@@ -28,7 +28,7 @@ export type LxdEvent =
       readonly at: number;
     };
 
-/** Read-only actions, and programs that run in an instance. */
+/** Actions that only read data, or that access the console, files or programs of an instance. */
 const readOnlyActions = /^instance-(?:console|exec|file|log|metadata)|-retrieved$/;
 
 /** Whether the event can change the list or the state of an instance. */
@@ -37,7 +37,7 @@ export const isChange = ({ action }: { readonly action: string }): boolean => !r
 const memberPath = /^\/1\.0\/cluster\/members\/([^/?]+)/;
 const instancePath = /^\/1\.0\/instances\/([^/?]+)(?:\/[^?]*)?(?:\?(.*))?$/;
 
-/** Undefined for unused events. @throws SourceError protocol for invalid messages */
+/** Undefined for events that rackwatch does not use. @throws SourceError protocol for invalid messages */
 export function decodeEvent(text: string): LxdEvent | undefined {
   const { metadata, timestamp, type } = parse(text);
   const at = Date.parse(String(timestamp));

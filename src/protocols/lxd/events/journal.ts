@@ -3,7 +3,7 @@ import type { LxdEvent } from './event.ts';
 
 /** Times in milliseconds since the epoch; missing if not observed. */
 export interface MemberJournal {
-  /** Start of the evacuation of the current maintenance. */
+  /** Start of the evacuation with which the current maintenance began. */
   readonly startedAt?: number;
   /** First observation of the current maintenance if its start was missed. */
   readonly seenAt?: number;
@@ -30,7 +30,7 @@ export interface RecentEvent {
   readonly subject: string;
 }
 
-/** Time at which an instance ended, in milliseconds since the epoch. */
+/** Time at which an instance stopped, in milliseconds since the epoch. */
 export interface InstanceEnd {
   readonly project: string;
   readonly name: string;
@@ -49,7 +49,7 @@ const memberActions: Readonly<Record<string, keyof MemberJournal>> = {
 };
 
 const endActions: readonly string[] = ['instance-shutdown', 'instance-stopped'];
-/** Actions after which an earlier end no longer matters. */
+/** Actions after which an earlier stop of the instance no longer matters. */
 const resetActions: readonly string[] = [
   'instance-started',
   'instance-restarted',
@@ -58,8 +58,8 @@ const resetActions: readonly string[] = [
 ];
 
 /**
- * Recent events of members and instances, from events and lists. Lost at a restart; only supplements data that LXD
- * returns.
+ * Recent history of members and instances, from the event stream and the lists of members and operations. It is lost
+ * when rackwatch restarts, and only supplements the data that LXD returns.
  */
 export class Journal {
   /** Ids of operations that evacuate or restore a member and may still run. */
@@ -69,7 +69,7 @@ export class Journal {
   readonly members = new Map<string, MemberJournal>();
   /** Latest events of members and instances, newest first. */
   recent: readonly RecentEvent[] = [];
-  /** Instances that ended without a request and had no later event. */
+  /** Instances that stopped by themselves and have not been started, renamed or deleted since. */
   readonly ended = new Map<string, InstanceEnd>();
 
   add(event: LxdEvent): void {
@@ -93,9 +93,9 @@ export class Journal {
       const { restoredAt = 0, seenAt, startedAt = seenAt } = this.members.get(name) ?? {};
       // Later events take precedence over the lists.
       const hasEnded = startedAt !== undefined && startedAt < requestedAt && !evacuated && !inMaintenance.has(name);
-      const isNext = startedAt !== undefined && startedAt < restoredAt && restoredAt < requestedAt && evacuated;
-      if (hasEnded || isNext) this.#removeMaintenance(name);
-      if (evacuated && (startedAt === undefined || isNext)) this.#update(name, { seenAt: requestedAt });
+      const evacuatedAgain = startedAt !== undefined && startedAt < restoredAt && restoredAt < requestedAt && evacuated;
+      if (hasEnded || evacuatedAgain) this.#removeMaintenance(name);
+      if (evacuated && (startedAt === undefined || evacuatedAgain)) this.#update(name, { seenAt: requestedAt });
     }
     const names = new Set(members.map(({ name }) => name));
     for (const name of this.members.keys()) if (!names.has(name)) this.members.delete(name);

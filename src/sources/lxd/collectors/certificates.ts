@@ -12,7 +12,7 @@ const expiry = gauge('lxd_certificate_expiry_timestamp_seconds', {
   labels: ['kind', 'name', 'fingerprint'],
 });
 
-/** Validity of certificates that the server requests from a CA (`acme.domain`) and renews shortly before they expire. */
+/** A cluster certificate with at most this lifetime counts as one that the server renews itself (`acme.domain`). */
 const MAX_ACME_MS = 100 * 86_400_000;
 
 export const certificates: ClusterCollector = {

@@ -32,8 +32,8 @@ export const hosts: MemberCollector = {
   async collect({ client, clock, config, emit, reportItemError, signal }) {
     await client.checkReachable(signal);
     const deadline = withTimeout(signal, itemTimeoutMs(config));
-    // The state counts the page cache as used (sysinfo(2) does not report it), so the used memory comes from the
-    // resources.
+    // The used memory comes from `/1.0/resources`, because the member state counts the page cache as used (sysinfo(2)
+    // does not report the cache).
     const [stateResult, resourcesResult] = await Promise.allSettled([
       readState(client, clock, deadline),
       client.resources(deadline),
@@ -65,7 +65,7 @@ export const hosts: MemberCollector = {
 const readHost = (member: string, state: SystemState | undefined, resources: Resources | undefined) => ({
   member,
   cpus: state?.logical_cpus ?? resources?.cpu.total,
-  // The resources include memory that the kernel reserves at boot.
+  // The total in `/1.0/resources` includes memory that the kernel reserves at boot.
   memoryTotalBytes: state?.total_ram ?? resources?.memory.total,
   memoryUsedBytes: resources?.memory.used,
 });
@@ -84,7 +84,7 @@ async function readState(client: LxdMember, clock: Clock, signal: AbortSignal): 
   const request = async () => ({ at: clock.monotonic(), state: await client.get<MemberState>(path, signal) });
   const isUnsupported = (error: unknown) =>
     ['unsupported', 'not_found'].includes(codeOf(error)) ||
-    // Standalone servers return this error. Then the resources are required.
+    // Standalone servers return this error. The collector then depends on `/1.0/resources`.
     (codeOf(error) === 'unavailable' && !client.cluster.isClustered);
   try {
     const failureAge = (error: unknown) => (isUnsupported(error) ? maxAge.list : 0);

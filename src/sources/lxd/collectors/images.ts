@@ -13,7 +13,7 @@ const count = gauge('lxd_project_images', {
 });
 const size = gauge('lxd_project_images_size_bytes', { help: 'Total size of the images of the project.', labels });
 const updated = gauge('lxd_project_images_auto_updated_timestamp_seconds', {
-  help: 'Time at which the server last stored an image that it updates by itself, in seconds since the epoch.',
+  help: 'Time at which the server last stored an automatically updated image, in seconds since the epoch.',
   labels,
 });
 

@@ -2,7 +2,7 @@ import type { Instance } from '../../../protocols/lxd/api.ts';
 import { parseBoolean, parseBytes, parseCpus, parseTimestamp } from '../../../protocols/lxd/limits.ts';
 import { type InstanceFacts, knownFacts, type NicFacts } from '../facts.ts';
 
-/** Defaults of virtual machines. Containers have no limits by default. */
+/** Default CPU and memory limits of virtual machines. Containers have no limits by default. */
 const vmDefaults = ['1', '1GiB'] as const;
 
 /**
@@ -47,7 +47,7 @@ export function readInstanceFacts(
       memoryLimitBytes: parseBytes(config['limits.memory'] || memory, memoryOf(member)),
       cpuLimit: parseCpus(config['limits.cpu'] || cpus),
       autorestart: isEnabled('boot.autorestart'),
-      // `last-state` of Incus 6.21 and later is the default.
+      // `last-state` (Incus 6.21 and later) means the same as an unset key.
       autostart: config['boot.autostart'] === 'last-state' ? undefined : parseBoolean(config['boot.autostart']),
     }),
   };
@@ -72,13 +72,13 @@ function readPools({ expanded_devices: devices }: Instance): string[] {
   return [...new Set(rootFirst.map((disk) => disk['pool'] as string))];
 }
 
-/** The format of profiles that were created before LXD 4.0. */
+/** Whether a NIC names its bridge in `parent` instead of `network`, as in profiles from before LXD 4.0. */
 const isOnParentBridge = ({ nictype, type }: Readonly<Record<string, string>>): boolean =>
   type === 'nic' && nictype === 'bridged';
 
 /**
  * Whether LXD would not migrate the instance because of this device (`CanMigrate` of lxd/device). Ignores disks in
- * storage pools and devices on a bridge, which depend on the pool or bridge.
+ * storage pools and devices on a bridge, for which the answer depends on the pool or bridge.
  */
 function isLocal(device: Readonly<Record<string, string>>): boolean {
   switch (device['type']) {

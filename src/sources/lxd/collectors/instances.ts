@@ -120,8 +120,8 @@ export const instances: ClusterCollector = {
 };
 
 /**
- * Whether the server omits projects that a restricted certificate cannot read. The project `default` always exists. If
- * it is visible, only unrestricted identities can read the configuration (Incus) or the warnings (LXD).
+ * Whether the server omits projects that a restricted certificate cannot read. True if the project `default`, which
+ * always exists, is not listed, or if the client can read neither the configuration (Incus) nor the warnings (LXD).
  */
 async function hidesProjects(
   client: LxdCluster,
@@ -165,7 +165,7 @@ function emitSnapshots(emit: Emit, instance: Instance, scheduledSince: number): 
   const newestAt = newestTime(instance.snapshots ?? []);
   emitKnown(emit, metrics.newestSnapshot, instanceLabels, newestAt);
   emitKnown(emit, metrics.newestBackup, instanceLabels, newestTime(instance.backups ?? []));
-  // Null means no snapshots, but also that the member does not answer.
+  // `snapshots` is null if there are none, but also if the member does not answer.
   if (instance.status !== 'Error') emit(metrics.snapshots, instanceLabels, instance.snapshots?.length ?? 0);
   const config = instance.expanded_config ?? {};
   const isScheduled = instance.status !== 'Stopped' || parseBoolean(config['snapshots.schedule.stopped']);

@@ -16,14 +16,14 @@ const sentBytes = counter('lxd_link_transmit_bytes_total', { help: 'Bytes that t
 const receivedPackets = counter('lxd_link_receive_packets_total', { help: 'Packets that the link received.', labels });
 const sentPackets = counter('lxd_link_transmit_packets_total', { help: 'Packets that the link sent.', labels });
 const up = gauge('lxd_link_up', { help: '1 if the link is up, 0 if it is down.', labels });
-const mtu = gauge('lxd_link_mtu_bytes', { help: 'Largest packet that the link carries.', labels });
+const mtu = gauge('lxd_link_mtu_bytes', { help: 'MTU of the link.', labels });
 const speed = gauge('lxd_link_speed_bytes_per_second', { help: 'Speed of the link.', labels });
-const bondLegs = gauge('lxd_link_bond_legs', { help: 'Ports that the bond is made of.', labels });
+const bondLegs = gauge('lxd_link_bond_legs', { help: 'Number of ports in the bond.', labels });
 const bondLegsUp = gauge('lxd_link_bond_legs_up', { help: 'Ports of the bond that are up.', labels });
 
 export const links: MemberCollector = {
   name: 'links',
-  help: 'Physical ports, bonds, VLANs and bridges of the hosts that `links` selects.',
+  help: 'Physical ports, bonds, VLANs and bridges of the hosts, as selected by the key `links`.',
   scope: 'member',
   metrics: [receivedBytes, sentBytes, receivedPackets, sentPackets, up, mtu, speed, bondLegs, bondLegsUp],
   isNeeded: (config) => config.links.length > 0,
@@ -51,7 +51,7 @@ export const links: MemberCollector = {
 
 type DeviceReader = ReturnType<typeof createDeviceReader>;
 
-/** Reads devices of a host. Caches them, because several bonds and VLANs can use the same one. */
+/** Reads devices of a host. Caches their states, because several bonds and VLANs can use the same device. */
 function createDeviceReader(
   client: LxdMember,
   signal: AbortSignal,
@@ -79,9 +79,7 @@ function createDeviceReader(
   };
 }
 
-/**
- * A listed device without a state does not exist at the moment, such as a bridge on a member that Incus has evacuated.
- */
+/** Reports a listed device as down if it does not exist, such as a bridge on a member that Incus has evacuated. */
 async function readLink(
   emit: Emit,
   member: string,

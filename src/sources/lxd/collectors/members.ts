@@ -4,7 +4,7 @@ import { knownFacts, type MemberFacts, type MemberStatus } from '../facts.ts';
 import type { ClusterCollector } from './collector.ts';
 
 const statuses: readonly MemberStatus[] = ['online', 'offline', 'evacuated', 'blocked'];
-/** States of servers with the extension cluster_evacuating_restoring. */
+/** Additional member states if the server has the extension cluster_evacuating_restoring. */
 const maintenanceStatuses: readonly MemberStatus[] = ['evacuating', 'restoring'];
 
 const memberInfo = info('lxd_cluster_member_info', {
@@ -62,8 +62,8 @@ export const members: ClusterCollector = {
 };
 
 /**
- * LXD 6.7 and later have `database-voter` instead of `database`, and no second role for the leader, which is also a
- * voter.
+ * Returns the role names of older releases. LXD 6.7 and later report `database-voter` instead of `database`, and omit
+ * this role for the leader, although the leader is also a voter.
  */
 function readRoles({ roles }: ClusterMember): readonly string[] {
   const renamed = (roles ?? []).map((role) => (role === 'database-voter' ? 'database' : role));

@@ -1,11 +1,11 @@
 /** Rules for the native families of a member. `prefix` is `lxd_` or `incus_`. */
 export interface NativeRules {
   readonly prefix: string;
-  /** Whether metrics about the whole cluster are exposed for this member, because all members return the same. */
+  /** Whether the cluster-wide metrics are taken from this member. All members return the same values for them. */
   readonly isClusterMetricsMember: boolean;
   /** Whether only some scrapes include the daemon's own families, as with Incus before 6.18. */
   readonly isIntermittent: boolean;
-  /** Whether each member counts its own operations and warnings (LXD 5.21.3, 6.2 and later) or all of them. */
+  /** Whether each member counts only its own operations and warnings (LXD 5.21.3, 6.2 and later). */
   readonly countsByMember: boolean;
 }
 
@@ -23,7 +23,7 @@ const daemonFamilies = /^(go_|(uptime_seconds|operations_total|warnings_total)$)
 /** IncusOS adds metrics of node_exporter, which concern the host. */
 const hostFamilies = /^node_(?!exporter_build_info$|scrape_)/;
 
-/** Families of a member get the label `member`. `none` is not exposed. */
+/** `of-member` families get the label `member`, `of-cluster` families do not, and `none` families are dropped. */
 export type FamilyScope = 'of-member' | 'of-cluster' | 'none';
 
 /**
@@ -54,10 +54,10 @@ const instanceLabels: readonly (readonly [RegExp, readonly string[]])[] = [
 const commonLabels = ['name', 'project', 'type', 'state'];
 
 /**
- * Allowed labels of an instance family. LXD does not escape label values, so the name of a disk in an instance can add
- * forged labels. Undefined, which allows all labels, for other families and for new ones of later releases.
+ * Returns the allowed labels of an instance family. LXD does not escape label values, so the name of a disk in an
+ * instance can add forged labels. Returns undefined for other and unknown families, which allows all labels.
  */
-export const labelsOf =
+export const allowedLabelsOf =
   (prefix: string) =>
   (family: string): readonly string[] | undefined => {
     if (!family.startsWith(prefix)) return undefined;

@@ -16,7 +16,7 @@ export function readInstanceMemory(text: Buffer, metricPrefix: string): MemoryFa
   });
 }
 
-/** Read-only and in-memory file systems, and those that show the files of others (overlay, FUSE). */
+/** Read-only and in-memory file systems, and views of other file systems (overlay, FUSE). */
 const ignoredTypes = /^(squashfs|iso9660|tmpfs|devtmpfs|overlay|fuse\..*)$/;
 
 /** File systems of running instances, from `/1.0/metrics` of their member. */

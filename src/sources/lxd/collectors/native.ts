@@ -9,7 +9,7 @@ import type { LxdConfig } from '../config.ts';
 import type { MemoryFacts } from '../facts.ts';
 import type { FilesystemFacts } from '../limit-facts.ts';
 import { itemTimeoutMs, type MemberCollector } from './collector.ts';
-import { type FamilyScope, labelsOf, scopeOfFamily } from './native-families.ts';
+import { allowedLabelsOf, type FamilyScope, scopeOfFamily } from './native-families.ts';
 import { readInstanceFilesystems, readInstanceMemory } from './native-instances.ts';
 
 const impossible = gauge('rackwatch_impossible_samples', {
@@ -18,7 +18,7 @@ const impossible = gauge('rackwatch_impossible_samples', {
 });
 
 const refused = gauge('rackwatch_refused_samples', {
-  help: 'Invalid lines on the native page that the newest collection dropped.',
+  help: 'Invalid lines in the native metrics of the member, dropped in the newest collection.',
   labels: ['source', 'member'],
 });
 
@@ -38,47 +38,47 @@ export const native: MemberCollector = {
   metrics: [impossible, refused, trimmed],
   async collect(input) {
     const { client, emit, signal } = input;
-    const pages = new NativePages(input);
+    const texts = new NativeTexts(input);
     try {
-      await pages.add(signal);
+      await texts.add(signal);
     } catch (error) {
       if (codeOf(error) !== 'forbidden') throw error;
-      await emitProjectPages(input, pages);
+      await emitByProject(input, texts);
     }
-    if (await lacksInstances(client, pages, signal)) await emitMissingInstances(input, pages);
+    if (await lacksInstances(client, texts, signal)) await emitMissingInstances(input, texts);
     const labels = { source: client.cluster.server, member: client.name };
-    emit(impossible, labels, pages.impossible);
-    emit(refused, labels, pages.refused);
-    emit(trimmed, labels, pages.trimmed);
-    client.pageFaults = { refused: pages.refused, trimmed: pages.trimmed, impossible: pages.impossible };
-    return { filesystems: pages.filesystems, memoryTaken: pages.memory };
+    emit(impossible, labels, texts.impossible);
+    emit(refused, labels, texts.refused);
+    emit(trimmed, labels, texts.trimmed);
+    client.sampleFaults = { refused: texts.refused, trimmed: texts.trimmed, impossible: texts.impossible };
+    return { filesystems: texts.filesystems, memoryTaken: texts.memory };
   },
 };
 
-/** Identities that can only read metrics cannot list instances. Then only an empty page shows that some are missing. */
-async function lacksInstances({ cluster, name }: LxdMember, pages: NativePages, signal: AbortSignal): Promise<boolean> {
-  if (pages.hasInstances) return false;
-  return cluster.canListInstances ? cluster.runsInstances(name, signal) : pages.series === 0;
+/** A metrics-only identity cannot list instances, so for it, only an empty response shows that some are missing. */
+async function lacksInstances({ cluster, name }: LxdMember, texts: NativeTexts, signal: AbortSignal): Promise<boolean> {
+  if (texts.hasInstances) return false;
+  return cluster.canListInstances ? cluster.runsInstances(name, signal) : texts.series === 0;
 }
 
 /**
- * For restricted certificates, Incus filters the whole page, and some releases only include the samples in the pages of
- * projects.
+ * For restricted certificates, Incus filters the response of `/1.0/metrics`, and some releases only return the samples
+ * of instances if the request names their project.
  */
-async function emitMissingInstances(input: CollectInput<LxdMember, LxdConfig>, pages: NativePages): Promise<void> {
+async function emitMissingInstances(input: CollectInput<LxdMember, LxdConfig>, texts: NativeTexts): Promise<void> {
   let cause: unknown;
-  await emitProjectPages(input, pages).catch((error: unknown) => {
+  await emitByProject(input, texts).catch((error: unknown) => {
     cause = error;
   });
-  if (pages.hasInstances) return;
+  if (texts.hasInstances) return;
   const message = '/1.0/metrics has no instances: is the certificate restricted to projects?';
   const failure = new SourceError('forbidden', message, { cause });
-  if (pages.series === 0) throw failure;
+  if (texts.series === 0) throw failure;
   input.reportItemError('instances', failure);
 }
 
-/** Adds pages of a member to the output and counts dropped samples. */
-class NativePages {
+/** Adds a member's responses of `/1.0/metrics` to the output and counts dropped samples. */
+class NativeTexts {
   series = 0;
   impossible = 0;
   refused = 0;
@@ -101,14 +101,14 @@ class NativePages {
     const rules = {
       prefix,
       isClusterMetricsMember: cluster.clusterMetricsMember === member,
-      // The extension was added in the release that fixes this bug (lxc/incus#2534).
+      // This unrelated extension identifies the releases in which the bug is fixed (lxc/incus#2534).
       isIntermittent: cluster.server === 'incus' && !cluster.hasExtension('network_hwaddr_pattern'),
-      // The extension was added in the release with this behaviour.
+      // This extension was added in the same release as the counts per member.
       countsByMember: cluster.hasExtension('metrics_api_requests'),
     };
     const selectNative = (scope: FamilyScope) => (name: string) =>
       isNative(name) && scopeOfFamily(name, rules) === scope;
-    const clusterOptions = { family, isStrict: isNative, labelsOf: labelsOf(prefix), never: ['member'] };
+    const clusterOptions = { family, isStrict: isNative, labelsOf: allowedLabelsOf(prefix), never: ['member'] };
     const memberOptions = { ...clusterOptions, labels: { member } };
     // Invalid samples appear in each pass, but are only counted in the first one.
     this.refused += await this.#read(text, { ...memberOptions, keep: selectNative('of-member'), onlyCounts: true });
@@ -132,8 +132,8 @@ class NativePages {
   }
 }
 
-/** Restricted certificates cannot read the complete page, only the pages of their projects. */
-async function emitProjectPages(input: CollectInput<LxdMember, LxdConfig>, pages: NativePages): Promise<void> {
+/** Restricted certificates cannot read the metrics of all projects at once, only those of one project at a time. */
+async function emitByProject(input: CollectInput<LxdMember, LxdConfig>, texts: NativeTexts): Promise<void> {
   const { client, config, reportItemError, signal } = input;
   const projects = await client.get<Project[]>('/1.0/projects', signal, { recursion: 1 });
   const deadline = withTimeout(signal, itemTimeoutMs(config));
@@ -141,7 +141,7 @@ async function emitProjectPages(input: CollectInput<LxdMember, LxdConfig>, pages
   let readCount = 0;
   for (const { name } of projects) {
     try {
-      await pages.add(deadline, name);
+      await texts.add(deadline, name);
       readCount++;
     } catch (error) {
       if (codeOf(error) !== 'forbidden') failures.push({ name, error });
@@ -149,5 +149,5 @@ async function emitProjectPages(input: CollectInput<LxdMember, LxdConfig>, pages
   }
   if (readCount === 0)
     throw failures[0]?.error ?? new SourceError('forbidden', 'the certificate cannot read /1.0/metrics of any project');
-  for (const { error, name } of failures) reportItemError(`page of project ${name}`, error);
+  for (const { error, name } of failures) reportItemError(`metrics of project ${name}`, error);
 }

@@ -14,7 +14,7 @@ const oldest = gauge('lxd_operations_oldest_start_timestamp_seconds', {
 
 export const operations: ClusterCollector = {
   name: 'operations',
-  help: 'Running operations by description and member. Evacuations and restores are detected by them.',
+  help: 'Running operations by description and member. They also show evacuations and restores.',
   scope: 'cluster',
   metrics: [running, oldest],
   async collect({ client, emit, signal }) {

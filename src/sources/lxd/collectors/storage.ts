@@ -123,14 +123,14 @@ async function emitUsage(
     items: pools,
     signal,
     timeoutMs: itemTimeoutMs(config),
-    // For shared pools, the cluster has just returned its members. Both lists of pools can be cached.
+    // For shared pools, the cluster has just listed its members. The list of pools may be cached, so it proves nothing.
     hasAnswered: member === '',
     async read({ driver, name: pool, status }, deadline) {
       // For a directory that is not mounted, the server would report the size of the parent file system.
       if (status === 'Unavailable') throw new SourceError('unavailable', 'the server reports it as unavailable');
       const path = `/1.0/storage-pools/${encodeURIComponent(pool)}/resources`;
       const resources = await readResources(path, deadline).catch(ignoreMissing);
-      // Some drivers that do not report their size, such as cephobject, report 0.
+      // Some drivers without a size, such as cephobject, report 0.
       if (!resources?.space.total) return;
       emitPool(emit, { pool, driver, member }, resources);
       const usedRatio = Math.max(ratioOf(resources.space), ratioOf(resources.inodes));
@@ -150,7 +150,7 @@ async function emitUsage(
 const ratioOf = ({ total, used = 0 }: { readonly used?: number; readonly total: number } = { total: 0 }): number =>
   total > 0 ? used / total : 0;
 
-/** For pools that do not report their size, or that do not exist on this member. */
+/** Ignores the errors of pools that do not report their size, or that do not exist on this member. */
 function ignoreMissing(error: unknown): undefined {
   if (!['unsupported', 'not_found'].includes(codeOf(error))) throw error;
 }
@@ -173,7 +173,7 @@ async function emitVolumes(
   { cluster, listVolumes, member, pools }: PoolOptions,
 ): Promise<void> {
   if (!cluster.hasExtension(volumeExtension)) return;
-  // Standalone servers have no member in their list of volumes either.
+  // On a standalone server, `member` is empty, as in the metrics of the collector `volumes`.
   const location = cluster.isClustered ? member : '';
   await readEach({
     // For unmounted Ceph volumes, the server would count all objects.

@@ -40,7 +40,7 @@ export const volumes: ClusterCollector = {
           volumeLabels: labelsOf(part.pool.name, volume),
         })),
       onFailure({ member, pool }, error) {
-        // The target of the member reports that it does not answer.
+        // The member's own target already reports that the member does not answer.
         if (member && isConnectionError(error)) return;
         reportItemError(`volumes of storage pool ${pool.name}${member ? ` on ${member.name}` : ''}`, error);
       },

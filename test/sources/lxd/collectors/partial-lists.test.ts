@@ -48,7 +48,7 @@ const restricted = {
 test('a project whose page fails does not affect those of others', async () => {
   const { failures, page } = await collectOnce(restricted);
   expect(page).toContain('lxd_procs_total{name="plain",project="web",type="container",member="m1"} 3\n');
-  expect(failures['m1 native']?.message).toMatch(/^page of project lab: /);
+  expect(failures['m1 native']?.message).toMatch(/^metrics of project lab: /);
 });
 
 test('the list of instances is marked as incomplete if other projects are hidden or unreadable', async () => {
