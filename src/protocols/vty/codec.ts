@@ -6,7 +6,7 @@
 
 /**
  * Highest status of a known command. Higher ones report an unknown, ambiguous or incomplete command (FRR lib/command.h,
- * CMD_*). Replies can contain text with any status, and 0 does not imply valid JSON.
+ * CMD_*). A reply can contain text whatever its status, and status 0 does not imply valid JSON.
  */
 export const WARNING_STATUS = 1;
 
@@ -31,7 +31,7 @@ export class ReplyDecoder {
   #trailer: number[] = [];
   #bytes = 0;
 
-  /** @param maxBytes longer texts are read to the end, because disconnecting can crash FRR, but discarded */
+  /** @param maxBytes a longer text is discarded, but still read to its end, because disconnecting can crash FRR */
   constructor(maxBytes: number) {
     this.#maxBytes = maxBytes;
   }

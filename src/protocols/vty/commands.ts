@@ -12,8 +12,8 @@ export const afis: readonly Afi[] = ['ipv4', 'ipv6'];
 declare const brand: unique symbol;
 
 /**
- * One of the commands below. Commands cannot be created elsewhere, so no text from users, configuration or requests
- * reaches a router. Variable parts are names that the router returned, and they are checked.
+ * One of the commands below. Commands cannot be created elsewhere, so no free text from users, configuration or
+ * requests reaches a router. All variable parts are validated: names that the router returned, and prefixes.
  */
 export interface Command {
   readonly daemon: Daemon;
@@ -28,13 +28,13 @@ export interface Command {
 const command = (daemon: Daemon, text: string, options: { maxBytes?: number; since?: Version } = {}): Command =>
   ({ daemon, text, maxBytes: SAFE_REPLY_BYTES, ...options }) as Command;
 
-/** Size: 1 KiB. */
+/** Reply size: 1 KiB. The sizes below also refer to the reply. */
 export const showVersion = (daemon: Daemon): Command => command(daemon, 'show version');
 
 /** Size: 0.5 KiB. */
 export const showWatchfrr: Command = command('watchfrr', 'show watchfrr');
 
-/** Size: 0.3 KiB per instance. Returns the number of peers, to estimate the size of other replies. */
+/** Size: 0.3 KiB per instance. Returns the number of peers, from which the size of other replies is estimated. */
 export const showBgpInstances: Command = command('bgpd', 'show bgp vrfs json');
 
 /** Maximum size of a peer in a summary of one address family, with a description of 80 characters. */
@@ -44,7 +44,7 @@ export const SUMMARY_BYTES_PER_PEER = 640;
 export const showBgpSummary = (afi: Afi): Command =>
   command('bgpd', `show bgp vrf all ${afi} unicast summary json`, { maxBytes: 4 * 2 ** 20 });
 
-/** All address families, one level below the VRF. */
+/** Summaries of all address families. The reply is keyed by VRF, then by family. */
 export const showBgpSummaries: Command = command('bgpd', 'show bgp vrf all summary json', { maxBytes: 4 * 2 ** 20 });
 
 export const showBgpEvpnSummary: Command = command('bgpd', 'show bgp vrf all l2vpn evpn summary json', {
@@ -58,7 +58,7 @@ export const showBgpNeighbor = (vrf: string, peer: string): Command =>
 /** Contains the start time of bgpd. */
 export const showBgpRouter: Command = command('bgpd', 'show bgp router json', { since: [10, 0, 0] });
 
-/** Size: 1 KiB per path. An exact prefix of the default instance. */
+/** Size: 1 KiB per path. Looks up exactly this prefix in the default instance. */
 export const showBgpPrefix = (prefix: string): Command =>
   command('bgpd', `show bgp ${afiOf(prefix)} unicast ${prefix} json`);
 
@@ -69,7 +69,7 @@ export const TABLE_BYTES_PER_PATH = 640;
 export const showBgpTable = (afi: Afi): Command =>
   command('bgpd', `show bgp ${afi} unicast json`, { maxBytes: 4 * 2 ** 20 });
 
-/** Size: 0.5 KiB. zebra iterates over its table for it, which takes about 0.4 ms per thousand routes. */
+/** Size: 0.5 KiB. zebra walks its whole table for this command, which takes about 0.4 ms per thousand routes. */
 export const showRouteSummary = (afi: Afi, vrf = 'default'): Command =>
   command('zebra', `show ${ipKeyword(afi)} route ${vrf === 'default' ? '' : `vrf ${checkVrf(vrf)} `}summary json`);
 
@@ -103,13 +103,13 @@ export const showPimNeighbors: Command = command('pimd', 'show ip pim vrf all ne
 /** Size: 0.1 KiB per configured cache. Requires the RPKI module of bgpd. */
 export const showRpkiCaches: Command = command('bgpd', 'show rpki cache-server json');
 
-/** State of the caches. Only available while one of them is connected. */
+/** State of the RPKI caches. FRR only lists them while at least one is connected. */
 export const showRpkiConnections: Command = command('bgpd', 'show rpki cache-connection json');
 
-/** Daemons that require `enable` for show commands. The others are read without it, so that they reject changes. */
+/** Daemons that require `enable` for show commands. Other connections stay unprivileged and cannot change anything. */
 export const needsEnable: ReadonlySet<Daemon> = new Set(['bfdd']);
 
-/** Keywords that FRR would prefer to a name in the same position. */
+/** FRR would parse a name that equals or abbreviates one of these keywords as the keyword. */
 const keywords = ['graceful-restart', 'json', 'all', 'brief', 'vrf', 'detail', 'description', 'summary'];
 
 // Interface names have at most 15 bytes (Linux IFNAMSIZ), names of VRFs in FRR at most 36.

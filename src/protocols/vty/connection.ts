@@ -7,7 +7,7 @@ interface VtyOptions {
   /** Name of the daemon for messages. */
   readonly name: string;
   dial(signal: AbortSignal): Promise<Duplex>;
-  /** Runs commands on every new connection before other requests. Errors close it. */
+  /** Runs commands on every new connection before other requests. An error closes the connection. */
   initialize?(run: (text: string) => Promise<VtyReply>): Promise<void>;
 }
 
@@ -45,7 +45,7 @@ export class VtyConnection {
   #stream: Duplex | undefined;
   #sentRequest: SentRequest | undefined;
   #isOpening = false;
-  /** Latest signal with a listener, because all commands of a cycle share one. */
+  /** Last signal to which an abort listener was added. All commands of a cycle share one signal and listener. */
   #listenedSignal: AbortSignal | undefined;
   #onReplyEnd: (() => void) | undefined;
 
@@ -91,9 +91,9 @@ export class VtyConnection {
   }
 
   /**
-   * Rejects the requests of a timed out cycle. If one of them was sent, the requests behind it are rejected as well.
-   * The same applies to requests behind the initialization, which continues: a daemon that is stopping or hangs accepts
-   * connections, but does not answer.
+   * Rejects the requests of a timed out cycle. If one of them was sent, all queued requests are rejected as well. They
+   * are also rejected if the initialization is still waiting for a reply, but the initialization continues: a daemon
+   * that is stopping or hangs accepts connections, but does not answer.
    */
   #onTimeout(signal: AbortSignal): void {
     const sentRequest = this.#sentRequest;

@@ -7,7 +7,7 @@ import { SourceError } from '../../engine/errors.ts';
 /** A unix socket, or the address of a proxy. */
 export type VtyAddress = { readonly path: string } | { readonly host: string; readonly port: number };
 
-/** Time without data until the first keep-alive probe. Ten more follow every second (a constant of libuv). */
+/** Time without data until the first keep-alive probe. Ten more probes follow, one per second (fixed by libuv). */
 const KEEP_ALIVE_MS = 15_000;
 
 const MIN_RETRY_MS = 5;
@@ -23,7 +23,7 @@ export async function dialVty(address: VtyAddress, signal: AbortSignal): Promise
       return await openSocket(address, signal);
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
-      if (code !== 'EAGAIN' || signal.aborted) throw describeError(error as NodeJS.ErrnoException, address);
+      if (code !== 'EAGAIN' || signal.aborted) throw explainDialError(error as NodeJS.ErrnoException, address);
     }
     await delay(retryMs, signal);
   }
@@ -43,7 +43,7 @@ async function openSocket(address: VtyAddress, signal: AbortSignal): Promise<Dup
   }
 }
 
-function describeError(error: NodeJS.ErrnoException, address: VtyAddress): unknown {
+function explainDialError(error: NodeJS.ErrnoException, address: VtyAddress): unknown {
   const target = 'path' in address ? address.path : `${address.host}:${address.port}`;
   if (error.code === 'EACCES')
     return new SourceError('forbidden', `${target}: only root and the group frrvty may use it`, { cause: error });

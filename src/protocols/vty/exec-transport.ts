@@ -31,9 +31,9 @@ interface Cycle {
 const MAX_RUNS = 4;
 
 /**
- * Runs vtysh on the router. Its start costs much more than its commands, so the first command of a cycle runs together
- * with all commands of the previous cycle.
- * vtysh is never killed, because it would disconnect from FRR during a reply. The next run waits for its end.
+ * Runs vtysh on the router. Starting vtysh costs much more than a command, so the first run of a cycle also includes
+ * all commands that the previous cycle used. vtysh is never killed, because it would disconnect from FRR during a
+ * reply. No other run starts until it has exited.
  */
 export class ExecTransport implements Transport {
   readonly runsCommandsTogether = true;
@@ -61,11 +61,11 @@ export class ExecTransport implements Transport {
     const cycle = this.#cycleOf(signal);
     const pending = cycle.commands.get(command.text) ?? this.#enqueue(cycle, command);
     pending.isRequested = true;
-    const createError = () => new SourceError('timeout', 'vtysh has not ended in time; it was not stopped');
+    const createError = () => new SourceError('timeout', 'vtysh did not exit in time and is left running');
     return raceAbort(pending.reply, signal, createError);
   }
 
-  /** The creator of the transport closes `exec`. */
+  /** Does nothing: the code that created `exec` also closes its connections. */
   async close(): Promise<void> {}
 
   #cycleOf(signal: AbortSignal): Cycle {
@@ -110,7 +110,7 @@ export class ExecTransport implements Transport {
         this.#separator ??= await this.#readSeparator();
         remaining = await this.#runOnce(remaining, this.#separator);
       }
-      if (remaining.length > 0) throw new SourceError('unavailable', 'too many commands of vtysh failed');
+      if (remaining.length > 0) throw new SourceError('unavailable', 'too many vtysh commands failed');
     } catch (error) {
       for (const { reject } of remaining) reject(error);
     }
@@ -118,7 +118,7 @@ export class ExecTransport implements Transport {
 
   /** Settles the commands up to the first that fails; returns the commands for the next run. */
   async #runOnce(pending: readonly PendingCommand[], separator: string): Promise<readonly PendingCommand[]> {
-    // The version is known from the separators.
+    // `show version` needs no command of its own, because its output is the separator.
     const [versions, commands] = partition(pending, ({ command }) => command.text === SEPARATOR_COMMAND);
     const result = await this.#exec.run(buildVtyshArguments(commands.map(({ command }) => command.text)));
     const outcome = splitOutput(result, separator, commands.length);
@@ -135,11 +135,11 @@ export class ExecTransport implements Transport {
     if (!failure || !failed) return [];
     failed.reject(failure);
     // If a daemon does not run, all its commands fail; otherwise only the command at which vtysh stopped.
-    const [lost, remaining] = partition(
+    const [sameDaemon, remaining] = partition(
       rest,
       ({ command }) => command.daemon === failed.command.daemon && codeOf(failure) === 'connect',
     );
-    for (const { reject } of lost) reject(failure);
+    for (const { reject } of sameDaemon) reject(failure);
     return remaining;
   }
 

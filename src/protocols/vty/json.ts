@@ -65,13 +65,13 @@ export function numberIn(object: unknown, key: string): number | undefined {
 /** FRR counts in 32 bits. After an underflow, values are slightly below 2^32, or negative. */
 const MAX_COUNT = 2 ** 31;
 
-/** A current number of things; undefined after an underflow. */
+/** A gauge, such as the number of prefixes; undefined after an underflow. */
 export function countIn(object: unknown, key: string): number | undefined {
   const value = numberIn(object, key);
   return value === undefined || value < 0 || value > MAX_COUNT ? undefined : value;
 }
 
-/** A counter, which can be large but not negative. */
+/** A counter, which can exceed 2^31. Undefined if it is negative, above 2^53, or exactly 2^32 - 1. */
 export function totalIn(object: unknown, key: string): number | undefined {
   const value = numberIn(object, key);
   return value === undefined || value < 0 || value > Number.MAX_SAFE_INTEGER || value === 2 ** 32 - 1

@@ -1,7 +1,7 @@
 import { isAtLeast, type Version } from './version.ts';
 
 /** Oldest supported version. Formats before 8.4 are only known from the source code. */
-export const OLDEST: Version = [7, 5, 0];
+export const OLDEST_SUPPORTED: Version = [7, 5, 0];
 
 /** Smaller replies are sent at once, so disconnecting is safe in every version. */
 export const SAFE_REPLY_BYTES = 128 * 1024;

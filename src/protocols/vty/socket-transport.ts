@@ -70,7 +70,7 @@ function createSession(daemon: Daemon, sockets: VtySockets): Session {
       session.build = parseBuild((await run('show version')).text);
       if (!needsEnable.has(daemon)) return;
       const { status } = await run('enable');
-      if (status !== 0) throw new SourceError('forbidden', `${daemon} rejects enable, which is required`);
+      if (status !== 0) throw new SourceError('forbidden', `${daemon} rejects the required command "enable"`);
     },
   });
   const session: Session = { connection, build: undefined, stream: undefined };

@@ -10,8 +10,8 @@ export interface Reply extends Pick<VtyReply, 'status' | 'text'> {
 /** Sends commands to a router: one at a time, and without disconnecting during a reply. */
 export interface Transport {
   /**
-   * Whether all commands of a cycle run together. Then it is cheaper to repeat the commands of the previous cycle than
-   * to run some of them less often.
+   * Whether all commands of a cycle run in one vtysh. Replies are then not cached, because repeating the commands of
+   * the previous cycle is cheaper than starting another vtysh for an occasional command.
    */
   readonly runsCommandsTogether: boolean;
   isConfigured(daemon: Daemon): boolean;

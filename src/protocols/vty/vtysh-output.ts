@@ -10,17 +10,17 @@ export interface VtyshResult {
 interface VtyshOutcome {
   /** Replies of the successful commands, in order. */
   readonly replies: readonly string[];
-  /** Error of the next command. vtysh stops at the first error. */
+  /** Error of the first command that failed. vtysh runs no commands after it. */
   readonly failure?: SourceError;
 }
 
-/** Its output separates the replies. */
+/** The output of this command separates the replies. */
 export const SEPARATOR_COMMAND = 'show version';
 
 /**
- * Returns arguments that run all commands in one vtysh. It prints their replies without separators, so `show version`
- * runs before, between and after them. No reply contains its lines, because JSON has no line feeds in strings, and text
- * replies contain no user-defined names.
+ * Returns arguments that run all commands in one vtysh. vtysh prints the replies without separators, so `show version`
+ * runs before, between and after them. No reply can contain the output of `show version`, because JSON has no line
+ * feeds in strings, and text replies contain no user-defined names.
  */
 export function buildVtyshArguments(commands: readonly string[]): string[] {
   const separated = [SEPARATOR_COMMAND, ...commands.flatMap((command) => [command, SEPARATOR_COMMAND])];
@@ -56,7 +56,7 @@ function describeFailure(code: number, stdout: string, stderr: string): SourceEr
   const text = firstLine(errors || stdout) || `vtysh exited with ${code}`;
   if (/not running|failed to connect to any daemons/i.test(errors)) return new SourceError('connect', text);
   if (/unknown command|ambiguous|incomplete/i.test(stdout)) return new SourceError('unsupported', text);
-  // Error messages of daemons start with %. They have the same code as over a socket, where they are replies without
-  // JSON.
+  // Error messages of daemons start with %. They get the code `protocol`, as over a socket, where they arrive as
+  // replies that are not JSON.
   return new SourceError(stdout.startsWith('%') ? 'protocol' : 'unavailable', text);
 }

@@ -59,7 +59,7 @@ const router = z
       .superRefine(checkAccess)
       .optional()
       .describe(
-        'Instance of the router. vtysh runs in it through the LXD API. Missing keys are taken from `frr: lxd:`.',
+        'LXD instance of the router, in which rackwatch runs vtysh through the LXD API. Missing keys are taken from `frr: lxd:`.',
       ),
     ssh: sshAccess.optional().describe('Access by SSH with forwarded sockets.'),
   })
@@ -70,13 +70,13 @@ const router = z
 
 type LxdAccess = Partial<z.output<z.ZodObject<typeof lxdAccess>>>;
 
-/** Groups of alternative keys. If a router has one of them, all common keys of the group are ignored. */
+/** Groups of alternative keys. If a router sets one key of a group, it inherits none of that group from `frr: lxd:`. */
 const alternatives = [
   ['ca_file', 'server_certificate', 'server_fingerprint'],
   ['certificate', 'key_file', 'token_file', 'token'],
 ] as const;
 
-/** Access to a router. Missing keys are taken from the common configuration. */
+/** Returns the LXD access keys of a router. Missing keys are taken from `frr: lxd:`. */
 export function mergeAccess(defaults: LxdAccess, access: LxdAccess): LxdAccess {
   const merged: LxdAccess = { ...defaults };
   for (const keys of alternatives)
@@ -84,7 +84,7 @@ export function mergeAccess(defaults: LxdAccess, access: LxdAccess): LxdAccess {
   return { ...merged, ...Object.fromEntries(accessEntries(access)) };
 }
 
-export const hasAccess = (access: LxdAccess): boolean => accessEntries(access).length > 0;
+export const hasAccessKeys = (access: LxdAccess): boolean => accessEntries(access).length > 0;
 
 /** Configured keys, without project and instance. */
 const accessEntries = (access: LxdAccess) =>
@@ -152,7 +152,7 @@ export const frrConfig = z
     },
   });
 
-/** Includes the common settings that collectors use. */
+/** Includes `collectors`, a setting of every source that the collector `bgp` reads. */
 export type FrrConfig = z.output<typeof frrConfig> & {
   readonly collectors: { readonly neighbors?: boolean | undefined };
 };

@@ -3,7 +3,7 @@ import type { Afi } from '../../protocols/vty/commands.ts';
 import type { BfdSession } from './router/bfd.ts';
 import type { BgpPath } from './router/bgp-routes.ts';
 
-/** Facts of one router, whose name is that of the target. */
+/** Facts of one router. The name of the router is the name of the target. */
 export interface FrrFacts {
   readonly version: string;
   /** Daemons that watchfrr monitors; absent if watchfrr is unreachable. */
@@ -17,13 +17,13 @@ export interface FrrFacts {
   readonly rolesComplete: boolean;
   /** Families that were ever negotiated: `default 192.0.2.1 ipv4/unicast`. Includes those of the state file. */
   readonly exchangedFamilies: Set<string>;
-  /** Peers that a listen range has created since the start of rackwatch, without providers: `default 192.0.2.9`. */
+  /** Peers that a listen range has created since the start of rackwatch, except providers: `default 192.0.2.9`. */
   readonly dynamicPeers: ReadonlySet<string>;
   readonly bfdSessions: readonly FrrBfdSession[];
   readonly vrrp: readonly FrrVirtualRouter[];
   /** Whether all VRRP data were readable. */
   readonly vrrpComplete: boolean;
-  /** Interfaces with a full OSPF adjacency and their VRF: `default eth1`. */
+  /** VRF and name of each interface with a full OSPF adjacency: `default eth1`. */
   readonly ospfAdjacent: readonly string[];
   readonly routes: FrrRoutes;
 }
@@ -66,7 +66,7 @@ export interface FrrVirtualRouter {
   readonly interfaceAddresses?: readonly string[];
   /** Virtual addresses, at least one. */
   readonly addresses: readonly string[];
-  /** Whether it is master and its interface has carrier. FRR still reports Master without carrier. */
+  /** Whether the router is master and its interface has a carrier. FRR still reports Master without a carrier. */
   readonly master: boolean;
   readonly state: string;
   /** Whether it is disabled in the configuration. */
@@ -79,8 +79,8 @@ export interface FrrRoutes {
   /** Paths by prefix, in the default instance. */
   readonly paths: ReadonlyMap<string, readonly BgpPath[]>;
   /**
-   * Sets the prefixes that the next cycles read. Only needed for incomplete address families. Invalid prefixes are
-   * ignored.
+   * Sets the prefixes that the next cycles read. Only needed for families whose table is not read completely. Invalid
+   * prefixes are ignored.
    */
   request(prefixes: readonly string[]): void;
 }

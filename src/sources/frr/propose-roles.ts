@@ -1,6 +1,6 @@
 import type { FrrFacts, FrrPeer } from './facts.ts';
 
-/** An AS that may have a role, with the reason. */
+/** An AS that is proposed for a role, with the reason. */
 export interface ProposedAs {
   readonly as: number;
   readonly because: 'announces a default route' | 'is a public AS' | 'is a private AS';

@@ -9,8 +9,8 @@ const labelNames = ['router', 'local', 'peer', 'vrf', 'interface', 'multihop', '
 
 const sessionGauge = (name: string, help: string) => gauge(name, { help, labels: labelNames });
 
-const count = frrExporterGauge('frr_bfd_peer_count', ['router'], 'BFD sessions, up or not.');
-/** By property of `BfdSession`. */
+const count = frrExporterGauge('frr_bfd_peer_count', ['router'], 'Number of BFD sessions in any state.');
+/** Keyed by the property of `BfdSession` that has the value. */
 const sessionMetrics = {
   up: sessionGauge('frr_bfd_peer_state', '1 if the BFD session is up, 0 if not.'),
   shutdown: sessionGauge(
@@ -19,7 +19,7 @@ const sessionMetrics = {
   ),
   uptimeSeconds: sessionGauge('frr_bfd_peer_uptime', 'Seconds since the BFD session came up.'),
 } as const;
-/** By property of `BfdCounters`. */
+/** Keyed by the property of `BfdCounters` that has the value. */
 const sessionCounters = {
   wentUp: counter('frr_bfd_peer_session_up_total', { labels: labelNames, help: 'Times the BFD session came up.' }),
   wentDown: counter('frr_bfd_peer_session_down_total', {
@@ -29,7 +29,7 @@ const sessionCounters = {
 } as const;
 const packets = counter('frr_bfd_peer_control_packets_total', {
   labels: [...labelNames, 'direction'],
-  help: 'BFD control packets.',
+  help: 'BFD control packets received or sent in the session.',
 });
 
 export const bfd: FrrCollector = {
@@ -41,8 +41,8 @@ export const bfd: FrrCollector = {
     const { router } = client;
     const peers = await router.readJsonIfRunning(showBfdPeers, signal);
     if (peers === undefined) return { bfdSessions: [] };
-    // The key contains the number of sessions that are up, so that a change invalidates the cached counters. Otherwise,
-    // a session that just came up would count as never up.
+    // The cache key contains the number of sessions that are up, so that the counters are read again after a change.
+    // Otherwise, a session that just came up would count as never up.
     const upCount = listOf(peers).filter((session) => textIn(session, 'status') === 'up').length;
     const readCounters = async () => parseBfdCounters(await router.readJson(showBfdCounters, signal));
     const counters = await router

@@ -18,23 +18,23 @@ import { listPeerFamilies, type PeerFamily, toPeerFacts } from './peer-families.
 
 const instanceGauge = (name: string, help: string) => gauge(name, { help, labels: instanceLabels });
 
-/** By property of `BgpInstance`. */
+/** Keyed by the property of `BgpInstance` that has the value. */
 const instanceMetrics = {
   ribCount: frrExporterGauge('frr_bgp_rib_count_total', instanceLabels, 'Entries in the BGP table.'),
   ribMemory: instanceGauge('frr_bgp_rib_memory_bytes', 'Memory of the BGP table.'),
-  peerCount: frrExporterGauge('frr_bgp_peers_count_total', instanceLabels, 'Peers of the instance.'),
+  peerCount: frrExporterGauge('frr_bgp_peers_count_total', instanceLabels, 'Number of BGP peers.'),
   peerMemory: instanceGauge('frr_bgp_peers_memory_bytes', 'Memory used for peers.'),
-  peerGroupCount: frrExporterGauge('frr_bgp_peer_groups_count_total', instanceLabels, 'Peer groups of the instance.'),
+  peerGroupCount: frrExporterGauge('frr_bgp_peer_groups_count_total', instanceLabels, 'Number of BGP peer groups.'),
   peerGroupMemory: instanceGauge('frr_bgp_peer_groups_memory_bytes', 'Memory of the peer groups.'),
 } as const;
 const startTime = gauge('frr_bgp_start_time_seconds', {
   labels: ['router'],
-  help: 'Start of bgpd by the clock of the router, in seconds since the epoch.',
+  help: 'Start time of bgpd according to the clock of the router, in seconds since the epoch.',
 });
 
 const state = familyGauge(
   'frr_bgp_peer_state',
-  'State of the address family: 1 established and negotiated, 0 not, 2 shut down.',
+  'State of the address family: 1 if established and negotiated, 2 if administratively shut down, otherwise 0.',
 );
 const policyMissing = familyGauge(
   'frr_bgp_peer_policy_missing',
@@ -42,9 +42,9 @@ const policyMissing = familyGauge(
 );
 const negotiated = familyGauge(
   'frr_bgp_peer_negotiated',
-  '1 if the address family is exchanged in the current session.',
+  '1 if the address family was negotiated for the current session.',
 );
-/** By property of `BgpPeer`. */
+/** Keyed by the property of `BgpPeer` that has the value. */
 const messageCounters = {
   messagesReceived: counter('frr_bgp_peer_message_received_total', {
     labels: familyLabels,
@@ -52,7 +52,7 @@ const messageCounters = {
   }),
   messagesSent: counter('frr_bgp_peer_message_sent_total', { labels: familyLabels, help: 'BGP messages sent.' }),
 } as const;
-/** By property of `BgpPeer`, for established sessions. */
+/** Keyed by the property of `BgpPeer` that has the value. Only for established sessions. */
 const establishedMetrics = {
   uptimeSeconds: familyGauge('frr_bgp_peer_uptime_seconds', 'Time since the session was established.'),
   prefixesReceived: frrExporterGauge(
@@ -71,7 +71,7 @@ const sessionState = gauge('frr_bgp_peer_session_state', {
   labels: [...sessionLabels, 'state'],
   help: 'State of the session (RFC 4271): 1 for the current state, 0 for the others.',
 });
-/** By property of `BgpPeer`. */
+/** Keyed by the property of `BgpPeer` that has the value. */
 const sessionMetrics = {
   adminDown: sessionGauge(
     'frr_bgp_peer_admin_down',

@@ -25,7 +25,7 @@ export const daemons: FrrCollector = {
     for (const daemon of watchdog?.daemons ?? []) emit(up, { router, daemon: daemon.name }, daemon.up ? 1 : 0);
     emitKnown(emit, reading, { router }, watchdog?.readingConfiguration);
     const zebra = await client.router.checkDaemon('zebra', signal).catch((error: unknown) => {
-      // Keeps the data of watchfrr if zebra is down.
+      // If zebra is down, the collector still exposes the data of watchfrr.
       if (!watchdog) throw error;
     });
     const { name, os } = zebra ?? (await client.router.readBuild('watchfrr', signal));

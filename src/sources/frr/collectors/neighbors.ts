@@ -32,12 +32,12 @@ const accepted = frrExporterGauge(
   familyLabels,
   'Prefixes of the peer that passed the inbound policy.',
 );
-/** By property of the families of `BgpNeighbor`. */
+/** Keyed by the property of an entry in `BgpNeighbor.families` that has the value. */
 const limitMetrics = {
   limit: familyGauge('frr_bgp_peer_prefix_limit', 'Maximum number of prefixes that the peer can send.'),
   limitWarningRatio: familyGauge(
     'frr_bgp_peer_prefix_limit_warning_ratio',
-    'Part of the limit at which the router warns.',
+    'Fraction of the prefix limit at which the router logs a warning.',
   ),
 } as const;
 const rejected = counter('frr_bgp_peer_prefixes_rejected_total', {
@@ -48,7 +48,7 @@ const lastNotification = info('frr_bgp_peer_last_notification_info', {
   labels: [...sessionLabels, 'direction', 'code', 'subcode'],
   help: 'Notification that ended the last session (RFC 4271, RFC 4486), and its sender.',
 });
-/** By property of `BgpNeighbor`, for established sessions. */
+/** Keyed by the property of `BgpNeighbor` that has the value. Only for established sessions. */
 const sessionMetrics = {
   holdTimeSeconds: sessionGauge('frr_bgp_peer_hold_time_seconds', 'Negotiated hold time.'),
   roundTripSeconds: sessionGauge(
@@ -59,7 +59,7 @@ const sessionMetrics = {
 
 const age = gauge('frr_bgp_peer_details_age_seconds', {
   labels: ['router'],
-  help: 'Age of the oldest exposed details of a peer.',
+  help: 'Age of the oldest peer details that rackwatch exposes for the router.',
 });
 const missing = gauge('frr_bgp_peers_without_details', {
   labels: ['router'],

@@ -53,7 +53,7 @@ function emitInterface(
   emitKnown(emit, adjacencies, labels, countIn(details, 'nbrAdjacentCount'));
 }
 
-/** FRR 7.5 lists interfaces beside name and number of the VRF, and later versions in their own object. */
+/** FRR 7.5 lists the interfaces next to `vrfName` and `vrfId`; later versions nest them under `interfaces`. */
 function listInterfaces(instance: unknown): [string, unknown][] {
   const { interfaces, vrfId: _id, vrfName: _name, ...inlineInterfaces } = readObject(instance, 'the instance');
   return Object.entries(interfaces === undefined ? inlineInterfaces : readObject(interfaces, 'the interfaces'));

@@ -26,7 +26,7 @@ export function listPeerFamilies(
       ...entry,
       neighbor,
       role,
-      /** Whether it was negotiated in the current session; undefined without details of the session. */
+      /** Whether the family was negotiated in the current session; undefined without details of the session. */
       isNegotiated: isCurrent ? neighbor?.families.get(family.key)?.negotiated : undefined,
       lacksRoutesAndPolicy: lacksRoutesAndPolicy(peer, family, neighbor, role),
     };
@@ -56,7 +56,8 @@ export function roleOf(
 
 /**
  * Whether no routes are exchanged because of a missing policy. FRR reports a missing policy for each direction, and
- * some peers intentionally send or receive nothing. A provider without routes is a fault.
+ * some peers intentionally send or receive nothing. So this is only true for a peer that neither sends nor receives
+ * routes, or for a provider that sends none.
  */
 export function lacksRoutesAndPolicy(
   { lacksPolicy, prefixesReceived, prefixesSent, state }: BgpPeer,
@@ -73,10 +74,10 @@ type Negotiation = Pick<PeerEntry, 'family' | 'id' | 'peer'> & { readonly isNego
 /**
  * Determines the address families that peers are expected to use. A peer group often has more families than each of its
  * peers uses, and FRR activates IPv4 for every peer unless `no bgp default ipv4-unicast` is set. If a peer has a single
- * family, it is expected. If it has several, those are expected that were ever negotiated. If none was, all are
- * expected except IPv4 with a peer that has an IPv6 address.
- * @param exchanged families that were ever negotiated, in the format of the state file: `default 192.0.2.1
- * ipv4/unicast`; those of `entries` are added
+ * family, it is expected. If it has several, the families that were ever negotiated are expected. If none was, all are
+ * expected, except IPv4 for a peer with an IPv6 address.
+ * @param exchanged families that were ever negotiated, in the format of the state file:
+ * `default 192.0.2.1 ipv4/unicast`; this function adds the negotiated families of `entries`
  */
 export function findExpectedFamilies(
   entries: readonly Negotiation[],
@@ -96,7 +97,7 @@ export function findExpectedFamilies(
   };
 }
 
-/** Combines the families of each session to one fact. */
+/** Combines the families of each session into one fact. */
 export function toPeerFacts(entries: readonly PeerFamily[]): readonly FrrPeer[] {
   const peers = new Map<string, ReturnType<typeof createPeerFacts>>();
   for (const entry of entries) {

@@ -15,7 +15,7 @@ export const prefixes: FrrCollector = {
     if (!(await client.router.isEnabled('bgpd', signal))) return undefined;
     const { complete: completeFamilies, routes } = await client.routes.read(await client.bgp.readView(signal), signal);
     for (const prefix of config.prefixes) {
-      // If the table is incomplete, a prefix without an entry has not been read yet.
+      // A prefix without an entry has no paths if the whole table was read. Otherwise it has not been read yet.
       const prefixPaths = routes.get(prefix) ?? (completeFamilies.has(afiOf(prefix)) ? [] : undefined);
       emitKnown(emit, paths, { router: client.name, prefix }, prefixPaths?.filter(({ valid }) => valid).length);
     }

@@ -2,8 +2,8 @@ import { codeOf } from '../../../engine/errors.ts';
 import type { CollectInput } from '../../../engine/source.ts';
 
 /**
- * Reads a part of a collector's data. An invalid response is reported and only affects this part. An unreachable router
- * affects all parts.
+ * Reads a part of a collector's data. An invalid response or unsupported command is reported and only affects this
+ * part. Other errors, such as an unreachable router, are thrown and fail the collector.
  */
 export async function readPart<T>(
   part: string,

@@ -8,7 +8,7 @@ import { readPart } from './read-part.ts';
 const tableLabels = ['router', 'afi', 'vrf'] as const;
 const protocolLabels = ['router', 'afi', 'route_type', 'vrf'] as const;
 
-/** By property of `RouteSummary`. */
+/** Keyed by the property of `RouteSummary` that has the value. */
 const tableMetrics = {
   total: frrExporterGauge('frr_route_total', tableLabels, 'Routes in the routing table.'),
   totalFib: gauge('frr_route_total_fib', { labels: tableLabels, help: 'Routes installed in the kernel.' }),
@@ -49,7 +49,7 @@ export const routes: FrrCollector = {
 type RouteSummary = ReturnType<typeof parseRouteSummary>;
 type Tables = readonly (readonly [vrf: string, read: () => RouteSummary | Promise<RouteSummary>])[];
 
-/** FRR before 10.1 omits the names of VRFs, so each table is read separately. */
+/** FRR before 10.1 omits the VRF names in the summary of all VRFs, so there each table is read separately. */
 async function listTables({ router }: RouterClient, afi: Afi, signal: AbortSignal): Promise<Tables> {
   const readCached = <T>(key: string, read: () => Promise<T>) => router.readCached('zebra', key, signal, read);
   if (await router.supports(showAllRouteSummaries(afi), signal)) {

@@ -15,10 +15,7 @@ const preference = gauge('frr_rpki_cache_preference', {
   help: 'Preference of the RPKI cache.',
 });
 
-/**
- * Interval after an error. Without the RPKI module the command does not exist, and each failed command costs another
- * start of vtysh.
- */
+/** Retry delay if bgpd lacks the RPKI module. Each failed command costs another start of vtysh. */
 const RETRY_MS = 600_000;
 const unsupportedUntil = new WeakMap<RouterClient, number>();
 
@@ -32,7 +29,7 @@ export const rpki: FrrCollector = {
     const now = clock.monotonic();
     if (now < (unsupportedUntil.get(client) ?? 0) || !(await client.router.isEnabled('bgpd', signal))) return undefined;
     const readEntries = async (command: Command, key: string) =>
-      readList(readObject(await client.router.readJson(command, signal), 'the answer')[key], key);
+      readList(readObject(await client.router.readJson(command, signal), 'the reply')[key], key);
     const caches = await readEntries(showRpkiCaches, 'servers').catch((error: unknown) => {
       if (codeOf(error) !== 'unsupported') throw error;
       unsupportedUntil.set(client, now + RETRY_MS);

@@ -14,11 +14,11 @@ const state = gauge('frr_vrrp_state', {
   help: 'State of the virtual router (RFC 5798): 1 for the current state, 0 for the others.',
 });
 const carrier = routerGauge('frr_vrrp_carrier', '1 if the interface of the virtual router has a carrier.');
-/** By property of `VrrpRouter`. */
+/** Keyed by the property of `VrrpRouter` that has the value. */
 const metrics = {
   priority: routerGauge('frr_vrrp_priority', 'Configured priority.'),
   effectivePriority: routerGauge('frr_vrrp_effective_priority', 'Priority in the advertisements.'),
-  transitions: routerCounter('frr_vrrp_state_transitions_total', 'Changes of the state.'),
+  transitions: routerCounter('frr_vrrp_state_transitions_total', 'State changes of the virtual router.'),
   advertisementsSent: routerCounter('frr_vrrp_advertisements_sent_total', 'Advertisements sent.'),
   advertisementsReceived: routerCounter('frr_vrrp_advertisements_received_total', 'Advertisements received.'),
   gratuitousArpSent: routerCounter('frr_vrrp_gratuitous_arp_sent_total', 'Gratuitous ARP packets sent.'),
@@ -57,10 +57,10 @@ async function readDevices(
   );
   const readDevice = async (name: string) => {
     const read = async () => parseDevice(await router.readJson(showInterface(name), signal), name);
-    // Read in each cycle for masters, because FRR also reports Master without carrier, even for a former backup.
+    // A master's carrier is read in each cycle: FRR reports Master without a carrier, even for a former backup.
     return masters.has(name) ? read() : router.readCached('zebra', `carrier of ${name}`, signal, read);
   };
-  // Releases before 8.1 do not support the command, and zebra may be down: then the state of vrrpd is used.
+  // Releases before 8.1 do not support the command, and zebra may be down: then only the state from vrrpd counts.
   const readIfPossible = (name: string) => readDevice(name).catch(() => undefined);
   return new Map(await Promise.all(names.map(async (name) => [name, await readIfPossible(name)] as const)));
 }

@@ -11,7 +11,7 @@ import {
 } from '../../../protocols/vty/json.ts';
 import { parsePart, type Unread } from './unread.ts';
 
-/** A BFD session (RFC 5880). Without local address and interface if it was never up. */
+/** A BFD session (RFC 5880). A session that was never up may have no local address and interface. */
 export type BfdSession = ReturnType<typeof parseSession>;
 type BfdCounters = ReturnType<typeof parseCounters>;
 
@@ -51,9 +51,9 @@ function parseSession(session: JsonObject, counters: BfdCounters | undefined) {
     peer,
     local: textIn(session, 'local') ?? '',
     vrf: textIn(session, 'vrf') ?? 'default',
-    /** Empty for a session that was never up, unless it is configured. */
+    /** Empty for a session that was never up, unless the configuration names the interface. */
     interface: textIn(session, 'interface') ?? '',
-    /** For example with seamless BFD (RFC 7880); otherwise empty. Sessions can differ only by name. */
+    /** Usually empty; set for seamless BFD (RFC 7880), for example. Two sessions may differ in nothing else. */
     name: textIn(session, 'bfd-name') ?? '',
     multihop: isSet(session, 'multihop'),
     up: status === 'up',

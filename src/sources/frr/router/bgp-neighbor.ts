@@ -37,7 +37,7 @@ export type BgpNeighbor = NonNullable<ReturnType<typeof parseBgpNeighbor>>;
  * @throws SourceError protocol
  */
 export function parseBgpNeighbor(json: unknown, peer: string) {
-  const value = readObject(json, 'the answer')[peer];
+  const value = readObject(json, 'the reply')[peer];
   if (value === undefined) return undefined;
   const neighbor = readObject(value, 'the neighbor');
   const holdTimeMs = numberIn(neighbor, 'bgpTimerHoldTimeMsecs');
@@ -88,9 +88,9 @@ function parseFamily(family: JsonObject, capability: unknown, isEstablished: boo
   // If the peer announces no families, FRR uses the configured ones, which then have an update group.
   const isExchanged = isSet(capability, 'advertisedAndReceived') || numberIn(family, 'subGroupId') !== undefined;
   return {
-    /** Whether the family is exchanged in the session; undefined while there is none. */
+    /** Whether the family is exchanged in the session; undefined while the session is not established. */
     negotiated: isEstablished ? isExchanged : undefined,
-    /** As `BgpPeer.lacksPolicy`. */
+    /** Same meaning as `BgpPeer.lacksPolicy`. */
     lacksPolicy: 'inboundEbgpRequiresPolicy' in family || 'outboundEbgpRequiresPolicy' in family,
     accepted: countIn(family, 'acceptedPrefixCounter'),
     limit: countIn(family, 'prefixAllowedMax'),
@@ -99,9 +99,9 @@ function parseFamily(family: JsonObject, capability: unknown, isEstablished: boo
 }
 
 /**
- * Last notification (RFC 4271 section 4.5), without its text, because the peer determines it.
- * `lastErrorCodeSubcode` has four hexadecimal digits. Like `lastResetDueTo`, it remains after the session. Only the two
- * texts below are reliable; after a lost link or a clear, the value is unrelated.
+ * Last notification (RFC 4271 section 4.5), without its text, which the peer controls. `lastErrorCodeSubcode` has four
+ * hexadecimal digits and, like `lastResetDueTo`, outlasts the session. It is only reliable if `lastResetDueTo` names a
+ * notification: after a lost link or a `clear bgp`, it is unrelated to the last reset.
  */
 function parseNotification(neighbor: JsonObject) {
   const [, code, subcode] = /^([0-9a-f]{2})([0-9a-f]{2})$/i.exec(textIn(neighbor, 'lastErrorCodeSubcode') ?? '') ?? [];

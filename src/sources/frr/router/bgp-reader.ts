@@ -16,12 +16,12 @@ import { type BgpFamily, type BgpView, unicast } from './bgp-view.ts';
 import { NeighborReader, type Neighbors } from './neighbor-reader.ts';
 import type { Router } from './router.ts';
 
-/** Interval at which a router without other address families is checked for new ones. */
+/** Interval at which a router with only IPv4 and IPv6 unicast is checked for other address families. */
 const RECHECK_MS = 300_000;
-const CLOCK_STEP_SECONDS = 2;
+const START_JITTER_SECONDS = 2;
 
-/** Number of families for the estimated maximum size of a complete summary. */
-const FAMILIES = 3;
+/** The size estimate for the summary of all families assumes this number of families. */
+const FAMILY_COUNT = 3;
 
 type Summaries = Pick<BgpView, 'families' | 'unread'>;
 
@@ -76,27 +76,27 @@ export class BgpReader {
     }
   }
 
-  /** Maximum size of a summary. Only requested for versions that crash with large replies. */
+  /** Estimates the maximum size of one family's summary. Returns 0 for versions in which large replies are safe. */
   async #estimateBytes(signal: AbortSignal): Promise<number> {
     if ((await this.#router.maxReplyBytes('bgpd', signal)) === Number.POSITIVE_INFINITY) return 0;
     const readCount = async () => countPeers(await this.#router.readJson(showBgpInstances, signal));
     const configuredCount = await this.#router.readCached('bgpd', 'configured peers', signal, readCount);
-    // The peers of listen ranges are not configured, and new configured peers were not in the previous cycle.
+    // The configured count omits dynamic peers, and the count of the previous cycle omits newly configured peers.
     return Math.max(configuredCount, this.#peerCount) * SUMMARY_BYTES_PER_PEER;
   }
 
   /**
-   * Reads the families other than IPv4 and IPv6 unicast. The reply contains these two as well, so a router without
-   * others is checked rarely. If the reply may be too large for this version, only EVPN is read.
+   * Reads the families other than IPv4 and IPv6 unicast. The reply contains these two as well, so it is rarely
+   * requested from a router without other families. If the reply may be too large for this version, only EVPN is read.
    */
   async #readOthers(signal: AbortSignal, bytes: number): Promise<Summaries> {
     if (this.#now() - this.#foundNoOthersAt < RECHECK_MS) return { families: [], unread: [] };
     try {
       const maxBytes = await this.#router.maxReplyBytes('bgpd', signal);
       const summaries =
-        bytes * FAMILIES > maxBytes
+        bytes * FAMILY_COUNT > maxBytes
           ? parseFamily(EVPN, await this.#router.readJson(showBgpEvpnSummary, signal, bytes))
-          : parseOtherFamilies(await this.#router.readJson(showBgpSummaries, signal, bytes * FAMILIES));
+          : parseOtherFamilies(await this.#router.readJson(showBgpSummaries, signal, bytes * FAMILY_COUNT));
       if (summaries.families.every(({ instances }) => instances.length === 0) && summaries.unread.length === 0)
         this.#foundNoOthersAt = this.#now();
       return summaries;
@@ -112,7 +112,7 @@ export class BgpReader {
     try {
       const startedAt = numberIn(await this.#router.readJson(showBgpRouter, signal), 'bgpStartedAt');
       // bgpd calculates the start time from two clocks in whole seconds, so it varies by one second.
-      const isSame = startedAt !== undefined && Math.abs(startedAt - (this.#startedAt ?? 0)) <= CLOCK_STEP_SECONDS;
+      const isSame = startedAt !== undefined && Math.abs(startedAt - (this.#startedAt ?? 0)) <= START_JITTER_SECONDS;
       if (!isSame) this.#startedAt = startedAt;
       return { startedAt: this.#startedAt };
     } catch (error) {
@@ -124,7 +124,7 @@ export class BgpReader {
 
 const EVPN: BgpFamily = { afi: 'l2vpn', safi: 'evpn', key: 'l2VpnEvpn' };
 
-/** Reports an invalid response. Throws all other errors, because they affect all summaries. */
+/** Returns an invalid response as an unread item. Throws all other errors, because they affect all summaries. */
 function unreadSummary(item: string, error: unknown): Summaries {
   if (codeOf(error) !== 'protocol') throw error;
   return { families: [], unread: [{ item, error: error as SourceError }] };

@@ -5,7 +5,7 @@ export interface BgpPath {
   readonly peer: string;
   /** Whether the peer is in the same AS. */
   readonly internal: boolean;
-  /** Addresses. A link-local one is omitted if there is a global one. */
+  /** Next-hop addresses. A link-local address is omitted if there is a global one. */
   readonly nexthops: readonly string[];
   readonly valid: boolean;
   readonly best: boolean;
@@ -34,7 +34,7 @@ function parseNexthops(nexthops: readonly unknown[]): string[] {
 
 /** Parses `show bgp … PREFIX json`; empty if the prefix is not in the table. @throws SourceError protocol */
 export const parsePrefixPaths = (json: unknown): BgpPath[] =>
-  readList(readObject(json, 'the answer')['paths'], 'paths').map(parsePath);
+  readList(readObject(json, 'the reply')['paths'], 'paths').map(parsePath);
 
 /** Parses the complete table of `show bgp … unicast json`. @throws SourceError protocol */
 export const parseTable = (json: unknown): Map<string, BgpPath[]> =>

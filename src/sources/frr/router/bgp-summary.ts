@@ -68,7 +68,7 @@ const invalid = (message: string): SourceError => new SourceError('protocol', me
 function parsePeer(name: string, peer: JsonObject) {
   // `Idle (Admin)`, `Idle (PfxCt)`: the first word is the state.
   const [shownState = '', reason] = (textIn(peer, 'state') ?? '').split(' ');
-  if (shownState === '') throw invalid(`its state is not a word: ${excerpt(peer['state'])}`);
+  if (shownState === '') throw invalid(`it has no valid state: ${excerpt(peer['state'])}`);
   const peerState = textIn(peer, 'peerState');
   // During a graceful restart the neighbour is disconnected, and only its routes are kept (RFC 4724).
   const state = shownState === 'Established' && peerState === 'NSF passive' ? 'Active' : shownState;
@@ -87,7 +87,7 @@ function parsePeer(name: string, peer: JsonObject) {
     limitHit: reason === '(PfxCt)' || peerState === 'PfxCt',
     /**
      * eBGP without a routing policy in one direction or both, for which FRR exchanges no routes (RFC 8212). Undefined
-     * for a passive peer, for which only the details report it.
+     * for a passive peer, whose missing policy only appears in its details.
      */
     lacksPolicy: peerState === 'Passive' ? undefined : peerState === 'Policy',
     uptimeSeconds: uptimeMs && uptimeMs / 1000,

@@ -23,7 +23,7 @@ export function createRouterClient(
     routes: new RouteReader(router, prefixes, now),
     /** Families that were ever negotiated, including those of the state file. */
     exchangedFamilies: new Set<string>(),
-    /** Peers that a listen range has ever created, without providers. */
+    /** Peers that a listen range has ever created, except providers. */
     dynamicPeers: new Set<string>(),
   };
 }

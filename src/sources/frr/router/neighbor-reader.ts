@@ -23,7 +23,7 @@ interface CachedNeighbor extends Session {
   readonly readAt: number;
 }
 
-/** After a restart of bgpd, the counters restart and can be equal, but the uptime is lower than before. */
+/** Also compares the uptime, because after a restart of bgpd, the counters can reach the same values again. */
 const isSameSession = (earlier: BgpPeer, later: BgpPeer): boolean =>
   (earlier.state === 'Established') === (later.state === 'Established') &&
   earlier.established === later.established &&
@@ -31,9 +31,9 @@ const isSameSession = (earlier: BgpPeer, later: BgpPeer): boolean =>
   (earlier.uptimeSeconds ?? 0) <= (later.uptimeSeconds ?? 0);
 
 /**
- * Reads the details of some peers in each cycle. Starts with changed sessions, then continues with the oldest details,
- * which are read after a minute, or after five if the number of prefixes is unchanged. Details are kept until they are
- * read again or the peer disappears, so that series have no gaps.
+ * Reads the details of some peers in each cycle. Starts with changed sessions, then continues with the oldest details.
+ * Details are due after one minute, or after five minutes if the number of prefixes is unchanged. Details are kept
+ * until they are read again or the peer disappears, so that series have no gaps.
  */
 export class NeighborReader {
   readonly #router: Router;

@@ -7,16 +7,16 @@ import { dialVty, type VtyAddress } from '../../../protocols/vty/dial.ts';
 import { ExecTransport } from '../../../protocols/vty/exec-transport.ts';
 import { SocketTransport } from '../../../protocols/vty/socket-transport.ts';
 import type { Transport } from '../../../protocols/vty/transport.ts';
-import { hasAccess, type LxdConfig, mergeAccess, type RouterConfig } from '../config.ts';
+import { hasAccessKeys, type LxdConfig, mergeAccess, type RouterConfig } from '../config.ts';
 
-/** LXD clusters with router instances. Routers without their own access share one. */
+/** LXD clusters with router instances. Routers without their own access keys share one client. */
 export class RouterClusters {
   readonly #clusters: LxdCluster[] = [];
   #shared: LxdCluster | undefined;
 
   /** @throws if a certificate is unreadable */
   open(defaults: LxdConfig, access: LxdConfig): LxdCluster {
-    if (hasAccess(access)) return this.#add(mergeAccess(defaults, access));
+    if (hasAccessKeys(access)) return this.#add(mergeAccess(defaults, access));
     this.#shared ??= this.#add(defaults);
     return this.#shared;
   }

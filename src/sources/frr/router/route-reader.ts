@@ -25,9 +25,9 @@ interface Table {
 }
 
 /**
- * Reads paths in parts of limited size. Small tables are read completely after a change, and every five minutes. Of
- * larger ones, only the requested prefixes are read, `PREFIXES_PER_CYCLE` in each cycle. A full Internet table is never
- * read.
+ * Reads paths in parts of limited size. Small tables are read completely after a change, and every five minutes. From
+ * larger tables, only the requested prefixes are read, `PREFIXES_PER_CYCLE` in each cycle. A full Internet table is
+ * never read.
  */
 export class RouteReader {
   readonly #router: Router;
@@ -48,13 +48,13 @@ export class RouteReader {
     this.#requested = selectValid(configured);
   }
 
-  /** Sets the other prefixes to read. Ignores invalid ones. */
+  /** Sets the prefixes to read in addition to the configured ones. Ignores invalid prefixes. */
   readonly request = (prefixes: readonly string[]): void => {
     this.#requested = selectValid([...this.#configured, ...prefixes]);
   };
 
   async read({ families }: BgpView, signal: AbortSignal) {
-    /** Address families with a complete table, so that missing prefixes do not exist. */
+    /** Address families whose table was read completely: a prefix that is not in `routes` is not in the table. */
     const complete = new Set<Afi>();
     const routes = new Map<string, readonly BgpPath[]>();
     for (const afi of afis) {
@@ -107,14 +107,14 @@ function isPrefix(text: string): boolean {
   }
 }
 
-/** Changes with the table: the version increases with a new best path, and the peers' values show other changes. */
+/** Changes with the table: `tableVersion` increases with a new best path; the peers' values show other changes. */
 const createFingerprint = ({ peers, ribCount, tableVersion }: BgpInstance): string =>
   JSON.stringify([
     ...[tableVersion, ribCount],
     ...peers.map((peer) => [peer.name, peer.state, peer.established, peer.prefixesReceived]),
   ]);
 
-/** Received paths and the router's own. */
+/** Adds the prefixes received from all peers to the table entries, which include the router's own paths. */
 const estimatePathCount = ({ peers, ribCount }: BgpInstance): number | undefined =>
   ribCount === undefined
     ? undefined

@@ -3,7 +3,7 @@ import { Memo } from '../../../protocols/memo.ts';
 import { WARNING_STATUS } from '../../../protocols/vty/codec.ts';
 import { type Command, type Daemon, showVersion, showWatchfrr } from '../../../protocols/vty/commands.ts';
 import { firstLine, parseJson } from '../../../protocols/vty/json.ts';
-import { maxSafeReplyBytes, OLDEST } from '../../../protocols/vty/safety.ts';
+import { maxSafeReplyBytes, OLDEST_SUPPORTED } from '../../../protocols/vty/safety.ts';
 import type { Reply, Transport } from '../../../protocols/vty/transport.ts';
 import { type Build, isAtLeast } from '../../../protocols/vty/version.ts';
 
@@ -11,7 +11,7 @@ import { type Build, isAtLeast } from '../../../protocols/vty/version.ts';
 interface MaxAges {
   /** Slightly less than a minute, so that every fourth scrape at an interval of 15 s reads them. */
   readonly defaultMs: number;
-  /** For data whose changes a cheaper command shows. */
+  /** Applies while a cheaper command shows that the data have not changed. */
   readonly unchangedMs: number;
 }
 const MAX_AGES: MaxAges = { defaultMs: 55_000, unchangedMs: 295_000 };
@@ -33,8 +33,8 @@ export class Router {
   }
 
   /**
-   * Checks that a daemon works, by its open connection or by watchfrr, which tests it every five seconds. Sends a
-   * command only if both are unavailable.
+   * Checks that a daemon works, and returns its version. Sends `show version` unless the daemon is connected and up
+   * according to watchfrr, which tests it every five seconds.
    * @throws SourceError
    */
   async checkDaemon(daemon: Daemon, signal: AbortSignal): Promise<Build> {
@@ -57,7 +57,7 @@ export class Router {
     return this.#transport.readBuild(daemon, signal);
   }
 
-  /** State of the daemons according to watchfrr; undefined if it is unreachable. */
+  /** State of the daemons according to watchfrr; undefined if watchfrr is unreachable. */
   async readWatchdog(signal: AbortSignal): Promise<ReturnType<typeof parseWatchdog> | undefined> {
     if (!this.#transport.isConfigured('watchfrr')) return undefined;
     try {
@@ -68,7 +68,7 @@ export class Router {
     }
   }
 
-  /** Whether the daemon is configured to run. Requests to a configured daemon that does not run are errors. */
+  /** Whether the daemon is configured to run. It may still be down; requests to it then fail. */
   async isEnabled(daemon: Daemon, signal: AbortSignal): Promise<boolean> {
     if (!this.#transport.isConfigured(daemon)) return false;
     const watchdog = await this.readWatchdog(signal);
@@ -128,19 +128,19 @@ export class Router {
   #run(command: Command, signal: AbortSignal): Promise<Reply> {
     return this.#replies.during(signal, `${command.daemon} ${command.text}`, async () => {
       const { name, version } = await this.readBuild(command.daemon, signal);
-      if (!isAtLeast(version, OLDEST))
-        throw new SourceError('unsupported', `FRR ${name} is too old: 7.5 is the oldest known`);
+      if (!isAtLeast(version, OLDEST_SUPPORTED))
+        throw new SourceError('unsupported', `FRR ${name} is too old: rackwatch requires 7.5 or later`);
       const reply = await this.#transport.run(command, signal);
       if (reply.status > WARNING_STATUS)
-        throw new SourceError('unsupported', `FRR ${name} does not know ${command.text}: ${firstLine(reply.text)}`);
+        throw new SourceError('unsupported', `FRR ${name} does not support ${command.text}: ${firstLine(reply.text)}`);
       return reply;
     });
   }
 }
 
 /**
- * Parses `show watchfrr`, which has no JSON output. After settings with a colon, it has a line for each daemon with its
- * name and state: `Up`, `Down`, `Unresponsive` or `Connect`. `Up/Ignoring Timeout` is up.
+ * Parses `show watchfrr`, which has no JSON output. The text lists settings (`NAME: VALUE`), then a line for each
+ * daemon with its name and state: `Up`, `Down`, `Unresponsive` or `Connect`. `Up/Ignoring Timeout` counts as up.
  * @throws SourceError protocol
  */
 export function parseWatchdog(text: string) {

@@ -20,7 +20,7 @@ export const vrrpStates = ['Initialize', 'Backup', 'Master'];
 export type VrrpRouter = ReturnType<typeof parseFamily>[number];
 
 /**
- * Parses `show vrrp json`. Families without an address are not virtual routers.
+ * Parses `show vrrp json`. Omits address families without a virtual address.
  * @throws SourceError protocol unless it is a list
  */
 export function parseVrrp(json: unknown) {
@@ -45,7 +45,7 @@ function parseFamily(vrid: number, proto: 'v4' | 'v6', router: JsonObject) {
   if (addresses.length === 0) return [];
   const stats = objectIn(family, 'stats');
   const state = textIn(family, 'status') ?? '';
-  if (!vrrpStates.includes(state)) throw new SourceError('protocol', `not a state of VRRP: ${excerpt(state)}`);
+  if (!vrrpStates.includes(state)) throw new SourceError('protocol', `not a VRRP state: ${excerpt(state)}`);
   return [
     {
       vrid,
@@ -72,7 +72,7 @@ function parseFamily(vrid: number, proto: 'v4' | 'v6', router: JsonObject) {
 
 export interface Device {
   readonly hasCarrier: boolean;
-  /** With the length of their prefix: `192.0.2.11/24`. */
+  /** Addresses with prefix length: `192.0.2.11/24`. */
   readonly addresses: readonly string[];
 }
 
