@@ -9,7 +9,7 @@ import {
   type OpenSource,
   type TargetSpec,
 } from '../../engine/source.ts';
-import type { ServerInfo, ServerName } from '../../protocols/lxd/api.ts';
+import { type ServerInfo, type ServerName, serverTitles } from '../../protocols/lxd/api.ts';
 import { LxdCluster } from '../../protocols/lxd/cluster.ts';
 import type { LxdMember } from '../../protocols/lxd/member.ts';
 import { readIdentity } from '../../protocols/tls/identity.ts';
@@ -95,7 +95,7 @@ const defineServerSource = (server: ServerName, rival: ServerName) =>
   defineSource<ReturnType<typeof serverConfig>, LxdCluster | LxdMember, LxdFacts>({
     name: server,
     rival,
-    profile: { title: server === 'lxd' ? 'LXD' : 'Incus', ...profile },
+    profile: { title: serverTitles[server], ...profile },
     configSchema: serverConfig(server),
     open: (config) => open(config, server),
     async describe({ client, scope, signal }) {

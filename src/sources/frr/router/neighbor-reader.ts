@@ -52,8 +52,7 @@ export class NeighborReader {
   /** Reads some peers. Errors are reported and only affect their peer. */
   async read(view: BgpView, signal: AbortSignal) {
     const sessions = new Map<string, Session>();
-    for (const { instance, peer } of eachPeer(view)) {
-      const id = peerId(instance.vrf, peer.name);
+    for (const { id, instance, peer } of eachPeer(view)) {
       const prefixCount = (sessions.get(id)?.prefixCount ?? 0) + (peer.prefixesReceived ?? 0);
       sessions.set(id, { vrf: instance.vrf, peer, prefixCount });
     }
