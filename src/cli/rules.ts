@@ -45,7 +45,7 @@ export async function rules(options: CliOptions): Promise<number> {
   const files = readShippedRuleFiles();
   if (files.length === 0) throw new Error('alerts/rules is missing from this installation');
   const { isUsed, limits } = options.config === undefined ? withoutConfig : await readConfig(options.config);
-  const shippedRules = files.flatMap(({ groups }) => groups.flatMap(({ rules }) => rules));
+  const shippedRules = groupsOf(files).flatMap(({ rules }) => rules);
   const changeLimit = limitChanger(shippedRules, [...limits, ...(options.set ?? [])]);
   const change = (rule: Rule) => renameCluster(completeLinks(changeLimit(rule), options), options['cluster-label']);
   const changedFiles = files

@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 import { describeIssue, nearest } from './messages.ts';
-import { parseYaml, type YamlFile } from './yaml-file.ts';
+import { firstLine, parseYaml, type YamlFile } from './yaml-file.ts';
 
 /** An invalid configuration. The message has one line per problem: `FILE:line:column: path: message`. */
 export class ConfigError extends Error {
@@ -111,5 +111,3 @@ function withoutConsequences(problems: readonly Problem[]): readonly Problem[] {
   const explained = new Set(explainedPaths.map((path) => path.join('.')));
   return problems.filter(({ path }) => !explained.has(path.join('.')));
 }
-
-const firstLine = (text: string): string => text.split('\n', 1)[0] as string;

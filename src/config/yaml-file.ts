@@ -130,4 +130,4 @@ function offsetOfEntry(key: unknown, value: unknown, atKey: boolean): number | u
   return isNode(node) ? node.range?.[0] : undefined;
 }
 
-const firstLine = (text: string): string => text.split('\n', 1)[0] as string;
+export const firstLine = (text: string): string => text.split('\n', 1)[0] as string;

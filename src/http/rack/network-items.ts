@@ -66,21 +66,17 @@ const describePath = ({ cutAt, path }: Egress): string =>
 const gatewayItem = ({ active, network }: GatewayFacts, target: string, egress: Egress | undefined): Placed => ({
   member: active?.member ?? '',
   item: {
-    ...{
-      id: thingId('gateway', network),
-      kind: 'gateway',
-      variables: { network },
-      name: `gateway of ${network}`,
-      target,
-    },
+    id: thingId('gateway', network),
+    kind: 'gateway',
+    variables: { network },
+    name: `gateway of ${network}`,
+    target,
     label: network.replace(/^(lxd|incus)-net/, 'gw '),
-    ...{
-      status: active ? `on ${active.member}` : 'nowhere',
-      details: [
-        ['Network', network],
-        ['Path to the internet', egress && describePath(egress)],
-      ],
-    },
+    status: active ? `on ${active.member}` : 'nowhere',
+    details: [
+      ['Network', network],
+      ['Path to the internet', egress && describePath(egress)],
+    ],
   },
 });
 
@@ -98,11 +94,9 @@ function tunnelItems(tunnels: readonly TunnelFacts[], target: string): Placed[] 
         kind: 'tunnel',
         label: `tunnels ${ratio}`,
         name: `tunnels of ${member}`,
-        ...{
-          status: `${ratio} up`,
-          details: [['Does not reach', unreachable.join(', ')]],
-          target,
-        },
+        status: `${ratio} up`,
+        details: [['Does not reach', unreachable.join(', ')]],
+        target,
       },
     };
   });

@@ -1,6 +1,5 @@
 import { escapeHtml } from '../html.ts';
-import type { Item, ItemKind, Server } from './item.ts';
-import { percent } from './item.ts';
+import { type Item, type ItemKind, percent, type Server } from './item.ts';
 import { chips, drawRows, itemLink, LEFT, type Look, marks, round, WIDTH } from './svg.ts';
 
 interface Group extends Look {
@@ -14,10 +13,10 @@ const groups: readonly Group[] = [
   { title: 'OSDs', kinds: ['osd'], gap: 5, sizeOf: () => ({ width: 30, height: 40 }), draw: drawOsd },
   {
     title: 'cluster services',
-    kinds: ['monitor', 'manager', 'mds', 'voter', 'northbound', 'southbound', 'router', 'virtual-router'],
+    kinds: ['monitor', 'manager', 'mds', 'voter', 'northbound', 'southbound'],
     ...chips,
   },
-  { title: 'links', kinds: ['link', 'tunnel', 'port'], ...chips },
+  { title: 'links', kinds: ['link', 'tunnel'], ...chips },
   { title: 'gateways', kinds: ['gateway'], ...chips },
   { title: 'instances', kinds: ['instance'], gap: 3, sizeOf: () => ({ width: 14, height: 14 }), draw: drawInstance },
 ];

@@ -37,13 +37,11 @@ export function switchCards(facts: FactsView, addState: AddState): readonly Card
 const partNouns = { supply: 'power supply', fan: 'fan', temperature: 'sensor' } as const;
 
 const switchItem = (part: SwitchFacts['parts'][number], target: string): PlainItem => ({
-  ...{
-    id: switchPartId(target, part),
-    kind: 'switch-part',
-    details: [],
-    variables: { switch: target },
-    label: part.name,
-  },
+  id: switchPartId(target, part),
+  kind: 'switch-part',
+  details: [],
+  variables: { switch: target },
+  label: part.name,
   name: `${partNouns[part.kind]} ${part.name} of ${target}`,
   status: part.health,
   target: thingId('target', 'switch', target),
