@@ -18,8 +18,8 @@ export async function accept(options: CliOptions, check = '', thing = ''): Promi
   const pattern: Pattern = { kind, name, target, source: options.source?.[0] };
   const files = stateFiles(stateFile).map((path) => ({ path, missing: readMissing(path, accepted, pattern) }));
   const missing = files.flatMap((file) => file.missing);
-  const isNamed = Object.values(pattern).some((value) => value !== undefined);
-  if (!all && !isNamed) return print(missing.length === 0 ? ['nothing is missing'] : missing.map(describe));
+  const hasFilter = Object.values(pattern).some((value) => value !== undefined);
+  if (!all && !hasFilter) return print(missing.length === 0 ? ['nothing is missing'] : missing.map(describe));
   if (missing.length === 0) {
     process.stderr.write('rackwatch: no missing thing matches; `rackwatch accept` without a name lists all\n');
     return 1;
@@ -48,7 +48,7 @@ function readMissing(file: string, accepted: readonly Pattern[], pattern: Patter
   for (const thing of readState(file).things) memory.put(thing);
   return memory
     .missing()
-    .filter((thing) => matches(pattern, thing) && !accepted.some((exception) => matches(exception, thing)));
+    .filter((thing) => matches(pattern, thing) && !accepted.some((acceptance) => matches(acceptance, thing)));
 }
 
 const describe = ({ kind, missingSinceMs = 0, name, source, target }: KnownThing): string =>

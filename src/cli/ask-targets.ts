@@ -2,15 +2,15 @@ import { loadConfig } from '../config/load.ts';
 import { insights } from '../insights/index.ts';
 import { sources } from '../sources/index.ts';
 import { createLogger } from '../telemetry/logger.ts';
-import { longestMs, openApp } from './open-app.ts';
+import { fullReadMs, openApp } from './open-app.ts';
 
-/** Reads the systems of a configuration directly, without a running rackwatch. */
+/** For `preflight --config`: reads the monitored systems directly, without a running rackwatch. */
 export function askTargets(file: string, member: string) {
   const app = openApp(file, { config: loadConfig(file, sources, insights), log: createLogger('silent') });
   return {
     async ask() {
       // Some targets are discovered, and some routes are requested, only after the first cycle.
-      for (let round = 0; round < 2; round++) await app.scrape(app.deadline(longestMs(app.config)));
+      for (let round = 0; round < 2; round++) await app.scrape(app.deadline(fullReadMs(app.config)));
       return app.preflight(member);
     },
     close: () => app.close(),

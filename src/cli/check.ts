@@ -28,7 +28,7 @@ export async function check({ config: file = '', strict = false }: CliOptions): 
 export function checkAll(file: string) {
   const checkedConfig = checkConfig(file, sources, insights);
   const { config, problems, warnings } = checkedConfig;
-  // A missing file is already among the problems.
+  // checkConfig has already reported a web_config_file that cannot be read.
   if (!config.web_config_file || problems.some((line) => line.includes(': web_config_file: '))) return checkedConfig;
   const web = checkWebConfig(config.web_config_file);
   return { config, problems: [...problems, ...web.problems], warnings: [...warnings, ...web.warnings] };

@@ -4,7 +4,7 @@ export interface Command {
   readonly help: string;
   /** Further sentences of the help text. */
   readonly more?: string;
-  /** Condition for exit code 1. */
+  /** Completes the sentence "Exits with 1 if …". */
   readonly fails?: string;
   readonly takes?: readonly OptionName[];
   /** Required options, which are also listed in `takes`. */
@@ -28,7 +28,7 @@ const definitions = {
     takes: ['listen', 'scenario', 'speed', 'server', 'members', 'instances', 'osds', 'peers'],
   },
   init: {
-    help: 'read an LXD or Incus server and write a configuration for it and its surroundings',
+    help: 'read an LXD or Incus server and write a configuration for it and for Ceph, OVN, FRR and BMCs',
     more: 'If the file exists, only new sources are added to it.',
     fails: 'the server cannot be read or the file cannot be written',
     takes: ['config', 'endpoint', 'certificate', 'key', 'bmc', 'yes'],
@@ -40,7 +40,7 @@ const definitions = {
     needs: ['config'],
   },
   doctor: {
-    help: 'read every target once, and report failed connections, missing rights, unmatched names and the next risk',
+    help: 'read every target once, and report failed connections, missing rights, unmatched names and the impact of the next failure',
     fails: 'a target is not reached, a collector fails or a name matches nothing',
     takes: ['config', 'source', 'json'],
     needs: ['config'],
@@ -59,7 +59,7 @@ const definitions = {
   },
   accept: {
     help: 'accept a known fault until a date, or list missing things and accept their absence',
-    more: 'The configuration must have expectations: state_file. CHECK and THING are labels of rackwatch_finding. The acceptance ends with the date, with the fault, or when the fault gets worse.',
+    more: 'The configuration must have expectations: state_file. CHECK and THING are labels of rackwatch_finding. The acceptance ends after the date, or when the fault is resolved or gets worse.',
     fails: 'no missing thing matches',
     takes: ['config', 'until', 'name', 'kind', 'target', 'source', 'all'],
     argument: { name: 'CHECK THING', optional: true, words: 2 },
@@ -67,14 +67,14 @@ const definitions = {
   },
   preflight: {
     help: 'check whether a member can be rebooted now, and list the reasons if not',
-    more: 'It asks the running rackwatch at --url, or reads the systems itself with --config. It exits with 3 if facts are missing or rackwatch does not answer. Reboot only after 0.',
+    more: 'It asks the running rackwatch at --url, or reads the systems itself with --config. It exits with 3 if facts are missing or rackwatch does not answer. Reboot only if it exits with 0.',
     fails: 'the member cannot be rebooted now, or not before --wait ends',
     takes: ['url', 'config', 'wait', 'json'],
     argument: { name: 'MEMBER' },
   },
   rules: {
     help: 'print the alert rules for Prometheus, the Prometheus operator or a mixin',
-    more: 'With --config, the rules use the limits of that configuration, and rules of other sources are omitted.',
+    more: 'With --config, the rules use the limits of that configuration, and rules of sources that it does not configure are omitted.',
     takes: ['config', 'format', 'cluster-label', 'runbooks', 'dashboards', 'set'],
   },
   rehearse: {

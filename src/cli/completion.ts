@@ -46,24 +46,26 @@ function renderBash(): string[] {
   ];
 }
 
-const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
+const shellQuote = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 /** Escapes the separators of zsh's `_arguments` and `_describe`. */
-const escaped = (text: string): string => text.replaceAll(/[:[\]\\]/g, '\\$&');
+const escapeForZsh = (text: string): string => text.replaceAll(/[:[\]\\]/g, '\\$&');
 
 function renderZsh(): string[] {
   const optionSpecOf = (option: OptionName): string => {
     const { choices, help, value } = optionOf(option);
-    // With a space as its action, zsh expects a value but completes none.
+    // If the action is a space, zsh expects a value but offers no completions.
     const action = value === 'FILE' ? '_files' : choices ? `(${choices.join(' ')})` : ' ';
     const repeated = 'multiple' in optionOf(option) ? '*' : '';
-    return quoted(`${repeated}--${option}[${escaped(help)}]${value === undefined ? '' : `:${value}:${action}`}`);
+    return shellQuote(
+      `${repeated}--${option}[${escapeForZsh(help)}]${value === undefined ? '' : `:${value}:${action}`}`,
+    );
   };
   return [
     '#compdef rackwatch',
     '_rackwatch() {',
     '  if (( CURRENT == 2 )); then',
     '    local -a commands=(',
-    ...commandList.map(({ help, name }) => `      ${quoted(`${name}:${escaped(help)}`)}`),
+    ...commandList.map(({ help, name }) => `      ${shellQuote(`${name}:${escapeForZsh(help)}`)}`),
     '    )',
     "    _describe 'command' commands",
     '    return',
@@ -72,12 +74,12 @@ function renderZsh(): string[] {
     '  shift words; (( CURRENT-- ))',
     '  case $command in',
     ...commandList.map(({ choices, name, takes }) => {
-      const firstArgument = choices.length > 0 ? [quoted(`1:what:(${choices.join(' ')})`)] : [];
+      const firstArgument = choices.length > 0 ? [shellQuote(`1:what:(${choices.join(' ')})`)] : [];
       return `    ${name}) _arguments ${[...firstArgument, ...takes.map(optionSpecOf)].join(' ')} ;;`;
     }),
     '  esac',
     '}',
-    // Works as a file in $fpath, which zsh runs at the first completion, and after `source`.
+    // The script works both as a file in $fpath, which zsh runs at the first completion, and with `source`.
     'if [ "$funcstack[1]" = _rackwatch ]; then _rackwatch "$@"; else compdef _rackwatch rackwatch; fi',
   ];
 }
@@ -86,18 +88,18 @@ function renderFish(): string[] {
   const line = (...parts: readonly string[]) => ['complete -c rackwatch', ...parts].join(' ');
   return [
     '# fish completion of rackwatch',
-    // No file names, except for options with `-F`.
+    // `-f` disables the completion of file names; `-F` enables it again for one option.
     line('-f'),
-    ...commandList.map(({ help, name }) => line('-n __fish_use_subcommand', `-a ${name}`, `-d ${quoted(help)}`)),
+    ...commandList.map(({ help, name }) => line('-n __fish_use_subcommand', `-a ${name}`, `-d ${shellQuote(help)}`)),
     ...commandList.flatMap(({ choices, name, takes }) => {
       const condition = `-n '__fish_seen_subcommand_from ${name}'`;
       return [
-        ...(choices.length > 0 ? [line(condition, `-a ${quoted(choices.join(' '))}`)] : []),
+        ...(choices.length > 0 ? [line(condition, `-a ${shellQuote(choices.join(' '))}`)] : []),
         ...takes.map((option) => {
           const { choices: words, help, value } = optionOf(option);
           const valueFlags = value === undefined ? [] : value === 'FILE' ? ['-r -F'] : ['-x'];
-          if (words) valueFlags.push(`-a ${quoted(words.join(' '))}`);
-          return line(condition, `-l ${option}`, ...valueFlags, `-d ${quoted(help)}`);
+          if (words) valueFlags.push(`-a ${shellQuote(words.join(' '))}`);
+          return line(condition, `-l ${option}`, ...valueFlags, `-d ${shellQuote(help)}`);
         }),
       ];
     }),

@@ -27,7 +27,7 @@ export async function demo(options: CliOptions): Promise<number> {
     const server = await listenOn(app, listen === undefined ? config.listen : parseListen(listen), config);
     const memberNames = members.length > 3 ? `${members.length} members` : 'abydos, langara and orilla';
     const inventory = `${memberNames}, ${instances.length} instances in ${projects.length} projects`;
-    // Installed before the address is printed: a script may send the signal as soon as it reads the address.
+    // Install the signal handlers first: a script may send SIGTERM as soon as it reads the printed address.
     const stopped = stopSignal();
     process.stdout.write(describeDemo(serverUrl(server), serverName, inventory, chapters));
     if (scenario !== undefined) runner.play(scenario);
@@ -40,7 +40,7 @@ export async function demo(options: CliOptions): Promise<number> {
   return 0;
 }
 
-/** Imported after `chooseRackSize`: the modules build the rack when they are loaded. */
+/** Call this after `chooseRackSize`: these modules build the rack when they are imported. */
 const loadDemo = async () => ({
   ...(await import('../demo/rack.ts')),
   ...(await import('../demo/index.ts')),

@@ -3,7 +3,7 @@ import { loadConfig } from '../config/load.ts';
 import { insights } from '../insights/index.ts';
 import { sources } from '../sources/index.ts';
 import { createLogger } from '../telemetry/logger.ts';
-import { longestMs, openApp, pickSources } from './open-app.ts';
+import { fullReadMs, openApp, pickSources } from './open-app.ts';
 import type { CliOptions } from './options.ts';
 
 /** Reads every target once and prints the metrics; returns 1 if a collector failed, with the reason on stderr. */
@@ -11,8 +11,8 @@ export async function dump({ config: file = '', source: sourceNames = [] }: CliO
   const config = loadConfig(file, sources, insights);
   const app = openApp(file, { config: pickSources(config, sourceNames, file), log: createLogger('silent') });
   try {
-    const page = await app.scrape(app.deadline(longestMs(app.config)), { sources: sourceNames, targets: [] });
-    await new Promise((resolve) => process.stdout.write(Buffer.concat(page), resolve));
+    const chunks = await app.scrape(app.deadline(fullReadMs(app.config)), { sources: sourceNames, targets: [] });
+    await new Promise((resolve) => process.stdout.write(Buffer.concat(chunks), resolve));
     return reportFailures(app);
   } finally {
     await app.close();

@@ -11,7 +11,7 @@ export const exitCodes = [
   [3, '`preflight` only: facts are missing, or rackwatch does not answer'],
 ] as const;
 
-/** `--config FILE`. */
+/** Formats an option with its placeholder: `--config FILE`. */
 export function nameOption(name: OptionName): string {
   const { choices, value } = optionOf(name);
   return value === undefined ? `--${name}` : `--${name} ${choices?.join('|') ?? value}`;

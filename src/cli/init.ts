@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, relative, resolve } from 'node:path';
 import { isMap, parseDocument, type YAMLMap } from 'yaml';
-import { renewKeys } from '../config/old-keys.ts';
+import { migrateKeys } from '../config/old-keys.ts';
 import { readYaml, validate } from '../config/problems.ts';
 import { configSchema } from '../config/schema.ts';
 import { insights } from '../insights/index.ts';
@@ -20,9 +20,9 @@ import { type Discovery, describeDiscovery, frrSettings, renderConfig } from './
 import { bareHost } from './listen-address.ts';
 import type { CliOptions } from './options.ts';
 
-const DISCOVERY_MS = 60_000;
+const DISCOVERY_TIMEOUT_MS = 60_000;
 
-/** Discovers the systems around an LXD or Incus server, and writes or extends a configuration. */
+/** Discovers an LXD or Incus cluster with its Ceph, OVN, routers and BMCs, and writes or extends a configuration. */
 export async function init(options: CliOptions): Promise<number> {
   const file = options.config ?? 'rackwatch.yaml';
   checkWritable(file);
@@ -50,10 +50,10 @@ export async function init(options: CliOptions): Promise<number> {
 /** Also accepts the keys of earlier releases. @throws ConfigError */
 function validateText(text: string, file: string): void {
   const yaml = readYaml(text, file);
-  validate(configSchema(sources, insights), yaml, renewKeys(yaml.value).value);
+  validate(configSchema(sources, insights), yaml, migrateKeys(yaml.value).value);
 }
 
-/** How this process was started: the command `rackwatch` exists only after an installation. */
+/** The command that started this process, for hints. `rackwatch` exists only after an installation. */
 const programName = ([, program = ''] = process.argv): string =>
   basename(program) === 'main.js' ? `node ${relative('.', program)}` : 'rackwatch';
 
@@ -86,7 +86,7 @@ async function proposeRoles(discovery: Discovery, prompt: Prompt): Promise<Disco
 }
 
 async function discover(access: Discovery['access'], bmcAddresses: readonly string[]): Promise<Discovery> {
-  const signal = AbortSignal.timeout(DISCOVERY_MS);
+  const signal = AbortSignal.timeout(DISCOVERY_TIMEOUT_MS);
   const lxd = await discoverLxd(access, signal, bmcAddresses.length > 0);
   const members = lxd.members.flatMap(({ name, url }) =>
     url.startsWith('https:') ? [{ name, host: bareHost(new URL(url).hostname) }] : [],

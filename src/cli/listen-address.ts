@@ -8,7 +8,7 @@ localAddresses.addAddress('::', 'ipv6');
 localAddresses.addAddress('::1', 'ipv6');
 localAddresses.addSubnet('127.0.0.0', 8);
 
-/** An IPv6 address without the brackets that it has in URLs and before ports; other hosts as they are. */
+/** Removes the brackets around an IPv6 address. Other hosts are returned unchanged. */
 export const bareHost = (host: string): string => host.replace(/^\[|\]$/g, '');
 
 export function splitAddress(address: string): { host: string; port: number } {
@@ -16,7 +16,7 @@ export function splitAddress(address: string): { host: string; port: number } {
   return { host: bareHost(address.slice(0, colon)), port: Number(address.slice(colon + 1)) };
 }
 
-/** Returns the address if no interface has it. A virtual one may be added later. Host names are not resolved. */
+/** Returns the IP address if no interface has it now; a virtual IP may be added later. Ignores host names. */
 export function findMissingAddress(listen: string): string | undefined {
   const [address = ''] = splitAddress(listen).host.split('%');
   if (isIP(address) === 0) return undefined;

@@ -17,8 +17,8 @@ export function openApp(file: string, options: Omit<AppOptions, 'sources' | 'ins
   }
 }
 
-/** Like `pickSources`, for one of several processes with the same configuration: each has a state file of its own. */
-export function pickPart(config: Config, names: readonly string[], file: string): Config {
+/** For `serve --source`: processes that share a configuration each need their own state file. */
+export function pickSourcesAndStateFile(config: Config, names: readonly string[], file: string): Config {
   const pickedConfig = pickSources(config, names, file);
   const { expectations } = config;
   if (names.length === 0 || expectations.state_file === undefined) return pickedConfig;
@@ -33,8 +33,8 @@ export function pickSources(config: Config, names: readonly string[], file: stri
   return { ...config, sources: Object.fromEntries(names.map((name) => [name, config.sources[name]])) };
 }
 
-/** Time for the slowest target. LXD members are discovered in one cycle and read in a second one. */
-export function longestMs({ sources }: Config): number {
+/** Maximum time to read all targets. It allows two cycles: one discovers the LXD members, and the next reads them. */
+export function fullReadMs({ sources }: Config): number {
   const timeouts = Object.values(sources).map((settings) => (settings as SourceSettings | undefined)?.timeout ?? 0);
   return 2 * Math.max(0, ...timeouts) + 1500;
 }

@@ -9,10 +9,10 @@ import { splitUrl } from './server-url.ts';
 const exitCodes = { yes: 0, no: 1, unknown: 3 } as const;
 
 const RETRY_MS = 5000;
-const RESPONSE_MS = 60_000;
+const REQUEST_TIMEOUT_MS = 60_000;
 
-/** A running rackwatch, or the monitored systems themselves. */
-interface Source {
+/** Gets the result from a running rackwatch, or from the monitored systems directly. */
+interface Client {
   ask(): Promise<Preflight>;
   close(): Promise<void>;
 }
@@ -21,13 +21,13 @@ interface Source {
 export async function preflight(options: CliOptions, member: string): Promise<number> {
   const { config, json = false, url = 'http://127.0.0.1:9947', wait = '0s' } = options;
   const waitMs = parseWait(wait);
-  const source = config === undefined ? connectTo(url, member) : await askTargets(config, member);
+  const client = config === undefined ? connectTo(url, member) : await askTargets(config, member);
   try {
-    const result = await waitForYes(source, member, waitMs, json);
+    const result = await waitForYes(client, member, waitMs, json);
     process.stdout.write(json ? `${JSON.stringify(result, null, 2)}\n` : render(result));
     return waitMs > 0 && result.answer !== 'yes' ? exitCodes.no : exitCodes[result.answer];
   } finally {
-    await source.close();
+    await client.close();
   }
 }
 
@@ -37,22 +37,22 @@ function parseWait(text: string): number {
   return data;
 }
 
-async function waitForYes(source: Source, member: string, waitMs: number, isQuiet: boolean): Promise<Preflight> {
+async function waitForYes(client: Client, member: string, waitMs: number, isQuiet: boolean): Promise<Preflight> {
   const endMs = performance.now() + waitMs;
   let printedReasons = '';
   for (;;) {
-    const result = await source.ask().catch((error: unknown) => unknownResult(member, error));
+    const result = await client.ask().catch((error: unknown) => unknownResult(member, error));
     const remainingMs = endMs - performance.now();
     if (result.answer === 'yes' || remainingMs <= 0) return result;
     const reasons = enumerate(result.reasons.map(({ text }) => text));
     if (!isQuiet && reasons !== printedReasons) process.stderr.write(`waiting because ${reasons}\n`);
     printedReasons = reasons;
-    // Unlike `delay`, this timer keeps the process alive.
+    // Unlike `delay` of the engine, this timer keeps the process alive.
     await new Promise((resolve) => setTimeout(resolve, Math.min(RETRY_MS, remainingMs)));
   }
 }
 
-/** @throws the error if waiting cannot help: there is no such member */
+/** @throws the error again if the member does not exist, because waiting cannot help */
 function unknownResult(member: string, error: unknown): Preflight {
   if (codeOf(error) === 'not_found') throw error;
   const text = `rackwatch does not answer: ${describeError(error)}`;
@@ -60,20 +60,20 @@ function unknownResult(member: string, error: unknown): Preflight {
   return { member, answer: 'unknown', reasons: [reason], moves: [], stops: [] };
 }
 
-function connectTo(address: string, member: string): Source {
+function connectTo(address: string, member: string): Client {
   const { authorization, url } = splitUrl(address);
   if (!URL.canParse(url) || !/^https?:/.test(url))
     throw new Error(`--url ${url}: not an address like http://HOST:PORT`);
   const api = new JsonApi({ url, authorization: authorization === undefined ? undefined : () => authorization });
   const path = `/api/preflight?member=${encodeURIComponent(member)}`;
   return {
-    ask: async () => (await api.get(path, AbortSignal.timeout(RESPONSE_MS))) as Preflight,
+    ask: async () => (await api.get(path, AbortSignal.timeout(REQUEST_TIMEOUT_MS))) as Preflight,
     close: () => api.close(),
   };
 }
 
 /** The code that reads the systems is only loaded if it is needed. */
-const askTargets = async (file: string, member: string): Promise<Source> =>
+const askTargets = async (file: string, member: string): Promise<Client> =>
   (await import('./ask-targets.ts')).askTargets(file, member);
 
 function render({ answer, member, moves, reasons, stops }: Preflight): string {

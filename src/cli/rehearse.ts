@@ -33,10 +33,10 @@ export async function rehearse(options: CliOptions, name: string): Promise<numbe
   const countsAfter = await countRequests(alertmanager, integrations);
   await alertmanager.send({ ...alert, endsAt: expiryIn(0) });
   if (!isAccepted) return 1;
-  const resolving = notified.filter((integration) => integration.sendsResolved);
-  if (resolving.length === 0) return 0;
+  const withSendResolved = notified.filter((integration) => integration.sendsResolved);
+  if (withSendResolved.length === 0) return 0;
   print('Waiting for the recovery, which Alertmanager sends after group_interval (five minutes as shipped)');
-  return (await waitUntilAccepted(alertmanager, resolving, countsAfter)) ? 0 : 1;
+  return (await waitUntilAccepted(alertmanager, withSendResolved, countsAfter)) ? 0 : 1;
 }
 
 function findRule(name: string): Rule {
@@ -47,7 +47,7 @@ function findRule(name: string): Rule {
   throw new Error(`there is no alert ${name}${suggest(name, names)}`);
 }
 
-/** Uses the labels that routes match, and a separate `cluster`: it must not inhibit or group with real alerts. */
+/** Copies the static labels for routing. Its own `cluster` keeps it from inhibiting or grouping with real alerts. */
 function createAlert(rule: Rule, { cluster = 'rehearsal', member }: CliOptions, id: string): Omit<Alert, 'endsAt'> {
   const { alert = '', annotations = {}, labels = {} } = rule;
   const fixedLabels = Object.entries(labels).filter(([, value]) => !value.includes('{{'));
@@ -62,14 +62,14 @@ function createAlert(rule: Rule, { cluster = 'rehearsal', member }: CliOptions, 
   };
 }
 
-type Counts = ReadonlyMap<string, Requests>;
+type Counts = ReadonlyMap<string, RequestCounts>;
 
 async function countRequests(alertmanager: Alertmanager, integrations: readonly Integration[]): Promise<Counts> {
   const types = [...new Set(integrations.map(({ type }) => type))];
   return new Map(await Promise.all(types.map(async (type) => [type, await alertmanager.requests(type)] as const)));
 }
 
-const noRequests: Requests = { accepted: 0, refused: 0 };
+const noRequests: RequestCounts = { accepted: 0, failed: 0 };
 
 /** Waits until all integrations have accepted a notification. Alertmanager counts by type, not by receiver. */
 async function waitUntilAccepted(
@@ -89,12 +89,12 @@ async function waitUntilAccepted(
   while (pending.size > 0 && performance.now() - start < TIMEOUT_MS) {
     const counts = await countRequests(alertmanager, integrations);
     for (const type of pending) {
-      const { accepted, refused } = counts.get(type) ?? noRequests;
+      const { accepted, failed } = counts.get(type) ?? noRequests;
       const earlier = countsBefore.get(type) ?? noRequests;
       if (accepted >= earlier.accepted + receiversOf(type).length) {
         pending.delete(type);
         report('✓', type, 'accepted');
-      } else if (refused > earlier.refused && !failing.has(type)) {
+      } else if (failed > earlier.failed && !failing.has(type)) {
         failing.add(type);
         report('–', type, 'failed (Alertmanager logs the reason and retries)');
       }
@@ -115,9 +115,9 @@ interface Integration {
 }
 
 /** Notifications of one type of integration for all receivers, since Alertmanager started. */
-interface Requests {
+interface RequestCounts {
   readonly accepted: number;
-  readonly refused: number;
+  readonly failed: number;
 }
 
 interface Alert {
@@ -131,7 +131,7 @@ interface ActiveAlert {
   readonly status: { readonly state: string };
 }
 
-/** Has keys such as `email_configs`, among others. */
+/** Integrations are listed under keys such as `email_configs`. */
 type ReceiverConfig = Readonly<{ name: string } & Record<string, unknown>>;
 type IntegrationConfig = Readonly<{ send_resolved?: boolean }>;
 
@@ -174,14 +174,14 @@ class Alertmanager {
     );
   }
 
-  async requests(type: string): Promise<Requests> {
-    const page = await this.#request('/metrics');
+  async requests(type: string): Promise<RequestCounts> {
+    const metricsText = await this.#request('/metrics');
     const sum = (name: string) =>
-      [...page.matchAll(new RegExp(`^alertmanager_${name}\\{([^}]*)\\} (\\S+)$`, 'gm'))]
+      [...metricsText.matchAll(new RegExp(`^alertmanager_${name}\\{([^}]*)\\} (\\S+)$`, 'gm'))]
         .filter(([, labels = '']) => labels.includes(`integration="${type}"`))
         .reduce((total, [, , value]) => total + Number(value), 0);
-    const refused = sum('notification_requests_failed_total');
-    return { accepted: sum('notification_requests_total') - refused, refused };
+    const failed = sum('notification_requests_failed_total');
+    return { accepted: sum('notification_requests_total') - failed, failed };
   }
 
   async #request(path: string, init: RequestInit = {}): Promise<string> {

@@ -32,7 +32,7 @@ const formats: Readonly<Record<string, (files: readonly RuleFile[]) => string>> 
   },
 };
 
-/** The first releases had a single resource with the name `rackwatch`, which an update must replace. */
+/** Earlier releases printed a single resource named `rackwatch`. One file keeps this name to overwrite it. */
 const resourceName = (file: string): string =>
   file === 'rackwatch.yml' ? 'rackwatch' : `rackwatch-${file.replace('.yml', '')}`;
 
@@ -63,20 +63,20 @@ export async function rules(options: CliOptions): Promise<number> {
 interface RuleConfig {
   /** In the format of `--set`. */
   readonly limits: readonly string[];
-  /** Whether the source that a rule file or the label `component` names is configured. True for other names. */
+  /** Takes the name of a rule file or a `component` label. False only if it belongs to an unconfigured source. */
   readonly isUsed: (name: string) => boolean;
 }
 
 const withoutConfig: RuleConfig = { limits: [], isUsed: () => true };
 
-/** Sources of rule files and components whose name differs from the source. */
+/** Maps rule files and `component` labels to their sources, where the names differ. */
 const sourcesOf: Readonly<Record<string, readonly string[]>> = {
   lxd: ['lxd', 'incus'],
   hardware: ['bmc'],
   routes: ['frr'],
 };
 
-/** Imports the sources, which takes longer than the rest of the command. */
+/** Imports the sources only here, because loading them takes longer than the rest of the command. */
 async function readConfig(file: string): Promise<RuleConfig> {
   const { loadConfig } = await import('../config/load.ts');
   const { insights } = await import('../insights/index.ts');
@@ -92,7 +92,7 @@ async function readConfig(file: string): Promise<RuleConfig> {
   };
 }
 
-/** Labels that are also dashboard variables, as in alerts/templates/links.tmpl. */
+/** Template that passes labels to the dashboard variables of the same name, as in alerts/templates/links.tmpl. */
 const variables = [
   'cluster',
   'device_class',
@@ -116,19 +116,19 @@ function completeLinks(rule: Rule, { dashboards, runbooks }: CliOptions): Rule {
   if (!rule.annotations) return rule;
   const { dashboard_url, runbook_url, ...texts } = rule.annotations;
   const links = {
-    ...(runbook_url && { runbook_url: `${withoutSlash(runbooks)}${runbook_url}` }),
+    ...(runbook_url && { runbook_url: `${withoutTrailingSlash(runbooks)}${runbook_url}` }),
     ...(dashboard_url && {
       dashboard_url: dashboards
-        ? `${withoutSlash(dashboards)}${dashboard_url}?from=now-6h&to=now${variables}`
+        ? `${withoutTrailingSlash(dashboards)}${dashboard_url}?from=now-6h&to=now${variables}`
         : dashboard_url,
     }),
   };
   return { ...rule, annotations: { ...texts, ...links } };
 }
 
-const withoutSlash = (url = ''): string => url.replace(/\/+$/, '');
+const withoutTrailingSlash = (url = ''): string => url.replace(/\/+$/, '');
 
-/** Replaces the label `cluster` in expressions, outside of quotes, and in annotations and their queries. */
+/** Renames the label `cluster` in the expression, except in quoted text, and in the templates of the annotations. */
 function renameCluster(rule: Rule, label: string | undefined): Rule {
   if (label === undefined) return rule;
   if (!/^[a-zA-Z_]\w*$/.test(label)) throw new Error(`--cluster-label ${label}: not a valid label name`);

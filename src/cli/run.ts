@@ -32,15 +32,15 @@ export async function runCli(args: readonly string[]): Promise<number> {
   try {
     parsed = parseCommandLine(args);
   } catch (error) {
-    return refuse(describeError(error), args.find(isCommand));
+    return usageError(describeError(error), args.find(isCommand));
   }
   const { positionals, values } = parsed;
   const [name = '', ...words] = positionals;
   if (values.help) return help(values, name);
   if (values.version) return showVersion();
-  if (!isCommand(name)) return refuse(name === '' ? 'no command given' : `unknown command: ${name}`);
+  if (!isCommand(name)) return usageError(name === '' ? 'no command given' : `unknown command: ${name}`);
   const problem = findProblem(name, commands[name], words, values);
-  return problem === undefined ? runCommand(name, values, words) : refuse(problem, name);
+  return problem === undefined ? runCommand(name, values, words) : usageError(problem, name);
 }
 
 function findProblem(name: string, command: Command, words: readonly string[], values: CliOptions): string | undefined {
@@ -60,7 +60,7 @@ function findProblem(name: string, command: Command, words: readonly string[], v
 }
 
 async function runCommand(name: CommandName, values: CliOptions, words: readonly string[]): Promise<number> {
-  // The reader, such as `head`, has closed the pipe. `serve` handles this in its log destination.
+  // Exit quietly if a reader such as `head` closes the pipe. `serve` keeps running and handles this in its logger.
   process.stdout.on('error', () => name === 'serve' || process.exit(0));
   try {
     const run = await loaders[name]();
@@ -75,7 +75,7 @@ async function runCommand(name: CommandName, values: CliOptions, words: readonly
 const isConfigError = (error: unknown): error is Error => error instanceof Error && error.name === 'ConfigError';
 
 /** @param name the command whose usage is printed; without it, all commands are listed */
-function refuse(reason: string, name?: CommandName): number {
+function usageError(reason: string, name?: CommandName): number {
   process.stderr.write(`rackwatch: ${reason}\n\n${name ? explain(name) : overview()}`);
   return USAGE_ERROR;
 }

@@ -15,15 +15,15 @@ import { sources } from '../sources/index.ts';
 import { createLogger, LogDestination } from '../telemetry/logger.ts';
 import { UncaughtErrorHandler } from '../telemetry/uncaught-errors.ts';
 import { splitAddress } from './listen-address.ts';
-import { openApp, pickPart } from './open-app.ts';
+import { openApp, pickSourcesAndStateFile } from './open-app.ts';
 import type { CliOptions } from './options.ts';
 import { onSighup } from './sighup.ts';
 
-/** Time for open requests after the stop signal. */
+/** Time that open requests get to finish after the stop signal. */
 const DRAIN_MS = 4000;
 
 export async function serve({ config: file = '', listen, source: sourceNames = [] }: CliOptions): Promise<number> {
-  const pick = (config: Config) => pickPart(config, sourceNames, file);
+  const pick = (config: Config) => pickSourcesAndStateFile(config, sourceNames, file);
   const warnings: string[] = [];
   const config = pick(loadConfig(file, sources, insights, (line) => warnings.push(line)));
   const logDestination = new LogDestination();
@@ -44,7 +44,7 @@ export async function serve({ config: file = '', listen, source: sourceNames = [
   return 0;
 }
 
-/** Writes the address for the health check. systemd creates and removes the folder (`RuntimeDirectory=`). */
+/** Writes the listen address to a file for the health check. systemd manages the folder (`RuntimeDirectory=`). */
 function publishAddress(server: FastifyInstance, log: Logger): void {
   const folder = process.env['RUNTIME_DIRECTORY'];
   if (folder === undefined) return;
@@ -77,20 +77,20 @@ export function serverUrl(server: FastifyInstance): string {
 
 export function stopSignal(): Promise<void> {
   return new Promise((resolve) => {
-    // Not `once`: without a handler, a second signal would end the process during the orderly stop.
+    // Not `once`: without a handler, a second signal would end the process during the graceful shutdown.
     for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => resolve());
   });
 }
 
-/** Limit for the whole stop, after which the process exits anyway. */
-const STOP_MS = DRAIN_MS + 4000;
+/** Timeout of the whole shutdown, after which the process exits anyway. */
+const SHUTDOWN_TIMEOUT_MS = DRAIN_MS + 4000;
 
 /** Stops accepting requests, waits for open ones up to DRAIN_MS, and closes the application. */
 export async function stop(server: FastifyInstance, app: App): Promise<void> {
-  await Promise.race([stopInOrder(server, app), new Promise((resolve) => setTimeout(resolve, STOP_MS))]);
+  await Promise.race([stopGracefully(server, app), new Promise((resolve) => setTimeout(resolve, SHUTDOWN_TIMEOUT_MS))]);
 }
 
-async function stopInOrder(server: FastifyInstance, app: App): Promise<void> {
+async function stopGracefully(server: FastifyInstance, app: App): Promise<void> {
   const timer = setTimeout(() => server.server.closeAllConnections(), DRAIN_MS);
   await server.close();
   clearTimeout(timer);

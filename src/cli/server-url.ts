@@ -9,7 +9,7 @@ export interface ServerUrl {
 
 /**
  * Splits an address that can contain a user and a password, as for curl: `http://USER:PASSWORD@HOST:9090`.
- * @throws an error without the address, because it can contain a password
+ * @throws an error that does not quote the address, because the address can contain a password
  */
 export function splitUrl(text: string): ServerUrl {
   if (!text.includes('@')) return { url: text, authorization: undefined };

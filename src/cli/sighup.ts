@@ -1,5 +1,5 @@
-// Handles SIGHUP as soon as this module is loaded, because the signal ends a process without a handler. main.ts loads
-// it first for `serve`.
+// Handles SIGHUP as soon as this module is loaded, because SIGHUP terminates a process that has no handler.
+// main.ts loads this module first for `serve`.
 let isPending = false;
 let listener: (() => void) | undefined;
 

@@ -11,7 +11,7 @@ export function tryReadText(file: string): FileText {
   }
 }
 
-/** Completes the sentence `FILE …`: `does not exist`. */
+/** Returns the part of the message that follows the file name, such as `does not exist`. */
 export function describeFileError(error: unknown): string {
   const code = error instanceof Error && 'code' in error ? String(error.code) : '';
   const messages: Readonly<Record<string, string>> = {
@@ -25,8 +25,8 @@ export function describeFileError(error: unknown): string {
   return messages[code] ?? `cannot be read: ${describeError(error)}`;
 }
 
-/** Reports a secret file that every user can read; undefined if its mode is safe. */
-export function findExposure(file: string): string | undefined {
+/** Returns a warning if every user can read the file. */
+export function checkWorldReadable(file: string): string | undefined {
   const { mode } = statSync(file);
   return (mode & 0o004) === 0 ? undefined : 'can be read by every user of this host: chmod 640 or 600';
 }

@@ -2,12 +2,12 @@ import { existsSync } from 'node:fs';
 import { basename, isAbsolute, join, resolve } from 'node:path';
 import type { Problem } from './problems.ts';
 
-export type FileKind = 'own' | 'authority' | 'pin' | 'key' | 'secret' | 'keyring' | 'conf' | 'text' | 'state';
+export type FileKind = 'certificate' | 'authority' | 'pin' | 'key' | 'secret' | 'keyring' | 'conf' | 'text' | 'state';
 
-/** Keys whose value is a file, with its expected content. They have the same meaning in every source. */
+/** Configuration keys whose value is a path, with the kind of file. A key has the same meaning in every source. */
 const kinds: Readonly<Record<string, FileKind>> = {
-  certificate: 'own',
-  cert_file: 'own',
+  certificate: 'certificate',
+  cert_file: 'certificate',
   ca_file: 'authority',
   client_ca_file: 'authority',
   authority: 'authority',
@@ -24,13 +24,13 @@ const kinds: Readonly<Record<string, FileKind>> = {
   state_file: 'state',
 };
 
-/** The expected content of the file; undefined if the value of the key is not a file. */
+/** Undefined if the value of the key is not the path of a file. */
 export const fileKindOf = (key: string): FileKind | undefined => (Object.hasOwn(kinds, key) ? kinds[key] : undefined);
 
-/** A folder, whose path is resolved but whose content is not checked. */
+/** The value of this key is a folder. Its path is resolved, but its content is not checked. */
 const FOLDER_KEY = 'admin_sockets';
 
-/** Files in the working directory have precedence, because earlier releases looked only there. */
+/** Resolves paths against `folder`. A file in the working directory wins: earlier releases looked only there. */
 export function resolvePaths(value: unknown, folder: string) {
   const warnings: Problem[] = [];
   const resolveAt = (node: unknown, path: readonly string[]): unknown => {
@@ -58,13 +58,14 @@ function findCredential(path: string, key: string): string | undefined {
   return existsSync(credential) ? credential : undefined;
 }
 
-/** @param existed whether earlier releases had this key and resolved it against the working directory */
+/** @param isLegacyKey whether earlier releases had this key and resolved it against the working directory */
 function choosePath(
   path: string,
   folder: string,
-  existed: boolean,
+  isLegacyKey: boolean,
 ): { readonly used: string; readonly ignored?: string } {
   const [fromWorkingDirectory, fromFolder] = [resolve(path), resolve(folder, path)];
-  if (fromWorkingDirectory === fromFolder || !existed || !existsSync(fromWorkingDirectory)) return { used: fromFolder };
+  if (fromWorkingDirectory === fromFolder || !isLegacyKey || !existsSync(fromWorkingDirectory))
+    return { used: fromFolder };
   return { used: fromWorkingDirectory, ...(existsSync(fromFolder) ? { ignored: fromFolder } : {}) };
 }

@@ -3,7 +3,7 @@ import { Secret } from '../protocols/secret.ts';
 import { tryReadText } from './configured-file.ts';
 import { fileKindOf } from './file-paths.ts';
 
-/** Changes with any value, referenced file or secret. Keep it in memory only: it is derived from secrets. */
+/** A hash of the values and of the files and secrets that they refer to. Never store it: it depends on secrets. */
 export function fingerprintOf(values: Readonly<Record<string, unknown>>): string {
   // Not an arrow function: `this[key]` is the original value, while `value` is the result of its toJSON.
   const text = JSON.stringify(values, function (this: Readonly<Record<string, unknown>>, key, value: unknown) {

@@ -14,7 +14,7 @@ export class FoundTargets<Found extends object, Client> {
     return [...this.#specs.values()];
   }
 
-  /** Replaces the targets by those of the newest search. */
+  /** Replaces the targets with the result of the latest discovery. */
   adopt(found: readonly Found[]): void {
     const entries = found.map((properties) => {
       const key = JSON.stringify(properties);

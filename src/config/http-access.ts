@@ -8,7 +8,7 @@ import { secretEnv, secretFile } from './secret.ts';
 
 const file = (help: string) => z.string().min(1).optional().describe(help);
 
-/** Keys to verify a TLS server, the same in every source. */
+/** Configuration keys for the verification of a TLS server, the same in every source. */
 export const serverKeys = {
   ca_file: file('CA certificates (PEM) to verify the server with, instead of the public ones.'),
   server_certificate: file('Pinned certificate (PEM) of the server. CA, name and validity period are not checked.'),
@@ -57,12 +57,12 @@ export function checkAccess(config: AccessConfig, context: z.core.$RefinementCtx
   }
   const hasPassword = config.password_file !== undefined || config.password !== undefined;
   if ((config.user !== undefined) !== hasPassword)
-    report('user', 'user needs password_file or password, and they need user');
+    report('user', 'user and a password (password_file or password) must be set together');
   if (hasPassword && (config.token_file ?? config.token) !== undefined)
     report(config.token_file ? 'token_file' : 'token', 'a password and a token exclude each other');
 }
 
-/** Reads the keys that verify the server. @throws an error with the name of the file */
+/** Reads the CA or pinned certificate that verifies the server. @throws an error with the name of the file */
 export const openTrust = ({ ca_file, server_certificate, server_fingerprint }: AccessConfig) => ({
   ca: ca_file && readText(ca_file),
   pin: server_certificate ? fingerprintOfFile(server_certificate) : server_fingerprint,

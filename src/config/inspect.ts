@@ -7,10 +7,10 @@ import { parseMonitor, readMonHost, splitMonitors } from '../protocols/ceph/moni
 import { readKeyring } from '../protocols/ceph-monitor/key.ts';
 import type { FileText } from '../protocols/text-file.ts';
 import { faultOfCertificates, faultOfKey, faultOfPair, splitCertificates } from '../protocols/tls/pem.ts';
-import { describeFileError, findExposure, tryReadText } from './configured-file.ts';
+import { checkWorldReadable, describeFileError, tryReadText } from './configured-file.ts';
 import { type FileKind, fileKindOf } from './file-paths.ts';
 import type { Problem } from './problems.ts';
-import { foreignCharacters, hasForeignCharacters } from './secret.ts';
+import { hasInvalidUtf8, invalidUtf8 } from './secret.ts';
 
 export interface Inspection {
   readonly problems: readonly Problem[];
@@ -29,7 +29,7 @@ export function inspectFiles(value: unknown, nowMs: number, folder = '.'): Inspe
       if (typeof text !== 'string') continue;
       if (fileKindOf(key)) inspectFile(key, resolve(folder, text), nowMs, report);
       if (key === 'env') inspectVariable(text, report);
-      if (hasForeignCharacters(text)) report('warnings', key, foreignCharacters);
+      if (hasInvalidUtf8(text)) report('warnings', key, invalidUtf8);
     }
     inspectPair(mapping, folder, report);
     inspectKeyring(mapping, folder, report);
@@ -71,13 +71,13 @@ function inspectFile(key: string, file: string, nowMs: number, report: Report): 
     report('problems', key, `${file} ${problem}`);
     return;
   }
-  if (kind === 'own' || kind === 'authority') inspectDates(key, file, text, nowMs, report);
+  if (kind === 'certificate' || kind === 'authority') inspectDates(key, file, text, nowMs, report);
   if (kind !== 'key' && kind !== 'secret' && kind !== 'keyring') return;
-  for (const warning of [findExposure(file), kind === 'secret' ? findSecretWarning(text) : undefined])
+  for (const warning of [checkWorldReadable(file), kind === 'secret' ? findSecretWarning(text) : undefined])
     if (warning !== undefined) report('warnings', key, `${file} ${warning}`);
 }
 
-/** Finds characters that people overlook. They stay part of the secret, which may contain them on purpose. */
+/** Warns about whitespace that is easy to overlook. It is not removed, because it may be part of the secret. */
 function findSecretWarning(text: string): string | undefined {
   const secret = text.replace(/\n\s*$/, '');
   if (secret.includes('\n')) return 'has several lines; the secret includes all of them';
@@ -85,20 +85,20 @@ function findSecretWarning(text: string): string | undefined {
 }
 
 function findTextProblem(kind: FileKind | undefined, text: string): string | undefined {
-  if (kind === 'own' || kind === 'authority' || kind === 'pin') return faultOfCertificates(text);
+  if (kind === 'certificate' || kind === 'authority' || kind === 'pin') return faultOfCertificates(text);
   if (kind === 'key') return faultOfKey(text);
   if (text.trim() === '') return 'is empty';
   if (kind === 'conf') return findCephConfProblem(text);
-  return kind === 'secret' && hasForeignCharacters(text) ? foreignCharacters : undefined;
+  return kind === 'secret' && hasInvalidUtf8(text) ? invalidUtf8 : undefined;
 }
 
 function findCephConfProblem(text: string): string | undefined {
   const monitors = splitMonitors(readMonHost(text) ?? '');
   if (monitors.length === 0) return 'has no mon_host in [global]: list the monitors under monitors:';
-  return catchError(() => monitors.map(parseMonitor));
+  return errorMessageOf(() => monitors.map(parseMonitor));
 }
 
-function catchError(attempt: () => unknown): string | undefined {
+function errorMessageOf(attempt: () => unknown): string | undefined {
   try {
     attempt();
     return undefined;
@@ -109,15 +109,15 @@ function catchError(attempt: () => unknown): string | undefined {
 
 function inspectDates(key: string, file: string, text: string, nowMs: number, report: Report): void {
   const dates = splitCertificates(text).map((pem) => checkValidity(pem, nowMs));
-  // Servers check the first certificate of our chain. Of several CA certificates, one valid one is enough.
-  const isUnusable = fileKindOf(key) === 'own' ? dates[0]?.isInvalid : dates.every(({ isInvalid }) => isInvalid);
+  // In our own chain, the first certificate must be valid. In a CA file, any valid certificate is enough.
+  const isUnusable =
+    fileKindOf(key) === 'certificate' ? dates[0]?.isInvalid : dates.every(({ isInvalid }) => isInvalid);
   const message = dates.find(({ text: warning }) => warning !== undefined)?.text;
   if (message !== undefined) report(isUnusable ? 'problems' : 'warnings', key, `${file} ${message}`);
 }
 
 const DAY_MS = 86_400_000;
-/** Certificates that expire sooner cause a warning. */
-const SOON_DAYS = 14;
+const EXPIRY_WARNING_DAYS = 14;
 
 /** Checks the validity period of a certificate. `text` is absent if there is nothing to report. */
 function checkValidity(pem: string, nowMs: number): { readonly isInvalid: boolean; readonly text?: string } {
@@ -126,7 +126,7 @@ function checkValidity(pem: string, nowMs: number): { readonly isInvalid: boolea
   if (nowMs > toMs) return { isInvalid: true, text: `expired on ${formatDay(toMs)}` };
   if (nowMs < fromMs) return { isInvalid: true, text: `is not valid before ${formatDay(fromMs)}: check the clocks` };
   const days = Math.floor((toMs - nowMs) / DAY_MS);
-  if (days >= SOON_DAYS) return { isInvalid: false };
+  if (days >= EXPIRY_WARNING_DAYS) return { isInvalid: false };
   return { isInvalid: false, text: `expires on ${formatDay(toMs)}, in ${days} ${days === 1 ? 'day' : 'days'}` };
 }
 
@@ -153,7 +153,7 @@ function inspectKeyring(
   if (typeof keyring !== 'string' || typeof user !== 'string') return;
   const file = resolve(folder, keyring);
   const { text = '' } = tryReadText(file);
-  const fault = text.trim() === '' ? undefined : catchError(() => readKeyring(text, user));
+  const fault = text.trim() === '' ? undefined : errorMessageOf(() => readKeyring(text, user));
   if (fault !== undefined) report('problems', 'monitor_keyring', `${file} ${fault}`);
 }
 

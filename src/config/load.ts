@@ -10,8 +10,8 @@ import { tryReadText } from './configured-file.ts';
 import { resolvePaths } from './file-paths.ts';
 import { fingerprintOf } from './fingerprint.ts';
 import { inspectFiles, inspectHosts } from './inspect.ts';
-import { renewKeys } from './old-keys.ts';
-import { ConfigError, type Problem, placeProblems, readYaml, validate } from './problems.ts';
+import { migrateKeys } from './old-keys.ts';
+import { ConfigError, formatProblems, type Problem, readYaml, validate } from './problems.ts';
 import { type Config, configSchema } from './schema.ts';
 
 /** Reads and validates a file. @param warn called with each warning about it. @throws ConfigError */
@@ -22,7 +22,7 @@ export function loadConfig(
   warn: (line: string) => void = () => undefined,
 ): Config {
   const { config, warnings, yaml } = readConfigFile(file, sources, insights);
-  for (const line of placeProblems(yaml, warnings)) warn(line);
+  for (const line of formatProblems(yaml, warnings)) warn(line);
   return config;
 }
 
@@ -30,13 +30,13 @@ function readConfigFile(file: string, sources: readonly AnySource[], insights: r
   const { fault, text } = tryReadText(file);
   if (fault !== undefined) throw new ConfigError([`${file} ${fault}`]);
   const yaml = readYaml(text, file);
-  const renewed = renewKeys(yaml.value);
-  const { value, warnings } = resolvePaths(renewed.value, dirname(file));
+  const migrated = migrateKeys(yaml.value);
+  const { value, warnings } = resolvePaths(migrated.value, dirname(file));
   const config = validate(configSchema(sources, insights), yaml, value);
-  return { config, value, warnings: [...renewed.warnings, ...warnings], yaml };
+  return { config, value, warnings: [...migrated.warnings, ...warnings], yaml };
 }
 
-/** Also checks what the file refers to. Problems are `FILE:line:column: path: message`. @throws ConfigError */
+/** Like `loadConfig`, but also checks the referenced files, variables and hosts. @throws ConfigError */
 export function checkConfig(
   file: string,
   sources: readonly AnySource[],
@@ -46,14 +46,14 @@ export function checkConfig(
   const { config, value, warnings: keyWarnings, yaml } = readConfigFile(file, sources, insights);
   const { problems: fileProblems, warnings } = inspectFiles(value, nowMs);
   const problems = [...fileProblems, ...inspectHosts(value)];
-  // A source with a problem in its keys cannot be opened, which needs no second message.
+  // Omit the error from opening a source if a problem with one of its keys is already reported.
   const sourceProblems = inspectSources(configuredSources(config, sources)).filter(
     ({ path }) => !problems.some((problem) => path.every((step, depth) => problem.path[depth] === step)),
   );
   return {
     config,
-    problems: placeProblems(yaml, [...problems, ...sourceProblems]),
-    warnings: placeProblems(yaml, [...keyWarnings, ...warnings]),
+    problems: formatProblems(yaml, [...problems, ...sourceProblems]),
+    warnings: formatProblems(yaml, [...keyWarnings, ...warnings]),
   };
 }
 
@@ -80,7 +80,7 @@ export function configuredSources(config: Config, sources: readonly AnySource[])
   });
 }
 
-/** Maps the names that a source uses for hosts to members, from the key `members:`. */
+/** Maps the host names of a source to member names, as configured under `members:`. */
 function membersByName({ members }: Config, { memberKey }: AnySource): ReadonlyMap<string, string> {
   const byName = new Map<string, string>();
   for (const [member, names] of Object.entries(members)) {
@@ -92,7 +92,7 @@ function membersByName({ members }: Config, { memberKey }: AnySource): ReadonlyM
 
 export interface ConfiguredInsight {
   readonly insight: AnyInsight;
-  /** Its own keys, with their defaults. */
+  /** Settings of the insight, with defaults applied. */
   readonly config: unknown;
 }
 

@@ -14,7 +14,9 @@ export const lxdAccessKeys = {
   endpoints: z
     .array(endpoint)
     .min(1)
-    .describe('Members to start from. One is enough; with several, discovery survives the loss of any.'),
+    .describe(
+      'Members that rackwatch asks for the list of all members. One is enough; with several, discovery still works if one is down.',
+    ),
   certificate: identityKeys.certificate.describe(
     'Client certificate (PEM) that the cluster trusts. Not needed for a unix socket.',
   ),
@@ -35,7 +37,7 @@ type LxdAccess = AccessConfig & { readonly endpoints?: readonly string[] | undef
 export const hasCredentials = ({ certificate, endpoints = [], token, token_file }: LxdAccess): boolean =>
   (certificate ?? token ?? token_file) !== undefined || endpoints.every((url) => url.startsWith('unix:'));
 
-/** Limit of one response: a list of members or instances, or the output of a program. */
+/** Maximum size of one response: a list of members or instances, or the output of a program. */
 const MAX_BODY_BYTES = 16 * 2 ** 20;
 
 /** For sources that only find instances or run commands in them. @throws if a certificate cannot be read */

@@ -14,7 +14,7 @@ export function describeIssue(issue: z.core.$ZodRawIssue): string | undefined {
     case 'too_big':
       return describeBound('at most', issue.origin, issue.maximum);
     case 'invalid_union':
-      return `invalid value: ${describeType(issue.input)} of an unknown form`;
+      return `invalid value: ${describeType(issue.input)} that matches none of the allowed formats`;
     default:
       return undefined;
   }

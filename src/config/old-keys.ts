@@ -6,18 +6,20 @@ type Mapping = Readonly<Record<string, unknown>>;
 const socketParents = /^sources\.frr\.(routers\.\d+\.)?lxd$/;
 
 /** Replaces keys of earlier releases, with a warning for each. */
-export function renewKeys(value: unknown) {
+export function migrateKeys(value: unknown) {
   const warnings: Problem[] = [];
-  const renew = (node: unknown, path: readonly string[]): unknown => {
-    if (Array.isArray(node)) return node.map((item, index) => renew(item, [...path, String(index)]));
+  const migrate = (node: unknown, path: readonly string[]): unknown => {
+    if (Array.isArray(node)) return node.map((item, index) => migrate(item, [...path, String(index)]));
     if (typeof node !== 'object' || node === null) return node;
-    const mapping = Object.fromEntries(Object.entries(node).map(([key, child]) => [key, renew(child, [...path, key])]));
-    return socketParents.test(path.join('.')) ? renewSocket(mapping, path, warnings) : mapping;
+    const mapping = Object.fromEntries(
+      Object.entries(node).map(([key, child]) => [key, migrate(child, [...path, key])]),
+    );
+    return socketParents.test(path.join('.')) ? migrateSocket(mapping, path, warnings) : mapping;
   };
-  return { value: renew(value, []), warnings };
+  return { value: migrate(value, []), warnings };
 }
 
-function renewSocket(mapping: Mapping, path: readonly string[], warnings: Problem[]): Mapping {
+function migrateSocket(mapping: Mapping, path: readonly string[], warnings: Problem[]): Mapping {
   const { socket, ...rest } = mapping;
   if (typeof socket !== 'string' || !socket.startsWith('/')) return mapping;
   const endpoints = [`unix://${socket}`];

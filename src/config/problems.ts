@@ -43,11 +43,11 @@ export function validate<S extends z.ZodType>(schema: S, yaml: YamlFile, value =
   const parsed = schema.safeParse(value ?? {}, { error: describeIssue });
   if (parsed.success) return parsed.data;
   const problems = parsed.error.issues.flatMap((issue) => explain(issue, schema));
-  throw new ConfigError(placeProblems(yaml, withoutConsequences(problems)));
+  throw new ConfigError(formatProblems(yaml, withoutFollowUpErrors(problems)));
 }
 
-/** Formats problems in the order of the file. */
-export const placeProblems = (yaml: YamlFile, problems: readonly Problem[]): readonly string[] =>
+/** Formats problems as `FILE:line:column: path: message`, sorted by their position in the file. */
+export const formatProblems = (yaml: YamlFile, problems: readonly Problem[]): readonly string[] =>
   problems
     .map(({ atKey, message, path }) => ({ message, path, offset: yaml.offsetOf(path, atKey) }))
     .sort((a, b) => a.offset - b.offset)
@@ -64,11 +64,11 @@ function explain(issue: z.core.$ZodIssue, schema: z.ZodType): Problem[] {
   }
   if (issue.code === 'invalid_union') {
     const isSpecific = ({ code }: z.core.$ZodIssue) => code === 'unrecognized_keys' || code === 'custom';
-    const [deepest] = issue.errors
+    const [deepestIssue] = issue.errors
       .flat()
       .sort((a, b) => b.path.length - a.path.length || Number(isSpecific(b)) - Number(isSpecific(a)));
-    if (deepest && (deepest.path.length > 0 || isSpecific(deepest)))
-      return explain({ ...deepest, path: [...path, ...deepest.path] }, schema);
+    if (deepestIssue && (deepestIssue.path.length > 0 || isSpecific(deepestIssue)))
+      return explain({ ...deepestIssue, path: [...path, ...deepestIssue.path] }, schema);
   }
   return [{ path, message: firstLine(issue.message) }];
 }
@@ -103,8 +103,8 @@ function stepInto(schema: z.core.$ZodTypes, step: string): readonly z.core.$ZodT
   return unwrap(def.shape[step] as z.core.$ZodTypes);
 }
 
-/** Removes the problem "missing" that follows from a misspelt key. */
-function withoutConsequences(problems: readonly Problem[]): readonly Problem[] {
+/** If a key is misspelt, removes the errors that this causes, such as "missing" for the correct key. */
+function withoutFollowUpErrors(problems: readonly Problem[]): readonly Problem[] {
   const explainedPaths = problems.flatMap(({ suggestion, path }) =>
     suggestion === undefined ? [] : [path.slice(0, -1), [...path.slice(0, -1), suggestion]],
   );

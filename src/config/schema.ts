@@ -30,7 +30,7 @@ export function configSchema(sources: readonly AnySource[], insights: readonly A
       .array(z.string().regex(/^[A-Za-z0-9_.-]+$/, 'not a host name'))
       .default([])
       .describe(
-        'Allowed host names in requests: `[rackwatch.example.net]`. Addresses, localhost, names without a dot and the full name of the machine are always allowed. Without this key, only the status page, `/config` and reloads check the name, as a protection from DNS rebinding; `/metrics`, `/probe`, `/service-discovery` and health checks accept any name.',
+        'Allowed host names in requests: `[rackwatch.example.net]`. IP addresses, localhost, names without a dot and the fully qualified name of the machine are always allowed. Without this key, only the status page, `/config` and reloads check the name, as a protection from DNS rebinding; `/metrics`, `/probe`, `/service-discovery` and health checks accept any name.',
       ),
     reload_by_http: z
       .boolean()
@@ -78,7 +78,7 @@ export function configSchema(sources: readonly AnySource[], insights: readonly A
       .strictObject(Object.fromEntries(sources.map((source) => [source.name, sourceSchema(source).optional()])))
       .prefault({})
       .refine((settings) => Object.values(settings).some((source) => source !== undefined), 'no source is configured')
-      .superRefine((settings, context) => refuseRivals(sources, settings, context))
+      .superRefine((settings, context) => rejectAlternativeSources(sources, settings, context))
       .describe('Systems to monitor. At least one is required.'),
     members: membersSchema(sources),
     expectations: expectationsConfig,
@@ -93,7 +93,7 @@ export function configSchema(sources: readonly AnySource[], insights: readonly A
 export type Config = z.output<ReturnType<typeof configSchema>>;
 
 /** Rejects LXD and Incus together: facts of two clusters would be mixed. */
-function refuseRivals(sources: readonly AnySource[], settings: object, context: z.RefinementCtx): void {
+function rejectAlternativeSources(sources: readonly AnySource[], settings: object, context: z.RefinementCtx): void {
   const isConfigured = (name: string) => (settings as Readonly<Record<string, unknown>>)[name] !== undefined;
   for (const { name, rival } of sources) {
     if (rival === undefined || !isConfigured(name) || !isConfigured(rival)) continue;
@@ -102,14 +102,14 @@ function refuseRivals(sources: readonly AnySource[], settings: object, context: 
   }
 }
 
-/** Has one key for every source with its own names for hosts. */
+/** Schema of `members:`. A member has one key, such as `ceph_host`, for each source that has its own host names. */
 function membersSchema(sources: readonly AnySource[]) {
   const keys = sources.flatMap(({ memberKey }) => (memberKey ? [memberKey] : []));
   const names = keys.map(({ help, key }) => [key, z.string().min(1).optional().describe(help)] as const);
   return z
     .record(z.string().min(1), z.strictObject(Object.fromEntries(names)))
     .superRefine((members, context) => {
-      for (const { key } of keys) refuseSharedNames(members, key, context);
+      for (const { key } of keys) rejectDuplicateNames(members, key, context);
     })
     .default({})
     .describe(
@@ -120,7 +120,7 @@ function membersSchema(sources: readonly AnySource[]) {
 type Members = Readonly<Record<string, Readonly<Record<string, string | undefined>>>>;
 
 /** Reports every member that shares a name with another one, because either may be wrong. */
-function refuseSharedNames(members: Members, key: string, context: z.core.$RefinementCtx): void {
+function rejectDuplicateNames(members: Members, key: string, context: z.core.$RefinementCtx): void {
   const entries = Object.entries(members);
   for (const [member, { [key]: name }] of entries) {
     const other = entries.find(([otherMember, names]) => otherMember !== member && names[key] === name)?.[0];
@@ -133,7 +133,7 @@ function sourceSchema(source: AnySource) {
   const sourceKeys = source.configSchema as z.ZodObject;
   const schema = sourceKeys
     .safeExtend(targetSettings(source.collectors, source.defaults))
-    // An invalid duration becomes NaN, which compares as false: it has a problem of its own.
+    // An invalid duration becomes NaN and passes this check, because it is already reported as invalid.
     .refine(({ min_age, stale_after }) => !(Number(min_age) > Number(stale_after)), {
       message: 'longer than stale_after: values would disappear before the next read',
       path: ['min_age'],

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { Secret } from '../protocols/secret.ts';
 import { readText } from '../protocols/text-file.ts';
 
-/** A secret in a file, without empty lines at its end. The name of the key ends in `_file`. */
+/** Schema of a key that ends in `_file` and names a file with a secret. Trailing newlines are ignored. */
 export const secretFile = () =>
   z
     .string()
@@ -11,18 +11,18 @@ export const secretFile = () =>
 
 function readSecret(file: string): string {
   const text = readText(file);
-  if (hasForeignCharacters(text)) throw new Error(`${file} ${foreignCharacters}`);
+  if (hasInvalidUtf8(text)) throw new Error(`${file} ${invalidUtf8}`);
   return withoutLineEnd(text);
 }
 
-/** Editors, and commands such as `echo`, add it to files and to the variables that Kubernetes makes of them. */
+/** Editors and `echo` end a file with a newline, which Kubernetes keeps when it turns the file into a variable. */
 const withoutLineEnd = (text: string): string => text.replace(/[\r\n]\s*$/, '');
 
 /** Whether a text was saved in another encoding, such as Latin-1. */
-export const hasForeignCharacters = (text: string): boolean => text.includes('\ufffd');
-export const foreignCharacters = 'has characters that are not UTF-8: save it as UTF-8';
+export const hasInvalidUtf8 = (text: string): boolean => text.includes('\ufffd');
+export const invalidUtf8 = 'has characters that are not UTF-8: save it as UTF-8';
 
-const notLiteral =
+const inlineSecretError =
   'secrets are not allowed in the configuration: use `{ env: NAME }` for an environment variable, or the key that ends in _file';
 
 /** A secret in the environment: `{ env: NAME }`. */
@@ -30,7 +30,7 @@ export const secretEnv = () =>
   z
     .strictObject(
       { env: z.string().regex(/^[A-Za-z_][A-Za-z0-9_]*$/, 'not the name of an environment variable') },
-      { error: ({ code }) => (code === 'invalid_type' ? notLiteral : undefined) },
+      { error: ({ code }) => (code === 'invalid_type' ? inlineSecretError : undefined) },
     )
     .transform(({ env }) => new Secret(() => readVariable(env)));
 

@@ -8,7 +8,7 @@ export interface StatisticFamily {
   readonly label?: string;
 }
 
-/** @param statistic name in the program; `*` matches the value of the label */
+/** @param statistic name that the monitored program reports; the text that `*` matches becomes the value of `label` */
 export function statisticFamily(
   name: string,
   statistic: string,
@@ -30,7 +30,7 @@ interface StatisticValue {
   readonly value: number;
 }
 
-/** Converts statistics to samples of the first matching family. Unknown ones of newer releases are ignored. */
+/** Converts statistics to samples of the first matching family. Statistics without a family are ignored. */
 export const valuesOf = (
   families: readonly StatisticFamily[],
   statistics: ReadonlyMap<string, number>,

@@ -27,7 +27,7 @@ export const serviceLabels = ['project', 'name', 'member'] as const;
 /** Facts of the target `discovery`. */
 export interface SearchFacts {
   readonly found: number;
-  /** Positions of the rules that match no instance. */
+  /** Indexes of the rules under `instances` that match no instance. */
   readonly idleRules?: readonly number[];
 }
 
@@ -44,11 +44,11 @@ export const instanceKeys = {
 
 const absolutePath = z.string().regex(/^\//, 'not an absolute path');
 
-/** Keys of a listed service. */
+/** Keys of a service that is listed under `servers`. */
 export const serviceKeys = {
   name: z.string().min(1).describe('Value of the label `name`.'),
-  project: z.string().min(1).optional().describe('Value of the label `project`, if it runs in an instance.'),
-  member: z.string().min(1).optional().describe('Member that it runs on.'),
+  project: z.string().min(1).optional().describe('Value of the label `project`, if the service runs in an instance.'),
+  member: z.string().min(1).optional().describe('Member on which the service runs.'),
 };
 
 /** Two servers with the same labels would produce duplicate series. */
@@ -56,7 +56,7 @@ export const haveUniqueNames = (servers: readonly z.output<z.ZodObject<typeof se
   new Set(servers.map(({ member, name, project }) => JSON.stringify([project, name, member]))).size === servers.length;
 export const sharedName = 'two servers have the same name';
 
-/** Services with the control channel of unbound and NSD. */
+/** Schema of `servers` for unbound and NSD, which have the same control protocol. */
 export const controlServers = (port: number) =>
   z
     .array(
@@ -82,12 +82,12 @@ export const controlServers = (port: number) =>
             [certificate, key_file, server_certificate].every(
               (file) => (file === undefined) === (address === undefined),
             ),
-          'an address needs certificate, key_file and server_certificate, which a socket does not have',
+          'an address needs certificate, key_file and server_certificate; they are not allowed with a socket',
         ),
     )
     .refine(haveUniqueNames, sharedName)
     .default([])
-    .describe('Services outside of instances, or that no rule matches.');
+    .describe('Services that do not run in an instance, or whose instance no rule matches.');
 
 interface ServicesConfig {
   readonly lxd?: Parameters<typeof openCluster>[0] | undefined;
@@ -109,7 +109,7 @@ export const accessExample = {
   server_certificate: '/etc/rackwatch/cluster.crt',
 };
 
-/** Configuration of a source with the control channel of unbound and NSD. */
+/** Configuration schema of the sources `unbound` and `nsd`. */
 export const controlledServices = (port: number, description: string) =>
   z
     .strictObject({ ...instanceKeys, servers: controlServers(port) })
@@ -202,7 +202,7 @@ export function withMembers<Client>(
 }
 
 /**
- * Opens listed services, and those in instances after the first read of the target `discovery`.
+ * Opens the services under `servers`. Services in instances are added after the first read of the target `discovery`.
  * @param argv command that reads a service inside an instance
  * @throws if a certificate cannot be read
  */
@@ -236,7 +236,7 @@ export function instancesCollector<Facts extends SearchFacts>(source: string): C
     async collect({ client, emit, signal }) {
       const count = await client.find(signal);
       emit(foundInstances, {}, count);
-      // Each target provides a part of the facts.
+      // The cast is safe: each target provides only a part of the facts of its source.
       return { found: count, idleRules: client.idleRules } as Facts;
     },
   };

@@ -5,7 +5,7 @@ import { duration } from './duration.ts';
 /** A metric name, with `*` as a wildcard. */
 const familyPattern = z.string().regex(/^[a-zA-Z0-9_:*]+$/, 'not a metric name; * matches any text');
 
-/** Keys of every source. `configSchema` adds them to those of the source. */
+/** Keys that all sources have in common. `configSchema` adds them to the keys of each source. */
 export const targetSettings = (
   collectors: readonly { name: string; help: string }[],
   { min_age = '5s', timeout = '9s', stale_after = '3m' }: SettingDefaults = {},

@@ -32,7 +32,7 @@ export function parseYaml(fileText: string, file: string): YamlFile {
   const text = fileText.replaceAll(invisible, '').replaceAll(copiedSpaces, ' ');
   const lines = new LineCounter();
   const document = parseDocument(text, { lineCounter: lines, prettyErrors: false });
-  const errors = withoutConsequences(document.errors).map(({ code, message, pos }) => {
+  const errors = withoutFollowUpErrors(document.errors).map(({ code, message, pos }) => {
     const lineOffset = text.lastIndexOf('\n', pos[0] - 1) + 1;
     const mistake = messages[code] === undefined ? findMistake(firstLine(text.slice(lineOffset))) : undefined;
     if (mistake) return { offset: lineOffset + mistake.column, message: mistake.message };
@@ -73,13 +73,13 @@ function findMistake(line: string): { readonly column: number; readonly message:
   const [, before = '', address] = unquotedAddress.exec(line) ?? [];
   // Outside of lists and mappings in brackets, only a value that begins with a bracket needs quotes.
   if (address !== undefined && (address.startsWith('[') || /[[{]/.test(before)))
-    return { column: before.length, message: `put ${address} in quotes: without them the brackets contain a list` };
+    return { column: before.length, message: `put ${address} in quotes: otherwise YAML reads the brackets as a list` };
   const [, indent = '', dash, key = dash] = missingSpace.exec(line) ?? [];
   return key === undefined ? undefined : { column: indent.length, message: `a space is missing after ${key}` };
 }
 
-/** Removes errors that follow from an earlier syntax error. Duplicate keys are independent of it. */
-function withoutConsequences(errors: readonly YAMLError[]): readonly YAMLError[] {
+/** Removes errors that follow from an earlier syntax error. Duplicate keys are always real errors. */
+function withoutFollowUpErrors(errors: readonly YAMLError[]): readonly YAMLError[] {
   const tab = errors.find(({ code }) => code === 'TAB_AS_INDENT');
   if (tab) return [tab];
   const first = errors.find(({ code }) => code !== 'DUPLICATE_KEY');
@@ -88,9 +88,7 @@ function withoutConsequences(errors: readonly YAMLError[]): readonly YAMLError[]
 
 const describeAlias = (message: string): string => {
   const [, name] = /^Unresolved alias .*: (.+)$/m.exec(message) ?? [];
-  return name === undefined
-    ? firstLine(message)
-    : `put *${name} in quotes: without them it refers to an anchor &${name}`;
+  return name === undefined ? firstLine(message) : `put *${name} in quotes: otherwise it refers to an anchor &${name}`;
 };
 
 /** Position of the first alias without an anchor, or else of the first alias. */
@@ -118,13 +116,13 @@ function offsetOf(root: Node | null, path: readonly string[], atKey: boolean): n
   return offset;
 }
 
-/** The value of a mapping's key, with the key, or a list's item. */
+/** Follows one step of a path. Returns the key and value nodes in a mapping, or the item in a list. */
 function stepInto(node: unknown, step: string): { readonly key?: unknown; readonly value?: unknown } {
   if (isSeq(node)) return { value: node.get(Number(step), true) };
   return isMap(node) ? (node.items.find(({ key }) => String(key) === step) ?? {}) : {};
 }
 
-/** Position of a scalar value, or of the key of a mapping or list. */
+/** Position of the value if it is a scalar. With `atKey`, or for a mapping or list, the position of its key. */
 function offsetOfEntry(key: unknown, value: unknown, atKey: boolean): number | undefined {
   const node = atKey || !isScalar(value) ? key : value;
   return isNode(node) ? node.range?.[0] : undefined;

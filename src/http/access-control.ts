@@ -3,7 +3,7 @@ import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { isMachineName } from './machine-name.ts';
 
 /** The referrer policy is not `no-referrer`, because browsers then send `Origin: null` with the forms of the page. */
-const safeHeaders: Readonly<Record<string, string>> = {
+const securityHeaders: Readonly<Record<string, string>> = {
   'x-content-type-options': 'nosniff',
   'referrer-policy': 'same-origin',
   'content-security-policy': "default-src 'none'; frame-ancestors 'none'",
@@ -11,9 +11,9 @@ const safeHeaders: Readonly<Record<string, string>> = {
 
 /**
  * Routes that accept any host name by default, because Prometheus and load balancers may use any. They change nothing;
- * SECURITY.md lists what a web page could read from them.
+ * SECURITY.md lists what a malicious web site could read from them.
  */
-const machineRoutes: ReadonlySet<string | undefined> = new Set([
+const anyHostRoutes: ReadonlySet<string | undefined> = new Set([
   '/metrics',
   '/probe',
   '/service-discovery/:source',
@@ -24,8 +24,8 @@ const machineRoutes: ReadonlySet<string | undefined> = new Set([
 /** Checks `Host` and `Origin` of every request. @param hosts a function, because a reload changes the list */
 export function controlAccess(server: FastifyInstance, hosts: () => readonly string[]): void {
   server.addHook('onRequest', async (request, reply) => {
-    reply.headers(safeHeaders);
-    const refusal = refuse(request, hosts());
+    reply.headers(securityHeaders);
+    const refusal = findRefusal(request, hosts());
     if (refusal) await reply.code(refusal.status).send(`${refusal.reason}\n`);
   });
 }
@@ -35,16 +35,17 @@ interface Refusal {
   readonly reason: string;
 }
 
-function refuse(request: FastifyRequest, hosts: readonly string[]): Refusal | undefined {
+function findRefusal(request: FastifyRequest, hosts: readonly string[]): Refusal | undefined {
   const { headers, method, raw } = request;
   const hostHeaders = raw.rawHeaders.filter((name, i) => i % 2 === 0 && name.toLowerCase() === 'host');
   if (hostHeaders.length > 1) return { status: 400, reason: 'The request has more than one Host header.' };
   // HTTP/1.0 allows a request without Host; browsers always send one.
   const host = headers.host ?? '';
-  const isOpen = hosts.length === 0 && machineRoutes.has(request.routeOptions.url);
-  if (host !== '' && !isOpen && !isKnownHost(host, hosts)) return { status: 403, reason: unknownHost(host, hosts) };
-  const changes = method !== 'GET' && method !== 'HEAD' && method !== 'OPTIONS';
-  if (changes && !isSameOrigin(headers, host))
+  const acceptsAnyHost = hosts.length === 0 && anyHostRoutes.has(request.routeOptions.url);
+  if (host !== '' && !acceptsAnyHost && !isKnownHost(host, hosts))
+    return { status: 403, reason: unknownHost(host, hosts) };
+  const isWrite = method !== 'GET' && method !== 'HEAD' && method !== 'OPTIONS';
+  if (isWrite && !isSameOrigin(headers, host))
     return { status: 403, reason: 'Another web site sent this request: Origin and Host differ.' };
   return undefined;
 }
@@ -58,7 +59,7 @@ function unknownHost(host: string, hosts: readonly string[]): string {
 
 /**
  * Protects from DNS rebinding: a web site points its own name to our address and reads our responses in the browser of a
- * visitor. This does not work with an address, a name without a dot or a name of this machine.
+ * visitor. The attack does not work with an IP address, a name without a dot or a name of this machine.
  */
 export function isKnownHost(host: string, hosts: readonly string[]): boolean {
   const name = nameOf(host);

@@ -1,7 +1,7 @@
 import type { FastifyInstance, FastifyReply } from 'fastify';
 import type { App } from '../app.ts';
 import { codeOf, describeError, type ErrorCode } from '../engine/errors.ts';
-import { scrapeTimeoutMs, sendPage } from './page.ts';
+import { scrapeTimeoutMs, sendMetrics } from './page.ts';
 
 interface ProbeQuery {
   readonly source?: string;
@@ -11,7 +11,7 @@ interface ProbeQuery {
 
 /**
  * `GET /probe?source=NAME&target=ADDRESS&module=NAME`: metrics of one target that is not in the configuration, for fleets
- * that are sharded by Prometheus. An unreachable target returns a page with `rackwatch_target_up 0`.
+ * that are sharded by Prometheus. An unreachable target has `rackwatch_target_up 0`.
  */
 export function probeRoute(server: FastifyInstance, app: App): void {
   server.get<{ Querystring: ProbeQuery }>('/probe', async (request, reply) => {
@@ -20,8 +20,8 @@ export function probeRoute(server: FastifyInstance, app: App): void {
       return reply.code(400).send('probe needs one source and one target\n');
     }
     try {
-      const page = await app.probe(source, target, module, app.deadline(scrapeTimeoutMs(request)));
-      return await sendPage(request, reply, page);
+      const chunks = await app.probe(source, target, module, app.deadline(scrapeTimeoutMs(request)));
+      return await sendMetrics(request, reply, chunks);
     } catch (error) {
       return sendSourceError(reply, error);
     }

@@ -35,7 +35,7 @@ ${chapters.map((chapter, index) => renderChapter(chapter, current, index === 0))
 <div class="buttons"><form method="post" action="/demo/reset"><button>Reset</button></form></div></section>`;
 }
 
-/** The chapter of the current scenario is open, or the first one if none is playing. */
+/** Expands the chapter of the current scenario, or the first chapter if no scenario is playing. */
 function renderChapter({ scenarios, title }: Chapter, current: string | undefined, isFirst: boolean): string {
   const isOpen = current === undefined ? isFirst : scenarios.some(({ name }) => name === current);
   const buttons = scenarios.map(({ help, name }) => {
@@ -46,7 +46,7 @@ function renderChapter({ scenarios, title }: Chapter, current: string | undefine
 <div class="buttons">${buttons.join('')}</div></details>`;
 }
 
-/** The events of the current scenario; empty before the first one. */
+/** The events of the current scenario; empty if no scenario has been started. */
 export function renderProgress(demo: DemoControls): string {
   if (!demo.playing) return '';
   const { log, scenario } = demo.playing;

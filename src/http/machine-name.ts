@@ -14,7 +14,7 @@ export function isMachineName(name: string, files: NameFiles = readNameFiles()):
   return machineNames(files).includes(name.toLowerCase());
 }
 
-/** The host name, the host name in each search domain, and its aliases in /etc/hosts. */
+/** The host name, its aliases in /etc/hosts, and the short host name followed by each search domain. */
 export function machineNames({ hostname, hosts, resolver }: NameFiles): readonly string[] {
   const host = hostname.toLowerCase();
   const [short = ''] = host.split('.');

@@ -1,7 +1,7 @@
 import type { FastifyInstance } from 'fastify';
 import type { App } from '../app.ts';
 import type { TargetFilter } from '../engine/target-pool.ts';
-import { scrapeTimeoutMs, sendPage } from './page.ts';
+import { scrapeTimeoutMs, sendMetrics } from './page.ts';
 
 interface Query {
   readonly source?: string | string[];
@@ -18,8 +18,8 @@ export function metricsRoute(server: FastifyInstance, app: App): void {
       const names = unknown.join(', ');
       return reply.code(400).send(`source ${names} is not configured; configured are: ${known.join(', ')}\n`);
     }
-    const page = await app.scrape(app.deadline(scrapeTimeoutMs(request)), filter);
-    return sendPage(request, reply, page);
+    const chunks = await app.scrape(app.deadline(scrapeTimeoutMs(request)), filter);
+    return sendMetrics(request, reply, chunks);
   });
 }
 

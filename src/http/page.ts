@@ -10,8 +10,8 @@ const gzipAsync = promisify(gzip);
 /** A higher level saves a tenth of the size and costs much more CPU. */
 const gzipOptions = { level: constants.Z_BEST_SPEED };
 
-/** Larger pages are compressed and sent in pieces. */
-const MAX_WHOLE_PAGE_BYTES = 1024 * 1024;
+/** Larger responses are compressed and streamed in pieces. */
+const MAX_UNSTREAMED_BYTES = 1024 * 1024;
 
 /**
  * Each piece waits for a turn of the event loop, which is slow while a large cluster is read: pieces of 64 kB took more
@@ -19,10 +19,10 @@ const MAX_WHOLE_PAGE_BYTES = 1024 * 1024;
  */
 const PIECE_BYTES = 512 * 1024;
 
-/** Up to this size, compressing in this thread (0.1 ms) is faster than in another one. */
+/** Up to this size, synchronous compression (0.1 ms) is faster than a call to the thread pool. */
 const MAX_SYNC_GZIP_BYTES = 128 * 1024;
 
-/** Limit for the timeout that a client requests. */
+/** Upper limit of the scrape timeout that a client can request. */
 const MAX_SCRAPE_SECONDS = 120;
 
 /** The timeout that Prometheus sends. https://prometheus.io/docs/instrumenting/writing_exporters/#scheduling */
@@ -31,35 +31,35 @@ export function scrapeTimeoutMs(request: FastifyRequest): number | undefined {
   return Number.isFinite(seconds) && seconds > 0 ? Math.min(seconds, MAX_SCRAPE_SECONDS) * 1000 : undefined;
 }
 
-export async function sendPage(
+export async function sendMetrics(
   request: FastifyRequest,
   reply: FastifyReply,
-  page: readonly Buffer[],
+  chunks: readonly Buffer[],
 ): Promise<FastifyReply> {
   reply.header('content-type', TEXT_FORMAT).header('vary', 'accept-encoding');
-  const bytes = page.reduce((sum, chunk) => sum + chunk.length, 0);
+  const bytes = chunks.reduce((sum, chunk) => sum + chunk.length, 0);
   const compress = acceptsGzip(request.headers['accept-encoding']);
   if (compress) reply.header('content-encoding', 'gzip');
-  if (bytes <= MAX_WHOLE_PAGE_BYTES) {
-    const body = Buffer.concat(page, bytes);
+  if (bytes <= MAX_UNSTREAMED_BYTES) {
+    const body = Buffer.concat(chunks, bytes);
     return reply.send(compress ? await compressBody(body) : body);
   }
-  const pieces = Readable.from(coalesce(page), { objectMode: false });
+  const pieces = Readable.from(coalesce(chunks), { objectMode: false });
   if (!compress) return reply.header('content-length', bytes).send(pieces);
   const gzipStream = createGzip({ ...gzipOptions, chunkSize: PIECE_BYTES / 8 });
   pieces.on('error', (error) => gzipStream.destroy(error));
   return reply.send(pieces.pipe(gzipStream));
 }
 
-const compressBody = (page: Buffer): Buffer | Promise<Buffer> =>
-  page.length <= MAX_SYNC_GZIP_BYTES ? gzipSync(page, gzipOptions) : gzipAsync(page, gzipOptions);
+const compressBody = (body: Buffer): Buffer | Promise<Buffer> =>
+  body.length <= MAX_SYNC_GZIP_BYTES ? gzipSync(body, gzipOptions) : gzipAsync(body, gzipOptions);
 
 /** Joins small buffers: each write to the socket or the compressor has a fixed cost. */
-async function* coalesce(page: readonly Buffer[]): AsyncGenerator<Buffer> {
-  // Yields after each piece: otherwise a fast client would get the whole page in one turn of the event loop.
+async function* coalesce(chunks: readonly Buffer[]): AsyncGenerator<Buffer> {
+  // Yields after each piece: otherwise a fast client would get the whole response in one turn of the event loop.
   let pending: Buffer[] = [];
   let bytes = 0;
-  for (const chunk of page) {
+  for (const chunk of chunks) {
     if (bytes > 0 && bytes + chunk.length > PIECE_BYTES) {
       yield pending.length === 1 ? (pending[0] as Buffer) : Buffer.concat(pending, bytes);
       await yieldNow();

@@ -2,13 +2,13 @@ import { createHash, timingSafeEqual } from 'node:crypto';
 import { createRequire } from 'node:module';
 import { Worker } from 'node:worker_threads';
 
-/** Waiting logins per client. bcrypt is slow on purpose. */
+/** Maximum number of queued logins per client. Logins queue up because bcrypt is slow on purpose. */
 const MAX_WAITING = 2;
 
-/** Clients with waiting logins. */
+/** Maximum number of clients with queued logins. */
 const MAX_CLIENTS = 100;
 
-/** Cached wrong logins: a program with a wrong password repeats it. */
+/** Size of the cache of failed logins. A misconfigured client sends the same wrong password again and again. */
 const MAX_REJECTED = 1000;
 
 /** Runs in a worker thread, because a comparison would block all scrapes. */
@@ -17,7 +17,7 @@ const { parentPort, workerData } = require('node:worker_threads');
 const bcrypt = require(workerData);
 parentPort.on('message', ({ password, hash }) => parentPort.postMessage(bcrypt.compareSync(password, hash)));`;
 
-/** Hash value for unknown users, whose comparison takes as long: timing does not reveal which users exist. */
+/** Passwords of unknown users are compared with this, so that the response time does not reveal which users exist. */
 const DUMMY_DIGEST = 'abcdefghijklmnopqrstuuABCDEFGHIJKLMNOPQRSTUVWXYZabcde';
 
 export interface Login {
@@ -32,12 +32,12 @@ interface PendingCheck {
   readonly reject: (error: Error) => void;
 }
 
-/** Compares bcrypt hashes one at a time. Clients take turns, so that wrong logins of one do not delay the others. */
+/** Compares bcrypt hashes one at a time. Clients take turns, so that failed logins of one do not delay others. */
 export class Passwords {
   readonly #accepted = new Map<string, Buffer>();
-  /** Digests of wrong logins, oldest first. */
+  /** Digests of failed logins, oldest first. */
   readonly #rejected = new Set<string>();
-  /** Waiting logins by client; the next client is the first. */
+  /** Queued logins by client address. The first client in the map is served next. */
   readonly #waiting = new Map<string, PendingCheck[]>();
   #current: PendingCheck | undefined;
   #worker: Worker | undefined;
@@ -113,7 +113,7 @@ export class Passwords {
   }
 }
 
-/** Uses the cost of another user's hash, and a value that no password matches. */
+/** A bcrypt hash that no password matches, with the same cost as the hash of the first user. */
 function dummyHash(users: ReadonlyMap<string, string>): string {
   const [first = '$2a$10$'] = users.values();
   return first.slice(0, 7) + DUMMY_DIGEST;

@@ -3,13 +3,13 @@ import type { Logger } from 'pino';
 import { plainText } from '../engine/plain-text.ts';
 import { TokenBucket } from './token-bucket.ts';
 
-/** Remembered reasons, which are not logged again. */
+/** Each reason is logged only once. This many reasons are remembered. */
 const MAX_REASONS = 100;
 
 /** Prevents a scanner from filling the log. */
 const rate = { burst: 20, intervalMs: 60_000 };
 
-/** Prometheus shows only the status code. 401 is not logged: every browser gets it before it asks for the password. */
+/** Logs why a request got 4xx, as Prometheus shows only the code. Skips 401, which precedes every browser login. */
 export function logRefusals(server: FastifyInstance, log: Logger): void {
   const logged = new Set<string>();
   const bucket = new TokenBucket();

@@ -1,9 +1,9 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 
-/** Concurrent requests; more get 503. The default of node_exporter. */
+/** Further concurrent requests get 503. node_exporter has the same default. */
 const MAX_IN_FLIGHT = 40;
 
-/** Concurrent responses; the connection of the oldest is closed for a new one. */
+/** If more responses are being sent at once, the connection of the oldest is closed. */
 const MAX_SENDING = 64;
 
 /** Connections are closed after this time without progress. A slow client that keeps reading is not affected. */
@@ -16,8 +16,8 @@ export const requestLimits = {
   routerOptions: { maxParamLength: 200 },
 } as const;
 
-/** A service manager may restart rackwatch after a refused health check. The live page limits its viewers itself. */
-const unlimited: ReadonlySet<string | undefined> = new Set(['/-/healthy', '/live']);
+/** A refused health check could make a service manager restart rackwatch, and `/live` has its own limit. */
+const unlimitedRoutes: ReadonlySet<string | undefined> = new Set(['/-/healthy', '/live']);
 
 export function limitRequests(server: FastifyInstance, idleMs = IDLE_MS): void {
   limitInFlight(server);
@@ -27,7 +27,7 @@ export function limitRequests(server: FastifyInstance, idleMs = IDLE_MS): void {
 function limitInFlight(server: FastifyInstance): void {
   const inFlight = new Set<FastifyRequest>();
   server.addHook('onRequest', async (request, reply) => {
-    if (unlimited.has(request.routeOptions.url)) return;
+    if (unlimitedRoutes.has(request.routeOptions.url)) return;
     if (inFlight.size >= MAX_IN_FLIGHT) {
       await reply.code(503).header('retry-after', '1').send('Too many concurrent requests.\n');
       return;
@@ -41,7 +41,7 @@ function limitInFlight(server: FastifyInstance): void {
   });
 }
 
-/** Limits responses in memory for clients that do not read them. */
+/** Limits the memory used by responses that clients do not read. */
 function limitSending(server: FastifyInstance, idleMs: number): void {
   const sending = new Set<FastifyReply>();
   server.addHook('onSend', async (_request, reply) => {

@@ -17,7 +17,7 @@ export function buildServer(app: App, web?: WebConfig): FastifyInstance {
   const server = (web?.tls
     ? Fastify({ ...requestLimits, https: web.tls })
     : Fastify(requestLimits)) as unknown as FastifyInstance;
-  observe(server, app);
+  measureRequests(server, app);
   logRefusals(server, app.log);
   controlAccess(server, () => app.config.hosts);
   limitRequests(server);
@@ -41,8 +41,8 @@ export function buildServer(app: App, web?: WebConfig): FastifyInstance {
   return server;
 }
 
-/** Measures durations by declared route: the requested path would allow any value as a label. */
-function observe(server: FastifyInstance, app: App): void {
+/** Labels durations with the route pattern, because the requested path would let clients create any label value. */
+function measureRequests(server: FastifyInstance, app: App): void {
   const duration = new Histogram({
     name: 'rackwatch_http_request_duration_seconds',
     help: 'Time to answer HTTP requests.',

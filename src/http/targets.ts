@@ -6,8 +6,8 @@ import { listUnreported } from '../insights/unreported.ts';
 import { escapeHtml } from './html.ts';
 
 export const renderTargets = (views: readonly TargetView[]): string =>
-  `<p class="sum">${summarize(views.length, views.filter((view) => view.newest && !view.up).length)}</p>
-<div class="wide"><table class="targets"><thead><tr><th>Source</th><th>Target</th><th>State</th><th>Age</th><th>Errors</th>
+  `<p class="summary">${summarize(views.length, views.filter((view) => view.newest && !view.up).length)}</p>
+<div class="scrollable"><table class="targets"><thead><tr><th>Source</th><th>Target</th><th>State</th><th>Age</th><th>Errors</th>
 <th>Duration</th><th>Series</th></tr></thead><tbody>${views.map(renderRow).join('')}</tbody></table></div>`;
 
 function summarize(count: number, down: number): string {
@@ -19,17 +19,17 @@ function summarize(count: number, down: number): string {
 function renderRow(view: TargetView): string {
   const { ageSeconds, newest, snapshot, source, target, up } = view;
   const age = ageSeconds === undefined ? '<span class="dim">no data</span>' : formatSeconds(ageSeconds);
-  return `<tr><td>${escapeHtml(source)}</td><td>${escapeHtml(target)}</td><td class="n">${renderState(newest, up)}</td>
-<td class="n">${age}</td><td>${renderFailures(newest?.outcomes ?? []) || '<span class="dim">none</span>'}</td>
-<td class="n">${newest ? formatSeconds(newest.durationSeconds) : '–'}</td>
-<td class="n">${snapshot ? countSeries(snapshot) : '–'}</td></tr>`;
+  return `<tr><td>${escapeHtml(source)}</td><td>${escapeHtml(target)}</td><td class="nowrap">${renderState(newest, up)}</td>
+<td class="nowrap">${age}</td><td>${renderFailures(newest?.outcomes ?? []) || '<span class="dim">none</span>'}</td>
+<td class="nowrap">${newest ? formatSeconds(newest.durationSeconds) : '–'}</td>
+<td class="nowrap">${snapshot ? countSeries(snapshot) : '–'}</td></tr>`;
 }
 
 function renderState(newest: TargetView['newest'], up: boolean): string {
   if (!newest) return '<span class="dim">not read yet</span>';
   if (!up) return '<span class="bad">✗ down</span>';
-  const partly = newest.outcomes.some((outcome) => outcome.failure);
-  return partly ? '<span class="bad">△ partly</span>' : '<span class="good">✓ up</span>';
+  const hasFailure = newest.outcomes.some((outcome) => outcome.failure);
+  return hasFailure ? '<span class="bad">△ partly read</span>' : '<span class="good">✓ up</span>';
 }
 
 function formatSeconds(seconds: number): string {

@@ -4,7 +4,7 @@ import { dirname, resolve } from 'node:path';
 import { z } from 'zod';
 import { tryReadText } from '../config/configured-file.ts';
 import { inspectFiles } from '../config/inspect.ts';
-import { ConfigError, parseConfig, placeProblems, readYaml, validate } from '../config/problems.ts';
+import { ConfigError, formatProblems, parseConfig, readYaml, validate } from '../config/problems.ts';
 import { describeError } from '../engine/errors.ts';
 import { readText } from '../protocols/text-file.ts';
 import { isEnabled, type TlsConfig, tlsOptions, tlsSchema } from './web-tls.ts';
@@ -14,7 +14,7 @@ import { isEnabled, type TlsConfig, tlsOptions, tlsSchema } from './web-tls.ts';
  * https://github.com/prometheus/exporter-toolkit/blob/master/docs/web-configuration.md
  */
 
-/** With a higher cost, one comparison takes a minute and blocks other logins. */
+/** With a higher bcrypt cost, one comparison takes a minute and blocks other logins. */
 const MAX_COST = 18;
 
 /** Headers that the toolkit allows, with their allowed values if it restricts them. */
@@ -84,7 +84,7 @@ export interface WebConfig {
   readonly rateLimit?: { readonly intervalMs: number; readonly burst: number } | undefined;
   /** The file itself, and its certificates and keys. */
   readonly files: readonly string[];
-  /** Changes with these files. */
+  /** Inode, size and modification time of these files, to detect changes. */
   readonly stamp: string;
 }
 
@@ -93,7 +93,7 @@ export function loadWebConfig(file: string): WebConfig {
   const parsed = parseConfig(webSchema, readWebFile(file), file);
   const tls = parsed.tls_server_config && isEnabled(parsed.tls_server_config) ? parsed.tls_server_config : undefined;
   const files = [file, ...tlsFiles(tls, file)];
-  // Taken before reading, so that a change in between is detected.
+  // Take the stamp before the certificates are read, so that a change during the read is detected later.
   const stamp = stampOf(files);
   const rate = parsed.rate_limit;
   return {
@@ -119,12 +119,12 @@ function readWebFile(file: string): string {
 export function checkWebConfig(file: string, nowMs = Date.now()) {
   const yaml = readYaml(readWebFile(file), file);
   validate(webSchema, yaml);
-  // The other sections name no files, but a user can have the name of a key that does.
+  // Only this section refers to files. A user under basic_auth_users with a name such as `conf` must not count as one.
   const { tls_server_config } = (yaml.value ?? {}) as { readonly tls_server_config?: unknown };
   const { problems, warnings } = inspectFiles({ tls_server_config }, nowMs, dirname(file));
-  // Detects a valid key that does not belong to the certificate.
+  // Loading also checks inline certificates and keys, which inspectFiles ignores.
   if (problems.length === 0) loadWebConfig(file);
-  return { problems: placeProblems(yaml, problems), warnings: placeProblems(yaml, warnings) };
+  return { problems: formatProblems(yaml, problems), warnings: formatProblems(yaml, warnings) };
 }
 
 function openTls(tls: TlsConfig, file: string): ServerOptions {

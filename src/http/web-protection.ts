@@ -10,7 +10,7 @@ import { loadWebConfig, stampOf, type WebConfig } from './web-config.ts';
 import { isAdmitted } from './web-tls.ts';
 
 /** How often the files are checked for changes. */
-const CHECK_MS = 1000;
+const CHECK_INTERVAL_MS = 1000;
 
 type WebLog = Pick<Logger, 'warn' | 'error'>;
 
@@ -20,7 +20,7 @@ class WebConfigReader {
   readonly #onChange: (web: WebConfig) => void;
   readonly #log: WebLog;
   #checkedAt = performance.now();
-  /** Stamp of the last invalid files. */
+  /** Stamp of the files when they were last invalid, so that the error is logged once. */
   #invalidStamp = '';
 
   constructor(web: WebConfig, log: WebLog, onChange: (web: WebConfig) => void) {
@@ -30,7 +30,7 @@ class WebConfigReader {
   }
 
   refresh(): WebConfig {
-    if (performance.now() - this.#checkedAt < CHECK_MS) return this.current;
+    if (performance.now() - this.#checkedAt < CHECK_INTERVAL_MS) return this.current;
     this.#checkedAt = performance.now();
     const { file, files, stamp } = this.current;
     const newStamp = stampOf(files);

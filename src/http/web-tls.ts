@@ -9,8 +9,8 @@ import { normalizeHost } from '../protocols/address.ts';
 const versions = { TLS10: 'TLSv1', TLS11: 'TLSv1.1', TLS12: 'TLSv1.2', TLS13: 'TLSv1.3' } as const;
 const versionNames = Object.keys(versions);
 
-/** Go always enables these. Node disables TLS 1.3 if a cipher list has none of them. */
-const suitesOf13 = ['TLS_AES_128_GCM_SHA256', 'TLS_AES_256_GCM_SHA384', 'TLS_CHACHA20_POLY1305_SHA256'];
+/** Go always enables these suites. Node disables TLS 1.3 if a cipher list has none of them. */
+const tls13Suites = ['TLS_AES_128_GCM_SHA256', 'TLS_AES_256_GCM_SHA384', 'TLS_CHACHA20_POLY1305_SHA256'];
 
 /** Cipher suites of Go's tls.CipherSuites() for TLS 1.2 and older, with their OpenSSL names. */
 const suites: Readonly<Record<string, string>> = {
@@ -60,7 +60,7 @@ export const tlsSchema = z
     client_allowed_sans: z.array(z.string()).optional(),
     min_version: version.default('TLS12'),
     max_version: version.default('TLS13'),
-    cipher_suites: oneOf([...suitesOf13, ...Object.keys(suites)], 'cipher suite'),
+    cipher_suites: oneOf([...tls13Suites, ...Object.keys(suites)], 'cipher suite'),
     prefer_server_cipher_suites: z.boolean().default(true),
     curve_preferences: oneOf(Object.keys(curves), 'curve'),
   })
@@ -73,9 +73,9 @@ export const tlsSchema = z
     }
     for (const key of isEnabled(tls) ? (['cert', 'key'] as const) : [])
       if (tls[key] === undefined && tls[`${key}_file`] === undefined) report(`${key}_file`, 'missing');
-    if (hasAuthority(tls) && tls.client_auth_type === 'NoClientCert')
+    if (hasClientCa(tls) && tls.client_auth_type === 'NoClientCert')
       report('client_auth_type', 'a client CA is set, but client certificates are not requested');
-    if (tls.client_allowed_sans && !requires(tls.client_auth_type))
+    if (tls.client_allowed_sans && !requiresClientCert(tls.client_auth_type))
       report('client_allowed_sans', 'needs client_auth_type RequireAnyClientCert or RequireAndVerifyClientCert');
     if (versionNames.indexOf(tls.min_version) > versionNames.indexOf(tls.max_version))
       report('max_version', 'is older than min_version');
@@ -89,17 +89,17 @@ const credentialKeys = ['cert', 'key', 'client_ca', 'cert_file', 'key_file', 'cl
 export const isEnabled = (tls: TlsConfig): boolean =>
   credentialKeys.some((key) => tls[key] !== undefined) || tls.client_auth_type !== 'NoClientCert';
 
-const hasAuthority = (tls: TlsConfig): boolean => (tls.client_ca ?? tls.client_ca_file) !== undefined;
-const verifies = (type: AuthType): boolean =>
+const hasClientCa = (tls: TlsConfig): boolean => (tls.client_ca ?? tls.client_ca_file) !== undefined;
+const verifiesClientCert = (type: AuthType): boolean =>
   type === 'VerifyClientCertIfGiven' || type === 'RequireAndVerifyClientCert';
-const requires = (type: AuthType): boolean => type.startsWith('Require');
+const requiresClientCert = (type: AuthType): boolean => type.startsWith('Require');
 
 /** Converts the settings to options of Node. @param read reads a file @throws if certificate and key are invalid */
 export function tlsOptions(tls: TlsConfig, read: (file: string) => string): ServerOptions {
   const pem = (inline: string | undefined, file: string | undefined) => inline ?? (file && read(file));
   const ca = pem(tls.client_ca, tls.client_ca_file);
   const configured = tls.cipher_suites.flatMap((name) => suites[name] ?? []);
-  const ciphers = configured.length > 0 ? [...suitesOf13, ...configured] : [];
+  const ciphers = configured.length > 0 ? [...tls13Suites, ...configured] : [];
   // OpenSSL only allows TLS 1.0 and 1.1 at security level 0.
   if (tls.min_version === 'TLS10' || tls.min_version === 'TLS11')
     ciphers.push(...(ciphers.length === 0 ? ['DEFAULT'] : []), '@SECLEVEL=0');
@@ -124,10 +124,10 @@ export function tlsOptions(tls: TlsConfig, read: (file: string) => string): Serv
 /** Checks the client certificate after the handshake, because Node supports fewer policies than Go. */
 export function isAdmitted(socket: TLSSocket, tls: TlsConfig): boolean {
   const certificate = socket.getPeerCertificate();
-  // Without a certificate, Node returns an empty object, unlike its types.
+  // Without a certificate, Node returns an empty object, although its type declarations do not allow one.
   const hasCertificate = Object.keys(certificate ?? {}).length > 0;
-  if (requires(tls.client_auth_type) && !hasCertificate) return false;
-  if (hasCertificate && verifies(tls.client_auth_type) && !socket.authorized) return false;
+  if (requiresClientCert(tls.client_auth_type) && !hasCertificate) return false;
+  if (hasCertificate && verifiesClientCert(tls.client_auth_type) && !socket.authorized) return false;
   return tls.client_allowed_sans === undefined || hasName(certificate, tls.client_allowed_sans);
 }
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { type RuleGroup, readShippedRuleFiles } from '../../src/cli/alerts/shipped-rules.ts';
-import { checkAlertmanager, parseMatchers, renewMatcher } from '../../src/cli/upgrade-check/check-alertmanager.ts';
+import { checkAlertmanager, migrateMatcher, parseMatchers } from '../../src/cli/upgrade-check/check-alertmanager.ts';
 import { checkPrometheus, type LoadedGroup } from '../../src/cli/upgrade-check/check-prometheus.ts';
 import { configFile, oneSource } from './program.ts';
 import { runCommand } from './run-command.ts';
@@ -22,8 +22,8 @@ test.each([
   ['member="LxdSilent"', undefined],
   ['{ alertname="LxdSilent", severity="critical" }', 'alertname="ClusterSilent"'],
   ['severity="critical",alertname=~"LxdSilent|Other"', 'alertname=~"ClusterSilent|Other"'],
-])('%s becomes %s', (text, renewed) => {
-  expect(parseMatchers(text).flatMap((matcher) => renewMatcher(matcher) ?? [])).toEqual(renewed ? [renewed] : []);
+])('%s becomes %s', (text, migrated) => {
+  expect(parseMatchers(text).flatMap((matcher) => migrateMatcher(matcher) ?? [])).toEqual(migrated ? [migrated] : []);
 });
 
 test('reads routes and inhibition rules in their oldest syntax at all levels', () => {

@@ -26,8 +26,8 @@ test.each([
     'ca_file and server_fingerprint exclude each other',
   ],
   [{ server_fingerprint: 'ab:cd' }, 'server_fingerprint', 'not a SHA-256 fingerprint'],
-  [{ user: 'me' }, 'user', 'user needs password_file or password, and they need user'],
-  [{ password_file: 'f' }, 'user', 'user needs password_file or password, and they need user'],
+  [{ user: 'me' }, 'user', 'user and a password (password_file or password) must be set together'],
+  [{ password_file: 'f' }, 'user', 'user and a password (password_file or password) must be set together'],
   [{ token_file: 'f', token: { env: 'T' } }, 'token', 'token_file and token exclude each other'],
   [{ user: 'me', password_file: 'f', token_file: 'g' }, 'token_file', 'a password and a token exclude each other'],
 ])('rejects %j', (config, key, message) => {

@@ -113,20 +113,16 @@ const invalidConfigs: readonly [name: string, yaml: string, message: string][] =
     'sources:\n  lxd:\n\tendpoints: [a]\n    certificate: c\n    key_file: k\n',
     'f.yaml:3:1: this line is indented with a tab; YAML allows only spaces',
   ],
-  [
-    'an undefined alias',
-    'sources: *all\n',
-    'f.yaml:1:10: put *all in quotes: without them it refers to an anchor &all',
-  ],
+  ['an undefined alias', 'sources: *all\n', 'f.yaml:1:10: put *all in quotes: otherwise it refers to an anchor &all'],
   ...['[::]:9947', '[2001:db8::1]:9947'].map((address): (typeof invalidConfigs)[number] => [
     `${address} without quotes`,
     `# Or "::1".\nlisten: ${address} # any\nsources:\n  ceph: { managers: ["http://h:1"] }\n`,
-    `f.yaml:2:9: put ${address} in quotes: without them the brackets contain a list`,
+    `f.yaml:2:9: put ${address} in quotes: otherwise YAML reads the brackets as a list`,
   ]),
   [
     'a URL with an IPv6 address without quotes in a list',
     'sources:\n  lxd: { endpoints: [https://[fd00::11]:8443] }\n',
-    'f.yaml:2:22: put https://[fd00::11]:8443 in quotes: without them the brackets contain a list',
+    'f.yaml:2:22: put https://[fd00::11]:8443 in quotes: otherwise YAML reads the brackets as a list',
   ],
   [
     'a monitor that is a URL',

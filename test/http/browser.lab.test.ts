@@ -59,7 +59,7 @@ describeLab('chromium', () => {
   /** Names of the parts of the picture with their states as text. */
   const partNames = () =>
     page
-      .locator('.rack a.p')
+      .locator('.rack a.item')
       .evaluateAll((links) => links.map((link) => link.querySelector('title')?.textContent ?? ''));
   const openAll = () => page.evaluate("document.querySelectorAll('details').forEach((one) => { one.open = true })");
   /** Accessibility rules that the page violates, with the elements. */
@@ -99,7 +99,7 @@ describeLab('chromium', () => {
     // Incus has the same rack with other names.
     const read = sources.map(({ name }) => name).filter((name) => name !== 'incus');
     expect(new Set(targets.map(([source]) => source))).toEqual(new Set(read));
-    expect((await rows('ledger')).map(([, component]) => component)).toContain('ceph_mon');
+    expect((await rows('redundancy')).map(([, component]) => component)).toContain('ceph_mon');
     const buttons = await page.locator('details button').allTextContents();
     expect(buttons).toEqual(scenarios.map(({ name }) => name));
     expect(await scrollsSideways()).toBe(false);
@@ -113,10 +113,10 @@ describeLab('chromium', () => {
 
   test('an update keeps the focus, also on elements without an id', async () => {
     await page.goto(url);
-    for (const target of [page.locator('#live summary').last(), page.locator('.rack a.p').first()]) {
+    for (const target of [page.locator('#live summary').last(), page.locator('.rack a.item').first()]) {
       await target.focus();
       const before = await page.evaluate<Focused>(`(${describeFocus})()`);
-      const changedAt = () => page.evaluate<string | undefined>(`document.getElementById('live').dataset.at`);
+      const changedAt = () => page.evaluate<string | undefined>(`document.getElementById('live').dataset.updatedAt`);
       const at = await changedAt();
       await until(async () => (await changedAt()) !== at, { what: 'the page changes' });
       expect((await page.evaluate<Focused>(`(${describeFocus})()`)).text).toBe(before.text);
@@ -152,7 +152,7 @@ describeLab('chromium', () => {
     expect(await accessibilityFaults()).toEqual([]);
     const answer = await (await fetch(page.url())).text();
     expect(answer).toContain('<h2 id="part-name">power supply PS2 of abydos</h2>');
-    expect(answer).toContain('<a href="/?follow">Follow</a>');
+    expect(answer).toContain('<a href="/?follow">Start auto-refresh</a>');
   });
 
   test('selecting a server shows the effects of its loss', async () => {
@@ -165,7 +165,7 @@ describeLab('chromium', () => {
   test('a page without a connection to rackwatch shows that it is outdated', async () => {
     await page.route('**/live', (route) => route.abort());
     await page.goto(url);
-    await page.waitForSelector('body.lost');
+    await page.waitForSelector('body.disconnected');
     await page.unroute('**/live');
     expect(await page.evaluate('getComputedStyle(document.querySelector("header"), "::after").content')).toContain(
       'this page is out of date',
@@ -177,7 +177,7 @@ describeLab('chromium', () => {
     await page.goto(url);
     await openAll();
     expect(await scrollsSideways()).toBe(false);
-    expect(await page.evaluate(`[...document.querySelectorAll('.wide')].filter(${overflows}).length`)).toBe(0);
+    expect(await page.evaluate(`[...document.querySelectorAll('.scrollable')].filter(${overflows}).length`)).toBe(0);
     const sizes = await Promise.all((await page.getByRole('button').all()).map((button) => button.boundingBox()));
     for (const size of sizes) expect(Math.min(size?.height ?? 0, size?.width ?? 0)).toBeGreaterThanOrEqual(24);
     expect(await page.locator('table.targets tbody tr').first().textContent()).toContain('cluster');

@@ -1,10 +1,10 @@
 import { suggest } from '../../config/messages.ts';
 import type { Rule } from './shipped-rules.ts';
 
-/** Text in quotes, or a comparison with a number that is not part of a duration or a name. */
+/** Matches a comparison with a plain number, such as `> 0.9`. It also matches quoted text, so that this is skipped. */
 const comparison = /"[^"]*"|([<>]=?)(\s*)(-?\d+(?:\.\d+)?)(?![\w.])/g;
 
-/** The limit in an expression; undefined if it has none or several. */
+/** The threshold of an expression; undefined if it has none or several. Comparisons with 0 do not count. */
 export function limitOf(expr: string): number | undefined {
   const limits = new Set([...expr.matchAll(comparison)].flatMap(([, , , limit]) => limit ?? []));
   limits.delete('0');
@@ -22,7 +22,7 @@ const setLimit = (expr: string, value: string): string =>
     operator === undefined || limit === '0' ? match : `${operator}${space}${value}`,
   );
 
-/** Returns a function that changes the limit and duration of a rule. @param settings `NAME=VALUE` each */
+/** Returns a function that changes the limit and duration of a rule. @param settings `NAME=VALUE` of `--set` */
 export function limitChanger(rules: readonly Rule[], settings: readonly string[]): (rule: Rule) => Rule {
   const knownNames = rules.flatMap(settingNames);
   const changes = new Map(settings.map((setting) => parseSetting(setting, knownNames)));

@@ -6,7 +6,7 @@ export interface MetricNames {
 /** Matches `__name__=~"(lxd|incus)_link_up"`, with any of the three quotes of PromQL. */
 const metricNameMatcher = /\b__name__\s*=~\s*("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`[^`]*`)/g;
 
-/** Does not distinguish metrics from functions and labels, because no metric has the name of one. */
+/** Also includes the names of functions and labels. This is harmless, because no metric has such a name. */
 export function namesIn(expr: string): MetricNames {
   const words = new Set(expr.match(/[a-zA-Z_:][a-zA-Z0-9_:]*/g));
   const patterns = [...expr.matchAll(metricNameMatcher)].flatMap(([, quoted = '']) => compile(unquote(quoted)));
@@ -29,6 +29,6 @@ export const joinNames = (lists: readonly MetricNames[]): MetricNames => ({
   has: (name) => lists.some((names) => names.has(name)),
 });
 
-/** Whether an expression reads a family, also by the suffixes of histograms and summaries. */
+/** Whether an expression reads a metric family, including the `_bucket`, `_sum` and `_count` series. */
 export const readsFamily = (names: MetricNames, family: string): boolean =>
   ['', '_bucket', '_sum', '_count'].some((suffix) => names.has(family + suffix));

@@ -4,7 +4,7 @@ import type { MetricNames } from './metric-names.ts';
 import type { ShippedAlert } from './shipped-alerts.ts';
 import type { ShippedPanel } from './shipped-panels.ts';
 
-/** A source that is not configured, and the alerts and panels that are empty without it. */
+/** A source that is not configured, and the alerts and panels that have no data without it. */
 export interface NotConfigured {
   readonly source: string;
   readonly alerts: readonly string[];
@@ -26,11 +26,11 @@ export function listNotConfigured(
   const listed = missing.filter(({ rival }, index) => !missing.slice(0, index).some(({ name }) => name === rival));
   return listed.map((source) => {
     const unavailable = metricNames(source);
-    const isEmpty = ({ metrics }: { readonly metrics: MetricNames }) =>
+    const hasNoData = ({ metrics }: { readonly metrics: MetricNames }) =>
       unavailable.some((name) => metrics.has(name)) && !available.some((name) => metrics.has(name));
     const panelCounts: Record<string, number> = {};
-    for (const { dashboard } of panels.filter(isEmpty)) panelCounts[dashboard] = (panelCounts[dashboard] ?? 0) + 1;
-    return { source: source.name, alerts: alerts.filter(isEmpty).map(({ name }) => name), panels: panelCounts };
+    for (const { dashboard } of panels.filter(hasNoData)) panelCounts[dashboard] = (panelCounts[dashboard] ?? 0) + 1;
+    return { source: source.name, alerts: alerts.filter(hasNoData).map(({ name }) => name), panels: panelCounts };
   });
 }
 

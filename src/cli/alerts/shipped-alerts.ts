@@ -3,9 +3,9 @@ import { readShippedRules } from './shipped-rules.ts';
 
 export interface ShippedAlert {
   readonly name: string;
-  /** Includes the metrics of the recording rules that it uses. */
+  /** Includes the metrics of the recording rules that the alert uses. */
   readonly metrics: MetricNames;
-  /** Values of the label `role` that it selects. */
+  /** Values of the label `role` that the alert selects. */
   readonly roles: readonly string[];
 }
 
@@ -25,7 +25,7 @@ export function readShippedAlerts(folder?: string): readonly ShippedAlert[] {
   });
 }
 
-/** An expression, and those of the recording rules that it uses, which can use others. */
+/** Returns the expression and the expressions of all recording rules that it uses, directly or indirectly. */
 function withRecordings(expr: string, recordings: ReadonlyMap<string, string>): readonly string[] {
   const expressions = new Set([expr]);
   // The set grows during this loop.
@@ -36,6 +36,6 @@ function withRecordings(expr: string, recordings: ReadonlyMap<string, string>): 
   return [...expressions];
 }
 
-/** Selectors after `unless` exclude peers, so the alert does not need them. */
+/** Selectors after `unless` exclude peers, so the alert can fire without peers of these roles. */
 const rolesIn = (expr: string): readonly string[] =>
   [...(expr.split(/\bunless\b/)[0] ?? '').matchAll(/\brole="(\w+)"/g)].map(([, role = '']) => role);

@@ -12,7 +12,7 @@ export interface SwitchedOff {
   readonly alerts: readonly string[];
 }
 
-/** Lists disabled collectors and insights that alerts need. Alerts are only read if something is disabled. */
+/** Lists disabled collectors and insights that alerts need. Calls `readAlerts` only if any is disabled. */
 export function listSwitchedOff(
   config: Config,
   sources: readonly AnySource[],

@@ -15,10 +15,10 @@ import { listNotConfigured } from '../alerts/not-configured.ts';
 import { readShippedAlerts } from '../alerts/shipped-alerts.ts';
 import { readShippedPanels } from '../alerts/shipped-panels.ts';
 import { alertsUsing } from '../alerts/switched-off.ts';
-import { longestMs } from '../open-app.ts';
-import { listIdleAlerts } from './idle-alerts.ts';
+import { fullReadMs } from '../open-app.ts';
+import { listAlertsThatCannotFire } from './cannot-fire.ts';
 import type { DoctorInput } from './input.ts';
-import { type HealthCheckReport, isOk, type Missing, type Report, type TargetReport } from './report.ts';
+import { type HealthCheck, isOk, type Missing, type Report, type TargetReport } from './report.ts';
 import { compareLimits } from './rule-limits.ts';
 import { countAllSeries } from './series.ts';
 import { alertsWithoutFamilies } from './unmatched/families.ts';
@@ -32,7 +32,7 @@ export async function examine(
   insights: readonly AnyInsight[],
 ): Promise<Report> {
   const { config } = app;
-  await app.scrape(app.deadline(longestMs(config)));
+  await app.scrape(app.deadline(fullReadMs(config)));
   const descriptions = await app.describe();
   const views = app.views();
   const facts = factsView(views);
@@ -42,18 +42,18 @@ export async function examine(
   const usedMetrics = joinNames([...alerts, ...panels].map(({ metrics }) => metrics));
   const { sentence, state } = app.verdict();
   const input: DoctorInput = { config, sources, insights, views, facts, alerts, nowMs: Date.now() };
-  const idleAlerts = [...listIdleAlerts(input), ...alertsWithoutFamilies(input)];
+  const alertsThatCannotFire = [...listAlertsThatCannotFire(input), ...alertsWithoutFamilies(input)];
   const unreported = listUnreported(facts).map(({ metrics, ...value }) => ({
     ...value,
     alerts: alertsUsing(metrics, alerts),
   }));
-  const explainedAlerts = new Set([...idleAlerts, ...unreported].flatMap((entry) => entry.alerts));
+  const explainedAlerts = new Set([...alertsThatCannotFire, ...unreported].flatMap((entry) => entry.alerts));
   const report = {
     version,
     verdict: { state, sentence },
     targets: views.map((view) => reportTarget(view, descriptions)),
     missing: [...listMissing(views, sources), ...listFailedInsights(insightResults, insights)],
-    idle_alerts: idleAlerts,
+    idle_alerts: alertsThatCannotFire,
     unmatched: listUnmatched(input),
     limits: await compareLimits(config),
     without_input: listWithoutInput(input, insightResults, panels, explainedAlerts),
@@ -89,7 +89,7 @@ function reportTarget(view: TargetView, descriptions: readonly DescribedTarget[]
 
 const noResponse: Failure = { code: 'timeout', message: 'no response' };
 
-/** Prefers an error response to a timeout, which may only be its consequence. */
+/** Prefers an error response to a timeout, because the error may have caused the timeout. */
 function failureOf(outcomes: readonly CollectorOutcome[] = []): Failure {
   const failures = outcomes.flatMap(({ failure }) => failure ?? []);
   return failures.find(({ code }) => code !== 'timeout') ?? failures[0] ?? noResponse;
@@ -120,8 +120,8 @@ const listFailedInsights = (results: readonly InsightResult[], insights: readonl
     return [{ source: 'insights', targets: [], collector: insight, code: failure.code, reason: failure.message, lost }];
   });
 
-/** Raised health checks of Ceph, muted ones last. */
-const listHealthChecks = (facts: FactsView): readonly HealthCheckReport[] =>
+/** Active health checks of Ceph, muted ones last. */
+const listHealthChecks = (facts: FactsView): readonly HealthCheck[] =>
   facts.of(cephFacts).flatMap(({ facts: { health }, target }) =>
     [...(health?.checks ?? []), ...(health?.muted ?? [])].map(({ details = [], level, muted, name, summary }) => ({
       target,

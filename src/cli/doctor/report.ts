@@ -8,7 +8,7 @@ import type { SeriesReport } from './series.ts';
 import type { UnmatchedLine } from './unmatched/line.ts';
 import type { WithoutInput } from './without-input.ts';
 
-/** The report of `doctor`, which `--json` prints as it is: keep names and meanings. Null means unknown. */
+/** The report of `doctor`. `--json` prints it unchanged, so its keys are a stable interface. Null means unknown. */
 export interface Report {
   readonly version: string;
   /** True if every target was read and every name matched: exit code 0. "Informational" fields do not affect it. */
@@ -19,9 +19,9 @@ export interface Report {
   readonly missing: readonly Missing[];
   /** Values that a system would expose with other settings; informational. */
   readonly untold: readonly UnreportedValues[];
-  /** Raised health checks of Ceph; informational. */
-  readonly health_checks: readonly HealthCheckReport[];
-  readonly idle_alerts: readonly IdleAlerts[];
+  /** Active health checks of Ceph; informational. */
+  readonly health_checks: readonly HealthCheck[];
+  readonly idle_alerts: readonly AlertsThatCannotFire[];
   /** Lines of the configuration that match nothing. */
   readonly unmatched: readonly UnmatchedLine[];
   /** Limits that differ from the rules that Prometheus has loaded; informational. */
@@ -40,12 +40,12 @@ export interface TargetReport {
   readonly source: string;
   readonly target: string;
   readonly reached: boolean;
-  /** Error if it was not reached. */
+  /** Error code; null if the target was reached. */
   readonly code: ErrorCode | null;
   readonly reason: string | null;
   /** Version of the system; firmware version of a BMC. */
   readonly version: string | null;
-  /** How far its clock is ahead of ours, in whole seconds: most protocols have no finer resolution. */
+  /** Clock of the target minus the local clock, in whole seconds: most protocols have no finer resolution. */
   readonly clock_offset_seconds: number | null;
   readonly took_seconds: number | null;
   /** Configured addresses that do not answer while another address of the target does. */
@@ -64,19 +64,19 @@ export interface Missing {
   readonly source: string;
   readonly targets: readonly string[];
   readonly collector: string;
-  /** `forbidden` and `auth`: rights. `unsupported`: version of the system. Others may be temporary. */
+  /** `forbidden` and `auth` mean missing rights, `unsupported` an unsuitable version. Other errors may be temporary. */
   readonly code: ErrorCode;
   readonly reason: string;
-  /** Help text of the collector. */
+  /** Help text of the collector, which describes the missing data. */
   readonly lost: string;
 }
 
-export interface HealthCheckReport {
+export interface HealthCheck {
   readonly target: string;
   readonly check: string;
   readonly level: 'warn' | 'error';
   readonly muted: boolean | null;
-  /** Text of Ceph; null if the monitors are not read with a key. */
+  /** Message from Ceph; null unless rackwatch logs in to the monitors with a keyring. */
   readonly summary: string | null;
   readonly details: readonly string[];
 }
@@ -86,20 +86,20 @@ export interface UnreportedValues {
   readonly target: string;
   readonly subject: string;
   readonly what: string;
-  /** Command or configuration key that enables them. */
+  /** Command or configuration key that makes the system report the values. */
   readonly remedy: string;
-  /** Alerts that cannot fire without them. */
+  /** Alerts that cannot fire without the values. */
   readonly alerts: readonly string[];
 }
 
 /** Alerts that cannot fire, and the reason. */
-export interface IdleAlerts {
+export interface AlertsThatCannotFire {
   /** `insights` for a disabled insight. */
   readonly source: string;
   readonly reason: string;
-  /** Empty if other configured names still match. */
+  /** Empty if one entry of a role matches no peer, but another entry does, so that the alerts can still fire. */
   readonly alerts: readonly string[];
-  /** True if the configuration disables them on purpose; then informational. */
+  /** True if the configuration disables the alerts on purpose. Such an entry is informational. */
   readonly intended: boolean;
 }
 

@@ -7,7 +7,7 @@ import {
   describeRedundancy,
 } from '../../insights/next-failure/next-failure-text.ts';
 import type { NotConfigured } from '../alerts/not-configured.ts';
-import type { HealthCheckReport, IdleAlerts, Missing, Report, TargetReport, UnreportedValues } from './report.ts';
+import type { AlertsThatCannotFire, HealthCheck, Missing, Report, TargetReport, UnreportedValues } from './report.ts';
 import { describeSeries } from './series.ts';
 import { describeUnmatched, type UnmatchedLine } from './unmatched/line.ts';
 import type { WithoutInput } from './without-input.ts';
@@ -43,7 +43,7 @@ export function renderReport(report: Report, { colour: hasColour }: { readonly c
       [...report.missing.flatMap(describeMissing), ...report.untold.flatMap(describeUnreported)],
       'None: every collector of every reachable target succeeded.',
     ),
-    section('Alerts that cannot fire', report.idle_alerts.flatMap(describeIdleAlerts)),
+    section('Alerts that cannot fire', report.idle_alerts.flatMap(describeCannotFire)),
     section('Alerts and panels without data in this cluster', describeWithoutInput(report.without_input)),
     section('Health checks of Ceph', report.health_checks.flatMap(describeHealthCheck)),
     section('Names matched between systems', describeJoins(joins), 'None: this needs LXD or Incus and another source.'),
@@ -65,10 +65,10 @@ export function renderReport(report: Report, { colour: hasColour }: { readonly c
   return `${texts.join('\n\n')}\n`;
 }
 
-/** Replaces control characters: text of other systems could contain terminal escapes. */
+/** Replaces control characters: text from monitored systems could contain terminal escapes. */
 const printable = (text: string): string => text.replaceAll(/\p{Cc}/gu, '\ufffd');
 
-/** A section without lines is omitted, unless there is a sentence for this case. */
+/** A section without lines is omitted, unless `sentenceIfEmpty` is given. */
 function section(title: string, lines: readonly Line[], sentenceIfEmpty?: string): readonly Line[] {
   if (lines.length > 0) return [{ colour: 'bold', text: title }, ...lines];
   return sentenceIfEmpty === undefined ? [] : [{ colour: 'bold', text: title }, `  ${sentenceIfEmpty}`];
@@ -78,10 +78,10 @@ function summarize(report: Report): Line {
   const { idle_alerts, joins, missing, not_configured, ok, targets, unmatched, untold } = report;
   const sources = not_configured.map(({ source }) => source);
   const suffix = sources.length === 0 ? '' : ` Not configured: ${sources.join(', ')}.`;
-  const idleAlerts = new Set([...idle_alerts, ...untold].flatMap(({ alerts }) => alerts));
-  const idle = count(idleAlerts.size, 'alert cannot fire', 'alerts cannot fire');
+  const alertNames = new Set([...idle_alerts, ...untold].flatMap(({ alerts }) => alerts));
+  const cannotFire = count(alertNames.size, 'alert cannot fire', 'alerts cannot fire');
   if (ok) {
-    const text = ['OK: every configured target was reached and read', ...idle].join('; ');
+    const text = ['OK: every configured target was reached and read', ...cannotFire].join('; ');
     return { colour: 'green', text: `${text}.${suffix}` };
   }
   const addresses = targets.flatMap(({ unreached_addresses }) => unreached_addresses);
@@ -91,13 +91,13 @@ function summarize(report: Report): Line {
     ...count(addresses.length, 'address not reached', 'addresses not reached'),
     ...count(missing.length, 'collector without data', 'collectors without data'),
     ...count(unmatched.length, 'configuration line without a match', 'configuration lines without a match'),
-    ...idle,
+    ...cannotFire,
     ...count(missedNames, 'name without a match', 'names without a match'),
   ];
   return red(`NOT OK: ${problems.join(', ')}.${suffix}`);
 }
 
-/** Empty for 0. */
+/** Returns `['2 alerts']`, or an empty list for 0. */
 const count = (number: number, singular: string, plural = singular): string[] =>
   number === 0 ? [] : [`${number} ${number === 1 ? singular : plural}`];
 
@@ -133,13 +133,13 @@ function describeTargets(targets: readonly TargetReport[]): readonly Line[] {
   ];
 }
 
-/** Smaller differences are rounding: the protocols have a resolution of one second. */
-const MAX_CLOCK_SECONDS = 2;
+/** Offsets up to this value can result from rounding: the protocols have a resolution of one second. */
+const MAX_CLOCK_OFFSET_SECONDS = 2;
 
 function describeClock(seconds: number | null): string {
   if (seconds === null) return '–';
   const sign = seconds > 0 ? '+' : '';
-  return Math.abs(seconds) > MAX_CLOCK_SECONDS ? `${sign}${seconds} s, WRONG?` : `${sign}${seconds} s`;
+  return Math.abs(seconds) > MAX_CLOCK_OFFSET_SECONDS ? `${sign}${seconds} s, WRONG?` : `${sign}${seconds} s`;
 }
 
 /** Pads every cell but the last of a line to the width of its column. */
@@ -165,11 +165,11 @@ const compareVersions = (targets: readonly TargetReport[]): string[] =>
 function describeNotConfigured({ alerts, panels, source }: NotConfigured): string {
   const panelCount = Object.values(panels).reduce((sum, number) => sum + number, 0);
   const dashboards = Object.keys(panels).join(', ');
-  const empty = [
+  const counts = [
     ...count(alerts.length, 'alert', 'alerts'),
     ...count(panelCount, `panel of ${dashboards}`, `panels of ${dashboards}`),
   ];
-  return `  ${source}${empty.length > 0 ? `: no data for ${empty.join(', ')}` : ''}`;
+  return `  ${source}${counts.length > 0 ? `: no data for ${counts.join(', ')}` : ''}`;
 }
 
 const describeUnmatchedLine = (line: UnmatchedLine): Line[] => [
@@ -198,13 +198,13 @@ const describeUnreported = ({ alerts, remedy, source, target, what }: Unreported
   ...(alerts.length === 0 ? [] : [`    cannot fire: ${alerts.join(', ')}`]),
 ];
 
-function describeIdleAlerts({ alerts, intended, reason, source }: IdleAlerts): Line[] {
+function describeCannotFire({ alerts, intended, reason, source }: AlertsThatCannotFire): Line[] {
   const headline = `  ${source}: ${reason}`;
   return [intended ? headline : red(headline), ...wrapNames(alerts, '    ')];
 }
 
 function describeWithoutInput({ alerts, panels }: WithoutInput): string[] {
-  const panelCounts = Object.entries(panels).map(([dashboard, titles]) => `${titles.length} of ${dashboard}`);
+  const panelCounts = Object.entries(panels).map(([name, titles]) => `${titles.length} in dashboard ${name}`);
   return [
     ...(alerts.length === 0 ? [] : ['  alerts:', ...wrapNames(alerts, '    ')]),
     ...(panelCounts.length === 0 ? [] : ['  panels:', ...wrapNames(panelCounts, '    ')]),
@@ -224,7 +224,7 @@ function wrapNames(names: readonly string[], indent: string): string[] {
   return lines.map((line) => `${indent}${line}`);
 }
 
-function describeHealthCheck({ check: name, muted, summary, ...check }: HealthCheckReport): Line[] {
+function describeHealthCheck({ check: name, muted, summary, ...check }: HealthCheck): Line[] {
   const [headline, ...details] = describeCheck({ ...check, name, muted: muted === true, summary: summary ?? '' });
   return [muted ? `  ${headline}` : red(`  ${headline}`), ...details.map((line) => `    ${line}`)];
 }

@@ -24,7 +24,7 @@ export const samplesOnlyOnFault: ReadonlySet<string> = new Set([
   'cErrDisableIfStatusCause',
 ]);
 
-/** Disabled collectors are not considered. @param explained alerts that another section of the report covers */
+/** Ignores disabled collectors. @param explained alerts that another section of the report already lists */
 export function listWithoutInput(
   input: DoctorInput,
   insightResults: readonly InsightResult[],
@@ -46,7 +46,7 @@ export function listWithoutInput(
 /** Removes the suffixes of histograms and summaries. */
 const familyOf = (name: string): string => name.replace(/_(sum|count|bucket)$/, '');
 
-/** Leaves out sources with an unreachable target, and then all insights: their metrics are unknown. */
+/** Families that enabled collectors and insights declare. If a target is down, omits its source and all insights. */
 function listCollected({ config, insights, sources, views }: DoctorInput): ReadonlySet<string> {
   const unreachable = new Set(views.filter(({ up }) => !up).map(({ source }) => source));
   const collectors = sources.flatMap((source) => {

@@ -26,7 +26,7 @@ const socketPaths = [
 ];
 const certificateFolders = ['snap/lxd/common/config', '.config/lxc', '.config/incus'];
 
-/** Folder with the client certificate of the user. Some containers have no home directory. */
+/** Folder with the client certificate of the user. `homedir` throws in containers without a home directory. */
 function findClientFolder(): string {
   try {
     const folders = certificateFolders.map((path) => join(homedir(), path));
@@ -38,7 +38,7 @@ function findClientFolder(): string {
 
 const DEFAULT_FOLDER = '/etc/rackwatch';
 
-/** Uses the command line, asks for the rest, and asks to confirm the server's certificate. */
+/** Prompts for the values that the command line lacks, and asks the user to confirm the server's certificate. */
 export async function chooseAccess(options: CliOptions, prompt: Prompt): Promise<LxdAccess> {
   const socket = socketPaths.find((path) => existsSync(path));
   const proposedEndpoint = socket ? `unix://${socket}` : 'https://127.0.0.1:8443';
@@ -71,7 +71,7 @@ export function readEndpoint(text: string): string {
   const isAddress = /[.:]|^localhost$/.test(url?.hostname ?? '') || text.includes(':');
   if (url?.protocol !== 'https:' || !isAddress || url.pathname !== '/')
     throw new Error(`invalid LXD or Incus endpoint: ${text}: use https://HOST:8443 or unix:///PATH/unix.socket`);
-  // URL omits the port 443.
+  // Read the port from the text, because `url.port` is empty for 443.
   const [, port = '8443'] = /:(\d+)\/?$/.exec(text) ?? [];
   return `https://${url.hostname}:${port}`;
 }
@@ -82,7 +82,7 @@ const identityCommands = (certificate: string, key: string): string => `Create a
   openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:secp384r1 -sha384 -nodes -days 3650 \\
     -subj /CN=rackwatch -keyout ${key} -out ${certificate}
 
-Trust it on a member of the cluster. LXD 5.21.3, 6.2 and newer have read-only rights:
+Trust it on a member of the cluster. LXD 5.21.3, 6.2 and newer can grant read-only rights:
 
   lxc auth group create monitoring
   lxc auth group permission add monitoring server viewer

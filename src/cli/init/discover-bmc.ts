@@ -34,7 +34,7 @@ export function listAddresses(range: string): readonly string[] {
   return [...new Set(addresses)];
 }
 
-/** Finds BMCs without a login. @param members names by the UUID of their boards, as LXD and Incus report it */
+/** Finds BMCs without a login. @param members member names by the board UUID that LXD or Incus reports */
 export async function discoverBmcs(
   addresses: readonly string[],
   members: ReadonlyMap<string, string>,
@@ -43,14 +43,14 @@ export async function discoverBmcs(
 ): Promise<readonly FoundBmc[]> {
   const pending = [...addresses];
   const bmcs = new Map<string, FoundBmc>();
-  const probeNext = async (): Promise<void> => {
+  const probePending = async (): Promise<void> => {
     for (let address = pending.shift(); address !== undefined; address = pending.shift()) {
       const uuids = await readUuids(address, port, signal);
       const member = uuids?.flatMap((uuid) => members.get(uuid) ?? [])[0];
       if (uuids) bmcs.set(address, { address, member });
     }
   };
-  await Promise.all(Array.from({ length: MAX_CONCURRENT }, probeNext));
+  await Promise.all(Array.from({ length: MAX_CONCURRENT }, probePending));
   return addresses.flatMap((address) => bmcs.get(address) ?? []);
 }
 

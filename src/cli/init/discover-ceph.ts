@@ -31,16 +31,16 @@ export async function discoverCeph(
 ): Promise<FoundCeph> {
   const hosts = members.map(({ host }) => host);
   const urls = hosts.map((host) => `http://${urlHost(host)}:${port}`);
-  const pages = await Promise.all(urls.map(readManager));
+  const texts = await Promise.all(urls.map(readManager));
   const candidates = hosts.map((host) => ({ label: host, addresses: parseMonitor(urlHost(host)) }));
   const probes = await new MonitorProbe(candidates).run(signal);
   const monitors = probes.filter(({ reachable }) => reachable.includes(true)).map(({ monitor }) => monitor.label);
-  // Since 18.2, standbys refuse connections, but the active manager lists them.
-  const listed = pages.flatMap((page = '') => managerHosts(page));
+  // Since Ceph 18.2, standby managers refuse connections, but the active manager lists them.
+  const listed = texts.flatMap((text = '') => managerHosts(text));
   return {
-    managers: urls.filter((_, i) => pages[i] !== undefined || listed.includes(members[i]?.name ?? '')),
+    managers: urls.filter((_, i) => texts[i] !== undefined || listed.includes(members[i]?.name ?? '')),
     monitors,
-    addresses: [...new Set(pages.flatMap((page = '') => osdAddresses(page)))],
+    addresses: [...new Set(texts.flatMap((text = '') => osdAddresses(text)))],
   };
 }
 
@@ -50,15 +50,15 @@ export async function findListening(hosts: readonly string[], port: number): Pro
 }
 
 /** Reads the addresses of the OSDs from `ceph_osd_metadata`. */
-export const osdAddresses = (page: string): readonly string[] =>
-  [...page.matchAll(/^ceph_osd_metadata\{.*\}/gm)].flatMap(([series]) =>
+export const osdAddresses = (text: string): readonly string[] =>
+  [...text.matchAll(/^ceph_osd_metadata\{.*\}/gm)].flatMap(([series]) =>
     [...series.matchAll(/\b(?:cluster|public)_addr="([^"]+)"/g)].map(([, address = '']) => address),
   );
 
-const managerHosts = (page: string): readonly string[] =>
-  [...page.matchAll(/^ceph_mgr_metadata\{.*\bhostname="([^"]+)"/gm)].map(([, host = '']) => host);
+const managerHosts = (text: string): readonly string[] =>
+  [...text.matchAll(/^ceph_mgr_metadata\{.*\bhostname="([^"]+)"/gm)].map(([, host = '']) => host);
 
-/** Returns the metrics page of a manager. A standby returns an empty page. */
+/** Returns the metrics text of a manager: empty for a standby, undefined if no manager answers. */
 async function readManager(url: string): Promise<string | undefined> {
   try {
     const response = await fetch(`${url}/metrics`, { signal: AbortSignal.timeout(TIMEOUT_MS) });

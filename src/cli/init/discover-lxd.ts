@@ -11,17 +11,17 @@ export interface FoundLxd {
   readonly clustered: boolean;
   readonly version: string;
   readonly members: readonly { readonly name: string; readonly url: string }[];
-  /** Undefined if there is none, or the identity has no right to read `network.ovn.northbound_connection`. */
+  /** Value of `network.ovn.northbound_connection`; undefined if it is not set or the client may not read it. */
   readonly northbound: string | undefined;
   /** True if the TLS keys for OVN are in the server configuration (Incus) instead of files. */
   readonly hasOvnKeys: boolean;
   readonly cephPools: readonly string[];
   /** Running containers with a folder /etc/frr. */
   readonly routers: readonly { readonly project: string; readonly name: string }[];
-  /** Devices below the uplinks of OVN networks. */
+  /** Parent devices of the OVN uplink networks. */
   readonly uplinks: readonly string[];
   readonly hosts: readonly Host[];
-  /** Members by the UUID of their boards. Only read to find BMCs, because it takes half a second per member. */
+  /** Member names by board UUID. Empty without --bmc, because the request takes half a second per member. */
   readonly boards: ReadonlyMap<string, string>;
 }
 
@@ -38,7 +38,7 @@ const MAX_BODY_BYTES = 64 * 1024 * 1024;
 /** LXD starts a process for each file request to a container. */
 const MAX_CONCURRENT_FILES = 4;
 
-/** Reads the cluster and its surroundings from LXD with GET requests only. @throws SourceError */
+/** Reads members, pools, networks and routers from LXD, with GET requests only. @throws SourceError */
 export async function discoverLxd(access: LxdAccess, signal: AbortSignal, wantsBoards = false): Promise<FoundLxd> {
   const { certificate, endpoint, fingerprint, keyFile } = access;
   const cluster = new LxdCluster({
@@ -80,7 +80,7 @@ export async function discoverLxd(access: LxdAccess, signal: AbortSignal, wantsB
   }
 }
 
-/** Members whose UUID cannot be read are left out; their BMCs are listed without a name. */
+/** Members whose UUID cannot be read are left out; their BMCs are listed without a member. */
 async function readBoards(
   cluster: LxdCluster,
   { clustered, members }: Topology,
@@ -99,7 +99,7 @@ async function readBoards(
   return new Map(boards.filter(([uuid]) => uuid !== '' && isUnique(uuid)));
 }
 
-/** Kinds of networks that have addresses or links of a host. */
+/** LXD network types that are network devices of a host. */
 const hostDeviceTypes = ['physical', 'bond', 'vlan', 'bridge'];
 
 /** Reads the unmanaged devices of every member with their addresses. Unreadable devices are left out. */

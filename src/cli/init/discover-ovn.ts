@@ -6,7 +6,7 @@ export interface FoundOvn {
   /** `ssl:HOST:PORT` of every server. */
   readonly northbound: readonly string[];
   readonly southbound: readonly string[];
-  /** Credentials on this machine, if it is a member. */
+  /** OVN certificate files on this machine; they exist if it is a cluster member. */
   readonly tls: OvnCredentials | undefined;
 }
 

@@ -21,7 +21,7 @@ import type { Discovery } from './render.ts';
 const alertFiles = ['prometheus.yml', 'prometheus-ha.yml', 'alertmanager.yml', 'rules', 'templates'];
 const shippedAlerts = fileURLToPath(new URL('../../../alerts/', import.meta.url));
 
-/** Copies certificates and keys into the folder, so that it can be moved, mounted or copied as a whole. */
+/** Copies certificates and keys into the configuration folder, so that it can be moved, mounted or copied whole. */
 export function copyKeys(discovery: Discovery, folder: string): Discovery {
   const { access, lxd, ovn } = discovery;
   const { certificate, keyFile } = access;

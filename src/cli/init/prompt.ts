@@ -3,7 +3,7 @@ import { createInterface } from 'node:readline/promises';
 export interface Prompt {
   /** Returns the answer, or the default if it is empty. @param option command-line option that answers the question */
   ask(question: string, defaultAnswer: string, option: string): Promise<string>;
-  /** @param notice printed instead of an answer with --yes */
+  /** @param notice text that --yes prints in place of the user's answer */
   confirm(question: string, notice: string): Promise<boolean>;
   close(): void;
 }

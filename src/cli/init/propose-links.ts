@@ -9,10 +9,10 @@ export interface Host {
   readonly devices: ReadonlyMap<string, NetworkState>;
 }
 
-/** Discovered addresses and devices that show the role of a link. */
+/** Discovered data that indicate the role of a link. `storage` and `bmcs` are the addresses of OSDs and BMCs. */
 export interface LinkEvidence {
   readonly hosts: readonly Host[];
-  /** Devices below the uplinks of OVN networks. */
+  /** Parent devices of the OVN uplink networks. */
   readonly uplinks: readonly string[];
   readonly storage: readonly string[];
   readonly bmcs: readonly string[];
@@ -68,7 +68,7 @@ const subnetsOf = ({ addresses }: NetworkState): readonly Subnet[] =>
 
 const family = (address: string) => (isIPv6(address) ? 'ipv6' : 'ipv4');
 
-/** A subnet without a provider has room for two hosts only, or jumbo frames, which are not used outside a cluster. */
+/** Two members may also share a subnet with a provider. A mesh link has room for only two hosts, or jumbo frames. */
 function connectsTwoMembers({ contains, hostBits }: Subnet, { mtu }: NetworkState, hosts: readonly Host[]): boolean {
   const members = hosts.filter(({ devices }) =>
     [...devices.values()].some((state) => subnetsOf(state).some(({ address }) => contains(address))),

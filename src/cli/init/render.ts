@@ -24,7 +24,7 @@ export interface Discovery {
   readonly roles?: FoundRoles;
 }
 
-/** Folder of `cluster.crt`. */
+/** Folder that contains `cluster.crt` on a member. */
 const clusterFolders: Readonly<Record<FoundLxd['server'], string>> = {
   lxd: '/var/snap/lxd/common/lxd',
   incus: '/var/lib/incus',
@@ -111,7 +111,7 @@ function renderFrr(discovery: Discovery): string[] {
   const { comments, roles } = renderRoles(discovery.roles);
   return [
     '',
-    '# Containers with a folder /etc/frr. This runs vtysh in them, which needs the right to execute commands. The README of',
+    '# Containers with a folder /etc/frr. rackwatch runs vtysh in them, which needs the right to exec. The README of',
     `# the source frr describes the least rights, and access without ${serverTitles[lxd.server]}.`,
     ...(access.endpoint.startsWith('unix://')
       ? []
@@ -139,7 +139,7 @@ function renderRoles(found: FoundRoles | undefined): { comments: readonly string
   };
 }
 
-/** Keeps text of other systems within one comment line. */
+/** Replaces line breaks and other control characters, so that text from a router cannot leave its YAML comment. */
 const printable = (text: string): string => text.replaceAll(/\p{Cc}+/gu, ' ').slice(0, 200);
 
 function renderBmc({ bmcs, lxd: { members, server } }: Discovery): string[] {
@@ -152,7 +152,7 @@ function renderBmc({ bmcs, lxd: { members, server } }: Discovery): string[] {
     '',
     isComplete
       ? '# Matched by the UUID of the boards. Add a BMC user; the privilege level USER is enough.'
-      : `# ${serverTitles[server]} has no addresses of BMCs. Run ipmitool lan print on each member, or init --bmc RANGE. A BMC user with the privilege level USER is enough.`,
+      : `# ${serverTitles[server]} does not know the BMC addresses. Run ipmitool lan print on each member, or init --bmc RANGE. A BMC user with the privilege level USER is enough.`,
     ...(unmatched.length === 0 ? [] : [`# BMCs without a matching member: ${unmatched.join(', ')}.`]),
     ...commentOut(yaml({ bmc: { defaults, targets } })),
   ];
@@ -178,7 +178,7 @@ export function describeDiscovery({ bmcs, ceph, lxd, ovn }: Discovery): string {
       : [false, 'frr', 'no readable /etc/frr in any running container'],
     bmcs.length > 0
       ? [true, 'bmc', `${plural(bmcs.length, 'BMC')}; commented out in the file: add a user and a password`]
-      : [false, 'bmc', `${title} has no addresses of BMCs: search with --bmc RANGE, or add them to the file`],
+      : [false, 'bmc', `${title} does not know the BMC addresses: search with --bmc RANGE, or add them to the file`],
   ];
   return rows.map(([isFound, name, text]) => `${isFound ? '✓' : '–'} ${name.padEnd(5)} ${text}`).join('\n');
 }

@@ -1,4 +1,4 @@
-import { partOfAlert, renamedAlerts } from './old-names.ts';
+import { extraMatchers, renamedAlerts } from './old-names.ts';
 
 /** A change that this release needs in Prometheus or Alertmanager. */
 export interface Change {
@@ -9,15 +9,15 @@ export interface Change {
   readonly write: readonly string[];
 }
 
-/** Matchers in any format: `matchers`, or `match` and `match_re` of older releases, with an optional prefix. */
-type Matching = Readonly<Record<string, unknown>>;
+/** Has `matchers`, or the older `match` and `match_re`. Inhibition rules prefix them with `source_` or `target_`. */
+type WithMatchers = Readonly<Record<string, unknown>>;
 
-interface Route extends Matching {
+interface Route extends WithMatchers {
   readonly receiver?: string;
   readonly routes?: readonly Route[];
 }
 
-interface InhibitRule extends Matching {
+interface InhibitRule extends WithMatchers {
   readonly equal?: readonly string[];
 }
 
@@ -33,7 +33,7 @@ export interface Silence {
     readonly name: string;
     readonly value: string;
     readonly isRegex: boolean;
-    /** Absent before Alertmanager 0.22, which means true. */
+    /** True by default: Alertmanager before 0.22 does not send it. */
     readonly isEqual?: boolean;
   }[];
 }
@@ -48,15 +48,15 @@ export const checkAlertmanager = (config: AlertmanagerConfig, silences: readonly
 ];
 
 const checkRoute = (route: Route): readonly Change[] => [
-  ...renewMatchers(readMatchers(route, ''), `alertmanager.yml: route to ${route.receiver ?? 'the receiver above it'}`),
+  ...checkMatchers(readMatchers(route, ''), `alertmanager.yml: route to ${route.receiver ?? 'the receiver above it'}`),
   ...(route.routes ?? []).flatMap(checkRoute),
 ];
 
 function checkInhibitRule(rule: InhibitRule, index: number): readonly Change[] {
   const location = `alertmanager.yml: inhibit_rules[${index}]`;
   return [
-    ...renewMatchers(readMatchers(rule, 'source_'), `${location}.source_matchers`),
-    ...renewMatchers(readMatchers(rule, 'target_'), `${location}.target_matchers`),
+    ...checkMatchers(readMatchers(rule, 'source_'), `${location}.source_matchers`),
+    ...checkMatchers(readMatchers(rule, 'target_'), `${location}.target_matchers`),
   ];
 }
 
@@ -81,20 +81,20 @@ function checkSilence({ id, matchers }: Silence): readonly Change[] {
     const operator = isRegex ? (isEqual ? '=~' : '!~') : isEqual ? '=' : '!=';
     return { label: name, operator, value };
   });
-  return renewMatchers(parsed, `silence ${id}`);
+  return checkMatchers(parsed, `silence ${id}`);
 }
 
-const renewMatchers = (matchers: readonly Matcher[], location: string): readonly Change[] =>
+const checkMatchers = (matchers: readonly Matcher[], location: string): readonly Change[] =>
   matchers.flatMap((matcher) => {
-    const renewed = renewMatcher(matcher);
-    if (renewed === undefined) return [];
-    return [{ location: `${location}: ${formatMatcher(matcher)}`, reason: RENAMED, write: [renewed] }];
+    const migrated = migrateMatcher(matcher);
+    if (migrated === undefined) return [];
+    return [{ location: `${location}: ${formatMatcher(matcher)}`, reason: RENAMED, write: [migrated] }];
   });
 
-function readMatchers(matching: Matching, prefix: '' | 'source_' | 'target_'): readonly Matcher[] {
-  const texts = (matching[`${prefix}matchers`] ?? []) as readonly string[];
+function readMatchers(config: WithMatchers, prefix: '' | 'source_' | 'target_'): readonly Matcher[] {
+  const texts = (config[`${prefix}matchers`] ?? []) as readonly string[];
   const pairs = (key: string, operator: Matcher['operator']) =>
-    Object.entries(matching[`${prefix}${key}`] ?? {}).map(([label, value]) => ({
+    Object.entries(config[`${prefix}${key}`] ?? {}).map(([label, value]) => ({
       label,
       operator,
       value: String(value),
@@ -129,32 +129,32 @@ function unquote(text: string): string {
 const formatMatcher = ({ label, operator, value }: Matcher): string => `${label}${operator}${JSON.stringify(value)}`;
 
 /** Replaces old names of alerts in a matcher; undefined if it needs no change. */
-export function renewMatcher(matcher: Matcher): string | undefined {
+export function migrateMatcher(matcher: Matcher): string | undefined {
   const { label, operator, value } = matcher;
   if (label !== 'alertname') return undefined;
   if (operator === '=' || operator === '!=') {
     const renamed = renamedAlerts[value];
     if (renamed === undefined) return undefined;
-    const part = operator === '=' ? partOfAlert[value] : undefined;
+    const part = operator === '=' ? extraMatchers[value] : undefined;
     return [formatMatcher({ ...matcher, value: renamed }), ...(part === undefined ? [] : [part])].join(', ');
   }
-  const renewed = renewPattern(value);
-  return renewed === value ? undefined : formatMatcher({ ...matcher, value: renewed });
+  const migrated = migratePattern(value);
+  return migrated === value ? undefined : formatMatcher({ ...matcher, value: migrated });
 }
 
 /** Replaces old names in a pattern. If it matches an old name without containing it, the new name is appended. */
-function renewPattern(pattern: string): string {
+function migratePattern(pattern: string): string {
   const unmatched = Object.entries(renamedAlerts).filter(
     ([old, name]) => matchesName(pattern, old) && !matchesName(pattern, name),
   );
-  return unmatched.reduce((renewed, [old, name]) => {
-    if (matchesName(renewed, name)) return renewed;
-    const replaced = renewed.replace(new RegExp(`\\b${old}\\b`), name);
-    return matchesName(replaced, name) ? replaced : `${renewed}|${name}`;
+  return unmatched.reduce((migrated, [old, name]) => {
+    if (matchesName(migrated, name)) return migrated;
+    const replaced = migrated.replace(new RegExp(`\\b${old}\\b`), name);
+    return matchesName(replaced, name) ? replaced : `${migrated}|${name}`;
   }, pattern);
 }
 
-/** Alertmanager anchors patterns. Go syntax that JavaScript does not support matches nothing. */
+/** Alertmanager anchors patterns. A pattern that is valid in Go but not in JavaScript matches nothing. */
 function matchesName(pattern: string, name: string): boolean {
   try {
     return new RegExp(`^(?:${pattern})$`).test(name);

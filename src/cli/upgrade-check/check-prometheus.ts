@@ -33,10 +33,10 @@ export function checkPrometheus(running: RunningPrometheus, shipped: readonly Ru
   const files = shipped.map((file) => locate(file, loaded));
   const located = files.flatMap(({ path }) => path ?? []);
   const ourPaths = new Set(located);
-  const isPrinted = located.length > 1 && (ourPaths.size === 1 || located.every(isResource));
+  const isFromRulesCommand = located.length > 1 && (ourPaths.size === 1 || located.every(isOperatorFile));
   return [
-    ...(isPrinted ? checkPrinted(files) : checkFiles(files, running)),
-    ...groups.filter(({ file }) => !ourPaths.has(file)).flatMap(checkOwnRules),
+    ...(isFromRulesCommand ? checkRulesOutput(files) : checkFiles(files, running)),
+    ...groups.filter(({ file }) => !ourPaths.has(file)).flatMap(checkUserRules),
     ...targets.filter(isRackwatch).flatMap(checkTarget),
   ];
 }
@@ -46,7 +46,7 @@ const rulesOf = ({ groups }: RuleFile) =>
     rules.map(({ alert, labels, record = '' }) => ({ rule: alert ?? record, component: labels?.['component'] })),
   );
 
-/** Files of loaded rules by name. Rules of other projects can have the same name, but not the same component. */
+/** Maps our loaded rules to their files. The label `component` distinguishes them from others with the same name. */
 function findLoaded(groups: readonly LoadedGroup[], shipped: readonly RuleFile[]): ReadonlyMap<string, string> {
   const components = new Map(shipped.flatMap(rulesOf).map(({ component, rule }) => [rule, component]));
   const isOurs = ({ labels, name }: LoadedGroup['rules'][number]) =>
@@ -56,16 +56,16 @@ function findLoaded(groups: readonly LoadedGroup[], shipped: readonly RuleFile[]
 
 interface LocatedFile {
   readonly name: string;
-  /** Path of the file in Prometheus that has its rules, possibly of an earlier release. */
+  /** Path from which Prometheus has loaded the rules of this shipped file, possibly in an older version. */
   readonly path: string | undefined;
   readonly missing: readonly string[];
-  /** Missing rules of components that have other rules. `rackwatch rules --config` omits whole components. */
+  /** Missing rules of partly loaded components only, because `rackwatch rules --config` omits whole components. */
   readonly outdated: readonly string[];
 }
 
 const newNames: Readonly<Record<string, string>> = { ...renamedAlerts, ...renamedRecordings };
 const renamed = Object.entries(newNames);
-/** Without recording rules, because this release also has them under their old names, in another file. */
+/** Covers only alerts, because this release still ships the recording rules under their old names, in another file. */
 const oldNames = new Map(Object.entries(renamedAlerts).map(([oldName, newName]) => [newName, oldName]));
 
 function locate(shipped: RuleFile, loaded: ReadonlyMap<string, string>): LocatedFile {
@@ -82,10 +82,10 @@ function locate(shipped: RuleFile, loaded: ReadonlyMap<string, string>): Located
 }
 
 /** The Prometheus operator writes each PrometheusRule to `NAMESPACE-NAME-UID.yaml`. */
-const isResource = (path: string): boolean => /-[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}\.yaml$/.test(path);
+const isOperatorFile = (path: string): boolean => /-[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}\.yaml$/.test(path);
 
 /** For the output of `rackwatch rules`: a single file with all rules, or the files of the Prometheus operator. */
-const checkPrinted = (files: readonly LocatedFile[]): readonly Change[] =>
+const checkRulesOutput = (files: readonly LocatedFile[]): readonly Change[] =>
   [...groupBy(files, ({ path = '' }) => path)].flatMap(([location, parts]) => {
     const outdated = parts.flatMap((part) => part.outdated);
     if (outdated.length === 0) return [];
@@ -119,8 +119,8 @@ function matchesFile(pattern: string, path: string): boolean {
   return dirname(pattern) === dirname(path) && expression.test(basename(path));
 }
 
-/** Checks the user's rules for old names of ours. */
-const checkOwnRules = ({ file, rules }: LoadedGroup): readonly Change[] =>
+/** Finds old names of rackwatch's alerts and recording rules in the user's own rules. */
+const checkUserRules = ({ file, rules }: LoadedGroup): readonly Change[] =>
   rules.flatMap(({ name, query }) =>
     renamed
       .filter(([oldName]) => new RegExp(`(?<![\\w:])${oldName}(?![\\w:])`).test(query))

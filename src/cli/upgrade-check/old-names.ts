@@ -1,4 +1,4 @@
-/** Renamed alerts of release 0.1.0 with their present names, as in docs/upgrading.md. */
+/** Renamed alerts of release 0.1.0 with their current names, as in docs/upgrading.md. */
 export const renamedAlerts: Readonly<Record<string, string>> = {
   CephHealthReduced: 'CephHealthWarning',
   LxdEvacuatedMemberUnreachable: 'EvacuatedMemberUnreachable',
@@ -18,8 +18,8 @@ export const renamedAlerts: Readonly<Record<string, string>> = {
   LxdWarningActive: 'ServerWarningActive',
 };
 
-/** The matcher that selects the part of the present alert which an old alert covered. */
-export const partOfAlert: Readonly<Record<string, string>> = { CephHealthReduced: 'maintenance="expected"' };
+/** If the new alert covers more cases than the old one, this matcher restricts it to the cases of the old one. */
+export const extraMatchers: Readonly<Record<string, string>> = { CephHealthReduced: 'maintenance="expected"' };
 
 /** Renamed recording rules of release 0.1.0. Both names are still recorded. */
 export const renamedRecordings: Readonly<Record<string, string>> = {

@@ -16,7 +16,8 @@ export function drawCards(
 ): readonly Card[] {
   const cards = [...switchCards(facts, addState), ...serviceCards(facts, addState), ...routerCards(facts, addState)];
   const drawn = cards.flatMap(({ rows }) => rows).flatMap(({ items }) => items);
-  return [...listCard('whole cluster', commonFindings(verdict, drawn)), ...cards, ...listCard('elsewhere', unplaced)];
+  const findings = clusterWideFindings(verdict, drawn);
+  return [...listCard('whole cluster', findings), ...cards, ...listCard('server unknown', unplaced)];
 }
 
 function listCard(title: string, items: readonly Item[]): readonly Card[] {
@@ -25,16 +26,16 @@ function listCard(title: string, items: readonly Item[]): readonly Card[] {
   return [{ title, status: String(items.length), state, rows: [{ title: '', items }] }];
 }
 
-const MAX_CHARACTERS = 50;
+const MAX_LABEL_LENGTH = 50;
 
 /** Faults without a member, such as a split database, that no card shows. */
-const commonFindings = ({ parts }: Verdict, drawn: readonly Item[]): readonly Item[] =>
+const clusterWideFindings = ({ parts }: Verdict, drawn: readonly Item[]): readonly Item[] =>
   parts
     .flatMap(({ findings }) => findings.filter(isActive))
     .filter(({ member, part }) => member === undefined && part !== 'watching')
     .filter(({ thing }) => !drawn.some(({ id }) => thing === id || thing.startsWith(`${id}.`)))
     .flatMap(({ key, part, state, text }) => {
       if (state === 'info' || state === 'unknown') return [];
-      const label = text.length > MAX_CHARACTERS ? `${text.slice(0, MAX_CHARACTERS - 1)}…` : text;
+      const label = text.length > MAX_LABEL_LENGTH ? `${text.slice(0, MAX_LABEL_LENGTH - 1)}…` : text;
       return [{ id: `finding.${key}`, kind: 'finding', label, name: text, state, status: part, details: [] }];
     });

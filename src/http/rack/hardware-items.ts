@@ -2,10 +2,10 @@ import { componentId, supplyState } from '../../checks/hardware.ts';
 import { thingId } from '../../checks/things.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { type BmcFacts, bmcFacts } from '../../sources/bmc/facts.ts';
-import type { PlainItem } from './item.ts';
+import type { StatelessItem } from './item.ts';
 
-export function hardwareItems(facts: FactsView): ReadonlyMap<string, readonly PlainItem[]> {
-  const byMember = new Map<string, readonly PlainItem[]>();
+export function hardwareItems(facts: FactsView): ReadonlyMap<string, readonly StatelessItem[]> {
+  const byMember = new Map<string, readonly StatelessItem[]>();
   for (const { facts: bmc, target } of facts.of(bmcFacts)) {
     const member = bmc.member || target;
     const owner = { member, target: thingId('target', 'bmc', target) };
@@ -19,7 +19,7 @@ interface Owner {
   readonly target: string;
 }
 
-const supplyItems = ({ powerSupplies = [] }: Partial<BmcFacts>, { member, target }: Owner): PlainItem[] =>
+const supplyItems = ({ powerSupplies = [] }: Partial<BmcFacts>, { member, target }: Owner): StatelessItem[] =>
   powerSupplies.map((supply, index) => {
     const { id, inputWatts, name } = supply;
     // Some vendors use the same name for all supplies.
@@ -35,7 +35,7 @@ const supplyItems = ({ powerSupplies = [] }: Partial<BmcFacts>, { member, target
     };
   });
 
-const fanItems = ({ fans = [], powerOn }: Partial<BmcFacts>, { member, target }: Owner): PlainItem[] =>
+const fanItems = ({ fans = [], powerOn }: Partial<BmcFacts>, { member, target }: Owner): StatelessItem[] =>
   fans
     .filter(({ health }) => health !== 'absent')
     .map(({ health, name, turns }) => ({
@@ -47,8 +47,8 @@ const fanItems = ({ fans = [], powerOn }: Partial<BmcFacts>, { member, target }:
       status: powerOn === false ? 'off' : (health ?? (turns ? 'ok' : 'unknown')),
     }));
 
-/** There are too many drives and memory modules to draw healthy ones. */
-const unhealthyItems = ({ components = [] }: Partial<BmcFacts>, { member, target }: Owner): PlainItem[] =>
+/** Only unhealthy components are drawn, because a server has too many drives and memory modules to draw all. */
+const unhealthyItems = ({ components = [] }: Partial<BmcFacts>, { member, target }: Owner): StatelessItem[] =>
   components
     .filter(({ health }) => health === 'warning' || health === 'critical')
     .map((component) => {

@@ -9,7 +9,7 @@ import { since } from './verdict-view.ts';
 /** An item, or a server as a whole. */
 type PanelItem = Omit<Item, 'kind'> & { readonly kind: string };
 
-/** Addresses and dashboards of other programs. */
+/** Settings for the links to Grafana and Alertmanager. */
 interface PageLinks {
   /** Dashboard UIDs by kind of item. */
   readonly dashboards: Readonly<Record<string, string>>;
@@ -78,13 +78,13 @@ export function itemLinks(
     const values = { ...(cluster === undefined ? {} : { cluster }), ...(variables ?? (member && { member })) };
     const query = new URLSearchParams();
     for (const [name, value] of Object.entries(values)) query.set(`var-${name}`, value);
-    result.push({ href: `${withoutSlash(grafana)}/d/${dashboard}?${query}`, text: 'Dashboard' });
+    result.push({ href: `${withoutTrailingSlash(grafana)}/d/${dashboard}?${query}`, text: 'Dashboard' });
   }
   if (alertmanager !== undefined) {
     const filter = member === undefined ? '' : `?filter=${encodeURIComponent(`{member="${member}"}`)}`;
-    result.push({ href: `${withoutSlash(alertmanager)}/#/alerts${filter}`, text: 'Alerts' });
+    result.push({ href: `${withoutTrailingSlash(alertmanager)}/#/alerts${filter}`, text: 'Alerts' });
   }
   return result;
 }
 
-const withoutSlash = (url: string): string => url.replace(/\/+$/, '');
+const withoutTrailingSlash = (url: string): string => url.replace(/\/+$/, '');

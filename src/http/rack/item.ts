@@ -41,7 +41,7 @@ export interface Item {
   readonly state: VerdictState;
   /** State as the system reports it: `up`, `evacuated`, `leader`. */
   readonly status: string;
-  /** Used space from 0 to 1. */
+  /** Used space of an OSD, as a ratio. */
   readonly fill?: number;
   readonly details: readonly (readonly [label: string, value: string])[];
   /** Values of dashboard variables; by default only `member`. */
@@ -63,10 +63,10 @@ export interface Server {
 }
 
 /** An item without its state, which comes from the verdict. */
-export type PlainItem = Omit<Item, 'state' | 'details'> & {
+export type StatelessItem = Omit<Item, 'state' | 'details'> & {
   /** Rows without a value are omitted. */
   readonly details?: readonly (readonly [label: string, value: string | undefined])[];
-  /** Target that reports it. If it does not answer, the state is unknown. */
+  /** Id of the target that reports the item. If the target does not answer, the state of the item is unknown. */
   readonly target: string;
 };
 

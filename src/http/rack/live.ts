@@ -2,10 +2,10 @@ import type { ServerResponse } from 'node:http';
 import type { FastifyInstance } from 'fastify';
 
 const TICK_MS = 2000;
-/** Proxies close idle streams. */
+/** A heartbeat is sent after this many ticks without a change, because proxies close idle streams. */
 const HEARTBEAT_TICKS = 7;
 const MAX_VIEWERS = 50;
-/** The connection of a slower viewer is closed. Its browser reconnects by itself. */
+/** A viewer with more unsent data is disconnected. The browser reconnects by itself. */
 const MAX_PENDING_BYTES = 4 * 1024 * 1024;
 
 /**

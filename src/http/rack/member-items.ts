@@ -6,7 +6,7 @@ import { isRunning, viewCluster } from '../../insights/cluster-view.ts';
 import { instanceName } from '../../insights/index-of-instances.ts';
 import { membersByName } from '../../insights/index-of-members.ts';
 import { type InstanceFacts, type LinkFacts, lxdFacts } from '../../sources/lxd/facts.ts';
-import type { PlainItem } from './item.ts';
+import type { StatelessItem } from './item.ts';
 import type { Placed } from './storage-items.ts';
 
 export const memberItems = (facts: FactsView): Placed[] => {
@@ -29,7 +29,7 @@ const voterItems = (facts: FactsView, source: string): Placed[] =>
   [...membersByName(facts).values()].flatMap(({ answers, name, roles }): Placed[] => {
     const isLeader = roles.includes('database-leader');
     if (!isLeader && !roles.includes('database')) return [];
-    const item: PlainItem = {
+    const item: StatelessItem = {
       id: thingId('voter', name),
       kind: 'voter',
       label: isLeader ? 'DB ★' : 'DB',
@@ -40,7 +40,7 @@ const voterItems = (facts: FactsView, source: string): Placed[] =>
     return [{ member: name, item }];
   });
 
-function linkItem(link: LinkFacts, target: string): PlainItem {
+function linkItem(link: LinkFacts, target: string): StatelessItem {
   const { bondLegs = 0, bondLegsUp, device, member, role, up } = link;
   const legs = bondLegsUp === undefined || bondLegs === 0 ? '' : ` ${bondLegsUp}/${bondLegs}`;
   return {
@@ -54,22 +54,22 @@ function linkItem(link: LinkFacts, target: string): PlainItem {
   };
 }
 
-function instanceItem(instance: InstanceFacts, target: string): PlainItem {
+function instanceItem(instance: InstanceFacts, target: string): StatelessItem {
   const { evacuateOrigin, kind, member, name, project, state } = instance;
-  const isAway = evacuateOrigin !== undefined && evacuateOrigin !== member;
+  const isEvacuated = evacuateOrigin !== undefined && evacuateOrigin !== member;
   return {
     id: instanceId(instance),
     kind: 'instance',
     variables: { project, name },
     target,
-    label: isAway ? '→' : isRunning(instance) ? '' : '–',
+    label: isEvacuated ? '→' : isRunning(instance) ? '' : '–',
     name: `instance ${instanceName(instance)}`,
     status: state,
     details: [
       ['Kind', kind],
       ['Project', project],
       ['Member', member],
-      ['Evacuated from', isAway ? evacuateOrigin : undefined],
+      ['Evacuated from', isEvacuated ? evacuateOrigin : undefined],
     ],
   };
 }

@@ -57,8 +57,8 @@ function drawServer(name: string, facts: FactsView, verdict: Verdict, items: rea
       ['Power', powered === undefined ? 'unknown' : powered ? 'on' : 'off'],
       ['Memory', memoryRatio === undefined ? 'unknown' : percent(memoryRatio)],
       ['CPUs', host ? String(host.cpus) : 'unknown'],
-      ['Load of each CPU', String(host?.loadPerCpu ?? 'unknown')],
-      ['Air', airCelsius === undefined ? 'unknown' : `${airCelsius} °C`],
+      ['Load per CPU', String(host?.loadPerCpu ?? 'unknown')],
+      ['Air temperature', airCelsius === undefined ? 'unknown' : `${airCelsius} °C`],
       // Worst state of temperatures, voltages and fans.
       ['Sensors', bmc?.worstSensorState ?? 'unknown'],
     ],

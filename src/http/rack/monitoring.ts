@@ -16,12 +16,12 @@ import {
 /** Minimum interval between requests while a page is open. */
 const INTERVAL_MS = 60_000;
 const TIMEOUT_MS = 10_000;
-/** Resolution of the bar, which is 240 units wide for a day. */
+/** Step of the range query: about one sample per unit of the history bar, which shows a day in 240 units. */
 const STEP_MS = 5 * 60_000;
 
 /** Data from Prometheus and Alertmanager, if their addresses are configured. */
 export interface Monitoring {
-  /** States of the last day, including the time before this process was started. */
+  /** States of the last 24 hours, including the time before this process was started. */
   readonly history?: ReadonlyMap<Subject, readonly Span[]>;
   readonly alerts?: readonly FiringAlert[];
 }
@@ -104,7 +104,7 @@ export function spansOf(
   range: Omit<Range, 'expr'>,
 ): ReadonlyMap<Subject, readonly Span[]> {
   const states = new Map<Subject, Map<number, VerdictState>>();
-  // If two replicas differ, the worst state overwrites the others.
+  // If two rackwatch replicas report different states, the worst state wins, because it is written last.
   for (const state of verdictStates.toReversed()) {
     for (const { labels, timesMs } of series.filter((candidate) => candidate.labels['state'] === state)) {
       const part = labels['part'] as Subject;
@@ -113,10 +113,10 @@ export function spansOf(
       for (const at of timesMs) byTime.set(at, state);
     }
   }
-  return new Map([...states].map(([part, byTime]) => [part, joinSteps(byTime, range)]));
+  return new Map([...states].map(([part, byTime]) => [part, mergeIntoSpans(byTime, range)]));
 }
 
-function joinSteps(
+function mergeIntoSpans(
   byTime: ReadonlyMap<number, VerdictState>,
   { fromMs, stepMs, toMs }: Omit<Range, 'expr'>,
 ): readonly Span[] {

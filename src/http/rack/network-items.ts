@@ -47,7 +47,7 @@ const databaseItems = (
 
 function databaseText({ connected, leader, model, up }: DatabaseServerFacts): string {
   if (!up) return 'does not answer';
-  if (connected === false) return 'without majority';
+  if (connected === false) return 'out of quorum';
   return leader ? 'leader' : (model ?? 'up');
 }
 
@@ -56,7 +56,7 @@ const cutNames: Readonly<Record<NonNullable<Egress['cutAt']>, string>> = {
   member: 'the member',
   uplink_port: 'the uplink port',
   switch_port: 'the switch port',
-  route: 'the route back',
+  route: 'the return route',
   provider: 'the provider',
 };
 
@@ -72,7 +72,7 @@ const gatewayItem = ({ active, network }: GatewayFacts, target: string, egress: 
     name: `gateway of ${network}`,
     target,
     label: network.replace(/^(lxd|incus)-net/, 'gw '),
-    status: active ? `on ${active.member}` : 'nowhere',
+    status: active ? `on ${active.member}` : 'not active on any member',
     details: [
       ['Network', network],
       ['Path to the internet', egress && describePath(egress)],
@@ -95,7 +95,7 @@ function tunnelItems(tunnels: readonly TunnelFacts[], target: string): Placed[] 
         label: `tunnels ${ratio}`,
         name: `tunnels of ${member}`,
         status: `${ratio} up`,
-        details: [['Does not reach', unreachable.join(', ')]],
+        details: [['Unreachable peers', unreachable.join(', ')]],
         target,
       },
     };

@@ -3,9 +3,9 @@ import type { App } from '../../app.ts';
 import { version } from '../../version.ts';
 import { renderDemo, renderProgress } from '../demo-controls.ts';
 import { escapeHtml } from '../html.ts';
-import { renderLedger } from '../ledger.ts';
+import { renderRedundancy } from '../redundancy.ts';
 import { renderTargets, renderUnreported } from '../targets.ts';
-import { renderImpact, renderLossChoice } from './impact.ts';
+import { renderImpact, selectedServerStyle } from './impact.ts';
 import { renderPanel } from './item-panel.ts';
 import { liveRoute } from './live.ts';
 import { drawRack } from './model.ts';
@@ -17,7 +17,7 @@ import { style } from './style.ts';
 import { renderFindings, renderVerdict } from './verdict-view.ts';
 
 interface Query {
-  /** Id of the part whose details are shown. */
+  /** Id of the item whose details are shown. */
   readonly part?: string;
   /** Server whose loss is simulated. */
   readonly without?: string;
@@ -60,7 +60,7 @@ function renderLive(app: App, { alerts, history }: Monitoring): string {
   return `<section aria-label="Verdict">${renderVerdict(verdict, { prometheus: history, local: app.history, nowMs })}</section>
 ${renderRack(drawRack(app.facts(), verdict, app.serverMembers))}
 <section><h2>Findings</h2>${renderFindings(verdict, nowMs)}</section>${renderAlerts(alerts, nowMs)}${app.demo ? renderProgress(app.demo) : ''}${renderRecent(app.facts(), app.history.changes)}
-<div class="fold"><details><summary>Redundancy</summary>${renderLedger(app.outlook())}</details>
+<div class="kiosk-hidden"><details><summary>Redundancy</summary>${renderRedundancy(app.outlook())}</details>
 <details><summary>Targets</summary>${renderTargets(app.views())}${renderUnreported(app.facts())}</details></div>`;
 }
 
@@ -68,16 +68,16 @@ function renderPage(app: App, { follow, kiosk, part, without }: Query, monitorin
   const head = follow === undefined ? '' : `<meta http-equiv="refresh" content="${FOLLOW_SECONDS}">`;
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1">${head}
-<title>rackwatch</title><link rel="icon" href="data:,"><style>${style}${renderLossChoice(without)}</style></head>
+<title>rackwatch</title><link rel="icon" href="data:,"><style>${style}${selectedServerStyle(without)}</style></head>
 <body class="page${kiosk === undefined ? '' : ' kiosk'}">
 <header>${app.demo ? '<div class="demo" role="note">Demo: everything shown here is simulated.</div>' : ''}<h1>rackwatch</h1><span class="dim">${version}</span><nav><a href="/metrics">Metrics</a> · <a href="/api/verdict">Verdict as JSON</a> · <a href="/config">Configuration</a> ·
-<a href="/?kiosk">Kiosk</a><noscript> · ${follow === undefined ? '<a href="/?follow">Follow</a>' : '<a href="/">Stop following</a>'}</noscript></nav></header>
-<main>${part === undefined ? '' : renderSelectedPart(app, part, monitoring)}${renderImpact(app, without)}<div id="live">${renderLive(app, monitoring)}</div></main>
+<a href="/?kiosk">Kiosk</a><noscript> · ${follow === undefined ? '<a href="/?follow">Start auto-refresh</a>' : '<a href="/">Stop auto-refresh</a>'}</noscript></nav></header>
+<main>${part === undefined ? '' : renderSelectedItem(app, part, monitoring)}${renderImpact(app, without)}<div id="live">${renderLive(app, monitoring)}</div></main>
 ${app.demo ? `<aside class="demo-controls" aria-label="Demo">${renderDemo(app.demo)}</aside>` : ''}<script>${script}</script></body></html>
 `;
 }
 
-function renderSelectedPart(app: App, part: string, { alerts = [] }: Monitoring): string {
+function renderSelectedItem(app: App, part: string, { alerts = [] }: Monitoring): string {
   const verdict = app.verdict();
   const rack = drawRack(app.facts(), verdict, app.serverMembers);
   const panel = renderPanel(part, {

@@ -1,12 +1,12 @@
 import { escapeHtml } from '../html.ts';
 import { allItems, type Card, type Item, type Rack } from './item.ts';
 import { drawServerPicture } from './server-picture.ts';
-import { chips, drawRows, LEFT, marks, round, WIDTH } from './svg.ts';
+import { chips, drawRows, MARGIN, marks, round, WIDTH } from './svg.ts';
 
 export const renderRack = (rack: Rack): string =>
   `<div class="rack" role="group" aria-label="The rack">${rack.servers
     .map((server) => `<div data-server="${escapeHtml(server.name)}">${drawServerPicture(server)}</div>`)
-    .join('')}${rack.cards.map(drawCard).join('')}</div>${renderWords(rack)}`;
+    .join('')}${rack.cards.map(drawCard).join('')}</div>${renderAsText(rack)}`;
 
 function drawCard({ rows, state, title, status }: Card): string {
   const { bottom, text } = drawRows(
@@ -15,21 +15,21 @@ function drawCard({ rows, state, title, status }: Card): string {
   );
   const end = round(bottom);
   const headline = `${marks[state]} ${title}`.trim();
-  return `<div><svg viewBox="0 0 ${WIDTH + LEFT} ${end}" class="server ${state}" role="group" aria-label="${escapeHtml(title)}"><rect class="case" x="1" y="1" width="${WIDTH + LEFT - 2}" height="${round(end - 2)}" rx="6"/><text class="n" x="${LEFT}" y="24">${escapeHtml(headline)}</text><text class="w" x="${WIDTH}" y="24" text-anchor="end">${escapeHtml(status)}</text>${text}</svg></div>`;
+  return `<div><svg viewBox="0 0 ${WIDTH + MARGIN} ${end}" class="server ${state}" role="group" aria-label="${escapeHtml(title)}"><rect class="case" x="1" y="1" width="${WIDTH + MARGIN - 2}" height="${round(end - 2)}" rx="6"/><text class="server-name" x="${MARGIN}" y="24">${escapeHtml(headline)}</text><text class="server-info" x="${WIDTH}" y="24" text-anchor="end">${escapeHtml(status)}</text>${text}</svg></div>`;
 }
 
-function renderWords(rack: Rack): string {
+function renderAsText(rack: Rack): string {
   const bad = allItems(rack).filter(({ state }) => state !== 'ok');
   const servers = rack.servers.map(
     ({ details, name, items, status }) =>
-      `<li>${escapeHtml(name)}: ${escapeHtml(status)}. ${details.map(([label, value]) => `${label} ${escapeHtml(value)}`).join(', ')}. ${count(items)}.</li>`,
+      `<li>${escapeHtml(name)}: ${escapeHtml(status)}. ${details.map(([label, value]) => `${label} ${escapeHtml(value)}`).join(', ')}. ${countByKind(items)}.</li>`,
   );
   const badItems = bad.map(({ name, status }) => `<li>${escapeHtml(name)}: ${escapeHtml(status)}</li>`);
-  return `<details class="words"><summary>The picture in words</summary><ul>${servers.join('')}</ul>
-<p>${bad.length === 0 ? 'All items are ok.' : `Not ok: ${bad.length}`}</p><ul>${badItems.join('')}</ul></details>`;
+  return `<details class="kiosk-hidden"><summary>The picture as text</summary><ul>${servers.join('')}</ul>
+<p>${bad.length === 0 ? 'All items are ok.' : `Items that are not ok: ${bad.length}`}</p><ul>${badItems.join('')}</ul></details>`;
 }
 
-function count(items: readonly Item[]): string {
+function countByKind(items: readonly Item[]): string {
   const kinds = new Map<string, number>();
   for (const { kind } of items) kinds.set(kind, (kinds.get(kind) ?? 0) + 1);
   return [...kinds].map(([kind, number]) => `${kind} ${number}`).join(', ');

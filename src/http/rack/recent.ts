@@ -15,15 +15,15 @@ const MAX_SHOWN = 12;
 
 /** Findings that began or ended, and events of members and instances; newest first. */
 export function renderRecent(facts: FactsView, changes: readonly Change[]): string {
-  const entries = [...changes.filter(({ finding }) => !finding.isPending).map(ofChange), ...eventsOf(facts)].toSorted(
+  const entries = [...changes.filter(({ finding }) => !finding.isPending).map(toEntry), ...eventsOf(facts)].toSorted(
     (a, b) => b.atMs - a.atMs,
   );
   if (entries.length === 0) return '';
   const lines = entries.slice(0, MAX_SHOWN).map(renderEntry);
-  return `<section><h2>Recently</h2><ol class="log">${lines.join('')}</ol></section>`;
+  return `<section><h2>Recent events</h2><ol class="log">${lines.join('')}</ol></section>`;
 }
 
-const ofChange = ({ atMs, finding, isOver }: Change): TimelineEntry => ({
+const toEntry = ({ atMs, finding, isOver }: Change): TimelineEntry => ({
   atMs,
   text: isOver ? `resolved: ${finding.text}` : finding.text,
   state: isOver ? 'ok' : finding.state,

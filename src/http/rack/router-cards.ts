@@ -3,7 +3,7 @@ import { sessionId } from '../../checks/routing.ts';
 import { thingId } from '../../checks/things.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { type FrrFacts, type FrrPeer, type FrrVirtualRouter, frrFacts } from '../../sources/frr/facts.ts';
-import type { Card, PlainItem } from './item.ts';
+import type { Card, StatelessItem } from './item.ts';
 import type { AddState } from './states.ts';
 
 export const routerCards = (facts: FactsView, addState: AddState): readonly Card[] =>
@@ -23,7 +23,7 @@ export const routerCards = (facts: FactsView, addState: AddState): readonly Card
     };
   });
 
-function routerItem({ daemons = [], version }: Partial<FrrFacts>, router: string, answers: boolean): PlainItem {
+function routerItem({ daemons = [], version }: Partial<FrrFacts>, router: string, answers: boolean): StatelessItem {
   const down = daemons.filter(({ up }) => !up).map(({ name }) => name);
   return {
     id: thingId('daemon', router),
@@ -37,7 +37,7 @@ function routerItem({ daemons = [], version }: Partial<FrrFacts>, router: string
   };
 }
 
-function virtualRouterItem(virtualRouter: FrrVirtualRouter, router: string, target: string): PlainItem {
+function virtualRouterItem(virtualRouter: FrrVirtualRouter, router: string, target: string): StatelessItem {
   const { addresses, afi, interface: device, master, state, vrid } = virtualRouter;
   return {
     id: thingId('vrrp', String(vrid), addresses[0] ?? device),
@@ -51,7 +51,7 @@ function virtualRouterItem(virtualRouter: FrrVirtualRouter, router: string, targ
   };
 }
 
-function sessionItem(peer: FrrPeer, router: string, target: string): PlainItem {
+function sessionItem(peer: FrrPeer, router: string, target: string): StatelessItem {
   const { adminDown, description, established, name, remoteAs, role } = peer;
   return {
     id: sessionId(router, peer),

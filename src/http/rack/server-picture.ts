@@ -1,8 +1,8 @@
 import { escapeHtml } from '../html.ts';
 import { type Item, type ItemKind, percent, type Server } from './item.ts';
-import { chips, drawRows, itemLink, LEFT, type Look, marks, round, WIDTH } from './svg.ts';
+import { chips, drawRows, type ItemLayout, itemLink, MARGIN, marks, round, WIDTH } from './svg.ts';
 
-interface Group extends Look {
+interface Group extends ItemLayout {
   readonly title: string;
   readonly kinds: readonly ItemKind[];
 }
@@ -27,31 +27,31 @@ export function drawServerPicture(server: Server): string {
     items: server.items.filter(({ kind }) => group.kinds.includes(kind)),
   }));
   const { bottom: y, text: body } = drawRows(rows, 64);
-  return `<svg viewBox="0 0 ${WIDTH + LEFT} ${round(y)}" class="server ${server.state}" role="group" aria-label="${escapeHtml(`server ${server.name}: ${server.status}`)}">
-<rect class="case" x="1" y="1" width="${WIDTH + LEFT - 2}" height="${round(y - 2)}" rx="6"/>${drawHead(server)}${body}</svg>`;
+  return `<svg viewBox="0 0 ${WIDTH + MARGIN} ${round(y)}" class="server ${server.state}" role="group" aria-label="${escapeHtml(`server ${server.name}: ${server.status}`)}">
+<rect class="case" x="1" y="1" width="${WIDTH + MARGIN - 2}" height="${round(y - 2)}" rx="6"/>${drawHeader(server)}${body}</svg>`;
 }
 
-function drawHead({ airCelsius, loadPerCpu, memoryRatio, name, powered, state, status }: Server): string {
+function drawHeader({ airCelsius, loadPerCpu, memoryRatio, name, powered, state, status }: Server): string {
   const power = powered === undefined ? 'power ?' : powered ? 'power on' : 'power off';
   const memory = memoryRatio === undefined ? 'memory ?' : `memory ${percent(memoryRatio)}`;
   const load = loadPerCpu === undefined ? 'load ?' : `load ${loadPerCpu}`;
   const air = airCelsius === undefined ? '' : `, ${airCelsius} °C`;
-  const full = memoryRatio === undefined ? 0 : Math.min(1, memoryRatio) * 120;
-  return `<a href="?part=${encodeURIComponent(`server.${name}`)}" class="head ${state}" aria-label="${escapeHtml(`${name}: ${status}`)}"><text class="n" x="${LEFT}" y="24">${marks[state]}${marks[state] === '' ? '' : ' '}${escapeHtml(name)}</text></a>
-<text class="w" x="${WIDTH}" y="24" text-anchor="end">${power}</text><text class="w" x="${LEFT}" y="41">${escapeHtml(shorten(status))}</text>
-<rect class="track" x="${LEFT}" y="50" width="120" height="7" rx="2"/><rect class="full" x="${LEFT}" y="50" width="${round(full)}" height="7" rx="2"/><text class="w" x="138" y="57">${memory}</text><text class="w" x="${WIDTH}" y="57" text-anchor="end">${load}${air}</text>`;
+  const usedWidth = memoryRatio === undefined ? 0 : Math.min(1, memoryRatio) * 120;
+  return `<a href="?part=${encodeURIComponent(`server.${name}`)}" class="server-link ${state}" aria-label="${escapeHtml(`${name}: ${status}`)}"><text class="server-name" x="${MARGIN}" y="24">${marks[state]}${marks[state] === '' ? '' : ' '}${escapeHtml(name)}</text></a>
+<text class="server-info" x="${WIDTH}" y="24" text-anchor="end">${power}</text><text class="server-info" x="${MARGIN}" y="41">${escapeHtml(shorten(status))}</text>
+<rect class="capacity" x="${MARGIN}" y="50" width="120" height="7" rx="2"/><rect class="used" x="${MARGIN}" y="50" width="${round(usedWidth)}" height="7" rx="2"/><text class="server-info" x="138" y="57">${memory}</text><text class="server-info" x="${WIDTH}" y="57" text-anchor="end">${load}${air}</text>`;
 }
 
 const shorten = (text: string): string => (text.length > 52 ? `${text.slice(0, 51)}…` : text);
 
-/** A box filled to the used space of the OSD, crossed out if it is broken. */
+/** Draws an OSD as a box whose fill level shows the used space. A broken OSD is crossed out. */
 function drawOsd(item: Item, x: number, y: number): string {
   const { fill = 0, label, state } = item;
   const height = round(Math.min(1, fill) * 38);
-  const cross = state === 'broken' ? `<path class="x" d="M${x} ${y}l30 40m0-40l-30 40"/>` : '';
+  const cross = state === 'broken' ? `<path class="cross" d="M${x} ${y}l30 40m0-40l-30 40"/>` : '';
   return itemLink(
     item,
-    `<rect x="${x}" y="${y}" width="30" height="40" rx="2"/><rect class="full" x="${x + 1}" y="${round(y + 39 - height)}" width="28" height="${height}"/>${cross}<text x="${x + 15}" y="${y + 24}" text-anchor="middle">${marks[state]}${escapeHtml(label)}</text>`,
+    `<rect x="${x}" y="${y}" width="30" height="40" rx="2"/><rect class="used" x="${x + 1}" y="${round(y + 39 - height)}" width="28" height="${height}"/>${cross}<text x="${x + 15}" y="${y + 24}" text-anchor="middle">${marks[state]}${escapeHtml(label)}</text>`,
   );
 }
 

@@ -9,7 +9,7 @@ import { type DnsFacts, dnsFacts } from '../../sources/dns/facts.ts';
 import { haproxyFacts } from '../../sources/haproxy/facts.ts';
 import { nsdFacts } from '../../sources/nsd/facts.ts';
 import { unboundFacts } from '../../sources/unbound/facts.ts';
-import type { Card, ItemKind, PlainItem } from './item.ts';
+import type { Card, ItemKind, StatelessItem } from './item.ts';
 import type { AddState } from './states.ts';
 
 export function serviceCards(facts: FactsView, addState: AddState): readonly Card[] {
@@ -33,7 +33,7 @@ export function serviceCards(facts: FactsView, addState: AddState): readonly Car
   ];
 }
 
-function dnsItem({ facts: { server }, target }: TargetFacts<DnsFacts>): PlainItem[] {
+function dnsItem({ facts: { server }, target }: TargetFacts<DnsFacts>): StatelessItem[] {
   if (!server) return [];
   const { answers, member, name, nsid, role } = server;
   return [
@@ -58,7 +58,7 @@ const programs = <F extends { readonly service: Service; readonly answers: boole
   source: FactsOf<F>,
   program: string,
   kind: ItemKind,
-): PlainItem[] =>
+): StatelessItem[] =>
   facts.of(source).flatMap(({ facts: { answers, service }, target }) => {
     if (!service) return [];
     const { member, name } = service;
@@ -76,7 +76,7 @@ const programs = <F extends { readonly service: Service; readonly answers: boole
     ];
   });
 
-function backendItem({ name, proxy, servers }: Backend): PlainItem {
+function backendItem({ name, proxy, servers }: Backend): StatelessItem {
   const up = servers.filter(({ isUp }) => isUp).length;
   const unused = servers.filter(({ isUp }) => !isUp);
   const join = (listed: Backend['servers']) => listed.map((server) => server.name).join(', ');

@@ -1,12 +1,12 @@
 import { thingId } from '../../checks/things.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { type CephFacts, type CephMonitorFacts, type CephOsdFacts, cephFacts } from '../../sources/ceph/facts.ts';
-import { type PlainItem, percent } from './item.ts';
+import { percent, type StatelessItem } from './item.ts';
 
-/** An item with its member, which is empty if unknown. */
+/** An item and the member on which it is drawn. `member` is empty if it is unknown. */
 export interface Placed {
   readonly member: string;
-  readonly item: PlainItem;
+  readonly item: StatelessItem;
 }
 
 export const storageItems = (facts: FactsView): Placed[] =>
@@ -20,7 +20,7 @@ export const storageItems = (facts: FactsView): Placed[] =>
     ];
   });
 
-function osdItem(osd: CephOsdFacts, target: string): PlainItem {
+function osdItem(osd: CephOsdFacts, target: string): StatelessItem {
   const { deviceClass, id, in: isIn, pgs, sizeBytes = 0, up, usedBytes } = osd;
   const fill = usedBytes === undefined || sizeBytes === 0 ? undefined : usedBytes / sizeBytes;
   const state = up === undefined ? 'unknown' : up ? 'up' : 'down';
@@ -35,20 +35,20 @@ function osdItem(osd: CephOsdFacts, target: string): PlainItem {
     ...(fill === undefined ? {} : { fill }),
     details: [
       ['Class', deviceClass === '' ? 'unknown' : deviceClass],
-      ['Full', fill === undefined ? 'unknown' : percent(fill)],
+      ['Used space', fill === undefined ? 'unknown' : percent(fill)],
       ['Placement groups', pgs === undefined ? 'unknown' : String(pgs)],
     ],
   };
 }
 
-const monitorItem = ({ inQuorum, name, reachable }: CephMonitorFacts, target: string): PlainItem => ({
+const monitorItem = ({ inQuorum, name, reachable }: CephMonitorFacts, target: string): StatelessItem => ({
   id: thingId('mon', name),
   kind: 'monitor',
   variables: {},
   label: 'MON',
   name: `Ceph monitor ${name}`,
   status: monitorText(inQuorum, reachable),
-  // The quorum is known even if the other data of the target are outdated.
+  // No target, so that a monitor in quorum stays ok even if the other data of the Ceph target are outdated.
   target: inQuorum ? '' : target,
 });
 
@@ -58,7 +58,7 @@ function monitorText(inQuorum: boolean | undefined, reachable: boolean | undefin
   return reachable === false ? 'in quorum, not reached' : 'in quorum';
 }
 
-const managerItem = ({ active, name }: CephFacts['mgrs'][number], target: string): PlainItem => ({
+const managerItem = ({ active, name }: CephFacts['mgrs'][number], target: string): StatelessItem => ({
   id: thingId('mgr', name),
   kind: 'manager',
   variables: {},
@@ -68,7 +68,7 @@ const managerItem = ({ active, name }: CephFacts['mgrs'][number], target: string
   target,
 });
 
-const mdsItem = ({ filesystem, name, rank }: CephFacts['mdss'][number], target: string): PlainItem => ({
+const mdsItem = ({ filesystem, name, rank }: CephFacts['mdss'][number], target: string): StatelessItem => ({
   id: thingId('mds', name),
   kind: 'mds',
   variables: {},

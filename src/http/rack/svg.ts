@@ -13,8 +13,7 @@ export const marks: Readonly<Record<VerdictState | FindingState, string>> = {
 
 /** Width of a server in SVG user units. */
 export const WIDTH = 340;
-/** Left margin. */
-export const LEFT = 10;
+export const MARGIN = 10;
 
 export interface Box {
   readonly width: number;
@@ -24,7 +23,7 @@ export interface Box {
 /** A link to the details of an item. */
 export function itemLink({ id, name, state, status }: Item, inside: string): string {
   const label = escapeHtml(`${name}: ${status}`);
-  return `<a href="?part=${encodeURIComponent(id)}" class="p ${state}"><title>${label}</title>${inside}</a>`;
+  return `<a href="?part=${encodeURIComponent(id)}" class="item ${state}"><title>${label}</title>${inside}</a>`;
 }
 
 const CHARACTER_WIDTH = 6.1;
@@ -48,13 +47,14 @@ export function drawChip(item: Item, x: number, y: number): string {
 export const round = (value: number): number => Math.round(value * 10) / 10;
 
 /** How the items of a row are drawn. */
-export interface Look {
+export interface ItemLayout {
   readonly gap: number;
   sizeOf(item: Item): Box;
   draw(item: Item, x: number, y: number): string;
 }
 
-export const chips: Look = { gap: 4, sizeOf: chipSize, draw: drawChip };
+/** A chip is a small rounded box with the label of the item. */
+export const chips: ItemLayout = { gap: 4, sizeOf: chipSize, draw: drawChip };
 
 interface Drawing {
   readonly text: string;
@@ -62,12 +62,12 @@ interface Drawing {
 }
 
 /** Draws rows with their titles. Empty rows are left out. */
-export function drawRows(rows: readonly (ItemRow & Look)[], top: number): Drawing {
+export function drawRows(rows: readonly (ItemRow & ItemLayout)[], top: number): Drawing {
   let [text, y] = ['', top];
-  for (const { items, title, ...look } of rows) {
+  for (const { items, title, ...layout } of rows) {
     if (items.length === 0) continue;
-    if (title !== '') text += `<text class="g" x="${LEFT}" y="${y + 9}">${summarize(title, items)}</text>`;
-    const drawing = drawItems(items, look, title === '' ? y : y + 14);
+    if (title !== '') text += `<text class="row-title" x="${MARGIN}" y="${y + 9}">${summarize(title, items)}</text>`;
+    const drawing = drawItems(items, layout, title === '' ? y : y + 14);
     text += drawing.text;
     y = drawing.bottom + 10;
   }
@@ -75,12 +75,12 @@ export function drawRows(rows: readonly (ItemRow & Look)[], top: number): Drawin
 }
 
 /** Arranges items in lines that fit the width. */
-function drawItems(items: readonly Item[], { draw, gap, sizeOf }: Look, top: number): Drawing {
-  let [text, x, y, lineHeight] = ['', LEFT, top, 0];
+function drawItems(items: readonly Item[], { draw, gap, sizeOf }: ItemLayout, top: number): Drawing {
+  let [text, x, y, lineHeight] = ['', MARGIN, top, 0];
   for (const item of items) {
     const { height, width } = sizeOf(item);
-    if (x > LEFT && x + width > WIDTH) {
-      x = LEFT;
+    if (x > MARGIN && x + width > WIDTH) {
+      x = MARGIN;
       y += lineHeight + gap;
       lineHeight = 0;
     }

@@ -5,12 +5,12 @@ import type { FactsView } from '../../engine/insight.ts';
 import { listAt } from '../../engine/list-at.ts';
 import { type Cable, findCables } from '../../insights/cables.ts';
 import { type SwitchFacts, type SwitchPortFacts, switchFacts } from '../../sources/switch/facts.ts';
-import type { Card, Item, ItemRow, PlainItem } from './item.ts';
+import type { Card, Item, ItemRow, StatelessItem } from './item.ts';
 import type { AddState } from './states.ts';
 
 /** A card for each switch with its power supplies, fans, and ports grouped by connected member. */
 export function switchCards(facts: FactsView, addState: AddState): readonly Card[] {
-  const known = new Map(facts.of(switchFacts).map((answer) => [answer.target, answer]));
+  const known = new Map(facts.of(switchFacts).map((entry) => [entry.target, entry]));
   return facts.reach(switchFacts).map(({ target, up }) => {
     const { bundleLegs = [], parts = [], ports = [] } = known.get(target)?.facts ?? {};
     const cables = new Map(
@@ -24,10 +24,12 @@ export function switchCards(facts: FactsView, addState: AddState): readonly Card
       ...portRows(ports, cables, (port) => addState(portItem(port, cables.get(port.ifName), target))),
     ];
     const bundles = new Set(bundleLegs.map(({ bundle }) => bundle));
-    const plugs = ports.filter(({ ifName }) => !bundles.has(ifName));
+    const physicalPorts = ports.filter(({ ifName }) => !bundles.has(ifName));
     return {
       title: target,
-      status: up ? `switch, ${plugs.filter(({ isUp }) => isUp).length} of ${plugs.length} ports up` : 'does not answer',
+      status: up
+        ? `switch, ${physicalPorts.filter(({ isUp }) => isUp).length} of ${physicalPorts.length} ports up`
+        : 'does not answer',
       state: up ? worst(rows.flatMap((row) => row.items.map(({ state }) => state))) : 'unknown',
       rows,
     };
@@ -36,7 +38,7 @@ export function switchCards(facts: FactsView, addState: AddState): readonly Card
 
 const partNouns = { supply: 'power supply', fan: 'fan', temperature: 'sensor' } as const;
 
-const switchItem = (part: SwitchFacts['parts'][number], target: string): PlainItem => ({
+const switchItem = (part: SwitchFacts['parts'][number], target: string): StatelessItem => ({
   id: switchPartId(target, part),
   kind: 'switch-part',
   details: [],
@@ -57,18 +59,18 @@ function portRows(
   for (const port of ports) {
     const member = cables.get(port.ifName)?.member;
     if (port.isUp || member !== undefined || port.role !== undefined)
-      listAt(byConnection, member === undefined ? 'elsewhere' : `to ${member}`).push(draw(port));
+      listAt(byConnection, member === undefined ? 'other ports' : `to ${member}`).push(draw(port));
   }
   return [...byConnection].map(([title, items]) => ({ title, items }));
 }
 
-const portItem = (port: SwitchPortFacts, cable: Cable | undefined, target: string): PlainItem => ({
+const portItem = (port: SwitchPortFacts, cable: Cable | undefined, target: string): StatelessItem => ({
   id: portId(target, port.ifName),
   kind: 'port',
   name: `port ${port.ifName} of ${target}`,
   variables: { switch: target },
   target: thingId('target', 'switch', target),
-  label: cable?.device || withoutName(port.ifAlias, cable?.member) || port.ifName,
+  label: cable?.device || withoutMemberName(port.ifAlias, cable?.member) || port.ifName,
   status: port.isUp ? 'up' : port.isEnabled ? 'no link' : 'disabled',
   details: [
     ['Description', port.ifAlias || 'none'],
@@ -77,6 +79,6 @@ const portItem = (port: SwitchPortFacts, cable: Cable | undefined, target: strin
   ],
 });
 
-/** Removes the member from a description, because the row already has it. */
-const withoutName = (text: string, member: string | undefined): string =>
+/** Removes the member name from the start of a port description, because the title of the row shows it. */
+const withoutMemberName = (text: string, member: string | undefined): string =>
   member !== undefined && text.startsWith(`${member} `) ? text.slice(member.length + 1) : text;

@@ -7,9 +7,9 @@ import { escapeHtml } from '../html.ts';
 import { marks, round } from './svg.ts';
 
 interface Histories {
-  /** The last day according to Prometheus, if it is configured and answers. */
+  /** The last 24 hours according to Prometheus, if it is configured and answers. */
   readonly prometheus: ReadonlyMap<Subject, readonly Span[]> | undefined;
-  /** The last day according to this process. */
+  /** The last 24 hours according to this process. */
   readonly local: VerdictHistory;
   readonly nowMs: number;
 }
@@ -18,12 +18,12 @@ interface Histories {
 export function renderVerdict(verdict: Verdict, { local, nowMs, prometheus }: Histories): string {
   const rows = verdict.parts.map(({ part, sentence, state }) => {
     const bar = drawBar(prometheus?.get(part) ?? local.of(part), nowMs);
-    return `<tr><th scope="row">${part}</th><td class="v ${state}">${mark(state)}${stateNames[state]}</td><td>${bar}</td><td>${escapeHtml(sentence)}</td></tr>`;
+    return `<tr><th scope="row">${part}</th><td class="state ${state}">${mark(state)}${stateNames[state]}</td><td>${bar}</td><td>${escapeHtml(sentence)}</td></tr>`;
   });
   const names = verdict.unwatched.join(', ');
   const unwatched = names && `<p class="dim">Not monitored (no source configured): ${names}.</p>`;
   return `<h2 class="verdict ${verdict.state}">${mark(verdict.state)}${escapeHtml(verdict.sentence)} <small>${since(verdict.sinceMs, nowMs)}</small></h2>
-<div class="wide"><table class="parts"><thead><tr><th scope="col">Part</th><th scope="col">State</th><th scope="col">Last 24 hours <small class="dim">${prometheus ? 'by Prometheus' : `rackwatch was started ${ago(local.of('cluster')[0]?.fromMs ?? nowMs, nowMs)}`}</small></th><th scope="col">Details</th></tr></thead><tbody>${rows.join('')}</tbody></table></div>${unwatched}`;
+<div class="scrollable"><table class="parts"><thead><tr><th scope="col">Part</th><th scope="col">State</th><th scope="col">Last 24 hours <small class="dim">${prometheus ? 'from Prometheus' : `rackwatch was started ${ago(local.of('cluster')[0]?.fromMs ?? nowMs, nowMs)}`}</small></th><th scope="col">Details</th></tr></thead><tbody>${rows.join('')}</tbody></table></div>${unwatched}`;
 }
 
 const BAR_WIDTH = 240;
@@ -37,7 +37,7 @@ function drawBar(spans: readonly Span[], nowMs: number): string {
     const width = Math.max(1, xOf(spans[i + 1]?.fromMs ?? nowMs) - x);
     return `<rect class="${state}" x="${round(x)}" width="${round(width)}" height="10"/>`;
   });
-  return `<svg class="bar" viewBox="0 0 ${BAR_WIDTH} 10" role="img" aria-label="${describeHistory(spans, nowMs)}" preserveAspectRatio="none">${pieces.join('')}</svg>`;
+  return `<svg class="history-bar" viewBox="0 0 ${BAR_WIDTH} 10" role="img" aria-label="${describeHistory(spans, nowMs)}" preserveAspectRatio="none">${pieces.join('')}</svg>`;
 }
 
 function describeHistory(spans: readonly Span[], nowMs: number): string {
@@ -51,19 +51,19 @@ function describeHistory(spans: readonly Span[], nowMs: number): string {
 
 const mark = (state: Verdict['state'] | FindingState): string => (marks[state] === '' ? '✓ ' : `${marks[state]} `);
 
-/** Maximum number of causes that are not folded. */
-const MAX_SHOWN = 8;
+/** Further causes are in a collapsed section. */
+const MAX_SHOWN_CAUSES = 8;
 
-/** All findings, causes first. The findings that a cause explains are folded below it. */
+/** All findings, causes first. The findings that a cause explains are collapsed below it. */
 export function renderFindings(verdict: Verdict, nowMs: number): string {
   const all = verdict.parts.flatMap(({ findings }) => findings).toSorted(causesFirst);
   if (all.length === 0) return '<p><span class="ok">✓</span> No finding.</p>';
   const causes = all.filter(({ cause }) => cause === undefined);
   const list = (findings: readonly DatedFinding[]) =>
     `<ul class="findings">${findings.map((finding) => renderFinding(finding, all, nowMs)).join('')}</ul>`;
-  const folded = causes.slice(MAX_SHOWN);
-  const details = `<details><summary>${plural(folded.length, 'more finding')}</summary>${list(folded)}</details>`;
-  return `${list(causes.slice(0, MAX_SHOWN))}${folded.length === 0 ? '' : details}`;
+  const collapsed = causes.slice(MAX_SHOWN_CAUSES);
+  const details = `<details><summary>${plural(collapsed.length, 'more finding')}</summary>${list(collapsed)}</details>`;
+  return `${list(causes.slice(0, MAX_SHOWN_CAUSES))}${collapsed.length === 0 ? '' : details}`;
 }
 
 function renderFinding(finding: DatedFinding, all: readonly DatedFinding[], nowMs: number): string {
@@ -83,20 +83,20 @@ function renderFinding(finding: DatedFinding, all: readonly DatedFinding[], nowM
   return `<li class="${state}">${mark(state)}<b>${accepted ?? stateNames[state]}</b> ${escapeHtml(text)} <span class="dim">${part}, ${since(sinceMs, nowMs)}</span>${more}${effects}</li>`;
 }
 
-/** Longer details, such as a list of fifty instances, are folded. */
-const MAX_DETAIL = 200;
+/** Longer details, such as a list of fifty instances, are collapsed. */
+const MAX_DETAIL_LENGTH = 200;
 
 const renderDetail = (line: string): string =>
-  line.length <= MAX_DETAIL
+  line.length <= MAX_DETAIL_LENGTH
     ? `<br><span class="dim">${escapeHtml(line)}</span>`
-    : `<details class="dim"><summary>${escapeHtml(line.slice(0, line.indexOf(' ', MAX_DETAIL / 2)))} …</summary>${escapeHtml(line)}</details>`;
+    : `<details class="dim"><summary>${escapeHtml(line.slice(0, line.indexOf(' ', MAX_DETAIL_LENGTH / 2)))} …</summary>${escapeHtml(line)}</details>`;
 
-export const since = (atMs: number, nowMs: number): string => `for ${span(atMs, nowMs)}`;
+export const since = (atMs: number, nowMs: number): string => `for ${formatElapsed(atMs, nowMs)}`;
 
-const ago = (atMs: number, nowMs: number): string => `${span(atMs, nowMs)} ago`;
+const ago = (atMs: number, nowMs: number): string => `${formatElapsed(atMs, nowMs)} ago`;
 
-/** `5 min`. Without seconds, because the live page is only sent when it changes. */
-function span(fromMs: number, nowMs: number): string {
+/** Omits seconds: the live page is sent whenever it changes, and seconds would change it at every tick. */
+function formatElapsed(fromMs: number, nowMs: number): string {
   const minutes = Math.floor(Math.max(0, nowMs - fromMs) / 60_000);
   if (minutes < 1) return 'less than a minute';
   if (minutes < 120) return `${minutes} min`;

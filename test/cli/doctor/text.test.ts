@@ -129,7 +129,7 @@ test('alerts and panels without data are listed, but are not problems', () => {
   const without_input = { alerts: ['SwitchStackRingOpen'], panels: { Hardware: ['Firmware', 'Ports'] } };
   const text = show({ ...healthy, without_input });
   expect(text).toContain(
-    '\nAlerts and panels without data in this cluster\n  alerts:\n    SwitchStackRingOpen\n  panels:\n    2 of Hardware\n\n',
+    '\nAlerts and panels without data in this cluster\n  alerts:\n    SwitchStackRingOpen\n  panels:\n    2 in dashboard Hardware\n\n',
   );
   expect(text).toMatch(/^OK: every/);
   expect(show(healthy)).not.toContain('without data in this cluster');

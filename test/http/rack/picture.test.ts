@@ -78,7 +78,7 @@ test('a switch has its power supplies, and its ports by destination', () => {
         ['bond0', 'ok', 'up'],
       ],
       'to b': [['bmc', 'degraded', 'no link']],
-      elsewhere: [['core1', 'ok', 'up']],
+      'other ports': [['core1', 'ok', 'up']],
     },
   });
   // The switch has only one card.

@@ -2,7 +2,7 @@ import type { SourceSettings } from '../../../engine/source.ts';
 import { patternOf, type SeriesBounds, SeriesLimit } from '../../../engine/text/series-limit.ts';
 import { readsFamily } from '../../alerts/metric-names.ts';
 import type { DoctorInput } from '../input.ts';
-import type { IdleAlerts } from '../report.ts';
+import type { AlertsThatCannotFire } from '../report.ts';
 import { type UnmatchedLine, unmatched } from './line.ts';
 
 const KEYS = ['keep_families', 'drop_families'] as const;
@@ -25,7 +25,7 @@ export const unmatchedFamilies = (input: DoctorInput): readonly UnmatchedLine[] 
     );
   });
 
-/** Shortens families to as many words as the pattern has: `lxd_cpu_` for `lxd_cpuu_*`. */
+/** For "did you mean": cuts family names to as many words as the pattern has, so `lxd_cpuu_*` finds `lxd_cpu_`. */
 const prefixesLike = (pattern: string, known: readonly string[]): readonly string[] => {
   if (!pattern.endsWith('*')) return known;
   const words = pattern.replace(/\*+$/, '').split('_').length;
@@ -35,7 +35,7 @@ const prefixesLike = (pattern: string, known: readonly string[]): readonly strin
   });
 };
 
-/** Families that the collectors of a source declare, and native families of its targets. */
+/** Families that the collectors of a source declare, and families that it passes through from its targets. */
 function familiesOf(source: string, { sources, views }: DoctorInput): readonly string[] {
   const targets = views.filter((view) => view.source === source && view.snapshot);
   if (targets.length === 0) return [];
@@ -47,9 +47,9 @@ function familiesOf(source: string, { sources, views }: DoctorInput): readonly s
   return [...new Set([...declared.map(({ name }) => name), ...exposed])];
 }
 
-/** Alerts that read families hidden by these keys. */
-export const alertsWithoutFamilies = (input: DoctorInput): readonly IdleAlerts[] =>
-  Object.entries(input.config.sources).flatMap(([source, settings]): readonly IdleAlerts[] => {
+/** Alerts that read families hidden by `keep_families` or `drop_families`. */
+export const alertsWithoutFamilies = (input: DoctorInput): readonly AlertsThatCannotFire[] =>
+  Object.entries(input.config.sources).flatMap(([source, settings]): readonly AlertsThatCannotFire[] => {
     const bounds = (settings ?? {}) as SourceSettings & SeriesBounds;
     const keys = KEYS.filter((key) => (bounds[key] ?? []).length > 0);
     const limit = new SeriesLimit(bounds);

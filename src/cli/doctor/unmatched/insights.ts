@@ -11,7 +11,7 @@ import { type UnmatchedLine, unmatched } from './line.ts';
 type Thing = Readonly<Record<'source' | 'target' | 'kind' | 'name', string>>;
 const KEYS = ['source', 'target', 'kind', 'name'] as const;
 
-/** Entries of `expected` that match nothing, and entries of `accepted` that never can. */
+/** Entries of `expected` that match nothing, and entries of `accepted` that can never match. */
 export function unmatchedExpectations({ config, facts, views }: DoctorInput): readonly UnmatchedLine[] {
   const { accepted, expected, state_file: file } = config.expectations;
   if (accepted.length + expected.length === 0) return [];
@@ -25,20 +25,20 @@ export function unmatchedExpectations({ config, facts, views }: DoctorInput): re
       ),
   ];
   const remembered = accepted.length > 0 && file !== undefined ? stateFiles(file).flatMap(thingsIn) : [];
-  const isSilent = ({ source, target }: Pattern) =>
+  const isTargetDown = ({ source, target }: Pattern) =>
     views.some((view) => view.source === source && (target ?? view.target) === view.target && !view.up);
   return [
     ...expected.flatMap((pattern, index) =>
-      isSilent(pattern) ? [] : findMismatch(`expectations.expected.${index}`, pattern, present),
+      isTargetDown(pattern) ? [] : findMismatch(`expectations.expected.${index}`, pattern, present),
     ),
     // An accepted thing is usually gone: only a source, target or kind that does not exist is a mistake.
     ...accepted.flatMap(({ name, ...pattern }, index) =>
-      isSilent(pattern) ? [] : findMismatch(`expectations.accepted.${index}`, pattern, [...present, ...remembered]),
+      isTargetDown(pattern) ? [] : findMismatch(`expectations.accepted.${index}`, pattern, [...present, ...remembered]),
     ),
   ];
 }
 
-/** Ignores an unreadable file: `serve` reports it at its start. */
+/** Ignores an unreadable file: `serve` reports it at startup. */
 function thingsIn(file: string): readonly Thing[] {
   try {
     return readState(file).things;
@@ -47,7 +47,7 @@ function thingsIn(file: string): readonly Thing[] {
   }
 }
 
-/** Reports the first key, in the order of KEYS, that leaves no match. */
+/** Filters the things by one key of the pattern after another, and reports the first key that matches none. */
 function findMismatch(path: string, pattern: Pattern, things: readonly Thing[]): readonly UnmatchedLine[] {
   let candidates = things;
   for (const key of KEYS) {
@@ -62,7 +62,7 @@ function findMismatch(path: string, pattern: Pattern, things: readonly Thing[]):
   return [];
 }
 
-/** Prefixes of `insights.routes.ignore` inside which nothing is announced. */
+/** Prefixes of `insights.routes.ignore` that contain no announced route. */
 export function unmatchedIgnores({ config, facts, views }: DoctorInput): readonly UnmatchedLine[] {
   const settings = config.insights['routes'];
   if (typeof settings !== 'object' || settings === null || !isFullyRead(views, 'frr')) return [];
@@ -77,7 +77,7 @@ export function unmatchedIgnores({ config, facts, views }: DoctorInput): readonl
   });
 }
 
-/** Corrections of `insights.redundancy.expected` that apply to no component. */
+/** Entries of `insights.redundancy.expected` that apply to no component. */
 export function unmatchedCorrections({ config, facts, nowMs }: DoctorInput): readonly UnmatchedLine[] {
   const settings = config.insights['redundancy'];
   if (typeof settings !== 'object' || settings === null) return [];

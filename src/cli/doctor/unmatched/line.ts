@@ -5,14 +5,14 @@ export interface UnmatchedLine {
   /** Path of keys: `sources.lxd.links.0.device`. */
   readonly path: string;
   readonly value: string;
-  /** `no member has this device` */
+  /** For example `no member has this device`. */
   readonly reason: string;
   readonly did_you_mean: string | null;
-  /** Alerts that cannot fire because of it. */
+  /** Alerts that cannot fire because of this line. */
   readonly alerts: readonly string[];
 }
 
-/** @param known names that would match */
+/** @param known existing names, from which "did you mean" is chosen */
 export const unmatched = (
   path: string,
   value: string,

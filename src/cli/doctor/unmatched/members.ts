@@ -5,7 +5,7 @@ import { ovnFacts } from '../../../sources/ovn/facts.ts';
 import type { DoctorInput } from '../input.ts';
 import { type UnmatchedLine, unmatched } from './line.ts';
 
-/** Names of members anywhere in the configuration that LXD, Incus, Ceph or OVN do not have. */
+/** Configured member names that do not exist in LXD or Incus, and host names that do not exist in Ceph or OVN. */
 export function unmatchedMembers({ config, facts }: DoctorInput): readonly UnmatchedLine[] {
   const members = knownList(facts, lxdFacts, 'members')?.map(({ name }) => name);
   if (!members) return [];
@@ -26,8 +26,8 @@ function referencesIn({ insights, sources }: DoctorInput['config']): readonly Re
   const { survival } = insights as Readonly<Record<string, unknown>>;
   const { servers = {} } = (typeof survival === 'object' ? survival : {}) as { servers?: Record<string, string> };
   return [
-    ...valuesOfMember(sources, 'sources'),
-    ...valuesOfMember(insights, 'insights'),
+    ...findMemberKeys(sources, 'sources'),
+    ...findMemberKeys(insights, 'insights'),
     ...Object.entries(servers).map(([server, value]) => ({ path: `insights.survival.servers.${server}`, value })),
   ];
 }
@@ -35,12 +35,12 @@ function referencesIn({ insights, sources }: DoctorInput['config']): readonly Re
 /** BMCs of a fleet may belong to servers outside the cluster. */
 const FLEET = 'sources.bmc.fleet';
 
-function valuesOfMember(value: unknown, path: string): readonly Reference[] {
+function findMemberKeys(value: unknown, path: string): readonly Reference[] {
   if (typeof value !== 'object' || value === null || path === FLEET) return [];
   return Object.entries(value).flatMap(([key, child]) =>
     key === 'member' && typeof child === 'string' && child !== ''
       ? [{ path: `${path}.member`, value: child }]
-      : valuesOfMember(child, `${path}.${key}`),
+      : findMemberKeys(child, `${path}.${key}`),
   );
 }
 

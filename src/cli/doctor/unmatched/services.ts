@@ -18,7 +18,7 @@ const programs: readonly FactsOf<SearchFacts>[] = [haproxyFacts, nsdFacts, unbou
 
 /** Instance rules that match no instance, and zones and names that no DNS server answers. */
 export const unmatchedServices = (input: DoctorInput): readonly UnmatchedLine[] => [
-  ...programs.flatMap((program) => idleRulesOf(program, input)),
+  ...programs.flatMap((program) => unmatchedRulesOf(program, input)),
   ...dnsGroups(input.config.sources['dns'] as DnsConfig | undefined).flatMap((group) => unmatchedDns(group, input)),
 ];
 
@@ -27,16 +27,16 @@ const dnsGroups = (config: DnsConfig | undefined) => [
   ...groupsOf('resolvers', config?.resolvers),
 ];
 
-function idleRulesOf(program: FactsOf<SearchFacts>, input: DoctorInput): readonly UnmatchedLine[] {
+function unmatchedRulesOf(program: FactsOf<SearchFacts>, input: DoctorInput): readonly UnmatchedLine[] {
   const { source } = program;
   const { instances = [], servers = [] } = (input.config.sources[source] ?? {}) as {
     readonly instances?: Rules;
     readonly servers?: readonly unknown[];
   };
-  const idle = input.facts.of(program).flatMap(({ facts }) => facts.idleRules ?? []);
-  const hasNoService = idle.length > 0 && idle.length === instances.length && servers.length === 0;
-  const idleAlerts = hasNoService ? alertsOfSource(source, input) : [];
-  return describeRules(`sources.${source}.instances`, instances, idle, input, idleAlerts);
+  const unusedRules = input.facts.of(program).flatMap(({ facts }) => facts.idleRules ?? []);
+  const hasNoService = unusedRules.length > 0 && unusedRules.length === instances.length && servers.length === 0;
+  const affectedAlerts = hasNoService ? alertsOfSource(source, input) : [];
+  return describeRules(`sources.${source}.instances`, instances, unusedRules, input, affectedAlerts);
 }
 
 const alertsOfSource = (source: string, { alerts, sources }: DoctorInput): readonly string[] => {
@@ -50,12 +50,12 @@ const alertsOfSource = (source: string, { alerts, sources }: DoctorInput): reado
 function describeRules(
   path: string,
   rules: Rules,
-  idle: readonly number[],
+  unusedRules: readonly number[],
   input: DoctorInput,
   alerts: readonly string[] = [],
 ): readonly UnmatchedLine[] {
   const instances = knownList(input.facts, lxdFacts, 'instances') ?? [];
-  return idle.flatMap((index) => {
+  return unusedRules.flatMap((index) => {
     const rule = rules[index];
     if (!rule) return [];
     const [key, value] = rule.name === undefined ? ['project', rule.project ?? ''] : ['name', rule.name];
@@ -83,25 +83,25 @@ function unmatchedDns(
 ): readonly UnmatchedLine[] {
   const path = `sources.dns.${group.group}`;
   const targets = input.facts.of(dnsFacts).map(({ facts }) => facts);
-  const idle = targets.flatMap((facts) => facts.idleRules?.get(group.group) ?? []);
+  const unusedRules = targets.flatMap((facts) => facts.idleRules?.get(group.group) ?? []);
   const answering = targets.filter(
     ({ server }) => server?.group === group.group && server.role !== 'anycast' && server.answers,
   );
   const lists = 'zones' in group ? { zones: group.zones } : { names: group.names, bogus_names: group.bogus_names };
   return [
-    ...describeRules(`${path}.instances`, group.instances, idle, input),
+    ...describeRules(`${path}.instances`, group.instances, unusedRules, input),
     ...Object.entries(lists).flatMap(([list, domains]) => unansweredDomains(`${path}.${list}`, domains, answering)),
   ];
 }
 
-const expectedAnswers: Readonly<Record<string, string>> = {
+const reasonsByKey: Readonly<Record<string, string>> = {
   zones: 'no server has this zone',
   names: 'no resolver finds an address for this name',
   bogus_names: 'no resolver refuses this name',
 };
 
 function unansweredDomains(path: string, domains: readonly string[], answering: readonly Partial<DnsFacts>[]) {
-  const reason = expectedAnswers[path.replace(/.*\./, '')] ?? '';
+  const reason = reasonsByKey[path.replace(/.*\./, '')] ?? '';
   return domains.flatMap((domain, index) => {
     const answers = answering.flatMap(({ correct }) => correct?.get(domain) ?? []);
     if (answers.length === 0 || answers.includes(true)) return [];

@@ -59,7 +59,7 @@ export function unmatchedPrefixes({ config, facts, views }: DoctorInput): readon
   });
 }
 
-/** Roles of switch ports, except for the defaults, which the configuration does not contain. */
+/** Roles that match no switch port. The default roles are not reported, because the user did not write them. */
 export function unmatchedPortRoles({ config, facts, views }: DoctorInput): readonly UnmatchedLine[] {
   const { roles = {} } = (config.sources['switch'] ?? {}) as Partial<SwitchConfig>;
   const ports = knownList(facts, switchFacts, 'ports');

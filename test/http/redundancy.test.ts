@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { renderLedger } from '../../src/http/ledger.ts';
+import { renderRedundancy } from '../../src/http/redundancy.ts';
 import type { Outlook } from '../../src/insights/next-failure/next-failure.ts';
 
-const ledgerOf = (psus: number, mons: number): Outlook => ({
+const outlookOf = (psus: number, mons: number): Outlook => ({
   rows: [
     { component: 'psu', member: 'abydos', current: psus, expected: 2, minimum: 1 },
     { component: 'ceph_mon', current: mons, expected: 3, minimum: 2 },
@@ -12,7 +12,7 @@ const ledgerOf = (psus: number, mons: number): Outlook => ({
 });
 
 const cells = (html: string) =>
-  [...html.matchAll(/<tr><td class="n (good|bad)">(.*?)<\/tr>/g)].map(([, color, row = '']) => [
+  [...html.matchAll(/<tr><td class="nowrap (good|bad)">(.*?)<\/tr>/g)].map(([, color, row = '']) => [
     color,
     ...row.replace(/<\/td>$/, '').split('</td><td>'),
   ]);
@@ -20,7 +20,7 @@ const cells = (html: string) =>
 test.each([
   [
     'a healthy cluster',
-    ledgerOf(2, 3),
+    outlookOf(2, 3),
     'Each of 2 components tolerates a failure.',
     [
       ['good', '✓ 1', 'psu', 'abydos', '', '2', '2', '1'],
@@ -29,7 +29,7 @@ test.each([
   ],
   [
     'one that has lost its quorum and a power supply',
-    ledgerOf(1, 1),
+    outlookOf(1, 1),
     'Of 2 components, 2 tolerate no further failure.',
     [
       ['bad', '✗ outage', 'ceph_mon', '', '', '1', '3', '2'],
@@ -37,7 +37,7 @@ test.each([
     ],
   ],
 ])('%s: the worst first, with states as text and not only as colors', (_name, outlook, summary, rows) => {
-  const html = renderLedger(outlook);
+  const html = renderRedundancy(outlook);
   expect(html).toContain(summary);
   expect(cells(html)).toEqual(rows);
   expect(html).toContain('The cluster tolerates the loss of any one server');
@@ -45,10 +45,10 @@ test.each([
 
 test('shows the effects of the loss of a server, and escapes names', () => {
   const losses = [{ member: '<m1>', resource: 'ceph_quorum', survives: false }] as const;
-  const html = renderLedger({ ...ledgerOf(2, 3), losses });
+  const html = renderRedundancy({ ...outlookOf(2, 3), losses });
   expect(html).toContain('<li>without &lt;m1&gt;: Ceph has no quorum</li>');
 });
 
 test('is empty without facts', () => {
-  expect(renderLedger({ rows: [], losses: [], osds: [] })).toBe('');
+  expect(renderRedundancy({ rows: [], losses: [], osds: [] })).toBe('');
 });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { readShippedAlerts } from '../../../src/cli/alerts/shipped-alerts.ts';
-import { listIdleAlerts } from '../../../src/cli/doctor/idle-alerts.ts';
+import { listAlertsThatCannotFire } from '../../../src/cli/doctor/cannot-fire.ts';
 import { parseConfig } from '../../../src/config/problems.ts';
 import { configSchema } from '../../../src/config/schema.ts';
 import { factsView } from '../../../src/engine/insight.ts';
@@ -33,7 +33,7 @@ const alerts = readShippedAlerts();
 function idle(views: readonly TargetView[], roles: object, more: object = {}) {
   const frr = { routers: [{ name: 'r1', sockets: '/x' }], roles, ...more };
   const config = parseConfig(configSchema(sources, insights), JSON.stringify({ sources: { frr } }), 'test');
-  return listIdleAlerts({ config, sources, insights, views, facts: factsView(views), alerts, nowMs: 0 });
+  return listAlertsThatCannotFire({ config, sources, insights, views, facts: factsView(views), alerts, nowMs: 0 });
 }
 
 const provider = peer('192.0.2.1', 64500, { role: 'transit', peerGroup: 'CORE' });

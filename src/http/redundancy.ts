@@ -9,14 +9,14 @@ import { describeMemberLoss, describeOsdLoss } from '../insights/next-failure/ne
 import { escapeHtml } from './html.ts';
 
 /** Lists how many failures each component tolerates, and the impact of losing a server or an OSD. */
-export function renderLedger(outlook: Outlook): string {
+export function renderRedundancy(outlook: Outlook): string {
   const rows = listRedundancy(outlook.rows);
   const next = predict(outlook);
   if (!next.known) return '';
   const exhausted = rows.filter(({ faults_tolerated: tolerated }) => tolerated <= 0).length;
   return `<section><h2>Redundancy</h2>
 <p>${summarize(exhausted, rows.length)}</p>
-<div class="wide"><table class="ledger"><thead><tr><th>Tolerates</th><th>Component</th><th>Member</th><th>Name</th><th>Working</th>
+<div class="scrollable"><table class="redundancy"><thead><tr><th>Failures tolerated</th><th>Component</th><th>Member</th><th>Name</th><th>Working</th>
 <th>Expected</th><th>Needed</th></tr></thead><tbody>${rows.map(renderRow).join('')}</tbody></table></div>
 ${renderLosses(next)}</section>`;
 }
@@ -39,7 +39,7 @@ function renderRow({
   const cells = [component, member, name, current, expected, minimum].map(
     (cell) => `<td>${escapeHtml(String(cell ?? ''))}</td>`,
   );
-  return `<tr><td class="n ${tolerated > 0 ? 'good' : 'bad'}">${verdict}</td>${cells.join('')}</tr>`;
+  return `<tr><td class="nowrap ${tolerated > 0 ? 'good' : 'bad'}">${verdict}</td>${cells.join('')}</tr>`;
 }
 
 function renderLosses({ member_loss: members, osd_loss: osds }: NextFailure): string {

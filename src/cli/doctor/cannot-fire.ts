@@ -4,27 +4,27 @@ import { type FrrFacts, type FrrPeer, frrFacts } from '../../sources/frr/facts.t
 import { describeProposal, proposeRoles } from '../../sources/frr/propose-roles.ts';
 import { listSwitchedOff } from '../alerts/switched-off.ts';
 import { type DoctorInput, isFullyRead } from './input.ts';
-import type { IdleAlerts } from './report.ts';
+import type { AlertsThatCannotFire } from './report.ts';
 
 const roles = ['transit', 'host', 'internal'] as const;
 type Role = (typeof roles)[number];
 
-/** Lists alerts whose collector is disabled, or whose peer role no peer has. */
-export function listIdleAlerts(input: DoctorInput): readonly IdleAlerts[] {
+/** Lists alerts whose collector or insight is disabled, and alerts on a role that no BGP peer has. */
+export function listAlertsThatCannotFire(input: DoctorInput): readonly AlertsThatCannotFire[] {
   const { alerts, config, facts, insights, sources, views } = input;
   const frr = config.sources['frr'] as FrrConfig | undefined;
-  // The collector `neighbors` exposes the roles: roles without it are a mistake in the configuration.
+  // The collector `neighbors` exposes the roles, so it is a mistake to configure roles and disable it.
   const isMistake = (source: string, name: string) =>
     source === 'frr' && name === 'neighbors' && roles.some((role) => (frr?.roles[role].length ?? 0) > 0);
   const disabled = listSwitchedOff(config, sources, insights, () => alerts).map(
-    ({ name, source, ...entry }): IdleAlerts => ({
+    ({ name, source, ...entry }): AlertsThatCannotFire => ({
       source,
       reason: `${source === 'insights' ? 'insights' : 'collectors'}: ${name}: is false`,
       alerts: entry.alerts,
       intended: !isMistake(source, name),
     }),
   );
-  // The report lists incompletely read routers elsewhere.
+  // Roles can only be checked if all routers were read. Another section of the report lists the failures.
   if (!frr || !isFullyRead(views, 'frr')) return disabled;
   const routers = facts.of(frrFacts).map((router) => router.facts);
   const alertsOf = (role: Role) => alerts.filter((alert) => alert.roles.includes(role)).map(({ name }) => name);
@@ -37,7 +37,7 @@ function checkRole(
   config: FrrConfig,
   routers: readonly Partial<FrrFacts>[],
   alerts: readonly string[],
-): readonly IdleAlerts[] {
+): readonly AlertsThatCannotFire[] {
   const entries = config.roles[role];
   const peers = routers.flatMap((router) => router.peers ?? []);
   const hasPeer = peers.some((peer) => peer.role === role);
@@ -45,10 +45,10 @@ function checkRole(
     if (alerts.length === 0 || hasPeer) return [];
     return [{ source: 'frr', reason: `roles: ${role}: is empty${proposalFor(role, routers)}`, alerts, intended: true }];
   }
-  // Of more peers than `neighbors_per_cycle`, only some have a known group.
+  // If a router has more peers than `neighbors_per_cycle`, one cycle does not read the peer groups of all.
   const areGroupsKnown = routers.every((router) => (router.peers?.length ?? 0) <= config.neighbors_per_cycle);
   const unmatched = entries.filter(
-    (entry) => (areGroupsKnown || typeof entry === 'number') && !peers.some((peer) => isNamed(peer, entry)),
+    (entry) => (areGroupsKnown || typeof entry === 'number') && !peers.some((peer) => matchesEntry(peer, entry)),
   );
   if (unmatched.length === 0) return [];
   const peerNames = peers.flatMap(({ name, peerGroup = '', remoteAs }) => [name, peerGroup, String(remoteAs)]);
@@ -61,7 +61,7 @@ function checkRole(
   return [{ source: 'frr', reason, alerts: hasPeer ? [] : alerts, intended: false }];
 }
 
-const isNamed = ({ name, peerGroup, remoteAs }: FrrPeer, entry: string | number): boolean =>
+const matchesEntry = ({ name, peerGroup, remoteAs }: FrrPeer, entry: string | number): boolean =>
   entry === name || entry === remoteAs || entry === peerGroup;
 
 function proposalFor(role: Role, routers: readonly Partial<FrrFacts>[]): string {
