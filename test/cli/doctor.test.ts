@@ -157,7 +157,7 @@ test('lists a missing permission with its effect', async () => {
   expect(report.missing).toMatchObject([
     { source: 'bmc', targets: ['abydos'], collector: 'power-supplies', code: 'forbidden' },
   ]);
-  expect(text).toMatch(/\n {2}bmc: power-supplies of abydos: permission denied \(forbidden\)\n {4}provides: \S/);
+  expect(text).toMatch(/\n {2}bmc: power-supplies of abydos: permission denied \(forbidden\)\n {4}missing: \S/);
 });
 
 test('lists a host with another name in Ceph until it is configured', async () => {

@@ -109,7 +109,7 @@ const describeVerdict = ({ verdict: { sentence, state } }: Report): Line => ({
 function describeTargets(targets: readonly TargetReport[]): readonly Line[] {
   if (targets.length === 0) return ['The configuration has no source.'];
   const [header = '', ...rows] = alignColumns([
-    ['SOURCE', 'TARGET', 'REACHED', 'VERSION', 'CLOCK', 'TOOK', ''],
+    ['SOURCE', 'TARGET', 'REACHED', 'VERSION', 'CLOCK OFFSET', 'TOOK', ''],
     ...targets.map((target) => [
       target.source,
       target.target,
@@ -139,7 +139,7 @@ const MAX_CLOCK_OFFSET_SECONDS = 2;
 function describeClock(seconds: number | null): string {
   if (seconds === null) return '–';
   const sign = seconds > 0 ? '+' : '';
-  return Math.abs(seconds) > MAX_CLOCK_OFFSET_SECONDS ? `${sign}${seconds} s, WRONG?` : `${sign}${seconds} s`;
+  return Math.abs(seconds) > MAX_CLOCK_OFFSET_SECONDS ? `${sign}${seconds} s (large)` : `${sign}${seconds} s`;
 }
 
 /** Pads every cell but the last of a line to the width of its column. */
@@ -187,8 +187,8 @@ function describeMissing({ code, collector, lost, reason, source, targets }: Mis
   const ofTargets = targets.length === 0 ? '' : ` of ${targets.join(', ')}`;
   return [
     red(`  ${source}: ${collector}${ofTargets}: ${errorSummaries[code] ?? 'failed'} (${code})`),
-    `    provides: ${lost}`,
-    `    reason:   ${reason}`,
+    `    missing: ${lost}`,
+    `    reason:  ${reason}`,
   ];
 }
 
