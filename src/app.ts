@@ -19,7 +19,7 @@ import type { Outlook } from './insights/next-failure/next-failure.ts';
 import type { InsightResult } from './insights/run-insight.ts';
 import type { ServerMembers } from './insights/survival/server-members.ts';
 import { createProcessRegistry } from './telemetry/process-metrics.ts';
-import { describeSelf, describeTarget, type ProcessErrors, type ReloadState } from './telemetry/self-metrics.ts';
+import { emitTarget, type ProcessErrors, type ReloadState, renderSelfMetrics } from './telemetry/self-metrics.ts';
 
 export interface AppOptions {
   readonly config: Config;
@@ -34,7 +34,7 @@ export interface AppOptions {
   /** Whether to write the state file. Only `serve` does; other commands just read it. */
   readonly keepsState?: boolean;
   readonly processErrors?: () => ProcessErrors;
-  /** Marks the page as simulated and adds controls to it. */
+  /** Marks the status page as simulated and adds controls to it. */
   readonly demo?: DemoControls;
 }
 
@@ -63,7 +63,7 @@ const SELF = 'rackwatch';
 /** Time reserved within the scrape timeout for rendering and sending the response. */
 const RESPONSE_MS = 500;
 
-/** Limit for the message of an invalid configuration, which has one line per problem. */
+/** Maximum length of the error message for an invalid configuration, which has one line per problem. */
 export const MAX_PROBLEMS_TEXT = 20_000;
 
 /** The application without HTTP and CLI: configuration, targets, insights and checks. */
@@ -104,7 +104,7 @@ export class App {
     return this.#clock.monotonic() + Math.max(timeoutMs - RESPONSE_MS, timeoutMs / 2);
   }
 
-  /** Reads the targets and returns the page as a list of buffers. */
+  /** Reads the targets and returns the metrics text as a list of buffers. */
   async scrape(deadline: number, filter: TargetFilter = everything): Promise<Buffer[]> {
     const isSelfOnly = filter.sources.length > 0 && filter.sources.every((name) => name === SELF);
     const views = isSelfOnly ? [] : await this.#pool.read(deadline, filter);
@@ -115,7 +115,7 @@ export class App {
   async probe(source: string, address: string, module: string, deadline: number): Promise<Buffer[]> {
     const view = await this.#pool.probe(source, address, module, deadline);
     const buffer = new SampleBuffer();
-    describeTarget(buffer.emit, view);
+    emitTarget(buffer.emit, view);
     return expose([buffer.seal(), ...(view.snapshot?.texts ?? [])]);
   }
 
@@ -152,7 +152,7 @@ export class App {
     return this.#assessment.preflight(this.#pool.views(), this.#clock.now(), member);
   }
 
-  /** Dashboard UIDs by kind of part, as declared by the sources. */
+  /** Dashboard UIDs by kind of thing, as declared by the sources. */
   get dashboards(): Readonly<Record<string, string>> {
     return Object.assign(
       { finding: 'rackwatch-cluster' },
@@ -160,12 +160,12 @@ export class App {
     );
   }
 
-  /** The states of the last day. */
+  /** The verdicts of the last day. */
   get history(): VerdictHistory {
     return this.#assessment.history;
   }
 
-  /** Configured members of the OVN database servers. */
+  /** Configured mapping from the addresses of OVN database servers to members. */
   get serverMembers(): ServerMembers {
     return this.#assessment.serverMembers;
   }
@@ -243,18 +243,18 @@ export class App {
   }
 
   #openPool(config: Config, previous?: TargetPool): TargetPool {
-    // The level of the main logger changes only after a successful reload, so the new pool gets its own.
+    // The level of the main logger changes only after a successful reload, so the new pool gets its own logger.
     const log = previous ? this.log.child({}, { level: config.log.level }) : this.log;
     return new TargetPool(configuredSources(config, this.#options.sources), { log, clock: this.#clock }, previous);
   }
 
   /**
-   * Insights and process metrics are only on the full page and on `?source=rackwatch`, because other pages cover only a
-   * part of the cluster.
+   * Only unfiltered scrapes and `?source=rackwatch` include insights and process metrics, because other scrapes cover
+   * only a part of the cluster.
    */
   async #render(views: readonly TargetView[], filter: TargetFilter): Promise<Buffer[]> {
     const hasSelf = filter.targets.length === 0 && (filter.sources.length === 0 || filter.sources.includes(SELF));
-    // The same list everywhere, so that the facts are joined once.
+    // All calls below get the same list of views, so that the facts are joined only once.
     const [allViews, nowMs] = [this.#pool.views(), this.#clock.now()];
     const conclusions = hasSelf
       ? {
@@ -267,11 +267,11 @@ export class App {
     await yieldNow();
     const processErrors = this.#options.processErrors?.();
     const isDemo = this.demo !== undefined;
-    const page = expose([
-      describeSelf({ views, insights, reload: this.#reload, isDemo, processErrors, conclusions }),
+    const chunks = expose([
+      renderSelfMetrics({ views, insights, reload: this.#reload, isDemo, processErrors, conclusions }),
       ...views.flatMap((view) => view.snapshot?.texts ?? []),
       ...insights.flatMap((insight) => insight.text ?? []),
     ]);
-    return hasSelf ? [...page, Buffer.from(await this.registry.metrics())] : page;
+    return hasSelf ? [...chunks, Buffer.from(await this.registry.metrics())] : chunks;
   }
 }

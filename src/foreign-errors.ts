@@ -48,7 +48,7 @@ const systemReasons = new Map(getSystemErrorMap().values());
 const reasonOf = (code: string): string | undefined =>
   reasons.find(([pattern]) => pattern.test(code))?.[1] ?? systemReasons.get(code);
 
-/** Explains why a text is not a host name or address, with a correction; undefined if it is one. */
+/** Explains why `host` is not a valid host name or address and suggests a correction. Undefined if it is valid. */
 export function faultOfHost(host: string): string | undefined {
   if (isIP(host) !== 0) return undefined;
   if (/^\d+(\.\d+){3,}$/.test(host)) return 'not an IPv4 address: use four numbers up to 255, without leading zeros';
@@ -70,7 +70,7 @@ export function withReason(error: Error): string {
   return message === '' ? `${reason} (${code})` : `${message} (${reason})`;
 }
 
-/** Messages of OpenSSL contain names of its source files; their `reason` is more readable. */
+/** Returns only the reason of an OpenSSL error. The full message also contains the names of source files. */
 function describeOpensslError(error: Error, code: string): string {
   if ('reason' in error) return String(error.reason);
   const [, reason] = /:error:[^:]*:[^:]*:[^:]*:([^:]+)/.exec(error.message) ?? [];

@@ -3,8 +3,8 @@ import { connect } from 'node:net';
 
 /**
  * `healthy.js ADDRESS|FILE`: health check for containers and systemd. The address is HOST:PORT, or the content of the file that
- * `serve` writes; a missing file means that rackwatch is still starting. Any response is accepted, because TLS, passwords and
- * client certificates refuse this request, while a hanging process sends nothing.
+ * `serve` writes; a missing file means that rackwatch is still starting. Any response counts as healthy: a server with
+ * TLS, passwords or client certificates refuses this request, but only a hanging process does not react at all.
  */
 const TIMEOUT_MS = 4000;
 

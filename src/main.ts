@@ -11,7 +11,7 @@ if (major > 20 || (major === 20 && minor >= 19)) {
     .then((code) => process.exit(code));
 } else {
   process.stderr.write(
-    `rackwatch: Node ${process.versions.node} is too old: it needs 20.19 or newer (https://nodejs.org, or NodeSource for Debian and Ubuntu)\n`,
+    `rackwatch: Node ${process.versions.node} is too old: install 20.19 or newer (https://nodejs.org, or NodeSource for Debian and Ubuntu)\n`,
   );
   process.exit(1);
 }

@@ -1,7 +1,7 @@
 /** Rejects as soon as the signal aborts, by default with its reason. This does not stop the work itself. */
 export function raceAbort<T>(work: Promise<T>, signal: AbortSignal, reason?: () => unknown): Promise<T> {
   return new Promise((resolve, reject) => {
-    // One microtask later, because work that handles the same abort may reject with a more specific error.
+    // Rejects one microtask later, because work that handles the same abort may reject with a more specific error.
     const onAbort = () => queueMicrotask(() => reject(reason ? reason() : signal.reason));
     if (signal.aborted) {
       // Prevents an unhandled rejection.

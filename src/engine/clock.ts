@@ -10,7 +10,7 @@ export type WallClock = Pick<Clock, 'now'>;
 
 export const systemClock: Clock = { now: () => Date.now(), monotonic: () => performance.now() };
 
-/** Node fires longer timers after 1 ms. */
+/** Maximum delay of setTimeout. Node replaces a larger delay with 1 ms. */
 const MAX_TIMER_MS = 2 ** 31 - 1;
 
 /** Resolves after `ms`, or as soon as `signal` aborts. Never rejects and never keeps the process alive. */

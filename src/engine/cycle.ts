@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import { raceAbort } from './abort.ts';
 import { codeOf, describeError, SourceError } from './errors.ts';
-import { openForeign } from './foreign-families.ts';
+import { protectReservedNames } from './reserved-names.ts';
 import type { CollectorOutcome, Snapshot } from './snapshot.ts';
 import type { Collector, Io, TargetSettings } from './source.ts';
 import type { Families } from './text/family-text.ts';
@@ -15,7 +15,7 @@ export interface CycleInput<Client> extends Io {
   readonly settings: Pick<TargetSettings, 'timeout'> & SeriesBounds & Record<string, unknown>;
 }
 
-/** Runs the collectors of a target concurrently. A failed one only lacks its own samples and facts. */
+/** Runs the collectors of a target concurrently. If one fails, only its samples and facts are missing. */
 export async function runCycle<Client>(
   input: CycleInput<Client>,
   collectors = input.source.collectors,
@@ -44,7 +44,7 @@ export async function runCycle<Client>(
 
 function startDeadline(timeoutMs: number): { readonly signal: AbortSignal; clear(): void } {
   const controller = new AbortController();
-  // Node reports more than ten listeners as a leak, but every request has one.
+  // Node warns of a leak above ten listeners, but every request adds a listener to this signal.
   setMaxListeners(0, controller.signal);
   const abort = () => controller.abort(new DOMException('the collection timed out', 'TimeoutError'));
   const timer = setTimeout(abort, timeoutMs).unref();
@@ -76,7 +76,7 @@ async function runCollector<Client>(
     provesReachable: collector.provesReachable ?? true,
   });
   try {
-    const family = openForeign(input.source.collectors, collector, buffer.family);
+    const family = protectReservedNames(input.source.collectors, collector, buffer.family);
     const reportItemError = (item: string, error: unknown): void =>
       void failedItems.push({ item, error: asProtocolError(error) });
     const { client } = spec;
@@ -91,7 +91,7 @@ async function runCollector<Client>(
       clock,
     });
     const facts = await withinDeadline(work, signal, settings.timeout);
-    for (const name of buffer.valueless)
+    for (const name of buffer.nonNumericMetrics)
       reportItemError(name, new SourceError('protocol', 'the value is not a number'));
     return { outcome: { ...outcome(), ...describeFailedItems(failedItems) }, text: buffer.seal(), facts };
   } catch (thrown) {
@@ -100,7 +100,7 @@ async function runCollector<Client>(
   }
 }
 
-/** A TypeError in a collector usually means that the response lacks a field or has another type there. */
+/** A TypeError in a collector usually means that a field of the response is missing or has an unexpected type. */
 function asProtocolError(error: unknown): unknown {
   const isMissingField =
     error instanceof TypeError && /\b(undefined|null|iterable|not a function)\b/.test(error.message);

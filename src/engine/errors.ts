@@ -13,15 +13,15 @@ export const errorCodes = {
   too_large: 'The response is larger than the limit.',
   not_found: 'The requested object does not exist.',
   unavailable: 'The server answers but is temporarily unable to serve the request: busy, locked or without a quorum.',
-  closed: 'rackwatch closed the connection because it stops or was reconfigured.',
+  closed: 'rackwatch closed the connection because it is shutting down or was reconfigured.',
   internal: 'A bug in rackwatch. Please report it.',
 } as const;
 
 export type ErrorCode = keyof typeof errorCodes;
 
 /**
- * The message must not contain a secret. It is shortened and cleaned, because it may quote a peer; `cause` has the
- * original.
+ * The message must not contain a secret. It may quote a server, so it is shortened and control characters are removed.
+ * `cause` keeps the original error.
  */
 export class SourceError extends Error {
   override readonly name = 'SourceError';
@@ -33,7 +33,7 @@ export class SourceError extends Error {
   }
 }
 
-/** Names and codes of errors of Node, OpenSSL, zlib and undici. */
+/** Maps the `name` or `code` of errors from Node, OpenSSL, zlib and undici to the error codes of rackwatch. */
 const codesByName: readonly (readonly [ErrorCode, RegExp])[] = [
   ['timeout', /^(TimeoutError|ETIMEDOUT|UND_ERR_(CONNECT|HEADERS|BODY)_TIMEOUT)$/],
   ['closed', /^(AbortError|UND_ERR_(CLOSED|DESTROYED))$/],
@@ -45,7 +45,7 @@ const codesByName: readonly (readonly [ErrorCode, RegExp])[] = [
   ['protocol', /^(HTTPParserError|HPE_|UND_ERR_RES|UND_ERR_HEADERS_OVERFLOW|Z_(DATA|BUF)_ERROR)/],
 ];
 
-/** The code of an error or of its nearest cause with one. */
+/** Returns the code of the first known error in the chain of causes, or `internal` if none is known. */
 export function codeOf(error: unknown): ErrorCode {
   for (let e = error, depth = 0; e instanceof Error && depth < 8; e = e.cause, depth++) {
     if (e instanceof SourceError) return e.code;
@@ -56,7 +56,7 @@ export function codeOf(error: unknown): ErrorCode {
   return 'internal';
 }
 
-/** Joins the messages of an error and its causes in one line, shortened and cleaned. */
+/** Joins the messages of an error and its causes in one line of limited length without control characters. */
 export function describeError(error: unknown, maxLength = MAX_TEXT): string {
   const parts: string[] = [];
   for (let e: unknown = error, depth = 0; e !== undefined && e !== null && depth < 4; depth++) {

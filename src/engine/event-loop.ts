@@ -14,7 +14,7 @@ function startSlice(): void {
 /** Call `await yieldNow()` in long loops. It only waits if the current slice is used up. */
 export function yieldNow(): Promise<void> | undefined {
   const now = performance.now();
-  // Tests may replace the clock by an earlier one.
+  // A fake clock in tests can move the time backwards.
   sliceStart = Math.min(sliceStart, now);
   if (now - sliceStart < SLICE_MS) return undefined;
   return new Promise<void>((resolve) => {

@@ -8,7 +8,7 @@ export interface FactsOf<F extends object> {
   readonly source: string;
   /** Another source with facts of the same type. Only one of the two can be configured. */
   readonly also?: string;
-  /** Only the type is used. */
+  /** Never set. It only carries the type `F`. */
   readonly facts?: F;
 }
 
@@ -18,7 +18,7 @@ export const defineFacts = <F extends object>(source: string, also?: string): Fa
 });
 
 export interface TargetFacts<F extends object> {
-  /** Absent if it is the source of the `FactsOf` key. */
+  /** Source of the target. If absent, it is `FactsOf.source`. */
   readonly source?: string;
   readonly target: string;
   /** Whether the target answered in its newest cycle. The facts may be older. */
@@ -37,7 +37,7 @@ export interface TargetReach {
 /** The facts of all sources during one scrape. */
 export interface FactsView {
   of<F extends object>(source: FactsOf<F>): readonly TargetFacts<F>[];
-  /** Every target with a finished cycle, including those without current facts. */
+  /** Reachability of every target that has finished a cycle, including targets without current facts. */
   reach(source: FactsOf<object>): readonly TargetReach[];
 }
 
@@ -70,7 +70,7 @@ export const defineInsight = <S extends z.ZodObject>(insight: Insight<S>): Insig
 
 const factsViews = new WeakMap<readonly TargetView[], FactsView>();
 
-/** The same list of views returns the same object, by which insights and checks cache their results. */
+/** Returns the same object for the same list of views. Insights and checks use this object as their cache key. */
 export function factsView(views: readonly TargetView[]): FactsView {
   const facts = factsViews.get(views) ?? createFactsView(views);
   factsViews.set(views, facts);

@@ -16,16 +16,16 @@ interface MetricOptions<L extends string> {
 
 /** A value that can rise and fall. States are 0 or 1. */
 export const gauge = <const L extends string = never>(name: string, options: MetricOptions<L>): Metric<L> =>
-  describe('gauge', name, options);
+  createMetric('gauge', name, options);
 
 /** A value that only rises, except for a reset to 0. */
 export const counter = <const L extends string = never>(name: string, options: MetricOptions<L>): Metric<L> =>
-  describe('counter', name, options);
+  createMetric('counter', name, options);
 
 /** A gauge that is always 1 and has its information in labels. */
 export const info = <const L extends string>(name: string, options: MetricOptions<L>): Metric<L> => {
   if (!name.endsWith('_info')) throw new TypeError(`${name}: the name of an info metric ends in _info`);
-  return describe('gauge', name, options);
+  return createMetric('gauge', name, options);
 };
 
 /** A value for every label. Unlike `{}`, the impossible property ' ' rejects excess labels if a metric has none. */
@@ -38,7 +38,7 @@ export type Emit = <L extends string>(metric: Metric<L>, labels: LabelValues<L>,
 const metricName = /^[a-zA-Z_:][a-zA-Z0-9_:]*$/;
 const labelName = /^(?!__)[a-zA-Z_][a-zA-Z0-9_]*$/;
 
-function describe<L extends string>(
+function createMetric<L extends string>(
   type: MetricType,
   name: string,
   { help, labels = [] }: MetricOptions<L>,
@@ -50,7 +50,7 @@ function describe<L extends string>(
   return { name, type, help, labels };
 }
 
-/** Emits no sample for undefined, or for null, which some peers send despite the declared type. */
+/** Emits no sample for undefined, or for null, which some servers send despite the declared type. */
 export function emitKnown<L extends string>(
   emit: Emit,
   metric: Metric<L>,
@@ -60,7 +60,7 @@ export function emitKnown<L extends string>(
   if (value !== undefined && value !== null) emit(metric, labels, Number(value));
 }
 
-/** Emits the known values of an object with a table of metrics by its property names, which must all exist. */
+/** Emits `values[key]` as `metrics[key]` for each key of `metrics`. Skips undefined values. */
 export function emitValues<L extends string, K extends string>(
   emit: Emit,
   metrics: Readonly<Record<K, Metric<L>>>,
@@ -72,7 +72,7 @@ export function emitValues<L extends string, K extends string>(
 }
 
 /**
- * Emits 1 for the present state and 0 for all others, like a StateSet of OpenMetrics. All are 0 if the state is
+ * Emits 1 for the current state and 0 for all others, like a StateSet of OpenMetrics. All are 0 if the state is
  * undefined or not in the list.
  */
 export function emitState<L extends string, S extends L>(
@@ -81,14 +81,14 @@ export function emitState<L extends string, S extends L>(
   labels: LabelValues<Exclude<L, S>>,
   label: S,
   states: readonly string[],
-  present: string | undefined,
+  current: string | undefined,
 ): void {
-  // One object for all calls of `emit`. It is filled in the order of the metric instead of spread: V8 would create a hidden
-  // class for each, which stays until the next full garbage collection.
+  // All calls of `emit` share one object, filled in the order of the metric's labels. With a spread, V8 would create a
+  // hidden class for each object, which stays in memory until the next full garbage collection.
   const allLabels = {} as Record<L, string>;
   for (const name of metric.labels) allLabels[name] = (labels as Readonly<Record<L, string>>)[name];
   for (const state of states) {
     allLabels[label] = state as Record<L, string>[S];
-    emit(metric, allLabels, state === present ? 1 : 0);
+    emit(metric, allLabels, state === current ? 1 : 0);
   }
 }

@@ -5,10 +5,10 @@ import type { Families } from './text/family-text.ts';
 export interface CollectorOutcome {
   readonly collector: string;
   readonly durationSeconds: number;
-  /** Dropped duplicate series. Anything but 0 is a bug. */
+  /** Number of duplicate series that were dropped. Anything but 0 is a bug. */
   readonly repeats: number;
   readonly failure?: Failure;
-  /** True if it failed only for some items. Samples of the others are exposed. */
+  /** True if the collector failed only for some items. Samples of the other items are exposed. */
   readonly partial?: boolean;
   /** False if the collector also succeeds when the target does not answer. */
   readonly provesReachable: boolean;
@@ -21,7 +21,7 @@ export interface Failure {
 }
 
 /** Whether samples of the collector are exposed: it succeeded, or failed only for some items. */
-export const isShown = ({ failure, partial }: CollectorOutcome): boolean => !failure || partial === true;
+export const isExposed = ({ failure, partial }: CollectorOutcome): boolean => !failure || partial === true;
 
 /** The immutable result of one cycle of one target. */
 export interface Snapshot {
@@ -31,7 +31,7 @@ export interface Snapshot {
   readonly takenAt: number;
   readonly durationSeconds: number;
   readonly outcomes: readonly CollectorOutcome[];
-  /** Series that were dropped because of `max_series`. */
+  /** Number of series that were dropped because of `max_series`. */
   readonly leftOut?: number;
   /** The samples of every successful collector. */
   readonly texts: readonly Families[];

@@ -26,7 +26,7 @@ export interface CollectInput<Client, Config = unknown> {
   readonly clock: Clock;
 }
 
-/** Reads one subject from a client, emits samples and returns its part of the facts. */
+/** Reads one kind of data from a client, emits samples and returns its part of the facts. */
 export interface Collector<Client, Facts extends object, Config = unknown> {
   /** A plural noun; the key under `collectors:` in the configuration. */
   readonly name: string;
@@ -35,9 +35,9 @@ export interface Collector<Client, Facts extends object, Config = unknown> {
   /** Kind of target that it runs on, if the source has several. */
   readonly scope?: string;
   readonly metrics: readonly Metric<string>[];
-  /** False if it also succeeds when the target does not answer, because it reports exactly that. True by default. */
+  /** False if the collector also succeeds when the target is down, for example to report that. True by default. */
   readonly provesReachable?: boolean;
-  /** False skips a collector that has nothing to read: its success would make an unreachable target count as up. */
+  /** Returns false if there is nothing to read. The collector is skipped, so it cannot mark a dead target as up. */
   isNeeded?(config: Config): boolean;
   collect(input: CollectInput<Client, Config>): Promise<Partial<Facts> | undefined>;
 }
@@ -49,17 +49,17 @@ export interface TargetSpec<Client> {
   readonly client: Client;
   /** Only collectors of this scope run. */
   readonly scope?: string;
-  /** True if scrapes do not wait for it after its first result. */
+  /** True if scrapes wait only for the first cycle of the target, and then return its last snapshot at once. */
   readonly background?: boolean;
   /** Limits concurrent cycles. Resolves to a function that must be called at the end of the cycle. Never rejects. */
   admit?(): Promise<() => void>;
 }
 
 export interface OpenSource<Client> {
-  /** Discovery may add targets after a cycle of another one. The same spec object means the same target. */
+  /** The list can change after a cycle of a discovery target. A target is identified by its spec object. */
   targets(): readonly TargetSpec<Client>[];
   /**
-   * Repeated calls return the same spec, until it has not been used for some time.
+   * Returns the target for `/probe`. Repeated calls return the same spec, unless it was unused for some time.
    * @throws SourceError `forbidden` for an address that is not allowed, `not_found` for an unknown module
    */
   probe?(address: string, module: string): TargetSpec<Client>;
@@ -83,7 +83,7 @@ export interface TargetDescription {
 export interface UnreachedAddress {
   readonly address: string;
   readonly code: ErrorCode;
-  /** More specific than the code, if known. */
+  /** Explanation that is more specific than the code, if known. */
   readonly cause?: string;
 }
 
@@ -100,7 +100,7 @@ export interface Discovered {
   /** Module for `/probe`, if the source supports it. */
   readonly module?: string;
   readonly member: string;
-  /** Present if it is an instance. */
+  /** Present if the address belongs to an instance. */
   readonly instance?: { readonly project: string; readonly name: string };
 }
 
@@ -110,7 +110,7 @@ export interface TargetSettings {
   readonly timeout: number;
   readonly stale_after: number;
   readonly collectors: Readonly<Record<string, boolean | undefined>>;
-  /** Configured members by the name that the source has for their host. */
+  /** Maps the name of a host in this source to the name of the configured member. */
   readonly members: ReadonlyMap<string, string>;
 }
 
@@ -120,7 +120,7 @@ export type SourceSettings = Omit<TargetSettings, 'members'> & Record<string, un
 /** Defaults of a source that differ from the common ones: `{ min_age: '60s' }`. */
 export type SettingDefaults = Partial<Record<Exclude<keyof TargetSettings, 'collectors' | 'members'>, string>>;
 
-/** The key under `members: <member>:` for the name that a source has for the host. */
+/** The configuration key under `members: <member>:` that sets the name of the host in this source. */
 export interface MemberKey {
   readonly key: string;
   readonly help: string;
@@ -129,7 +129,7 @@ export interface MemberKey {
 export interface Source<Schema extends z.ZodObject, Client, Facts extends object> {
   /** One word, used for the folder, configuration key, metric prefix, rule file and dashboard tag. */
   readonly name: string;
-  /** An alternative source, of which only one can be configured: `lxd` and `incus`. */
+  /** Name of a source that cannot be configured together with this one, such as `incus` for `lxd`. */
   readonly rival?: string;
   readonly profile: SourceProfile;
   /** A `z.strictObject` with the keys of the source. The common settings are added to it. */

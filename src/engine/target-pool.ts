@@ -7,7 +7,7 @@ import { Target, type TargetInput, type TargetView } from './target.ts';
 export interface ConfiguredSource {
   readonly source: AnySource;
   readonly settings: SourceSettings;
-  /** Members by the name that the source has for their host. */
+  /** Maps the name of a host in this source to the name of the configured member. */
   readonly members?: ReadonlyMap<string, string>;
   /** Changes with any setting or file of the source. Without it, the source is always reopened by a reload. */
   readonly fingerprint?: string;
@@ -106,7 +106,7 @@ export class TargetPool {
     }
   }
 
-  /** Reads the selected and newly discovered targets. @param deadline in milliseconds of the monotonic clock */
+  /** Reads the selected targets, also those discovered meanwhile. @param deadline monotonic time in milliseconds */
   read(deadline: number, filter: TargetFilter = everything): Promise<readonly TargetView[]> {
     return this.#track(this.#readAll(deadline, filter));
   }
@@ -116,7 +116,7 @@ export class TargetPool {
     return this.#targets(filter).map((target) => target.view());
   }
 
-  /** Describes the reachable targets. Leaves out those that fail. */
+  /** Describes the reachable targets. Omits targets whose description fails. */
   async describe(): Promise<readonly DescribedTarget[]> {
     return (await Promise.all(this.#runtimes.map((runtime) => runtime.describe()))).flat();
   }
@@ -153,7 +153,7 @@ export class TargetPool {
   async #readAll(deadline: number, filter: TargetFilter): Promise<readonly TargetView[]> {
     const started = new Set<Target>();
     let nextCheck: Promise<void> | undefined;
-    // Many targets finish at the same time: check only once for new ones.
+    // A cycle can discover new targets. If many cycles end at the same time, look for new targets only once.
     const checkAgain = () => (nextCheck ??= Promise.resolve().then(readNewTargets));
     const readNewTargets = async (): Promise<void> => {
       nextCheck = undefined;

@@ -1,7 +1,7 @@
 import { delay } from './clock.ts';
 import { runCycle } from './cycle.ts';
 import { codeOf, describeError, type ErrorCode } from './errors.ts';
-import { isShown, type Snapshot } from './snapshot.ts';
+import { isExposed, type Snapshot } from './snapshot.ts';
 import type { AnySource, Collector, Io, TargetSettings, TargetSpec } from './source.ts';
 
 export interface TargetInput extends Io {
@@ -26,7 +26,7 @@ export interface TargetView {
 /** How long a scrape waits for a target whose last cycle timed out. */
 const GRACE_AFTER_TIMEOUT_MS = 500;
 
-/** A target with its last snapshot. Scrapes start its cycles, and two Prometheus servers share one. */
+/** A target with its last snapshot. Scrapes start its cycles, and concurrent scrapes share one cycle. */
 export class Target {
   readonly name: string;
   readonly #input: TargetInput;
@@ -86,7 +86,7 @@ export class Target {
     this.#newest = snapshot;
     for (const { collector, failure } of snapshot.outcomes) if (failure) this.#count(collector, failure.code);
     // After a failed cycle, the old values stay exposed until `stale_after`.
-    if (snapshot.outcomes.some(isShown)) this.#exposed = snapshot;
+    if (snapshot.outcomes.some(isExposed)) this.#exposed = snapshot;
     this.#running = undefined;
     this.#logFailures(snapshot);
   }
@@ -140,10 +140,10 @@ const collectorsOf = ({ settings, source, spec }: TargetInput): readonly Collect
       collector.isNeeded?.(settings) !== false,
   );
 
-/** Whether a collector succeeded that needs an answer of the target. */
+/** Whether at least one collector that requires a response from the target has succeeded. */
 function hasAnswered({ outcomes }: Snapshot): boolean {
   const proofs = outcomes.filter((outcome) => outcome.provesReachable);
-  return (proofs.length > 0 ? proofs : outcomes).some(isShown);
+  return (proofs.length > 0 ? proofs : outcomes).some(isExposed);
 }
 
 async function raceDelay(work: Promise<void>, ms: number): Promise<void> {

@@ -20,7 +20,7 @@ export function createLogger(level: string, destination: DestinationStream = new
   );
 }
 
-/** Buffered log text if the reader is slow. */
+/** Maximum amount of log text that is buffered for a slow reader. Further lines are dropped. */
 const MAX_PENDING_BYTES = 1024 * 1024;
 
 /** Never blocks or ends the process: lines that cannot be written (full disk, closed pipe) are dropped and counted. */

@@ -70,7 +70,7 @@ const metrics = {
     help: 'Log lines that could not be written to standard error.',
   }),
   verdictState: gauge('rackwatch_verdict', {
-    help: 'State of the part: 1 for the current one of broken, unknown, degraded and ok, 0 for the others.',
+    help: 'State of a part of the cluster (broken, unknown, degraded, ok): 1 for the current state, 0 for the others.',
     labels: ['part', 'state'],
   }),
   finding: gauge('rackwatch_finding', {
@@ -82,11 +82,11 @@ const metrics = {
     labels: ['check', 'thing'],
   }),
   findingCause: info('rackwatch_finding_cause_info', {
-    help: 'The finding that explains another one.',
+    help: 'Maps a finding to the finding that causes it.',
     labels: ['check', 'thing', 'cause_check', 'cause_thing'],
   }),
   findingAffects: info('rackwatch_finding_affects_info', {
-    help: 'Pools, instances and volumes that a finding possibly affects, at most 50 for each.',
+    help: 'Pools, instances and volumes that a finding possibly affects, at most 50 per finding.',
     labels: ['check', 'thing', 'affected', 'name'],
   }),
   preflightReady: gauge('rackwatch_preflight_ready', {
@@ -98,13 +98,13 @@ const metrics = {
 /** For the generated reference. */
 export const selfMetrics: readonly Metric[] = Object.values(metrics);
 
-interface SelfDescription {
+interface SelfMetricsInput {
   readonly views: readonly TargetView[];
   readonly insights: readonly InsightResult[];
   readonly reload: ReloadState;
   readonly isDemo: boolean;
   readonly processErrors: ProcessErrors | undefined;
-  /** Results for the whole cluster. Absent on a page with selected targets only. */
+  /** Results for the whole cluster. Absent if the scrape selects only some sources or targets. */
   readonly conclusions: Conclusions | undefined;
 }
 
@@ -128,8 +128,8 @@ export interface ProcessErrors {
 }
 
 /** The metrics of rackwatch about itself, its targets and the cluster. */
-export function describeSelf(description: SelfDescription): Families {
-  const { conclusions, insights, isDemo, processErrors, reload, views } = description;
+export function renderSelfMetrics(input: SelfMetricsInput): Families {
+  const { conclusions, insights, isDemo, processErrors, reload, views } = input;
   const buffer = new SampleBuffer();
   const { emit } = buffer;
   emit(metrics.buildInfo, { version, revision, node_version: process.version, demo: String(isDemo) }, 1);
@@ -143,19 +143,19 @@ export function describeSelf(description: SelfDescription): Families {
     emit(metrics.faults, {}, processErrors.faults);
     emit(metrics.droppedLines, {}, processErrors.droppedLines);
   }
-  for (const view of views) describeTarget(emit, view);
-  if (conclusions) describeCluster(emit, conclusions);
+  for (const view of views) emitTarget(emit, view);
+  if (conclusions) emitCluster(emit, conclusions);
   return buffer.seal();
 }
 
-function describeCluster(emit: Emit, { emitExpectations, readiness, verdict }: Conclusions): void {
-  describeVerdict(emit, verdict);
+function emitCluster(emit: Emit, { emitExpectations, readiness, verdict }: Conclusions): void {
+  emitVerdict(emit, verdict);
   emitExpectations(emit);
   for (const [member, answer] of readiness)
     if (answer !== 'unknown') emit(metrics.preflightReady, { member }, answer === 'yes' ? 1 : 0);
 }
 
-function describeVerdict(emit: Emit, { parts, state: clusterState }: Verdict): void {
+function emitVerdict(emit: Emit, { parts, state: clusterState }: Verdict): void {
   for (const { part, state } of [{ part: 'cluster', state: clusterState }, ...parts])
     emitState(emit, metrics.verdictState, { part }, 'state', verdictStates, state);
   for (const finding of parts.flatMap(({ findings }) => findings)) {
@@ -170,8 +170,8 @@ function describeVerdict(emit: Emit, { parts, state: clusterState }: Verdict): v
   }
 }
 
-/** Whether the target is up, its age and its collectors; also for `/probe`. */
-export function describeTarget(emit: Emit, view: TargetView): void {
+/** Emits whether the target is up, the age of its snapshot and the outcome of each collector. Also used by `/probe`. */
+export function emitTarget(emit: Emit, view: TargetView): void {
   const labels = { source: view.source, target: view.target };
   emit(metrics.targetUp, labels, view.up ? 1 : 0);
   if (view.snapshot && view.ageSeconds !== undefined) {

@@ -1,7 +1,7 @@
 import type { Logger } from 'pino';
 import { describeError } from '../engine/errors.ts';
 
-/** Logs and counts uncaught errors instead of ending the process: a bug in one reader must not stop all monitoring. */
+/** Logs and counts uncaught errors instead of ending the process: a bug in one source must not stop all monitoring. */
 export class UncaughtErrorHandler {
   /** Errors since the start of the process. */
   count = 0;

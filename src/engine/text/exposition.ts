@@ -2,7 +2,7 @@ import { type Families, type FamilyHeader, renderHeader } from './family-text.ts
 
 export const TEXT_FORMAT = 'text/plain; version=0.0.4; charset=utf-8';
 
-/** Joins texts to a page with one header per family. If two texts differ in type or help, the first one is used. */
+/** Builds the metrics text with one header per family. If headers of a family differ, the first one is used. */
 export function expose(texts: Iterable<Families>): Buffer[] {
   const families = new Map<string, { header: FamilyHeader; chunks: Buffer[] }>();
   for (const text of texts) {

@@ -8,7 +8,7 @@ export interface FamilyHeader {
   readonly help: string;
 }
 
-/** Opens a family, whose first header is kept; undefined if native metrics must not use its name. */
+/** Opens a family for writing. Its first header is kept. Returns undefined if the name is reserved. */
 export type OpenFamily = (header: FamilyHeader) => FamilyText | undefined;
 
 export type Families = ReadonlyMap<string, SealedFamily>;
@@ -26,23 +26,23 @@ export class FamilyText implements SealedFamily {
   /** Empty before `seal`. */
   chunks: readonly Buffer[] = [];
   readonly #limit: SeriesLimit | undefined;
-  readonly #isShown: boolean;
+  readonly #isExposed: boolean;
   #open: SeriesText | undefined = new SeriesText();
 
   constructor(header: FamilyHeader, limit?: SeriesLimit) {
     this.header = header;
     this.#limit = limit;
-    this.#isShown = limit?.shows(header.name) ?? true;
+    this.#isExposed = limit?.shows(header.name) ?? true;
   }
 
-  /** Adds the line `series rest`. Returns false for a duplicate, which Prometheus would drop with a warning. */
-  add(series: string, rest: string): boolean {
-    return this.#isClosed() || this.#count(this.#writer.addText(series, rest));
+  /** Adds a sample line. Returns false for a duplicate, which Prometheus would drop with a warning. */
+  add(series: string, value: string): boolean {
+    return this.#dropsLine() || this.#count(this.#writer.addText(series, value));
   }
 
-  /** Like `add`, from bytes: the series is a range of `text` followed by `tail`, the rest another range. */
-  addBytes(text: DataView, from: number, to: number, tail: DataView, restFrom: number, restTo: number): boolean {
-    return this.#isClosed() || this.#count(this.#writer.addBytes(text, from, to, tail, restFrom, restTo));
+  /** Like `add`, from bytes: the series is a range of `text` followed by `tail`, and the value is another range. */
+  addBytes(text: DataView, from: number, to: number, tail: DataView, valueFrom: number, valueTo: number): boolean {
+    return this.#dropsLine() || this.#count(this.#writer.addBytes(text, from, to, tail, valueFrom, valueTo));
   }
 
   /** Ends writing and frees the index of series. */
@@ -56,10 +56,10 @@ export class FamilyText implements SealedFamily {
     return this.#open;
   }
 
-  /** Whether further lines are dropped. Counts those dropped by `max_series`, including duplicates. */
-  #isClosed(): boolean {
-    if (this.#isShown && !this.#limit?.isReached) return false;
-    if (this.#isShown && this.#limit) this.#limit.leftOut++;
+  /** Whether the settings drop the next line. Counts lines dropped by `max_series`, including duplicates. */
+  #dropsLine(): boolean {
+    if (this.#isExposed && !this.#limit?.isReached) return false;
+    if (this.#isExposed && this.#limit) this.#limit.leftOut++;
     return true;
   }
 

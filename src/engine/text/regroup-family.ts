@@ -1,6 +1,6 @@
 import type { MetricType } from '../metric.ts';
 import type { FamilyText, OpenFamily } from './family-text.ts';
-import { keyOf } from './regroup-scan.ts';
+import { hashLabelName } from './regroup-scan.ts';
 
 const metadata = /^[ \t]*#[ \t]*(HELP|TYPE)[ \t]+([a-zA-Z_:][a-zA-Z0-9_:]*)[ \t]*(.*)$/s;
 
@@ -46,20 +46,20 @@ export interface TextRules {
 
 /** The destination for samples of one name. */
 export interface Destination {
-  /** Undefined if they are dropped. */
+  /** Undefined if the samples are dropped. */
   readonly text: FamilyText | undefined;
-  /** Allowed labels, as names and as keys of a LabelScanner. */
+  /** Allowed labels, as names and as hashes for a LabelScanner. */
   readonly labels?: ReadonlySet<string>;
-  readonly labelKeys?: Int32Array;
+  readonly labelHashes?: Int32Array;
 }
 
-/** Reads the declarations of a text and finds the family of each sample. */
+/** Reads the HELP and TYPE lines of a text and finds the family of each sample. */
 export class TextFamilies {
   readonly #open: OpenFamily;
   readonly #rules: TextRules;
   readonly #declared = new Map<string, Declared>();
   readonly #bySample = new Map<string, Destination>();
-  /** The family of the current section, if it is strict. */
+  /** Family of the current section (the lines after its TYPE or HELP), if `isStrict` applies to it. */
   #section: string | undefined;
 
   constructor(open: OpenFamily, rules: TextRules) {
@@ -79,7 +79,7 @@ export class TextFamilies {
   }
 
   /** Whether samples of this name are allowed in the current section. */
-  isInPlace(sampleName: string): boolean {
+  isAllowedInSection(sampleName: string): boolean {
     if (this.#section === undefined || sampleName === this.#section) return true;
     return this.#resolve(sampleName).declared === this.#declared.get(this.#section);
   }
@@ -93,7 +93,7 @@ export class TextFamilies {
     const labels = labelsOf?.(name);
     const destination = {
       text: (keep?.(name) ?? true) ? this.#open(header) : undefined,
-      ...(labels ? { labels: new Set(labels), labelKeys: Int32Array.from(labels, keyOf) } : {}),
+      ...(labels ? { labels: new Set(labels), labelHashes: Int32Array.from(labels, hashLabelName) } : {}),
     };
     this.#bySample.set(sampleName, destination);
     return destination;

@@ -9,8 +9,8 @@ import { viewOf } from './series-text.ts';
 /** Longer lines are skipped. */
 export const MAX_LINE_BYTES = 64 * 1024;
 
-/** Reading stops after this many broken lines if there are fewer samples. */
-const MAX_BROKEN_LINES = 100;
+/** Reading fails early if there are more invalid lines than this, and more invalid lines than samples. */
+const MAX_INVALID_LINES = 100;
 
 const SPACE = 0x20;
 const OPEN = 0x7b;
@@ -39,7 +39,7 @@ export class LineGrouper {
   skipped = 0;
   /** Samples dropped by `onlyCounts`. */
   impossible = 0;
-  /** Forged samples: in the section of another family, or with a label of `never`. */
+  /** Possibly forged samples: in the section of another family, or with a label of `never` or `labels`. */
   refused = 0;
   /** Samples from which `labelsOf` removed a label. */
   trimmed = 0;
@@ -47,67 +47,67 @@ export class LineGrouper {
   /** Rendered labels that are added to every sample. */
   readonly #labels: string;
   readonly #onlyCounts: boolean;
-  readonly #never: ReadonlySet<string>;
+  readonly #forbiddenLabels: ReadonlySet<string>;
   readonly #scanner: LabelScanner;
-  readonly #closeBare: DataView;
-  readonly #closeLabelled: DataView;
+  readonly #tailWithoutLabels: DataView;
+  readonly #tailAfterLabels: DataView;
   /** View of the current lines, for copying four bytes at a time. */
   #view = viewOf(Buffer.alloc(0));
-  /** Cache for consecutive samples of the same name. */
+  /** Name and destination of the previous sample, cached because consecutive samples usually share them. */
   #name = Buffer.alloc(0);
   #destination: Destination | undefined;
   /** Whether samples of that name are not allowed in this section. */
   #isOutOfPlace = false;
   #lines = 0;
   #samples = 0;
-  #firstBroken: string | undefined;
+  #firstInvalidLine: string | undefined;
 
   constructor({ family, labels = {}, never = [], onlyCounts = false, ...rules }: RegroupOptions) {
     // Prometheus treats a label with an empty value as missing.
     const added = Object.entries(labels).filter(([, value]) => value !== '');
-    this.#never = new Set([...never, ...added.map(([name]) => name)]);
+    this.#forbiddenLabels = new Set([...never, ...added.map(([name]) => name)]);
     this.#families = new TextFamilies(family, rules);
     this.#onlyCounts = onlyCounts;
-    this.#scanner = new LabelScanner(['__name__', ...this.#never]);
+    this.#scanner = new LabelScanner(['__name__', ...this.#forbiddenLabels]);
     this.#labels = added.map(([name, value]) => `${name}="${escapeLabelValue(value)}"`).join(',');
-    this.#closeBare = viewOf(Buffer.from(this.#labels && `{${this.#labels}}`));
-    this.#closeLabelled = viewOf(Buffer.from(this.#labels ? `,${this.#labels}}` : '}'));
+    this.#tailWithoutLabels = viewOf(Buffer.from(this.#labels && `{${this.#labels}}`));
+    this.#tailAfterLabels = viewOf(Buffer.from(this.#labels ? `,${this.#labels}}` : '}'));
   }
 
   /** @param lines complete lines: the last byte is a line feed */
   read(lines: Buffer): void {
-    // Prometheus rejects the whole page if it is not valid UTF-8.
+    // Prometheus rejects the whole scrape if it is not valid UTF-8.
     const text = isUtf8(lines) ? lines : Buffer.from(lines.toString('utf8'));
     this.#view = viewOf(text);
     let at = this.#lines === 0 && text.subarray(0, 3).equals(byteOrderMark) ? 3 : 0;
     while (at < text.length) {
       this.#lines++;
-      const next = this.#readPlain(text, at);
-      at = next < 0 ? this.#readAny(text, at) : next;
+      const next = this.#readFastPath(text, at);
+      at = next < 0 ? this.#readSlowPath(text, at) : next;
     }
   }
 
-  /** @throws SourceError if most lines were broken */
+  /** @throws SourceError if there were more invalid lines than samples */
   end(): void {
     if (this.skipped > this.#samples) this.#giveUp();
   }
 
-  /** Fast path for samples in the usual format. Returns the start of the next line, or -1 for any other line. */
-  #readPlain(bytes: Buffer, start: number): number {
+  /** Reads a sample in the usual format. Returns the start of the next line, or -1 for any other line. */
+  #readFastPath(bytes: Buffer, start: number): number {
     const nameEnd = this.#readName(bytes, start);
     if (nameEnd < 0) return -1;
     if (this.#isOutOfPlace) {
       this.refused++;
       return bytes.indexOf(LINE_FEED, nameEnd) + 1;
     }
-    const { labelKeys, text } = this.#destination as Destination;
+    const { labelHashes, text } = this.#destination as Destination;
     if (!text) {
-      // Dropped families are not parsed: Ceph has four hundred, most of which are dropped.
+      // Dropped families are not parsed: Ceph has four hundred families, most of which are dropped.
       this.#samples++;
       return bytes.indexOf(LINE_FEED, nameEnd) + 1;
     }
     const labelled = bytes[nameEnd] === OPEN;
-    const seriesEnd = labelled ? this.#scanner.scan(bytes, nameEnd + 1, labelKeys) : nameEnd;
+    const seriesEnd = labelled ? this.#scanner.scan(bytes, nameEnd + 1, labelHashes) : nameEnd;
     if (seriesEnd < 0) return -1;
     const valueStart = labelled ? seriesEnd + 2 : seriesEnd + 1;
     if (bytes[valueStart - 1] !== SPACE) return -1;
@@ -116,9 +116,9 @@ export class LineGrouper {
     if (this.#onlyCounts && !isCountAt(bytes, valueStart, valueEnd)) return -1;
     const lineEnd = bytes[valueEnd] === CARRIAGE_RETURN ? valueEnd + 1 : valueEnd;
     if (bytes[lineEnd] !== LINE_FEED || lineEnd - start > MAX_LINE_BYTES) return -1;
-    const close = labelled ? this.#closeLabelled : this.#closeBare;
+    const tail = labelled ? this.#tailAfterLabels : this.#tailWithoutLabels;
     this.#samples++;
-    this.#count(text.addBytes(this.#view, start, seriesEnd, close, valueStart, valueEnd));
+    this.#count(text.addBytes(this.#view, start, seriesEnd, tail, valueStart, valueEnd));
     return lineEnd + 1;
   }
 
@@ -133,13 +133,13 @@ export class LineGrouper {
     if (otherEnd < 0 || (bytes[otherEnd] !== OPEN && bytes[otherEnd] !== SPACE)) return -1;
     this.#name = Buffer.from(bytes.subarray(start, otherEnd));
     const sampleName = bytes.toString('latin1', start, otherEnd);
-    this.#isOutOfPlace = !this.#families.isInPlace(sampleName);
+    this.#isOutOfPlace = !this.#families.isAllowedInSection(sampleName);
     this.#destination = this.#families.of(sampleName);
     return otherEnd;
   }
 
   /** Reads any line. Returns the start of the next one. */
-  #readAny(bytes: Buffer, start: number): number {
+  #readSlowPath(bytes: Buffer, start: number): number {
     const end = bytes.indexOf(LINE_FEED, start);
     const tooLong = end - start > MAX_LINE_BYTES;
     const line = bytes.toString('utf8', start, tooLong ? start + 200 : end).trim();
@@ -161,7 +161,7 @@ export class LineGrouper {
       this.#skip(line);
       return;
     }
-    if (!this.#families.isInPlace(sample.name)) {
+    if (!this.#families.isAllowedInSection(sample.name)) {
       this.refused++;
       return;
     }
@@ -170,7 +170,7 @@ export class LineGrouper {
     if (!family) return;
     const labels = [...sample.labels];
     // A server must not set labels that we add.
-    if (labels.some(([label]) => this.#never.has(label))) this.refused++;
+    if (labels.some(([label]) => this.#forbiddenLabels.has(label))) this.refused++;
     else if (this.#onlyCounts && !isCount(Number(sample.value))) this.impossible++;
     else {
       const exposed = allowed ? labels.filter(([label]) => allowed.has(label)) : labels;
@@ -191,19 +191,19 @@ export class LineGrouper {
 
   #skip(line: string): void {
     this.skipped++;
-    this.#firstBroken ??= `line ${this.#lines} is not a sample: ${JSON.stringify(line.slice(0, 80))}`;
-    if (this.skipped > MAX_BROKEN_LINES && this.skipped > this.#samples) this.#giveUp();
+    this.#firstInvalidLine ??= `line ${this.#lines} is not a sample: ${JSON.stringify(line.slice(0, 80))}`;
+    if (this.skipped > MAX_INVALID_LINES && this.skipped > this.#samples) this.#giveUp();
   }
 
   #giveUp(): never {
-    throw new SourceError('protocol', `the response is not a metrics page: ${this.#firstBroken}`);
+    throw new SourceError('protocol', `the response is not in the Prometheus format: ${this.#firstInvalidLine}`);
   }
 }
 
 /** A number with fewer characters and without an exponent is below 2^63. */
 const SHORT_NUMBER = 19;
 
-/** Whether a number can be a count. Most are short and without sign and exponent, and are not converted. */
+/** Whether a number can be a count. Skips the conversion for short numbers without a minus sign or exponent. */
 function isCountAt(bytes: Buffer, start: number, end: number): boolean {
   let at = start;
   while (at < end && bytes[at] !== MINUS && (bytes[at] as number) <= 0x39) at++;

@@ -18,9 +18,9 @@ const infinity = /^([-+]?)inf(?:inity)?$/i;
 const notANumber = /^[-+]?nan$/i;
 
 /**
- * Parses a sample line. If it is invalid, it is parsed again with unescaped label values, as some releases of LXD write them:
- * then `",name="` or the last `"}` before the number ends a value. Timestamps and exemplars are dropped. Undefined for an
- * invalid line or a duplicate label.
+ * Parses a sample line. Some releases of LXD do not escape label values, so an invalid line is parsed again as
+ * unescaped: `",name="` or the last `"}` before the number then ends a value. Timestamps and exemplars are dropped.
+ * Returns undefined for an invalid line or a duplicate label.
  * https://prometheus.io/docs/instrumenting/exposition_formats/#text-format-details
  * https://prometheus.io/docs/specs/om/open_metrics_spec/#text-format
  */
@@ -32,13 +32,13 @@ export function parseSample(line: string): TextSample | undefined {
     const value = /[ \t]$/.test(start[0]) ? parseValue(line.slice(length)) : undefined;
     return value === undefined ? undefined : { name, labels: new Map(), value };
   }
-  const parsed = parseEscaped(line, length) ?? parseRaw(line, length);
+  const parsed = parseEscaped(line, length) ?? parseUnescaped(line, length);
   return parsed && { name, ...parsed };
 }
 
-type Rest = Omit<TextSample, 'name'>;
+type LabelsAndValue = Omit<TextSample, 'name'>;
 
-function parseEscaped(line: string, from: number): Rest | undefined {
+function parseEscaped(line: string, from: number): LabelsAndValue | undefined {
   const labels = new Map<string, string>();
   let at = from;
   for (let more = true; more; ) {
@@ -56,7 +56,7 @@ function parseEscaped(line: string, from: number): Rest | undefined {
   return value === undefined ? undefined : { labels, value };
 }
 
-function parseRaw(line: string, from: number): Rest | undefined {
+function parseUnescaped(line: string, from: number): LabelsAndValue | undefined {
   const close = line.lastIndexOf('}');
   const value = close < from ? undefined : parseValue(line.slice(close + 1));
   const inside = /^([a-zA-Z_][a-zA-Z0-9_]*)="(.*)"$/s.exec(line.slice(from, Math.max(from, close)));

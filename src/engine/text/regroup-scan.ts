@@ -23,12 +23,13 @@ const DIGIT = 4;
 /** Lines with more labels are left to regroup-sample.ts. */
 const MAX_LABELS = 64;
 
-const kinds = new Uint8Array(256);
-for (const char of 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_') kinds[char.charCodeAt(0)] = NAME | LABEL;
-for (const char of '0123456789') kinds[char.charCodeAt(0)] = NAME | LABEL | DIGIT;
-kinds[':'.charCodeAt(0)] = NAME;
+const charClasses = new Uint8Array(256);
+for (const char of 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_')
+  charClasses[char.charCodeAt(0)] = NAME | LABEL;
+for (const char of '0123456789') charClasses[char.charCodeAt(0)] = NAME | LABEL | DIGIT;
+charClasses[':'.charCodeAt(0)] = NAME;
 
-const isA = (kind: number, byte: number): boolean => ((kinds[byte] as number) & kind) !== 0;
+const isA = (charClass: number, byte: number): boolean => ((charClasses[byte] as number) & charClass) !== 0;
 
 /** Returns the end of the metric name at `at`, or -1 if there is none. */
 export function scanName(bytes: Uint8Array, at: number): number {
@@ -40,46 +41,45 @@ export function scanName(bytes: Uint8Array, at: number): number {
 
 export class LabelScanner {
   /** Hashes of label names: first the forbidden ones, then those of the current line. */
-  readonly #keys: Int32Array;
-  readonly #forbidden: number;
+  readonly #hashes: Int32Array;
+  readonly #forbiddenCount: number;
 
   constructor(forbidden: readonly string[]) {
-    const keys = forbidden.map(keyOf);
-    this.#keys = Int32Array.of(...keys, ...new Int32Array(MAX_LABELS));
-    this.#forbidden = forbidden.length;
+    const hashes = forbidden.map(hashLabelName);
+    this.#hashes = Int32Array.of(...hashes, ...new Int32Array(MAX_LABELS));
+    this.#forbiddenCount = forbidden.length;
   }
 
   /** Returns the position of the closing brace, or -1 if a label is not allowed or its hash is not unique. */
   scan(bytes: Uint8Array, from: number, allowed?: Int32Array): number {
     let at = from;
-    for (let count = this.#forbidden; count < this.#keys.length; count++) {
-      at = this.#scanPair(bytes, at, count);
-      if (allowed && at >= 0 && !allowed.includes(this.#keys[count] as number)) return -1;
+    for (let index = this.#forbiddenCount; index < this.#hashes.length; index++) {
+      at = this.#scanPair(bytes, at, index);
+      if (allowed && at >= 0 && !allowed.includes(this.#hashes[index] as number)) return -1;
       if (at < 0 || bytes[at] === CLOSE) return at;
       if (bytes[at++] !== COMMA) return -1;
     }
     return -1;
   }
 
-  /** Returns the position after `name="value"`, or -1. @param count index for the hash of the name */
-  #scanPair(bytes: Uint8Array, from: number, count: number): number {
-    const keys = this.#keys;
+  /** Returns the position after `name="value"`, or -1. Stores the hash of the name at `index`. */
+  #scanPair(bytes: Uint8Array, from: number, index: number): number {
+    const hashes = this.#hashes;
     let at = from;
     let byte = bytes[at] as number;
     if (!isA(LABEL, byte) || isA(DIGIT, byte)) return -1;
-    let key = 0;
-    for (; isA(LABEL, byte); byte = bytes[++at] as number) key = nextKey(key, byte);
+    let hash = 0;
+    for (; isA(LABEL, byte); byte = bytes[++at] as number) hash = nextHash(hash, byte);
     if (byte !== EQUALS || bytes[at + 1] !== QUOTE) return -1;
-    for (let i = 0; i < count; i++) if (keys[i] === key) return -1;
-    keys[count] = key;
+    for (let i = 0; i < index; i++) if (hashes[i] === hash) return -1;
+    hashes[index] = hash;
     return scanQuoted(bytes, at + 2);
   }
 }
 
-/** Hash of a label name. */
-export const keyOf = (name: string): number => Buffer.from(name).reduce(nextKey, 0);
+export const hashLabelName = (name: string): number => Buffer.from(name).reduce(nextHash, 0);
 
-const nextKey = (key: number, byte: number): number => (Math.imul(key, 31) + byte) | 0;
+const nextHash = (hash: number, byte: number): number => (Math.imul(hash, 31) + byte) | 0;
 
 /** Returns the position after the closing quote, or -1 for an invalid escape. */
 function scanQuoted(bytes: Uint8Array, from: number): number {

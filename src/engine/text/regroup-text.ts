@@ -7,7 +7,7 @@ export type RegroupResult = Readonly<
   Pick<LineGrouper, 'series' | 'repeats' | 'impossible' | 'refused' | 'trimmed' | 'skipped'>
 >;
 
-/** Text that is read before yielding to the event loop. */
+/** Amount of text that is read before yielding to the event loop. */
 const RUN_BYTES = 64 * 1024;
 const LINE_FEED = 0x0a;
 const lineFeed = Buffer.from('\n');

@@ -2,15 +2,14 @@ import type { Emit, Metric } from '../metric.ts';
 import { type Families, type FamilyHeader, FamilyText, renderSeries, renderValue } from './family-text.ts';
 import { SeriesLimit } from './series-limit.ts';
 
-/** Some peers send large numbers as strings. */
+/** Some servers send large numbers as strings. */
 const NUMERAL = /^-?\d+(\.\d+)?$/;
 
 export class SampleBuffer {
   readonly #families = new Map<string, FamilyText>();
   readonly #limit: SeriesLimit;
   repeats = 0;
-  /** Metrics for which a value was not a number. */
-  readonly valueless = new Set<string>();
+  readonly nonNumericMetrics = new Set<string>();
 
   constructor(limit = new SeriesLimit()) {
     this.#limit = limit;
@@ -18,7 +17,7 @@ export class SampleBuffer {
 
   readonly emit: Emit = <L extends string>(metric: Metric<L>, labels: Readonly<Record<L, string>>, value: number) => {
     const number = typeof value === 'string' && NUMERAL.test(value) ? Number(value) : value;
-    if (typeof number !== 'number' || Number.isNaN(number)) this.valueless.add(metric.name);
+    if (typeof number !== 'number' || Number.isNaN(number)) this.nonNumericMetrics.add(metric.name);
     else if (!this.family(metric).add(renderSeries(metric, labels), renderValue(number))) this.repeats++;
   };
 

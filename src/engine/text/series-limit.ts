@@ -3,13 +3,13 @@ export interface SeriesBounds {
   readonly max_series?: number | undefined;
   /** Names of families, with `*` as a wildcard; all by default. */
   readonly keep_families?: readonly string[] | undefined;
-  /** Families to drop from those. */
+  /** Families to drop, even if they match `keep_families`. */
   readonly drop_families?: readonly string[] | undefined;
 }
 
 /** Applies the settings to all collectors of a target during one cycle. */
 export class SeriesLimit {
-  /** Series dropped by `max_series`. */
+  /** Number of series dropped by `max_series`. */
   leftOut = 0;
   #remaining: number;
   readonly #keep: readonly RegExp[];
@@ -35,5 +35,5 @@ export class SeriesLimit {
   }
 }
 
-/** Converts a pattern with `*`. Consecutive wildcards become one, which avoids slow matches. */
+/** Converts a pattern with `*` to a RegExp. Consecutive wildcards become one, which avoids slow matches. */
 export const patternOf = (pattern: string): RegExp => new RegExp(`^${pattern.replaceAll(/\*+/g, '.*')}$`);

@@ -2,7 +2,7 @@
 const PIECE_BYTES = 128 * 1024;
 const FIRST_PIECE_BYTES = 2048;
 
-/** Growing a single map with half a million entries would block the event loop for too long. */
+/** Number of maps in the index. Growing a single map of 500,000 entries would block the event loop for too long. */
 const SHARDS = 8;
 
 const SPACE = 0x20;
@@ -15,12 +15,12 @@ export class SeriesText {
   /** View of the piece, for access to four bytes at a time. */
   #words = viewOf(this.#piece);
   #used = 0;
-  /** Position of each line (piece * PIECE_BYTES + offset) by its hash, or the next free key after a collision. */
+  /** Position (piece * PIECE_BYTES + offset) of each line by the hash of its series. Collisions use linear probing. */
   readonly #positions: Map<number, number>[] = [];
 
-  /** Adds the line `series rest`. Returns false for a duplicate series. */
-  addText(series: string, rest: string): boolean {
-    const line = `${series} ${rest}\n`;
+  /** Adds a sample line. Returns false for a duplicate series. */
+  addText(series: string, value: string): boolean {
+    const line = `${series} ${value}\n`;
     this.#reserve(line.length * 3);
     const start = this.#used;
     const end = start + this.#piece.write(line, start);
@@ -28,16 +28,16 @@ export class SeriesText {
     return this.#commit(start + seriesBytes, end);
   }
 
-  /** Like `addText`, from bytes: the series is a range of `text` followed by `tail`, the rest another range. */
-  addBytes(text: DataView, from: number, to: number, tail: DataView, restFrom: number, restTo: number): boolean {
-    this.#reserve(to - from + tail.byteLength + restTo - restFrom + 2);
+  /** Like `addText`, from bytes: the series is a range of `text` followed by `tail`, and the value is another range. */
+  addBytes(text: DataView, from: number, to: number, tail: DataView, valueFrom: number, valueTo: number): boolean {
+    this.#reserve(to - from + tail.byteLength + valueTo - valueFrom + 2);
     const words = this.#words;
     const tailStart = copy(text, from, to, words, this.#used);
     const seriesEnd = copy(tail, 0, tail.byteLength, words, tailStart);
     words.setUint8(seriesEnd, SPACE);
-    const restEnd = copy(text, restFrom, restTo, words, seriesEnd + 1);
-    words.setUint8(restEnd, LINE_FEED);
-    return this.#commit(seriesEnd, restEnd + 1);
+    const valueEnd = copy(text, valueFrom, valueTo, words, seriesEnd + 1);
+    words.setUint8(valueEnd, LINE_FEED);
+    return this.#commit(seriesEnd, valueEnd + 1);
   }
 
   finish(): readonly Buffer[] {
@@ -67,7 +67,7 @@ export class SeriesText {
     this.#words = viewOf(piece);
   }
 
-  /** Keeps the line at the end, unless its series exists: then the next line overwrites it. */
+  /** Keeps the line that was just written. If its series is a duplicate, the next line overwrites it. */
   #commit(seriesEnd: number, lineEnd: number): boolean {
     const hash = hashOf(this.#words, this.#used, seriesEnd);
     const positions = this.#positions[hash & (SHARDS - 1)] ?? new Map<number, number>();
@@ -83,7 +83,7 @@ export class SeriesText {
     }
   }
 
-  /** Whether the line at a position has the same series as the line at the end. */
+  /** Whether the line at a position has the same series as the line that was just written. */
   #isSeriesAt(position: number, seriesEnd: number): boolean {
     const piece = this.#piece;
     const other = this.#pieces[Math.floor(position / PIECE_BYTES)] ?? piece;
@@ -113,7 +113,7 @@ function hashOf(bytes: DataView, start: number, end: number): number {
   return hash;
 }
 
-/** Random, so that a peer cannot construct label values with the same hash. */
+/** Random, so that a server cannot construct label values with the same hash. */
 const HASH_SEED = Math.trunc(Math.random() * 0x7fffffff);
 
 /** Adds a word to a hash; both are signed 32-bit integers. */

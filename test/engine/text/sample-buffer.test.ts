@@ -29,7 +29,7 @@ test('a missing value has no sample, and a number as text has one', () => {
     buffer.emit(size, { pool: null as unknown as string, disk }, value as number);
   }
   expect(textOf(buffer).split('\n').slice(2)).toEqual(['size_bytes{disk="a"} 5', 'size_bytes{disk="b"} 6.5', '']);
-  expect([...buffer.valueless]).toEqual(['size_bytes']);
+  expect([...buffer.nonNumericMetrics]).toEqual(['size_bytes']);
 });
 
 test('a repeated series is exposed once and counted', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { openForeign } from '../../src/engine/foreign-families.ts';
 import { gauge } from '../../src/engine/metric.ts';
+import { protectReservedNames } from '../../src/engine/reserved-names.ts';
 import { SampleBuffer } from '../../src/engine/text/sample-buffer.ts';
 import { SeriesLimit } from '../../src/engine/text/series-limit.ts';
 
@@ -20,11 +20,11 @@ test.each([
   'rackwatch_other',
   'lxd_members',
 ])('native text cannot write to %s', (name) =>
-  expect(openForeign(collectors, collectors[0], new SampleBuffer().family)(headerOf(name))).toBeUndefined(),
+  expect(protectReservedNames(collectors, collectors[0], new SampleBuffer().family)(headerOf(name))).toBeUndefined(),
 );
 
 test('native metrics and those of the collector are exposed', () => {
-  const open = openForeign(collectors, collectors[0], new SampleBuffer().family);
+  const open = protectReservedNames(collectors, collectors[0], new SampleBuffer().family);
   for (const name of ['lxd_uptime_seconds', 'upper', 'ceph_up', 'ALERTSx', 'node_load1'])
     expect(open(headerOf(name))?.header.name).toBe(name);
   expect(open(ownMetric)?.header).toBe(ownMetric);
