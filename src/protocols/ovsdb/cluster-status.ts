@@ -1,8 +1,8 @@
 export type ClusterStatus = ReturnType<typeof parseClusterStatus>;
 
 /**
- * Parses the output of `ovs-appctl cluster/status` (ovsdb-server(1), "cluster/status"). It is meant for people, so
- * missing lines leave values undefined.
+ * Parses the output of `ovs-appctl cluster/status` (ovsdb-server(1), "cluster/status"). The format is not a stable
+ * interface, so a missing line is not an error: its value is undefined or empty.
  */
 export function parseClusterStatus(text: string) {
   const field = (name: string): string | undefined => new RegExp(`^${name}: (.*)$`, 'm').exec(text)?.[1]?.trim();

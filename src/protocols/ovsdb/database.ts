@@ -22,13 +22,13 @@ export interface DatabaseOptions<S extends TableSpecs> {
 }
 
 /** State of one server, or the reason why it did not answer. */
-export type MemberView = Awaited<ReturnType<Database<TableSpecs>['survey']>>[number];
+export type MemberView = Awaited<ReturnType<Database<TableSpecs>['queryServers']>>[number];
 
-/** Time for which a server is skipped after a failed subscription. */
+/** How long a server is skipped after a failed subscription. */
 const SKIP_MS = 5_000;
 
 /** The server from which the tables are read. */
-interface Source<S extends TableSpecs> {
+interface Upstream<S extends TableSpecs> {
   readonly member: Member;
   readonly feed: Feed<S>;
   /** Monotonic time. */
@@ -37,14 +37,14 @@ interface Source<S extends TableSpecs> {
 
 /**
  * Client of a database with all its servers. Monitors the state of every server, and reads the tables from one that is
- * connected to its cluster. Changes to another server when this one loses its cluster, because it then returns outdated
- * data (ovsdb(7), "Understanding Cluster Consistency").
+ * connected to its cluster. Switches to another server when this one is disconnected from its cluster, because it then
+ * returns outdated data (ovsdb(7), "Understanding Cluster Consistency").
  */
 export class Database<S extends TableSpecs> {
   readonly members: readonly Member[];
   /** Current content, which may be outdated; `read` waits for updates. */
   readonly replica: Replica<S>;
-  /** Number of changes to another server. */
+  /** Number of times that the client has switched to another server. */
   moves = 0;
   /** Number of full reads of the tables, including the first. */
   fullReads = 0;
@@ -53,8 +53,8 @@ export class Database<S extends TableSpecs> {
   readonly #skipped = new Map<Member, NodeJS.Timeout>();
   readonly #changes = new EventEmitter().setMaxListeners(0);
   readonly #reads = new WeakMap<AbortSignal, Promise<Replica<S>>>();
-  #source: Source<S> | undefined;
-  /** The server from which the replica was last completed. */
+  #upstream: Upstream<S> | undefined;
+  /** The server of the last successful subscription. */
   #lastMember: Member | undefined;
   #position: Position | undefined;
   #subscriptionError: SourceError | undefined;
@@ -68,14 +68,13 @@ export class Database<S extends TableSpecs> {
     for (const member of this.members) member.start();
   }
 
-  /** The server from which the tables are read. */
   get feedingServer(): string | undefined {
-    return this.#source?.member.server;
+    return this.#upstream?.member.server;
   }
 
   /** Monotonic time at which the first read of the tables began; undefined after it has ended. */
   get loadingSince(): number | undefined {
-    return this.#lastMember ? undefined : this.#source?.startedAt;
+    return this.#lastMember ? undefined : this.#upstream?.startedAt;
   }
 
   get strayResponses(): number {
@@ -96,11 +95,11 @@ export class Database<S extends TableSpecs> {
 
   async #read(signal: AbortSignal): Promise<Replica<S>> {
     for (;;) {
-      const source = this.#source;
-      if (source?.feed.live) {
-        const error = await source.member.checkConnected();
-        // The request may have shown that the server hangs.
-        if (this.#source === source && source.feed.live) {
+      const upstream = this.#upstream;
+      if (upstream?.feed.live) {
+        const error = await upstream.member.checkConnected();
+        // The upstream can change during the request, for example if the server hangs.
+        if (this.#upstream === upstream && upstream.feed.live) {
           if (error) throw error;
           return this.replica;
         }
@@ -119,15 +118,14 @@ export class Database<S extends TableSpecs> {
     return new SourceError('unavailable', `${this.#options.database} is loading: for ${seconds} s so far`);
   }
 
-  /** Waits until a connection to every server was tried and the tables were read, up to the response timeout. */
+  /** Waits, up to the response timeout, for the first connection attempt to every server and for the tables. */
   async settle(signal: AbortSignal): Promise<void> {
     const limit = withTimeout(signal, this.#options.answerTimeoutMs);
-    const isSettling = () => this.members.some(isConnecting) || this.#source?.feed.live === false;
+    const isSettling = () => this.members.some(isConnecting) || this.#upstream?.feed.live === false;
     while (!limit.aborted && isSettling()) await this.#nextChange(limit);
   }
 
-  /** Queries the state of every server, up to the response timeout. */
-  async survey(signal: AbortSignal) {
+  async queryServers(signal: AbortSignal) {
     await this.settle(signal);
     return Promise.all(this.members.map((member) => this.#viewMember(member)));
   }
@@ -151,7 +149,7 @@ export class Database<S extends TableSpecs> {
       /** Schema version of the server's copy. */
       schemaVersion: answer && member.schemaVersion,
       /** Whether the tables are read from this server. */
-      feeding: this.#source?.member === member && this.#source.feed.live,
+      feeding: this.#upstream?.member === member && this.#upstream.feed.live,
       certificate: member.certificate,
     };
   }
@@ -164,19 +162,20 @@ export class Database<S extends TableSpecs> {
       connect,
       answerTimeoutMs,
       maxMessageBytes,
-      onChange: () => this.#selectSource(),
+      onChange: () => this.#selectUpstream(),
       onNotification: (session, method, params, more) => {
-        if (this.#source?.feed.session === session) this.#source.feed.handle(method, params, more);
+        if (this.#upstream?.feed.session === session) this.#upstream.feed.handle(method, params, more);
       },
     });
   }
 
   /** Keeps the current server while it is usable, otherwise chooses the first usable one. */
-  #selectSource(): void {
+  #selectUpstream(): void {
     if (this.#closed) return;
-    const source = this.#source;
-    if (source && !(isUsable(source.member) && source.member.session === source.feed.session)) this.#leave(source);
-    const member = this.#source ? undefined : this.#chooseMember();
+    const upstream = this.#upstream;
+    if (upstream && !(isUsable(upstream.member) && upstream.member.session === upstream.feed.session))
+      this.#leave(upstream);
+    const member = this.#upstream ? undefined : this.#chooseMember();
     if (member) void this.#subscribe(member);
     this.#changes.emit('change');
   }
@@ -189,10 +188,10 @@ export class Database<S extends TableSpecs> {
     return preferred ?? (mayFindPreferred ? undefined : usable[0]);
   }
 
-  #leave({ feed }: Source<S>): void {
+  #leave({ feed }: Upstream<S>): void {
     this.#position = feed.position;
     feed.stop();
-    this.#source = undefined;
+    this.#upstream = undefined;
   }
 
   async #subscribe(member: Member): Promise<void> {
@@ -204,12 +203,12 @@ export class Database<S extends TableSpecs> {
       replica: this.replica,
       monitor: `rackwatch-${++this.#monitorCount}`,
       onCanceled: () => {
-        this.#leave(source);
-        this.#selectSource();
+        this.#leave(upstream);
+        this.#selectUpstream();
       },
     });
-    const source: Source<S> = { member, feed, startedAt: performance.now() };
-    this.#source = source;
+    const upstream: Upstream<S> = { member, feed, startedAt: performance.now() };
+    this.#upstream = upstream;
     try {
       if (!(await feed.start())) this.fullReads++;
       if (this.#lastMember && this.#lastMember !== member) this.moves++;
@@ -218,23 +217,23 @@ export class Database<S extends TableSpecs> {
     } catch (error) {
       this.#subscriptionError = error as SourceError;
       if (member.session === session) this.#skip(member);
-      if (this.#source === source) this.#leave(source);
+      if (this.#upstream === upstream) this.#leave(upstream);
     }
-    this.#selectSource();
+    this.#selectUpstream();
   }
 
   #skip(member: Member): void {
     clearTimeout(this.#skipped.get(member));
     const timer = setTimeout(() => {
       this.#skipped.delete(member);
-      this.#selectSource();
+      this.#selectUpstream();
     }, SKIP_MS).unref();
     this.#skipped.set(member, timer);
   }
 
   /** @throws SourceError if no server can become usable or the time limit is exceeded */
   #remainingWaitMs(): number {
-    const canBecomeUsable = !this.#closed && (this.#source || this.members.some(isConnecting));
+    const canBecomeUsable = !this.#closed && (this.#upstream || this.members.some(isConnecting));
     if (!canBecomeUsable) throw this.#describeFailure();
     const { answerTimeoutMs, maxLoadingWaitMs = Math.max(5_000, answerTimeoutMs) } = this.#options;
     const loadingMs = this.loadingSince === undefined ? 0 : performance.now() - this.loadingSince;
@@ -260,6 +259,6 @@ export class Database<S extends TableSpecs> {
   }
 }
 
-/** Whether the first attempt to connect to the server has not ended. */
+/** Whether the first attempt to connect to the server is still running. */
 const isConnecting = ({ failure, session }: Member): boolean => !session && !failure;
 const isUsable = ({ session, state }: Member): boolean => session !== undefined && state?.connected === true;

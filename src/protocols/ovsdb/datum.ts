@@ -11,7 +11,7 @@ export interface ColumnType {
   readonly shape: 'scalar' | 'optional' | 'set' | 'map';
   readonly key: AtomKind;
   readonly value?: AtomKind;
-  /** Whether `modify` contains a difference. Columns with at most one element contain the new value. */
+  /** Whether `modify` contains a difference. For columns with at most one element, it contains the new value. */
   readonly hasDifferences: boolean;
 }
 

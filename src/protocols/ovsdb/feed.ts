@@ -9,7 +9,7 @@ import {
   type TableSpecs,
 } from './tables.ts';
 
-/** State of a replica, from which another server can continue. */
+/** Last transaction that a replica contains. A monitor on another server can resume from it. */
 export interface Position {
   readonly schemaVersion: string;
   readonly transaction: string;
@@ -27,7 +27,7 @@ interface FeedOptions<S extends TableSpecs> {
 /** Synchronises a replica with a server over one session. */
 export class Feed<S extends TableSpecs> {
   readonly session: Session;
-  /** State of the replica; undefined if it needs a full read. */
+  /** Undefined if the replica needs a full read. */
   position: Position | undefined;
   /** Whether the replica is complete and receives updates. */
   live = false;
@@ -84,8 +84,8 @@ export class Feed<S extends TableSpecs> {
   }
 
   /**
-   * Changes the replica. It needs a full read after an error, and after a part of a transaction, because changes must
-   * not be applied twice.
+   * Changes the replica. The position stays undefined after an error or an incomplete transaction. This forces a full
+   * read, because changes must not be applied twice.
    */
   #update(transaction: string, more: boolean, change: () => void): void {
     this.position = undefined;

@@ -56,7 +56,7 @@ export class JsonFramer {
     return values;
   }
 
-  /** Processes the byte at an offset in the buffered message. */
+  /** Processes one byte, and returns whether it ends a value. `offset` is its position in the buffered message. */
   #endsValue(byte: number, offset: number): boolean {
     if (this.#inString) {
       if (this.#escaped) this.#escaped = false;
@@ -140,7 +140,7 @@ class RowSplitter {
   split(message: Buffer): { readonly part: string; readonly rest: Buffer } | undefined {
     const comma = this.#comma;
     const header = message.subarray(0, this.#tablesStart);
-    // Members of an object can have any order.
+    // The keys of a JSON object can be in any order, so the id or method may follow the rows.
     if (!/"id":\d|"method":/.test(header.toString('latin1'))) this.#brackets = '';
     if (comma === undefined || !this.canSplit) return undefined;
     const tableName = message.subarray(this.#nameStart, this.#rowsStart);
@@ -162,7 +162,7 @@ function parse(text: string): unknown {
   }
 }
 
-/** Undefined if the chunk is anything else than one complete object. */
+/** Undefined unless the chunk is exactly one complete object. */
 function parseObject(chunk: Buffer): object | undefined {
   if (chunk[0] !== 0x7b || chunk.at(-1) !== 0x7d) return undefined;
   try {

@@ -16,7 +16,7 @@ import { Session } from './session.ts';
 import { decodeMonitorReply, decodeSchema, encodeMonitorRequests, NO_TRANSACTION, planTables } from './tables.ts';
 
 interface MemberOptions {
-  /** Configured address without method. */
+  /** Configured address without `tcp:`, `ssl:` or `unix:`. */
   readonly server: string;
   /** `OVN_Northbound` or `OVN_Southbound`. */
   readonly database: string;
@@ -37,7 +37,7 @@ const MAX_RETRY_MS = 8_000;
 /** One server of a database. Keeps a session open, reconnects, and monitors the server's state in `_Server`. */
 export class Member {
   readonly server: string;
-  /** Latest certificate of the server with TLS. */
+  /** Certificate of the latest connection; undefined without TLS. */
   certificate: ServerCertificate | undefined;
   /** Last connection error; undefined while connected and until the first attempt has ended. */
   failure: SourceError | undefined;
@@ -49,7 +49,7 @@ export class Member {
   #probe: Promise<ServerAnswer> | undefined;
   /** Stray responses of earlier sessions. */
   #strayResponses = 0;
-  /** Schema version, and the schema in `_Server` at that time. */
+  /** Schema version, and the column `schema` of `_Server` when the version was read. A change means a conversion. */
   #schema: { readonly version: string | undefined; readonly json: string | undefined } | undefined;
 
   constructor(options: MemberOptions) {
@@ -58,7 +58,7 @@ export class Member {
   }
 
   /**
-   * Connects, and reconnects until `close`. Does not connect if it is closed immediately, as by the command `check`.
+   * Connects, and reconnects until `close`. Never connects if `close` follows at once, as in `rackwatch check`.
    */
   start(): void {
     queueMicrotask(() => void this.#run());
@@ -177,7 +177,7 @@ export class Member {
     });
     this.#session = session;
     await this.#monitorState(session, states);
-    // Without an await in between, in which the server would look connected, but unused.
+    // No await before `onChange`: a concurrent read would find the server connected but not yet selected, and fail.
     this.#states = states;
     this.failure = undefined;
     onChange();
@@ -185,8 +185,8 @@ export class Member {
   }
 
   /**
-   * Monitors `_Server`, and requests notifications of schema changes; otherwise the server disconnects (ovsdb-server(7)
-   * section 4.1.15).
+   * Monitors `_Server`, and asks to be notified of schema changes. By default, the server disconnects its clients at
+   * such a change (ovsdb-server(7) section 4.1.15).
    */
   async #monitorState(session: Session, states: Replica<typeof serverTables>): Promise<void> {
     await session.request('set_db_change_aware', [true]);

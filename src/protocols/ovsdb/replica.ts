@@ -10,7 +10,7 @@ type Tables = ReadonlyMap<string, { rows: Map<string, Row>; revision: number }>;
 /** Rows of a table by UUID. Changed rows are new objects. */
 export interface Table<R> {
   readonly rows: ReadonlyMap<string, R>;
-  /** Increases with every change, so that results can be cached while it is equal. */
+  /** Increases with every change, so that derived results can be cached until it changes. */
   readonly revision: number;
 }
 
@@ -28,7 +28,7 @@ export class Replica<S extends TableSpecs> {
   readonly #tables: Tables;
   readonly #observe: RowObserver;
   #plan: Plan = new Map();
-  /** New tables until all their rows have arrived. */
+  /** Holds the new tables of `replace` until all their rows have arrived. */
   #incoming: { readonly plan: Plan; readonly tables: Tables } | undefined;
 
   constructor(specs: S, observe: RowObserver = () => {}) {

@@ -33,7 +33,7 @@ export interface ServerAnswer {
 
 const queriedColumns = ['name', 'model', 'connected', 'leader', 'cid', 'sid', 'index'];
 
-/** Query for the state of a server, which it also answers without a quorum. */
+/** Query for the state of a server. A server answers it even without a quorum. */
 export const encodeServerQuery = (database: string): readonly unknown[] => [
   '_Server',
   { op: 'select', table: 'Database', where: [['name', '==', database]], columns: queriedColumns },

@@ -5,7 +5,7 @@ import { decodeMessage, encodeRequest, encodeResponse, type Message, toPeerError
 import { describeClose, describeStreamError } from './transport.ts';
 
 export interface SessionOptions {
-  /** A request without a response for this time ends the session, because the server hangs. */
+  /** If a request gets no response within this time, the server is considered hung and the session ends. */
   readonly answerTimeoutMs: number;
   /** Time without received data after which an echo is sent. */
   readonly idleMs: number;
@@ -18,7 +18,7 @@ interface RequestOptions<T> {
   /** Allows more time for the response. */
   readonly slow?: boolean;
   /**
-   * Processes the result before the next message; a promise would resolve after it. Rows of long responses arrive in
+   * Processes the result before the next message, which a promise cannot guarantee. Rows of long responses arrive in
    * parts, all but the last with `more`. The request resolves to the return value for the last part.
    */
   readonly onResult: (result: unknown, more: boolean) => T;
@@ -66,7 +66,6 @@ export class Session {
   }
 
   /**
-   * @returns the result
    * @throws SourceError the server's error; `timeout` without a response, which ends the session; or the reason if the
    * session has ended
    */

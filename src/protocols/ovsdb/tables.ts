@@ -32,7 +32,7 @@ export type RowOf<S extends TableSpec> = {
   readonly [K in keyof S['columns']]: S['columns'][K] extends Column<infer T> ? T : never;
 };
 
-/** The used part of a schema (RFC 7047 section 3.2). */
+/** The part of a schema that this client uses (RFC 7047 section 3.2). */
 export interface Schema {
   readonly version: string;
   readonly tables: Readonly<Record<string, Readonly<Record<string, ColumnType>>>>;

@@ -24,7 +24,7 @@ export function parseRemote(text: string): Remote {
   return { kind: inet[1] as 'tcp' | 'ssl', host: (inet[2] ?? inet[3]) as string, port };
 }
 
-/** Address without method, which identifies a server of a database. */
+/** Removes `tcp:`, `ssl:` or `unix:` from an address. The result identifies a server of a database. */
 export const serverOf = (text: string): string => text.slice(text.indexOf(':') + 1).replace(/^\/\//, '');
 
 const READ_BYTES = 64 * 1024;
@@ -33,13 +33,13 @@ const READ_BYTES = 64 * 1024;
 export interface TlsFiles {
   /** CA certificate. */
   readonly authority: string;
-  /** If the server requires a client certificate. */
+  /** Only needed if the server requires a client certificate. */
   readonly client: { readonly certificate: string; readonly key: string } | undefined;
   /** Accepted names in the server's certificate; if empty, every certificate of the CA is accepted. */
   readonly serverNames: readonly string[];
 }
 
-/** Connects, and verifies the server's certificate with `ssl:`. */
+/** Connects to a server. For `ssl:`, verifies its certificate. */
 export async function connect(remote: Remote, files: TlsFiles | undefined, signal: AbortSignal): Promise<Duplex> {
   const socket = openSocket(remote, files);
   const readyEvent = remote.kind === 'ssl' ? 'secureConnect' : 'connect';

@@ -36,8 +36,8 @@ export async function runUnixctl(
 }
 
 /**
- * Returns the start time of the daemon in milliseconds since the epoch, which is the time of its socket. Undefined if
- * it has just ended.
+ * Returns the start time of the daemon in milliseconds since the epoch, which is the mtime of its socket. Undefined if
+ * the daemon has just exited.
  */
 export async function readStartTime(pattern: string, signal: AbortSignal): Promise<number | undefined> {
   const { path, stream } = await connectFirst(pattern, signal);
@@ -46,15 +46,15 @@ export async function readStartTime(pattern: string, signal: AbortSignal): Promi
 }
 
 /**
- * Ignores the errors of a daemon that hangs or was killed. Throws all others, because a missing socket, for example, can
- * have its cause in the configuration.
+ * Ignores the errors of a daemon that hangs or was killed. Rethrows all other errors, because a missing socket, for
+ * example, can mean that the configuration is wrong.
  */
 export function ignoreStopped(error: unknown): undefined {
   if (codeOf(error) !== 'timeout' && (error as { code?: unknown } | undefined)?.code !== 'ECONNREFUSED') throw error;
   return undefined;
 }
 
-/** Killed daemons leave sockets behind, which refuse connections. */
+/** Tries each matching socket in turn, because killed daemons leave sockets behind that refuse connections. */
 async function connectFirst(pattern: string, signal: AbortSignal): Promise<{ path: string; stream: Duplex }> {
   let firstError: unknown;
   for (const path of findSockets(pattern)) {

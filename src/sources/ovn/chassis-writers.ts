@@ -1,12 +1,12 @@
 /**
- * Finds chassis that several hosts write alternately. ovn-controller corrects the row of its system-id if the host name
+ * Finds Chassis rows that several hosts overwrite. ovn-controller corrects the row of its system-id if the host name
  * or tunnel address differ, so two hosts with the same system-id overwrite each other continuously.
  */
 export class ChassisWriters {
   /** Latest hosts that have written the row of each chassis. */
   readonly #hosts = new Map<string, readonly string[]>();
 
-  /** @param host name and tunnel addresses in the row after an update */
+  /** @param host the host name and tunnel addresses that the row has after an update */
   observe(chassis: string, host: string): void {
     const hosts = this.#hosts.get(chassis) ?? [];
     if (hosts.at(-1) !== host) this.#hosts.set(chassis, [...hosts, host].slice(-MAX_HOSTS));

@@ -81,14 +81,14 @@ export class OvnClient {
    */
   async readLearned(signal: AbortSignal): Promise<Learned | undefined> {
     await this.readSouthbound(signal);
-    // A large response blocks a server for seconds. A leader would lose its followers during this time.
+    // A large response blocks a server for seconds. A blocked leader would cause an election.
     const avoid = () => [
       this.southbound?.feedingServer,
       this.southbound?.members.find(({ state }) => state?.leader)?.server,
     ];
     this.#learned ??= this.#open('southbound', learnedTables, {
       avoid,
-      // Shorter than for the other tables, because the rest of the page waits for it.
+      // Shorter than for the other tables, because the rest of the scrape has to wait as well.
       maxLoadingWaitMs: this.#options.answerTimeoutMs,
     });
     return this.#learned?.read(signal);

@@ -19,7 +19,7 @@ const remotes = (help: string) =>
     .array(remote)
     .refine(
       (list) => new Set(list.map((address) => address.replace(/^\w+:/, ''))).size === list.length,
-      'a server is named twice',
+      'a server is listed twice',
     )
     .default([])
     .describe(help);
@@ -48,15 +48,15 @@ export const ovnConfig = z
           .describe('Allowed names in the certificates of the servers. By default, only the CA is checked.'),
       })
       .refine(({ certificate, key_file }) => (certificate === undefined) === (key_file === undefined), {
-        message: 'certificate and key_file go together',
+        message: 'certificate and key_file must be set together',
         path: ['certificate'],
       })
       .optional()
       .describe('Required for ssl: servers. The files are read for each connection.'),
     vswitches: z
       .array(vswitch)
-      .refine((list) => new Set(list.map(({ member }) => member)).size === list.length, 'a member is named twice')
-      .refine((list) => list.every(({ member }) => member !== DATABASES), `${DATABASES} is the target of the databases`)
+      .refine((list) => new Set(list.map(({ member }) => member)).size === list.length, 'a member is listed twice')
+      .refine((list) => list.every(({ member }) => member !== DATABASES), `the name ${DATABASES} is reserved`)
       .default([])
       .describe('Open vSwitch databases of the members, for tunnels, errors and dropped packets.'),
     answer_timeout: duration()
@@ -66,7 +66,7 @@ export const ovnConfig = z
       .strictObject({
         northbound: path('Control socket of the northbound ovsdb-server.').optional(),
         southbound: path('Control socket of the southbound ovsdb-server.').optional(),
-        northd: path('Control socket of ovn-northd; `*` stands for its pid.').optional(),
+        northd: path('Control socket of ovn-northd; `*` matches the process id.').optional(),
       })
       .default({})
       .describe('Control sockets on this host, for RAFT and northd. They usually require root.'),

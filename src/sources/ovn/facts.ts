@@ -1,8 +1,8 @@
 import { defineFacts } from '../../engine/insight.ts';
 
 /**
- * Facts of OVN. Networks have the names of the database, such as `lxd-net5`, where 5 is an id that LXD does not expose.
- * `PortFacts.instanceUuid` equals `volatile.uuid` of an instance, whose device has the name of the network in LXD.
+ * Facts of OVN. Networks have their OVN names, such as `lxd-net5`, where 5 is an id that LXD does not expose. To find
+ * the LXD name of a network, look up the instance (`volatile.uuid`) and the device of one of its ports in LXD.
  */
 export interface OvnFacts {
   readonly databases: readonly DatabaseFacts[];
@@ -17,9 +17,9 @@ export interface OvnFacts {
   readonly addressPools: readonly AddressPoolFacts[];
   /** Instance ports. The same object as in the last cycle if nothing has changed. */
   readonly ports: readonly PortFacts[];
-  /** Addresses of load balancers with health checks. */
+  /** Virtual services (VIP, port and protocol) of load balancers that have health checks or no backends. */
   readonly balanced: readonly BalancedFacts[];
-  /** Backends of health checks that are instances. */
+  /** Load balancer backends that have a health check and are instances. */
   readonly backends: readonly BackendFacts[];
   /** Backends with a failing health check. */
   readonly failedBackends: readonly FailedBackendFacts[];
@@ -43,7 +43,7 @@ export interface AddressPoolFacts {
 
 export interface VswitchFacts {
   readonly member: string;
-  /** Name in the southbound database. */
+  /** Name of its chassis in the southbound database. */
   readonly systemId?: string | undefined;
   /** Interfaces that Open vSwitch cannot open, without those of instances. */
   readonly failedInterfaces: readonly { readonly name: string; readonly error: string }[];
@@ -72,7 +72,7 @@ export interface UplinkFacts {
   /** Uplink network in LXD or Incus. */
   readonly physicalNetwork: string;
   readonly bridge: string;
-  /** Physical ports of the bridge. `works` means that Open vSwitch has opened it and it has a link. */
+  /** Physical ports of the bridge. `works` means that Open vSwitch has opened the port and it has a link. */
   readonly ports: readonly { readonly name: string; readonly works: boolean }[];
 }
 
@@ -136,7 +136,7 @@ export interface NorthdFacts {
 export interface DatabaseServerFacts {
   /** Configured address. */
   readonly server: string;
-  /** Whether it answered. Otherwise the other fields are absent, except the model of a known relay. */
+  /** Whether the server answered. If not, the fields below are absent, except the model of a known relay. */
   readonly up: boolean;
   /** Whether it is connected to the majority of its cluster. */
   readonly connected?: boolean;
@@ -168,7 +168,7 @@ export interface GatewayFacts {
   readonly network: string;
   /** Name of the port in the southbound database. */
   readonly logicalPort: string;
-  /** Current chassis. Absent if there is none, so that the network has no external connection. */
+  /** Current chassis. Absent if there is none: the network then has no external connectivity. */
   readonly active?: { readonly chassis: string; readonly member: string };
   /** Possible chassis in OVN's order of preference. */
   readonly candidates: readonly GatewayCandidate[];
@@ -187,7 +187,7 @@ export interface PortFacts {
   readonly instanceUuid: string;
   /** Name of the device in LXD. */
   readonly device: string;
-  /** `disabled` by an administrator; absent until OVN reports a state. */
+  /** `disabled` means that an administrator has disabled the port. Absent until OVN reports a state. */
   readonly state?: PortState | undefined;
   /** Chassis to which it is bound. */
   readonly chassis?: string;
@@ -201,7 +201,7 @@ export type PortState = 'up' | 'down' | 'disabled';
 export const ovnFacts = defineFacts<OvnFacts>('ovn');
 
 /**
- * Whether a port is bound to another member than that of its instance. Standalone servers report the location `none`.
+ * Whether a port is bound to a different member than its instance. A standalone LXD reports the location `none`.
  */
 export const isMisplaced = ({ location, member }: Pick<PortFacts, 'location' | 'member'>): boolean =>
   location !== undefined && location !== 'none' && member !== undefined && location !== member;

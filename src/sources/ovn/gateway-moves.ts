@@ -9,7 +9,7 @@ export class GatewayMoves {
   readonly #counts = new Map<string, number>();
   readonly #findName: (uuid: string) => string | undefined;
 
-  /** @param findName returns the name of a chassis, whose row is replaced when it registers again */
+  /** @param findName maps the UUID of a chassis to its name. The UUID changes when the chassis registers again. */
   constructor(findName: (uuid: string) => string | undefined) {
     this.#findName = findName;
   }
@@ -24,7 +24,7 @@ export class GatewayMoves {
       this.#counts.set(logical_port, this.count(logical_port) + 1);
   }
 
-  /** Number of moves since the start. */
+  /** Number of moves since rackwatch started. */
   count(logicalPort: string): number {
     return this.#counts.get(logicalPort) ?? 0;
   }

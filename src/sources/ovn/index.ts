@@ -39,16 +39,16 @@ export const ovn = defineSource<typeof ovnConfig, OvnClient | VswitchClient, Ovn
     if (client instanceof VswitchClient) return { version: await client.readVersion(signal) };
     const [global] = (await client.readNorthbound(signal))?.table('NB_Global').rows.values() ?? [];
     const version = global?.options.get('northd_internal_version')?.split('-')[0];
-    const surveys = client.databases.map(async ([db, database]) =>
-      (await database.survey(signal)).flatMap(({ failure, server }) =>
+    const unreached = client.databases.map(async ([db, database]) =>
+      (await database.queryServers(signal)).flatMap(({ failure, server }) =>
         failure ? [{ address: `${db} ${server}`, code: failure.code }] : [],
       ),
     );
     const northd = await client.readNorthdStatus(signal).catch(() => undefined);
     return {
       version,
-      unreached: (await Promise.all(surveys)).flat(),
-      advice: [describeUnknownNorthds(northd?.status)],
+      unreached: (await Promise.all(unreached)).flat(),
+      advice: [adviseOnNorthd(northd?.status)],
     };
   },
   collectors: [
@@ -57,12 +57,12 @@ export const ovn = defineSource<typeof ovnConfig, OvnClient | VswitchClient, Ovn
   ],
 });
 
-/** Describes the data about northd processes that no database has. */
-function describeUnknownNorthds(localStatus: string | undefined): string {
+/** Advice for `doctor`: which state of the northd processes rackwatch cannot read from this host. */
+function adviseOnNorthd(localStatus: string | undefined): string {
   if (localStatus === undefined)
     return 'the databases do not show which ovn-northd is active, whether another one is ready, or whether it crashes repeatedly: set unixctl.northd to read the local one';
   const unknown = localStatus === 'active' ? 'whether another one is ready' : 'which one is active';
-  return `the ovn-northd of this host is ${localStatus}: ${unknown} is only known on the other hosts`;
+  return `the ovn-northd of this host is ${localStatus}: only the other hosts know ${unknown}`;
 }
 
 /**

@@ -3,8 +3,8 @@ import { dictionary, integer, maybeFlag, maybeText, text, texts } from '../../pr
 
 /**
  * Monitored columns of OVN_Northbound (ovn-nb(5)). Data that are in both databases are read from the southbound one,
- * which contains the effective state and only needs a read-only key. References to rows are sufficient for counts;
- * ports and flows are not read.
+ * which contains the effective state and allows read-only access. Most objects are counted by the references to them,
+ * without reading their rows.
  */
 export const northboundTables = {
   NB_Global: {

@@ -38,7 +38,7 @@ export const southboundTables = {
   Datapath_Binding: { columns: { tunnel_key: integer, external_ids: dictionary } },
 } as const;
 
-/** Addresses that routers and switches have learned, which can exceed the configured data by far. */
+/** Addresses that routers and switches have learned. These tables can be far larger than all others. */
 export const learnedTables = {
   MAC_Binding: { columns: { logical_port: text } },
   FDB: { columns: { dp_key: maybeInteger } },

@@ -61,14 +61,14 @@ const open = (servers: readonly FakeOvsdbServer[], answerTimeoutMs?: number) =>
 const namesOf = async (database: Database<typeof specs>) =>
   [...(await database.read(deadline())).table('Port').rows.values()].map(({ name }) => name);
 const feedingIndexOf = async (database: Database<typeof specs>) =>
-  (await database.survey(deadline())).findIndex(({ feeding }) => feeding);
+  (await database.queryServers(deadline())).findIndex(({ feeding }) => feeding);
 
 test('reads the tables from one server and monitors all', async () => {
   const servers = await startServers(3);
   const database = open(servers);
   expect(await namesOf(database)).toEqual(['one']);
   await eventually(async () => {
-    const views = await database.survey(deadline());
+    const views = await database.queryServers(deadline());
     expect(views.map(({ answer }) => answer?.index)).toEqual([7, 7, 7]);
     expect(views.filter(({ feeding }) => feeding)).toHaveLength(1);
   });
@@ -139,7 +139,7 @@ test('leaves a server without a quorum, although it responds', async () => {
   const feeding = (await feedingIndexOf(database)) as 0 | 1;
   servers[feeding]?.setRow({ connected: false });
   await eventually(async () => {
-    const views = await database.survey(deadline());
+    const views = await database.queryServers(deadline());
     expect(views.map(({ answer }) => answer?.state.connected)).toEqual([feeding !== 0, feeding !== 1]);
     expect(views.findIndex((view) => view.feeding)).toBe(1 - feeding);
   });
@@ -161,7 +161,7 @@ test('cancels the updates of a server that it leaves', async () => {
 test('shows two leaders if two servers claim to lead', async () => {
   const servers = await startServers(3);
   for (const server of servers.slice(0, 2)) server.row = { ...server.row, leader: true };
-  const views = await open(servers).survey(deadline());
+  const views = await open(servers).queryServers(deadline());
   expect(views.map(({ answer }) => answer?.state.leader)).toEqual([true, true, false]);
 });
 
@@ -169,7 +169,7 @@ test('a server that joins its cluster responds, but is not connected', async () 
   const servers = await startServers(2);
   Object.assign(servers[1] as FakeOvsdbServer, { isJoining: true });
   servers[1]?.setRow({ connected: false });
-  const views = await open(servers).survey(deadline());
+  const views = await open(servers).queryServers(deadline());
   expect(views.map(({ answer }) => answer?.state.connected)).toEqual([true, false]);
 });
 
@@ -191,7 +191,7 @@ test('distinguishes a server that never responds from a missing one', async () =
   hanging.mute = true;
   const closedPort = await freePort();
   const database = openDatabase([...servers.map(({ port }) => port), closedPort], 300);
-  const views = await database.survey(deadline());
+  const views = await database.queryServers(deadline());
   expect(views.map(({ failure }) => failure?.code)).toEqual(['timeout', undefined, 'connect']);
   expect(await namesOf(database)).toEqual(['one']);
 });
@@ -240,12 +240,12 @@ test('handles a schema change', async () => {
   const [server] = (await startServers(1, cluster)) as [FakeOvsdbServer];
   const database = open([server]);
   await database.read(deadline());
-  expect((await database.survey(deadline()))[0]?.schemaVersion).toBe('7.0.0');
+  expect((await database.queryServers(deadline()))[0]?.schemaVersion).toBe('7.0.0');
   cluster.schema = schemaOf('7.1.0');
   cluster.contents = { Port: { p1: { name: 'converted' } } };
   server.toMonitorsOf('OVN_Northbound', (monitor) => ({ id: null, method: 'monitor_canceled', params: [monitor] }));
   await eventually(async () => expect(await namesOf(database)).toEqual(['converted']));
-  expect((await database.survey(deadline()))[0]?.schemaVersion).toBe('7.1.0');
+  expect((await database.queryServers(deadline()))[0]?.schemaVersion).toBe('7.1.0');
   expect(database.moves).toBe(0);
   expect(server.connections).toBe(1);
 });
@@ -255,7 +255,7 @@ test('reports the schema version of each server, also after a conversion', async
   const servers = (await startServers(3, cluster)) as FakeOvsdbServer[];
   const database = open(servers);
   await database.read(deadline());
-  const versions = async () => (await database.survey(deadline())).map(({ schemaVersion }) => schemaVersion);
+  const versions = async () => (await database.queryServers(deadline())).map(({ schemaVersion }) => schemaVersion);
   expect(await versions()).toEqual(['7.0.0', '7.0.0', '7.0.0']);
   cluster.schema = schemaOf('7.1.0');
   const converted = servers.slice(1);
@@ -316,7 +316,7 @@ test('closing ends every connection', async () => {
   const servers = await startServers(2);
   const database = open(servers);
   await database.read(deadline());
-  await database.survey(deadline());
+  await database.queryServers(deadline());
   database.close();
   await eventually(() => expect(servers.map(({ connections }) => connections)).toEqual([0, 0]));
   await expect(database.read(deadline())).rejects.toMatchObject({ code: 'closed' });

@@ -87,7 +87,7 @@ describeLab('ovn', () => {
   test('every server reports an index and a leader', async () => {
     const client = open(ovnSource());
     for (const [, database] of client.databases) {
-      const views = await database.survey(deadline());
+      const views = await database.queryServers(deadline());
       expect(views.map(({ answer }) => answer?.state.connected)).toEqual([true, true, true]);
       expect(views.filter(({ answer }) => answer?.state.leader)).toHaveLength(1);
       expect(views.every(({ answer }) => (answer?.index ?? 0) > 1)).toBe(true);
@@ -107,7 +107,7 @@ describeLab('ovn', () => {
       await until(async () => (await client.readSouthbound(deadline()))?.table('SB_Global').rows.size === 1, {
         what: 'the relay has the database',
       });
-      const [view] = (await client.southbound?.survey(deadline())) ?? [];
+      const [view] = (await client.southbound?.queryServers(deadline())) ?? [];
       expect(view?.answer?.state).toMatchObject({ model: 'relay', connected: true });
     } finally {
       await relay.running.stop();
@@ -148,7 +148,7 @@ describeLab('ovn', () => {
     });
     expect((await client.readNorthbound(deadline()))?.table('NB_Global').rows.size).toBe(1);
     const { fingerprint256, validTo } = new X509Certificate(readFileSync(tlsFile('h1-cert.pem')));
-    const [first] = (await client.northbound?.survey(deadline())) ?? [];
+    const [first] = (await client.northbound?.queryServers(deadline())) ?? [];
     expect(first?.certificate).toEqual({
       fingerprint: fingerprint256.replaceAll(':', '').toLowerCase(),
       end: Date.parse(validTo) / 1000,

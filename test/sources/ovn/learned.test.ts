@@ -45,7 +45,7 @@ const countRequests = (table: string) =>
 const deadline = () => AbortSignal.timeout(15_000);
 
 test('learned addresses are read from a server that is neither the leader nor the one for the other tables, and delay no other data', async () => {
-  await client.southbound?.survey(deadline());
+  await client.southbound?.queryServers(deadline());
   await client.readSouthbound(deadline());
   const feedingServer = client.southbound?.members.findIndex(
     ({ server }) => server === client.southbound?.feedingServer,

@@ -45,7 +45,7 @@ type Span = readonly [first: number, last: number];
 
 interface Range {
   readonly span: Span;
-  /** Excluded ranges within it, sorted and without overlaps. */
+  /** Excluded parts of `span`, sorted and without overlaps. */
   readonly excluded: readonly Span[];
 }
 

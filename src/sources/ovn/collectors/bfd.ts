@@ -16,7 +16,7 @@ export const bfd: OvnCollector = {
   isNeeded: ({ southbound }) => southbound.length > 0,
   async collect({ client, emit, signal }) {
     const southbound = await client.readSouthbound(signal);
-    // Several sessions between the same peers only differ by discriminator, so the worst one is exposed.
+    // Several sessions between the same peers only differ by discriminator, so the worst state is exposed.
     const sessions = new Map<string, { port: string; peer: string; rank: number }>();
     for (const { dst_ip: peer, logical_port: port, status } of southbound?.table('BFD').rows.values() ?? []) {
       const rank = states.indexOf(status);

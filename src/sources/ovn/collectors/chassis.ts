@@ -17,20 +17,20 @@ const configLag = chassisGauge(
   'ovn_chassis_nb_cfg_lag',
   'Configuration changes that the ovn-controller of the chassis has not confirmed.',
 );
-const confirmed = chassisGauge(
+const confirmedAt = chassisGauge(
   'ovn_chassis_nb_cfg_timestamp_seconds',
   'Time at which ovn-controller last confirmed a configuration, in seconds since the epoch.',
 );
 
 const stale = chassisGauge(
   'ovn_chassis_stale',
-  '1 if the chassis is obsolete, because its host has a newer one, 0 if not.',
+  '1 if the chassis is obsolete because its host has a newer chassis, 0 if not.',
 );
 
 export const chassis: OvnCollector = {
   name: 'chassis',
-  help: 'Chassis and their delay behind the newest configuration.',
-  metrics: [chassisInfo, configLag, confirmed, stale],
+  help: 'Chassis and how far they lag behind the newest configuration.',
+  metrics: [chassisInfo, configLag, confirmedAt, stale],
   isNeeded: ({ southbound }) => southbound.length > 0,
   async collect({ client, config, emit, signal }) {
     const southbound = await client.readSouthbound(signal);
@@ -42,7 +42,7 @@ export const chassis: OvnCollector = {
       const labels = { chassis: name, member };
       emit(stale, labels, facts.stale ? 1 : 0);
       if (!facts.stale) emitKnown(emit, configLag, labels, facts.configLag);
-      emitKnown(emit, confirmed, labels, confirmedAtSeconds);
+      emitKnown(emit, confirmedAt, labels, confirmedAtSeconds);
     }
     return {
       chassis: chassisFacts.map((facts) => {
@@ -53,7 +53,7 @@ export const chassis: OvnCollector = {
   },
 };
 
-/** Members by host name. Cloned hosts can have the same name, so tunnel addresses are used for them. */
+/** Returns the member names of the writers, or their tunnel addresses if all have the same name, as cloned hosts do. */
 function nameWriters(writers: readonly string[], members: ReadonlyMap<string, string>): readonly string[] {
   const hosts = writers.map((writer) => writer.split(' '));
   const names = new Set(hosts.map(([hostname = '']) => memberOf(members, { name: '', hostname })));
@@ -82,20 +82,20 @@ function readChassis(southbound: Southbound, members: ReadonlyMap<string, string
   return chassisFacts.map((facts) => (obsolete.has(facts.chassis) ? { ...facts, member: '', stale: true } : facts));
 }
 
-const readStaleChassis = createRevisionCache<ReadonlySet<string>>();
+const readCached = createRevisionCache<ReadonlySet<string>>();
 
-/** Obsolete chassis by system-id. */
+/** Returns the system-ids of obsolete chassis. */
 export function findStaleChassis(southbound: Southbound, members: ReadonlyMap<string, string>): ReadonlySet<string> {
   const tables = (['Chassis', 'Chassis_Private', 'SB_Global', 'Port_Binding'] as const).map((name) =>
     southbound.table(name),
   );
-  return readStaleChassis(southbound, tables, () => findObsolete(readRows(southbound, members), southbound));
+  return readCached(southbound, tables, () => findObsolete(readRows(southbound, members), southbound));
 }
 
 /**
- * If a host has several chassis, for example after a change of its system-id, those that are further behind are
- * obsolete and ignored for the member. A chassis with instance ports is another host with the same name, because ports
- * move to a new system-id.
+ * If a host has several chassis, for example after a change of its system-id, those with a larger lag are obsolete. A
+ * chassis with instance ports is never obsolete: ports move to the new system-id, so it must belong to another host
+ * with the same name.
  */
 function findObsolete(chassisFacts: readonly ChassisFacts[], southbound: Southbound): ReadonlySet<string> {
   const minLags = new Map<string, number>();

@@ -18,7 +18,7 @@ const connected = serverGauge(
 );
 const leader = serverGauge('ovn_db_leader', '1 if the server reports that it is the leader of its cluster, 0 if not.');
 const index = serverGauge('ovn_db_index', 'Index of the newest log entry that the server has applied.');
-const description = info('ovn_db_info', {
+const serverInfo = info('ovn_db_info', {
   help: 'Cluster id, model and schema version of the database server.',
   labels: ['db', 'server', 'cid', 'model', 'schema_version'],
 });
@@ -33,12 +33,12 @@ const serversConnected = databaseGauge(
 );
 const loading = databaseGauge('ovn_db_loading', '1 while rackwatch reads the database for the first time.');
 const feeding = serverGauge('ovn_db_feeding', '1 if rackwatch reads the database from this server, 0 if not.');
-/** By property of `Database`. */
+/** The keys are properties of `Database`. */
 const databaseCounters = {
-  moves: databaseCounter('ovn_db_feed_moves_total', 'Changes to another server of the database.'),
+  moves: databaseCounter('ovn_db_feed_moves_total', 'Times that rackwatch switched to another database server.'),
   fullReads: databaseCounter(
     'ovn_db_full_reads_total',
-    'Complete reads of the database, because the last transaction was no longer available.',
+    'Full reads of the database: the first one, and whenever rackwatch cannot resume from its last transaction.',
   ),
   strayResponses: databaseCounter(
     'ovn_db_stray_answers_total',
@@ -51,12 +51,12 @@ export const databases: OvnCollector = {
   provesReachable: false,
   help: 'Database servers: availability, connection to the cluster, leader and log index.',
   metrics: [
-    ...[up, connected, leader, index, description, certificateExpiry, servers, serversConnected],
+    ...[up, connected, leader, index, serverInfo, certificateExpiry, servers, serversConnected],
     ...[loading, feeding, ...Object.values(databaseCounters)],
   ],
   async collect({ client, emit, log, signal }) {
     const collectDatabase = async (db: DatabaseName, database: Database<TableSpecs>) => {
-      const views = await database.survey(signal);
+      const views = await database.queryServers(signal);
       for (const view of views) {
         const { failure, server } = view;
         if (failure) log.debug({ db, server, code: failure.code, reason: failure.message }, 'a server does not answer');
@@ -86,7 +86,7 @@ function emitServer(emit: Emit, db: DatabaseName, view: MemberView): void {
   emit(connected, labels, answer.state.connected ? 1 : 0);
   if (model !== RELAY) emit(leader, labels, answer.state.leader ? 1 : 0);
   emitKnown(emit, index, labels, answer.index);
-  emit(description, { ...labels, cid, model, schema_version: schemaVersion }, 1);
+  emit(serverInfo, { ...labels, cid, model, schema_version: schemaVersion }, 1);
 }
 
 function toFacts({ answer, server }: MemberView, isKnownRelay: boolean): DatabaseServerFacts {
@@ -95,7 +95,7 @@ function toFacts({ answer, server }: MemberView, isKnownRelay: boolean): Databas
   return { server, up: true, connected, model, leader: model === RELAY ? undefined : leader, index: answer.index };
 }
 
-/** Known relays by client, including unreachable ones. */
+/** Servers that last reported the model `relay`, per client. An unreachable server cannot report its model. */
 const relaysByClient = new WeakMap<OvnClient, Set<string>>();
 
 function isRelay(client: OvnClient, db: DatabaseName, { answer, server }: MemberView): boolean {

@@ -2,7 +2,7 @@ import { counter, type Emit, gauge } from '../../../engine/metric.ts';
 import type { OvnCollector } from '../client.ts';
 import type { OvnSettings } from '../config.ts';
 import type { GatewayCandidate, GatewayFacts } from '../facts.ts';
-import { isOuterPort, memberOf, networkOf } from '../lxd-names.ts';
+import { isExternalPort, memberOf, networkOf } from '../lxd-names.ts';
 import type { Southbound } from '../southbound.ts';
 import { addFullNames } from './member-names.ts';
 import { createRevisionCache } from './revision-cache.ts';
@@ -22,7 +22,7 @@ const onPreferred = gauge('ovn_gateway_on_preferred_chassis', {
   labels: ['network'],
 });
 const unbound = gauge('ovn_gateway_unbound', {
-  help: '1 if no chassis has the gateway, 0 if one has.',
+  help: '1 if the gateway is not bound to any chassis, 0 if it is.',
   labels: ['network'],
 });
 const moves = counter('ovn_gateway_moves_total', {
@@ -66,7 +66,7 @@ function emitGateway(emit: Emit, { active: current, candidates, network }: Gatew
 
 type Members = OvnSettings['members'];
 
-/** A gateway is a port of type chassisredirect (ovn-sb(5)). northd names it `cr-` and the name of the router port. */
+/** A gateway is a port of type chassisredirect (ovn-sb(5)). Its name is `cr-` followed by the router port's name. */
 function readGateways(southbound: Southbound, members: Members): readonly GatewayFacts[] {
   const bindings = [...southbound.table('Port_Binding').rows.values()];
   return bindings
@@ -76,8 +76,8 @@ function readGateways(southbound: Southbound, members: Members): readonly Gatewa
       const routerPort = binding.logical_port.replace(/^cr-/, '');
       return {
         logicalPort: binding.logical_port,
-        // LXD creates one gateway per network. Others are named after their port.
-        network: isOuterPort(routerPort) ? networkOf(routerPort) : routerPort,
+        // LXD creates one gateway per network. Other gateways are named after their router port.
+        network: isExternalPort(routerPort) ? networkOf(routerPort) : routerPort,
         candidates: readCandidates(southbound, binding.ha_chassis_group, members),
         ...(chassis && { active: { chassis: chassis.name, member: memberOf(members, chassis) } }),
       };
@@ -98,6 +98,6 @@ function readCandidates(
     if (!row || name === undefined) return [];
     return [{ chassis: name, priority: row.priority, ...(chassis && { member: memberOf(members, chassis) }) }];
   });
-  // Order of ovn-controller: with equal priority, the last name comes first.
+  // Same order as in ovn-controller: by descending priority, then by descending name.
   return candidates.sort((a, b) => b.priority - a.priority || (a.chassis < b.chassis ? 1 : -1));
 }

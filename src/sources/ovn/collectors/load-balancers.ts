@@ -20,7 +20,7 @@ export const loadBalancers: OvnCollector = {
     if (!northbound || !southbound) return undefined;
     const checks = readChecks(southbound);
     // Load balancers in different networks can have the same address.
-    const balanced = new Map<string, BalancedFacts>();
+    const virtualServices = new Map<string, BalancedFacts>();
     for (const { name, protocol = 'tcp', vips } of northbound.table('Load_Balancer').rows.values()) {
       const network = networkOf(name);
       for (const [vip, addresses] of vips) {
@@ -29,15 +29,15 @@ export const loadBalancers: OvnCollector = {
         if (states.length > 0 && states.every((state) => state === undefined)) continue;
         const key = `${network} ${vip} ${protocol}`;
         const count = states.filter((state) => state === undefined || state === 'online').length;
-        const previous = balanced.get(key);
-        // Of several load balancers with the same address, the one with the fewest backends counts.
+        const previous = virtualServices.get(key);
+        // If several load balancers have the same address, the one with the fewest online backends is exposed.
         if (!previous || count < previous.online)
-          balanced.set(key, { network, vip, protocol, backends, online: count });
+          virtualServices.set(key, { network, vip, protocol, backends, online: count });
       }
     }
-    for (const { network, online, protocol, vip } of balanced.values())
+    for (const { network, online, protocol, vip } of virtualServices.values())
       emit(onlineBackends, { network, vip, protocol }, online);
-    return { balanced: [...balanced.values()] };
+    return { balanced: [...virtualServices.values()] };
   },
 };
 

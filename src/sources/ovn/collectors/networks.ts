@@ -70,7 +70,7 @@ const createTally = (network: string) => ({
   natByKind: new Map(natKinds.map((kind) => [kind, 0])),
 });
 
-/** Number of objects in each network, by the names of LXD. */
+/** Counts the objects of each network. The name that LXD gave an object identifies its network. */
 function countNetworks(northbound: Northbound): readonly Tally[] {
   const tallies = new Map<string, Tally>();
   /** Returns the tally of the network to which an object with this name belongs. */

@@ -14,13 +14,13 @@ const portCount = gauge('ovn_network_ports', {
   labels: ['network', 'state'],
 });
 const misplaced = gauge('ovn_network_ports_misplaced', {
-  help: 'Ports of instances that are bound on another member than that of their instance in LXD.',
+  help: 'Instance ports that are bound to a different member than the one on which LXD started the instance.',
   labels: ['network'],
 });
 
 export const ports: OvnCollector = {
   name: 'ports',
-  help: 'Ports of instances: state, and ports on another member than in LXD.',
+  help: 'State of instance ports, and ports that are bound to a different member than their instance.',
   metrics: [portCount, misplaced],
   isNeeded: ({ southbound }) => southbound.length > 0,
   async collect({ client, config, emit, signal }) {
@@ -71,7 +71,7 @@ interface CachedPort {
   facts?: PortFacts;
 }
 
-/** By row, because changed rows are new objects. */
+/** The key is the row object. A changed row is a new object, so entries never become outdated. */
 const portCache = new WeakMap<PortBinding, CachedPort>();
 
 /** Returns the previous object if nothing has changed. */

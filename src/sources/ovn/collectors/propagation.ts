@@ -9,15 +9,15 @@ import { addFullNames } from './member-names.ts';
 
 const stages = (
   [
-    ['nb_cfg', 'the client that changed it'],
+    ['nb_cfg', 'the northbound database'],
     ['sb_cfg', 'ovn-northd'],
     ['hv_cfg', 'the slowest ovn-controller'],
   ] as const
 ).map(([column, component]) => ({
   column,
-  config: gauge(`ovn_${column}`, { help: `Number of the newest configuration that has reached ${component}.` }),
+  config: gauge(`ovn_${column}`, { help: `Sequence number of the last configuration seen by ${component}.` }),
   timestamp: gauge(`ovn_${column}_timestamp_seconds`, {
-    help: `Time at which that configuration reached ${component}, in seconds since the epoch.`,
+    help: `Time at which the configuration ${column} reached ${component}, in seconds since the epoch.`,
   }),
 }));
 const northdDelay = gauge('ovn_northd_delay_seconds', {
@@ -58,7 +58,7 @@ export const propagation: OvnCollector = {
     if (southbound) emitChassisDelays(emit, global, southbound, addFullNames(southbound, config.members));
     const version = global.options.get('northd_internal_version');
     if (version) emit(northdInfo, { version }, 1);
-    const northdWaitsSinceMs = findWaitStart(client, global, clock.now());
+    const northdWaitsSinceMs = findStallStart(client, global, clock.now());
     return {
       ...(northdWaitsSinceMs === undefined ? {} : { northdWaitsSinceMs }),
       ...(global.sb_cfg_timestamp > 0 ? { newestConfigAtSeconds: global.sb_cfg_timestamp / 1000 } : {}),
@@ -66,13 +66,13 @@ export const propagation: OvnCollector = {
   },
 };
 
-/** Latest configuration that ovn-northd has processed, and the time since which it is behind, by client. */
-const waits = new WeakMap<OvnClient, { readonly processed: number; readonly sinceMs: number }>();
+/** While ovn-northd is behind: the last configuration that it processed, and since when it has made no progress. */
+const stalls = new WeakMap<OvnClient, { readonly processed: number; readonly sinceMs: number }>();
 
-function findWaitStart(client: OvnClient, { nb_cfg, sb_cfg }: NbGlobal, nowMs: number): number | undefined {
-  if (nb_cfg <= sb_cfg) waits.delete(client);
-  else if (waits.get(client)?.processed !== sb_cfg) waits.set(client, { processed: sb_cfg, sinceMs: nowMs });
-  return waits.get(client)?.sinceMs;
+function findStallStart(client: OvnClient, { nb_cfg, sb_cfg }: NbGlobal, nowMs: number): number | undefined {
+  if (nb_cfg <= sb_cfg) stalls.delete(client);
+  else if (stalls.get(client)?.processed !== sb_cfg) stalls.set(client, { processed: sb_cfg, sinceMs: nowMs });
+  return stalls.get(client)?.sinceMs;
 }
 
 type NbGlobal = RowOf<typeof northboundTables.NB_Global>;

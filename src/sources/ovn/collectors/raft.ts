@@ -5,7 +5,7 @@ import type { DatabaseName, NorthdStatus, OvnCollector } from '../client.ts';
 const serverLabels = ['db', 'server'] as const;
 const peerLabels = ['db', 'server', 'peer'] as const;
 const roles = ['leader', 'follower', 'candidate'];
-/** Membership states by the start of the text in `cluster/status`. */
+/** Maps each membership state to the prefix of the field `Status` in `cluster/status`. */
 const memberships = {
   member: 'cluster member',
   joining: 'joining',
@@ -19,7 +19,7 @@ const databaseNames = ['northbound', 'southbound'] as const;
 
 const serverGauge = (name: string, help: string) => gauge(name, { help, labels: serverLabels });
 
-/** By property of `ClusterStatus`. */
+/** The keys are properties of `ClusterStatus`. */
 const serverMetrics = {
   term: serverGauge('ovn_raft_term', 'RAFT term of the server.'),
   electionTimerSeconds: serverGauge(
@@ -28,7 +28,7 @@ const serverMetrics = {
   ),
   logEntries: serverGauge('ovn_raft_log_entries', 'Log entries that the server keeps since its last snapshot.'),
   uncommitted: serverGauge('ovn_raft_uncommitted_entries', 'Log entries that the majority has not confirmed yet.'),
-  unapplied: serverGauge('ovn_raft_unapplied_entries', 'Log entries that are confirmed and not yet in the database.'),
+  unapplied: serverGauge('ovn_raft_unapplied_entries', 'Log entries not yet applied to the database.'),
   disconnections: counter('ovn_raft_disconnections_total', {
     help: 'Connections to other servers that were lost since the server was started.',
     labels: serverLabels,
@@ -59,12 +59,12 @@ const northdConnected = gauge('ovn_northd_connected', {
   labels: ['db'],
 });
 const northdStart = gauge('ovn_northd_start_timestamp_seconds', {
-  help: 'Start of the ovn-northd of this host, in seconds since the epoch.',
+  help: 'Start time of the ovn-northd of this host, in seconds since the epoch.',
 });
 
 export const raft: OvnCollector = {
   name: 'raft',
-  help: 'RAFT terms, roles and delays of the servers and northd on this host, read from their control sockets.',
+  help: 'RAFT state of the database servers on this host, and state of its ovn-northd, from their control sockets.',
   metrics: [
     ...Object.values(serverMetrics),
     ...[role, membership, peerMessageAge, peerLag, northdStatus, northdConnected, northdStart],

@@ -6,7 +6,7 @@ import { networkOf, parseInstancePort } from '../lxd-names.ts';
 const states = ['online', 'offline', 'error'];
 
 const backendState = gauge('ovn_service_monitor_state', {
-  help: 'State of a backend of a load balancer by its health check: 1 for the current state, 0 for the others.',
+  help: 'Health check state of a load balancer backend: 1 for the current state, 0 for the others.',
   labels: ['network', 'backend', 'protocol', 'state'],
 });
 

@@ -38,7 +38,7 @@ export const tunnels: VswitchCollector = {
   },
 };
 
-/** ovn-controller stores the destination of each tunnel at its port: `SYSTEM-ID@ADDRESS` or `…%OWN-ADDRESS`. */
+/** ovn-controller stores the peer of a tunnel in its port as `SYSTEM-ID@ADDRESS`, optionally with `%LOCAL-ADDRESS`. */
 function listTunnels(vswitch: Vswitch) {
   const interfaces = vswitch.table('Interface').rows;
   return [...vswitch.table('Port').rows.values()].flatMap(({ external_ids, interfaces: uuids }) => {

@@ -9,7 +9,7 @@ const datapathLabels = ['member', 'datapath'] as const;
 const interfaceCounter = (name: string, help: string) => counter(name, { help, labels: interfaceLabels });
 const datapathGauge = (name: string, help: string) => gauge(name, { help, labels: datapathLabels });
 
-/** By the end of the name in the column `statistics`. */
+/** The keys are names in the column `statistics`, without the prefix `rx_` or `tx_`. */
 const interfaceCounters = {
   packets: interfaceCounter('ovn_vswitch_interface_packets_total', 'Packets on the interface.'),
   errors: interfaceCounter('ovn_vswitch_interface_errors_total', 'Packets with errors on the interface.'),
@@ -19,7 +19,7 @@ const interfaceUp = gauge('ovn_vswitch_interface_up', {
   help: '1 if the interface has a link.',
   labels: ['member', 'interface'],
 });
-const failed = gauge('ovn_vswitch_interfaces_failed', {
+const failedCount = gauge('ovn_vswitch_interfaces_failed', {
   help: 'Interfaces that Open vSwitch cannot open, including those of instances.',
   labels: ['member'],
 });
@@ -31,7 +31,7 @@ const lookups = counter('ovn_vswitch_datapath_lookups_total', {
   help: 'Flow lookups of the datapath by result.',
   labels: [...datapathLabels, 'result'],
 });
-/** By property of `Datapath`. */
+/** The keys are properties of `Datapath`. */
 const datapathGauges = {
   flows: datapathGauge('ovn_vswitch_datapath_flows', 'Flows in the datapath.'),
   flowLimit: datapathGauge('ovn_vswitch_datapath_flows_limit', 'Flows that ovs-vswitchd currently allows.'),
@@ -55,7 +55,7 @@ export const vswitches: VswitchCollector = {
   scope: 'vswitch',
   help: 'Interfaces of Open vSwitch on each member, and datapaths and ovn-controller if their control sockets are configured.',
   metrics: [
-    ...[...Object.values(interfaceCounters), interfaceUp, failed, failedInterface],
+    ...[...Object.values(interfaceCounters), interfaceUp, failedCount, failedInterface],
     ...[lookups, ...Object.values(datapathGauges), controllerConnected, computations],
   ],
   isNeeded: (config) => config.vswitches.length > 0,
@@ -105,7 +105,7 @@ const directions = { received: 'rx', sent: 'tx' } as const;
 
 function emitInterfaces(emit: Emit, member: string, vswitch: Vswitch): void {
   const rows = [...vswitch.table('Interface').rows.values()];
-  emit(failed, { member }, rows.filter(({ error }) => error !== undefined).length);
+  emit(failedCount, { member }, rows.filter(({ error }) => error !== undefined).length);
   for (const { admin_state, external_ids, link_state, name, statistics, type } of rows) {
     if (external_ids.has('iface-id') || type === 'patch') continue;
     if (link_state !== undefined && admin_state === 'up')

@@ -45,7 +45,7 @@ interface VswitchOptions {
 
 interface ChassisPeer {
   readonly member: string;
-  /** Whether the host has a newer chassis, so that tunnels to this one do not work. */
+  /** Whether the host has a newer chassis, so that tunnels to this chassis do not work. */
   readonly isStale: boolean;
 }
 
@@ -91,8 +91,8 @@ export class VswitchClient {
     const limits = parseFlowLimits(await run('upcall/show'));
     return Promise.all(
       parseDatapaths(await run('dpctl/show')).map(async (datapath) => {
-        // The kernel does not report its connections through Open vSwitch, only userspace datapaths do.
-        const readCount = (command: string) => run(command, datapath.name).then(parseCount, ignoreRejection);
+        // Only userspace datapaths report their tracked connections. For the kernel datapath, these commands fail.
+        const readCount = (command: string) => run(command, datapath.name).then(parseCount, ignoreCommandError);
         const [connections, connectionLimit] = await Promise.all([
           readCount('dpctl/ct-get-nconns'),
           readCount('dpctl/ct-get-maxconns'),
@@ -110,7 +110,7 @@ export class VswitchClient {
     const answers = await Promise.all([
       run('connection-status'),
       // OVN 21.06 and later.
-      run('inc-engine/show-stats').catch(ignoreRejection),
+      run('inc-engine/show-stats').catch(ignoreCommandError),
     ]).catch(ignoreStopped);
     const [connection, engine = ''] = answers ?? [];
     const state: ControllerState =
@@ -130,7 +130,7 @@ export class VswitchClient {
 const parseCount = (text: string): number | undefined => (/^\d+$/.test(text.trim()) ? Number(text) : undefined);
 
 /** Ignores errors of the command, but not of the connection. */
-function ignoreRejection(error: unknown): undefined {
+function ignoreCommandError(error: unknown): undefined {
   if (['timeout', 'connect', 'closed'].includes(codeOf(error))) throw error;
   return undefined;
 }

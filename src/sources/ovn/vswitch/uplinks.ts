@@ -4,21 +4,21 @@ import type { Vswitch, vswitchTables } from './client.ts';
 
 type Interface = RowOf<typeof vswitchTables.Interface>;
 
-/** Instances that are connected to a bridge and not to an OVN network only have a random name, such as `veth1d5cd6a9`. */
-const isOfInstance = ({ external_ids, name }: Interface): boolean =>
+/** An instance NIC on a plain bridge has no `iface-id`. Only its random name, such as `veth1d5cd6a9`, identifies it. */
+const belongsToInstance = ({ external_ids, name }: Interface): boolean =>
   external_ids.has('iface-id') || /^(veth|tap)[0-9a-f]{8}$/.test(name);
 
 /**
- * Interfaces that Open vSwitch cannot open. Excludes those of instances, which remain after a power failure of the
- * host.
+ * Interfaces that Open vSwitch cannot open. Excludes instance interfaces, because a power failure of the host leaves
+ * them behind.
  */
 export const findFailedInterfaces = (vswitch: Vswitch): VswitchFacts['failedInterfaces'] =>
   [...vswitch.table('Interface').rows.values()].flatMap((row) =>
-    row.error === undefined || isOfInstance(row) ? [] : [{ name: row.name, error: row.error }],
+    row.error === undefined || belongsToInstance(row) ? [] : [{ name: row.name, error: row.error }],
   );
 
 /**
- * The bridges of `ovn-bridge-mappings`: `uplink:lxdovn1,other:br-other`. A key that ends with the system-id has priority
+ * The bridges of `ovn-bridge-mappings`: `uplink:lxdovn1,other:br-other`. `ovn-bridge-mappings-SYSTEM-ID` overrides it
  * (ovn-controller(8)).
  */
 export function readUplinks(vswitch: Vswitch): readonly UplinkFacts[] {
@@ -39,7 +39,7 @@ function readPorts(vswitch: Vswitch, bridge: string): UplinkFacts['ports'] {
   const interfaces = [...ports].flatMap((uuid) => [...(vswitch.table('Port').rows.get(uuid)?.interfaces ?? [])]);
   return interfaces.flatMap((uuid) => {
     const row = vswitch.table('Interface').rows.get(uuid);
-    if (!row || isOfInstance(row) || !physicalTypes.includes(row.type)) return [];
+    if (!row || belongsToInstance(row) || !physicalTypes.includes(row.type)) return [];
     const isDown = row.admin_state === 'down' || row.link_state === 'down';
     return [{ name: row.name, works: row.error === undefined && !isDown }];
   });

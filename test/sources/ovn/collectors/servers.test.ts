@@ -9,7 +9,7 @@ const createClient = (parts: object) => ({ isLoading: () => false, ...parts }) a
 test('the facts of a database contain all servers, including those that do not respond', async () => {
   const state = { cid: 'c', sid: 's', connected: true, leader: true, model: 'clustered' };
   const northbound = {
-    survey: async () => [
+    queryServers: async () => [
       { server: '10.0.0.11:6641', feeding: true, answer: { state, index: 7 } },
       { server: '10.0.0.12:6641', feeding: false },
     ],
@@ -34,7 +34,7 @@ test('a relay has no vote and no leader, even if it is silent; each server has i
   const relay = { connected: true, leader: false, model: 'relay' };
   let relayAnswer: object = { answer: { state: relay }, schemaVersion: '20.41.0' };
   const southbound = {
-    survey: async () => [
+    queryServers: async () => [
       {
         server: 'v:6642',
         feeding: true,
@@ -108,8 +108,8 @@ test('a local server that does not respond only affects its own data, and not th
 
 test.each([
   [undefined, /^the databases do not show which ovn-northd is active, .*unixctl\.northd/],
-  ['active', /is active: whether another one is ready is only known on the other hosts$/],
-  ['standby', /is standby: which one is active is only known on the other hosts$/],
+  ['active', /is active: only the other hosts know whether another one is ready$/],
+  ['standby', /is standby: only the other hosts know which one is active$/],
 ])('`doctor` reports which data about northd is unknown if the local one is %s', async (status, sentence) => {
   const readNorthdStatus = async () => status && { status };
   const client = createClient({ databases: [], readNorthbound: async () => undefined, readNorthdStatus });
