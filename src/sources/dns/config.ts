@@ -37,8 +37,8 @@ const hasServer = ({ instances, servers }: ServerGroup) => instances.length + se
 const noServer = { message: 'configure instances or servers', path: ['instances'] };
 
 /**
- * One group or a list. A server and an anycast address can only be in one group of a role, because labels do not
- * contain the group.
+ * Accepts one group or a list of groups. A server or anycast address may appear in only one group of a role, because
+ * labels do not contain the group.
  */
 const oneOrMany = <G extends z.ZodType<ServerGroup>>(group: G) =>
   z.union([group, z.array(group).min(1)]).refine((value) => {
@@ -60,7 +60,7 @@ export function groupsOf<G extends object>(path: string, value: G | G[] | undefi
 
 const authoritative = z
   .strictObject({
-    zones: z.array(domain).min(1).describe('Zones of all servers. rackwatch requests their SOA records.'),
+    zones: z.array(domain).min(1).describe('Zones whose SOA record rackwatch requests from every server.'),
     ...serverKeys,
   })
   .refine(hasServer, noServer);
@@ -90,7 +90,7 @@ export const dnsConfig = z
     { message: 'required for the discovery of instances', path: ['lxd'] },
   )
   .meta({
-    description: 'DNS: what every server answers at its own address, and who answers at the anycast address.',
+    description: 'DNS: responses of each server at its own address, and which server responds at the anycast address.',
     example: {
       lxd: {
         endpoints: ['https://10.0.0.11:8443', 'https://10.0.0.12:8443'],

@@ -8,8 +8,8 @@ export interface DnsFacts {
   /** Signature that expires first, for signed zones. */
   readonly signatures: ReadonlyMap<string, Signature>;
   /**
-   * DS records by zone as text. For authoritative servers, those that match their keys, only for signed zones. For
-   * resolvers, those of the parent, which are missing for unsigned zones.
+   * DS records as text, by zone. For an authoritative server, they are computed from its keys, for signed zones only.
+   * For a resolver, they come from the parent zone, which has none for an unsigned zone.
    */
   readonly delegations: ReadonlyMap<string, readonly string[]>;
   /** Whether the responses are correct, by zone or name. */
@@ -27,11 +27,11 @@ export interface ZoneVersion {
 }
 
 export interface ZoneSerial extends ZoneVersion {
-  /** Versions of the last minutes, oldest first. */
+  /** Versions that the server served in the ten minutes before this one, oldest first. */
   readonly earlier?: readonly ZoneVersion[];
-  /** Highest serial of the server if the current one is lower. */
+  /** Highest serial that the server has served. Only set if the current serial is lower. */
   readonly fellFrom?: number;
-  /** Name of the primary server according to the zone. */
+  /** Name of the primary server in the SOA record. */
   readonly primary?: string | undefined;
 }
 
@@ -41,7 +41,7 @@ export interface Signature {
   readonly until: number;
 }
 
-/** Difference if the first serial is newer, otherwise 0. Serials wrap around. https://www.rfc-editor.org/rfc/rfc1982 */
+/** How far `first` is ahead of `second`, or 0 if it is not newer. Serials wrap around (RFC 1982). */
 export function newerBy(first: number, second: number): number {
   const difference = (first - second) >>> 0;
   return difference < 2 ** 31 ? difference : 0;
@@ -50,7 +50,7 @@ export function newerBy(first: number, second: number): number {
 export type ServerRole = 'authoritative' | 'resolver' | 'anycast';
 
 export interface ServerFacts {
-  /** Empty for external servers. */
+  /** Empty for servers that are not instances. */
   readonly project: string;
   readonly name: string;
   /** Empty if unknown. */

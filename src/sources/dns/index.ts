@@ -22,7 +22,7 @@ export const dns = defineSource<typeof dnsConfig, DnsClient | DnsDiscovery, DnsF
   collectors: [instances, answers],
 });
 
-/** Opens the configured servers. Others are discovered by the target `discovery`. */
+/** Opens the configured servers. Other servers are discovered by the target `discovery`. */
 function open(config: DnsConfig): OpenSource<DnsClient | DnsDiscovery> {
   const { lxd } = config;
   const authoritative = groupsOf('authoritative', config.authoritative);

@@ -4,7 +4,7 @@ import type { DnsQuestion, Signature } from '../../protocols/dns/message.ts';
 import type { Authoritative, Resolvers } from './config.ts';
 import { newerBy, type ServerFacts, type ServerRole, type ZoneSerial, type ZoneVersion } from './facts.ts';
 
-/** A zone or name with its expected response. */
+/** A zone or name to query. `kind` determines the expected response. */
 export interface Subject {
   readonly domain: string;
   readonly kind: 'zone' | 'name' | 'bogus';
@@ -30,9 +30,9 @@ export interface Reply extends Subject {
 }
 
 interface Delegation {
-  /** DS records of the parent, or those that match the server's keys. */
+  /** DS records from the parent zone (resolver), or computed from the server's keys (authoritative server). */
   readonly records: readonly string[];
-  /** Signature of the keys. It can expire before the others, because it has its own key. */
+  /** Signature of the DNSKEY records. It is made with a separate key, so it can expire before the zone's signatures. */
   readonly signature: Signature | undefined;
 }
 
@@ -40,10 +40,10 @@ type Abilities = Pick<ServerFacts, 'answersTcp' | 'resolvesNew'>;
 
 /** Maximum age of a successful result. Failures are tested again in each cycle. */
 const MAX_AGE_MS = 60_000;
-/** Time for which earlier serials are kept, longer than the transfer of a new zone to all servers. */
+/** How long earlier serials are kept. Longer than it takes to transfer a new version of a zone to all servers. */
 const HISTORY_MS = 10 * 60_000;
 
-/** A server with the history of its zones. */
+/** Queries one server and keeps the history of its serials. */
 export class DnsClient {
   readonly server: DnsServer;
   readonly #serials = new Map<string, ZoneSerial>();
@@ -103,21 +103,21 @@ export class DnsClient {
   async #testRecursion(signal: AbortSignal): Promise<boolean | undefined> {
     if (this.server.role !== 'resolver') return undefined;
     const names = this.server.subjects.filter(({ kind }) => kind === 'name');
-    const results = await Promise.all(names.map((subject) => this.#resolvesBelow(subject, signal)));
+    const results = await Promise.all(names.map((subject) => this.#resolvesSubdomain(subject, signal)));
     return results.includes(true) || (results.includes(false) ? false : undefined);
   }
 
   /**
-   * Queries a random name below an expected one, which is in no cache. NXDOMAIN counts as success. Undefined if the
-   * resolver refuses it, but has authority for the expected one, like dnsmasq for its hosts: it may have no upstream server
-   * on purpose.
+   * Queries a random subdomain of a configured name, so that the answer cannot be cached. NXDOMAIN counts as success.
+   * Returns undefined if the resolver refuses the query but is authoritative for the configured name, like dnsmasq for
+   * its hosts. Such a resolver may have no upstream server on purpose.
    */
-  async #resolvesBelow(subject: Subject, signal: AbortSignal): Promise<boolean | undefined> {
+  async #resolvesSubdomain(subject: Subject, signal: AbortSignal): Promise<boolean | undefined> {
     const name = `${randomBytes(6).toString('hex')}.${subject.domain}`;
     const { code } = await askDns(this.server, { name, type: 'A', recurse: true }, signal).catch(() => noAnswer);
     if (code !== SERVFAIL && code !== REFUSED) return true;
-    const isOwnName = code === REFUSED && (await this.#query(subject, signal).catch(() => noAnswer)).authoritative;
-    return isOwnName ? undefined : false;
+    const isLocalName = code === REFUSED && (await this.#query(subject, signal).catch(() => noAnswer)).authoritative;
+    return isLocalName ? undefined : false;
   }
 
   /** Delegations of signed zones by zone. Never rejects. */
@@ -159,7 +159,7 @@ function addHistory(current: ZoneVersion, { earlier = [], fellFrom, ...previous 
   const highestSerial = fellFrom ?? previous.serial;
   if (newerBy(highestSerial, current.serial) > 0) return { ...current, fellFrom: highestSerial };
   const versions = [...earlier, previous];
-  // Also keeps the version that was served at the start of this period.
+  // Also keeps the version that was served at the start of HISTORY_MS.
   const oldestIndex = versions.findLastIndex(({ sinceMs }) => sinceMs <= current.sinceMs - HISTORY_MS);
   return { ...current, earlier: versions.slice(Math.max(0, oldestIndex)) };
 }

@@ -14,7 +14,7 @@ const path = z.string().regex(/^\//, 'not an absolute path');
 /** Default paths in Debian. */
 export const defaultSockets = { socket: '/run/haproxy/admin.sock', master_socket: '/run/haproxy-master.sock' };
 
-/** Only for `metrics`. */
+/** Keys that are only allowed together with `metrics`. */
 const httpKeys = { ...passwordKeys, ...identityKeys, ...serverKeys };
 
 /** A load balancer, which is read from local sockets, a `stats socket` with a TCP port, or a metrics URL. */
@@ -34,7 +34,7 @@ const balancer = z
       .url({ protocol: /^https?$/, error: 'not a URL such as https://10.0.0.5:8404/metrics' })
       .optional()
       .describe(
-        'URL of the HAProxy metrics, such as `https://10.0.0.5:8404/metrics`, if no socket is accessible. They have less information.',
+        'URL of the HAProxy metrics, such as `https://10.0.0.5:8404/metrics`, if no socket is accessible. The metrics have less information than a socket.',
       ),
     ...httpKeys,
   })

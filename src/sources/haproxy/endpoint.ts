@@ -3,14 +3,14 @@ import { notMetrics, requireOk } from '../../protocols/ceph/manager/cause.ts';
 import { HttpTextClient, type PageAccess } from '../../protocols/ceph/manager/http-text.ts';
 import type { ControlChannel, Reply } from '../../protocols/control/channel.ts';
 import { withTimeout } from '../../protocols/with-timeout.ts';
-import { isMetricsPage, pageFamilies } from './metrics-page.ts';
+import { isMetricsText, usedFamilies } from './metrics-text.ts';
 
 /** HAProxy needs 30 ms for a thousand servers. */
 const TIMEOUT_MS = 5000;
 const MAX_BYTES = 16 * 2 ** 20;
 
-/** Without listeners and stick tables. Since 3.0, HAProxy also filters by family; older releases ignore that. */
-const SELECTION = `scope=global&scope=frontend&scope=backend&scope=server&metrics=${[...pageFamilies].join()}`;
+/** Excludes listeners and stick tables. HAProxy before 3.0 ignores the parameter `metrics`, which selects families. */
+const QUERY = `scope=global&scope=frontend&scope=backend&scope=server&metrics=${[...usedFamilies].join()}`;
 
 /** HAProxy's built-in Prometheus exporter. */
 export class HaproxyEndpoint implements ControlChannel {
@@ -18,7 +18,7 @@ export class HaproxyEndpoint implements ControlChannel {
   readonly #client: HttpTextClient;
 
   constructor(url: string, access: PageAccess) {
-    this.#url = `${url}${url.includes('?') ? '&' : '?'}${SELECTION}`;
+    this.#url = `${url}${url.includes('?') ? '&' : '?'}${QUERY}`;
     this.#client = new HttpTextClient({ ...access, maxBodyBytes: MAX_BYTES });
   }
 
@@ -27,7 +27,7 @@ export class HaproxyEndpoint implements ControlChannel {
       const response = await this.#client.fetch(this.#url, withTimeout(signal, TIMEOUT_MS));
       requireOk(response);
       const text = response.body.toString('utf8');
-      if (!isMetricsPage(text)) throw notMetrics(response.body, 'HAProxy');
+      if (!isMetricsText(text)) throw notMetrics(response.body, 'HAProxy');
       return { text };
     } catch (error) {
       if (signal.aborted || !['connect', 'timeout'].includes(codeOf(error))) throw error;

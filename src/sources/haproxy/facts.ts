@@ -16,14 +16,14 @@ export interface HaproxyFacts extends SearchFacts {
 
 export interface Frontend {
   readonly name: string;
-  /** Whether it accepts connections; unknown if only HAProxy's own metrics are read. */
+  /** Whether it accepts connections; undefined if HAProxy's exporter reports UP, which is unreliable. */
   readonly isOpen?: boolean | undefined;
   readonly sessions?: number | undefined;
   /** Configured `maxconn`. */
   readonly limit?: number | undefined;
 }
 
-/** A server of a backend, without unused slots of a `server-template`. */
+/** A server of a backend. Unused slots of a `server-template` do not count as servers. */
 export interface BackendServer {
   readonly backend: string;
   readonly name: string;

@@ -15,7 +15,7 @@ const processGauge = (name: string, help: string) => gauge(name, { help, labels:
 
 /** Values of `show info` with the names of HAProxy's exporter. */
 export const processFamilies = [
-  { key: 'CurrConns', metric: processGauge('haproxy_process_current_connections', 'Connections now.') },
+  { key: 'CurrConns', metric: processGauge('haproxy_process_current_connections', 'Open connections.') },
   {
     key: 'Maxconn',
     metric: processGauge(
@@ -38,23 +38,23 @@ const frontend = family('frontend');
 const backend = family('backend');
 
 export const columnFamilies: readonly ColumnFamily[] = [
-  frontend('current_sessions', 'scur', 'Sessions now.'),
+  frontend('current_sessions', 'scur', 'Current sessions of the frontend.'),
   frontend('limit_sessions', 'slim', 'Maximum number of sessions.'),
-  frontend('sessions_total', 'stot', 'Sessions.'),
+  frontend('sessions_total', 'stot', 'Sessions that the frontend has handled.'),
   frontend('bytes_in_total', 'bin', 'Bytes from clients.'),
   frontend('bytes_out_total', 'bout', 'Bytes to clients.'),
   frontend('http_requests_total', 'req_tot', 'HTTP requests.'),
   frontend('request_errors_total', 'ereq', 'Invalid or aborted requests.'),
-  backend('current_sessions', 'scur', 'Sessions now.'),
+  backend('current_sessions', 'scur', 'Current sessions of the backend.'),
   backend('current_queue', 'qcur', 'Queued requests.'),
-  backend('sessions_total', 'stot', 'Sessions.'),
+  backend('sessions_total', 'stot', 'Sessions that the backend has handled.'),
   backend('bytes_in_total', 'bin', 'Bytes to servers.'),
   backend('bytes_out_total', 'bout', 'Bytes from servers.'),
   backend('active_servers', 'act', 'Servers that receive requests.'),
   backend('backup_servers', 'bck', 'Backup servers that are available.'),
   backend('connection_errors_total', 'econ', 'Failed connections to servers.'),
   backend('response_errors_total', 'eresp', 'Invalid or aborted responses of servers.'),
-  backend('queue_time_average_seconds', 'qtime', 'Mean time in the queue of the last 1,024 requests.', MILLISECOND),
+  backend('queue_time_average_seconds', 'qtime', 'Mean queue time of the last 1,024 requests.', MILLISECOND),
   backend('response_time_average_seconds', 'rtime', 'Mean response time of the last 1,024 requests.', MILLISECOND),
 ];
 

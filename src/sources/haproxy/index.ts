@@ -35,7 +35,7 @@ export const haproxy = defineSource<typeof haproxyConfig, ServiceClient | Servic
   collectors: [instancesCollector('haproxy'), proxies],
 });
 
-/** @throws an error with the name of an unreadable certificate */
+/** @throws if a certificate file cannot be read */
 function openChannel(server: BalancerConfig): ControlChannel {
   const {
     address,

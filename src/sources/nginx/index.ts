@@ -32,7 +32,7 @@ const nginxConfig = z
       )
       .min(1)
       .refine(haveUniqueNames, sharedName)
-      .describe('The servers.'),
+      .describe('Web servers to monitor.'),
   })
   .meta({
     description: 'nginx: connections and requests of web servers.',
@@ -52,7 +52,7 @@ const family = (name: string, type: MetricType, help: string): Metric<(typeof se
   labels: serviceLabels,
 });
 
-/** In the order of the page, with the names of nginx-prometheus-exporter. */
+/** In the order of the numbers in the response, with the names of nginx-prometheus-exporter. */
 const families = [
   family('connections_active', 'gauge', 'Open connections, including idle ones.'),
   family('connections_accepted', 'counter', 'Accepted connections.'),
@@ -64,7 +64,7 @@ const families = [
 ];
 
 /** https://nginx.org/en/docs/http/ngx_http_stub_status_module.html */
-const pagePattern =
+const statusPattern =
   /^Active connections: (\d+)\s+server accepts handled requests.*\n\s*(\d+) (\d+) (\d+).*\nReading: (\d+) Writing: (\d+) Waiting: (\d+)/;
 
 const connections: Collector<NginxClient, object> = {
@@ -74,8 +74,8 @@ const connections: Collector<NginxClient, object> = {
   async collect({ client: { http, path, service }, emit, signal }) {
     const response = await http.request({ path, signal });
     requireOk(response);
-    const [, ...values] = pagePattern.exec(response.body.toString('latin1')) ?? [];
-    if (values.length === 0) throw new SourceError('protocol', 'the response is not a page of stub_status');
+    const [, ...values] = statusPattern.exec(response.body.toString('latin1')) ?? [];
+    if (values.length === 0) throw new SourceError('protocol', 'the response is not in the format of stub_status');
     for (const [index, metric] of families.entries()) emit(metric, service, Number(values[index]));
     return undefined;
   },

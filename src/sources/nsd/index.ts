@@ -10,7 +10,7 @@ import { defineSource } from '../../engine/source.ts';
 import { statistics } from './collectors/statistics.ts';
 import type { NsdFacts } from './facts.ts';
 
-/** Does not reset the counters. */
+/** Unlike `stats`, `stats_noreset` leaves the counters unchanged for other readers. */
 const COMMANDS = ['stats_noreset', 'zonestatus'];
 
 const nsdConfig = controlledServices(8952, 'NSD: queries and the state of every zone on every authoritative server.');

@@ -10,7 +10,7 @@ import { defineSource } from '../../engine/source.ts';
 import { statistics } from './collectors/statistics.ts';
 import type { UnboundFacts } from './facts.ts';
 
-/** Does not reset the counters. */
+/** Unlike `stats`, this command leaves the counters unchanged for other readers. */
 const STATISTICS = 'stats_noreset';
 
 const unboundConfig = controlledServices(8953, 'unbound: queries, cache, recursion and answers of every resolver.');

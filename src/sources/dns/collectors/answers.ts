@@ -17,14 +17,14 @@ const serverInfo = info('dns_server_info', {
   help: 'Address and NSID of the server.',
   labels: [...serverLabels, 'address', 'nsid'],
 });
-const tcp = serverGauge('dns_tcp_up', '1 if the server responds by TCP, 0 if not.');
+const tcp = serverGauge('dns_tcp_up', '1 if the server responds over TCP, 0 if not.');
 const recursion = serverGauge('dns_recursion_up', '1 if the resolver can resolve names that are not cached, 0 if not.');
 const signatureExpiry = gauge('dns_zone_signature_expiry_timestamp_seconds', {
   help: 'Expiry of the signature of the SOA record, in seconds since the epoch.',
   labels: [...serverLabels, 'zone'],
 });
-const seconds = subjectGauge('dns_response_seconds', 'Response time, as measured by a client.');
-const code = subjectGauge(
+const responseTime = subjectGauge('dns_response_seconds', 'Response time, as measured by a client.');
+const responseCode = subjectGauge(
   'dns_response_code',
   'Response code (RFC 1035, RFC 6895): 0 NOERROR, 2 SERVFAIL, 3 NXDOMAIN, 5 REFUSED.',
 );
@@ -43,10 +43,10 @@ export const answers: Collector<DnsClient, DnsFacts> = {
   name: 'answers',
   scope: 'server',
   help: 'Responses of each server for the configured zones and names.',
-  metrics: [up, tcp, recursion, signatureExpiry, serverInfo, seconds, code, correct, unanswered, serial],
+  metrics: [up, tcp, recursion, signatureExpiry, serverInfo, responseTime, responseCode, correct, unanswered, serial],
   async collect({ client, clock, emit, signal }) {
     const { address, group, member, name, project, role } = client.server;
-    if (address === '') throw new SourceError('not_found', `LXD reports no address of ${name}`);
+    if (address === '') throw new SourceError('not_found', `LXD reports no address for ${name}`);
     const [replies, abilities, delegations] = await Promise.all([
       client.queryAll(signal),
       client.testAbilities(signal, clock.now()),
@@ -89,8 +89,8 @@ function emitReply(reply: Reply, server: Readonly<Record<(typeof serverLabels)[n
     emit(unanswered, { ...labels, reason: codeOf(error) }, 1);
     return;
   }
-  emit(seconds, labels, answer.seconds);
-  emit(code, labels, answer.code);
+  emit(responseTime, labels, answer.seconds);
+  emit(responseCode, labels, answer.code);
   emitKnown(emit, serial, { ...server, zone: domain }, answer.serial);
   emitKnown(emit, signatureExpiry, { ...server, zone: domain }, answer.signature?.until);
 }

@@ -4,14 +4,14 @@ import type { DnsDiscovery } from '../discovery.ts';
 import type { DnsFacts } from '../facts.ts';
 
 const instanceCount = gauge('dns_instances', {
-  help: 'Instances that match the configured rules, without those that are stopped.',
+  help: 'Instances that match the configured rules and are not stopped.',
   labels: ['role'],
 });
 
 export const instances: Collector<DnsDiscovery, DnsFacts> = {
   name: 'instances',
   scope: 'discovery',
-  help: 'Discovers servers in instances. Otherwise only configured servers are monitored.',
+  help: 'Discovers servers in instances. Without this collector, only configured servers are monitored.',
   metrics: [instanceCount],
   async collect({ client, emit, signal }) {
     const groups = await client.find(signal);

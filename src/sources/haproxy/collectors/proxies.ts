@@ -5,7 +5,7 @@ import { normalizeHost } from '../../../protocols/address.ts';
 import { type HaproxyRow, type HaproxyStatus, readHaproxyStatus } from '../../../protocols/control/haproxy-status.ts';
 import type { BackendServer, Frontend, HaproxyFacts } from '../facts.ts';
 import { columnFamilies, processFamilies, responseCodes } from '../families.ts';
-import { isMetricsPage, readMetricsPage } from '../metrics-page.ts';
+import { isMetricsText, readMetricsText } from '../metrics-text.ts';
 
 const proxyLabels = [...serviceLabels, 'proxy'] as const;
 
@@ -29,7 +29,7 @@ const frontendResponses = counter('haproxy_frontend_http_responses_total', {
 });
 const frontendStatus = statusGauge(
   'haproxy_frontend_status',
-  'DOWN is a frontend that is disabled or stopped, and refuses clients.',
+  'State of the frontend: 1 for the current state, 0 for the other; DOWN means disabled or stopped.',
 );
 const backendStatus = statusGauge(
   'haproxy_backend_status',
@@ -54,7 +54,7 @@ export const proxies: Collector<ServiceClient, HaproxyFacts> = {
       log.info({ reason: silence }, 'HAProxy does not answer');
       return { service, answers: false };
     }
-    const status = isMetricsPage(text) ? await readMetricsPage(text) : readHaproxyStatus(text);
+    const status = isMetricsText(text) ? await readMetricsText(text) : readHaproxyStatus(text);
     emitProcess(status, service, emit);
     for (const row of status.rows) emitProxy(row, service, emit);
     const servers = status.rows.filter(({ kind }) => kind === 'server');
@@ -95,7 +95,7 @@ function emitProxy(row: HaproxyRow, service: Service, emit: Emit): void {
   if (row.kind === 'backend') emitState(emit, backendStatus, labels, 'state', ['UP', 'DOWN'], row.text('status'));
 }
 
-/** States that HAProxy's own metrics also count. */
+/** The same server states as in HAProxy's exporter. */
 const states = ['UP', 'DOWN', 'MAINT', 'DRAIN', 'NOLB'] as const;
 
 /**
@@ -118,7 +118,7 @@ function emitServers(servers: readonly HaproxyRow[], service: Service, emit: Emi
     for (const [state, count] of counts) emit(serverStatus, { ...service, proxy, state }, count);
 }
 
-/** `STOP` and `PAUSED` refuse connections, and so does `DOWN` in HAProxy's own metrics. With `FULL`, clients wait. */
+/** `STOP` and `PAUSED` refuse connections, and so does `DOWN` in HAProxy's exporter. With `FULL`, clients wait. */
 function acceptsConnections(frontend: HaproxyRow): boolean | undefined {
   const status = frontend.text('status');
   return status === '' ? undefined : !['STOP', 'PAUSED', 'DOWN'].includes(status);
@@ -164,7 +164,7 @@ function isSpare(server: HaproxyRow, { domains, rows }: HaproxyStatus): boolean 
 /** Results of failed agent checks. While the next check runs, the last result starts with `* `. */
 const failedCheck = /^(\* )?(SOCKERR|L\dTOUT|L\dCON|L\dRSP)$/;
 
-/** Empty for servers in an unknown state. */
+/** Returns an empty list for a server in an unknown state. */
 function readServer(server: HaproxyRow): readonly BackendServer[] {
   const state = stateOf(server);
   if (state === undefined) return [];

@@ -45,8 +45,8 @@ export const families: readonly StatisticFamily[] = [
   family('answers_truncated_total', 'num.truncated', 'Truncated responses.'),
   family('size_db_in_mem_bytes', 'size.db.mem', 'Memory of the zones.'),
   family('size_xfrd_in_mem_bytes', 'size.xfrd.mem', 'Memory of the process that transfers zones.'),
-  // The name is that of one or several zones and contains dots.
-  family('zonestats_queries_total', '*.num.queries', 'Queries by `zonestats` of the configuration.', 'zone'),
+  // A `zonestats` name stands for one or several zones, and can contain dots.
+  family('zonestats_queries_total', '*.num.queries', 'Queries by `zonestats` name of nsd.conf.', 'zone'),
 ];
 
 /** A missing response is a result (`nsd_up` is 0), not an error of the collector. */

@@ -22,21 +22,21 @@ const processValues: readonly (readonly [key: string, family: string])[] = [
   ...processFamilies.map(({ key, metric }) => [key, metric.name] as const),
 ];
 
-export const pageFamilies: ReadonlySet<string> = new Set([
+export const usedFamilies: ReadonlySet<string> = new Set([
   ...[VERSION, ...processValues.map(([, family]) => family)],
   ...columns.keys(),
 ]);
 
 /** Whether a text contains HAProxy's metrics instead of a response of its socket. */
-export const isMetricsPage = (text: string): boolean => /^# (HELP|TYPE) haproxy_/.test(text);
+export const isMetricsText = (text: string): boolean => /^# (HELP|TYPE) haproxy_/.test(text);
 
 /**
- * Parses HAProxy's metrics. They lack addresses and agents of servers, disabled frontends, and reloads.
- * @throws SourceError unsupported
+ * Parses HAProxy's metrics. They do not show server addresses, agent checks, disabled frontends or reloads.
+ * @throws SourceError `unsupported` for HAProxy before 2.4
  */
-export async function readMetricsPage(text: string): Promise<HaproxyStatus> {
-  const samples = await parseSamples(Buffer.from(text), (family) => pageFamilies.has(family));
-  const rows = new Map<string, PageRow>();
+export async function readMetricsText(text: string): Promise<HaproxyStatus> {
+  const samples = await parseSamples(Buffer.from(text), (family) => usedFamilies.has(family));
+  const rows = new Map<string, ParsedRow>();
   for (const [family, { column, factor, kind }] of columns)
     for (const { labels, value } of samples.get(family) ?? []) {
       const { code = '', proxy = '', server = '', state } = labels;
@@ -50,12 +50,12 @@ export async function readMetricsPage(text: string): Promise<HaproxyStatus> {
   return { info: readInfo(samples), rows: Array.from(rows.values(), toRow) };
 }
 
-interface PageRow extends Pick<HaproxyRow, 'kind' | 'name' | 'proxy'> {
+interface ParsedRow extends Pick<HaproxyRow, 'kind' | 'name' | 'proxy'> {
   readonly numbers: Map<string, number>;
   status: string;
 }
 
-const toRow = ({ kind, name, numbers, proxy, status }: PageRow): HaproxyRow => ({
+const toRow = ({ kind, name, numbers, proxy, status }: ParsedRow): HaproxyRow => ({
   kind,
   name,
   proxy,
