@@ -11,7 +11,7 @@ interface ColumnFamily {
   readonly factor: number;
 }
 
-const processGauge = (name: string, help: string) => gauge(name, { help, labels: serviceLabels });
+export const processGauge = (name: string, help: string) => gauge(name, { help, labels: serviceLabels });
 
 /** Values of `show info` with the names of HAProxy's exporter. */
 export const processFamilies = [

@@ -4,12 +4,11 @@ import type { Collector } from '../../../engine/source.ts';
 import { normalizeHost } from '../../../protocols/address.ts';
 import { type HaproxyRow, type HaproxyStatus, readHaproxyStatus } from '../../../protocols/control/haproxy-status.ts';
 import type { BackendServer, Frontend, HaproxyFacts } from '../facts.ts';
-import { columnFamilies, processFamilies, responseCodes } from '../families.ts';
+import { columnFamilies, processFamilies, processGauge, responseCodes } from '../families.ts';
 import { isMetricsText, readMetricsText } from '../metrics-text.ts';
 
 const proxyLabels = [...serviceLabels, 'proxy'] as const;
 
-const processGauge = (name: string, help: string) => gauge(name, { help, labels: serviceLabels });
 const statusGauge = (name: string, help: string) => gauge(name, { help, labels: [...proxyLabels, 'state'] });
 
 const up = processGauge('haproxy_up', '1 if HAProxy answers on its socket, 0 if not.');
