@@ -53,7 +53,7 @@ const toNumber = (address: string): number =>
   address.split('.').reduce((number, byte) => number * 256 + Number(byte), 0);
 
 /** OVN reserves the first address for the router and the last for broadcasts (ovn-nb(5), `other_config:subnet`). */
-export function readRange(subnet: string, excludeIps: string): Range | undefined {
+function readRange(subnet: string, excludeIps: string): Range | undefined {
   const [address = '', length = ''] = subnet.split('/');
   if (!isIPv4(address) || !/^\d+$/.test(length) || Number(length) > 30) return undefined;
   const size = 2 ** (32 - Number(length));
@@ -79,7 +79,7 @@ const readSpans = (text: string): readonly Span[] =>
 
 const lengthOf = ([first, last]: Span): number => last - first + 1;
 
-export const sizeOf = ({ excluded, span }: Range): number =>
+const sizeOf = ({ excluded, span }: Range): number =>
   excluded.reduce((size, part) => size - lengthOf(part), lengthOf(span));
 
 const includes = ({ excluded, span }: Range, address: number): boolean =>
