@@ -10,7 +10,7 @@ const acceptanceSchema = z.strictObject({
   thing: z.string(),
   /** Milliseconds since the epoch. */
   untilMs: z.number(),
-  /** State of the fault when rackwatch applied the acceptance first. */
+  /** State of the fault when rackwatch first applied the acceptance. */
   state: z.enum(findingStates).optional(),
 });
 
@@ -30,7 +30,7 @@ export function replaceFile(file: string, text: string): void {
   renameSync(`${file}.new`, file);
 }
 
-/** Appends an acceptance, which the process that writes the state file reads. */
+/** Appends an acceptance to the file. The running rackwatch process reads it from there. */
 export const appendAcceptance = (stateFile: string, acceptance: Acceptance): void =>
   appendLines(acceptanceFile(stateFile), [acceptance], stateFile);
 
@@ -44,7 +44,6 @@ export function readAcceptances(stateFile: string): AcceptanceList {
   }
 }
 
-/** Whether the acceptance still covers the finding. */
 export const covers = ({ state, untilMs }: Acceptance, finding: Pick<DatedFinding, 'state'>, nowMs: number): boolean =>
   nowMs < untilMs && (state === undefined || !isWorse(finding.state, state));
 
@@ -76,19 +75,19 @@ export class Acceptances {
   }
 
   /**
-   * Stores the state of newly accepted findings, and removes acceptances that have ended. If information is missing since
-   * the fault was last seen, it may still exist, so its acceptance is kept.
+   * Stores the state of newly accepted findings, and removes acceptances that have ended. An acceptance without a
+   * finding is kept if data went missing after the fault was last seen, because the fault may still exist.
    */
   update(stateFile: string | undefined, findings: readonly DatedFinding[], nowMs: number): void {
     if (stateFile === undefined || this.#acceptances.size === 0) return;
     const findingsByKey = new Map(findings.map((finding) => [finding.key, finding]));
-    const missingSinceMs = Math.max(
+    const dataMissingSinceMs = Math.max(
       ...findings.flatMap(({ part, sinceMs, state }) => (state === 'unknown' || part === 'watching' ? sinceMs : [])),
     );
     const updated = [...this.#acceptances].flatMap(([key, acceptance]): [string, Acceptance][] => {
       const finding = findingsByKey.get(key);
       if (!finding) {
-        const mayExist = missingSinceMs >= (this.#seenAtMs.get(key) ?? 0);
+        const mayExist = dataMissingSinceMs >= (this.#seenAtMs.get(key) ?? 0);
         return mayExist && nowMs < acceptance.untilMs ? [[key, acceptance]] : [];
       }
       this.#seenAtMs.set(key, nowMs);

@@ -14,7 +14,7 @@ export const managersConflict: CheckAlert = {
   runbook: `Clients are not affected. A manager without a connection to the monitors may repeat old values permanently.
 
 1. \`ceph mgr stat\` names the active manager. The status page of rackwatch shows the difference.
-2. If several claim to be active, restart the one that \`ceph mgr stat\` does not name, \`systemctl restart ceph-mgr@NAME\` there.
+2. If several claim to be active, restart the one that \`ceph mgr stat\` does not name: run \`systemctl restart ceph-mgr@NAME\` on its host.
 3. If rackwatch cannot reach the monitors, open TCP 3300 and 6789 from its host to all of them.`,
 };
 
@@ -47,27 +47,27 @@ const haproxyAlert = { file: 'haproxy', component: 'services', dashboard: 'rackw
 export const frontendStopped: CheckAlert = {
   ...haproxyAlert,
   severity: 'warning',
-  for: ['10m', 'a frontend is stopped on purpose, to move its clients'],
+  for: ['10m', 'an operator may stop a frontend briefly to move its clients'],
   summary: 'A frontend is stopped: {{ $labels.name }}',
   description:
     'HAProxy rejects all clients of this frontend, although its servers may work. It was disabled at the socket of HAProxy. If it is paused, the command enable frontend NAME enables it again. If it is stopped, reload HAProxy.',
-  runbook: `Clients of this load balancer get no connection. Others may still have the frontend open.
+  runbook: `Clients of this load balancer get no connection. The frontend may still be open on other load balancers.
 
 1. \`echo "show stat" | socat - /run/haproxy/admin.sock\` in the instance: the line of the frontend has \`STOP\` or \`PAUSED\`.
 2. If it is \`PAUSED\`, run \`echo "enable frontend NAME" | socat - /run/haproxy/admin.sock\`.
 3. If it is \`STOP\`, the frontend has released its port. Reload HAProxy.`,
 };
 
-export const oldWorkersStay: CheckAlert = {
+export const oldWorkersAlert: CheckAlert = {
   ...haproxyAlert,
   severity: 'info',
-  for: ['60m', 'old workers end with the connections of their clients'],
+  for: ['60m', 'old workers exit when their clients disconnect'],
   summary: 'HAProxy has many old workers: {{ $labels.name }}',
   description:
     'Each reload leaves a worker that serves its old connections with the old configuration, and keeps its memory. Set hard-stop-after in the section global, or reload less often.',
   runbook: `Nothing is broken yet. Each old worker needs as much memory as the new one, and uses the previous configuration.
 
-1. \`echo "show proc" | socat - /run/haproxy-master.sock\` lists them with their age.
+1. \`echo "show proc" | socat - /run/haproxy-master.sock\` lists the workers with their age.
 2. \`hard-stop-after 1h\` in the section \`global\` ends them an hour after a reload.
 3. Something that reloads HAProxy every few minutes, such as a certificate hook, should only do so after a change.`,
 };
@@ -95,7 +95,7 @@ export const serialWentBack: CheckAlert = {
   summary: 'A zone has a lower serial than before: {{ $labels.name }}',
   description:
     'Other servers keep the version with the higher serial, and never fetch this one. Clients get old data from them. Set a serial that is higher than that of every server.',
-  runbook: `Clients get old or new data, depending on the server that answers. It does not end by itself.
+  runbook: `Clients get old or new data, depending on the server that answers. The fault does not clear by itself.
 
 A backup was restored on the primary, or a serial was mistyped. \`dig +short SOA ZONE @SERVER\` shows the serial of each server.
 
@@ -118,15 +118,15 @@ export const tcpFails: CheckAlert = {
 
 export const recursionFails: CheckAlert = {
   ...dnsAlert,
-  for: ['5m', 'a route that moves, and a restart of the uplink'],
+  for: ['5m', 'a route change or a restart of the uplink'],
   summary: '{{ $labels.name }} resolves only names from its cache',
   description:
     'The resolver only answers names from its cache, perhaps with expired data, because it cannot reach other servers. Check its external connection.',
   runbook: `Clients get errors for all names that were not queried recently, and soon for all others.
 
 1. \`dig @ADDRESS anything-new.example.net\` returns SERVFAIL. Newer versions add the reason as an extended error (\`EDE\`).
-2. In the instance, ask a server of the root or the forwarder: \`dig @198.41.0.4 . NS\`. If it does not answer, the route, NAT or firewall is the cause.
-3. Withdraw the route of its anycast address until it resolves again.`,
+2. In the instance, query a root server or the forwarder: \`dig @198.41.0.4 . NS\`. If it does not answer, the route, NAT or firewall is the cause.
+3. Withdraw the anycast route of the resolver until it resolves names again.`,
 };
 
 export const signatureExpires: CheckAlert = {
@@ -145,20 +145,20 @@ export const signatureExpires: CheckAlert = {
 export const catalogInvalid: CheckAlert = {
   ...dnsAlert,
   file: 'nsd',
-  for: ['10m', 'the next version of the catalog may be right'],
+  for: ['10m', 'the next version of the catalog may be valid'],
   summary: 'NSD rejects a catalog zone: {{ $labels.name }}',
   description:
     'The server neither adds new zones nor removes old ones until the catalog is valid. It still answers the zones that it has. nsd-control zonestatus shows the reason.',
-  runbook: `Zones that were added since then do not exist on this server: it answers REFUSED.
+  runbook: `Zones that were added after the catalog became invalid do not exist on this server: it answers REFUSED.
 
 1. \`nsd-control zonestatus CATALOG\` in the instance: the line \`catalog-invalid\` has the reason.
 2. Correct the catalog at its primary: it needs one TXT record \`version\` with the value \`2\`, and one PTR record for each member.
-3. NSD accepts one catalog as a consumer. A second one is invalid.`,
+3. NSD can consume only one catalog zone, and rejects a second one as invalid.`,
 };
 
 export const delegationBroken: CheckAlert = {
   ...dnsAlert,
-  for: ['10m', 'a server that fetches the new keys'],
+  for: ['10m', 'time for a server to fetch the new keys'],
   summary: 'The DS records of {{ $labels.name }} match none of its keys',
   description:
     'Validating resolvers answer all names of the zone with SERVFAIL. The zone has new keys, and its parent still has the DS records of the old ones. Replace them at the registrar, or restore the old key.',
@@ -166,15 +166,15 @@ export const delegationBroken: CheckAlert = {
 
 1. \`dig +short DS ZONE\` shows the records of the parent, with the key tag first. \`dig +multiline DNSKEY ZONE @SERVER\` shows the keys with their tags (\`key id\`).
 2. If the old key still exists, publish it again and sign with it. That is the fastest way, since caches keep DS records for up to a day.
-3. If the old key is lost, remove the DS records at the registrar, and add the new one once all caches have expired. \`dnssec-dsfromkey\` or \`ldns-key2ds\` prints it.
+3. If the old key is lost, remove the DS records at the registrar, and add the DS record of the new key once all caches have expired. \`dnssec-dsfromkey\` or \`ldns-key2ds\` prints that record.
 4. If only some servers lack the key, their transfers fail.`,
 };
 
-const routing = { file: 'frr', severity: 'warning', component: 'frr', dashboard: 'rackwatch-routing' } as const;
+const routingAlert = { file: 'frr', severity: 'warning', component: 'frr', dashboard: 'rackwatch-routing' } as const;
 
 export const policyMissing: CheckAlert = {
-  ...routing,
-  for: ['10m', 'the session may just be configured'],
+  ...routingAlert,
+  for: ['10m', 'an operator may still be configuring the session'],
   summary: '{{ $labels.name }}: the session has no routing policy, so it exchanges no routes',
   description:
     "FRR exchanges no routes with an eBGP peer without a policy (RFC 8212), although the session is established. vtysh -c 'show bgp summary' marks it with (Policy). Add a route-map for both directions.",
@@ -185,10 +185,10 @@ export const policyMissing: CheckAlert = {
 3. If it worked before an upgrade or a reload, a part of the configuration was not applied: \`vtysh -C -f /etc/frr/frr.conf\`.`,
 };
 
-const fibre = { file: 'switch', severity: 'warning', component: 'switch', dashboard: 'rackwatch-switch' } as const;
+const fibreAlert = { file: 'switch', severity: 'warning', component: 'switch', dashboard: 'rackwatch-switch' } as const;
 
 export const lightOutOfRange: CheckAlert = {
-  ...fibre,
+  ...fibreAlert,
   for: ['15m', 'a person cleans or moves the fibre'],
   summary: 'The received light of {{ $labels.name }} is outside of the limits of its transceiver',
   description:
@@ -202,13 +202,13 @@ export const lightOutOfRange: CheckAlert = {
 };
 
 export const transceiverFailing: CheckAlert = {
-  ...fibre,
+  ...fibreAlert,
   for: ['15m', 'a laser warms up after the start'],
   summary: 'The transceiver in {{ $labels.name }} works outside of its limits',
   description:
     'Its temperature or the light that it transmits is outside of the limits of the module. The link will fail. Prepare a spare transceiver, and check the temperature of the switch.',
   runbook: `The link still works. The status page has the reading and the limit.
 
-1. If it is too hot, compare it with the other transceivers of the switch. If all are hot, the cause is the air or a fan of the switch.
+1. If the transceiver is too hot, compare it with the others in the switch. If all are hot, check the intake air and the fans of the switch.
 2. If it transmits too little light, the laser is worn. Replace the transceiver; most switches can keep running.`,
 };

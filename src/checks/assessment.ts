@@ -35,7 +35,7 @@ export interface AssessmentSettings {
    * configuration, not as missing.
    */
   readonly digests: Readonly<Record<string, string>>;
-  /** Of all sources, by name. */
+  /** The profiles of all sources, by source name. */
   readonly profiles: ReadonlyMap<string, SourceProfile>;
 }
 
@@ -47,13 +47,13 @@ type InsightFacts = Pick<InsightInput, 'facts' | 'nowMs'>;
 type ReadinessByMember = ReadonlyMap<string, Preflight['answer']>;
 
 /** The facts at one time, and the verdict on them. */
-interface Judged {
+interface Judgement {
   readonly input: CheckInput;
   readonly verdict: Verdict;
 }
 
-/** Answers are cached, because each of them runs all checks. */
-const READINESS_AGE_MS = 60_000;
+/** Maximum age of cached preflight answers. Each answer runs all checks, so it is expensive. */
+const MAX_READINESS_AGE_MS = 60_000;
 
 /**
  * Everything that is derived from the facts of all targets: the samples of the insights, which combine several sources,
@@ -69,8 +69,8 @@ export class Assessment {
   readonly #keepsState: boolean;
   #settings: AssessmentSettings;
   #verdict: Verdict | undefined;
-  /** The keys are the views of a scrape, so that its facts are released with them. */
-  readonly #judged = new WeakMap<readonly TargetView[], Judged>();
+  /** Weakly keyed by the views of a scrape, so that its facts are garbage-collected with them. */
+  readonly #judgements = new WeakMap<readonly TargetView[], Judgement>();
 
   constructor(settings: AssessmentSettings, options: AssessmentOptions) {
     this.#settings = settings;
@@ -85,21 +85,21 @@ export class Assessment {
     this.#expectations.configure(settings.expectations);
   }
 
-  /** Runs the checks, and stores which things exist. */
+  /** Runs the checks, and updates the expectations with the things that exist now. */
   verdict(views: readonly TargetView[], nowMs: number): Verdict {
     return this.#judge(views, nowMs).verdict;
   }
 
-  /** A scrape needs the verdict and the readiness of the members, so the same views are judged once. */
-  #judge(views: readonly TargetView[], nowMs: number): Judged {
-    const known = this.#judged.get(views);
-    if (known?.input.nowMs === nowMs) return known;
-    const judged = this.#judgeNow(views, nowMs);
-    this.#judged.set(views, judged);
-    return judged;
+  /** Caches the result, because a scrape needs it twice: for the verdict and for the readiness of the members. */
+  #judge(views: readonly TargetView[], nowMs: number): Judgement {
+    const cached = this.#judgements.get(views);
+    if (cached?.input.nowMs === nowMs) return cached;
+    const judgement = this.#judgeNow(views, nowMs);
+    this.#judgements.set(views, judgement);
+    return judgement;
   }
 
-  #judgeNow(views: readonly TargetView[], nowMs: number): Judged {
+  #judgeNow(views: readonly TargetView[], nowMs: number): Judgement {
     const facts = factsView(views);
     this.#expectations.observe({ facts, targets: views, sources: this.#settings.digests, nowMs });
     const input = this.#createInput(views, facts, nowMs);
@@ -141,36 +141,36 @@ export class Assessment {
    * @throws SourceError if there is no such member
    */
   preflight(views: readonly TargetView[], nowMs: number, name: string): Preflight {
-    const judged = this.#judge(views, nowMs);
-    const members = [...membersByName(judged.input.facts).keys()];
+    const judgement = this.#judge(views, nowMs);
+    const members = [...membersByName(judgement.input.facts).keys()];
     const member =
       members.find((known) => known === name) ?? members.find((known) => known.toLowerCase() === name.toLowerCase());
     if (member === undefined && members.length > 0)
       throw new SourceError('not_found', `there is no member ${name}; there are: ${members.join(', ')}`);
-    return this.#preflight(judged, member ?? name);
+    return this.#preflight(judgement, member ?? name);
   }
 
-  #preflight({ input, verdict }: Judged, member: string): Preflight {
+  #preflight({ input, verdict }: Judgement, member: string): Preflight {
     return preflight({ member, verdict, input, rowsOf: (facts) => this.#redundancyRows(facts, input.nowMs) });
   }
 
-  /** The answer for every member, at most a minute old. */
+  /** Whether each member can be rebooted now. The answers are at most a minute old. */
   readiness(views: readonly TargetView[], nowMs: number): Promise<ReadinessByMember> {
-    if (!this.#readiness || nowMs - this.#readiness.atMs >= READINESS_AGE_MS)
+    if (!this.#readiness || nowMs - this.#readiness.atMs >= MAX_READINESS_AGE_MS)
       this.#readiness = { answers: this.#answerAll(this.#judge(views, nowMs)), atMs: nowMs };
     return this.#readiness.answers;
   }
 
-  async #answerAll(judged: Judged): Promise<ReadinessByMember> {
+  async #answerAll(judgement: Judgement): Promise<ReadinessByMember> {
     const answers = new Map<string, Preflight['answer']>();
-    for (const member of membersByName(judged.input.facts).keys()) {
-      answers.set(member, this.#preflight(judged, member).answer);
+    for (const member of membersByName(judgement.input.facts).keys()) {
+      answers.set(member, this.#preflight(judgement, member).answer);
       await yieldNow();
     }
     return answers;
   }
 
-  /** The member of each OVN database server, by address, as far as configured. */
+  /** The configured member of each OVN database server, by address. */
   get serverMembers(): ServerMembers {
     return this.#useConfig(survival, ({ servers }) => servers) ?? {};
   }
@@ -184,7 +184,7 @@ export class Assessment {
     return { rows: this.#redundancyRows(facts, nowMs), ...(losses ?? { losses: [], osds: [] }) };
   }
 
-  /** The samples of the insights, one insight after the other, so that a large cluster does not block the event loop. */
+  /** Runs the insights. Yields after each one, so that a large cluster does not block the event loop. */
   async derive(input: InsightFacts): Promise<InsightResult[]> {
     const results: InsightResult[] = [];
     for (const { config, insight } of this.#settings.insights) {

@@ -4,7 +4,7 @@ import { type Finding, rankOf } from './finding.ts';
 /**
  * Finds the root cause of each finding that another one explains. A finding is explained if a thing in `dependsOn` is
  * absent, or if a thing in `lost` has a fault. The explaining finding can have a cause itself.
- * @param isAccepted these findings are only causes if no other finding explains the fault
+ * @param isAccepted an accepted finding is only chosen as the cause if no other finding explains the fault
  */
 export function findCauses<F extends Finding>(
   findings: readonly F[],
@@ -28,7 +28,7 @@ export function findCauses<F extends Finding>(
   );
 }
 
-/** Missing information about one thing does not explain a known fault of another, and information explains nothing. */
+/** An `unknown` finding does not explain a known fault of the cluster. An `info` finding explains nothing. */
 const canExplain = (cause: Finding, finding: Finding): boolean =>
   cause !== finding &&
   cause.state !== 'info' &&

@@ -8,28 +8,28 @@ import { thingId } from './things.ts';
 
 type Affected = Required<Pick<Fault, 'affects' | 'details'>>;
 
-const MAX_NAMED = 50;
+const MAX_LISTED = 50;
 
-/** Pools of Ceph that serve data slowly or not at all, and their clients, which may hang. */
-export function affectPools(facts: FactsView, pools: readonly string[]): Affected {
-  const clients = pools.map((pool) => affectClients(facts, pool));
+/** Lists Ceph pools that serve data slowly or not at all, and their clients, which may hang. */
+export function listAffectedPools(facts: FactsView, pools: readonly string[]): Affected {
+  const clients = pools.map((pool) => listAffectedClients(facts, pool));
   const things = pools.map((pool) => ({ thing: thingId('cephpool', pool), name: `pool ${pool}` }));
   return {
-    affects: [...things, ...clients.flatMap(({ affects }) => affects)].slice(0, MAX_NAMED),
+    affects: [...things, ...clients.flatMap(({ affects }) => affects)].slice(0, MAX_LISTED),
     details: [
-      ...(pools.length > 0 ? [`Possibly affected pools: ${enumerate(pools, MAX_NAMED)}`] : []),
+      ...(pools.length > 0 ? [`Possibly affected pools: ${enumerate(pools, MAX_LISTED)}`] : []),
       ...clients.flatMap(({ details }) => details),
     ],
   };
 }
 
-/** All clients of a pool. They are only possibly affected, because each placement group is used by some of them. */
-export function affectClients(facts: FactsView, pool: string): Affected {
+/** Lists all clients of a pool. They are only possibly affected, because not all of them use each placement group. */
+export function listAffectedClients(facts: FactsView, pool: string): Affected {
   const clients = clientsOf(facts, pool);
   const names = clients.map(({ name }) => name);
   return {
-    affects: clients.slice(0, MAX_NAMED),
-    details: names.length > 0 ? [`Possibly affected on ${pool}: ${enumerate(names, MAX_NAMED)}`] : [],
+    affects: clients.slice(0, MAX_LISTED),
+    details: names.length > 0 ? [`Possibly affected on ${pool}: ${enumerate(names, MAX_LISTED)}`] : [],
   };
 }
 

@@ -12,11 +12,11 @@ type HealthAlert = 'CephHealthError' | 'CephHealthWarning' | 'CephWritesRefused'
 /**
  * Ceph reports old keys as an error since 19.2.6 and 20.2.4. They do not endanger data, and may be needed for weeks.
  */
-const oldKeys = /^AUTH_(EMERGENCY_CIPHERS|INSECURE_.*(KEY|TICKETS))/;
-const refusedWrites = /^(POOL_FULL|OSD_FULL|MDS_READ_ONLY)$/;
+const oldKeyChecks = /^AUTH_(EMERGENCY_CIPHERS|INSECURE_.*(KEY|TICKETS))/;
+const refusedWriteChecks = /^(POOL_FULL|OSD_FULL|MDS_READ_ONLY)$/;
 
 /** One finding for each health check of Ceph that belongs to the alert. */
-export const findHealth =
+export const findHealthFaults =
   (alert: HealthAlert) =>
   (ceph: Ceph, input: TargetInput): readonly Fault[] => {
     const { target } = input;
@@ -27,10 +27,10 @@ export const findHealth =
       const text = 'the health of Ceph is unknown';
       return alert === 'CephHealthError' ? [{ state: 'unknown', thing, name: 'Ceph', text }] : [];
     }
-    if (checks.length === 0 && alert === unnamedAlerts[status]) {
+    if (checks.length === 0 && alert === alertsByStatus[status]) {
       if (status === 'error') return [{ ...describe(alert, 'HEALTH_ERR'), thing }];
       // Any known fault or flag can be the reason for the warning.
-      const lost = reportedThings.flatMap(([, listThings]) => listThings(ceph, target));
+      const lost = relatedThings.flatMap(([, listThings]) => listThings(ceph, target));
       return [{ ...describe(alert, 'HEALTH_WARN'), thing, lost }];
     }
     return checks
@@ -40,12 +40,12 @@ export const findHealth =
         return {
           ...describe(alert, check.name),
           thing: checkThing,
-          ...(oldKeys.test(check.name) ? { text: describeKeys(check) } : {}),
+          ...(oldKeyChecks.test(check.name) ? { text: describeKeys(check) } : {}),
           ...(check.name === 'POOL_FULL' ? describeQuotas(ceph) : {}),
-          // Refused writes explain the error of the same name.
+          // `checkThing`: CephWritesRefused explains CephHealthError for the same health check.
           lost: [
-            ...listReported(check, ceph, target),
-            ...listReportedElsewhere(check, input),
+            ...listRelatedThings(check, ceph, target),
+            ...listIndependentCauses(check, input),
             ...(alert === 'CephHealthError' ? [checkThing] : []),
           ],
           dependsOn: isCausedByAbsence(check) ? hostsOf(ceph) : [],
@@ -54,15 +54,15 @@ export const findHealth =
       });
   };
 
-/** Things whose fault raises the health check, but is found without Ceph's current data. */
-function listReportedElsewhere({ name }: CephCheckFacts, input: TargetInput): readonly string[] {
+/** Things whose faults raise the health check, and which rackwatch detects independently of Ceph's current data. */
+function listIndependentCauses({ name }: CephCheckFacts, input: TargetInput): readonly string[] {
   if (name === 'MON_CLOCK_SKEW') return findWrongClocks(input).map(({ thing }) => thing);
   const isRaisedByMds = /^(FS_DEGRADED|FS_WITH_FAILED_MDS|MDS_INSUFFICIENT_STANDBY|MDS_UP_LESS_THAN_MAX)$/.test(name);
   return isRaisedByMds ? input.missing.filter(({ kind }) => kind === 'mds').map(missingId) : [];
 }
 
 /** Managers before 16.2.8 report that there is a warning or an error, but not the names of the checks. */
-const unnamedAlerts = { ok: undefined, warn: 'CephHealthWarning', error: 'CephHealthError' } as const;
+const alertsByStatus = { ok: undefined, warn: 'CephHealthWarning', error: 'CephHealthError' } as const;
 
 const describe = (alert: HealthAlert, name: string) => ({
   state: alert === 'CephHealthWarning' ? ('degraded' as const) : ('broken' as const),
@@ -73,23 +73,23 @@ const describe = (alert: HealthAlert, name: string) => ({
 });
 
 function alertsOf({ level, name }: CephCheckFacts, { health, pools = [] }: Ceph): readonly HealthAlert[] {
-  if (oldKeys.test(name)) return ['CephHealthWarning'];
+  if (oldKeyChecks.test(name)) return ['CephHealthWarning'];
   // A full OSD raises POOL_FULL for its pools.
-  const isQuota = pools.some(({ usedQuota = 0 }) => usedQuota >= 1);
+  const isQuotaReached = pools.some(({ usedQuota = 0 }) => usedQuota >= 1);
   const hasFullOsd = health?.checks.some((check) => check.name === 'OSD_FULL');
-  const isRefused = refusedWrites.test(name) && (name !== 'POOL_FULL' || isQuota || !hasFullOsd);
+  const isRefused = refusedWriteChecks.test(name) && (name !== 'POOL_FULL' || isQuotaReached || !hasFullOsd);
   return [
     ...(isRefused ? ['CephWritesRefused' as const] : []),
     ...(level === 'error' ? ['CephHealthError' as const] : []),
-    ...(level === 'warn' && !refusedWrites.test(name) ? ['CephHealthWarning' as const] : []),
+    ...(level === 'warn' && !refusedWriteChecks.test(name) ? ['CephHealthWarning' as const] : []),
   ];
 }
 
 /** Ceph's summary only has the number of clients. The details have a line for each client. */
 function describeKeys({ details = [], name }: CephCheckFacts): string {
-  const holders = details.flatMap((line) => /entity (\S+) using insecure key type/.exec(line)?.[1] ?? []);
-  return holders.length > 0
-    ? `old keys of Ceph are still used by ${enumerate(holders)}`
+  const clients = details.flatMap((line) => /entity (\S+) using insecure key type/.exec(line)?.[1] ?? []);
+  return clients.length > 0
+    ? `old keys of Ceph are still used by ${enumerate(clients)}`
     : `Ceph accepts old keys (${name})`;
 }
 
@@ -114,14 +114,14 @@ const hostsOf = ({ mdss = [], mgrs = [], mons, osds = [] }: Ceph): readonly stri
 export const usedRatio = ({ sizeBytes, usedBytes }: CephOsdFacts): number =>
   sizeBytes && usedBytes !== undefined ? usedBytes / sizeBytes : 0;
 
-/** The limits of the alerts CephOsdNearlyFull and CephOsdFull, which are lower if those of Ceph are. */
+/** Same thresholds as CephOsdNearlyFull and CephOsdFull. They decrease with Ceph's own nearfull and full ratios. */
 export const osdLimits = ({ fullRatios: { full = 1, nearfull = 1 } = {} }: Ceph) => ({
   nearlyFull: Math.min(0.8, nearfull),
   full: Math.min(0.9, full - 0.05),
 });
 
 /** For each health check, the things whose own findings report the same fault. */
-const reportedThings: readonly (readonly [
+const relatedThings: readonly (readonly [
   check: RegExp,
   listThings: (ceph: Ceph, target: string) => readonly string[],
 ])[] = [
@@ -148,7 +148,7 @@ const reportedThings: readonly (readonly [
     ({ pools = [] }) => pools.filter(({ usedQuota }) => usedQuota).map(({ name }) => thingId('cephpool', name)),
   ],
   [/^POOL_FULL$/, (ceph) => listOsdsAbove(ceph, osdLimits(ceph).full)],
-  // The usage of OSDs can be unknown.
+  // If the usage of the OSDs is unknown, the health checks of the OSDs are the cause.
   [
     /^(POOL_(NEARFULL|BACKFILLFULL)|PG_(BACKFILL|RECOVERY)_FULL)$/,
     (_, target) =>
@@ -159,11 +159,11 @@ const reportedThings: readonly (readonly [
 const listOsdsAbove = ({ osds = [] }: Ceph, limit: number): readonly string[] =>
   osds.filter((osd) => usedRatio(osd) > limit).map(({ id }) => thingId('osd', id));
 
-const listReported = ({ name }: CephCheckFacts, ceph: Ceph, target: string): readonly string[] =>
-  reportedThings.flatMap(([check, listThings]) => (check.test(name) ? listThings(ceph, target) : []));
+const listRelatedThings = ({ name }: CephCheckFacts, ceph: Ceph, target: string): readonly string[] =>
+  relatedThings.flatMap(([check, listThings]) => (check.test(name) ? listThings(ceph, target) : []));
 
 const pausingFlags: readonly string[] = ['pauserd', 'pausewr', 'full'];
-/** These do not stop recovery: Ceph reports them as a warning. */
+/** These flags do not stop recovery. CephHealthWarning reports them instead of CephFlagLeftSet. */
 const harmlessFlags: readonly string[] = ['noscrub', 'nodeep_scrub', 'nosnaptrim', 'notieragent', 'noautoscale'];
 
 export const findPausingFlags = ({ health }: Ceph, { target }: TargetInput): readonly Fault[] =>

@@ -12,7 +12,7 @@ import { thingId } from './things.ts';
 
 const checkOvn = checkTargetsOf(ovnFacts, 'network');
 
-/** Usage of the connection tracking table. New connections are dropped if it is full. The alert has the same limit. */
+/** Same threshold as ConnectionsNearlyFull. A full connection tracking table drops new connections. */
 const MAX_CONNECTIONS_RATIO = 0.9;
 
 /** Checks of Open vSwitch and ovn-controller on the members. */
@@ -27,7 +27,7 @@ export const chassisChecks: readonly Check[] = [
           const name = member === '' ? id : member;
           const text = `ovn-controller of ${name} does not apply the newest configuration`;
           const thing = thingId('controller', name);
-          // `lost` makes OvnControllerCutOff the cause, which reports that the same ovn-controller does not answer.
+          // `lost`: if OvnControllerCutOff reports the same ovn-controller, that finding is the cause.
           return { state: 'degraded', thing, name, text, lost: [thing], ...ofMember(member) };
         });
     },
@@ -89,17 +89,17 @@ export const chassisChecks: readonly Check[] = [
   ),
   checkOvn({ name: 'ConnectionsNearlyFull' }, ({ vswitch: { connectionsRatio = 0, member } = noVswitch }) => {
     if (connectionsRatio <= MAX_CONNECTIONS_RATIO) return [];
-    const text = `${member} tracks ${Math.round(connectionsRatio * 100)} % of the connections that it can`;
+    const text = `the connection tracking table of ${member} is ${Math.round(connectionsRatio * 100)} % full`;
     return [{ state: 'degraded', thing: thingId('connections', member), name: member, text, ...ofMember(member) }];
   }),
 ];
 
-/** For targets without Open vSwitch. */
+/** Default for targets without Open vSwitch. */
 const noVswitch: VswitchFacts = { member: '', failedInterfaces: [], uplinks: [] };
 
 /**
- * Hosts by system-id. Several hosts share it if it is in the settings of their Open vSwitch, or if they overwrite each
- * other's row in the southbound database.
+ * Hosts by system-id. Several hosts share an id if their Open vSwitch settings have the same one, or if they overwrite
+ * each other's row in the southbound database.
  */
 function hostsBySystemId(facts: FactsView): ReadonlyMap<string, readonly string[]> {
   const membersById = new Map<string, string[]>();
@@ -124,7 +124,7 @@ function findFailedUplink(facts: FactsView, network: string, member: string): re
       member,
       text: `${network} has no external access: ${reason} ${member}`,
       many: 'networks have no external access',
-      // `bond0.51` also fails with `bond0`.
+      // A VLAN such as `bond0.51` also fails if its parent `bond0` fails.
       dependsOn: [
         thingId('server', member),
         ...ports.flatMap((port) => [port, port.replace(/\.\d+$/, '')]).map((port) => thingId('link', member, port)),

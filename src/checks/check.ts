@@ -27,14 +27,15 @@ export interface CheckInput {
   readonly facts: FactsView;
   readonly nowMs: number;
   readonly targets: readonly WatchedTarget[];
-  /** Units of each redundant component. */
+  /** Working, expected and required units of each redundant component. */
   readonly rows: readonly RedundancyRow[];
   /** Expected routes that routers lack. */
   readonly missingRoutes: readonly { readonly router: string; readonly prefix: string }[];
-  /** Prefixes that no router has, and routes that nothing in the cluster should announce. */
+  /** Expected prefixes that no router has. */
   readonly unreachablePrefixes?: readonly string[];
+  /** Routes that nothing in the cluster should announce. */
   readonly strayRoutes?: readonly { readonly prefix: string; readonly nexthop: string }[];
-  /** Configured members of servers, by address. */
+  /** The configured member of each OVN database server, by address. */
   readonly servers?: ServerMembers;
   /** Missing things, which existed earlier or are configured. */
   readonly missing: readonly KnownThing[];
@@ -55,18 +56,18 @@ interface RequiredCollectors {
 
 /** An alert on the findings of a check. `npm run docs` writes its rule, its test and its runbook. */
 export interface CheckAlert {
-  /** The rule file, without `.yml`. Users' configurations list the files, so no new ones are added. */
+  /** An existing rule file, without `.yml`. Users list the files in their configuration, so do not add new ones. */
   readonly file: string;
   readonly severity: 'critical' | 'warning' | 'info';
   /** Value of the label `component`, by which alerts are grouped: `ceph`. */
   readonly component: string;
   /** How long the fault must last, and why. */
   readonly for: readonly [duration: `${number}m`, reason: string];
-  /** With `{{ $labels.name }}` and `{{ $labels.member }}`: `{{ $labels.name }} is read-only`. */
+  /** May use `{{ $labels.name }}` and `{{ $labels.member }}`, as in `{{ $labels.name }} is read-only`. */
   readonly summary: string;
-  /** The effect on users and the first step. */
+  /** The effect on users, and the first step of the repair. */
   readonly description: string;
-  /** The dashboard (uid), with a panel that shows the fault. */
+  /** UID of a dashboard with a panel that shows the fault. */
   readonly dashboard: string;
   /** The runbook in Markdown, below the summary: the effects, and what to do. */
   readonly runbook: string;
@@ -74,18 +75,17 @@ export interface CheckAlert {
 
 /** A pure function from facts to faults. */
 export interface Check {
-  /** The alert that reports the same fault. */
+  /** Name of the alert that reports the same fault. */
   readonly name: string;
   readonly part: ClusterPart;
   readonly needs?: RequiredCollectors;
-  /** Only if no released alert reports the fault. */
+  /** Generates an alert from the check. Only set if no released alert reports the fault. */
   readonly alert?: CheckAlert;
   find(input: CheckInput): readonly Fault[];
 }
 
 export const defineCheck = (options: Omit<Check, 'find'>, find: Check['find']): Check => ({ ...options, find });
 
-/** Input of a check of one target. */
 export interface TargetInput extends CheckInput {
   readonly target: string;
 }
@@ -101,7 +101,7 @@ export interface TargetCheckOptions extends Pick<Check, 'name' | 'alert'> {
 
 /**
  * Returns a function that defines checks of the targets of one source.
- * @param isChecked by default, targets that answer
+ * @param isChecked selects the targets to check; by default those that answer
  */
 export const checkTargetsOf =
   <F extends object>(

@@ -25,10 +25,10 @@ export const stateNames: Readonly<Record<VerdictState | FindingState, string>> =
 const MAX_DESCRIBED = 3;
 
 /**
- * The state and the worst findings, causes first: `Broken: langara is powered off. This explains 23 findings: 19
- * instances and 4 OSDs.`
- * @param sorted the findings to describe, sorted by `causesFirst`; those that another of them explains are omitted
- * @param all the findings of the whole cluster, to count those that the described ones explain
+ * Describes the state and the worst findings, causes first: `Broken: langara is powered off. This explains 23 findings:
+ * 19 instances and 4 OSDs.`
+ * @param sorted the findings to describe, sorted by `causesFirst`; a finding is omitted if its cause is among them
+ * @param all the findings of the whole cluster, used to count the effects of the described ones
  */
 export function describeFindings(sorted: readonly DatedFinding[], all: readonly DatedFinding[]): string {
   const findings = sorted.filter(isActive);
@@ -46,7 +46,7 @@ export function describeFindings(sorted: readonly DatedFinding[], all: readonly 
   ].join(' ');
 }
 
-/** Groups the same fault of several things, which is described by one clause. */
+/** Groups findings that report the same fault of several things. One clause describes each group. */
 const groupAlike = <F extends Finding>(findings: readonly F[]): readonly (readonly F[])[] => [
   ...groupBy(findings, ({ check, many, state, text }) =>
     many === undefined ? text : `${check} ${state} ${many}`,

@@ -4,8 +4,8 @@ import {
   anycastAnswers,
   type DnsServerFacts,
   dnsServers,
-  hasFallen,
-  isOld,
+  hasSerialDecreased,
+  isOutdated,
   type ServedSerial,
   servedSerials,
   signedZones,
@@ -49,7 +49,7 @@ export const dnsChecks: readonly Check[] = [
   defineCheck({ name: 'DnsAnswerWrong', part: 'services' }, ({ facts }) => dnsServers(facts).flatMap(findWrongAnswers)),
   defineCheck({ name: 'DnsSerialLag', part: 'services' }, ({ facts, nowMs }) =>
     servedSerials(facts)
-      .filter((serial) => isOld(serial, nowMs))
+      .filter((serial) => isOutdated(serial, nowMs))
       .map((serial) => ({
         ...aboutZone(serial),
         state: 'degraded',
@@ -59,7 +59,7 @@ export const dnsChecks: readonly Check[] = [
   ),
   defineCheck({ name: 'DnsSerialWentBack', part: 'services', alert: serialWentBack }, ({ facts, nowMs }) =>
     servedSerials(facts)
-      .filter((serial) => hasFallen(serial, nowMs))
+      .filter((serial) => hasSerialDecreased(serial, nowMs))
       .map((served) => {
         const { fellFrom, serial } = served;
         const about = aboutZone(served);
@@ -98,8 +98,8 @@ export const dnsChecks: readonly Check[] = [
   }),
   defineCheck({ name: 'DnsSignatureExpiring', part: 'services', alert: signatureExpires }, findExpiringSignatures),
   defineCheck({ name: 'DnsDelegationBroken', part: 'services', alert: delegationBroken }, findBrokenDelegations),
-  checkProgram('UnboundDown', 'unbound', unboundFacts, listServers),
-  checkProgram('NsdDown', 'NSD', nsdFacts, listServers),
+  checkProgram('UnboundDown', 'unbound', unboundFacts, dnsIdsOf),
+  checkProgram('NsdDown', 'NSD', nsdFacts, dnsIdsOf),
   checkNsd({ name: 'NsdCatalogInvalid', alert: catalogInvalid }, ({ invalidCatalogs = [], service = noService }) =>
     invalidCatalogs.map((zone) => ({
       ...aboutNsdZone(service, zone),
@@ -117,7 +117,7 @@ export const dnsChecks: readonly Check[] = [
   ),
 ];
 
-/** `authoritative`, `resolver`, or `resolver.1` for a group of a list. */
+/** The role of a group for messages: `authoritative`, `resolver`, or `resolver.1` if several groups are configured. */
 const roleOf = (group: string): string => group.replace('resolvers', 'resolver');
 
 /** Whether no server of the same role and group works. */
@@ -130,7 +130,7 @@ const isGroupDown = (
 export const dnsId = ({ name, project, role }: Server): string => thingId('dns', role, project, name);
 
 /** Ids of the DNS servers in an instance. */
-function listServers({ name, project }: Service): string[] {
+function dnsIdsOf({ name, project }: Service): string[] {
   return ['authoritative', 'resolver'].map((role) => thingId('dns', role, project, name));
 }
 
@@ -150,7 +150,7 @@ const aboutNsdZone = (service: Service, zone: string) => ({
   ...placeOf(service),
 });
 
-/** An instance that hangs is silent in both roles. The worst of these findings is the cause of the other one. */
+/** A hung instance has a finding for both roles, authoritative and resolver. The worse one explains the other. */
 function findSilentServers({ facts }: CheckInput): readonly Fault[] {
   const all = dnsServers(facts);
   const silent = all.flatMap(({ server }) => (server.answers ? [] : [{ server, fault: describeSilence(server, all) }]));
@@ -158,12 +158,12 @@ function findSilentServers({ facts }: CheckInput): readonly Fault[] {
     .map(({ fault }) => fault)
     .toSorted((a, b) => rankOf(a.state) - rankOf(b.state) || (a.thing < b.thing ? -1 : 1));
   return silent.map(({ fault, server }) => {
-    const cause = worstFirst.find(({ thing }) => listServers(server).includes(thing));
+    const cause = worstFirst.find(({ thing }) => dnsIdsOf(server).includes(thing));
     return dependingOn(fault, cause ? [cause.thing] : []);
   });
 }
 
-/** One server is enough for a group, but each anycast address is a service of its own. */
+/** A group is only broken if none of its servers answers. An anycast address that does not answer is always broken. */
 function describeSilence(server: Server, all: readonly DnsServerFacts[]): Fault {
   const { group, name, role } = server;
   const about = { ...aboutServer(server), isAbsent: true };
@@ -202,14 +202,15 @@ function findWrongAnswers(
 }
 
 const DAY_SECONDS = 86_400;
-/** Signers renew signatures some days before they expire, and signatures with a validity of a few days after half of it. */
+/** Signers renew signatures days before they expire, and short-lived signatures after half of their validity. */
 const isExpiring = ({ from, until }: Signature, now: number): boolean =>
   until - now < Math.min(2 * DAY_SECONDS, (until - from) / 4);
 
 /** Resolvers tolerate small differences of the clocks. */
-const SKEW_SECONDS = 300;
-const isEarly = ({ from }: Signature, now: number): boolean => from - now > SKEW_SECONDS;
-const isValid = (signature: Signature, now: number): boolean => signature.until >= now && !isEarly(signature, now);
+const MAX_CLOCK_SKEW_SECONDS = 300;
+const isNotYetValid = ({ from }: Signature, now: number): boolean => from - now > MAX_CLOCK_SKEW_SECONDS;
+const isValid = (signature: Signature, now: number): boolean =>
+  signature.until >= now && !isNotYetValid(signature, now);
 
 /** One finding for each zone: the servers have the same signatures, unless one has an old version. */
 function findExpiringSignatures({ facts, nowMs }: CheckInput): readonly Fault[] {
@@ -219,21 +220,21 @@ function findExpiringSignatures({ facts, nowMs }: CheckInput): readonly Fault[] 
     if (server.role === 'authoritative')
       for (const [zone, signature] of signatures) listAt(byZone, zone).push({ ...signature, group: server.group });
   return [...byZone].flatMap(([zone, signatures]) => {
-    const [first] = signatures
-      .filter((signature) => isExpiring(signature, now) || isEarly(signature, now))
+    const [earliest] = signatures
+      .filter((signature) => isExpiring(signature, now) || isNotYetValid(signature, now))
       .toSorted((a, b) => a.until - b.until);
-    if (!first) return [];
+    if (!earliest) return [];
     // Resolvers try the other servers of the group.
     const validGroups = new Set(signatures.filter((signature) => isValid(signature, now)).map(({ group }) => group));
     const isBroken = signatures.some(({ group }) => !validGroups.has(group));
-    const hours = Math.floor((first.until - now) / 3600);
-    const end = first.until < now ? 'have expired' : `expire in ${plural(hours, 'hour')}`;
+    const hours = Math.floor((earliest.until - now) / 3600);
+    const expiry = earliest.until < now ? 'have expired' : `expire in ${plural(hours, 'hour')}`;
     return [
       {
         state: isBroken ? 'broken' : 'degraded',
         thing: thingId('zone', zone),
         name: zone,
-        text: `the signatures of ${zone} ${isEarly(first, now) ? 'are not valid yet' : end}`,
+        text: `the signatures of ${zone} ${isNotYetValid(earliest, now) ? 'are not valid yet' : expiry}`,
       },
     ];
   });

@@ -24,17 +24,17 @@ export interface Fault {
   readonly name: string;
   /** A clause without a full stop, subject first: `osd.5 of langara is down`. */
   readonly text: string;
-  /** Predicate for several things with the same fault: `instances are down`. Without it, each is listed by its own text. */
+  /** Text for several things with this fault: `instances are down`. Without it, each is listed by its own `text`. */
   readonly many?: string;
   /** The cluster member that the thing belongs to. */
   readonly member?: string;
-  /** Messages of the system itself, one line each. */
+  /** Messages of the monitored system, one line each. */
   readonly details?: readonly string[];
   /** Things that the fault may affect, such as the instances on a pool. */
   readonly affects?: readonly AffectedThing[];
   /** Things whose absence would explain this fault. */
   readonly dependsOn?: readonly string[];
-  /** Things whose loss this fault reports, such as units of a component. Any fault of these things explains it. */
+  /** Things whose faults explain this one, such as lost units. Unlike in `dependsOn`, they need not be absent. */
   readonly lost?: readonly string[];
   /** The thing is gone or out of service, which explains the faults of everything that depends on it. */
   readonly isAbsent?: boolean;
@@ -62,7 +62,7 @@ export interface FindingId {
 export interface DatedFinding extends Finding {
   /** See `findingKey`. Unique among the findings, and the same for as long as the fault lasts. */
   readonly key: string;
-  /** Start of the fault in milliseconds since the epoch, as far as the system reports it or rackwatch has seen it. */
+  /** Start of the fault in milliseconds since the epoch: as the system reports it, or when rackwatch first saw it. */
   readonly sinceMs: number;
   readonly cause?: FindingId;
   /** End of the acceptance in milliseconds since the epoch. Until then, the fault does not affect its part. */
@@ -71,7 +71,7 @@ export interface DatedFinding extends Finding {
 
 export const findingKey = ({ check, thing }: FindingId): string => `${check} ${thing}`;
 
-/** The member of a thing. The absence of the member explains faults of the thing. */
+/** Assigns a fault to a member, so that the absence of the member explains the fault. */
 export const ofMember = (member: string | undefined): Pick<Fault, 'member' | 'dependsOn'> =>
   member ? { member, dependsOn: [thingId('server', member)] } : {};
 
@@ -89,7 +89,7 @@ export const worst = (states: Iterable<VerdictState | FindingState>): VerdictSta
   return verdictStates.find((state) => present.has(state)) ?? 'ok';
 };
 
-/** Whether the finding affects the state of its part: it is neither information nor accepted. */
+/** Whether the finding affects the state of its part: it is neither `info` nor accepted. */
 export const isActive = ({ acceptedUntilMs, state }: DatedFinding): boolean =>
   state !== 'info' && acceptedUntilMs === undefined;
 

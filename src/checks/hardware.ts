@@ -13,7 +13,7 @@ type Component = BmcFacts['components'][number];
 interface Server {
   readonly bmc: Partial<BmcFacts>;
   readonly target: string;
-  /** Name of the cluster member, or of the target if the server is not one. */
+  /** Name of the cluster member, or of the target if the server is not a member. */
   readonly owner: string;
 }
 
@@ -26,7 +26,7 @@ const serversOf = (facts: FactsView): readonly Server[] =>
     );
 
 interface ServerCheckOptions extends Pick<Check, 'name'> {
-  /** Collectors without which the check reports `unknown`. Only one check lists each, to report a failure once. */
+  /** Collectors without which the check reports `unknown`. List each in only one check, to report its failure once. */
   readonly needs?: readonly string[];
 }
 
@@ -49,7 +49,7 @@ const checkSupplies = (options: ServerCheckOptions, severities: Readonly<Record<
     powerSupplies.flatMap((supply) => {
       const stateText = supplyState(supply);
       const state = severities[stateText];
-      // BMCs report less about a server that is off.
+      // Many BMCs do not report the state of power supplies while the server is off.
       if (state === undefined || (state === 'unknown' && powerOn === false)) return [];
       return [describeSupply(supply, owner, state, stateText)];
     }),
@@ -80,12 +80,12 @@ const supplyIds = ({ bmc: { powerSupplies = [] }, owner }: Server): readonly str
 const fanIds = ({ bmc: { fans = [] }, owner }: Server): readonly string[] =>
   fans.map(({ name }) => thingId('fan', owner, name));
 
-/** Power supplies or fans, whose faults also change the state of their group. */
+/** Ids of the fans or power supplies. Their faults explain a fault of the cooling or power group. */
 const unitIds = (server: Server, isCooling: boolean): readonly string[] =>
   isCooling ? fanIds(server) : supplyIds(server);
 
 /** Power supplies and fans whose faults also make the component unhealthy. */
-function partsOf({ id, kind }: Component, server: Server): readonly string[] {
+function listCausesOf({ id, kind }: Component, server: Server): readonly string[] {
   if (kind === 'redundancy') return unitIds(server, id.includes('.cooling.'));
   return isWholeSystem({ kind }) ? [...supplyIds(server), ...fanIds(server)] : [];
 }
@@ -109,7 +109,7 @@ const checkComponents = (
           thing: componentId(owner, component),
           name,
           text,
-          lost: partsOf(component, server),
+          lost: listCausesOf(component, server),
         };
       });
   });
@@ -117,13 +117,13 @@ const checkComponents = (
 export const componentId = (owner: string, { id, kind }: Pick<Component, 'id' | 'kind'>): string =>
   thingId('part', owner, kind, id);
 
-/** Share of the rated writes. The alert has the same limit. */
-const MIN_LIFE_LEFT = 0.1;
+/** Remaining ratio of the rated write endurance. Same threshold as BmcDriveUnhealthy. */
+const MIN_LIFE_LEFT_RATIO = 0.1;
 
 /** Reports drives that are worn, but have no other fault. */
 const findWornDrives = ({ bmc: { components = [] }, owner }: Server): readonly Omit<Fault, 'member'>[] =>
   components
-    .filter(({ health, lifeLeftRatio = 1 }) => lifeLeftRatio < MIN_LIFE_LEFT && (health ?? 'ok') === 'ok')
+    .filter(({ health, lifeLeftRatio = 1 }) => lifeLeftRatio < MIN_LIFE_LEFT_RATIO && (health ?? 'ok') === 'ok')
     .map((drive) => {
       const name = `${drive.name} of ${owner}`;
       const text = `drive ${name} has ${Math.round(100 * (drive.lifeLeftRatio ?? 0))} % of its rated writes left`;
@@ -136,8 +136,8 @@ const isWholeSystem = ({ kind }: Pick<Component, 'kind'>): boolean => kind === '
 const HOUR_MS = 3_600_000;
 
 /**
- * Reports a new entry in an event log for one hour. A fault of a part explains it, unless it began more than an hour
- * before.
+ * Reports a new event log entry for one hour. A hardware fault explains the entry, unless the fault began more than an
+ * hour before it.
  */
 const checkLog = (
   options: ServerCheckOptions,
@@ -197,19 +197,19 @@ export const hardwareChecks: readonly Check[] = [
       state: 'degraded',
       thing: thingId('chassis', server.owner, fault),
       name: server.owner,
-      text: `${server.owner} reports a fault of its ${fault.replaceAll('_', ' ')}`,
+      text: `${server.owner} reports a ${fault.replaceAll('_', ' ')} fault`,
       lost: /^(power|cooling)$/.test(fault) ? unitIds(server, fault === 'cooling') : [],
     })),
   ),
   checkServers({ name: 'BmcChassisFault' }, ({ bmc: { hasIntrusionSensor, isIntruded }, owner }) => {
     const text = `the chassis of ${owner} is or was open`;
-    // BmcSensorFault reports the state of the sensor.
+    // If the BMC has an intrusion sensor, BmcSensorFault reports it.
     return isIntruded && !hasIntrusionSensor
       ? [{ state: 'degraded', thing: thingId('chassis', owner, 'intrusion'), name: owner, text }]
       : [];
   }),
-  checkServers({ name: 'BmcSensorCritical', needs: ['sensors'] }, (server) => findSensors(server, 'broken')),
-  checkServers({ name: 'BmcSensorWarning' }, (server) => findSensors(server, 'degraded')),
+  checkServers({ name: 'BmcSensorCritical', needs: ['sensors'] }, (server) => findSensorFaults(server, 'broken')),
+  checkServers({ name: 'BmcSensorWarning' }, (server) => findSensorFaults(server, 'degraded')),
   checkServers({ name: 'BmcSensorFault' }, (server) => {
     const { bmc, owner } = server;
     return (bmc.sensorStates ?? []).flatMap(({ hasPresence, number, sensor, states }) => {
@@ -237,10 +237,13 @@ export const hardwareChecks: readonly Check[] = [
 ];
 
 /**
- * Reports each fan in this state. Without any, reports the server if it is the worst state of its sensors. Ignores
+ * Reports each fan in this state. If there is none, reports the server if its worst sensor is in this state. Ignores
  * servers that are off, because their fans and voltages are out of range.
  */
-function findSensors({ bmc: { fans = [], powerOn, worstSensorState }, owner }: Server, state: 'broken' | 'degraded') {
+function findSensorFaults(
+  { bmc: { fans = [], powerOn, worstSensorState }, owner }: Server,
+  state: 'broken' | 'degraded',
+) {
   if (powerOn === false) return [];
   const severityOf = (health: string | undefined) =>
     health === 'critical' || health === 'nonrecoverable' ? 'broken' : health === 'noncritical' ? 'degraded' : undefined;

@@ -11,10 +11,9 @@ export interface Span {
 
 export type Subject = ClusterPart | 'cluster';
 
-/** Length of the history. */
 export const HISTORY_MS = 24 * 60 * 60_000;
 
-/** Maximum number of periods for each part. */
+/** Maximum number of spans for each part. */
 const MAX_SPANS = 500;
 
 /** The start or the end of a fault. */
@@ -32,7 +31,7 @@ export class VerdictHistory {
   #findings: ReadonlyMap<string, DatedFinding> = new Map();
   #changes: readonly Change[] = [];
 
-  /** The newest first. */
+  /** Sorted by time, newest first. */
   get changes(): readonly Change[] {
     return this.#changes;
   }
@@ -45,7 +44,7 @@ export class VerdictHistory {
     for (const part of verdict.unwatched) if (this.#spans.has(part)) this.#addState(part, 'unknown', nowMs);
   }
 
-  /** The oldest first; the last one lasts until now. */
+  /** Sorted by time, oldest first. The last span lasts until now. */
   of(subject: Subject): readonly Span[] {
     return this.#spans.get(subject) ?? [];
   }
@@ -69,7 +68,7 @@ export class VerdictHistory {
   #addState(subject: Subject, state: VerdictState, nowMs: number): void {
     const spans = listAt(this.#spans, subject);
     if (spans.at(-1)?.state !== state) spans.push({ state, fromMs: nowMs });
-    // Removes periods that ended more than 24 hours ago. A period ends when the next one starts.
+    // Removes spans that ended more than 24 hours ago. A span ends when the next one starts.
     while ((spans[1] && spans[1].fromMs < nowMs - HISTORY_MS) || spans.length > MAX_SPANS) spans.shift();
   }
 }

@@ -8,7 +8,7 @@ import { linkChecks } from './links.ts';
 import { loadBalancerChecks } from './load-balancers.ts';
 import { lxdLimitChecks } from './lxd-limits.ts';
 import { memberChecks } from './members.ts';
-import { expectationChecks, findSilence } from './monitoring.ts';
+import { expectationChecks, findTargetFailures } from './monitoring.ts';
 import { networkChecks } from './network.ts';
 import { redundancyFindings } from './redundancy.ts';
 import { routingChecks } from './routing.ts';
@@ -33,14 +33,14 @@ export const checks: readonly Check[] = [
   ...expectationChecks,
 ];
 
-/** Names of checks in findings, except for targets that do not answer, whose names are in the profiles of the sources. */
+/** Names of all checks, except the `silenceAlert` names that the profiles of the sources define. */
 export const checkNames: readonly string[] = [
   ...new Set(checks.map(({ name }) => name)),
   ...['RedundancyBelowMinimum', 'RedundancyExhausted', 'TargetSilent', 'RackwatchCollectorFailing'],
 ];
 
-/** The findings of all checks. Losses of redundancy come last: they are only reported if no check has found the lost units. */
+/** Runs all checks. Redundancy comes last, because a lost unit is only reported if no other check has found it. */
 export function findFaults(input: CheckInput): readonly Finding[] {
-  const findings = [...findSilence(input), ...runChecks(checks, input)];
+  const findings = [...findTargetFailures(input), ...runChecks(checks, input)];
   return [...findings, ...redundancyFindings(input.rows, findings)];
 }

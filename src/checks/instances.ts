@@ -17,7 +17,7 @@ export const instanceChecks: readonly Check[] = [
       part: 'instances',
       needs: { source: lxdFacts, collectors: ['instances'], subject: 'the state of the instances' },
     },
-    ({ facts }) => findDown(facts),
+    ({ facts }) => findDownInstances(facts),
   ),
   defineCheck({ name: 'InstanceDisplaced', part: 'instances' }, ({ facts }) =>
     displacedInstances(viewCluster(facts)).map((instance) => ({
@@ -59,7 +59,7 @@ const aboutInstance = (instance: InstanceFacts) => ({
  * Instances that should run and do not, and those whose state is unknown. An instance on a member without power is
  * down. If its member has power but does not answer, the instance may still run.
  */
-function findDown(facts: FactsView): readonly Fault[] {
+function findDownInstances(facts: FactsView): readonly Fault[] {
   const view = viewCluster(facts);
   return (view.instances ?? []).flatMap((instance): Fault[] => {
     const hasPower = powerByMember(facts).get(instance.member) !== false;

@@ -18,11 +18,12 @@ const checkLinks = (
     links.filter(isFaulty).map((link) => {
       const { device, member } = link;
       const thing = linkId(link);
-      // The link of a mesh is also down if the member at its other end is off, which is only known for some minutes.
+      // A mesh link is also down if its peer is off. rackwatch forgets that peer after some minutes, so the causes of
+      // the previous finding are kept.
       const peers = meshLinks(facts).filter((other) => other.member === member && other.device === device);
       const servers = [member, ...peers.map(({ absent }) => absent)].map((name) => thingId('server', name));
-      const known = previousFindings.find((finding) => finding.thing === thing)?.dependsOn ?? [];
-      const dependsOn = [...new Set([...servers, ...findLowerLink(link, links), ...known])];
+      const previousCauses = previousFindings.find((finding) => finding.thing === thing)?.dependsOn ?? [];
+      const dependsOn = [...new Set([...servers, ...findLowerLink(link, links), ...previousCauses])];
       // Both ends of a mesh link report the same fault, so one of them is the cause.
       const farEnds = meshLinks(facts).filter(
         (other) =>
@@ -47,7 +48,7 @@ function findLowerLink({ device, ports }: LinkFacts, links: readonly LinkFacts[]
   return lowest && lowest.device !== device ? [linkId(lowest)] : [];
 }
 
-/** The legs that a bond has lost, which can be monitored themselves. */
+/** Ids of the failed legs of a working bond. They have their own findings if they are configured as links. */
 const listLostLegs = ({ member, ports, up }: LinkFacts): readonly string[] =>
   up ? ports.filter((port) => !port.up).map(({ device }) => linkId({ device, member })) : [];
 

@@ -5,7 +5,7 @@ import { instancesByUuid } from '../insights/index-of-instances.ts';
 import { type Frontend, type HaproxyFacts, haproxyFacts } from '../sources/haproxy/facts.ts';
 import type { InstanceFacts } from '../sources/lxd/facts.ts';
 import { type BackendFacts, type BalancedFacts, type OvnFacts, ovnFacts } from '../sources/ovn/facts.ts';
-import { agentSilent, frontendStopped, oldWorkersStay } from './alerts.ts';
+import { agentSilent, frontendStopped, oldWorkersAlert } from './alerts.ts';
 import { type Check, type CheckInput, checkTargetsOf, defineCheck } from './check.ts';
 import { enumerate, type Fault, plural } from './finding.ts';
 import { checkProgram, hostsOf, placeOf, programId } from './programs.ts';
@@ -29,9 +29,8 @@ const checkBalancers = (
 
 const checkOvn = checkTargetsOf(ovnFacts, 'services');
 
-const balancedId = ({ protocol, vip }: BalancedFacts): string => thingId('balanced', `${vip}/${protocol}`);
+const virtualServiceId = ({ protocol, vip }: BalancedFacts): string => thingId('balanced', `${vip}/${protocol}`);
 
-/** Finds the instance of a backend. */
 function findInstance(
   { backends = [] }: Partial<OvnFacts>,
   facts: FactsView,
@@ -80,7 +79,7 @@ export const loadBalancerChecks: readonly Check[] = [
     const text = `HAProxy on ${service.name} rejects its new configuration`;
     return failedReloads > 0 ? [createFault(service, 'reload', { text })] : [];
   }),
-  checkBalancers({ name: 'HaproxyOldWorkers', alert: oldWorkersStay }, ({ oldWorkers = 0, service }) => {
+  checkBalancers({ name: 'HaproxyOldWorkers', alert: oldWorkersAlert }, ({ oldWorkers = 0, service }) => {
     const text = `${plural(oldWorkers, 'old worker')} of HAProxy on ${service.name} still run after reloads`;
     return oldWorkers > MAX_OLD_WORKERS ? [createFault(service, 'workers', { state: 'info', text })] : [];
   }),
@@ -95,16 +94,16 @@ export const loadBalancerChecks: readonly Check[] = [
   checkOvn(
     { name: 'OvnLoadBalancerDown', needs: ['load-balancers'], subject: 'the state of the load balancers' },
     (ovn, { facts }) =>
-      (ovn.balanced ?? []).filter(hasNoBackend).map((balanced) => {
-        const { backends, network, protocol, vip } = balanced;
+      (ovn.balanced ?? []).filter(hasNoOnlineBackend).map((virtualService) => {
+        const { backends, network, protocol, vip } = virtualService;
         const instances = backends.map((backend) => findInstance(ovn, facts, { backend, network }));
         const stopped = instances.flatMap((instance) => (instance && !isRunning(instance) ? [instance] : []));
         return {
           state: 'broken',
-          thing: balancedId(balanced),
+          thing: virtualServiceId(virtualService),
           name: `${vip}/${protocol}`,
           text: `no backend of ${vip}/${protocol} answers its health check`,
-          // If one of the instances runs, its backend has another fault.
+          // Stopped instances explain the outage only if the instances of all backends are stopped.
           dependsOn: stopped.length < backends.length ? [] : stopped.flatMap(hostsOf),
         };
       }),
@@ -112,8 +111,8 @@ export const loadBalancerChecks: readonly Check[] = [
   checkTargetsOf(ovnFacts, 'network')({ name: 'OvnBackendDown' }, (ovn, { facts }) =>
     (ovn.failedBackends ?? []).map(({ backend, network, protocol, state }) => {
       const instance = findInstance(ovn, facts, { backend, network });
-      const isOfBackend = (balanced: BalancedFacts) =>
-        balanced.network === network && balanced.protocol === protocol && balanced.backends.includes(backend);
+      const usesBackend = (service: BalancedFacts) =>
+        service.network === network && service.protocol === protocol && service.backends.includes(backend);
       return {
         state: 'degraded',
         thing: thingId('backend', network, backend, protocol),
@@ -121,17 +120,18 @@ export const loadBalancerChecks: readonly Check[] = [
         text: `the backend ${backend} on ${network} is ${state}`,
         many: 'backends of load balancers are down',
         dependsOn: hostsOf(instance),
-        lost: (ovn.balanced ?? []).filter(hasNoBackend).filter(isOfBackend).map(balancedId),
+        lost: (ovn.balanced ?? []).filter(hasNoOnlineBackend).filter(usesBackend).map(virtualServiceId),
       };
     }),
   ),
 ];
 
-const hasNoBackend = ({ online }: BalancedFacts): boolean => online === 0;
+const hasNoOnlineBackend = ({ online }: BalancedFacts): boolean => online === 0;
 
-/** The alert has the same limit. */
-const MAX_USED = 0.9;
-const isNearlyFull = ({ limit, sessions = 0 }: Frontend): boolean => limit !== undefined && sessions / limit > MAX_USED;
+/** Same threshold as HaproxySessionsNearLimit. */
+const MAX_SESSION_RATIO = 0.9;
+const isNearlyFull = ({ limit, sessions = 0 }: Frontend): boolean =>
+  limit !== undefined && sessions / limit > MAX_SESSION_RATIO;
 
 /** A few old workers remain while clients keep their connections, such as WebSockets. */
 const MAX_OLD_WORKERS = 5;
@@ -157,7 +157,7 @@ function findOutage(backend: Backend): readonly Fault[] {
   const { name, servers } = backend;
   const subject = servers.length === 1 ? 'the only server' : 'all servers';
   const state = servers.every(({ isOut }) => isOut) ? 'in maintenance or drained' : 'down';
-  // Otherwise, a server has failed for another reason.
+  // Host failures explain the outage only if every server is on a host that is down, or is in maintenance.
   const isExplained = servers.every(({ isHostDown, isOut }) => isHostDown || isOut);
   return [
     {

@@ -1,6 +1,6 @@
 import { isRunning, viewCluster } from '../insights/cluster-view.ts';
 import { instanceName } from '../insights/index-of-instances.ts';
-import { endedByThemselves } from '../insights/instances.ts';
+import { selfStoppedInstances } from '../insights/instances.ts';
 import { currentList } from '../insights/known-list.ts';
 import { type LxdFacts, lxdFacts } from '../sources/lxd/facts.ts';
 import { type Check, type CheckInput, checkTargetsOf, defineCheck, type FindOnTarget } from './check.ts';
@@ -18,7 +18,7 @@ const percent = (ratio: number): string => `${Math.floor(100 * ratio)} %`;
 const checkMembers = checkTargetsOf(lxdFacts, 'members');
 const checkInstances = checkTargetsOf(lxdFacts, 'instances');
 
-/** Values of LXD and Incus that are beyond a limit. */
+/** Checks that compare values of LXD and Incus with a threshold. */
 export const lxdLimitChecks: readonly Check[] = [
   checkMembers({ name: 'MemberMemoryFull' }, ({ host }, { limits }) => {
     if (!host) return [];
@@ -36,11 +36,11 @@ export const lxdLimitChecks: readonly Check[] = [
     },
     findWrongClocks,
   ),
-  checkMembers({ name: 'StoragePoolNearlyFull' }, findPools('StoragePoolNearlyFull')),
-  checkMembers({ name: 'StoragePoolFull' }, findPools('StoragePoolFull')),
+  checkMembers({ name: 'StoragePoolNearlyFull' }, findFullPools('StoragePoolNearlyFull')),
+  checkMembers({ name: 'StoragePoolFull' }, findFullPools('StoragePoolFull')),
   checkMembers({ name: 'CertificateExpiring' }, (lxd, input) =>
     describeCertificates(lxd, input)
-      .filter(({ days, isRenewed }) => days < input.limits.CertificateExpiring && !isRenewed)
+      .filter(({ days, isAutoRenewed }) => days < input.limits.CertificateExpiring && !isAutoRenewed)
       // CertificateExpiresSoon reports urgent ones as well. `lost` makes that finding the cause of this one.
       .map(({ fault, isUrgent }) => (isUrgent ? { ...fault, lost: [fault.thing] } : fault)),
   ),
@@ -71,7 +71,7 @@ export const lxdLimitChecks: readonly Check[] = [
         thing: thingId('warning', member, type),
         name: type,
         ...ofMember(member),
-        text: `the server warns${onMember(member)}: ${type}`,
+        text: `the server reports a warning${onMember(member)}: ${type}`,
         lost: findWarningCauses(type, member, input),
       })),
   ),
@@ -111,11 +111,11 @@ export const lxdLimitChecks: readonly Check[] = [
       })),
   ),
   defineCheck({ name: 'InstanceEndedByItself', part: 'instances' }, ({ facts }) =>
-    endedByThemselves(viewCluster(facts)).map((instance) => ({
+    selfStoppedInstances(viewCluster(facts)).map((instance) => ({
       state: 'degraded',
       thing: instanceId(instance),
       name: instanceName(instance),
-      text: `${instanceName(instance)} has ended by itself`,
+      text: `${instanceName(instance)} has stopped by itself`,
       ...ofMember(instance.member),
     })),
   ),
@@ -138,11 +138,11 @@ function findWarningCauses(type: string, member: string, input: CheckInput): rea
     return (viewCluster(facts).instances ?? [])
       .filter((instance) => instance.member === member && !isRunning(instance))
       .map(instanceId);
-  // The leader can be the member with the wrong clock.
+  // The warning can name a healthy member if the leader has the wrong clock, so any wrong clock explains it.
   return type.startsWith('Time skew') ? findWrongClocks(input).map(({ thing }) => thing) : [];
 }
 
-/** Commands and consoles last as long as they are used. */
+/** Commands and consoles run for as long as a user keeps them open. */
 const isInteractive = (description: string): boolean => ['Executing command', 'Showing console'].includes(description);
 
 /**
@@ -152,7 +152,7 @@ const isInteractive = (description: string): boolean => ['Executing command', 'S
 const expectedWarnings =
   /CGroup|AppArmor|^SELinux|netfilter|^Missing virtiofsd$|^IPv6 networks|^Instance type not operational$|^Offline cluster member$/;
 
-/** Compared with the median of all members, because rackwatch's own clock can be wrong as well. */
+/** Compares each clock with the median of all members, because rackwatch's own clock can be wrong as well. */
 export function findWrongClocks({ facts, limits }: CheckInput): readonly Fault[] {
   const clocks = facts.of(lxdFacts).flatMap(({ facts: { clock }, up }) => (up && clock ? [clock] : []));
   const sorted = clocks.map(({ offsetSeconds }) => offsetSeconds).toSorted((a, b) => a - b);
@@ -166,7 +166,7 @@ export function findWrongClocks({ facts, limits }: CheckInput): readonly Fault[]
 }
 
 /** Excludes pools on Ceph, which the storage checks cover. */
-function findPools(alert: 'StoragePoolNearlyFull' | 'StoragePoolFull'): FindOnTarget<LxdFacts> {
+function findFullPools(alert: 'StoragePoolNearlyFull' | 'StoragePoolFull'): FindOnTarget<LxdFacts> {
   return ({ poolUse = [] }, { limits }) =>
     poolUse
       .filter(({ driver, usedRatio }) => !driver.startsWith('ceph') && usedRatio > limits[alert])
@@ -185,15 +185,15 @@ function findPools(alert: 'StoragePoolNearlyFull' | 'StoragePoolFull'): FindOnTa
 }
 
 /** Without these certificates, members cannot connect to each other, or rackwatch cannot connect to them. */
-const vitalCertificates: readonly string[] = ['cluster', 'own', 'server'];
+const criticalCertificateKinds: readonly string[] = ['cluster', 'own', 'server'];
 
 /** A finding for each certificate, whether or not it expires soon. */
 const describeCertificates = ({ certificates = [] }: Partial<LxdFacts>, { limits, nowMs }: CheckInput) =>
   certificates.map(({ endsAt, fingerprint, kind, name }) => {
     const days = (endsAt * 1000 - nowMs) / DAY_MS;
-    const isUrgent = vitalCertificates.includes(kind) && days < limits.CertificateExpiresSoon;
+    const isUrgent = criticalCertificateKinds.includes(kind) && days < limits.CertificateExpiresSoon;
     // The server renews these certificates at least 18 days before they expire.
-    const isRenewed = kind === 'cluster' && name === 'acme' && days > 14;
+    const isAutoRenewed = kind === 'cluster' && name === 'acme' && days > 14;
     const title = name ? `${kind} ${name}` : kind;
     const fault: Fault = {
       ...{
@@ -203,12 +203,12 @@ const describeCertificates = ({ certificates = [] }: Partial<LxdFacts>, { limits
       },
       text: `the certificate ${title} ${days < 0 ? 'has expired' : `ends in ${plural(Math.floor(days), 'day')}`}`,
     };
-    return { days, isRenewed, isUrgent, fault };
+    return { days, isAutoRenewed, isUrgent, fault };
   });
 
 /**
- * The fullest file system of each instance, without those of a whole storage pool, which StoragePoolNearlyFull reports
- * once. Disk devices only count if the kernel does not report the size of `/`.
+ * Reports the fullest file system of each instance. Skips file systems that span a whole storage pool, which
+ * StoragePoolNearlyFull reports. Disk devices only count if the kernel does not report the size of `/`.
  */
 function findFullDisks({ facts, limits }: CheckInput): readonly Fault[] {
   const filesystems = currentList(facts, lxdFacts, 'filesystems').filter(({ isOfPool }) => !isOfPool);

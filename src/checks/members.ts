@@ -79,7 +79,7 @@ function findSeveralInMaintenance({ facts, rows }: CheckInput): readonly Fault[]
     .filter((member) => !isHealed(member, view) && reportedPhase(member, view))
     .map(({ name }) => name);
   const isRedundancyLost = rows.some(
-    (row) => !componentsOfServers.includes(row.component) && row.expected - row.current > 1 && tolerated(row) < 1,
+    (row) => !perServerComponents.includes(row.component) && row.expected - row.current > 1 && tolerated(row) < 1,
   );
   if (names.length < 2 || (names.length < members.length / 2 && !isRedundancyLost)) return [];
   const text = `${names.length} members are in maintenance at once: ${enumerate(names)}`;
@@ -87,8 +87,7 @@ function findSeveralInMaintenance({ facts, rows }: CheckInput): readonly Fault[]
   return [{ state: 'degraded', thing: thingId('redundancy', 'members'), name: 'members in maintenance', text, lost }];
 }
 
-/** Components whose units all belong to one server. */
-const componentsOfServers: readonly Component[] = ['psu', 'fan', 'bond_leg', 'mesh_link'];
+const perServerComponents: readonly Component[] = ['psu', 'fan', 'bond_leg', 'mesh_link'];
 
 const memberFaults = oncePerView((facts: FactsView): readonly (Fault & MemberFault)[] => {
   const view = viewCluster(facts);
@@ -124,10 +123,10 @@ function findWorstFault(
   }
   if (status === 'offline')
     return { check: 'MemberOffline', state: 'broken', text: `${name} is offline`, isAbsent: true };
-  const isSilent = view.reachable.get(name) === false;
+  const isUnreachable = view.reachable.get(name) === false;
   if (phase) {
     const text = `${name} ${phaseTexts[phase]}`;
-    return isSilent
+    return isUnreachable
       ? { check: 'EvacuatedMemberUnreachable', state: 'degraded', text: `${text} and does not answer`, isAbsent: true }
       : { check: 'MemberInMaintenance', state: 'degraded', text, isAbsent: true };
   }
@@ -135,7 +134,7 @@ function findWorstFault(
     const text = `${name} is blocked until all members have the same version`;
     return { check: 'MemberBlocked', state: 'degraded', text };
   }
-  return isSilent
+  return isUnreachable
     ? { check: 'MemberSilent', state: 'unknown', text: `${name} does not answer rackwatch`, isAbsent: true }
     : undefined;
 }

@@ -14,7 +14,7 @@ import { type Fault, type Finding, ofMember } from './finding.ts';
 import { instanceId } from './instances.ts';
 import { thingId } from './things.ts';
 
-/** Profile of a source that is not in the list. */
+/** Fallback for a source without a profile. */
 const unknownSource: SourceProfile = {
   title: 'unknown',
   healthy: {},
@@ -22,7 +22,7 @@ const unknownSource: SourceProfile = {
   dashboards: {},
 };
 
-/** @param profiles of all sources, by name */
+/** @param profiles the profiles of all sources, by source name */
 export const watchTarget =
   (profiles: ReadonlyMap<string, SourceProfile>) =>
   ({ newest, snapshot, source, target, up }: TargetView): WatchedTarget => {
@@ -54,15 +54,15 @@ export const partsOf = ({ profile, target }: WatchedTarget): readonly ClusterPar
  * Findings for targets that do not answer, whose parts of the cluster are then unknown, and for failed collectors.
  * Checks that need these collectors also report `unknown`.
  */
-export const findSilence = ({ facts, targets }: CheckInput): readonly Finding[] =>
+export const findTargetFailures = ({ facts, targets }: CheckInput): readonly Finding[] =>
   targets.flatMap((target) => {
-    if (target.up) return describeFailures(target);
+    if (target.up) return describeFailedCollectors(target);
     return target.hasAnswered ? [] : describeSilence(target, listCauses(target, facts));
   });
 
 type Causes = Required<Pick<Fault, 'dependsOn' | 'lost'>>;
 
-/** The member or instance with the name of the target, and the port of the switch to which a BMC is connected. */
+/** Possible causes of a target's failure: the member or instance with its name, and the switch port of a BMC. */
 function listCauses({ source, target }: WatchedTarget, facts: FactsView): Causes {
   const instance = source === frrFacts.source ? instancesOfRouters(facts).get(target) : undefined;
   const cables = source === bmcFacts.source ? findCables(facts) : [];
@@ -101,7 +101,7 @@ function describeSilence(watched: WatchedTarget, { dependsOn, lost }: Causes): r
   ];
 }
 
-const describeFailures = ({ failed, partial, profile, source, target }: WatchedTarget): readonly Finding[] =>
+const describeFailedCollectors = ({ failed, partial, profile, source, target }: WatchedTarget): readonly Finding[] =>
   [...failed, ...partial].map((collector) => ({
     check: 'RackwatchCollectorFailing',
     part: 'watching',
@@ -129,7 +129,7 @@ function findReason({ kind, member = '', name }: KnownThing, facts: FactsView): 
     };
   // ovn-controller removes its chassis when it stops.
   if (kind === 'chassis') return { lost: [thingId('controller', member)] };
-  // Services in stopped instances are no targets: `infra/dns1`, `resolver infra/dns1`.
+  // A service is no longer a target when its instance stops. Its name is `infra/dns1` or `resolver infra/dns1`.
   const [, project = '', instance = ''] = (kind === 'target' && /([^ /]+)\/([^ /]+)/.exec(name)) || [];
   return instance === '' ? {} : { dependsOn: [thingId('instance', project, instance)] };
 }
@@ -152,7 +152,7 @@ function describeMissing(missing: KnownThing, part: ClusterPart | undefined): Fa
   };
 }
 
-/** `bgp_peer` is a BGP peer. */
+/** Turns `bgp_peer` into `BGP peer`. */
 const nounOf = (kind: string): string =>
   kind.replaceAll('_', ' ').replace(/^(bgp|bfd|mds|osd|ospf|vrrp)\b/, (abbreviation) => abbreviation.toUpperCase());
 

@@ -35,7 +35,7 @@ export const networkChecks: readonly Check[] = [
         many: 'networks are not started',
       })),
   ),
-  defineCheck({ name: 'NetworkAddressesFew', part: 'network' }, findAlmostEmptyPools),
+  defineCheck({ name: 'NetworkAddressesFew', part: 'network' }, findExhaustedPools),
   checkOvn(
     { name: 'OvnGatewayUnbound', needs: ['gateways'], subject: 'the state of the gateways' },
     ({ gateways = [] }) =>
@@ -66,14 +66,14 @@ export const networkChecks: readonly Check[] = [
   checkOvn(
     { name: 'OvnDatabaseServerDown', needs: ['databases'], subject: 'the state of the databases' },
     (ovn, input) =>
-      findServers(ovn, input, {
+      findServerFaults(ovn, input, {
         isFaulty: ({ up }) => !up,
         describe: () => 'does not answer',
         many: 'database servers do not answer',
       }),
   ),
   checkOvn({ name: 'OvnDatabaseServerCutOff' }, (ovn, input) =>
-    findServers(ovn, input, {
+    findServerFaults(ovn, input, {
       isFaulty: ({ connected, up }) => up && connected === false,
       describe: (server, db) => raftStatusTexts[raftStatusOf(ovn, server, db)] ?? 'has no contact with the majority',
       many: 'database servers have no contact with the majority',
@@ -81,8 +81,7 @@ export const networkChecks: readonly Check[] = [
   ),
   checkOvn({ name: 'OvnDatabaseSplit' }, ({ databases = [] }) =>
     databases.flatMap(({ db, servers }) => {
-      // A standalone server is always its own leader. A server on which RAFT has failed reports its last role
-      // permanently.
+      // A standalone server is always its own leader. A server on which RAFT has failed keeps reporting its last role.
       const leaders = servers.filter(
         ({ connected, leader, model, up }) => up && leader && connected && model !== 'standalone',
       );
@@ -93,7 +92,7 @@ export const networkChecks: readonly Check[] = [
   ),
   checkOvn({ name: 'OvnNorthdStuck' }, ({ northdWaitsSinceMs: sinceMs }, { nowMs }) => {
     if (sinceMs === undefined || nowMs - sinceMs <= MAX_NORTHD_DELAY_MS) return [];
-    const text = 'ovn-northd does not pass changes of networks on';
+    const text = 'ovn-northd does not process network changes';
     // The local ovn-northd can be the active one.
     const lost = [thingId('northd', 'local')];
     return [{ state: 'broken', thing: thingId('northd', 'active'), name: 'ovn-northd', sinceMs, text, lost }];
@@ -139,20 +138,20 @@ export const networkChecks: readonly Check[] = [
   ),
 ];
 
-/** Ids of the servers of databases without a majority, which no client can use. */
+/** Ids of all servers of each database that has lost its majority. No client can use such a database. */
 export const listLostServers = (databases: OvnFacts['databases']): readonly string[] =>
   databases
     .filter(({ servers }) => !servers.some(({ connected }) => connected))
     .flatMap(({ db, servers }) => servers.map(({ server }) => thingId(db, server)));
 
-/** Predicates by status. */
+/** End of the message, by the status of ovn-northd. */
 const northdFaults: Readonly<Record<string, string>> = { paused: 'is paused', silent: 'does not answer' };
 
-/** Networks with at most eight addresses are sized for their instances. The alert has the same limits. */
-const isAlmostEmpty = ({ free, size }: { readonly size: number; readonly free: number }): boolean =>
+/** Same thresholds as NetworkAddressesFew. Networks with at most eight addresses are meant to be full. */
+const isNearlyExhausted = ({ free, size }: { readonly size: number; readonly free: number }): boolean =>
   size > 8 && free / size < 0.05;
 
-function findAlmostEmptyPools({ facts }: CheckInput): readonly Fault[] {
+function findExhaustedPools({ facts }: CheckInput): readonly Fault[] {
   const ovnPools = currentList(facts, ovnFacts, 'addressPools').map((pool) => ({
     pool,
     thing: thingId('network', pool.network),
@@ -164,7 +163,7 @@ function findAlmostEmptyPools({ facts }: CheckInput): readonly Fault[] {
     return { pool, thing, name: `${project}/${network} on ${member}`, member };
   });
   return [...ovnPools, ...bridgePools]
-    .filter(({ pool }) => isAlmostEmpty(pool))
+    .filter(({ pool }) => isNearlyExhausted(pool))
     .map(({ pool: { free, size }, ...about }) => ({
       ...about,
       state: 'degraded',
@@ -186,12 +185,12 @@ const raftStatusOf = ({ raftServers = [] }: Partial<OvnFacts>, server: string, d
 
 interface ServerFault {
   isFaulty(server: DatabaseServerFacts): boolean;
-  /** Returns the predicate of the message. */
+  /** Returns the end of the message, such as `does not answer`. */
   describe(server: string, db: string): string;
   readonly many: string;
 }
 
-function findServers(
+function findServerFaults(
   { databases = [] }: Partial<OvnFacts>,
   { facts, servers: configured = {} }: CheckInput,
   { describe, isFaulty, many }: ServerFault,

@@ -10,11 +10,11 @@ export const vswitchPortFailed: CheckAlert = {
   summary: 'Open vSwitch cannot open the port {{ $labels.name }}',
   description:
     'OVN does not detect this: a gateway on {{ $labels.member }} stays there, and its networks have no external access if this is the uplink. ovs-vsctl show on {{ $labels.member }} has the error.',
-  runbook: `If it is the only port of the uplink bridge, the networks with a gateway on this member have no external access.
+  runbook: `If the port is the only one of the uplink bridge, the networks with a gateway on this member have no external access.
 
 1. \`ovs-vsctl --columns=name,error find Interface error!=[]\` on the member gives the reason.
 2. "Device or resource busy" means that another program or bridge uses the card, and "No such device" that the card is missing or has another name.
-3. Correct the cause, then remove the port with \`ovs-vsctl del-port BRIDGE PORT\` and let LXD or Incus add it again by a restart.`,
+3. Correct the cause, then remove the port with \`ovs-vsctl del-port BRIDGE PORT\` and restart LXD or Incus, which adds the port again.`,
 };
 
 export const uplinkDown: CheckAlert = {
@@ -23,7 +23,7 @@ export const uplinkDown: CheckAlert = {
   summary: '{{ $labels.name }} has no external access through {{ $labels.member }}',
   description:
     'Its gateway is on {{ $labels.member }}, and no port of the uplink bridge there has a link. OVN does not detect this, and does not move the gateway. Connect the cable, or evacuate {{ $labels.member }}.',
-  runbook: `Instances of the network reach nothing outside, and nothing outside reaches them.
+  runbook: `No traffic passes between the instances of the network and external hosts.
 
 1. \`ovs-vsctl --columns=name,link_state,error list Interface\` on the member shows the ports. If the uplink bridge has none, compare
    \`ovs-vsctl get Open_vSwitch . external_ids:ovn-bridge-mappings\` and \`ovs-vsctl show\` with another member.
@@ -55,7 +55,7 @@ export const northdCutOff: CheckAlert = {
 1. Run \`ovn-appctl -t ovn-northd status\`. If it is paused, run \`ovn-appctl -t ovn-northd resume\`. If there is no response, run \`systemctl restart ovn-northd\`.
 2. \`ovn-appctl -t ovn-northd nb-connection-status\` and \`ovn-appctl -t ovn-northd sb-connection-status\` name the database that it does not reach.
 3. \`journalctl -u ovn-northd\` has the reason: a certificate that has expired, or an old address in \`--ovnnb-db\` or \`--ovnsb-db\`.
-4. Correct it, and restart ovn-northd on this host.`,
+4. Correct the cause, and restart ovn-northd on this host.`,
 };
 
 export const nextHopDown: CheckAlert = {
@@ -91,7 +91,7 @@ export const systemIdShared: CheckAlert = {
     'They overwrite the same chassis in the southbound database many times a second. Instances and gateways on them lose their network, and ovn-controller uses a whole CPU. Give one of them a new system-id.',
   runbook: `Tunnels to both hosts come and go, and gateways move. The usual reason is a cloned disk.
 
-1. \`ovs-vsctl get Open_vSwitch . external_ids:system-id\` on each member shows which have the same.
+1. \`ovs-vsctl get Open_vSwitch . external_ids:system-id\` on each member shows which members share the ID.
 2. On the clone, run \`systemctl stop ovn-controller\`, then write the output of \`uuidgen\` to \`/etc/openvswitch/system-id.conf\`.
 3. \`ovs-vsctl set Open_vSwitch . external_ids:system-id="$(cat /etc/openvswitch/system-id.conf)"\`, then \`systemctl start ovn-controller\`.`,
 };

@@ -36,9 +36,10 @@ export const programId = (program: string, { name, project }: Service): string =
   thingId('program', program, project, name);
 
 /**
- * Programs that do not answer their control channel. Other checks, such as those of DNS, report whether clients are
- * affected.
- * @param listServed ids of things that clients reach through the program. If they are absent as well, they are the cause.
+ * Defines a check for programs that do not answer on their control channel. Other checks, such as those of DNS, report
+ * whether clients are affected.
+ * @param listServed ids of things that clients reach through the program. If they are absent as well, they are the
+ * cause.
  */
 export function checkProgram(
   name: string,
@@ -47,7 +48,7 @@ export function checkProgram(
   listServed: (service: Service) => readonly string[] = () => [],
 ): Check {
   const check = checkTargetsOf(source, 'services');
-  // Collectors of unbound and NSD, of HAProxy, and of all three.
+  // `statistics` belongs to unbound and NSD, `proxies` to HAProxy, and `instances` to all three.
   const needs = ['statistics', 'proxies', 'instances'];
   return check({ name, needs, subject: `the state of ${program}` }, ({ answers, found, service }) => {
     // The target `discovery` has no service.

@@ -79,9 +79,9 @@ const profiles: Readonly<Record<Component, ComponentProfile>> = {
 };
 
 /**
- * Reports components with fewer units than required. Components with enough units, but fewer than expected, are only
- * reported if no other finding explains the missing ones. Components of one kind with the same numbers, such as the
- * gateways of all networks, share a finding, unless only some of them are explained.
+ * Reports components with fewer units than required. A component that has enough units, but fewer than expected, is
+ * only reported if no other finding explains the missing units. Components of one kind with the same counts, such as
+ * the gateways of all networks, share a finding, unless only some of them are explained.
  */
 export function redundancyFindings(rows: readonly RedundancyRow[], findings: readonly Finding[]): readonly Finding[] {
   const groups = new Map<string, Group>();
@@ -90,7 +90,7 @@ export function redundancyFindings(rows: readonly RedundancyRow[], findings: rea
     if (row.current >= row.expected && !isBelowMinimum) continue;
     const prefixes = [profiles[row.component].things(row)].flat();
     const unitFindings = findings.filter(
-      (finding) => mayLoseUnit(finding) && prefixes.some((prefix) => isBelow(finding.thing, prefix)),
+      (finding) => mayLoseUnit(finding) && prefixes.some((prefix) => matchesPrefix(finding.thing, prefix)),
     );
     if (!isBelowMinimum && unitFindings.length > 0) continue;
     const lost = unitFindings.filter(({ state }) => state !== 'unknown').map(({ thing }) => thing);
@@ -106,17 +106,17 @@ export function redundancyFindings(rows: readonly RedundancyRow[], findings: rea
   const described = [...groups.values()].map((group) => ({ group, finding: describeGroup(group) }));
   const keys = described.map(({ finding }) => findingKey(finding));
   return described.map(({ finding, group }) => {
-    const isShared = keys.filter((key) => key === findingKey(finding)).length > 1;
-    return isShared ? { ...finding, thing: `${finding.thing}.${namesOf(group).toSorted()[0]}` } : finding;
+    const isDuplicateKey = keys.filter((key) => key === findingKey(finding)).length > 1;
+    return isDuplicateKey ? { ...finding, thing: `${finding.thing}.${namesOf(group).toSorted()[0]}` } : finding;
   });
 }
 
-/** Servers, instances and OSDs with other faults, such as a full memory, still work. */
+/** Whether the finding can mean a lost unit. Servers, instances and OSDs still work with a fault that is no absence. */
 const mayLoseUnit = ({ isAbsent, state, thing }: Finding): boolean =>
   state === 'unknown' || (state !== 'info' && (isAbsent === true || !/^(server|instance|osd)\./.test(thing)));
 
-/** Whether the thing has this id, or one that continues it: `backend.app` has the server `backend.app.s1`, not `backend.app2`. */
-const isBelow = (thing: string, prefix: string): boolean =>
+/** Compares whole segments of ids: `backend.app` matches itself and `backend.app.s1`, but not `backend.app2`. */
+const matchesPrefix = (thing: string, prefix: string): boolean =>
   thing === prefix || thing.startsWith(prefix.endsWith('.') ? prefix : `${prefix}.`);
 
 interface Group {

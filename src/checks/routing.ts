@@ -35,8 +35,8 @@ function findOtherEnd(facts: FactsView, router: string, peer: FrrPeer): Required
   const sessions = facts
     .of(frrFacts)
     .filter(({ target, up }) => up && target === other)
-    .flatMap(({ facts: { peers = [] } }) => peers.filter((back) => routerOf(back) === router))
-    .map((back) => sessionId(other, back));
+    .flatMap(({ facts: { peers = [] } }) => peers.filter((remote) => routerOf(remote) === router))
+    .map((remote) => sessionId(other, remote));
   return {
     dependsOn: [thingId('daemon', other, 'bgpd'), ...(instance ? [instanceId(instance)] : []), ...sessions],
     // Both routers report the same fault, so one of them is the cause.

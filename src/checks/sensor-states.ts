@@ -16,7 +16,7 @@ const faultStates = new Set([
   ...['post_error', 'post_hang'],
 ]);
 
-/** Sensors of power supplies and processors use the same names, and also report presence. */
+/** Only faults of sensors that do not report presence. Those that do are power supply and processor sensors. */
 const faultStatesWithoutPresence = new Set(['failure_detected', 'configuration_error']);
 
 export const isFaultState = (state: string, hasPresence: boolean): boolean =>

@@ -4,8 +4,8 @@ import { isFresh, mayHold } from '../insights/redundancy/ceph-pools.ts';
 import { majorityOf } from '../insights/redundancy/row.ts';
 import { type CephFacts, type CephOsdFacts, type CephPoolFacts, cephFacts } from '../sources/ceph/facts.ts';
 import { managersConflict } from './alerts.ts';
-import { affectClients, affectPools } from './ceph-clients.ts';
-import { findHealth, findOtherFlags, findPausingFlags, osdLimits, usedRatio } from './ceph-health.ts';
+import { listAffectedClients, listAffectedPools } from './ceph-clients.ts';
+import { findHealthFaults, findOtherFlags, findPausingFlags, osdLimits, usedRatio } from './ceph-health.ts';
 import {
   type Check,
   type CheckInput,
@@ -58,11 +58,11 @@ const checkOsds = (
     }),
   );
 
-/** The text follows the name of the OSD. */
+/** `text` is the part of the message after the name of the OSD. */
 type OsdFault = Pick<Fault, 'state' | 'text' | 'many' | 'isAbsent' | 'lost'>;
 
-/** The alert has the same limit. Ceph does not warn before a quota is reached. */
-const MAX_QUOTA = 0.9;
+/** Same threshold as CephPoolNearQuota. Ceph does not warn before a quota is reached. */
+const MAX_QUOTA_RATIO = 0.9;
 
 export const storageChecks: readonly Check[] = [
   checkAlways({ name: 'CephQuorumLost' }, findLostQuorum),
@@ -72,10 +72,10 @@ export const storageChecks: readonly Check[] = [
   ),
   checkCeph(
     { name: 'CephHealthError', needs: ['health'], subject: 'the health of Ceph' },
-    findHealth('CephHealthError'),
+    findHealthFaults('CephHealthError'),
   ),
-  checkCeph({ name: 'CephHealthWarning' }, findHealth('CephHealthWarning')),
-  checkCeph({ name: 'CephWritesRefused' }, findHealth('CephWritesRefused')),
+  checkCeph({ name: 'CephHealthWarning' }, findHealthFaults('CephHealthWarning')),
+  checkCeph({ name: 'CephWritesRefused' }, findHealthFaults('CephWritesRefused')),
   checkCeph({ name: 'CephPaused' }, findPausingFlags),
   checkCeph({ name: 'CephFlagLeftSet' }, findOtherFlags),
   checkCeph({ name: 'CephObjectsUnfound' }, ({ health }, { target }) =>
@@ -92,11 +92,11 @@ export const storageChecks: readonly Check[] = [
   ),
   checkCeph({ name: 'CephSlowOps' }, findSlowOps),
   checkOsds({ name: 'CephOsdDown', needs: ['osds'], subject: 'the state of the OSDs' }, describeState),
-  checkOsds({ name: 'CephOsdFull' }, (osd, ceph) => describeFill(osd, osdLimits(ceph).full, 'broken')),
-  checkOsds({ name: 'CephOsdNearlyFull' }, (osd, ceph) => describeFill(osd, osdLimits(ceph).nearlyFull, 'degraded')),
+  checkOsds({ name: 'CephOsdFull' }, (osd, ceph) => describeUsage(osd, osdLimits(ceph).full, 'broken')),
+  checkOsds({ name: 'CephOsdNearlyFull' }, (osd, ceph) => describeUsage(osd, osdLimits(ceph).nearlyFull, 'degraded')),
   // Monitors answer rackwatch directly, even while the managers' data are outdated.
-  checkAlways({ name: 'CephMonitorDown', needs: ['monitors'], subject: 'the state of the monitors' }, findMonitors),
-  checkCeph({ name: 'CephPgsInactive', needs: ['pools'], subject: 'the state of the pools' }, findInactive),
+  checkAlways({ name: 'CephMonitorDown', needs: ['monitors'], subject: 'the state of the monitors' }, findDownMonitors),
+  checkCeph({ name: 'CephPgsInactive', needs: ['pools'], subject: 'the state of the pools' }, findInactivePgs),
   checkPools({ name: 'CephPgsInconsistent' }, ({ inconsistentPgs = 0, name }) =>
     inconsistentPgs > 0
       ? {
@@ -107,7 +107,7 @@ export const storageChecks: readonly Check[] = [
       : undefined,
   ),
   checkPools({ name: 'CephPoolNearQuota' }, ({ name, usedQuota = 0 }, target) =>
-    usedQuota >= MAX_QUOTA
+    usedQuota >= MAX_QUOTA_RATIO
       ? {
           state: 'degraded',
           many: 'pools are close to their quotas',
@@ -148,8 +148,8 @@ function findStale({ staleReasons = [] }: Partial<CephFacts>, { target }: Target
   return [{ state: 'unknown', thing, name: 'Ceph', text, dependsOn: [thingId('ceph', target)] }];
 }
 
-/** Pools with inactive placement groups. The monitors report their total number before it is known for each pool. */
-function findInactive(
+/** Pools with inactive placement groups. The monitors report the total before the number for each pool is known. */
+function findInactivePgs(
   { health, osds = [], pools = [] }: Partial<CephFacts>,
   { facts, target }: TargetInput,
 ): readonly Fault[] {
@@ -167,7 +167,7 @@ function findInactive(
         text: `${name} does not serve all data`,
         many: 'pools do not serve all data',
         dependsOn,
-        ...affectClients(facts, name),
+        ...listAffectedClients(facts, name),
       }),
     );
   if (faults.length > 0 || !health?.inactivePgs) return faults;
@@ -179,7 +179,7 @@ function findInactive(
       thing: thingId('ceph', target, 'pgs'),
       name: 'Ceph',
       text,
-      ...affectPools(facts, possiblePools),
+      ...listAffectedPools(facts, possiblePools),
     },
   ];
 }
@@ -197,7 +197,7 @@ function findSlowOps({ health, osds = [], pools = [] }: Partial<CephFacts>, { fa
         state: 'degraded',
         many: 'daemons of Ceph have slow operations',
         text: `${about.name} has ${plural(count, 'slow operation')}`,
-        ...(osd ? affectPools(facts, namesOf(pools.filter((pool) => mayHold(pool, osd)))) : {}),
+        ...(osd ? listAffectedPools(facts, namesOf(pools.filter((pool) => mayHold(pool, osd)))) : {}),
       };
     });
 }
@@ -208,7 +208,7 @@ function findUnserved({ filesystems = [], mdss = [] }: Partial<CephFacts>): read
     .map((name) => ({ state: 'broken', thing: thingId('filesystem', name), name, text: `no MDS serves ${name}` }));
 }
 
-/** Members that are offline only explain the lost quorum if the other monitors are too few. */
+/** Offline members explain the lost quorum only if the remaining monitors are too few for a majority. */
 function findLostQuorum(ceph: Partial<CephFacts>, { facts, target }: TargetInput): readonly Fault[] {
   if (!ceph.staleReasons?.includes('no_quorum')) return [];
   const monitors = monitorsOf(ceph);
@@ -219,12 +219,12 @@ function findLostQuorum(ceph: Partial<CephFacts>, { facts, target }: TargetInput
   return [{ state: 'broken', thing: thingId('ceph', target), name: 'Ceph', text, isAbsent: true, dependsOn }];
 }
 
-function findMonitors(ceph: Partial<CephFacts>, { target }: TargetInput): readonly Fault[] {
+function findDownMonitors(ceph: Partial<CephFacts>, { target }: TargetInput): readonly Fault[] {
   return monitorsOf(ceph)
     .filter(({ inQuorum, reachable }) => inQuorum === false || (inQuorum === undefined && reachable === false))
     .map(({ inQuorum, member, name }) => {
       return {
-        // Without a quorum, its loss is the only cause.
+        // If the quorum is lost, that finding explains the faults of the monitors.
         ...dependingOn(ofMember(member), [thingId('ceph', target)]),
         state: 'degraded',
         thing: thingId('mon', name),
@@ -247,11 +247,11 @@ function describeState({ up }: CephOsdFacts): OsdFault | undefined {
   return up ? undefined : { state: 'degraded', text: 'is down', many: 'OSDs are down', isAbsent: true };
 }
 
-function describeFill(osd: CephOsdFacts, limit: number, state: 'broken' | 'degraded'): OsdFault | undefined {
+function describeUsage(osd: CephOsdFacts, limit: number, state: 'broken' | 'degraded'): OsdFault | undefined {
   const ratio = usedRatio(osd);
   if (ratio <= limit) return undefined;
   const text = `is ${Math.floor(ratio * 100)} % full`;
-  // A full OSD is nearly full as well.
+  // A full OSD has both findings. `lost` makes CephOsdFull the cause of CephOsdNearlyFull.
   return state === 'broken'
     ? { state, text, many: 'OSDs are full' }
     : { state, text, many: 'OSDs are nearly full', lost: [thingId('osd', osd.id)] };

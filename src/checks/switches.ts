@@ -93,7 +93,7 @@ export const switchChecks: readonly Check[] = [
         state: 'degraded',
         ...aboutPort(target, ifName),
         ...causesOf(facts, target, ifName),
-        text: `port ${ifName} of ${target} takes no part in ${bundle || 'a bundle'}`,
+        text: `port ${ifName} of ${target} is not active in ${bundle || 'a bundle'}`,
       }));
   }),
   checkSwitches({ name: 'SwitchStackRingOpen' }, ({ isRingOpen }, { target }) => {

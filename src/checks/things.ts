@@ -72,7 +72,7 @@ export type Kind = keyof typeof nouns;
 export function countByKind(ids: readonly string[]): readonly string[] {
   const counts = new Map<string, number>();
   for (const id of ids) {
-    // `>>> 0` turns -1 into a large number, so an id without a dot is its kind.
+    // `>>> 0` turns -1 into a large number, so an id without a dot is used whole.
     const kind = id.slice(0, id.indexOf('.') >>> 0);
     counts.set(kind, (counts.get(kind) ?? 0) + 1);
   }

@@ -26,7 +26,7 @@ const checkReadings = (
 ): Check =>
   checkSwitches(options, (facts, input) => {
     const faults = new Map<string, Fault>();
-    for (const reading of readingsOutside(facts)) {
+    for (const reading of readingsOutOfRange(facts)) {
       const about = aboutPort(input.target, reading.ifName);
       const end = findEnd(facts, input, reading.ifName);
       const text = describe(reading, end);
@@ -36,12 +36,11 @@ const checkReadings = (
     return [...faults.values()];
   });
 
-/**
- * A port without a link has no light. With a link, -40 dBm or less means that the module does not measure the light.
- */
+/** -40 dBm. On a port with a link, a reading at or below this means that the module does not measure the light. */
 const MIN_WATTS = 1e-7;
 
-function readingsOutside({ ports = [], transceivers = [] }: Partial<SwitchFacts>): readonly TransceiverFacts[] {
+function readingsOutOfRange({ ports = [], transceivers = [] }: Partial<SwitchFacts>): readonly TransceiverFacts[] {
+  // A port without a link receives no light, so only its temperature is checked.
   const linked = linkedPorts(ports);
   return transceivers.filter(
     ({ ifName, kind, maximum = Number.POSITIVE_INFINITY, minimum = Number.NEGATIVE_INFINITY, value }) =>
@@ -84,7 +83,7 @@ function describeReceived(
     value < minimum
       ? ['is losing light', `needs ${toDbm(minimum)}`]
       : ['carries too much light', `tolerates ${toDbm(maximum)}`];
-  const errors = portsWithErrors.length === 0 ? '' : `, and frames arrive broken at ${portsWithErrors.join(' and ')}`;
+  const errors = portsWithErrors.length === 0 ? '' : `, and damaged frames arrive at ${portsWithErrors.join(' and ')}`;
   return `the fibre to ${farEnd} ${fault}: ${port} receives ${toDbm(value)} and ${limit}${errors}`;
 }
 

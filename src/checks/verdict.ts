@@ -22,7 +22,7 @@ export interface PartVerdict {
   readonly state: VerdictState;
   /** Describes the faults of the part, the worst first. */
   readonly sentence: string;
-  /** Start of this state in milliseconds since the epoch, as far as rackwatch has observed it. */
+  /** When rackwatch first observed this state, in milliseconds since the epoch. */
   readonly sinceMs: number;
   readonly findings: readonly DatedFinding[];
 }
@@ -46,7 +46,7 @@ export function judge(input: CheckInput, previous?: Verdict, acceptances: Accept
   const { nowMs, targets } = input;
   const previousFindings = previous ? findingsOf(previous) : [];
   const faults = findFaults({ ...input, previousFindings });
-  const findings = addCauses(addStart(faults, previousFindings, nowMs), acceptances, nowMs);
+  const findings = addCauses(addStartTimes(faults, previousFindings, nowMs), acceptances, nowMs);
   const watched = new Set<ClusterPart>([
     'watching',
     // The parts that the sources cover, healthy or not.
@@ -67,7 +67,7 @@ export function judge(input: CheckInput, previous?: Verdict, acceptances: Accept
 }
 
 /** Keeps the worst finding of each check and thing. A fault that gets worse keeps its start. */
-function addStart(
+function addStartTimes(
   faults: readonly Finding[],
   previousFindings: readonly DatedFinding[],
   nowMs: number,
@@ -83,22 +83,22 @@ function addStart(
   return [...unique.values()];
 }
 
-/** An acceptance also covers the findings that only accepted ones explain. */
+/** Adds causes and acceptances. A finding also counts as accepted if only accepted findings explain it. */
 function addCauses(
   findings: readonly DatedFinding[],
   acceptances: AcceptanceList,
   nowMs: number,
 ): readonly DatedFinding[] {
-  const endOf = (finding: DatedFinding | undefined) => {
+  const acceptedUntil = (finding: DatedFinding | undefined) => {
     const acceptance = finding && acceptances.get(finding.key);
     return acceptance && covers(acceptance, finding, nowMs) ? acceptance.untilMs : undefined;
   };
   let causes = findCauses(findings);
-  const accepted = new Set(findings.filter((finding) => endOf(finding) ?? endOf(causes.get(finding))));
+  const accepted = new Set(findings.filter((finding) => acceptedUntil(finding) ?? acceptedUntil(causes.get(finding))));
   if (accepted.size > 0) causes = findCauses(findings, (finding) => accepted.has(finding));
   return findings.map((finding) => {
     const cause = causes.get(finding);
-    const acceptedUntilMs = endOf(finding) ?? endOf(cause);
+    const acceptedUntilMs = acceptedUntil(finding) ?? acceptedUntil(cause);
     return {
       ...finding,
       ...(cause && { cause: { check: cause.check, thing: cause.thing } }),

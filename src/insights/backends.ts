@@ -30,17 +30,17 @@ interface LocatedServer {
   /** Whether all load balancers have it in maintenance or drain it. */
   readonly isOut: boolean;
   /** Whether its check fails on at least one load balancer. */
-  readonly isMissed: boolean;
+  readonly isFailing: boolean;
   /** Undefined if unknown. */
   readonly instance: Service | undefined;
   readonly member: string | undefined;
-  /** Member to which it returns after an evacuation. */
+  /** Member to which its instance returns after an evacuation. */
   readonly home: string | undefined;
   /** Whether its instance does not run, or its member does not answer. */
   readonly isHostDown: boolean;
 }
 
-/** Servers of one backend on load balancers that share some of them. */
+/** Load balancers that share servers of one backend, and all servers that they have in this backend. */
 interface Group {
   readonly balancers: readonly Service[];
   readonly servers: readonly BackendServer[];
@@ -64,7 +64,7 @@ export const backendsOf = oncePerView((facts): readonly Backend[] => {
         project,
         proxy: servers[0]?.backend ?? '',
         balancers,
-        servers: [...groupServers(servers)].map(([key, same]) => ({ name: key, ...locate(facts, project, same) })),
+        servers: [...groupServers(servers)].map(([key, same]) => ({ name: key, ...combine(facts, project, same) })),
       };
     }),
   );
@@ -80,10 +80,7 @@ function mergeGroups(groups: readonly Group[], added: Group): Group[] {
   ];
 }
 
-/**
- * Without an address, servers with the same name are equal. Local addresses mean a different server on each load
- * balancer.
- */
+/** Servers without an address are compared by name. A local address is a different server on each load balancer. */
 const isSameServer = (a: BackendServer, b: BackendServer): boolean =>
   a.address === '' || b.address === ''
     ? a.name === b.name
@@ -92,12 +89,12 @@ const isSameServer = (a: BackendServer, b: BackendServer): boolean =>
 const isLocal = (address: string): boolean => /^(127\.|::1$|unix$|abns$)/.test(address);
 
 /**
- * Groups the states of each server by its name, or by its address if load balancers name the servers in different orders:
- * they number the slots of a `server-template` in the order of their DNS responses.
+ * Groups the states that the load balancers report by server name. Uses the address instead if names and addresses are
+ * paired differently: each load balancer fills the slots of a `server-template` in the order of its DNS responses.
  */
 function groupServers(servers: readonly BackendServer[]): ReadonlyMap<string, readonly BackendServer[]> {
   const located = servers.filter(({ address }) => address !== '' && !isLocal(address));
-  const isReordered = hasSeveral(located, nameOf, addressOf) && hasSeveral(located, addressOf, nameOf);
+  const isReordered = hasConflicts(located, nameOf, addressOf) && hasConflicts(located, addressOf, nameOf);
   return groupBy(servers, (server) => (isReordered && located.includes(server) ? addressOf : nameOf)(server));
 }
 
@@ -106,14 +103,14 @@ const addressOf = ({ address, port }: BackendServer): string =>
   (isIPv6(address) ? `[${address}]` : address) + (port === undefined ? '' : `:${port}`);
 
 /** Whether servers with the same key have different values. */
-const hasSeveral = (
+const hasConflicts = (
   servers: readonly BackendServer[],
   keyOf: (server: BackendServer) => string,
   propertyOf: (server: BackendServer) => string,
 ): boolean => [...groupBy(servers, keyOf).values()].some((same) => new Set(same.map(propertyOf)).size > 1);
 
-/** Combines the states of a server on several load balancers. */
-function locate(facts: FactsView, project: string, states: readonly BackendServer[]): Omit<LocatedServer, 'name'> {
+/** Combines the states of one server on several load balancers, and finds its instance. */
+function combine(facts: FactsView, project: string, states: readonly BackendServer[]): Omit<LocatedServer, 'name'> {
   const instance = states.map((server) => findInstance(facts, project, server)).findLast(Boolean);
   return {
     instance,
@@ -122,7 +119,7 @@ function locate(facts: FactsView, project: string, states: readonly BackendServe
     isHostDown: instance !== undefined && (!isRunning(instance) || isDead(facts, instance.member)),
     isUp: states.some(({ isUp }) => isUp),
     isOut: states.every(({ isOut }) => isOut),
-    isMissed: states.some(({ isOut, isUp }) => !isUp && !isOut),
+    isFailing: states.some(({ isOut, isUp }) => !isUp && !isOut),
   };
 }
 
@@ -156,8 +153,8 @@ export const redundantBackends = (facts: FactsView): readonly Backend[] =>
   backendsOf(facts).filter(({ servers }) => servers.length > 1);
 
 /**
- * Units are the servers of a backend. One is sufficient. Servers in maintenance only count as missing if fewer than two
- * are left.
+ * Units are the servers of a backend. One is sufficient. Servers in maintenance are not expected, but the expected
+ * number is at least two.
  */
 export const backendRows = (facts: FactsView): readonly RedundancyRow[] =>
   redundantBackends(facts).map(({ name, servers }) => ({
@@ -193,10 +190,10 @@ interface ServersDown {
 export function countServersDown(facts: FactsView): readonly ServersDown[] {
   const counts = new Map<string, ServersDown>();
   for (const { project, proxy, servers } of backendsOf(facts))
-    for (const { home: member = '', isMissed } of servers) {
+    for (const { home: member = '', isFailing } of servers) {
       const key = JSON.stringify([project, proxy, member]);
       const previousCount = counts.get(key)?.count ?? 0;
-      counts.set(key, { project, proxy, member, count: previousCount + (isMissed ? 1 : 0) });
+      counts.set(key, { project, proxy, member, count: previousCount + (isFailing ? 1 : 0) });
     }
   return [...counts.values()];
 }

@@ -90,10 +90,7 @@ function rangesOf({ dhcpRanges, ipv4, kind }: NetworkFacts): readonly AddressRan
   return [[start + 2, start + 2 ** (32 - subnet.length) - 2]];
 }
 
-/**
- * Addresses of running instances by network key and member. Only parses those of the given networks, because parsing is
- * slow.
- */
+/** Addresses of running instances by network key and member. Skips other networks, because parsing is slow. */
 function usedAddresses(
   { instances = [] }: ClusterView,
   projectOf: (project: string) => string,

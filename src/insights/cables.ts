@@ -2,7 +2,7 @@ import { defineInsight, type FactsView } from '../engine/insight.ts';
 import { listAt } from '../engine/list-at.ts';
 import { gauge } from '../engine/metric.ts';
 import { type SwitchFacts, switchFacts } from '../sources/switch/facts.ts';
-import { createFinder, type End } from './cables/ends.ts';
+import { createEndFinder, type End } from './cables/ends.ts';
 import { oncePerView } from './once-per-view.ts';
 
 const cableLabels = ['switch', 'ifName', 'member', 'device'] as const;
@@ -48,13 +48,13 @@ export interface Cable {
   readonly isErrDisabled: boolean;
   /** Undefined if the member does not report it. */
   readonly isUpAtMember: boolean | undefined;
-  /** Tested faults and whether they are present. */
+  /** Whether each fault is present. A fault is omitted if it cannot be tested. */
   readonly faults: Readonly<Partial<Record<CableFault, boolean>>>;
 }
 
 /**
- * `wrong_port`: the description of the switch port names another device. `wrong_bundle`: the switch and the member
- * bundle the cable with different other cables.
+ * `wrong_port`: the description of the switch port names another device. `wrong_bundle`: the bundle on the switch and
+ * the bond on the member do not contain the same cables.
  */
 type CableFault = 'wrong_port' | 'wrong_bundle' | 'one_end_down';
 
@@ -62,39 +62,39 @@ type CableFault = 'wrong_port' | 'wrong_bundle' | 'one_end_down';
 export const findCables = oncePerView((facts: FactsView): readonly Cable[] => {
   const switches = facts.of(switchFacts);
   if (switches.length === 0) return [];
-  const finder = createFinder(facts);
+  const finder = createEndFinder(facts);
   return switches.flatMap((target) => cablesOf(target.facts, target.target, finder));
 });
 
 interface ConnectedPort {
   readonly port: SwitchFacts['ports'][number];
   readonly end: End;
-  /** Whether the description names another end than the neighbour; undefined if one of the two is unknown. */
-  readonly isWrong: boolean | undefined;
+  /** Whether the port description contradicts the neighbour that the switch sees; undefined if either is unknown. */
+  readonly isWrongPort: boolean | undefined;
   readonly bundle: string | undefined;
 }
 
 function cablesOf(
   { bundleLegs = [], neighbors = [], ports = [] }: Partial<SwitchFacts>,
   switchName: string,
-  { byDescription, byNeighbors }: ReturnType<typeof createFinder>,
+  { byDescription, byNeighbors }: ReturnType<typeof createEndFinder>,
 ): readonly Cable[] {
   const bundles = new Map(bundleLegs.map(({ bundle, ifName }) => [ifName, bundle || undefined]));
   const connected = ports.flatMap((port): ConnectedPort[] => {
     const reported = byNeighbors(neighbors.filter(({ ifName }) => ifName === port.ifName));
     const described = byDescription(port);
-    const isWrong = reported && described && !isSameEnd(reported, described);
-    const end = reported?.device || isWrong ? reported : (described ?? reported);
-    return end ? [{ port, end, isWrong, bundle: bundles.get(port.ifName) }] : [];
+    const isWrongPort = reported && described && !isSameEnd(reported, described);
+    const end = reported?.device || isWrongPort ? reported : (described ?? reported);
+    return end ? [{ port, end, isWrongPort, bundle: bundles.get(port.ifName) }] : [];
   });
-  const isMixed = findMixedBundles(connected.filter(({ isWrong }) => !isWrong));
+  const isMiswired = createMiswiringTest(connected.filter(({ isWrongPort }) => !isWrongPort));
   return connected.map((connectedPort): Cable => {
-    const { bundle, end, isWrong, port } = connectedPort;
+    const { bundle, end, isWrongPort, port } = connectedPort;
     const { bond, device, isUp: isUpAtMember, member } = end;
     const { ifAlias, ifName, isErrDisabled = false, isUp: isUpAtSwitch } = port;
     const faults = {
-      ...(isWrong === undefined ? {} : { wrong_port: isWrong }),
-      ...(bond === undefined || bundle === undefined || isWrong ? {} : { wrong_bundle: isMixed(connectedPort) }),
+      ...(isWrongPort === undefined ? {} : { wrong_port: isWrongPort }),
+      ...(bond === undefined || bundle === undefined || isWrongPort ? {} : { wrong_bundle: isMiswired(connectedPort) }),
       ...(isUpAtMember === undefined ? {} : { one_end_down: isUpAtMember !== isUpAtSwitch }),
     };
     const ends = { switch: switchName, ifName, ifAlias, member, device, bond };
@@ -102,24 +102,25 @@ function cablesOf(
   });
 }
 
-/** Values that one of the two does not report are treated as equal. */
+/** An unknown device matches any device. */
 const isSameEnd = (a: End, b: End): boolean =>
   a.member === b.member && (a.device === b.device || a.device === '' || b.device === '');
 
 /**
- * A bundle belongs to the bond of most of its ports, and a bond has one bundle, so only the differing port is reported.
+ * Returns a test for miswired ports. A bundle belongs to the bond of most of its ports, so only the odd port out is
+ * reported. If several bundles belong to one bond, all their ports are reported.
  */
-function findMixedBundles(ports: readonly ConnectedPort[]): (port: ConnectedPort) => boolean {
+function createMiswiringTest(ports: readonly ConnectedPort[]): (port: ConnectedPort) => boolean {
   const bondsByBundle = new Map<string, string[]>();
   for (const { bundle, end } of ports)
     if (bundle !== undefined && end.bond !== undefined) listAt(bondsByBundle, bundle).push(bondOf(end));
-  const owners = new Map([...bondsByBundle].map(([bundle, bonds]) => [bundle, findMostFrequent(bonds)]));
+  const owners = new Map([...bondsByBundle].map(([bundle, bonds]) => [bundle, findMajority(bonds)]));
   const isSplit = (bond: string) => [...owners.values()].filter((owner) => owner === bond).length > 1;
   return ({ bundle = '', end }) => owners.get(bundle) !== bondOf(end) || isSplit(bondOf(end));
 }
 
-/** Returns the name that more than half of the list has. */
-const findMostFrequent = (names: readonly string[]): string | undefined =>
+/** Returns the name that makes up more than half of the list. */
+const findMajority = (names: readonly string[]): string | undefined =>
   names.find((name) => 2 * names.filter((other) => other === name).length > names.length);
 
 const bondOf = ({ bond = '', member }: End): string => JSON.stringify([member, bond]);

@@ -2,7 +2,7 @@ import type { FactsOf, FactsView, TargetFacts } from '../engine/insight.ts';
 
 type Change<F extends object> = (target: TargetFacts<F>) => TargetFacts<F>;
 
-/** The same facts, but with changed targets of one source. */
+/** Returns a view of the facts in which `change` is applied to each target of one source. */
 export function changeTargets<F extends object>(facts: FactsView, source: FactsOf<F>, change: Change<F>): FactsView {
   const changed = facts.of(source).map(change);
   return {

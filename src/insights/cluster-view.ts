@@ -17,15 +17,15 @@ export interface ClusterView {
   readonly instances: readonly InstanceFacts[] | undefined;
   readonly endedInstances: readonly EndedInstanceFacts[];
   readonly healingAfterSeconds: number | undefined;
-  /** Start of the current outage of each unreachable member. */
+  /** Start of the current outage of each unreachable member, in seconds since the epoch. */
   readonly silences: ReadonlyMap<string, number> | undefined;
-  /** Past outages, and the time since which they are complete. */
+  /** Past outages. The list only contains outages that ended after `pastSilencesSince`. */
   readonly pastSilences: readonly PastSilenceFacts[];
   readonly pastSilencesSince: number;
   readonly histories: ReadonlyMap<string, HistoryFacts>;
   /** Boot time of each host, by member. */
   readonly boots: ReadonlyMap<string, number>;
-  /** Whether rackwatch reaches each member, as far as it has tried. */
+  /** Whether rackwatch reaches each member. A member has no entry before the first attempt. */
   readonly reachable: ReadonlyMap<string, boolean>;
 }
 

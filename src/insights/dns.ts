@@ -43,7 +43,7 @@ export const dns = defineInsight({
 export interface ServedSerial {
   readonly server: ServerFacts;
   readonly zone: string;
-  /** Difference to the latest serial; 0 for the latest one, and after a decrease. */
+  /** Difference to the latest serial. 0 if this serial is the latest one, or if it has decreased. */
   readonly behind: number;
   /** When another server first had a newer version, in milliseconds since the epoch. */
   readonly newerSinceMs: number;
@@ -64,7 +64,7 @@ export const servedSerials = oncePerView((facts): readonly ServedSerial[] => {
   const all = dnsServers(facts)
     .filter(({ server }) => server.role === 'authoritative')
     .flatMap(({ serials = [], server }) =>
-      [...serials].map(([zone, serial]): HeldSerial => ({ ...serial, server, zone })),
+      [...serials].map(([zone, serial]): RawSerial => ({ ...serial, server, zone })),
     );
   const byZone = groupBy(all, ({ server, zone }) => `${server.group} ${zone}`);
   return [...byZone.values()].flatMap((serials) =>
@@ -76,13 +76,13 @@ export const servedSerials = oncePerView((facts): readonly ServedSerial[] => {
  * Whether the serials are comparable. Each server of Active Directory or FreeIPA is a primary with its own serials, and
  * names itself in the zone.
  */
-const hasOnePrimary = (serials: readonly HeldSerial[]): boolean =>
+const hasOnePrimary = (serials: readonly RawSerial[]): boolean =>
   serials.length === 1 || new Set(serials.map(({ primary }) => primary)).size < serials.length;
 
-type HeldSerial = ZoneSerial & Pick<ServedSerial, 'server' | 'zone'>;
+type RawSerial = ZoneSerial & Pick<ServedSerial, 'server' | 'zone'>;
 
-/** A version is outdated from the first newer one on, not from the latest, because a zone can change every minute. */
-function compareSerial({ earlier: _, fellFrom, ...served }: HeldSerial, all: readonly HeldSerial[]): ServedSerial {
+/** A version is outdated since the first newer version appeared, not the latest: a zone can change every minute. */
+function compareSerial({ earlier: _, fellFrom, ...served }: RawSerial, all: readonly RawSerial[]): ServedSerial {
   const behind = Math.max(0, ...all.map(({ serial }) => newerBy(serial, served.serial)));
   if (fellFrom !== undefined && behind > 0)
     return { ...served, fellFrom, behind: 0, newerSinceMs: Number.POSITIVE_INFINITY };
@@ -115,7 +115,7 @@ export const signedZones = oncePerView((facts): readonly SignedZone[] => {
     });
 });
 
-/** Servers behind the anycast addresses, if all servers of the group return their names. */
+/** Whether a configured server answers at each anycast address. Requires the NSID of all servers of the group. */
 export function anycastAnswers(
   facts: FactsView,
 ): readonly { readonly server: ServerFacts; readonly isKnown: boolean }[] {
@@ -130,15 +130,15 @@ export function anycastAnswers(
 }
 
 /** Maximum time for the transfer of a new zone to all servers. */
-const TRANSFER_MS = 5 * 60_000;
+const MAX_TRANSFER_MS = 5 * 60_000;
 
-/** Whether a server has had enough time to transfer a newer version. */
-export const isOld = ({ behind, newerSinceMs }: ServedSerial, nowMs: number): boolean =>
-  behind > 0 && nowMs - newerSinceMs > TRANSFER_MS;
+/** Whether the server still has an old version, although it has had enough time to transfer a newer one. */
+export const isOutdated = ({ behind, newerSinceMs }: ServedSerial, nowMs: number): boolean =>
+  behind > 0 && nowMs - newerSinceMs > MAX_TRANSFER_MS;
 
 /** Whether a serial has decreased permanently, not only until the next transfer. */
-export const hasFallen = ({ fellFrom, sinceMs }: ServedSerial, nowMs: number): boolean =>
-  fellFrom !== undefined && nowMs - sinceMs > TRANSFER_MS;
+export const hasSerialDecreased = ({ fellFrom, sinceMs }: ServedSerial, nowMs: number): boolean =>
+  fellFrom !== undefined && nowMs - sinceMs > MAX_TRANSFER_MS;
 
 /**
  * Whether an instance returns correct DNS responses: it answers, has no outdated zone, and answers everything that
@@ -153,7 +153,7 @@ export function servesDns(
     server.name === name && server.project === project;
   const servers = dnsServers(facts).filter(isOfInstance);
   if (servers.length === 0) return undefined;
-  if (servedSerials(facts).some((served) => isOfInstance(served) && isOld(served, nowMs))) return false;
+  if (servedSerials(facts).some((served) => isOfInstance(served) && isOutdated(served, nowMs))) return false;
   const groups = new Set(servers.map(({ server }) => server.group));
   const isCorrectElsewhere = (domain: string) =>
     dnsServers(facts).some(({ correct, server }) => groups.has(server.group) && correct?.get(domain) === true);

@@ -77,7 +77,7 @@ function followToSwitch(
   return cables.some(({ isUpAtSwitch }) => isUpAtSwitch) ? { path } : { path, cutAt: 'switch_port' };
 }
 
-/** Next hops of networks for which no reachable router has a route. */
+/** Next hops of the networks whose prefix no reachable router has. */
 function findLostNexthops(facts: FactsView): ReadonlySet<string> {
   const { missingRoutes, unreachablePrefixes } = routeFaults(facts, { ignore: [], expect: [], origins: ['network'] });
   return new Set(

@@ -5,11 +5,11 @@ import { oncePerView } from './once-per-view.ts';
 import { copiesOf, mayHold } from './redundancy/ceph-pools.ts';
 
 /**
- * Without a monitor key, the failure domain of pools can be unknown. Then returns two versions of the facts: with hosts
- * and with OSDs as failure domain of these pools. With larger domains, the loss of a host never affects more copies.
+ * Without a monitor key, the failure domain of a pool can be unknown. Then there are two versions of the facts: one
+ * assumes hosts as the domain, the other OSDs. With larger domains, the loss of a host never affects more copies.
  */
 const possibleFacts = oncePerView((facts): readonly FactsView[] => {
-  const isKnown = facts.of(cephFacts).every(({ facts: { pools = [] } }) => !pools.some(isUnclear));
+  const isKnown = facts.of(cephFacts).every(({ facts: { pools = [] } }) => !pools.some(hasUnknownDomain));
   return isKnown ? [facts] : ['host', 'osd'].map((domain) => withDomain(facts, domain));
 });
 
@@ -28,21 +28,20 @@ export function deriveForDomains<T>(
   return first.filter((result) => keySets.every((keys) => keys.has(keyOf(result))));
 }
 
-/** A known rule without failure domain has an unusual form. */
-const isUnclear = ({ failureDomain, rule }: CephPoolFacts): boolean =>
+/** If the CRUSH rule is known but has no failure domain, it has an unusual form, and no domain is assumed. */
+const hasUnknownDomain = ({ failureDomain, rule }: CephPoolFacts): boolean =>
   failureDomain === undefined && rule === undefined;
 
 const withDomain = (facts: FactsView, failureDomain: string): FactsView =>
   changeTargets(facts, cephFacts, (target) =>
     changeFacts(target, ({ osds = [], pools }) => {
       // With fewer hosts than copies, the impact of losing a host is unknown.
-      const hasHosts = (pool: CephPoolFacts) => {
+      const hasEnoughHosts = (pool: CephPoolFacts) => {
         const hosts = new Set(osds.filter((osd) => mayHold(pool, osd)).map(({ member }) => member));
         hosts.delete('');
         return hosts.size >= (copiesOf(pool)?.size ?? 0);
       };
-      return pools
-        ? { pools: pools.map((pool) => (isUnclear(pool) && hasHosts(pool) ? { ...pool, failureDomain } : pool)) }
-        : {};
+      const needsDomain = (pool: CephPoolFacts) => hasUnknownDomain(pool) && hasEnoughHosts(pool);
+      return pools ? { pools: pools.map((pool) => (needsDomain(pool) ? { ...pool, failureDomain } : pool)) } : {};
     }),
   );

@@ -1,4 +1,4 @@
-/** Finds a name in a text. Prefers the longest one, such as `node-1` to `node`. */
+/** Finds a name in a text. If several match, such as `node` and `node-1`, returns the longest. */
 export const findName = (text: string, names: readonly string[]): string | undefined =>
   names.filter((name) => mentions(text, name)).toSorted((a, b) => b.length - a.length)[0];
 

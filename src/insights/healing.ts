@@ -33,12 +33,12 @@ export const healed = defineInsight({
 /** Time at which a member was healed away, in seconds since the epoch; undefined if unknown. */
 type HealingTime = number | 'never' | undefined;
 
-/** Maximum time in which the server starts all instances of a member on others. */
+/** Maximum time that healing takes to start all instances of a member on other members. */
 const MAX_HEALING_SECONDS = 300;
 
 /**
- * Whether LXD has healed the member away and it has not been restored since. LXD then shows it as evacuated, as after
- * an evacuation by an administrator. Undefined if the two cannot be distinguished.
+ * Whether cluster healing has moved the instances of the member, and the member has not been restored since. LXD then
+ * shows it as evacuated, as after a manual evacuation. Undefined if the two cannot be distinguished.
  */
 export function isHealed(member: MemberFacts, view: ClusterView): boolean | undefined {
   const time = healingTime(member, view);
@@ -67,9 +67,9 @@ function healingTime({ name, status }: MemberFacts, view: ClusterView): HealingT
 }
 
 /**
- * Distinguishes an evacuation from healing if rackwatch observed neither: after an evacuation, the instances started on
- * other members while the member still answered; after healing, they started when the member had been unreachable for
- * the time after which LXD heals.
+ * Distinguishes an evacuation from healing if rackwatch observed neither. After an evacuation, the instances started
+ * elsewhere while the member still answered. After healing, they started when the member had been unreachable for
+ * longer than the healing threshold.
  */
 function deriveHealingTime(member: string, view: ClusterView): HealingTime {
   const { healingAfterSeconds, pastSilences, pastSilencesSince, reachable, silences } = view;

@@ -19,8 +19,5 @@ export const instancesByUuid = oncePerView(
 export const instanceName = ({ name, project }: Pick<InstanceFacts, 'name' | 'project'>): string =>
   `${project}/${name}`;
 
-/**
- * Member whose absence affects the instance: the one to which it returns after an evacuation, otherwise its current
- * one.
- */
+/** Member whose absence affects the instance: its original member after an evacuation, otherwise its current one. */
 export const homeOf = ({ evacuateOrigin, member }: InstanceFacts): string => evacuateOrigin ?? member;

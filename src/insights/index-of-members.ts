@@ -47,6 +47,6 @@ export const powerByMember = oncePerView(
     ),
 );
 
-/** Whether a known member is offline. False while LXD is unreachable. */
+/** Whether a known member is offline or does not answer rackwatch. False while no LXD target answers. */
 export const isDead = (facts: FactsView, member: string): boolean =>
   facts.of(lxdFacts).some(({ up }) => up) && membersByName(facts).get(member)?.answers === false;

@@ -10,7 +10,7 @@ interface NetworkNames {
   readonly project: string;
 }
 
-/** Port of an instance, with the data of LXD. */
+/** An OVN port, and the LXD instance that it belongs to. */
 interface KnownPort {
   readonly port: PortFacts;
   /** Undefined if LXD has no instance with this UUID. */
@@ -29,7 +29,7 @@ export const portsByNetwork = oncePerView(
   (facts): ReadonlyMap<string, readonly KnownPort[]> => groupBy(portsOf(facts), ({ port }) => port.network),
 );
 
-/** Networks of LXD: `default/web`. */
+/** Networks of LXD by `PROJECT/NAME`, such as `default/web`. */
 export const networksByName = oncePerView(
   (facts): ReadonlyMap<string, NetworkFacts> =>
     new Map(

@@ -38,15 +38,16 @@ export const instances = defineInsight({
       if (!hasKnownState(instance, view)) continue;
       emit(down, { project, name, member }, isExpected && !isRunning(instance) ? 1 : 0);
     }
-    for (const { member, name, project } of endedByThemselves(view)) emit(endedByItself, { project, name, member }, 1);
+    for (const { member, name, project } of selfStoppedInstances(view))
+      emit(endedByItself, { project, name, member }, 1);
     for (const { evacuateOrigin: origin = '', member, name, project } of displacedInstances(view))
       emit(displaced, { project, name, member, origin }, 1);
   },
 });
 
 /**
- * Whether LXD starts the instance at boot. Instances that an evacuation stopped are marked as running; those that were
- * stopped manually or ended by themselves are marked as stopped.
+ * Whether LXD starts the instance at boot. `lastPowerRunning` stays true if an evacuation stops the instance, and
+ * becomes false if a user stops it or it stops by itself.
  */
 export const expectsRunning = (instance: InstanceFacts): boolean =>
   !instance.startProtected && (instance.autorestart === true || (instance.autostart ?? instance.lastPowerRunning));
@@ -60,7 +61,7 @@ export function displacedInstances(view: ClusterView): readonly InstanceFacts[] 
   );
 }
 
-/** Members to which instances should have returned. */
+/** Members that are online and not in maintenance, so their instances should have returned. */
 function settledMembers({ maintenance, members }: ClusterView): ReadonlySet<string> {
   if (!maintenance || !members) return new Set();
   const busy = new Set(maintenance.map(({ member }) => member));
@@ -68,10 +69,10 @@ function settledMembers({ maintenance, members }: ClusterView): ReadonlySet<stri
 }
 
 /**
- * A shutdown of the host and an evacuation also stop instances without a request, but mark them as running. Excludes
- * instances on evacuated members.
+ * Instances that stopped without a request. A host shutdown and an evacuation also stop instances without a request,
+ * but leave `lastPowerRunning` true. Excludes instances on evacuated members.
  */
-export function endedByThemselves(view: ClusterView): readonly InstanceFacts[] {
+export function selfStoppedInstances(view: ClusterView): readonly InstanceFacts[] {
   const settled = settledMembers(view);
   const ended = new Set(view.endedInstances.map(instanceName));
   return (view.instances ?? []).filter(

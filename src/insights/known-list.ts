@@ -5,8 +5,8 @@ type ListKey<F> = { [K in keyof F]: F[K] extends readonly unknown[] ? K : never 
 type Item<L> = L extends readonly (infer T)[] ? T : never;
 
 /**
- * Joins a list from the facts of all targets of a source, including the last facts of unreachable targets. Undefined if
- * no target reports it, which differs from an empty list.
+ * Concatenates a list from the facts of all targets of a source, including the last facts of unreachable targets.
+ * Undefined if no target reports it, which differs from an empty list.
  */
 export const knownList = <F extends object, K extends ListKey<F>>(
   facts: FactsView,
@@ -14,7 +14,7 @@ export const knownList = <F extends object, K extends ListKey<F>>(
   key: K,
 ): readonly Item<F[K]>[] | undefined => joinLists(facts.of(source), key);
 
-/** Joins a list from the facts of the targets that answer. */
+/** Concatenates a list from the facts of the targets that answer. */
 export const currentList = <F extends object, K extends ListKey<F>>(
   facts: FactsView,
   source: FactsOf<F>,

@@ -20,7 +20,7 @@ const start = gauge('rackwatch_member_maintenance_start_timestamp_seconds', {
   labels: ['member'],
 });
 const reachable = gauge('rackwatch_member_reachable', {
-  help: '1 if the connection of rackwatch to the member works.',
+  help: '1 if rackwatch can reach the member.',
   labels: ['member'],
 });
 
@@ -49,14 +49,14 @@ function emitPhase(emit: Emit, member: string, phase: Phase | 'none', view: Clus
 /**
  * The phase according to LXD, which also reports healed members as evacuated. LXD shows a member as evacuated from the
  * start of the evacuation, and as online from the start of the restore. So the phase comes from its operations, or from
- * additional states if the server has them.
+ * the member states `evacuating` and `restoring` if the server has them.
  */
 export function reportedPhase({ name, status }: MemberFacts, { maintenance }: ClusterView): Phase | undefined {
   const operation = maintenance?.find(({ member }) => member === name);
   return operation?.kind ?? phases.find((phase) => phase === status);
 }
 
-/** Without operations and additional states, an online member may still be in a restore. */
+/** Undefined if neither operations nor member states show maintenance: an online member may then be in a restore. */
 function phaseOf(member: MemberFacts, view: ClusterView): Phase | 'none' | undefined {
   const phase = reportedPhase(member, view);
   if (phase === 'evacuated') return phaseOfEvacuated(member, view);

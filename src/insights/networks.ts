@@ -61,7 +61,7 @@ export const ports = defineInsight({
   },
 });
 
-/** Without LXD, only the names of the database are known. */
+/** Without LXD, the labels have the instance UUID and the network name from the OVN database. */
 const labelsOf = (port: PortFacts, instance: InstanceFacts | undefined, network = port.network) => ({
   project: instance?.project ?? '',
   name: instance?.name ?? port.instanceUuid,

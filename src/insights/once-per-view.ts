@@ -1,6 +1,6 @@
 import type { FactsView } from '../engine/insight.ts';
 
-/** Caches a derived value for each view of the facts, that is for one scrape. */
+/** Memoizes a function of the facts. Each scrape has its own view, so the result is computed once per scrape. */
 export function oncePerView<T>(derive: (facts: FactsView) => T): (facts: FactsView) => T {
   const cache = new WeakMap<FactsView, { readonly value: T }>();
   return (facts) => {

@@ -17,11 +17,11 @@ const current = gauge('rackwatch_redundancy_current', {
   labels,
 });
 const expected = gauge('rackwatch_redundancy_expected', {
-  help: 'Units of a component that there are by the configuration of the systems themselves, or of this insight.',
+  help: 'Expected units of a component, according to the monitored system or the configuration of this insight.',
   labels,
 });
 const minimum = gauge('rackwatch_redundancy_minimum', {
-  help: 'Units of a component without which it does not serve.',
+  help: 'Minimum number of working units that a component requires.',
   labels,
 });
 const faultsTolerated = gauge('rackwatch_redundancy_faults_tolerated', {
@@ -31,11 +31,11 @@ const faultsTolerated = gauge('rackwatch_redundancy_faults_tolerated', {
 
 const count = z.int().min(0);
 
-const correctionSchema = z
+const overrideSchema = z
   .strictObject({
     component: z.enum(components).describe('Value of the label `component`.'),
-    member: z.string().min(1).optional().describe('Member; all members if it is absent.'),
-    name: z.string().min(1).optional().describe('Value of the label `name`; all names if it is absent.'),
+    member: z.string().min(1).optional().describe('Value of the label `member`; omit it to match all members.'),
+    name: z.string().min(1).optional().describe('Value of the label `name`; omit it to match all names.'),
     expected: count.optional().describe('Expected units.'),
     minimum: count.optional().describe('Units that are required for operation.'),
   })
@@ -45,12 +45,12 @@ const correctionSchema = z
 
 const configSchema = z.strictObject({
   expected: z
-    .array(correctionSchema)
+    .array(overrideSchema)
     .default([])
     .describe('Overrides for numbers that the systems do not report. The first matching entry applies.'),
 });
 
-type Correction = z.output<typeof correctionSchema>;
+type Override = z.output<typeof overrideSchema>;
 
 export const redundancy = defineInsight({
   name: 'redundancy',
@@ -91,22 +91,22 @@ export function redundancyRows(
     ...voterRows(facts),
     ...routingRows(facts, nowMs),
     ...backendRows(facts),
-  ].map((row) => correct(row, config.expected));
+  ].map((row) => applyOverride(row, config.expected));
   latestRows.set(facts, { nowMs, config, rows });
   return rows;
 }
 
-/** During a scrape, the checks and the insight use the same rows. */
+/** Cache, because the checks and the insight need the same rows during a scrape. */
 const latestRows = new WeakMap<FactsView, { nowMs: number; config: object; rows: readonly RedundancyRow[] }>();
 
-function correct(row: RedundancyRow, corrections: readonly Correction[]): RedundancyRow {
-  const correction = corrections.find(
+function applyOverride(row: RedundancyRow, overrides: readonly Override[]): RedundancyRow {
+  const override = overrides.find(
     ({ component, member = row.member, name = row.name }) =>
       component === row.component && member === row.member && name === row.name,
   );
   return {
     ...row,
-    expected: correction?.expected ?? row.expected,
-    minimum: correction?.minimum ?? row.minimum,
+    expected: override?.expected ?? row.expected,
+    minimum: override?.minimum ?? row.minimum,
   };
 }

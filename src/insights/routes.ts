@@ -53,7 +53,7 @@ const configSchema = z.strictObject({
           .string()
           .refine((text) => isIP(text) > 0, 'not an address')
           .optional()
-          .describe('Next hop; any if it is absent.'),
+          .describe('Next hop. If omitted, any next hop is accepted.'),
       }),
     )
     .default([])
@@ -61,12 +61,11 @@ const configSchema = z.strictObject({
   origins: z
     .array(z.enum(origins))
     .default([...origins])
-    .describe('Types of addresses that LXD announces. Remove forward and load_balancer if lxd-bgp announces them.'),
+    .describe('Kinds of routes that LXD announces. Remove forward and load_balancer if lxd-bgp announces them.'),
 });
 
 /**
- * Has one side effect: for routers whose table is too large to read, it stores the expected prefixes, which the next
- * cycle reads.
+ * Has one side effect: if a router's table is too large to read, it requests the expected prefixes for the next cycle.
  */
 export const routes = defineInsight({
   name: 'routes',

@@ -21,11 +21,11 @@ const byDesign = info('rackwatch_member_loss_by_design_info', {
   help: 'Resources that would not survive the loss of the member even if everything worked.',
   labels: perMember,
 });
-const memberBytes = gauge('rackwatch_member_loss_margin_bytes', {
+const memberMarginBytes = gauge('rackwatch_member_loss_margin_bytes', {
   help: 'Free memory or raw storage after the loss of the member.',
   labels: perMember,
 });
-const memberRatio = gauge('rackwatch_member_loss_margin_ratio', {
+const memberMarginRatio = gauge('rackwatch_member_loss_margin_ratio', {
   help: 'Free memory or usable raw storage after the loss of the member, relative to the total of the other members.',
   labels: perMember,
 });
@@ -33,7 +33,7 @@ const survivesOsd = gauge('rackwatch_survives_osd_loss', {
   help: '1 if all data on the OSD can be restored elsewhere after its loss.',
   labels: perOsd,
 });
-const osdBytes = gauge('rackwatch_osd_loss_margin_bytes', {
+const osdMarginBytes = gauge('rackwatch_osd_loss_margin_bytes', {
   help: 'Free raw storage after the loss of the OSD.',
   labels: perOsd,
 });
@@ -48,7 +48,7 @@ const withoutDestination = info('rackwatch_instance_without_destination_info', {
 });
 
 const absence = info('rackwatch_absence_info', {
-  help: 'Things that are down because the member in the label `absent` is down.',
+  help: 'Things that are down whenever the member in the label `absent` is down.',
   labels: absenceLabels,
 });
 const serversDown = gauge('rackwatch_backend_servers_down', {
@@ -77,10 +77,10 @@ export const survival = defineInsight({
   metrics: [
     survivesMember,
     byDesign,
-    memberBytes,
-    memberRatio,
+    memberMarginBytes,
+    memberMarginRatio,
     survivesOsd,
-    osdBytes,
+    osdMarginBytes,
     survivesSwitch,
     withoutDestination,
     absence,
@@ -93,7 +93,7 @@ export const survival = defineInsight({
     for (const { deviceClass, marginBytes, member, osd, survives } of osdLosses(facts, config.usable_ratio)) {
       const labels = { osd, member, device_class: deviceClass };
       emit(survivesOsd, labels, survives ? 1 : 0);
-      emit(osdBytes, labels, marginBytes);
+      emit(osdMarginBytes, labels, marginBytes);
     }
     for (const { role, survives, switch: name } of switchLosses(facts))
       emit(survivesSwitch, { switch: name, role }, survives ? 1 : 0);
@@ -118,10 +118,10 @@ export const listLosses = (
   ...quorumLosses(input.facts, servers),
 ];
 
-function emitLoss(emit: Emit, { isDesign, margin, member, name = '', resource, survives }: Loss): void {
+function emitLoss(emit: Emit, { failsByDesign, margin, member, name = '', resource, survives }: Loss): void {
   const labels = { member, resource, name };
   emit(survivesMember, labels, survives ? 1 : 0);
-  if (isDesign && !survives) emit(byDesign, labels, 1);
-  if (margin) emit(memberBytes, labels, margin.bytes);
-  if (margin?.ratio !== undefined) emit(memberRatio, labels, margin.ratio);
+  if (failsByDesign && !survives) emit(byDesign, labels, 1);
+  if (margin) emit(memberMarginBytes, labels, margin.bytes);
+  if (margin?.ratio !== undefined) emit(memberMarginRatio, labels, margin.ratio);
 }

@@ -46,12 +46,12 @@ const describeSupplies = (target: string): UnreportedValue => ({
   subject: 'power_supplies',
   what: 'the state of its power supplies',
   metrics: ['ciscoEnvMonSupplyState', 'switch_part_healthy'],
-  remedy: `allow its SNMP user to read all tables that the README of the source \`switch\` lists. If it has none of them, accept that: rackwatch accept SwitchSupplyFailed switch.${target}`,
+  remedy: `allow its SNMP user to read all tables that the README of the source \`switch\` lists. If the switch has none of these tables, accept the finding: rackwatch accept SwitchSupplyFailed switch.${target}`,
 });
 
 const stoppedFrontends: UnreportedValue = {
   subject: 'stopped_frontends',
   what: 'disabled frontends, failed reloads, old workers and silent agents',
   metrics: ['haproxy_frontend_status', 'haproxy_failed_reloads', 'haproxy_old_workers'],
-  remedy: 'read it by its stats socket instead of its metrics, with `socket` or `address`',
+  remedy: 'configure `socket` or `address`, so that rackwatch reads the stats socket instead of the metrics URL',
 };

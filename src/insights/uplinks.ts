@@ -13,7 +13,7 @@ interface Uplink extends UplinkFacts {
 export const currentVswitches = (facts: FactsView): readonly VswitchFacts[] =>
   facts.of(ovnFacts).flatMap((target) => (target.up && target.facts.vswitch) || []);
 
-/** Bridges with a physical port. */
+/** By member: the uplink bridges that have a physical port. */
 const uplinksByMember = oncePerView(
   (facts): ReadonlyMap<string, readonly UplinkFacts[]> =>
     new Map(
@@ -23,8 +23,8 @@ const uplinksByMember = oncePerView(
 
 /**
  * The bridge that connects an OVN network on a member to the physical network. It has no ports if only other members
- * have physical ports for the same uplink. Undefined if it is unknown, and if no member has such ports, because the
- * hosts may route the traffic.
+ * have physical ports for the same uplink. Undefined if the bridge is unknown. Also undefined if no member has such
+ * ports, because the hosts may then route the traffic.
  */
 export function uplinkOf(facts: FactsView, network: string, member: string): Uplink | undefined {
   const uplinks = uplinksByMember(facts).get(member);

@@ -9,7 +9,7 @@ const masters = gauge('frr_vrrp_masters', {
   labels: ['vrid', 'afi', 'address'],
 });
 
-/** Combines all routers, because each of two masters considers itself the only one. */
+/** Combines all routers, because no single router can detect that there are two masters. */
 export const vrrp = defineInsight({
   name: 'vrrp',
   help: 'Masters of each virtual address over all routers: 0 means no gateway, 2 a conflict.',
@@ -41,8 +41,8 @@ interface VirtualAddress {
   readonly vrid: number;
   readonly afi: string;
   /**
-   * Includes the network, otherwise the interface, if several LANs use the same address: `fe80::1%192.0.2.0/24`,
-   * `fe80::1%vlan10`.
+   * If several LANs use the same address, it has their subnet or, without one, the interface as a suffix:
+   * `fe80::1%192.0.2.0/24`, `fe80::1%vlan10`.
    */
   readonly address: string;
   readonly holders: readonly Holder[];
@@ -54,13 +54,14 @@ interface Holder extends Pick<FrrVirtualRouter, 'master' | 'shutdown' | 'state'>
   readonly up: boolean;
 }
 
-interface HeldRouter extends Holder {
+/** A virtual router as one physical router runs it. */
+interface VrrpInstance extends Holder {
   readonly virtual: FrrVirtualRouter;
-  /** Addresses that identify its LAN. */
+  /** Subnets of its interface, which identify its LAN. */
   readonly networks: readonly string[];
 }
 
-interface HeldAddress extends HeldRouter {
+interface AddressInstance extends VrrpInstance {
   readonly address: string;
 }
 
@@ -71,20 +72,20 @@ interface HeldAddress extends HeldRouter {
  * routers that are shut down everywhere.
  */
 export function virtualAddresses(facts: FactsView): readonly VirtualAddress[] {
-  const heldRouters = facts.of(frrFacts).flatMap(({ facts: { vrrp = [] }, target: router, up }) =>
-    vrrp.map((virtual): HeldRouter => {
+  const vrrpInstances = facts.of(frrFacts).flatMap(({ facts: { vrrp = [] }, target: router, up }) =>
+    vrrp.map((virtual): VrrpInstance => {
       const { master, shutdown, state } = virtual;
       return { router, up, master, shutdown, state, virtual, networks: networksOf(virtual) };
     }),
   );
-  const heldAddresses = heldRouters.flatMap((held) =>
-    identities(held, heldRouters).map((address): HeldAddress => {
-      // Other addresses already identify their LAN.
-      const networks = isLinkLocal(address) ? held.networks : [];
-      return { ...held, networks, address };
+  const addressInstances = vrrpInstances.flatMap((instance) =>
+    identifyingAddresses(instance, vrrpInstances).map((address): AddressInstance => {
+      // Only a link-local address needs the subnets: any other address identifies its LAN by itself.
+      const networks = isLinkLocal(address) ? instance.networks : [];
+      return { ...instance, networks, address };
     }),
   );
-  const byAddress = groupBy(heldAddresses, ({ address, virtual: { afi, vrid } }) => `${vrid} ${afi} ${address}`);
+  const byAddress = groupBy(addressInstances, ({ address, virtual: { afi, vrid } }) => `${vrid} ${afi} ${address}`);
   return [...byAddress.values()]
     .flatMap(toAddresses)
     .filter(({ holders }) => !holders.every(({ shutdown }) => shutdown));
@@ -97,17 +98,17 @@ const networksOf = ({ interfaceAddresses = [] }: FrrVirtualRouter): readonly str
     .filter((address) => !isLinkLocal(address) && !/\/(32|128)$/.test(address))
     .flatMap((address) => parsePrefix(address)?.text ?? []);
 
-const globalAddressesOf = ({ virtual }: HeldRouter): readonly string[] =>
+const globalAddressesOf = ({ virtual }: VrrpInstance): readonly string[] =>
   virtual.addresses.filter((address) => !isLinkLocal(address));
 
 /**
  * An IPv6 virtual router has a link-local address, usually in addition to global ones (RFC 9568 section 5.2.9). If a
  * router only has the link-local one, the global ones of the others identify it.
  */
-function identities(held: HeldRouter, all: readonly HeldRouter[]): readonly string[] {
-  const own = globalAddressesOf(held);
+function identifyingAddresses(instance: VrrpInstance, all: readonly VrrpInstance[]): readonly string[] {
+  const own = globalAddressesOf(instance);
   if (own.length > 0) return own;
-  const { addresses, vrid } = held.virtual;
+  const { addresses, vrid } = instance.virtual;
   const same = all.filter(
     ({ virtual }) => virtual.vrid === vrid && virtual.addresses.some((address) => addresses.includes(address)),
   );
@@ -116,11 +117,11 @@ function identities(held: HeldRouter, all: readonly HeldRouter[]): readonly stri
 }
 
 /** Whether the same VRID and address belong to one virtual router, as far as the networks of the interfaces show. */
-const isOneLan = (holders: readonly HeldRouter[]): boolean =>
+const isOneLan = (holders: readonly VrrpInstance[]): boolean =>
   new Set(holders.map(({ router }) => router)).size === holders.length && groupByLan(holders).length < 2;
 
 /** Returns one address, or several if one router has it twice or several LANs use it. */
-function toAddresses(holders: readonly HeldAddress[]): VirtualAddress[] {
+function toAddresses(holders: readonly AddressInstance[]): VirtualAddress[] {
   if (isOneLan(holders)) return [toAddress(holders)];
   const lans = groupByLan(holders);
   const withoutNetworks = holders.filter(({ networks }) => networks.length === 0);
@@ -132,7 +133,7 @@ function toAddresses(holders: readonly HeldAddress[]): VirtualAddress[] {
 }
 
 /** Routers of one LAN have a network in common. Omits those without a known network. */
-function groupByLan<H extends HeldRouter>(holders: readonly H[]): readonly (readonly H[])[] {
+function groupByLan<H extends VrrpInstance>(holders: readonly H[]): readonly (readonly H[])[] {
   let lans: H[][] = [];
   for (const holder of holders.filter(({ networks }) => networks.length > 0)) {
     const sharesNetwork = (lan: H[]) =>
@@ -142,7 +143,7 @@ function groupByLan<H extends HeldRouter>(holders: readonly H[]): readonly (read
   return lans;
 }
 
-function toAddress(holders: readonly HeldAddress[], scope?: string): VirtualAddress {
-  const { address, virtual } = holders[0] as HeldAddress;
+function toAddress(holders: readonly AddressInstance[], scope?: string): VirtualAddress {
+  const { address, virtual } = holders[0] as AddressInstance;
   return { vrid: virtual.vrid, afi: virtual.afi, address: scope ? `${address}%${scope}` : address, holders };
 }

@@ -19,7 +19,7 @@ test('low received power on a fibre is reported with the errors at both ends', (
   ]);
   const ports = [port('Te1', { newErrors: 3 })];
   expect(found({ ports, neighbors, transceivers }, { ports: [port('Te4', { newErrors: 1 })] })).toEqual([
-    expect.stringMatching(/needs -17.0 dBm, and frames arrive broken at Te1 of sw01 and Te4 of sw02$/),
+    expect.stringMatching(/needs -17.0 dBm, and damaged frames arrive at Te1 of sw01 and Te4 of sw02$/),
   ]);
 });
 
@@ -49,7 +49,7 @@ test('a port that the switch has disabled, and an inactive leg of a bundle', () 
   const ports = [port('Te1'), port('Te2', { isUp: false, isErrDisabled: true, ifAlias: 'core' })];
   expect(found({ ports, bundleLegs })).toEqual([
     'SwitchPortErrDisabled: sw01 has disabled its port Te2 (core) by itself',
-    'SwitchLagLegMissing: port Te1 of sw01 takes no part in Po1',
+    'SwitchLagLegMissing: port Te1 of sw01 is not active in Po1',
   ]);
 });
 

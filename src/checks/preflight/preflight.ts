@@ -5,7 +5,7 @@ import { membersByName } from '../../insights/index-of-members.ts';
 import { oncePerView } from '../../insights/once-per-view.ts';
 import { type Destination, findDestinations, isBound } from '../../insights/survival/destinations.ts';
 import { memoryLosses } from '../../insights/survival/memory.ts';
-import { unclearPools } from '../../insights/survival/storage.ts';
+import { poolsWithUnknownAvailability } from '../../insights/survival/storage.ts';
 import { type InstanceFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import type { CheckInput } from '../check.ts';
 import { type DatedFinding, type Finding, findingKey, isActive } from '../finding.ts';
@@ -21,11 +21,11 @@ export interface Preflight {
   readonly member: string;
   /** `unknown` if missing information is the only reason against it. */
   readonly answer: 'yes' | 'no' | 'unknown';
-  /** Causes first. */
+  /** Sorted with causes first. */
   readonly reasons: readonly Reason[];
   /** Running instances that can move, with the members that may run them. */
   readonly moves: readonly { readonly instance: string; readonly to: readonly string[] }[];
-  /** Running instances that no other member can run. Those that a placement scriptlet places are in neither list. */
+  /** Running instances that no other member can run. Instances that a scriptlet places are in neither list. */
   readonly stops: readonly string[];
 }
 
@@ -38,7 +38,7 @@ export interface Reason {
   readonly thing: string;
 }
 
-interface Question {
+interface PreflightInput {
   readonly member: string;
   readonly verdict: Verdict;
   readonly input: CheckInput;
@@ -47,7 +47,7 @@ interface Question {
 }
 
 /** Runs the checks on the facts as they would be without the member. */
-export function preflight({ input: currentInput, member, rowsOf, verdict }: Question): Preflight {
+export function preflight({ input: currentInput, member, rowsOf, verdict }: PreflightInput): Preflight {
   const input = { ...currentInput, facts: withoutRootPools(currentInput.facts) };
   const destinations = findDestinations(input.facts, member);
   const clusterMembers = membersByName(input.facts);
@@ -59,7 +59,7 @@ export function preflight({ input: currentInput, member, rowsOf, verdict }: Ques
       ? []
       : [
           ...findPlacementReasons(input, member, destinations),
-          ...unclearPools(input.facts, member).map((pool) => describeUnclearPool(pool, member)),
+          ...poolsWithUnknownAvailability(input.facts, member).map((pool) => describeUnknownPool(pool, member)),
           ...findNewFaults(simulateLoss(input, member, destinations, rowsOf), verdict, member),
         ]),
   ];
@@ -80,7 +80,7 @@ function simulateLoss(
   input: CheckInput,
   member: string,
   destinations: readonly Destination[],
-  rowsOf: Question['rowsOf'],
+  rowsOf: PreflightInput['rowsOf'],
 ): readonly Finding[] {
   const moves = new Map<InstanceFacts, string>();
   for (const { instance, members = [] } of destinations) if (members[0] !== undefined) moves.set(instance, members[0]);
@@ -102,7 +102,7 @@ const membersUnknownReason: Reason = {
   thing: 'cluster',
 };
 
-const describeUnclearPool = (pool: string, member: string): Reason => ({
+const describeUnknownPool = (pool: string, member: string): Reason => ({
   when: 'then',
   isUnknown: true,
   check: 'CephPgsInactive',
@@ -133,10 +133,10 @@ const toReason = ({ check, part, state, text, thing }: Finding, when: Reason['wh
 });
 
 /**
- * `noout` is set for the reboot itself, for all OSDs or with `ceph osd set-group` for those of a host. Without details,
- * the flag is unknown.
+ * Operators set `noout` for the reboot itself: globally, or for one host with `ceph osd set-group`. If the health check
+ * OSD_FLAGS has no details, the flag is unknown and may be another one.
  */
-const isForReboot = ({ details: [, ...flags] = [], thing }: DatedFinding): boolean =>
+const isNooutFlag = ({ details: [, ...flags] = [], thing }: DatedFinding): boolean =>
   thing.endsWith('.noout') ||
   (thing.endsWith('.OSD_FLAGS') &&
     flags.length > 0 &&
@@ -144,25 +144,22 @@ const isForReboot = ({ details: [, ...flags] = [], thing }: DatedFinding): boole
 
 /** Current faults outside of the member. The reboot would be a second failure, which could cause an outage. */
 function findCurrentReasons(verdict: Verdict, member: string, targets: CheckInput['targets']): readonly Reason[] {
-  const ignoredThings = [...listHardware(member, targets), ...listIrrelevantCollectors(targets)];
+  const ignoredThings = [...listBmcIds(member, targets), ...listIrrelevantCollectors(targets)];
   return findingsOf(verdict)
     .filter((finding) => finding.cause === undefined && isActive(finding) && finding.member !== member)
-    .filter((finding) => !isForReboot(finding))
+    .filter((finding) => !isNooutFlag(finding))
     .filter(({ thing }) => !ignoredThings.some((id) => `${thing}.`.startsWith(`${id}.`)))
     .toSorted(causesFirst)
     .map((finding) => toReason(finding, 'now'));
 }
 
 /** Prefixes of the ids of the member's BMC and its collectors. */
-const listHardware = (member: string, targets: CheckInput['targets']): readonly string[] =>
+const listBmcIds = (member: string, targets: CheckInput['targets']): readonly string[] =>
   targets
     .filter((target) => target.target === member && partsOf(target).every((part) => part === 'hardware'))
     .flatMap(({ source }) => [thingId('target', source, member), thingId('collector', source, member)]);
 
-/**
- * Collectors whose values cannot show that a reboot would cause an outage. If another collector fails, the answer is
- * unknown.
- */
+/** Collectors that do not affect whether a reboot is safe. If any other collector fails, the answer is unknown. */
 const irrelevantCollectors: ReadonlySet<string> = new Set([
   ...['buckets', 'certificates', 'images', 'operations', 'software', 'warnings'],
   ...['event-logs', 'histograms', 'power', 'processors', 'rpki', 'transceivers'],
@@ -177,7 +174,7 @@ const listIrrelevantCollectors = (targets: CheckInput['targets']): readonly stri
 
 /**
  * Reports instances that no other member may run, and a lack of memory on the other members. Instances that are bound
- * to the member are no reason, because they are configured to stop with it.
+ * to the member do not prevent the reboot, because they are configured to stop with it.
  */
 function findPlacementReasons(
   { facts }: CheckInput,
@@ -201,7 +198,7 @@ function findPlacementReasons(
   return [...reasons, { when: 'then', isUnknown: false, check: 'MemberLossNotSurvivable', thing, text }];
 }
 
-/** Outages that do not exist yet. Excludes the member itself and its instances and hardware, which return with it. */
+/** Outages that the reboot would cause. Excludes the member, its instances and its hardware, which return with it. */
 function findNewFaults(findings: readonly Finding[], verdict: Verdict, member: string): readonly Reason[] {
   const currentStates = new Map(findingsOf(verdict).map(({ key, state }) => [key, state]));
   const outages = findings

@@ -31,7 +31,7 @@ export function withoutMember(facts: FactsView, loss: Loss): FactsView {
   const lostThings = absences(facts, servers).filter(({ absent }) => absent === member);
   const routers = new Set(lostThings.map(({ target }) => target).filter(Boolean));
   let changed = changeTargets(facts, lxdFacts, (target) =>
-    target.target === member ? silence(target) : changeFacts(target, (lxd) => withoutHost(lxd, loss)),
+    target.target === member ? markDown(target) : changeFacts(target, (lxd) => withoutHost(lxd, loss)),
   );
   changed = changeTargets(changed, bmcFacts, (target) =>
     changeFacts(target, (bmc) => (bmc.member === member ? { powerOn: false } : {})),
@@ -44,7 +44,7 @@ export function withoutMember(facts: FactsView, loss: Loss): FactsView {
   );
   changed = changeTargets(changed, frrFacts, (target) =>
     routers.has(target.target)
-      ? silence(target)
+      ? markDown(target)
       : changeFacts(target, (router) => withoutPeers(router, target.target, lostThings)),
   );
   const stopped = (instancesOf(facts) ?? []).filter((instance) => instance.member === member && !moves.has(instance));
@@ -63,7 +63,7 @@ export function withoutMember(facts: FactsView, loss: Loss): FactsView {
   };
 }
 
-const silence = <F extends object>(target: TargetFacts<F>): TargetFacts<F> => ({ ...target, up: false });
+const markDown = <F extends object>(target: TargetFacts<F>): TargetFacts<F> => ({ ...target, up: false });
 
 /** Services in stopped instances do not answer, and load balancers do not reach servers there. */
 function withoutInstances(facts: FactsView, stopped: readonly InstanceFacts[]): FactsView {
@@ -90,7 +90,7 @@ const withoutHost = (
   { instances, members }: Partial<LxdFacts>,
   { member: lost, moves }: Pick<Loss, 'member' | 'moves'>,
 ): Partial<LxdFacts> => ({
-  ...(members && { members: handOver(members, lost) }),
+  ...(members && { members: handOverVoterRole(members, lost) }),
   ...(instances && {
     instances: instances.map((instance) => {
       if (instance.member !== lost) return instance;
@@ -100,16 +100,16 @@ const withoutHost = (
   }),
 });
 
-/** Before LXD stops, it hands its database role over to another member, if one has none. */
-function handOver(members: readonly MemberFacts[], lost: string): readonly MemberFacts[] {
+/** Before LXD stops, it hands its voter role over to an online member that is not a voter yet, if there is one. */
+function handOverVoterRole(members: readonly MemberFacts[], lost: string): readonly MemberFacts[] {
   const isVoter = ({ roles }: MemberFacts) => roles.includes('database') || roles.includes('database-leader');
-  const heir = possibleVoters(members).find(
+  const successor = possibleVoters(members).find(
     (member) => member.name !== lost && member.status === 'online' && !isVoter(member),
   );
-  const isNeeded = heir !== undefined && members.some((member) => member.name === lost && isVoter(member));
+  const isHandedOver = successor !== undefined && members.some((member) => member.name === lost && isVoter(member));
   return members.map((member) => {
-    if (member.name === lost) return { ...member, status: 'offline', ...(isNeeded ? { roles: [] } : {}) };
-    return isNeeded && member === heir ? { ...member, roles: [...member.roles, 'database'] } : member;
+    if (member.name === lost) return { ...member, status: 'offline', ...(isHandedOver ? { roles: [] } : {}) };
+    return isHandedOver && member === successor ? { ...member, roles: [...member.roles, 'database'] } : member;
   });
 }
 
@@ -138,7 +138,7 @@ function withoutDaemons(ceph: Partial<CephFacts>, facts: FactsView, member: stri
   };
 }
 
-/** Standby MDS take the ranks of the lost ones. */
+/** Standby MDS take over the ranks of the MDS on the lost member. */
 function assignRanks(mdss: CephFacts['mdss'], member: string): CephFacts['mdss'] {
   const lost = mdss.filter((mds) => mds.member === member && mds.rank !== undefined);
   return mdss
@@ -181,7 +181,7 @@ function withoutChassis(ovn: Partial<OvnFacts>, facts: FactsView, { member, move
         return next?.member === undefined ? rest : { ...rest, active: { chassis: next.chassis, member: next.member } };
       }),
     }),
-    // Ports follow their instances; those of instances that stop are down for that reason.
+    // Omits the ports of the member: they move with their instances, or are down because the instance stops.
     ...(ovn.ports && {
       ports: ovn.ports.filter((port) => port.location !== member && !movedUuids.has(port.instanceUuid)),
     }),

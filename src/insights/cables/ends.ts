@@ -23,7 +23,7 @@ interface Port extends HostPortFacts {
  * Finds the member's port at the other end of a switch port, from the name or address that the neighbour sends, and
  * from the description of the port, such as `abydos eno1`.
  */
-export function createFinder(facts: FactsView) {
+export function createEndFinder(facts: FactsView) {
   const members = describeMembers(facts);
   const memberNames = members.map(({ member }) => member);
   const portsByMember = listPorts(facts);
@@ -32,7 +32,7 @@ export function createFinder(facts: FactsView) {
   const byNeighbor = ({ hwaddrs, name, port: device }: NeighborFacts): End | undefined => {
     const portsWithAddress = (member: string) => portsOf(member).filter(({ hwaddr = '' }) => hwaddrs.includes(hwaddr));
     const member =
-      members.find(({ hostname, member }) => isHost(name, member) || isHost(name, hostname))?.member ??
+      members.find(({ hostname, member }) => matchesHost(name, member) || matchesHost(name, hostname))?.member ??
       // The firmware of some network cards uses LLDP and only sends its MAC address.
       memberNames.find((candidate) => portsWithAddress(candidate).length > 0);
     if (member === undefined) return undefined;
@@ -83,7 +83,7 @@ function listPorts(facts: FactsView): ReadonlyMap<string, readonly Port[]> {
 const bondOf = ({ bondLegs, device }: LinkFacts) => (bondLegs === undefined ? {} : { bond: device });
 
 /** `abydos.example.net` matches abydos. */
-const isHost = (reported: string, known: string): boolean => {
+const matchesHost = (reported: string, known: string): boolean => {
   const [fullName, name] = [reported.toLowerCase(), known.toLowerCase()];
   return name !== '' && (fullName === name || fullName.startsWith(`${name}.`));
 };

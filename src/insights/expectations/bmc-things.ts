@@ -7,8 +7,8 @@ type ComponentKind = BmcFacts['components'][number]['kind'];
 const parts: readonly ComponentKind[] = ['drive', 'memory', 'processor', 'controller', 'volume', 'battery'];
 
 /**
- * Power supplies, fans and parts of a server. Many BMCs list none while the host is off. Missing supplies have their
- * own state, and other parts that the BMC reports as absent count as missing.
+ * Power supplies, fans and parts of a server. Many BMCs list none while the host is off. An absent power supply does
+ * not count as missing, because BmcPsuRemoved reports it. Other absent parts count as missing.
  */
 export const bmcThings = listThings(bmcFacts, (facts) => {
   const { components, componentsComplete, fans, fansComplete, member, powerOn } = facts;
@@ -18,7 +18,7 @@ export const bmcThings = listThings(bmcFacts, (facts) => {
   const ofKind = (kind: ComponentKind) => ({
     kind,
     things: present.filter((part) => part.kind === kind).map((part) => ({ name: nameOf(part), member, slot: part.id })),
-    // Earlier releases exposed a part once for each list of the BMC.
+    // Earlier releases stored a part once for each BMC list that contains it. These duplicates are not missing.
     unread: present.filter((part) => part.kind === kind).flatMap(({ repeats = [] }) => repeats.map(nameOf)),
   });
   return [
@@ -32,7 +32,7 @@ export const bmcThings = listThings(bmcFacts, (facts) => {
       things: powerSupplies
         .filter(({ isPresent }) => isPresent)
         .map((supply) => ({ name: supplyName(supply), member })),
-      // A supply that is no longer listed is a missing `power_supply`.
+      // This kind is never missing. A supply that is no longer listed is reported as a missing `power_supply`.
       unread: 'others',
     },
     // A fan header without a reading may be unused, unless it had a reading before.
@@ -47,10 +47,10 @@ export const bmcThings = listThings(bmcFacts, (facts) => {
   ];
 });
 
-/** A power supply that was installed at some time. BMCs also list slots that were always empty. */
+/** Kind of a power supply that was installed at some time. BMCs also list slots that were always empty. */
 export const INSTALLED_SUPPLY = 'installed_power_supply';
 
-/** Key of the BMC and name of the vendor. */
+/** The vendor's name of a part, followed by the identifier that the BMC assigns to it. */
 const nameOf = ({ id, name }: { readonly id: string; readonly name: string }): string =>
   id === name ? name : `${name} (${id})`;
 

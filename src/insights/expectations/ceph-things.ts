@@ -22,7 +22,7 @@ export const cephThings = listThings(cephFacts, (facts) => {
   ];
 });
 
-/** Every cluster has some, so an empty list means that they were not reported. */
+/** Every cluster has managers and OSDs, so an empty list means that they were not reported. */
 const isKnown = <T>(things: readonly T[] | undefined): things is readonly T[] =>
   things !== undefined && things.length > 0;
 
@@ -30,8 +30,8 @@ const toThing = ({ member, name }: { readonly member: string; readonly name: str
 const toExporter = ({ exporter: name, member }: CephFacts['exporters'][number]): Thing => ({ name, member });
 
 /**
- * Admin sockets that answer, and those of daemons that are down, because these are already reported as down. Daemons
- * that have not started since the last boot have no socket.
+ * Admin sockets that answer. The socket of a daemon that is down does not count as missing, because the daemon is
+ * already reported. Daemons that have not started since the last boot have no socket.
  */
 function listSockets(facts: Partial<CephFacts>): Inventory | undefined {
   const { osds = [], sockets } = facts;
@@ -51,7 +51,7 @@ function listSockets(facts: Partial<CephFacts>): Inventory | undefined {
 
 const kinds: Readonly<Record<string, string>> = { osd: 'osd', mon: 'monitor', mds: 'mds' };
 
-/** The daemon of a socket if it is listed. */
+/** The daemon that owns a socket, if it is an OSD, a monitor or an MDS. */
 function ownerOf(name: string): ThingId | undefined {
   const [, type = '', id = ''] = /^([^.]+)\.(.+)$/.exec(name) ?? [];
   const kind = kinds[type];

@@ -18,7 +18,7 @@ export const expectationsConfig = z
       .array(z.strictObject({ source: text, target: text, kind: text, name: text }))
       .default([])
       .describe(
-        'Things that must exist even if rackwatch has never seen them: `{ source: frr, target: frr01, kind: bgp_peer, name: "default 192.0.2.1" }`. `rackwatch_expected_missing` has the kinds and names.',
+        'Things that must exist even if rackwatch has never seen them: `{ source: frr, target: frr01, kind: bgp_peer, name: "default 192.0.2.1" }`. The labels of `rackwatch_expected_missing` show the kinds and names.',
       ),
     accepted: z
       .array(

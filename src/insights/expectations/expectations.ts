@@ -3,10 +3,10 @@ import type { Clock } from '../../engine/clock.ts';
 import { describeError } from '../../engine/errors.ts';
 import type { FactsView, HasSeen } from '../../engine/insight.ts';
 import { type Emit, gauge } from '../../engine/metric.ts';
+import { AbsenceTimer } from './absence-timer.ts';
 import type { ExpectationsConfig } from './config.ts';
 import { listers as allListers } from './index.ts';
 import { type KnownThing, matches, ThingMemory } from './memory.ts';
-import { MissedTime } from './missed-time.ts';
 import { takeAcceptances } from './state-file.ts';
 import { type StateContent, StateStore } from './state-store.ts';
 import type { Lister, TargetInventories } from './things.ts';
@@ -20,7 +20,7 @@ const missing = gauge('rackwatch_expected_missing', {
   labels: ['source', 'target', 'kind', 'name', 'member'],
 });
 const missingSince = gauge('rackwatch_expected_missing_timestamp_seconds', {
-  help: 'Time at which it was first missing, in seconds since the epoch.',
+  help: 'Time at which the thing went missing, in seconds since the epoch.',
   labels: ['source', 'target', 'kind', 'name', 'member'],
 });
 const saved = gauge('rackwatch_expectations_saved', {
@@ -48,7 +48,7 @@ interface Observation {
 export interface ExpectationsOptions {
   readonly config: ExpectationsConfig;
   readonly log: Logger;
-  /** False for commands that only read the state. */
+  /** Whether this process writes the state file. False for commands that only read it. */
   readonly keepsState: boolean;
   readonly listers?: readonly Lister[];
   /** Measures how long things are missing. By default, the times of the observations are used. */
@@ -67,7 +67,7 @@ export class Expectations {
   readonly #listers: readonly Lister[];
   readonly #clock: Pick<Clock, 'monotonic'> | undefined;
   readonly #store: StateStore;
-  #missedTime = new MissedTime();
+  #absenceTimer = new AbsenceTimer();
   #config: ExpectationsConfig;
   /** Digests of the sources' settings at the last observation. */
   #sources: Readonly<Record<string, string>> = {};
@@ -106,7 +106,7 @@ export class Expectations {
     this.#learnTargets(observation);
     for (const list of this.#listers) for (const inventories of list(facts)) this.#learnInventories(inventories, nowMs);
     const monotonicMs = this.#clock?.monotonic() ?? nowMs;
-    this.#missedTime.count(this.#memory.all(), monotonicMs);
+    this.#absenceTimer.count(this.#memory.all(), monotonicMs);
     this.#forget();
     this.#store.saveIfDue(this.#config.state_file, this.#content(), monotonicMs);
   }
@@ -121,23 +121,23 @@ export class Expectations {
       emit(missing, { source, target, kind, name, member }, 1);
       emit(missingSince, { source, target, kind, name, member }, Math.round(missingSinceMs / 1000));
     }
-    if (this.#store.couldSave !== undefined) emit(saved, {}, this.#store.couldSave ? 1 : 0);
+    if (this.#store.lastSaveSucceeded !== undefined) emit(saved, {}, this.#store.lastSaveSucceeded ? 1 : 0);
   }
 
-  /** Saves all pending changes. */
+  /** Writes all pending changes to the state file. */
   close(): Promise<void> {
     return this.#store.close(this.#content());
   }
 
   #content(): StateContent {
-    return { memory: this.#memory, sources: this.#sources, missedTime: this.#missedTime };
+    return { memory: this.#memory, sources: this.#sources, absenceTimer: this.#absenceTimer };
   }
 
   #load(): void {
     const { absences, state } = this.#store.load(this.#config.state_file);
     for (const thing of state.things) this.#memory.put(thing);
     this.#sources = state.sources;
-    this.#missedTime = new MissedTime(absences);
+    this.#absenceTimer = new AbsenceTimer(absences);
     this.#store.markSaved(this.#memory);
   }
 
@@ -147,9 +147,7 @@ export class Expectations {
     if (!this.#memory.has(thing)) this.#memory.put({ ...thing, missingSinceMs: nowMs });
   }
 
-  /**
-   * Handles missing sources and targets. Those that a changed configuration no longer contains were removed on purpose.
-   */
+  /** Learns the sources and targets. Targets that a configuration change has removed do not count as missing. */
   #learnTargets({ nowMs, sources, targets }: Observation): void {
     const sourceThings = Object.keys(sources).map((name) => ({ name }));
     this.#memory.learn({ source: 'rackwatch', target: '', kind: 'source' }, sourceThings, nowMs);
@@ -202,7 +200,7 @@ export class Expectations {
       configured.some((entry) => matches(entry, thing)) || this.#isConfigured(thing);
     this.#memory.forget((thing) => {
       if (thing.missingSinceMs === undefined || isConfigured(thing)) return false;
-      return this.#missedTime.of(thing) >= forget_after || accepted.some((pattern) => matches(pattern, thing));
+      return this.#absenceTimer.of(thing) >= forget_after || accepted.some((pattern) => matches(pattern, thing));
     });
   }
 

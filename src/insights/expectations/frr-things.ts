@@ -5,14 +5,11 @@ import { type Inventory, listThings, type Thing, type ThingId } from './things.t
 const daemon = (name: string): ThingId => ({ kind: 'daemon', name });
 const instance = (vrf: string): ThingId => ({ kind: 'bgp_instance', name: vrf });
 
-/**
- * Daemons, BGP instances with address families and peers, virtual addresses, BFD sessions and OSPF neighbours of a
- * router.
- */
+/** A router's daemons, BGP instances, address families, peers, virtual addresses, BFD sessions and OSPF neighbours. */
 export const frrThings = listThings(frrFacts, (facts) => [
   facts.daemons && { kind: 'daemon', things: facts.daemons.map(({ name }) => ({ name })) },
   ...bgpThings(facts),
-  facts.vrrp && facts.vrrpComplete && { kind: 'vrrp_address', things: virtualThings(facts.vrrp) },
+  facts.vrrp && facts.vrrpComplete && { kind: 'vrrp_address', things: vrrpThings(facts.vrrp) },
   facts.ospfAdjacent && {
     kind: 'ospf_adjacency',
     things: facts.ospfAdjacent.map((name) => ({ name, of: daemon('ospfd') })),
@@ -22,7 +19,7 @@ export const frrThings = listThings(frrFacts, (facts) => [
     facts.peersComplete &&
     facts.bfdSessions.every(isIdentified) && {
       kind: 'bfd_session',
-      things: lastingSessions(facts.bfdSessions, facts.peers).map((session) => ({
+      things: staticSessions(facts.bfdSessions, facts.peers).map((session) => ({
         ...{ ...nameSession(session), of: daemon('bfdd') },
       })),
       // FRR removes the session of a peer that an administrator shuts down.
@@ -32,9 +29,9 @@ export const frrThings = listThings(frrFacts, (facts) => [
 
 /**
  * A virtual router is identified by VRID and address, because interfaces can be renamed. The interface is only added if
- * a router has both twice.
+ * a router has the same VRID and address on several interfaces.
  */
-function virtualThings(virtual: FrrFacts['vrrp']): readonly Thing[] {
+function vrrpThings(virtual: FrrFacts['vrrp']): readonly Thing[] {
   const addresses = virtual.flatMap((router) =>
     router.addresses.map((address) => ({ name: `${router.vrid} ${address}`, device: router.interface })),
   );
@@ -48,7 +45,7 @@ function virtualThings(virtual: FrrFacts['vrrp']): readonly Thing[] {
   });
 }
 
-/** Link-local peers are identified by their interface, which some sessions that are down lack. */
+/** Link-local peers are identified by their interface. FRR omits it for some sessions that are down. */
 const isIdentified = (session: FrrBfdSession): boolean => !isLinkLocal(session.peer) || session.interface !== '';
 
 /** Link-local addresses change with the network card of the peer, but the interface of the session does not. */
@@ -60,7 +57,7 @@ function nameSession({ interface: device, name, peer, vrf }: FrrBfdSession): Pic
 }
 
 /** Excludes sessions of peers from a listen range, which can disappear normally. */
-function lastingSessions(sessions: FrrFacts['bfdSessions'], peers: FrrFacts['peers']): FrrFacts['bfdSessions'] {
+function staticSessions(sessions: FrrFacts['bfdSessions'], peers: FrrFacts['peers']): FrrFacts['bfdSessions'] {
   const dynamicPeers = new Set(peers.filter(({ dynamic }) => dynamic).map(({ name, vrf }) => `${vrf} ${name}`));
   return sessions.filter(({ peer, vrf }) => !dynamicPeers.has(`${vrf} ${peer}`));
 }
@@ -69,14 +66,14 @@ function lastingSessions(sessions: FrrFacts['bfdSessions'], peers: FrrFacts['pee
 function bgpThings(facts: Partial<FrrFacts>): readonly Inventory[] {
   const { bgpInstances, exchangedFamilies = new Set(), peers, peersComplete, rolesComplete } = facts;
   if (!bgpInstances || !peers || !peersComplete) return [];
-  const lasting = peers.filter(({ dynamic }) => !dynamic);
-  const configured = lasting.flatMap((peer) => {
+  const staticPeers = peers.filter(({ dynamic }) => !dynamic);
+  const configured = staticPeers.flatMap((peer) => {
     const unicast = Object.keys(peer.families).map((afi) => `${afi}/unicast`);
     const parent = { kind: 'bgp_peer', name: `${peer.vrf} ${peer.name}` };
     const families = [...unicast, ...Object.keys(peer.otherFamilies), ...(peer.unusedFamilies ?? [])];
     return families.map((family) => ({ name: `${peer.vrf} ${peer.name} ${family}`, of: parent }));
   });
-  // A peer has IPv4 for a moment while it is being configured.
+  // Only negotiated families are learned, because a peer briefly has IPv4 enabled while it is being configured.
   const exchanged = configured.filter(({ name }) => exchangedFamilies.has(name));
   const unread = configured.map(({ name }) => name);
   return [
@@ -87,7 +84,7 @@ function bgpThings(facts: Partial<FrrFacts>): readonly Inventory[] {
         families.map((family) => ({ name: `${vrf} ${family}`, of: instance(vrf) })),
       ),
     },
-    { kind: 'bgp_peer', things: lasting.map(({ name, vrf }) => ({ name: `${vrf} ${name}`, of: instance(vrf) })) },
+    { kind: 'bgp_peer', things: staticPeers.map(({ name, vrf }) => ({ name: `${vrf} ${name}`, of: instance(vrf) })) },
     { kind: 'bgp_peer_family', things: exchanged, unread },
     {
       kind: 'bgp_exchanged_family',
@@ -95,7 +92,7 @@ function bgpThings(facts: Partial<FrrFacts>): readonly Inventory[] {
       unread,
       recalled: exchangedFamilies,
     },
-    ...(rolesComplete ? [{ kind: 'bgp_role', things: rolesOf(lasting) }] : []),
+    ...(rolesComplete ? [{ kind: 'bgp_role', things: rolesOf(staticPeers) }] : []),
   ];
 }
 

@@ -10,7 +10,7 @@ export interface KnownThing extends ThingId {
   readonly of?: ThingId | undefined;
   /** When it was first seen, in milliseconds since the epoch. */
   readonly sinceMs: number;
-  /** When it was first missing; undefined while it exists. */
+  /** When it went missing; undefined while it exists. */
   readonly missingSinceMs?: number | undefined;
 }
 
@@ -27,7 +27,7 @@ export const matches = (pattern: Pattern, thing: KnownThing): boolean =>
     (key) => pattern[key] === undefined || pattern[key] === thing[key],
   );
 
-/** More than a fleet has. Further things are not learned. */
+/** Limits memory usage, and is far above the size of real clusters. Further things are not learned. */
 const MAX_THINGS = 50_000;
 
 /** Things of one kind and target, by name. */
@@ -35,10 +35,7 @@ type Group = Map<string, KnownThing>;
 
 type GroupId = Pick<KnownThing, 'source' | 'target' | 'kind'>;
 
-/**
- * Known and missing things. Counts changes, so that the state is only saved after one. Does not store
- * when a thing was last seen.
- */
+/** Known and missing things. Counts changes, so that an unchanged state is not saved. Has no last-seen times. */
 export class ThingMemory {
   readonly #groups = new Map<string, Group>();
   #size = 0;
@@ -79,7 +76,7 @@ export class ThingMemory {
     return this.#group(id).keys();
   }
 
-  /** Learns the things of one kind and target. Others are missing, except for those in `unread`. */
+  /** Learns the things of one kind and target. Known things that are in neither `things` nor `unread` are missing. */
   learn(id: GroupId, things: readonly Thing[], nowMs: number, unread: Inventory['unread'] = []): void {
     const { kind, source, target } = id;
     const group = this.#group(id);
@@ -94,7 +91,7 @@ export class ThingMemory {
     this.#updateMissing(group, present, unread, nowMs);
   }
 
-  /** Marks absent things as missing. Things whose source returns no data are not missing, even if they were before. */
+  /** Marks absent things as missing. Things in `unread` are not missing, even if they were missing before. */
   #updateMissing(
     group: Group,
     present: ReadonlyMap<string, Thing>,
@@ -124,7 +121,7 @@ export class ThingMemory {
     }
   }
 
-  /** Forgets things and their missing parts until they are seen again. */
+  /** Forgets things, and the parts that went missing with them, until they are seen again. */
   forget(isForgotten: (thing: KnownThing) => boolean): void {
     const forgotten = new Set([...this.all()].filter(isForgotten));
     if (forgotten.size === 0) return;
@@ -132,7 +129,7 @@ export class ThingMemory {
     do {
       previousSize = forgotten.size;
       for (const thing of this.all())
-        if (this.#missingParents(thing).some((parent) => forgotten.has(parent) && isOfOneEvent(parent, thing)))
+        if (this.#missingParents(thing).some((parent) => forgotten.has(parent) && wentMissingTogether(parent, thing)))
           forgotten.add(thing);
     } while (forgotten.size > previousSize);
     for (const thing of forgotten) this.#delete(thing);
@@ -167,16 +164,13 @@ export class ThingMemory {
   }
 }
 
-/**
- * A thing can be detected as missing a few cycles after its parts. Parts that were missing long before have another
- * cause.
- */
-const EVENT_MS = 5 * 60_000;
+/** A thing can go missing a few cycles after its parts. Parts that went missing much earlier have another cause. */
+const MAX_DETECTION_DELAY_MS = 5 * 60_000;
 
 /** Parts have no `missingSinceMs` while their parent does not answer. */
-const isOfOneEvent = (
+const wentMissingTogether = (
   { missingSinceMs: parentMs = 0 }: KnownThing,
   { missingSinceMs: partMs = parentMs }: KnownThing,
-): boolean => partMs >= parentMs - EVENT_MS;
+): boolean => partMs >= parentMs - MAX_DETECTION_DELAY_MS;
 
 const groupKey = ({ kind, source, target }: GroupId): string => JSON.stringify([source, target, kind]);

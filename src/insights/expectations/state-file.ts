@@ -12,8 +12,8 @@ import { open, rename } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { z } from 'zod';
 import { describeError } from '../../engine/errors.ts';
+import type { Absence } from './absence-timer.ts';
 import type { KnownThing, Pattern } from './memory.ts';
-import type { Absence } from './missed-time.ts';
 
 const thingKey = z.strictObject({ source: z.string(), target: z.string(), kind: z.string(), name: z.string() });
 
@@ -26,10 +26,7 @@ const thingSchema = thingKey.extend({
 
 const stateSchema = z.strictObject({
   version: z.literal(1),
-  /**
-   * Digest of the settings of each source. Targets that disappear after a change of the settings were removed on
-   * purpose.
-   */
+  /** Digest of each source's settings. Targets that disappear after a change of them were removed on purpose. */
   sources: z.record(z.string(), z.string()),
   things: z.array(thingSchema),
 });
@@ -48,17 +45,14 @@ export function readState(file: string): State {
   try {
     return stateSchema.parse(JSON.parse(readFileSync(file, 'utf8')));
   } catch (error) {
-    throw new Error(`${file}: not the memory of expectations: ${describeError(error).slice(0, 200)}`, { cause: error });
+    throw new Error(`${file}: cannot read the state file: ${describeError(error).slice(0, 200)}`, { cause: error });
   }
 }
 
 export const writeState = (file: string, { sources, things }: State): Promise<void> =>
   replaceFile(file, { version: 1, sources, things });
 
-/**
- * Replaces a file atomically, also in case of a power failure: syncs the data, renames the file and syncs the
- * directory.
- */
+/** Replaces a file atomically, even across a power failure: syncs the data, renames the file, syncs the directory. */
 async function replaceFile(file: string, content: object): Promise<void> {
   const newFile = `${file}.new`;
   const handle = await open(newFile, 'w', 0o600);
@@ -98,7 +92,7 @@ export async function writeAbsences(file: string, missed: readonly Absence[]): P
   if (missed.length > 0 || existsSync(absenceFile(file))) await replaceFile(absenceFile(file), { version: 1, missed });
 }
 
-/** Without a readable file the times restart, so things are reported as missing for longer. */
+/** If the file is missing or invalid, the durations restart at 0, so things are reported as missing for longer. */
 export function readAbsences(file: string): readonly Absence[] {
   if (!existsSync(absenceFile(file))) return [];
   return absencesSchema.safeParse(parseJson(readFileSync(absenceFile(file), 'utf8'))).data?.missed ?? [];
@@ -122,11 +116,11 @@ const acceptFile = (file: string): string => `${file}.accept`;
 export const appendAcceptances = (file: string, patterns: readonly Pattern[]): void =>
   appendLines(acceptFile(file), patterns, file);
 
-/** Appends JSON lines, which the process with the state file reads. It may have another user than the command. */
+/** Appends JSON lines for the running rackwatch process. Under root, gives the file to the owner of the state file. */
 export function appendLines(file: string, lines: readonly object[], stateFile: string): void {
   appendFileSync(file, lines.map((line) => `${JSON.stringify(line)}\n`).join(''), { mode: 0o600 });
   const { gid, uid } = statSync(stateFile, { throwIfNoEntry: false }) ?? statSync(dirname(stateFile));
-  // Not the target of a link, which the user of the service could have created.
+  // lchown does not follow a symbolic link, which the user of the service could have created.
   if (process.getuid?.() === 0) lchownSync(file, uid, gid);
 }
 

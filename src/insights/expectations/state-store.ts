@@ -1,25 +1,25 @@
 import type { Logger } from 'pino';
 import { describeError } from '../../engine/errors.ts';
+import type { Absence, AbsenceTimer } from './absence-timer.ts';
 import type { ThingMemory } from './memory.ts';
-import type { Absence, MissedTime } from './missed-time.ts';
 import { readAbsences, readState, renameUnreadable, type State, writeAbsences, writeState } from './state-file.ts';
 
-/** Maximum delay of a write. Changes of missing things are written immediately. */
-const SAVE_AFTER_MS = 30_000;
+/** A change of the number of missing things is written immediately, without this delay. */
+const MAX_SAVE_DELAY_MS = 30_000;
 
-/** Interval at which absence times are written. A crash loses at most this time. */
-const SAVE_TIMES_MS = 10 * 60_000;
+/** Interval at which the durations of absences are written. A crash loses at most this much of each duration. */
+const DURATION_SAVE_INTERVAL_MS = 10 * 60_000;
 
 export interface StateContent {
   readonly memory: ThingMemory;
   readonly sources: State['sources'];
-  readonly missedTime: MissedTime;
+  readonly absenceTimer: AbsenceTimer;
 }
 
 /** Reads the state file, and writes it when something has changed. */
 export class StateStore {
-  /** Whether the last write succeeded; undefined before the first one. */
-  couldSave: boolean | undefined;
+  /** Undefined before the first write. */
+  lastSaveSucceeded: boolean | undefined;
   readonly #log: Logger;
   readonly #isWriter: boolean;
   #file: string | undefined;
@@ -50,7 +50,6 @@ export class StateStore {
     }
   }
 
-  /** Marks the current content as saved. */
   markSaved(memory: ThingMemory): void {
     this.#savedChanges = memory.changes;
     this.#savedMissing = memory.missing().length;
@@ -62,8 +61,9 @@ export class StateStore {
     if (!this.#isWriter || file === undefined || this.#saving) return;
     const isChanged = file !== this.#savedFile || content.memory.changes !== this.#savedChanges;
     const isUrgent = isChanged && content.memory.missing().length !== this.#savedMissing;
-    if (!isChanged && content.missedTime.list().length === 0) return;
-    if (!isUrgent && monotonicMs - this.#savedAtMs < (isChanged ? SAVE_AFTER_MS : SAVE_TIMES_MS)) return;
+    if (!isChanged && content.absenceTimer.list().length === 0) return;
+    if (!isUrgent && monotonicMs - this.#savedAtMs < (isChanged ? MAX_SAVE_DELAY_MS : DURATION_SAVE_INTERVAL_MS))
+      return;
     this.#savedAtMs = monotonicMs;
     this.#saving = this.#save(file, content).finally(() => {
       this.#saving = undefined;
@@ -75,21 +75,21 @@ export class StateStore {
     if (this.#isWriter && this.#file !== undefined) await this.#save(this.#file, content);
   }
 
-  async #save(file: string, { memory, missedTime, sources }: StateContent): Promise<void> {
+  async #save(file: string, { memory, absenceTimer, sources }: StateContent): Promise<void> {
     const { changes } = memory;
     const missing = memory.missing().length;
     try {
-      await writeAbsences(file, missedTime.list());
+      await writeAbsences(file, absenceTimer.list());
       if (file !== this.#savedFile || changes !== this.#savedChanges)
         await writeState(file, { sources, things: [...memory.all()] });
       this.#savedFile = file;
       this.#savedChanges = changes;
       this.#savedMissing = missing;
-      this.couldSave = true;
+      this.lastSaveSucceeded = true;
     } catch (error) {
       // Logged once; the metric shows it until a write succeeds.
-      if (this.couldSave !== false) this.#log.warn({ reason: describeError(error) }, 'cannot write state_file');
-      this.couldSave = false;
+      if (this.lastSaveSucceeded !== false) this.#log.warn({ reason: describeError(error) }, 'cannot write state_file');
+      this.lastSaveSucceeded = false;
     }
   }
 

@@ -6,7 +6,7 @@ export interface Thing {
   readonly name: string;
   /** Member to which the thing belongs, if any. */
   readonly member?: string | undefined;
-  /** `name` ends with it in brackets. A new thing in the same slot is a replacement. */
+  /** Id of the slot, with which `name` ends: `Disk (SLOT)`. A new thing in the same slot replaces the old one. */
   readonly slot?: string | undefined;
   /** Name in the state files of earlier releases. */
   readonly formerly?: string | undefined;
@@ -27,11 +27,9 @@ export interface ThingId {
 export interface Inventory {
   readonly kind: string;
   readonly things: readonly Thing[];
-  /**
-   * Names of things without current data, which do not count as missing. `others`: all names that are not in `things`.
-   */
+  /** Names of things without current data, which do not count as missing. `others`: all names not in `things`. */
   readonly unread?: readonly string[] | 'others';
-  /** Receives the names of all known things of this kind, for a source that needs them after a restart. */
+  /** Output: the names of all known things of this kind are added, for a source that needs them after a restart. */
   readonly recalled?: Set<string>;
   /** Things in the configuration of the target. They are expected even if they were never seen. */
   readonly configured?: readonly Thing[];
@@ -47,8 +45,8 @@ export interface TargetInventories {
 export type Lister = (facts: FactsView) => readonly TargetInventories[];
 
 /**
- * Creates a lister from a function that returns the inventories of one target; undefined or false for unknown lists.
- * Results are cached by facts.
+ * Creates a lister from a function that returns the inventories of one target, with undefined or false in place of an
+ * unknown list. Results are cached until the facts of the target change.
  */
 export function listThings<F extends object>(
   source: FactsOf<F>,

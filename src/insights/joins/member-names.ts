@@ -14,7 +14,7 @@ interface MemberNames {
   readonly cephHost: string;
 }
 
-/** Members in LXD. Empty while LXD is unreachable. */
+/** The names of each LXD member. Empty while LXD's list of members is unknown. */
 export function describeMembers(facts: FactsView): readonly MemberNames[] {
   const chassis = firstByMember(knownList(facts, ovnFacts, 'chassis') ?? []);
   const cephHosts = firstByMember(daemonsOf(facts));

@@ -31,7 +31,7 @@ export interface Join {
   readonly names: readonly string[];
 }
 
-/** Enough to recognise a pattern. */
+/** Maximum length of `names`, which is enough to recognise a pattern. */
 const MAX_NAMES = 20;
 
 /** All joins for which both sides are known and not empty. */
@@ -65,11 +65,11 @@ function joinInstances(facts: FactsView): readonly Join[] {
   );
 }
 
-/** While LXD is unreachable, all ports that must be bound are included, because it is unknown which instances run. */
+/** Only ports of running instances must be bound. While the instances are unknown, all ports are included. */
 function joinPorts(facts: FactsView): readonly Join[] {
   const ports = portsOf(facts);
   const areInstancesKnown = instancesOf(facts) !== undefined;
-  const serving = areInstancesKnown ? ports.filter(({ instance }) => instance && isRunning(instance)) : ports;
+  const requiredPorts = areInstancesKnown ? ports.filter(({ instance }) => instance && isRunning(instance)) : ports;
   return [
     ...measure(
       'instance_port',
@@ -79,7 +79,7 @@ function joinPorts(facts: FactsView): readonly Join[] {
     ),
     ...measure(
       'port_chassis',
-      serving,
+      requiredPorts,
       ({ port: { chassis, state } }) => chassis !== undefined || state === 'disabled',
       ({ instance, port: { device, instanceUuid, network } }) =>
         `port ${device} of instance ${instance ? instanceName(instance) : instanceUuid} on ${network}`,

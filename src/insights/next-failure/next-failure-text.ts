@@ -3,18 +3,18 @@ import type { MemberLoss, OsdLoss, Redundancy } from './next-failure.ts';
 export function describeRedundancy(row: Redundancy): string {
   const { component, current, expected, faults_tolerated: tolerated, member, minimum, name } = row;
   const subject = [component, member, name].filter((part) => part !== null).join(' ');
-  const verdict = tolerated < 0 ? 'the outage is there' : 'the next failure is an outage';
+  const verdict = tolerated < 0 ? 'this is an outage' : 'the next failure is an outage';
   return `${subject}: ${current} of ${expected} there, ${minimum} needed: ${verdict}`;
 }
 
 export function describeMemberLoss({ margin_bytes, margin_ratio, member, name, resource }: MemberLoss): string {
-  const verdict = verdicts[resource] ?? `${resource} does not survive`;
+  const verdict = lossTexts[resource] ?? `${resource} does not survive`;
   const suffix = name === null ? '' : ` (${name})`;
   return `without ${member}: ${verdict}${suffix}${describeMargin(margin_bytes, margin_ratio)}`;
 }
 
-/** By resource. Others are described by their name. */
-const verdicts: Readonly<Record<string, string>> = {
+/** The effect of the loss, by resource. Other resources get a generic text. */
+const lossTexts: Readonly<Record<string, string>> = {
   memory: 'no memory for its instances elsewhere',
   storage_availability: 'a pool is not available',
   storage_recovery: 'its data cannot be recovered elsewhere',

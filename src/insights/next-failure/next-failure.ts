@@ -9,7 +9,7 @@ export interface Outlook {
   readonly osds: readonly LostOsd[];
 }
 
-/** Impact of the next failure. Part of the JSON output of `doctor`, so names must not change. Null is unknown. */
+/** Impact of the next failure. Part of the JSON output of `doctor`, so names must not change. Null means unknown. */
 export interface NextFailure {
   /** False without the insights `redundancy` and `survival`, or without facts. */
   readonly known: boolean;

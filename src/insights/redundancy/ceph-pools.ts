@@ -3,28 +3,26 @@ import { type CephFacts, type CephOsdFacts, type CephPoolFacts, cephFacts } from
 import { oncePerView } from '../once-per-view.ts';
 
 /** Failures that a pool tolerates without interrupting IO. */
-interface PoolStanding {
-  /**
-   * Number of failure domains with OSDs for the pool, and of those with a running OSD. They are hosts, or racks if the
-   * rule uses them.
-   */
+interface PoolTolerance {
+  /** Number of hosts with OSDs for the pool, or of racks if the CRUSH rule uses racks. */
   readonly hosts: number;
+  /** Number of these hosts with an OSD that is up and in. */
   readonly serving: number;
-  /** With fewer, a placement group could have fewer than `min_size` copies. */
+  /** With fewer working hosts, a placement group could have fewer than `min_size` copies. */
   readonly minimum: number;
-  /** Whether the pool serves IO without the member. */
+  /** By member: whether the pool serves IO without it. */
   readonly survives: ReadonlyMap<string, boolean>;
   /** Members without which the pool would not work even if all OSDs were running. */
   readonly essential: ReadonlySet<string>;
 }
 
-export interface StandingPool {
+export interface PoolRedundancy {
   readonly name: string;
   /** One element, or one for each device class that the pool may use. */
-  readonly standings: readonly PoolStanding[];
+  readonly tolerances: readonly PoolTolerance[];
 }
 
-export const standingPools = oncePerView((facts): readonly StandingPool[] =>
+export const poolRedundancies = oncePerView((facts): readonly PoolRedundancy[] =>
   facts.of(cephFacts).flatMap((target) => poolsOf(target.facts)),
 );
 
@@ -33,23 +31,24 @@ export const isFresh = ({ staleReasons = [] }: Partial<CephFacts>): boolean => s
 
 const isServing = (osd: CephOsdFacts): boolean => osd.up === true && osd.in === true;
 
-const isPlaced = (osd: CephOsdFacts): boolean => osd.member !== '' && osd.up !== undefined && osd.in !== undefined;
+const hasKnownHostAndState = (osd: CephOsdFacts): boolean =>
+  osd.member !== '' && osd.up !== undefined && osd.in !== undefined;
 
 /**
- * Omits pools that may use an OSD whose host or state is unknown, unless the OSD is out and has no data, or runs and
- * only adds redundancy. Pools with an unknown size or failure domain have no standings.
+ * Omits pools that may use an OSD whose host or state is unknown. Such an OSD is ignored if it is out (it has no data),
+ * or up and in (it only adds redundancy). Pools with an unknown size or failure domain have no tolerances.
  */
-function poolsOf(ceph: Partial<CephFacts>): StandingPool[] {
+function poolsOf(ceph: Partial<CephFacts>): PoolRedundancy[] {
   const { osds = [], pools = [] } = ceph;
-  const placed = osds.filter(isPlaced);
-  if (!isFresh(ceph) || placed.length === 0) return [];
-  const unclear = osds.filter((osd) => osd.in !== false && !isPlaced(osd) && !isServing(osd));
+  const known = osds.filter(hasKnownHostAndState);
+  if (!isFresh(ceph) || known.length === 0) return [];
+  const unknown = osds.filter((osd) => osd.in !== false && !hasKnownHostAndState(osd) && !isServing(osd));
   return pools
-    .filter((pool) => !unclear.some((osd) => mayHold(pool, osd)))
+    .filter((pool) => !unknown.some((osd) => mayHold(pool, osd)))
     .map((pool) => {
       const { failureDomain: domain, name } = pool;
-      if (domain === undefined) return { name, standings: [] };
-      return { name, standings: osdsFor(pool, domain, placed).flatMap((osds) => standingsOf(pool, domain, osds)) };
+      if (domain === undefined) return { name, tolerances: [] };
+      return { name, tolerances: osdsFor(pool, domain, known).flatMap((osds) => tolerancesOf(pool, domain, osds)) };
     });
 }
 
@@ -68,8 +67,8 @@ export const mayHold = (
  * The OSDs that the pool may use. If its device class is unknown, returns one list for each class with enough failure
  * domains for all copies, or one list of all OSDs if no class has enough.
  */
-function osdsFor(pool: CephPoolFacts, domain: string, placed: readonly CephOsdFacts[]): (readonly CephOsdFacts[])[] {
-  const usable = placed.filter((osd) => mayHold(pool, osd));
+function osdsFor(pool: CephPoolFacts, domain: string, known: readonly CephOsdFacts[]): (readonly CephOsdFacts[])[] {
+  const usable = known.filter((osd) => mayHold(pool, osd));
   const copies = copiesOf(pool)?.size ?? 0;
   const isClassUnknown = pool.deviceClass === undefined && pool.rule === undefined;
   const classes = isClassUnknown ? [...groupBy(usable, ({ deviceClass }) => deviceClass).values()] : [];
@@ -87,15 +86,15 @@ export function unitOf({ id, member, place }: Pick<CephOsdFacts, 'id' | 'member'
  * `size - min_size` copies may be lost, minus those that are already missing. The loss of a member affects one copy, or
  * one per OSD if OSDs are the failure domain. The states of the placement groups show whether the pool currently works.
  */
-function standingsOf(pool: CephPoolFacts, domain: string, osds: readonly CephOsdFacts[]): PoolStanding[] {
+function tolerancesOf(pool: CephPoolFacts, domain: string, osds: readonly CephOsdFacts[]): PoolTolerance[] {
   const copies = copiesOf(pool);
   if (!copies) return [];
-  const placed = osds.filter((osd) => osd.in);
+  const inOsds = osds.filter((osd) => osd.in);
   const serving = osds.filter(isServing);
-  const units = { in: unitsOf(placed, domain).size, serving: unitsOf(serving, domain).size };
+  const units = { in: unitsOf(inOsds, domain).size, serving: unitsOf(serving, domain).size };
   const spare = spareCopies(pool, copies, units);
   const failed = unitsOf(
-    placed.filter((osd) => !osd.up),
+    inOsds.filter((osd) => !osd.up),
     domain,
   );
   /** If all missing copies were on the member itself, its loss affects no further ones. */
@@ -150,7 +149,7 @@ function spareCopies(
   return inactivePgs === 0 || undersizedPgs ? Math.max(0, remaining) : remaining;
 }
 
-/** Number of hosts that may be lost, starting with those with the most OSDs. */
+/** Number of hosts that may be lost, largest first. `losses` has the number of OSDs on each host. */
 function countTolerated(losses: readonly number[], spare: number): number {
   if (spare < 0) return -1;
   let remaining = spare;
@@ -164,18 +163,18 @@ function countTolerated(losses: readonly number[], spare: number): number {
 }
 
 /**
- * Number of copies or chunks, and the minimum. If each host has several chunks, both are numbers of hosts, because the
- * loss of a host affects all its chunks.
+ * `size` and `min_size` of the pool. If each host has several chunks, both are converted to numbers of hosts, because
+ * the loss of a host affects all its chunks.
  */
 export function copiesOf(pool: CephPoolFacts) {
   const { copiesPerUnit = 1 } = pool;
-  const copies = singleCopiesOf(pool);
+  const copies = rawCopiesOf(pool);
   if (!copies || copiesPerUnit === 1) return copies;
   const size = Math.ceil(copies.size / copiesPerUnit);
   return { size, minSize: size - Math.floor((copies.size - copies.minSize) / copiesPerUnit) };
 }
 
-function singleCopiesOf({ minSize, redundancy, size }: CephPoolFacts) {
+function rawCopiesOf({ minSize, redundancy, size }: CephPoolFacts) {
   if (!redundancy) return size === undefined || minSize === undefined ? undefined : { size, minSize };
   if (redundancy.kind === 'erasure') {
     const { coding, data } = redundancy;

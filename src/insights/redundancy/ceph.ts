@@ -1,7 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { type CephFacts, type CephMonitorFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import { deriveForDomains } from '../failure-domains.ts';
-import { isFresh, standingPools } from './ceph-pools.ts';
+import { isFresh, poolRedundancies } from './ceph-pools.ts';
 import { majorityOf, type Quorum, type RedundancyRow, toRow } from './row.ts';
 
 /** Monitors, managers, MDS and OSD hosts of all reachable Ceph clusters. */
@@ -41,8 +41,8 @@ const hasAnswered = ({ managers = [], mons }: Partial<CephFacts>): boolean =>
 
 /**
  * Units are the configured managers. Counts the running managers that the cluster lists, otherwise those that respond.
- * Missing responses only count if the cluster's data are current, because standbys can refuse connections, and so does
- * an active manager that waits for storage.
+ * A manager that does not respond only counts as failed if the cluster's data are current, because standbys can refuse
+ * connections, and so does an active manager that waits for storage.
  */
 function countManagers(ceph: Partial<CephFacts>): RedundancyRow[] {
   const { managers = [], mgrs = [] } = ceph;
@@ -56,8 +56,8 @@ function countManagers(ceph: Partial<CephFacts>): RedundancyRow[] {
 
 /**
  * Units are the MDS that serve the file system or can take over; a standby for all file systems counts for each. The
- * minimum is the number of active ranks. One more is expected if it exists or Ceph expects one
- * (`standby_count_wanted`), because a single MDS can be intended.
+ * minimum is the number of active ranks. A standby is only expected if one exists or Ceph requires one
+ * (`standby_count_wanted`), because a single MDS can be intentional.
  */
 function countMds(ceph: Partial<CephFacts>): RedundancyRow[] {
   const { filesystems = [], health, mdss = [] } = ceph;
@@ -73,10 +73,10 @@ function countMds(ceph: Partial<CephFacts>): RedundancyRow[] {
   });
 }
 
-/** See `standingPools`. If a pool may use one of several device classes, the worst result counts. */
+/** See `poolRedundancies`. If a pool may use one of several device classes, the worst result counts. */
 function countHosts(facts: FactsView): RedundancyRow[] {
-  return standingPools(facts).flatMap(({ name, standings }) => {
-    const [worst] = standings.toSorted((a, b) => a.serving - a.minimum - (b.serving - b.minimum));
+  return poolRedundancies(facts).flatMap(({ name, tolerances }) => {
+    const [worst] = tolerances.toSorted((a, b) => a.serving - a.minimum - (b.serving - b.minimum));
     if (!worst) return [];
     const { hosts: expected, minimum, serving: current } = worst;
     return [{ component: 'ceph_osd_host', name, current, expected, minimum }];

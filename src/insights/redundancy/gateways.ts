@@ -4,9 +4,9 @@ import { isDead } from '../index-of-members.ts';
 import { knownList } from '../known-list.ts';
 import { uplinkOf } from '../uplinks.ts';
 
-interface GatewayStanding {
+interface GatewayRedundancy {
   readonly network: string;
-  /** Members with a working candidate. */
+  /** Members with a working chassis that may host the gateway. */
   readonly available: readonly string[];
   readonly expected: number;
 }
@@ -19,7 +19,7 @@ const MAX_DELAY_SECONDS = 15;
  * chassis works if it is registered, its member answers and has a working uplink, and it confirms configurations in
  * time. Failed chassis stay registered but stop confirming.
  */
-export function gatewayStandings(facts: FactsView, nowMs: number): readonly GatewayStanding[] {
+export function gatewayRedundancies(facts: FactsView, nowMs: number): readonly GatewayRedundancy[] {
   const behind = new Set(facts.of(ovnFacts).flatMap((target) => chassisBehind(target.facts.chassis ?? [], nowMs)));
   return (knownList(facts, ovnFacts, 'gateways') ?? []).map(({ active, candidates, network }) => {
     // Without a group of candidates, the gateway cannot move.
@@ -37,8 +37,8 @@ export function gatewayStandings(facts: FactsView, nowMs: number): readonly Gate
 }
 
 /**
- * Chassis that have not confirmed a configuration that another one confirmed some time ago.
- * @param newestConfigAtSeconds time of the configuration, if it should also be compared if no chassis has confirmed it
+ * Chassis that have not confirmed the newest configuration, although another one confirmed it some time ago.
+ * @param newestConfigAtSeconds time of the newest configuration, used as the start if no chassis has confirmed it
  */
 export function chassisBehind(
   all: readonly ChassisFacts[],

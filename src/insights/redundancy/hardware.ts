@@ -5,7 +5,7 @@ import type { RedundancyRow } from './row.ts';
 
 type PowerSupply = BmcFacts['powerSupplies'][number];
 
-/** Power supplies and fans of servers with a reachable BMC. The name of the target replaces an unknown member. */
+/** Power supplies and fans of servers with a reachable BMC. If the member is unknown, rows are named by the target. */
 export const hardwareRows = (facts: FactsView, hasSeen: HasSeen): readonly RedundancyRow[] =>
   facts.of(bmcFacts).flatMap(({ facts: bmc, target }) => {
     const owner = bmc.member ? { member: bmc.member } : { name: target };
@@ -16,7 +16,7 @@ export const hardwareRows = (facts: FactsView, hasSeen: HasSeen): readonly Redun
 /** BMCs also list empty slots. */
 export const isInstalled = ({ isPresent }: PowerSupply): boolean => isPresent !== false;
 
-/** Power supplies that were installed before. */
+/** Power supplies that rackwatch has seen installed, and whose slot is now empty. */
 export const removedSupplies = (
   { powerSupplies = [] }: Partial<BmcFacts>,
   target: string,
@@ -30,8 +30,8 @@ export const removedSupplies = (
 /**
  * Units are the power supplies that are or were installed, because BMCs also list slots that were always empty. A
  * supply works if it has not failed, has a valid input and matches the others; one with a predicted failure still
- * works. The minimum is the number that supplies the maximum power of the server, unless a redundancy sensor reports
- * another one. The result is unknown if the state of a supply is.
+ * works. The minimum is the number needed for the server's peak power, unless a redundancy sensor reports another one.
+ * There is no row if the state of a supply is unknown.
  */
 function countSupplies(bmc: Partial<BmcFacts>, removedCount: number): RedundancyRow[] {
   const { peakWatts = 0, powerOn, powerSupplies = [], redundancies = [] } = bmc;
@@ -53,20 +53,20 @@ function countSupplies(bmc: Partial<BmcFacts>, removedCount: number): Redundancy
 export const reportsHealth = ({ hasFailed, isInputLost }: PowerSupply): boolean =>
   hasFailed !== undefined || isInputLost === true;
 
-/** Uses the weakest supply. One supply is enough if the BMC does not report its capacity. */
+/** Number of supplies needed for this power, assuming the weakest capacity. 1 if the BMC reports no capacity. */
 function countRequired(supplies: readonly PowerSupply[], watts: number): number {
   const capacities = supplies.flatMap(({ capacityWatts }) => (capacityWatts ? [capacityWatts] : []));
   return capacities.length === 0 ? 1 : Math.max(1, Math.ceil(watts / Math.min(...capacities)));
 }
 
 /**
- * Units are the fans with a reading. Headers without a fan have none, nor do removed fans if the BMC cannot distinguish
- * them. A fan works unless its speed is critical. Without a redundancy sensor, the loss of one fan is tolerated. Empty
+ * Units are the fans with a reading. Unused headers have no reading, and many BMCs report a removed fan in the same
+ * way. A fan works unless its speed is critical. Without a redundancy sensor, the loss of one fan is tolerated. Empty
  * while the server is off.
  */
 function countFans({ fans = [], powerOn, redundancies = [] }: Partial<BmcFacts>): RedundancyRow[] {
   const present = fans.filter(({ health }) => health !== 'absent');
-  // The speed shows that a fan without a state works.
+  // A fan without a state counts as working if it turns.
   const isUnknown = present.some(({ health, turns }) => health === undefined && !turns);
   if (present.length === 0 || powerOn === false || isUnknown) return [];
   const current = present.filter(({ health = 'ok' }) => health === 'ok' || health === 'noncritical').length;

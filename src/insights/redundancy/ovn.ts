@@ -1,7 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { type DatabaseFacts, type NorthdFacts, ovnFacts } from '../../sources/ovn/facts.ts';
 import { knownList } from '../known-list.ts';
-import { gatewayStandings } from './gateways.ts';
+import { gatewayRedundancies } from './gateways.ts';
 import { type Component, majorityOf, type Quorum, type RedundancyRow, toRow } from './row.ts';
 
 /** Database servers, northd and gateways of all OVN targets. */
@@ -11,7 +11,7 @@ export const ovnRows = (facts: FactsView, nowMs: number): RedundancyRow[] => [
     return quorum ? [toRow(databaseComponents[database.db], quorum)] : [];
   }),
   ...facts.of(ovnFacts).flatMap(({ facts: { northd } }) => (northd ? countNorthd(northd) : [])),
-  ...gatewayStandings(facts, nowMs).map(
+  ...gatewayRedundancies(facts, nowMs).map(
     ({ available, expected, network }): RedundancyRow => ({
       component: 'ovn_gateway',
       name: network,
@@ -41,8 +41,8 @@ export function databaseQuorum({ servers }: DatabaseFacts): Quorum | undefined {
 
 /**
  * Units are the ovn-northd processes. OVN only reports the one whose control socket is configured. If it is in standby,
- * another one is active, so there are two. If it is active, the number of standbys is unknown, so there is no result,
- * unless it has lost a database: then the process with the lock cannot work.
+ * another one is active, so there are two. If it is active, the number of standbys is unknown, so there is no row. If
+ * it is active but disconnected from a database, it holds the lock and cannot work, so none works.
  */
 function countNorthd({ connected, status }: NorthdFacts): RedundancyRow[] {
   const row = { component: 'ovn_northd', expected: 2, minimum: 1 } as const;

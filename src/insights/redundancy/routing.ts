@@ -18,12 +18,12 @@ export const routingRows = (facts: FactsView, nowMs: number): readonly Redundanc
   ...countOrigins(facts, nowMs),
 ];
 
-/** State of the parts of each unit, by name of the unit. */
+/** Whether each unit works, by the name of the row and then by the name of the unit. */
 type Units = Map<string, Map<string, boolean>>;
 
 /**
  * Units are the routers with a virtual address. A router works as master with carrier, or as backup. Unreachable
- * routers that are known from earlier count as expected. One is sufficient.
+ * routers count as expected if their last facts have the address. One is sufficient.
  */
 function countVirtualRouters(facts: FactsView): readonly RedundancyRow[] {
   const addresses: Units = new Map();
@@ -37,9 +37,9 @@ function countVirtualRouters(facts: FactsView): readonly RedundancyRow[] {
 
 /**
  * Units are the transit peers by address, because two routers with a session to the same provider router have one peer.
- * Peers with an interface or link-local address belong to one router. VRFs are separate. Expected are all configured
- * peers that are not disabled. A peer works if a reachable router has a session with this address family. One is
- * sufficient.
+ * Peers with an interface or link-local address belong to one router. VRFs are separate. All configured peers are
+ * expected, unless they are shut down. A peer works if a reachable router has a session with this address family. One
+ * is sufficient.
  */
 function countTransit(facts: FactsView): readonly RedundancyRow[] {
   const families: Units = new Map();
@@ -48,7 +48,7 @@ function countTransit(facts: FactsView): readonly RedundancyRow[] {
   const sessions = targets.flatMap(({ facts: { peers = [] }, target, up }) =>
     peers
       .filter(({ adminDown, role }) => role === 'transit' && !adminDown)
-      .map((peer) => ({ peer, unit: nameInCluster(target, peer.name), exchanged: up ? exchangedFamilies(peer) : [] })),
+      .map((peer) => ({ peer, unit: uniquePeerName(target, peer.name), exchanged: up ? exchangedFamilies(peer) : [] })),
   );
   for (const { exchanged, peer, unit } of sessions)
     for (const afi of Object.keys(peer.families)) {
@@ -64,7 +64,7 @@ export const exchangedFamilies = ({ families, withoutPolicy = [] }: FrrPeer): re
     isNegotiated && !withoutPolicy.includes(`${afi}/unicast`) ? [afi] : [],
   );
 
-const nameInCluster = (router: string, peer: string): string =>
+const uniquePeerName = (router: string, peer: string): string =>
   isIP(peer) && !isLinkLocal(peer) ? peer : `${router} ${peer}`;
 
 /**

@@ -19,7 +19,7 @@ export interface RedundancyRow {
   readonly expected: number;
   /** Number of units that the service requires. */
   readonly minimum: number;
-  /** Instances that do not work as a unit, if the units are instances. */
+  /** The failed units, if the units are instances. */
   readonly lost?: readonly { readonly project: string; readonly name: string }[];
 }
 
@@ -37,7 +37,6 @@ export const toRow = (component: Component, { expected, minimum, working }: Quor
   minimum,
 });
 
-/** Majority of this number of voters. */
 export const majorityOf = (count: number): number => Math.floor(count / 2) + 1;
 
 export const tolerated = ({ current, minimum }: Pick<RedundancyRow, 'current' | 'minimum'>): number =>

@@ -2,13 +2,13 @@ import type { FactsView, HasSeen } from '../../engine/insight.ts';
 import { type SwitchFacts, switchFacts } from '../../sources/switch/facts.ts';
 import { type CabledPort, findCabledPorts, rolesOf } from '../cables/cabled-ports.ts';
 import { findCables } from '../cables.ts';
-import { partThings } from '../expectations/switch-things.ts';
+import { thingKinds } from '../expectations/switch-things.ts';
 import type { RedundancyRow } from './row.ts';
 
 /** Switches by the role of the links that need them, and redundant parts of each switch. */
 export const switchRows = (facts: FactsView, hasSeen: HasSeen): readonly RedundancyRow[] => [
   ...countSwitches(findCabledPorts(facts)),
-  ...countOwnUnits(facts, hasSeen),
+  ...countUnitsOfSwitches(facts, hasSeen),
 ];
 
 /**
@@ -20,11 +20,11 @@ const countSwitches = (ports: readonly CabledPort[]): readonly RedundancyRow[] =
     const rolePorts = ports.filter((port) => port.role === role);
     const countOf = (selected: readonly CabledPort[]) => new Set(selected.map((port) => port.switch)).size;
     const [current, expected] = [countOf(rolePorts.filter(({ isUp }) => isUp)), countOf(rolePorts)];
-    const isNeeded = rolePorts.every((port) => port.switch !== undefined);
-    return isNeeded ? [{ component: 'switch', name: role, current, expected, minimum: 1 } as const] : [];
+    const needsSwitch = rolePorts.every((port) => port.switch !== undefined);
+    return needsSwitch ? [{ component: 'switch', name: role, current, expected, minimum: 1 } as const] : [];
   });
 
-function countOwnUnits(facts: FactsView, hasSeen: HasSeen): readonly RedundancyRow[] {
+function countUnitsOfSwitches(facts: FactsView, hasSeen: HasSeen): readonly RedundancyRow[] {
   const switches = facts.of(switchFacts).filter(({ up }) => up);
   const bondPorts = new Set(
     findCables(facts).flatMap((cable) => (cable.bond ? [`${cable.switch} ${cable.ifName}`] : [])),
@@ -36,7 +36,7 @@ function countOwnUnits(facts: FactsView, hasSeen: HasSeen): readonly RedundancyR
 /** Current and former power supplies and fans. One supply is sufficient, and the loss of one fan is tolerated. */
 function countParts({ parts = [] }: Partial<SwitchFacts>, name: string, hasSeen: HasSeen): readonly RedundancyRow[] {
   const ofKind = (kind: 'supply' | 'fan') => {
-    const thing = { source: 'switch', target: name, kind: partThings[kind] };
+    const thing = { source: 'switch', target: name, kind: thingKinds[kind] };
     return parts.filter(
       (part) => part.kind === kind && (part.health !== 'absent' || hasSeen({ ...thing, name: part.name })),
     );
@@ -52,12 +52,12 @@ function countParts({ parts = [] }: Partial<SwitchFacts>, name: string, hasSeen:
 export const linkedPorts = (ports: SwitchFacts['ports']): ReadonlySet<string> =>
   new Set(ports.filter(({ isUp }) => isUp).map(({ ifName }) => ifName));
 
-/** A switch has at least one power supply, whether or not it reports it. True while its parts are unknown. */
+/** Every switch has a power supply, so an empty list means that it does not report them. True if parts are unknown. */
 export const reportsSupplies = ({ parts }: Partial<SwitchFacts>): boolean =>
   parts === undefined || parts.some(({ kind }) => kind === 'supply');
 
 interface Leg {
-  /** Names of switch and bond. */
+  /** `SWITCH BUNDLE`, such as `sw01 Po1`. */
   readonly name: string;
   readonly partner: string | undefined;
   readonly isInSync: boolean;
@@ -65,25 +65,25 @@ interface Leg {
   readonly isPartial: boolean;
 }
 
-/** Ports with a link. The member's end shows whether the others should have one. */
+/** Bundle ports with a link. Only the member's end of the cable shows whether the other ports should have one. */
 function linkedLegs(
   { bundleLegs = [], ports = [] }: Partial<SwitchFacts>,
   target: string,
   bondPorts: ReadonlySet<string>,
 ): readonly Leg[] {
   const linked = linkedPorts(ports);
-  const isOnly = (name: string) => bundleLegs.filter(({ bundle }) => bundle === name).length === 1;
+  const hasOneLeg = (name: string) => bundleLegs.filter(({ bundle }) => bundle === name).length === 1;
   return bundleLegs
     .filter(({ bundle, ifName }) => bundle !== '' && linked.has(ifName))
     .map(({ bundle, ifName, isInSync, partner }) => {
-      const isPartial = bondPorts.has(`${target} ${ifName}`) || (partner === undefined && isOnly(bundle));
+      const isPartial = bondPorts.has(`${target} ${ifName}`) || (partner === undefined && hasOneLeg(bundle));
       return { name: `${target} ${bundle}`, partner, isInSync, isPartial };
     });
 }
 
 /**
- * A bond to two switches (vPC, MLAG) has ports on both with the same partner. A single port has no row if the bond can
- * have others: the row of the member counts them.
+ * A bond to two switches (vPC, MLAG) has ports on both with the same partner. A bundle with a single port has no row if
+ * the bond can have other ports, because the member's `bond_leg` row counts them all.
  */
 const countLegs = (legs: readonly Leg[]): readonly RedundancyRow[] =>
   [...new Set(legs.map(({ name }) => name))].flatMap((name) => {

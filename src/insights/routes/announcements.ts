@@ -6,14 +6,14 @@ import { canonicalAddress, coveredBy, type Prefix, parsePrefix } from './prefix.
 export const origins = ['network', 'instance', 'forward', 'load_balancer'] as const;
 export type Origin = (typeof origins)[number];
 
-/** An announcement of a network, an instance or a listening address, including those that are currently not due. */
+/** A route that LXD announces for a network, an instance or a listen address, or would announce in another state. */
 export interface Announcement {
   readonly prefix: Prefix;
   /** Empty if any next hop is allowed, because the announcing host uses its own address. */
   readonly nexthop: string;
   readonly origin: Origin | 'config';
-  /** Whether it must exist now; undefined if unknown. */
-  readonly due: boolean | undefined;
+  /** True if the route must be announced now, false if it must not be, undefined if both are acceptable or unknown. */
+  readonly isRequired: boolean | undefined;
 }
 
 export const families = ['ipv4', 'ipv6'] as const;
@@ -22,9 +22,7 @@ export const families = ['ipv4', 'ipv6'] as const;
 export const hasBgpPeers = (networks: readonly NetworkFacts[]): boolean =>
   networks.some((network) => network.hasBgpPeers);
 
-/**
- * OVN networks are announced by LXD or lxd-bgp, bridges only by LXD. LXD announces all networks to all of its peers.
- */
+/** OVN networks are announced by LXD or lxd-bgp, bridges only by LXD. LXD announces all networks to all its peers. */
 const isAnnounced = ({ kind, uplink }: NetworkFacts, hasPeers: boolean): boolean =>
   kind === 'ovn' ? uplink !== undefined : kind === 'bridge' && hasPeers;
 
@@ -37,7 +35,7 @@ export function announcementsOfNetwork(network: NetworkFacts, hasPeers: boolean)
   if (!isAnnounced(network, hasPeers)) return [];
   const listening = (listeners: readonly ListenerFacts[], origin: Origin) =>
     listeners.flatMap(({ address, isIdle }) =>
-      isInternal(network, address) ? [] : announce(network, address, origin, isIdle ? undefined : true),
+      isBehindNat(network, address) ? [] : announce(network, address, origin, isIdle ? undefined : true),
     );
   return [
     ...families.flatMap((family) => announceSubnet(network, family)),
@@ -53,12 +51,12 @@ export function announcementsOfInstance(
   hasPeers: boolean,
 ): Announcement[] {
   // LXD keeps announcing frozen instances, and lxd-bgp does not. The state `error` means that the member does not answer.
-  const due = isRunning(instance) ? true : instance.state === 'stopped' ? false : undefined;
+  const isRequired = isRunning(instance) ? true : instance.state === 'stopped' ? false : undefined;
   return instance.nics.flatMap(({ externalRoutes, network: name }) => {
     // Most instances have no external routes.
     const network = name === undefined || externalRoutes.length === 0 ? undefined : networkOf(name);
     if (!network || !isAnnounced(network, hasPeers)) return [];
-    return externalRoutes.flatMap((route) => announce(network, route, 'instance', due));
+    return externalRoutes.flatMap((route) => announce(network, route, 'instance', isRequired));
   });
 }
 
@@ -71,17 +69,17 @@ function announceSubnet(network: NetworkFacts, family: (typeof families)[number]
 }
 
 /** Ignores invalid prefixes, which only a later version of LXD could accept. */
-function announce(network: NetworkFacts, text: string, origin: Origin, due: boolean | undefined): Announcement[] {
+function announce(network: NetworkFacts, text: string, origin: Origin, required: boolean | undefined): Announcement[] {
   const prefix = parsePrefix(text);
   if (!prefix) return [];
   const { nexthop: configured } = network[prefix.family];
   const nexthop = configured === undefined ? undefined : canonicalAddress(configured);
   // An OVN network without an address on the uplink is unreachable there, so its next hop is unknown.
-  const isUnknown = nexthop === undefined && network.kind === 'ovn' && due;
-  return [{ prefix, nexthop: nexthop ?? '', origin, due: isUnknown ? undefined : due }];
+  const isUnknown = nexthop === undefined && network.kind === 'ovn' && required;
+  return [{ prefix, nexthop: nexthop ?? '', origin, isRequired: isUnknown ? undefined : required }];
 }
 
-function isInternal(network: NetworkFacts, address: string): boolean {
+function isBehindNat(network: NetworkFacts, address: string): boolean {
   const prefix = parsePrefix(address);
   if (!prefix) return false;
   const { address: subnetText = '', nat } = network[prefix.family];
@@ -93,7 +91,7 @@ function isInternal(network: NetworkFacts, address: string): boolean {
  * Prefixes that only LXD may announce: routes of the uplinks, and subnets of the networks on them, except those in
  * which Incus announces the address of each instance.
  */
-export function territoryOf(networks: readonly NetworkFacts[]): Prefix[] {
+export function reservedPrefixesOf(networks: readonly NetworkFacts[]): Prefix[] {
   const hasPeers = hasBgpPeers(networks);
   const uplinks = new Set(networks.flatMap(({ uplink }) => uplink ?? []));
   return networks.flatMap((network) => {

@@ -4,7 +4,8 @@ import { instancesOf } from '../index-of-instances.ts';
 
 /**
  * Whether a host of the cluster may have a BGP session with a router, now or earlier. If all peers are providers and
- * monitored routers, LXD announces nothing, because it answers ARP requests for its addresses on the uplink by default.
+ * monitored routers, LXD announces nothing. By default, it answers ARP requests for its addresses on the uplink
+ * instead.
  */
 export function mayHostsAnnounce(facts: FactsView): boolean {
   const targets = facts.of(frrFacts);

@@ -3,18 +3,18 @@ import type { Destination, Plan } from './plan.ts';
 import { parsePrefix } from './prefix.ts';
 
 /** State of a prefix in one router's table. */
-interface DestinationAudit extends UncheckedPrefix {
+interface DestinationAudit extends SuspectPrefix {
   /** For each expected next hop. */
   readonly routes: readonly RouteAudit[];
   /** Number of different next hops. */
   readonly origins: number;
 }
 
-/** A prefix whose origin is not yet checked. */
-interface UncheckedPrefix {
+/** A prefix in a router's table that may be an unexpected route. `findUnexpectedRoutes` decides. */
+interface SuspectPrefix {
   readonly prefix: string;
-  /** Next hops with which LXD must not announce it. */
-  readonly foreignNexthops: readonly string[];
+  /** Next hops in the table with which LXD must not announce the prefix. */
+  readonly disallowedNexthops: readonly string[];
 }
 
 export interface RouteAudit {
@@ -32,7 +32,7 @@ export interface UnexpectedRoute {
 }
 
 export interface Audit {
-  /** By destination of the plan; undefined if the router was not asked yet. */
+  /** One entry for each destination of the plan; undefined if the prefix was not requested from the router yet. */
   readonly destinations: readonly (DestinationAudit | undefined)[];
   readonly unexpected: readonly UnexpectedRoute[];
 }
@@ -48,11 +48,11 @@ export function auditTable(plan: Plan, router: string, table: FrrRoutes, peers: 
     const destinationPaths = paths.get(text) ?? (complete.includes(family) ? [] : undefined);
     return destinationPaths && auditDestination(router, destination, destinationPaths);
   });
-  const unchecked: UncheckedPrefix[] = destinations.filter((destination) => destination !== undefined);
+  const suspects: SuspectPrefix[] = destinations.filter((destination) => destination !== undefined);
   for (const [prefix, prefixPaths] of paths) {
-    if (!plan.isKnown(prefix)) unchecked.push({ prefix, foreignNexthops: findForeignNexthops(prefixPaths, []) });
+    if (!plan.isKnown(prefix)) suspects.push({ prefix, disallowedNexthops: findDisallowedNexthops(prefixPaths, []) });
   }
-  return { destinations, unexpected: findUnexpectedRoutes(plan, unchecked, peers) };
+  return { destinations, unexpected: findUnexpectedRoutes(plan, suspects, peers) };
 }
 
 function auditDestination(
@@ -64,41 +64,40 @@ function auditDestination(
     labels: { router, prefix: text, nexthop },
     ...auditRoute(nexthop, paths),
   }));
-  return { prefix: text, routes, origins: countOrigins(paths), foreignNexthops: findForeignNexthops(paths, allowed) };
+  const disallowedNexthops = findDisallowedNexthops(paths, allowed);
+  return { prefix: text, routes, origins: countOrigins(paths), disallowedNexthops };
 }
 
-/**
- * Paths that are kept during a restart of the peer count as received, because the route works and was not withdrawn.
- */
+/** Paths kept during a graceful restart of the peer count as received, because the route still works. */
 function auditRoute(nexthop: string, paths: Paths): Pick<RouteAudit, 'missing' | 'received'> {
   const matching = nexthop === '' ? paths : paths.filter(({ nexthops }) => nexthops.includes(nexthop));
   return { received: matching.length > 0, missing: !matching.some(({ valid }) => valid) };
 }
 
-/** Ignores paths that are kept during a restart. */
-function findForeignNexthops(paths: Paths, allowed: readonly string[]): readonly string[] {
+/** Ignores paths that are kept during a graceful restart. */
+function findDisallowedNexthops(paths: Paths, allowed: readonly string[]): readonly string[] {
   if (allowed.includes('')) return [];
   const nexthops = paths.flatMap((path) => (path.stale ? [] : path.nexthops));
   return [...new Set(nexthops.filter((nexthop) => !allowed.includes(nexthop)))];
 }
 
 /**
- * Finds unexpected prefixes of LXD's routers and members within the prefixes that only LXD may announce. In tables that
- * are not read completely, only the requested prefixes are checked.
+ * Finds routes within the reserved prefixes whose next hop is a router or member of LXD, but is not allowed. In tables
+ * that are not read completely, only the requested prefixes are checked.
  */
 function findUnexpectedRoutes(
   plan: Plan,
-  unchecked: readonly UncheckedPrefix[],
+  suspects: readonly SuspectPrefix[],
   peers: FrrFacts['peers'],
 ): UnexpectedRoute[] {
   const hosts = new Set(peers.flatMap(({ name, role }) => (role === 'host' ? [name] : [])));
   const isOfCluster = (nexthop: string) => plan.nexthops.has(nexthop) || hosts.has(nexthop);
-  return unchecked.flatMap(({ prefix, foreignNexthops }) => {
-    if (!foreignNexthops.some(isOfCluster)) return [];
+  return suspects.flatMap(({ prefix, disallowedNexthops }) => {
+    if (!disallowedNexthops.some(isOfCluster)) return [];
     // Parsed here because only a few prefixes reach this point.
     const parsed = parsePrefix(prefix);
-    if (!parsed || !plan.isGuarded(parsed)) return [];
-    return foreignNexthops.filter(isOfCluster).map((nexthop) => ({ prefix: parsed.text, nexthop }));
+    if (!parsed || !plan.isReserved(parsed)) return [];
+    return disallowedNexthops.filter(isOfCluster).map((nexthop) => ({ prefix: parsed.text, nexthop }));
   });
 }
 

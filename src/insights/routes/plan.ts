@@ -12,7 +12,7 @@ import {
   announcementsOfNetwork,
   hasBgpPeers,
   type Origin,
-  territoryOf,
+  reservedPrefixesOf,
 } from './announcements.ts';
 import { mayHostsAnnounce } from './announcers.ts';
 import { canonicalAddress, coveredBy, type Prefix, parsePrefix } from './prefix.ts';
@@ -31,7 +31,7 @@ export interface Destination {
   readonly expected: readonly (Pick<Announcement, 'nexthop' | 'origin'> & { readonly prefix: string })[];
   /** Expected next hops without duplicates. */
   readonly nexthops: readonly string[];
-  /** Next hops with which LXD may announce it now or could do so before. */
+  /** Next hops with which LXD may announce the prefix, whether or not it has to. */
   readonly allowed: readonly string[];
 }
 
@@ -44,7 +44,7 @@ export interface Plan {
   /** Whether the plan contains the prefix. */
   isKnown(prefix: string): boolean;
   /** Whether only LXD may announce the prefix and it is not ignored. */
-  isGuarded(prefix: Prefix): boolean;
+  isReserved(prefix: Prefix): boolean;
   /** Addresses of LXD's routers and members. */
   readonly nexthops: ReadonlySet<string>;
 }
@@ -64,13 +64,13 @@ export function planRoutes(facts: FactsView, { expect, ignore, origins }: PlanOp
     .filter(({ prefix }) => !isIgnored(prefix))
     // Announcements of other software are allowed but not required, unless they should not exist at all.
     .map((announcement) =>
-      requiredOrigins.has(announcement.origin) || !announcement.due
+      requiredOrigins.has(announcement.origin) || !announcement.isRequired
         ? announcement
-        : { ...announcement, due: undefined },
+        : { ...announcement, isRequired: undefined },
     );
   const groups = groupBy(announcements, ({ prefix }) => prefix.text);
   const destinations = [...groups.values()].map(describeDestination);
-  const isInTerritory = instanceAnnouncements ? coveredBy(territoryOf(networks)) : () => false;
+  const isInReservedRange = instanceAnnouncements ? coveredBy(reservedPrefixesOf(networks)) : () => false;
   const prefixes = destinations.map(({ prefix }) => prefix);
   const textsOf = (family: Prefix['family']) =>
     prefixes.filter((prefix) => prefix.family === family).map(({ text }) => text);
@@ -79,24 +79,24 @@ export function planRoutes(facts: FactsView, { expect, ignore, origins }: PlanOp
     prefixes: prefixes.map(({ text }) => text),
     prefixesOf: { ipv4: textsOf('ipv4'), ipv6: textsOf('ipv6') },
     isKnown: (prefix) => groups.has(prefix),
-    isGuarded: (prefix) => isInTerritory(prefix) && !isIgnored(prefix),
+    isReserved: (prefix) => isInReservedRange(prefix) && !isIgnored(prefix),
     nexthops: new Set([...addressesOfMembers(facts), ...addressesOfRouters(networks)]),
   };
 }
 
 /**
- * A next hop is allowed if any announcement allows it, even if another announcement with it is not due.
- * @param announcements of one prefix, at least one
+ * A next hop is allowed if any announcement allows it, even if another announcement with it must be withdrawn.
+ * @param announcements the announcements of one prefix, at least one
  */
 function describeDestination(announcements: readonly Announcement[]): Destination {
   const [{ prefix }] = announcements as [Announcement];
-  const due = announcements.filter((announcement) => announcement.due);
-  const routes = due.map(({ nexthop, origin }) => ({ prefix: prefix.text, nexthop, origin }));
+  const required = announcements.filter(({ isRequired }) => isRequired);
+  const routes = required.map(({ nexthop, origin }) => ({ prefix: prefix.text, nexthop, origin }));
   return {
     prefix,
     expected: removeDuplicates(routes),
-    nexthops: nexthopsOf(due),
-    allowed: nexthopsOf(announcements.filter((announcement) => announcement.due !== false)),
+    nexthops: nexthopsOf(required),
+    allowed: nexthopsOf(announcements.filter(({ isRequired }) => isRequired !== false)),
   };
 }
 
@@ -119,8 +119,8 @@ export const routesOfInstances = oncePerView((facts) => {
 });
 
 /**
- * Announcements of each instance, in the order of the instances. Undefined while they are unknown, because then no
- * route can be unexpected.
+ * Announcements of each instance, in the order of the instances. Undefined while the instances are unknown. Then no
+ * route is reported as unexpected.
  */
 const announcementsOfInstances = oncePerView((facts): readonly (readonly Announcement[])[] | undefined => {
   const networks = networksByName(facts);
@@ -132,7 +132,7 @@ const announcementsOfInstances = oncePerView((facts): readonly (readonly Announc
   });
 });
 
-/** The API address of a member is one of its own addresses, unless it is a name. */
+/** The API addresses of the members. Omits members whose URL has a host name. */
 const addressesOfMembers = (facts: FactsView): readonly string[] =>
   [...membersByName(facts).values()].flatMap((member) => canonicalAddress(apiHostOf(member)) ?? []);
 
@@ -140,7 +140,7 @@ const readExpected = (expect: PlanOptions['expect']): Announcement[] =>
   expect.flatMap(({ nexthop, prefix: text }) => {
     const prefix = parsePrefix(text);
     const address = nexthop === undefined ? '' : canonicalAddress(nexthop);
-    return prefix && address !== undefined ? [{ prefix, nexthop: address, origin: 'config', due: true }] : [];
+    return prefix && address !== undefined ? [{ prefix, nexthop: address, origin: 'config', isRequired: true }] : [];
   });
 
 const addressesOfRouters = (networks: readonly NetworkFacts[]): string[] =>

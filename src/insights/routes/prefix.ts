@@ -21,7 +21,7 @@ export const canonicalAddress = cached((text) => {
   return number === undefined ? undefined : formatAddress(isIPv4(text) ? 'ipv4' : 'ipv6', number);
 });
 
-/** Maximum number of cached texts, which need a few megabytes. */
+/** Maximum number of entries in a cache. A full cache needs a few megabytes. */
 const MAX_CACHED = 16_384;
 
 /** Caches results, because each scrape has the same texts, and parsing them takes most of the time. */
@@ -51,8 +51,7 @@ function readPrefix(text: string): Prefix | undefined {
 }
 
 /**
- * Tests whether a prefix is equal to or inside one of these. The time depends on the number of different prefix
- * lengths.
+ * Returns a test whether a prefix is inside or equal to one of these. It does one lookup per distinct prefix length.
  */
 export function coveredBy(prefixes: readonly Prefix[]): (prefix: Prefix) => boolean {
   const keyOf = (family: string, network: bigint, length: number) => `${family} ${network}/${length}`;

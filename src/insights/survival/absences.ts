@@ -11,7 +11,7 @@ import { oncePerView } from '../once-per-view.ts';
 import { parsePrefix } from '../routes/prefix.ts';
 import { createLocator, type ServerMembers } from './server-members.ts';
 
-/** The lost member, and labels of other sources that identify things. */
+/** `absent` is the lost member. The other labels identify a thing as the metrics of its source do. */
 export const absenceLabels = [
   ...(['absent', 'server', 'target', 'router', 'vrf', 'peer', 'member', 'device'] as const),
   ...(['switch', 'ifName', 'network', 'backend'] as const),
@@ -22,7 +22,7 @@ export type Absence = Readonly<Record<(typeof absenceLabels)[number], string>>;
 
 const emptyLabels = Object.fromEntries(absenceLabels.map((label) => [label, ''])) as Absence;
 
-/** Things that depend on each member, as far as known. */
+/** The things that are known to depend on each member. */
 export function absences(facts: FactsView, configured: ServerMembers): readonly Absence[] {
   const memberOf = createLocator(facts, configured);
   const all: readonly Partial<Absence>[] = [
@@ -64,7 +64,7 @@ const backends = (facts: FactsView): readonly Partial<Absence>[] =>
     return instance ? [{ absent: homeOf(instance), network, backend }] : [];
   });
 
-/** A mesh link connects the only two members in its network. */
+/** Mesh links with the member at the other end (`absent`), which is the only other member in the link's subnet. */
 export const meshLinks = oncePerView((facts): readonly Pick<Absence, 'absent' | 'member' | 'device'>[] => {
   const links = (knownList(facts, lxdFacts, 'links') ?? []).filter(({ role }) => role === 'mesh');
   const members = new Map<string, Set<string>>();
@@ -83,7 +83,7 @@ export const meshLinks = oncePerView((facts): readonly Pick<Absence, 'absent' | 
 const networksOf = ({ addresses = [] }: LinkFacts): readonly string[] =>
   addresses.flatMap((address) => parsePrefix(address)?.text ?? []);
 
-/** Instances in which routers run: those with the name of a router in only one project. */
+/** The instance of each router: the one with the name of the router, unless several projects have such an instance. */
 export const instancesOfRouters = oncePerView((facts): ReadonlyMap<string, InstanceFacts> => {
   const instances = instancesOf(facts) ?? [];
   return new Map(
@@ -111,8 +111,8 @@ const homesOfRouters = oncePerView(
 );
 
 /**
- * BGP sessions with the members of both ends: `member` is that of the router, and `absent` that of the peer. For
- * provider sessions, both are that of the router.
+ * BGP sessions with the members at both ends: `member` hosts the router, and `absent` hosts the peer. For provider
+ * sessions, both are the member that hosts the router.
  */
 function sessions(facts: FactsView, memberOf: Locate): readonly Partial<Absence>[] {
   const memberOfPeer = createPeerLocator(facts, memberOf);

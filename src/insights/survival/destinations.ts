@@ -45,7 +45,7 @@ export function findDestinations(
 
 const usesMemory = ({ state }: InstanceFacts): boolean => ['running', 'ready', 'frozen'].includes(state);
 
-/** Whether the instance is configured to stop with its member, which is not a shortage. */
+/** Whether a policy, a local device or a local pool binds the instance to its member. It is meant to stop with it. */
 export const isBound = ({ obstacle }: Destination): boolean =>
   obstacle !== undefined && ['policy', 'device', 'pool'].includes(obstacle);
 
@@ -62,7 +62,7 @@ interface Context {
   readonly managedNetworks: ReadonlySet<string> | undefined;
   readonly projects: ReadonlyMap<string, ProjectFacts>;
   readonly placementGroups: ReadonlyMap<string, PlacementGroupFacts>;
-  /** Members of the other instances of each placement group. */
+  /** By placement group: the member of each instance of the group, except for instances on the lost member. */
   readonly groupMembers: ReadonlyMap<string, readonly string[]>;
   readonly hasScriptlet: boolean;
 }
@@ -156,7 +156,7 @@ const rules: readonly (readonly [PlacementRule, Allows])[] = [
   ['placement_group', allowsPlacementGroup],
 ];
 
-/** Strict groups have one instance on each member (spread) or all on the same one (compact). Others are only a preference. */
+/** Strict groups have one instance per member (spread) or all on one member (compact). Others allow any member. */
 function allowsPlacementGroup(
   { placementGroup, project }: InstanceFacts,
   { name }: MemberFacts,

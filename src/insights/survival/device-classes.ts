@@ -19,7 +19,7 @@ interface Spread {
   /** Failure domain of an OSD. */
   unitOf(osd: Pick<ServingOsd, 'id' | 'member' | 'place'>): string;
   /** Number of OSDs in each failure domain, whether running or not. */
-  readonly osdsOf: ReadonlyMap<string, number>;
+  readonly osdCounts: ReadonlyMap<string, number>;
 }
 
 export interface DeviceClass {
@@ -46,11 +46,11 @@ function deviceClassesOf(ceph: Partial<CephFacts>): DeviceClass[] {
   return [...byClass].flatMap(([name, osds]) => {
     const hosts = countHosts(osds);
     // A pool of an unknown class does not use a class with fewer hosts than copies if another class has enough.
-    const isOn = (pool: CephPoolFacts) =>
+    const usesClass = (pool: CephPoolFacts) =>
       pool.deviceClass === undefined
         ? Math.min(mostHosts, copiesOf(pool)?.size ?? 0) <= hosts
         : pool.deviceClass === name;
-    const spreads = spreadsOf((ceph.pools ?? []).filter(isOn), osds);
+    const spreads = spreadsOf((ceph.pools ?? []).filter(usesClass), osds);
     const running = osds.filter((osd) => osd.up && osd.in);
     const serving = running.flatMap(toServing);
     const isKnown = osds.every((osd) => osd.in === false || (osd.in && osd.member !== '' && osd.up !== undefined));
@@ -76,8 +76,8 @@ function spreadsOf(pools: readonly CephPoolFacts[], osds: readonly CephOsdFacts[
     byDomain.set(domain, Math.max(size, byDomain.get(domain) ?? 0));
   }
   return [...byDomain].map(([domain, copies]) => {
-    const osdsOf = new Map<string, number>();
-    for (const osd of osds) osdsOf.set(unitOf(osd, domain), (osdsOf.get(unitOf(osd, domain)) ?? 0) + 1);
-    return { copies, unitOf: (osd) => unitOf(osd, domain), osdsOf };
+    const osdCounts = new Map<string, number>();
+    for (const osd of osds) osdCounts.set(unitOf(osd, domain), (osdCounts.get(unitOf(osd, domain)) ?? 0) + 1);
+    return { copies, unitOf: (osd) => unitOf(osd, domain), osdCounts };
   });
 }

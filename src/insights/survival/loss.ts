@@ -5,7 +5,7 @@ export interface Loss {
   readonly name?: string;
   readonly survives: boolean;
   /** The resource would not survive even if everything worked. */
-  readonly isDesign?: boolean;
+  readonly failsByDesign?: boolean;
   readonly margin?: Margin;
 }
 
@@ -23,7 +23,7 @@ export type Resource =
 export interface Margin {
   /** Remaining space; negative for a shortage. */
   readonly bytes: number;
-  /** The same as a share of the other members' total; absent if there are none. */
+  /** `bytes` relative to the total capacity of the other members; absent if that total is 0. */
   readonly ratio?: number;
 }
 

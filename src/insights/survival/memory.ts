@@ -9,11 +9,11 @@ import { type Loss, marginOf } from './loss.ts';
 
 /**
  * Whether the other members have enough memory for the running instances that would move. A virtual machine needs its
- * limit, a container its current usage without page cache, up to its limit. If only the usage with cache is known, it
- * is an upper bound, so only a positive result is reported.
- * This is an estimate: for each set of instances, the members that may run them must have enough free memory in total,
- * and each instance must fit on one of them. There is no result for offline members, if the memory of an instance or
- * the free memory of another member is unknown, or if a placement scriptlet decides.
+ * limit, a container its current usage without page cache, up to its limit. Usage that includes the cache is only an
+ * upper bound: it can show that the instances fit, but not that they do not. This is an estimate: for each set of
+ * instances, the members that may run them must have enough free memory in total, and each instance must fit on one of
+ * them. There is no result for offline members, if the memory of an instance or the free memory of another member is
+ * unknown, or if a placement scriptlet decides.
  */
 export const memoryLosses = oncePerView((facts): readonly Loss[] => {
   const members = [...membersByName(facts).values()];
@@ -30,13 +30,14 @@ export const memoryLosses = oncePerView((facts): readonly Loss[] => {
     const otherHosts = candidates
       .filter(({ name }) => name !== member.name)
       .map(({ name }) => hosts.get(name) as HostFacts);
-    const isStranded = moving.some(({ members: targets }) => targets?.length === 0);
-    const margin = measure(moving, otherHosts, needs);
-    if (margin === undefined) return isStranded ? [{ member: member.name, resource: 'memory', survives: false }] : [];
-    const survives = margin >= 0 && !isStranded;
+    const hasStrandedInstance = moving.some(({ members: targets }) => targets?.length === 0);
+    const margin = smallestMargin(moving, otherHosts, needs);
+    if (margin === undefined)
+      return hasStrandedInstance ? [{ member: member.name, resource: 'memory', survives: false }] : [];
+    const survives = margin >= 0 && !hasStrandedInstance;
     const isExact = moving.every(({ instance }) => needs.get(instance)?.isExact);
-    // Hidden instances would have to move as well, so only a negative result is certain.
-    const isCertain = isStranded || (isPartial ? isExact && !survives : isExact || survives);
+    // If the list of instances is incomplete, unlisted ones would move as well, so only a shortage is certain.
+    const isCertain = hasStrandedInstance || (isPartial ? isExact && !survives : isExact || survives);
     const total = otherHosts.reduce((sum, { memoryTotalBytes }) => sum + memoryTotalBytes, 0);
     return isCertain ? [{ member: member.name, resource: 'memory', survives, margin: marginOf(margin, total) }] : [];
   });
@@ -73,7 +74,7 @@ const freeOf = ({ memoryTotalBytes, memoryUsedBytes }: HostFacts): number =>
   Math.max(0, memoryTotalBytes - memoryUsedBytes);
 
 /** Smallest margin of all sets of members to which instances are restricted; undefined if unknown. */
-function measure(
+function smallestMargin(
   moving: readonly Destination[],
   hosts: readonly HostFacts[],
   needs: ReadonlyMap<InstanceFacts, Need>,

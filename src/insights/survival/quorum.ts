@@ -4,7 +4,7 @@ import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { membersByName } from '../index-of-members.ts';
 import { knownList } from '../known-list.ts';
 import { monitorQuorum } from '../redundancy/ceph.ts';
-import { gatewayStandings } from '../redundancy/gateways.ts';
+import { gatewayRedundancies } from '../redundancy/gateways.ts';
 import { voterQuorum } from '../redundancy/lxd.ts';
 import { databaseQuorum } from '../redundancy/ovn.ts';
 import type { Quorum } from '../redundancy/row.ts';
@@ -42,23 +42,23 @@ function lossesOf<Voter>(
   if (members.includes('')) return [];
   return listMembers(facts, members).map((member) => {
     const lost = members.filter((other) => other === member).length;
-    return { member, resource, survives: working.length - lost >= minimum, isDesign: expected - lost < minimum };
+    return { member, resource, survives: working.length - lost >= minimum, failsByDesign: expected - lost < minimum };
   });
 }
 
 /** Whether each network keeps a chassis for its gateway. */
 export function gatewayLosses(facts: FactsView, nowMs: number): Loss[] {
-  const standings = gatewayStandings(facts, nowMs);
-  if (standings.length === 0) return [];
-  const members = standings.flatMap(({ available }) => available);
+  const gateways = gatewayRedundancies(facts, nowMs);
+  if (gateways.length === 0) return [];
+  const members = gateways.flatMap(({ available }) => available);
   return listMembers(facts, members).map((member) => {
-    const lost = standings.filter(({ available }) => available.every((other) => other === member));
-    const isDesign = lost.every(({ available, expected }) => available.length === expected);
-    return { member, resource: 'gateways', survives: lost.length === 0, isDesign };
+    const lost = gateways.filter(({ available }) => available.every((other) => other === member));
+    const failsByDesign = lost.every(({ available, expected }) => available.length === expected);
+    return { member, resource: 'gateways', survives: lost.length === 0, failsByDesign };
   });
 }
 
-/** Members of LXD, and other hosts. */
+/** The members of LXD, and the hosts in `others`, which need not be members. */
 const listMembers = (facts: FactsView, others: readonly string[]): readonly string[] => [
   ...new Set([...membersByName(facts).keys(), ...others]),
 ];

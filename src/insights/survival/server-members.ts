@@ -17,7 +17,7 @@ export function createLocator(facts: FactsView, configured: ServerMembers): (ser
   return (server) => configured[server] ?? configured[hostOf(server)] ?? members.get(hostOf(server));
 }
 
-/** Undefined for addresses of several members. */
+/** The value is undefined if several members have the address. */
 const membersByAddress = oncePerView((facts): ReadonlyMap<string, string | undefined> => {
   const members = new Map<string, string | undefined>();
   for (const { address, member } of knownAddresses(facts)) {

@@ -2,7 +2,7 @@ import type { FactsView } from '../../engine/insight.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import { deriveForDomains } from '../failure-domains.ts';
 import { knownList } from '../known-list.ts';
-import { type StandingPool, standingPools } from '../redundancy/ceph-pools.ts';
+import { type PoolRedundancy, poolRedundancies } from '../redundancy/ceph-pools.ts';
 import { type DeviceClass, deviceClasses, type ServingOsd } from './device-classes.ts';
 import { type Loss, marginOf } from './loss.ts';
 
@@ -11,37 +11,37 @@ export const storageLosses = (facts: FactsView, usableRatio: number): readonly L
   deriveForDomains(
     facts,
     (possible) => [
-      ...standingPools(possible).flatMap(availabilityLosses),
+      ...poolRedundancies(possible).flatMap(availabilityLosses),
       ...deviceClasses(possible).flatMap((deviceClass) => recoveryLosses(deviceClass, usableRatio)),
     ],
     ({ member, name, resource, survives }) => JSON.stringify([member, name, resource, survives]),
   );
 
-/** See `standingPools`. If a pool may use one of several device classes, it must survive on each. */
-const availabilityLosses = ({ name, standings }: StandingPool): Loss[] =>
-  [...new Set(standings.flatMap(({ survives }) => [...survives.keys()]))].map((member) => ({
+/** See `poolRedundancies`. If a pool may use one of several device classes, it must survive on each. */
+const availabilityLosses = ({ name, tolerances }: PoolRedundancy): Loss[] =>
+  [...new Set(tolerances.flatMap(({ survives }) => [...survives.keys()]))].map((member) => ({
     member,
     resource: 'storage_availability',
     name,
-    survives: survivesWithout(member, standings),
-    isDesign: standings.some(({ essential }) => essential.has(member)),
+    survives: survivesWithout(member, tolerances),
+    failsByDesign: tolerances.some(({ essential }) => essential.has(member)),
   }));
 
-const survivesWithout = (member: string, standings: StandingPool['standings']): boolean =>
-  standings.every(({ survives }) => survives.get(member) ?? true);
+const survivesWithout = (member: string, tolerances: PoolRedundancy['tolerances']): boolean =>
+  tolerances.every(({ survives }) => survives.get(member) ?? true);
 
 /** Pools for which it is unknown whether they keep working without the member. */
-export function unclearPools(facts: FactsView, member: string): readonly string[] {
+export function poolsWithUnknownAvailability(facts: FactsView, member: string): readonly string[] {
   if (!knownList(facts, cephFacts, 'osds')?.some((osd) => osd.member === member)) return [];
   const knownPools = deriveForDomains(
     facts,
     (possible) =>
-      standingPools(possible).flatMap(({ name, standings }) =>
-        standings.length === 0 ? [] : [{ name, survives: survivesWithout(member, standings) }],
+      poolRedundancies(possible).flatMap(({ name, tolerances }) =>
+        tolerances.length === 0 ? [] : [{ name, survives: survivesWithout(member, tolerances) }],
       ),
     ({ name, survives }) => JSON.stringify([name, survives]),
   );
-  return standingPools(facts).flatMap(({ name }) => (knownPools.some((pool) => pool.name === name) ? [] : [name]));
+  return poolRedundancies(facts).flatMap(({ name }) => (knownPools.some((pool) => pool.name === name) ? [] : [name]));
 }
 
 /**
@@ -55,15 +55,16 @@ function recoveryLosses({ name, serving, spreads, used }: DeviceClass, usableRat
     const lostBytes = serving.reduce((sum, osd) => sum + (osd.member === member ? osd.used : 0), 0);
     const margins = spreads.map(({ copies, unitOf }) => {
       const usable = sumBy(remaining, unitOf, ({ size }) => size * usableRatio);
-      const hasUnits = usable.size >= copies;
-      return { hasUnits, bytes: hasUnits ? storableBytes([...usable.values()], copies) - used : -lostBytes };
+      const hasEnoughDomains = usable.size >= copies;
+      const bytes = hasEnoughDomains ? storableBytes([...usable.values()], copies) - used : -lostBytes;
+      return { hasEnoughDomains, bytes };
     });
     const bytes = Math.min(...margins.map((margin) => margin.bytes));
     const margin = marginOf(
       bytes,
       remaining.reduce((sum, { size }) => sum + size * usableRatio, 0),
     );
-    const survives = bytes >= 0 && margins.every(({ hasUnits }) => hasUnits);
+    const survives = bytes >= 0 && margins.every(({ hasEnoughDomains }) => hasEnoughDomains);
     return { member, resource: 'storage_recovery', name, survives, margin };
   });
 }
@@ -81,9 +82,9 @@ function sumBy(
 const freeOf = ({ size, used }: ServingOsd, usableRatio: number): number => Math.max(0, size * usableRatio - used);
 
 /**
- * Maximum amount of data that hosts can store with `copies` copies on different hosts. Each host has at most one copy
- * of everything: of the k largest hosts, each stores at most x/copies, and the others store their capacity. So x is at
- * most restBytes × copies / (copies - k) for each k below `copies`.
+ * Maximum raw bytes x that hosts can store with `copies` copies on different hosts. A host has at most one copy of each
+ * object, so each of the k largest hosts stores at most x/copies, and the others at most their capacity, restBytes. So
+ * x is at most restBytes × copies / (copies - k) for each k below `copies`.
  */
 function storableBytes(capacities: readonly number[], copies: number): number {
   const sorted = capacities.toSorted((a, b) => b - a);
@@ -125,7 +126,7 @@ const lossesOf = (facts: FactsView, usableRatio: number): OsdLoss[] =>
       return (osd: ServingOsd) => (freeByUnit.size > copies ? totalFree : (freeByUnit.get(unitOf(osd)) ?? 0));
     });
     const isOnlyOsdOfHost = (osd: ServingOsd) =>
-      spreads.some(({ copies, osdsOf, unitOf }) => osdsOf.size <= copies && osdsOf.get(unitOf(osd)) === 1);
+      spreads.some(({ copies, osdCounts, unitOf }) => osdCounts.size <= copies && osdCounts.get(unitOf(osd)) === 1);
     return serving
       .filter((osd) => !isOnlyOsdOfHost(osd))
       .map((osd) => {

@@ -12,7 +12,7 @@ export interface Absence extends ThingKey {
  * Measures how long each thing has been missing while rackwatch was running. Wall times are unsuitable, because the
  * clock may have been wrong until NTP corrected it, and nothing was observed while the host was off.
  */
-export class MissedTime {
+export class AbsenceTimer {
   #absences: ReadonlyMap<string, Absence>;
   #countedAtMs: number | undefined;
 
