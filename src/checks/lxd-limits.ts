@@ -196,11 +196,9 @@ const describeCertificates = ({ certificates = [] }: Partial<LxdFacts>, { limits
     const isAutoRenewed = kind === 'cluster' && name === 'acme' && days > 14;
     const title = name ? `${kind} ${name}` : kind;
     const fault: Fault = {
-      ...{
-        state: isUrgent ? 'broken' : 'degraded',
-        thing: thingId('certificate', kind, name, fingerprint),
-        name: title,
-      },
+      state: isUrgent ? 'broken' : 'degraded',
+      thing: thingId('certificate', kind, name, fingerprint),
+      name: title,
       text: `the certificate ${title} ${days < 0 ? 'has expired' : `ends in ${plural(Math.floor(days), 'day')}`}`,
     };
     return { days, isAutoRenewed, isUrgent, fault };

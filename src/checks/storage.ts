@@ -222,18 +222,16 @@ function findLostQuorum(ceph: Partial<CephFacts>, { facts, target }: TargetInput
 function findDownMonitors(ceph: Partial<CephFacts>, { target }: TargetInput): readonly Fault[] {
   return monitorsOf(ceph)
     .filter(({ inQuorum, reachable }) => inQuorum === false || (inQuorum === undefined && reachable === false))
-    .map(({ inQuorum, member, name }) => {
-      return {
-        // If the quorum is lost, that finding explains the faults of the monitors.
-        ...dependingOn(ofMember(member), [thingId('ceph', target)]),
-        state: 'degraded',
-        thing: thingId('mon', name),
-        name,
-        isAbsent: true,
-        many: 'monitors are down',
-        text: `the monitor ${name} ${inQuorum === false ? 'is out of the quorum' : 'does not answer'}`,
-      };
-    });
+    .map(({ inQuorum, member, name }) => ({
+      // If the quorum is lost, that finding explains the faults of the monitors.
+      ...dependingOn(ofMember(member), [thingId('ceph', target)]),
+      state: 'degraded',
+      thing: thingId('mon', name),
+      name,
+      isAbsent: true,
+      many: 'monitors are down',
+      text: `the monitor ${name} ${inQuorum === false ? 'is out of the quorum' : 'does not answer'}`,
+    }));
 }
 
 const aboutOsd = ({ id, member }: CephOsdFacts) => ({

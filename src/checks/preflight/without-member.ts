@@ -3,7 +3,7 @@ import type { FactsView, TargetFacts } from '../../engine/insight.ts';
 import { changeFacts, changeTargets } from '../../insights/changed-facts.ts';
 import { instanceName, instancesOf } from '../../insights/index-of-instances.ts';
 import { membersByName } from '../../insights/index-of-members.ts';
-import { possibleVoters } from '../../insights/redundancy/lxd.ts';
+import { isVoter, possibleVoters } from '../../insights/redundancy/lxd.ts';
 import { majorityOf } from '../../insights/redundancy/row.ts';
 import { type Absence, absences } from '../../insights/survival/absences.ts';
 import { createLocator, type ServerMembers } from '../../insights/survival/server-members.ts';
@@ -102,7 +102,6 @@ const withoutHost = (
 
 /** Before LXD stops, it hands its voter role over to an online member that is not a voter yet, if there is one. */
 function handOverVoterRole(members: readonly MemberFacts[], lost: string): readonly MemberFacts[] {
-  const isVoter = ({ roles }: MemberFacts) => roles.includes('database') || roles.includes('database-leader');
   const successor = possibleVoters(members).find(
     (member) => member.name !== lost && member.status === 'online' && !isVoter(member),
   );

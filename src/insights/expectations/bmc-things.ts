@@ -17,21 +17,21 @@ export const bmcThings = listThings(bmcFacts, (facts) => {
   const present = components?.filter(({ health }) => health !== 'absent') ?? [];
   const ofKind = (kind: ComponentKind) => ({
     kind,
-    things: present.filter((part) => part.kind === kind).map((part) => ({ name: nameOf(part), member, slot: part.id })),
+    things: present
+      .filter((part) => part.kind === kind)
+      .map((part) => ({ name: partName(part), member, slot: part.id })),
     // Earlier releases stored a part once for each BMC list that contains it. These duplicates are not missing.
-    unread: present.filter((part) => part.kind === kind).flatMap(({ repeats = [] }) => repeats.map(nameOf)),
+    unread: present.filter((part) => part.kind === kind).flatMap(({ repeats = [] }) => repeats.map(partName)),
   });
   return [
     powerSupplies &&
       powerSuppliesComplete && {
         kind: 'power_supply',
-        things: powerSupplies.map((supply) => ({ name: supplyName(supply), member, slot: supply.id })),
+        things: powerSupplies.map((supply) => ({ name: partName(supply), member, slot: supply.id })),
       },
     powerSupplies && {
       kind: INSTALLED_SUPPLY,
-      things: powerSupplies
-        .filter(({ isPresent }) => isPresent)
-        .map((supply) => ({ name: supplyName(supply), member })),
+      things: powerSupplies.filter(({ isPresent }) => isPresent).map((supply) => ({ name: partName(supply), member })),
       // This kind is never missing. A supply that is no longer listed is reported as a missing `power_supply`.
       unread: 'others',
     },
@@ -40,7 +40,7 @@ export const bmcThings = listThings(bmcFacts, (facts) => {
       fansComplete && {
         kind: 'fan',
         things: fans.flatMap(({ name, number, turns }) =>
-          turns ? [{ name: nameOf({ id: number, name }), member }] : [],
+          turns ? [{ name: partName({ id: number, name }), member }] : [],
         ),
       },
     ...(components && componentsComplete ? parts.map(ofKind) : []),
@@ -51,7 +51,5 @@ export const bmcThings = listThings(bmcFacts, (facts) => {
 export const INSTALLED_SUPPLY = 'installed_power_supply';
 
 /** The vendor's name of a part, followed by the identifier that the BMC assigns to it. */
-const nameOf = ({ id, name }: { readonly id: string; readonly name: string }): string =>
+export const partName = ({ id, name }: { readonly id: string; readonly name: string }): string =>
   id === name ? name : `${name} (${id})`;
-
-export const supplyName = (supply: BmcFacts['powerSupplies'][number]): string => nameOf(supply);

@@ -20,7 +20,8 @@ export const frrThings = listThings(frrFacts, (facts) => [
     facts.bfdSessions.every(isIdentified) && {
       kind: 'bfd_session',
       things: staticSessions(facts.bfdSessions, facts.peers).map((session) => ({
-        ...{ ...nameSession(session), of: daemon('bfdd') },
+        ...nameSession(session),
+        of: daemon('bfdd'),
       })),
       // FRR removes the session of a peer that an administrator shuts down.
       unread: facts.peers.flatMap(({ adminDown, name, vrf }) => (adminDown ? `${vrf} ${name}` : [])),

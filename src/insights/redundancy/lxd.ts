@@ -30,6 +30,8 @@ function countMeshLinks(links: readonly LinkFacts[]): RedundancyRow[] {
 /** LXD creates at least this number of voters if there are enough members (`cluster.max_voters`). */
 const USUAL_VOTERS = 3;
 
+export const isVoter = ({ roles }: MemberFacts) => roles.includes('database') || roles.includes('database-leader');
+
 /**
  * If at least three members have the role `control-plane`, only members with this role can be voters (extension
  * clustering_control_plane).
@@ -46,7 +48,7 @@ export function possibleVoters<M extends Pick<MemberFacts, 'roles'>>(all: readon
 export function voterQuorum(facts: FactsView): Quorum | undefined {
   if (!facts.of(lxdFacts).some((target) => target.up && target.facts.clustered)) return undefined;
   const members = possibleVoters([...membersByName(facts).values()]);
-  const voters = members.filter(({ roles }) => roles.includes('database') || roles.includes('database-leader'));
+  const voters = members.filter(isVoter);
   if (voters.length === 0) return undefined;
   const working = voters.filter(({ answers }) => answers).map(({ name }) => name);
   const expected = members.length < USUAL_VOTERS ? voters.length : Math.max(voters.length, USUAL_VOTERS);
