@@ -7,10 +7,10 @@
 # Timeout of a scrape if the request has no header X-Prometheus-Scrape-Timeout-Seconds.
 # scrape_timeout: 10s
 
-# Allowed host names in requests: `[rackwatch.example.net]`. Addresses, localhost, names without a dot and the
-# full name of the machine are always allowed. Without this key, only the status page, `/config` and reloads
-# check the name, as a protection from DNS rebinding; `/metrics`, `/probe`, `/service-discovery` and health
-# checks accept any name.
+# Allowed host names in requests: `[rackwatch.example.net]`. IP addresses, localhost, names without a dot and
+# the fully qualified name of the machine are always allowed. Without this key, only the status page, `/config`
+# and reloads check the name, as a protection from DNS rebinding; `/metrics`, `/probe`, `/service-discovery` and
+# health checks accept any name.
 # hosts: []
 
 # Allow POST /-/reload to reload the configuration, like SIGHUP.
@@ -78,7 +78,8 @@ sources:
 
   # LXD: the cluster, its instances, storage pools, projects and the hosts’ links.
   lxd:
-    # Members to start from. One is enough; with several, discovery survives the loss of any.
+    # Members that rackwatch asks for the list of all members. One is enough; with several, discovery still works
+    # if one is down.
     endpoints:
       - https://10.0.0.11:8443
       - https://10.0.0.12:8443
@@ -160,16 +161,17 @@ sources:
       # certificates: true
       # Warnings of the server by type.
       # warnings: true
-      # Running operations by description and member. Evacuations and restores are detected by them.
+      # Running operations by description and member. They also show evacuations and restores.
       # operations: true
       # Events of the server, received over a persistent connection.
       # events: true
-      # Physical ports, bonds, VLANs and bridges of the hosts that `links` selects.
+      # Physical ports, bonds, VLANs and bridges of the hosts, as selected by the key `links`.
       # links: true
 
   # Incus: the cluster, its instances, storage pools, projects and the hosts’ links.
   # incus:
-    # Members to start from. One is enough; with several, discovery survives the loss of any.
+    # Members that rackwatch asks for the list of all members. One is enough; with several, discovery still works
+    # if one is down.
     # endpoints: …
     # Client certificate (PEM) that the cluster trusts. Not needed for a unix socket.
     # certificate: …
@@ -242,11 +244,11 @@ sources:
       # certificates: true
       # Warnings of the server by type.
       # warnings: true
-      # Running operations by description and member. Evacuations and restores are detected by them.
+      # Running operations by description and member. They also show evacuations and restores.
       # operations: true
       # Events of the server, received over a persistent connection.
       # events: true
-      # Physical ports, bonds, VLANs and bridges of the hosts that `links` selects.
+      # Physical ports, bonds, VLANs and bridges of the hosts, as selected by the key `links`.
       # links: true
 
   # Ceph: capacity, latency, health, pools, OSDs, RBD images, monitors.
@@ -290,7 +292,7 @@ sources:
     # df", allow command "osd perf", allow command "osd pool stats", allow command "crash ls-new", allow command
     # "device ls"'`.
     # monitor_keyring: …
-    # Name of the user of the key.
+    # Ceph user whose key is in `monitor_keyring`.
     # monitor_user: client.rackwatch
     # Allowed modes of connections to monitors, in order of preference. `crc` neither encrypts nor authenticates
     # data after the login; it is required for `ms_mon_service_mode = crc`.
@@ -298,7 +300,8 @@ sources:
     #   - secure
     # ceph.conf with the monitors in `mon_host`, as an alternative to `monitors`.
     # conf: …
-    # Native Ceph metrics to expose: the list in the documentation of the source, or all.
+    # Native Ceph metrics to expose: `core` omits most performance counters, and `all` omits nothing. The README
+    # of the source has the list.
     # families: core
     # URLs of all ceph-exporters, such as `http://10.0.0.11:9926`. Used if the managers have no performance
     # counters (Reef and later).
@@ -321,8 +324,8 @@ sources:
       # device_class: …
       # Failure domain: `host`, `rack` or `osd`.
       # failure_domain: …
-    # Time without progress after which the data of the managers and monitors count as outdated; at least three
-    # times `scrape_interval` of the module.
+    # Time without progress after which the data of the managers and monitors count as outdated. rackwatch waits
+    # for at least three times the `scrape_interval` of the prometheus module.
     # frozen_after: 60s
     # Minimum age of values before a scrape reads the target again.
     # min_age: 5s
@@ -342,7 +345,7 @@ sources:
       # families: true
       # Whether the data of the managers are current.
       # freshness: true
-      # Monitors: connection from rackwatch, and quorum.
+      # Whether rackwatch can reach each monitor, and whether the monitor is in the quorum.
       # monitors: true
       # Data from the monitors, read with a key: quorum, clocks, muted checks, placement groups, MDS, crashes,
       # wear, versions.
@@ -351,7 +354,7 @@ sources:
       # layouts: true
       # Health status, active health checks, flags, slow operations, and degraded, misplaced and unfound objects.
       # health: true
-      # Raw capacity of the cluster and of each device class, and the limits for the fill level of OSDs.
+      # Raw capacity of the cluster and of each device class, and the full ratios of OSDs.
       # capacity: true
       # State, capacity, placement groups and latency of each OSD.
       # osds: true
@@ -399,7 +402,7 @@ sources:
       # northbound: …
       # Control socket of the southbound ovsdb-server.
       # southbound: …
-      # Control socket of ovn-northd; `*` stands for its pid.
+      # Control socket of ovn-northd; `*` matches the process id.
       # northd: …
     # Maximum size of a message. The first message contains all monitored data of a database.
     # max_message_bytes: 268435456
@@ -419,15 +422,15 @@ sources:
     # collectors:
       # Database servers: availability, connection to the cluster, leader and log index.
       # databases: true
-      # RAFT terms, roles and delays of the servers and northd on this host, read from their control sockets.
+      # RAFT state of the database servers on this host, and state of its ovn-northd, from their control sockets.
       # raft: true
       # Progress of the newest configuration from the northbound database to the chassis.
       # propagation: true
-      # Chassis and their delay behind the newest configuration.
+      # Chassis and how far they lag behind the newest configuration.
       # chassis: true
       # Chassis of each gateway, with priorities, and gateways without a chassis.
       # gateways: true
-      # Ports of instances: state, and ports on another member than in LXD.
+      # State of instance ports, and ports that are bound to a different member than their instance.
       # ports: true
       # Objects of each network: routers, switches, ACLs, NAT rules, load balancers, routes.
       # networks: true
@@ -451,7 +454,8 @@ sources:
   frr:
     # Access to the LXD server of the routers.
     lxd:
-      # Members to start from. One is enough; with several, discovery survives the loss of any.
+      # Members that rackwatch asks for the list of all members. One is enough; with several, discovery still works
+      # if one is down.
       endpoints:
         - https://10.0.0.11:8443
         - https://10.0.0.12:8443
@@ -537,9 +541,9 @@ sources:
     defaults:
       # `ipmi` or `redfish`.
       # protocol: ipmi
-      # 623 for IPMI, 443 for Redfish.
+      # Default: 623 for IPMI, 443 for Redfish.
       # port: …
-      # User of the BMC. IPMI allows 16 bytes, and "" for the null user.
+      # User of the BMC. IPMI allows 16 bytes; "" is the null user.
       user: monitor
       # File with the password. IPMI allows 20 bytes.
       password_file: /etc/rackwatch/bmc.password
@@ -577,7 +581,7 @@ sources:
       # plain_http: false
       # Redfish: maximum size of a response; default 4 MiB.
       # max_body_bytes: …
-    # BMCs that `/metrics` exposes. Their keys override `defaults`.
+    # BMCs that `/metrics` exposes. Their settings override `defaults`.
     targets:
       - member: abydos
         address: 10.0.2.11
@@ -615,7 +619,7 @@ sources:
       # sensors: true
       # State of each power supply, and its power if the BMC reports it.
       # power-supplies: true
-      # Power consumption of the server, with its extremes and its limit.
+      # Power consumption of the server, with its minimum, maximum and limit.
       # power: true
       # Power state, faults and intrusion of the chassis.
       # chassis: true
@@ -624,11 +628,12 @@ sources:
       # Health of drives, memory, CPUs, controllers, volumes, chassis and the system, if the BMC reports it.
       # components: true
 
-  # DNS: what every server answers at its own address, and who answers at the anycast address.
+  # DNS: responses of each server at its own address, and which server responds at the anycast address.
   dns:
     # Connection to the LXD or Incus server of the instances.
     lxd:
-      # Members to start from. One is enough; with several, discovery survives the loss of any.
+      # Members that rackwatch asks for the list of all members. One is enough; with several, discovery still works
+      # if one is down.
       endpoints:
         - https://10.0.0.11:8443
         - https://10.0.0.12:8443
@@ -649,7 +654,7 @@ sources:
       # server_fingerprint: …
     # Authoritative servers, such as NSD.
     authoritative:
-      # Zones of all servers. rackwatch requests their SOA records.
+      # Zones whose SOA record rackwatch requests from every server.
       zones:
         - example.net
       # Rules that select LXD or Incus instances. New instances are found within a minute.
@@ -694,7 +699,7 @@ sources:
     # drop_families: …
     # Disable a collector with `name: false`.
     # collectors:
-      # Discovers servers in instances. Otherwise only configured servers are monitored.
+      # Discovers servers in instances. Without this collector, only configured servers are monitored.
       # instances: true
       # Responses of each server for the configured zones and names.
       # answers: true
@@ -733,24 +738,25 @@ sources:
       # interfaces: true
       # Ports in bundles, with LACP or static, and whether they carry traffic.
       # lags: true
-      # Neighbor of a port, reported by LLDP or CDP.
+      # Neighbors of all ports, reported by LLDP or CDP.
       # neighbors: true
       # Power supplies, fans and temperatures, from the MIB that the switch supports.
       # environment: true
       # Power supplies, modules and sensors, with the names of ENTITY-MIB.
       # entities: true
-      # Light and temperature of optical transceivers, with the limits that each module has itself.
+      # Optical power and temperature of transceivers, with the limits that each module specifies.
       # transceivers: true
       # CPU load and memory of the switch.
       # processors: true
-      # Members of a stack (Cisco StackWise), and its ring.
+      # Switches in a stack (Cisco StackWise), and the state of its ring.
       # stacks: true
 
   # unbound: queries, cache, recursion and answers of every resolver.
   unbound:
     # Connection to the LXD or Incus server of the instances.
     lxd:
-      # Members to start from. One is enough; with several, discovery survives the loss of any.
+      # Members that rackwatch asks for the list of all members. One is enough; with several, discovery still works
+      # if one is down.
       endpoints:
         - https://10.0.0.11:8443
         - https://10.0.0.12:8443
@@ -773,7 +779,7 @@ sources:
     instances:
       - project: infra
         name: dns*
-    # Services outside of instances, or that no rule matches.
+    # Services that do not run in an instance, or whose instance no rule matches.
     # servers: []
     # Minimum age of values before a scrape reads the target again.
     # min_age: 15s
@@ -798,7 +804,8 @@ sources:
   nsd:
     # Connection to the LXD or Incus server of the instances.
     lxd:
-      # Members to start from. One is enough; with several, discovery survives the loss of any.
+      # Members that rackwatch asks for the list of all members. One is enough; with several, discovery still works
+      # if one is down.
       endpoints:
         - https://10.0.0.11:8443
         - https://10.0.0.12:8443
@@ -821,7 +828,7 @@ sources:
     instances:
       - project: infra
         name: dns*
-    # Services outside of instances, or that no rule matches.
+    # Services that do not run in an instance, or whose instance no rule matches.
     # servers: []
     # Minimum age of values before a scrape reads the target again.
     # min_age: 60s
@@ -846,7 +853,8 @@ sources:
   haproxy:
     # Connection to the LXD or Incus server of the instances.
     lxd:
-      # Members to start from. One is enough; with several, discovery survives the loss of any.
+      # Members that rackwatch asks for the list of all members. One is enough; with several, discovery still works
+      # if one is down.
       endpoints:
         - https://10.0.0.11:8443
         - https://10.0.0.12:8443
@@ -896,7 +904,7 @@ sources:
 
   # nginx: connections and requests of web servers.
   nginx:
-    # The servers.
+    # Web servers to monitor.
     servers:
       - name: www1
         project: web
@@ -933,7 +941,7 @@ sources:
   # forget_after: 1d
 
   # Things that must exist even if rackwatch has never seen them: `{ source: frr, target: frr01, kind: bgp_peer,
-  # name: "default 192.0.2.1" }`. `rackwatch_expected_missing` has the kinds and names.
+  # name: "default 192.0.2.1" }`. The labels of `rackwatch_expected_missing` show the kinds and names.
   # expected: []
 
   # Things that are never reported as missing. All keys of an entry must match.
@@ -948,7 +956,7 @@ sources:
   # Used space of a local storage pool, as a ratio.
   # StoragePoolNearlyFull: 0.85
 
-  # Used space of a local storage pool from which its instances may stop, as a ratio.
+  # Used space of a local storage pool at which its instances may stop, as a ratio.
   # StoragePoolFull: 0.97
 
   # Used space of a file system or disk of an instance, as a ratio.
@@ -957,19 +965,19 @@ sources:
   # Used part of a project limit, as a ratio.
   # ProjectQuotaNear: 0.9
 
-  # Days until a certificate expires.
+  # Minimum remaining validity of a certificate, in days.
   # CertificateExpiring: 30
 
-  # Days until a certificate expires that the cluster needs to work.
+  # Minimum remaining validity of a certificate that the cluster needs, in days.
   # CertificateExpiresSoon: 7
 
-  # Seconds between the clock of a member and the median of all members.
+  # Maximum offset of the clock of a member from the median of all members, in seconds.
   # MemberClockOff: 3
 
   # Maximum duration of an LXD or Incus operation, in hours.
   # OperationHangs: 6
 
-  # Days since the server last updated its images.
+  # Maximum time since the server last updated its images, in days.
   # ImagesNotUpdated: 45
 
 # Metrics derived from several sources. Disable one with `name: false`.

@@ -123,7 +123,7 @@ groups:
 
       - alert: DnsRecursionFailing
         expr: rackwatch_scrapes:dns_finding{check="DnsRecursionFailing"} == 1
-        for: 5m # a route that moves, and a restart of the uplink
+        for: 5m # a route change or a restart of the uplink
         keep_firing_for: 5m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
         annotations:
@@ -147,7 +147,7 @@ groups:
 
       - alert: DnsDelegationBroken
         expr: rackwatch_scrapes:dns_finding{check="DnsDelegationBroken"} == 1
-        for: 10m # a server that fetches the new keys
+        for: 10m # time for a server to fetch the new keys
         keep_firing_for: 5m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
         annotations:

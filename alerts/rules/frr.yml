@@ -266,7 +266,7 @@ groups:
 
       - alert: BgpPolicyMissing
         expr: rackwatch_scrapes:frr_finding{check="BgpPolicyMissing"} == 1
-        for: 10m # the session may just be configured
+        for: 10m # an operator may still be configuring the session
         keep_firing_for: 5m
         labels: { severity: warning, component: frr, absent: "{{ $labels.member }}", scope: member }
         annotations:

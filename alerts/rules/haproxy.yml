@@ -149,7 +149,7 @@ groups:
 
       - alert: HaproxyFrontendStopped
         expr: rackwatch_scrapes:haproxy_finding{check="HaproxyFrontendStopped"} == 1
-        for: 10m # a frontend is stopped on purpose, to move its clients
+        for: 10m # an operator may stop a frontend briefly to move its clients
         keep_firing_for: 5m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
         annotations:
@@ -161,7 +161,7 @@ groups:
 
       - alert: HaproxyOldWorkers
         expr: rackwatch_scrapes:haproxy_finding{check="HaproxyOldWorkers"} == 1
-        for: 60m # old workers end with the connections of their clients
+        for: 60m # old workers exit when their clients disconnect
         keep_firing_for: 5m
         labels: { severity: info, component: services, absent: "{{ $labels.member }}", scope: member }
         annotations:

@@ -65,7 +65,7 @@ groups:
 
       - alert: NsdCatalogInvalid
         expr: rackwatch_scrapes:nsd_finding{check="NsdCatalogInvalid"} == 1
-        for: 10m # the next version of the catalog may be right
+        for: 10m # the next version of the catalog may be valid
         keep_firing_for: 5m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
         annotations:
