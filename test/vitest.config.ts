@@ -48,7 +48,10 @@ export default defineConfig({
           maxWorkers: 3,
           // Workers load modules once, so test files must restore changed globals and modules.
           isolate: false,
-          env: { TMPDIR: process.env.RACKWATCH_TEST_FOLDER },
+          // A larger young generation needs fewer garbage collections.
+          execArgv: ['--min-semi-space-size=32', '--max-semi-space-size=64'],
+          // Tests do not depend on additional CA certificates of the machine, which each started program would parse.
+          env: { TMPDIR: process.env.RACKWATCH_TEST_FOLDER, NODE_EXTRA_CA_CERTS: '' },
         },
       },
       {

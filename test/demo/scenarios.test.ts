@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { hostLinks } from '../../src/demo/links.ts';
 import type { Span } from '../../src/demo/outages.ts';
@@ -35,15 +36,15 @@ test.each(scenarios.map(({ name }) => name))('%s changes the rack and restores i
   const before = summarize(state);
   const runner = new ScenarioRunner(state);
   const play = runner.play(name);
-  const seen = new Set<string>();
+  let hasChanged = false;
   const last = play.scenario.steps.reduce((sum, { afterSeconds }) => sum + afterSeconds, 0);
   for (let second = 0; second <= last + 120; second += 5) {
-    await vi.advanceTimersByTimeAsync((5 * 1000) / SPEED);
-    seen.add(JSON.stringify(summarize(state)));
+    vi.advanceTimersByTime((5 * 1000) / SPEED);
+    hasChanged ||= !isDeepStrictEqual(summarize(state), before);
   }
   await play.ended;
   expect(play.log.map(({ text }) => text)).toEqual(play.scenario.steps.map(({ message }) => message));
-  expect(seen.size).toBeGreaterThan(1);
+  expect(hasChanged).toBe(true);
   expect(summarize(state)).toEqual(before);
 });
 
