@@ -5,12 +5,13 @@ import { parse } from 'yaml';
 import { type Copies, copyShipped } from '../alerts/copies.ts';
 import { type LabelSet, readShipped } from '../alerts/shipped.ts';
 import { describeLab, until } from '../labs/lab.ts';
+import { slowdown } from '../labs/slowdown.ts';
 import { canRun, compose, type Host, startHost } from './containers.ts';
 
 const alerts = fileURLToPath(new URL('../../alerts', import.meta.url));
 
 /** Factor by which the intervals of the rules and of Alertmanager are shortened. */
-const SPEED = 20;
+const SPEED = 20 / slowdown;
 
 /** Settings that a user would add: a webhook for pages, and a dead man's switch. */
 const alertmanagerReplacements = {
