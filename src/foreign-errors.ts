@@ -49,7 +49,7 @@ const reasonOf = (code: string): string | undefined =>
   reasons.find(([pattern]) => pattern.test(code))?.[1] ?? systemReasons.get(code);
 
 /** Explains why `host` is not a valid host name or address and suggests a correction. Undefined if it is valid. */
-export function faultOfHost(host: string): string | undefined {
+export function describeInvalidHost(host: string): string | undefined {
   if (isIP(host) !== 0) return undefined;
   if (/^\d+(\.\d+){3,}$/.test(host)) return 'not an IPv4 address: use four numbers up to 255, without leading zeros';
   if (!/[\s:/@[\]]/.test(host)) return undefined;
@@ -63,7 +63,7 @@ export function faultOfHost(host: string): string | undefined {
 export function withReason(error: Error): string {
   const code = 'code' in error ? String(error.code) : '';
   const host = 'hostname' in error ? String(error.hostname) : '';
-  const reason = faultOfHost(host) ?? (code === '' ? undefined : reasonOf(code));
+  const reason = describeInvalidHost(host) ?? (code === '' ? undefined : reasonOf(code));
   const isOpensslError = /^(ERR_SSL_|ERR_OSSL_|EPROTO$)/.test(code);
   const message = isOpensslError ? describeOpensslError(error, code) : error.message;
   if (reason === undefined || message.includes(reason)) return message || error.name;

@@ -4,7 +4,7 @@ import { getSystemErrorMap } from 'node:util';
 import { errors } from 'undici';
 import { expect, onTestFinished, test } from 'vitest';
 import { codeOf, describeError } from '../src/engine/errors.ts';
-import { faultOfHost } from '../src/foreign-errors.ts';
+import { describeInvalidHost } from '../src/foreign-errors.ts';
 
 const describe = (code: string, message = 'raw') => describeError(Object.assign(new Error(message), { code }));
 
@@ -81,14 +81,14 @@ test.each([
   ['10.0.0.010', 'not an IPv4 address'],
   ['10.0.0.0.9', 'not an IPv4 address'],
 ])('rejects the address %s with the correct format', (host, advice) => {
-  expect(faultOfHost(host)).toContain(advice);
+  expect(describeInvalidHost(host)).toContain(advice);
   const error = Object.assign(new Error(`getaddrinfo ENOTFOUND ${host}`), { code: 'ENOTFOUND', hostname: host });
   expect(describeError(error)).toContain(advice);
 });
 
 test.each(['10.0.0.9', '2001:db8::9', 'fe80::1%eth0', 'bmc', 'bmc_1.example.net.', 'bücher.example'])(
   '%s can be an address or a host name',
-  (host) => expect(faultOfHost(host)).toBeUndefined(),
+  (host) => expect(describeInvalidHost(host)).toBeUndefined(),
 );
 
 test('errors without a description use their code', () => {

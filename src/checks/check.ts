@@ -133,7 +133,7 @@ export const runChecks = (checks: readonly Check[], input: CheckInput): Finding[
 /** One finding for each required collector that has failed on a target that answers. */
 function findFailedCollectors({ needs }: Check, targets: readonly WatchedTarget[]): Fault[] {
   if (!needs) return [];
-  const sources = [needs.source.source, needs.source.also];
+  const sources = [needs.source.source, needs.source.alternativeSource];
   return targets
     .filter(({ source, up }) => up && sources.includes(source))
     .flatMap(({ failed, profile, source, target }) =>

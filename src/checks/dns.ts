@@ -61,9 +61,9 @@ export const dnsChecks: readonly Check[] = [
     servedSerials(facts)
       .filter((serial) => hasSerialDecreased(serial, nowMs))
       .map((served) => {
-        const { fellFrom, serial } = served;
+        const { decreasedFrom, serial } = served;
         const about = aboutZone(served);
-        const text = `the serial of ${about.name} is lower than before (${serial} after ${fellFrom}), so other servers do not fetch this version`;
+        const text = `the serial of ${about.name} is lower than before (${serial} after ${decreasedFrom}), so other servers do not fetch this version`;
         return { ...about, state: 'degraded', text };
       }),
   ),
@@ -89,10 +89,12 @@ export const dnsChecks: readonly Check[] = [
   defineCheck({ name: 'DnsRecursionFailing', part: 'services', alert: recursionFails }, ({ facts }) => {
     const resolvers = dnsServers(facts).filter(({ server }) => server.role === 'resolver' && server.answers);
     return resolvers
-      .filter(({ server }) => server.resolvesNew === false)
+      .filter(({ server }) => server.resolvesUncached === false)
       .map(({ server }) => ({
         ...aboutServer(server),
-        state: isGroupDown(server, resolvers, ({ resolvesNew }) => resolvesNew !== false) ? 'broken' : 'degraded',
+        state: isGroupDown(server, resolvers, ({ resolvesUncached }) => resolvesUncached !== false)
+          ? 'broken'
+          : 'degraded',
         text: `${server.name} resolves only names that it has in its cache`,
       }));
   }),
@@ -196,7 +198,7 @@ function findWrongAnswers(
     // NSD has lost the zone, or it has expired there.
     ...wrong.flatMap((zone) => [thingId('missing', 'nsd', target, 'zone', zone), nsdZoneId(server, zone)]),
     // A resolver that only answers from its cache soon fails for all names.
-    ...(server.resolvesNew === false ? [dnsId(server)] : []),
+    ...(server.resolvesUncached === false ? [dnsId(server)] : []),
   ];
   return [{ ...aboutServer(server), state, lost, text: `${server.name} answers ${enumerate(wrong)} incorrectly` }];
 }

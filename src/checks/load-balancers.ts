@@ -4,7 +4,7 @@ import { isRunning } from '../insights/cluster-view.ts';
 import { instancesByUuid } from '../insights/index-of-instances.ts';
 import { type Frontend, type HaproxyFacts, haproxyFacts } from '../sources/haproxy/facts.ts';
 import type { InstanceFacts } from '../sources/lxd/facts.ts';
-import { type BackendFacts, type BalancedFacts, type OvnFacts, ovnFacts } from '../sources/ovn/facts.ts';
+import { type BackendFacts, type OvnFacts, ovnFacts, type VirtualServiceFacts } from '../sources/ovn/facts.ts';
 import { agentSilent, frontendStopped, oldWorkersAlert } from './alerts.ts';
 import { type Check, type CheckInput, checkTargetsOf, defineCheck } from './check.ts';
 import { enumerate, type Fault, plural } from './finding.ts';
@@ -29,7 +29,7 @@ const checkBalancers = (
 
 const checkOvn = checkTargetsOf(ovnFacts, 'services');
 
-const virtualServiceId = ({ protocol, vip }: BalancedFacts): string => thingId('balanced', `${vip}/${protocol}`);
+const virtualServiceId = ({ protocol, vip }: VirtualServiceFacts): string => thingId('balanced', `${vip}/${protocol}`);
 
 function findInstance(
   { backends = [] }: Partial<OvnFacts>,
@@ -54,8 +54,8 @@ export const loadBalancerChecks: readonly Check[] = [
       .filter(hasServerUp)
       .flatMap(({ name: backend, servers }) =>
         servers
-          // Servers that are in maintenance or drained (`isOut`) are not faulty.
-          .filter(({ isOut, isUp }) => !isUp && !isOut)
+          // Servers that are in maintenance or drained (`isAdminDown`) are not faulty.
+          .filter(({ isAdminDown, isUp }) => !isUp && !isAdminDown)
           .map(({ instance, name }) => ({
             state: 'degraded',
             thing: thingId('backend', backend, name),
@@ -94,7 +94,7 @@ export const loadBalancerChecks: readonly Check[] = [
   checkOvn(
     { name: 'OvnLoadBalancerDown', needs: ['load-balancers'], subject: 'the state of the load balancers' },
     (ovn, { facts }) =>
-      (ovn.balanced ?? []).filter(hasNoOnlineBackend).map((virtualService) => {
+      (ovn.virtualServices ?? []).filter(hasNoOnlineBackend).map((virtualService) => {
         const { backends, network, protocol, vip } = virtualService;
         const instances = backends.map((backend) => findInstance(ovn, facts, { backend, network }));
         const stopped = instances.flatMap((instance) => (instance && !isRunning(instance) ? [instance] : []));
@@ -111,7 +111,7 @@ export const loadBalancerChecks: readonly Check[] = [
   checkTargetsOf(ovnFacts, 'network')({ name: 'OvnBackendDown' }, (ovn, { facts }) =>
     (ovn.failedBackends ?? []).map(({ backend, network, protocol, state }) => {
       const instance = findInstance(ovn, facts, { backend, network });
-      const usesBackend = (service: BalancedFacts) =>
+      const usesBackend = (service: VirtualServiceFacts) =>
         service.network === network && service.protocol === protocol && service.backends.includes(backend);
       return {
         state: 'degraded',
@@ -120,13 +120,13 @@ export const loadBalancerChecks: readonly Check[] = [
         text: `the backend ${backend} on ${network} is ${state}`,
         many: 'backends of load balancers are down',
         dependsOn: hostsOf(instance),
-        lost: (ovn.balanced ?? []).filter(hasNoOnlineBackend).filter(usesBackend).map(virtualServiceId),
+        lost: (ovn.virtualServices ?? []).filter(hasNoOnlineBackend).filter(usesBackend).map(virtualServiceId),
       };
     }),
   ),
 ];
 
-const hasNoOnlineBackend = ({ online }: BalancedFacts): boolean => online === 0;
+const hasNoOnlineBackend = ({ online }: VirtualServiceFacts): boolean => online === 0;
 
 /** Same threshold as HaproxySessionsNearLimit. */
 const MAX_SESSION_RATIO = 0.9;
@@ -156,9 +156,9 @@ function findOutage(backend: Backend): readonly Fault[] {
   if (hasServerUp(backend)) return [];
   const { name, servers } = backend;
   const subject = servers.length === 1 ? 'the only server' : 'all servers';
-  const state = servers.every(({ isOut }) => isOut) ? 'in maintenance or drained' : 'down';
+  const state = servers.every(({ isAdminDown }) => isAdminDown) ? 'in maintenance or drained' : 'down';
   // Host failures explain the outage only if every server is on a host that is down, or is in maintenance.
-  const isExplained = servers.every(({ isHostDown, isOut }) => isHostDown || isOut);
+  const isExplained = servers.every(({ isHostDown, isAdminDown }) => isHostDown || isAdminDown);
   return [
     {
       state: 'broken',

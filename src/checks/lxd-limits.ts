@@ -189,8 +189,8 @@ const criticalCertificateKinds: readonly string[] = ['cluster', 'own', 'server']
 
 /** A finding for each certificate, whether or not it expires soon. */
 const describeCertificates = ({ certificates = [] }: Partial<LxdFacts>, { limits, nowMs }: CheckInput) =>
-  certificates.map(({ endsAt, fingerprint, kind, name }) => {
-    const days = (endsAt * 1000 - nowMs) / DAY_MS;
+  certificates.map(({ expiresAt, fingerprint, kind, name }) => {
+    const days = (expiresAt * 1000 - nowMs) / DAY_MS;
     const isUrgent = criticalCertificateKinds.includes(kind) && days < limits.CertificateExpiresSoon;
     // The server renews these certificates at least 18 days before they expire.
     const isAutoRenewed = kind === 'cluster' && name === 'acme' && days > 14;
@@ -209,8 +209,8 @@ const describeCertificates = ({ certificates = [] }: Partial<LxdFacts>, { limits
  * StoragePoolNearlyFull reports. Disk devices only count if the kernel does not report the size of `/`.
  */
 function findFullDisks({ facts, limits }: CheckInput): readonly Fault[] {
-  const filesystems = currentList(facts, lxdFacts, 'filesystems').filter(({ isOfPool }) => !isOfPool);
-  const withRoot = new Set(filesystems.filter(({ place }) => place === '/').map(instanceName));
+  const filesystems = currentList(facts, lxdFacts, 'filesystems').filter(({ hasPoolSize }) => !hasPoolSize);
+  const withRoot = new Set(filesystems.filter(({ mountOrDevice }) => mountOrDevice === '/').map(instanceName));
   const disks = currentList(facts, lxdFacts, 'disks').filter((disk) => !withRoot.has(instanceName(disk)));
   const full = [...filesystems, ...disks].filter(({ usedRatio }) => usedRatio > limits.InstanceDiskNearlyFull);
   const fullest = new Map(full.toSorted((a, b) => a.usedRatio - b.usedRatio).map((disk) => [instanceName(disk), disk]));
@@ -219,6 +219,6 @@ function findFullDisks({ facts, limits }: CheckInput): readonly Fault[] {
     thing: instanceId(disk),
     name,
     many: 'instances have a nearly full disk',
-    text: `${disk.place} of ${name} is ${percent(disk.usedRatio)} full`,
+    text: `${disk.mountOrDevice} of ${name} is ${percent(disk.usedRatio)} full`,
   }));
 }

@@ -95,7 +95,7 @@ const memberFaults = oncePerView((facts: FactsView): readonly (Fault & MemberFau
     const { name } = member;
     const fault = findWorstFault(member, view, powerByMember(facts).get(name));
     if (!fault) return [];
-    const silentSince = view.silences?.get(name);
+    const silentSince = view.currentOutages?.get(name);
     const start = silentSince === undefined ? {} : { sinceMs: silentSince * 1000 };
     const dependsOn = ['lxd', 'incus'].map((source) => thingId('target', source, 'cluster'));
     return [{ thing: thingId('server', name), name, member: name, dependsOn, ...fault, ...start }];

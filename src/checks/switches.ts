@@ -85,9 +85,9 @@ export const switchChecks: readonly Check[] = [
         text: `${target} has disabled its port ${ifName}${ifAlias && ` (${ifAlias})`} by itself`,
       })),
   ),
-  checkSwitches({ name: 'SwitchLagLegMissing' }, ({ bundleLegs = [], ports = [] }, { facts, target }) => {
+  checkSwitches({ name: 'SwitchLagLegMissing' }, ({ lagPorts = [], ports = [] }, { facts, target }) => {
     const linked = linkedPorts(ports);
-    return bundleLegs
+    return lagPorts
       .filter(({ ifName, isInSync }) => linked.has(ifName) && !isInSync)
       .map(({ bundle, ifName }) => ({
         state: 'degraded',

@@ -15,7 +15,7 @@ export class FoundTargets<Found extends object, Client> {
   }
 
   /** Replaces the targets with the result of the latest discovery. */
-  adopt(found: readonly Found[]): void {
+  replace(found: readonly Found[]): void {
     const entries = found.map((properties) => {
       const key = JSON.stringify(properties);
       return [key, this.#specs.get(key) ?? this.#open(properties)] as const;

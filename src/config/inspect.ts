@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { accessSync, constants } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { describeError } from '../engine/errors.ts';
-import { faultOfHost } from '../foreign-errors.ts';
+import { describeInvalidHost } from '../foreign-errors.ts';
 import { parseMonitor, readMonHost, splitMonitors } from '../protocols/ceph/monitor/address.ts';
 import { readKeyring } from '../protocols/ceph-monitor/key.ts';
 import type { FileText } from '../protocols/text-file.ts';
@@ -41,7 +41,7 @@ export function inspectFiles(value: unknown, nowMs: number, folder = '.'): Inspe
 export function inspectHosts(value: unknown): readonly Problem[] {
   const problems: Problem[] = [];
   visit(value, [], (path, { address }) => {
-    const message = typeof address === 'string' ? faultOfHost(address) : undefined;
+    const message = typeof address === 'string' ? describeInvalidHost(address) : undefined;
     if (message !== undefined) problems.push({ path: [...path, 'address'], message });
   });
   return problems;

@@ -95,9 +95,9 @@ export type Config = z.output<ReturnType<typeof configSchema>>;
 /** Rejects LXD and Incus together: facts of two clusters would be mixed. */
 function rejectAlternativeSources(sources: readonly AnySource[], settings: object, context: z.RefinementCtx): void {
   const isConfigured = (name: string) => (settings as Readonly<Record<string, unknown>>)[name] !== undefined;
-  for (const { name, rival } of sources) {
-    if (rival === undefined || !isConfigured(name) || !isConfigured(rival)) continue;
-    const message = `${rival} is configured as well: run one rackwatch per cluster`;
+  for (const { name, conflictsWith } of sources) {
+    if (conflictsWith === undefined || !isConfigured(name) || !isConfigured(conflictsWith)) continue;
+    const message = `${conflictsWith} is configured as well: run one rackwatch per cluster`;
     context.addIssue({ code: 'custom', path: [name], message });
   }
 }

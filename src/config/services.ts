@@ -28,7 +28,7 @@ export const serviceLabels = ['project', 'name', 'member'] as const;
 export interface SearchFacts {
   readonly found: number;
   /** Indexes of the rules under `instances` that match no instance. */
-  readonly idleRules?: readonly number[];
+  readonly unmatchedRules?: readonly number[];
 }
 
 export interface ServiceClient {
@@ -54,7 +54,7 @@ export const serviceKeys = {
 /** Two servers with the same labels would produce duplicate series. */
 export const haveUniqueNames = (servers: readonly z.output<z.ZodObject<typeof serviceKeys>>[]) =>
   new Set(servers.map(({ member, name, project }) => JSON.stringify([project, name, member]))).size === servers.length;
-export const sharedName = 'two servers have the same name';
+export const duplicateNameMessage = 'two servers have the same name';
 
 /** Schema of `servers` for unbound and NSD, which have the same control protocol. */
 export const controlServers = (port: number) =>
@@ -85,7 +85,7 @@ export const controlServers = (port: number) =>
           'an address needs certificate, key_file and server_certificate; they are not allowed with a socket',
         ),
     )
-    .refine(haveUniqueNames, sharedName)
+    .refine(haveUniqueNames, duplicateNameMessage)
     .default([])
     .describe('Services that do not run in an instance, or whose instance no rule matches.');
 
@@ -110,7 +110,7 @@ export const accessExample = {
 };
 
 /** Configuration schema of the sources `unbound` and `nsd`. */
-export const controlledServices = (port: number, description: string) =>
+export const remoteControlConfig = (port: number, description: string) =>
   z
     .strictObject({ ...instanceKeys, servers: controlServers(port) })
     .superRefine(checkServices)
@@ -162,8 +162,8 @@ export class ServiceDiscovery {
     return this.#found.specs;
   }
 
-  get idleRules(): readonly number[] {
-    return this.#finder.idleRules;
+  get unmatchedRules(): readonly number[] {
+    return this.#finder.unmatchedRules;
   }
 
   /** Addresses for the service discovery of Prometheus. @throws SourceError `unavailable` before the first search */
@@ -179,7 +179,7 @@ export class ServiceDiscovery {
   /** @returns the number of instances. @throws SourceError */
   async find(signal: AbortSignal): Promise<number> {
     this.#instances = await this.#finder.find(signal);
-    this.#found.adopt(this.#instances.map(({ member, name, project }) => ({ project, name, member })));
+    this.#found.replace(this.#instances.map(({ member, name, project }) => ({ project, name, member })));
     return this.#instances.length;
   }
 }
@@ -190,7 +190,7 @@ const specOf = (client: ServiceClient): TargetSpec<ServiceClient> => {
 };
 
 /** Adds the member to the names of targets that would otherwise have the same name. */
-export function withMembers<Client>(
+export function disambiguateNames<Client>(
   specs: readonly TargetSpec<Client>[],
   memberOf: (client: Client) => string,
 ): readonly TargetSpec<Client>[] {
@@ -211,7 +211,7 @@ export function openServices(
   listed: readonly ServiceClient[],
   argv: readonly string[],
 ): OpenSource<ServiceClient | ServiceDiscovery> {
-  const listedSpecs = withMembers(listed.map(specOf), ({ service }) => service.member);
+  const listedSpecs = disambiguateNames(listed.map(specOf), ({ service }) => service.member);
   if (!lxd || instances.length === 0) return { targets: () => listedSpecs, close: async () => undefined };
   const cluster = openCluster(lxd);
   const discovery = new ServiceDiscovery(cluster, instances, argv);
@@ -237,7 +237,7 @@ export function instancesCollector<Facts extends SearchFacts>(source: string): C
       const count = await client.find(signal);
       emit(foundInstances, {}, count);
       // The cast is safe: each target provides only a part of the facts of its source.
-      return { found: count, idleRules: client.idleRules } as Facts;
+      return { found: count, unmatchedRules: client.unmatchedRules } as Facts;
     },
   };
 }

@@ -7,14 +7,14 @@ import type { TargetView } from './target.ts';
 export interface FactsOf<F extends object> {
   readonly source: string;
   /** Another source with facts of the same type. Only one of the two can be configured. */
-  readonly also?: string;
+  readonly alternativeSource?: string;
   /** Never set. It only carries the type `F`. */
   readonly facts?: F;
 }
 
-export const defineFacts = <F extends object>(source: string, also?: string): FactsOf<F> => ({
+export const defineFacts = <F extends object>(source: string, alternativeSource?: string): FactsOf<F> => ({
   source,
-  ...(also === undefined ? {} : { also }),
+  ...(alternativeSource === undefined ? {} : { alternativeSource }),
 });
 
 export interface TargetFacts<F extends object> {
@@ -28,7 +28,7 @@ export interface TargetFacts<F extends object> {
   readonly facts: Partial<F>;
 }
 
-export interface TargetReach {
+export interface TargetReachability {
   readonly target: string;
   /** Whether the target answered in its newest cycle. */
   readonly up: boolean;
@@ -38,7 +38,7 @@ export interface TargetReach {
 export interface FactsView {
   of<F extends object>(source: FactsOf<F>): readonly TargetFacts<F>[];
   /** Reachability of every target that has finished a cycle, including targets without current facts. */
-  reach(source: FactsOf<object>): readonly TargetReach[];
+  reachability(source: FactsOf<object>): readonly TargetReachability[];
 }
 
 export type HasSeen = (thing: Readonly<Record<'source' | 'target' | 'kind' | 'name', string>>) => boolean;
@@ -79,14 +79,15 @@ export function factsView(views: readonly TargetView[]): FactsView {
 
 function createFactsView(views: readonly TargetView[]): FactsView {
   const factsBySource = new Map<string, TargetFacts<object>[]>();
-  const reachBySource = new Map<string, TargetReach[]>();
+  const reachabilityBySource = new Map<string, TargetReachability[]>();
   for (const { ageSeconds = 0, newest, snapshot, source, target, up } of views) {
     if (snapshot) listAt(factsBySource, source).push({ source, target, up, ageSeconds, facts: snapshot.facts });
-    if (newest) listAt(reachBySource, source).push({ target, up });
+    if (newest) listAt(reachabilityBySource, source).push({ target, up });
   }
   return {
-    of: <F extends object>({ also = '', source }: FactsOf<F>) =>
-      (factsBySource.get(source) ?? factsBySource.get(also) ?? []) as unknown as TargetFacts<F>[],
-    reach: ({ also = '', source }) => reachBySource.get(source) ?? reachBySource.get(also) ?? [],
+    of: <F extends object>({ alternativeSource = '', source }: FactsOf<F>) =>
+      (factsBySource.get(source) ?? factsBySource.get(alternativeSource) ?? []) as unknown as TargetFacts<F>[],
+    reachability: ({ alternativeSource = '', source }) =>
+      reachabilityBySource.get(source) ?? reachabilityBySource.get(alternativeSource) ?? [],
   };
 }

@@ -130,7 +130,7 @@ export interface Source<Schema extends z.ZodObject, Client, Facts extends object
   /** One word, used for the folder, configuration key, metric prefix, rule file and dashboard tag. */
   readonly name: string;
   /** Name of a source that cannot be configured together with this one, such as `incus` for `lxd`. */
-  readonly rival?: string;
+  readonly conflictsWith?: string;
   readonly profile: SourceProfile;
   /** A `z.strictObject` with the keys of the source. The common settings are added to it. */
   readonly configSchema: Schema;

@@ -1,7 +1,7 @@
 import type { FastifyInstance, FastifyReply } from 'fastify';
 import type { App } from '../app.ts';
 import { codeOf, describeError, type ErrorCode } from '../engine/errors.ts';
-import { scrapeTimeoutMs, sendMetrics } from './page.ts';
+import { scrapeTimeoutMs, sendMetrics } from './send-metrics.ts';
 
 interface ProbeQuery {
   readonly source?: string;

@@ -1,7 +1,7 @@
 import type { FastifyInstance } from 'fastify';
 import type { App } from '../app.ts';
 import type { TargetFilter } from '../engine/target-pool.ts';
-import { scrapeTimeoutMs, sendMetrics } from './page.ts';
+import { scrapeTimeoutMs, sendMetrics } from './send-metrics.ts';
 
 interface Query {
   readonly source?: string | string[];

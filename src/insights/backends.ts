@@ -28,7 +28,7 @@ interface LocatedServer {
   /** Whether at least one load balancer uses it. */
   readonly isUp: boolean;
   /** Whether all load balancers have it in maintenance or drain it. */
-  readonly isOut: boolean;
+  readonly isAdminDown: boolean;
   /** Whether its check fails on at least one load balancer. */
   readonly isFailing: boolean;
   /** Undefined if unknown. */
@@ -118,8 +118,8 @@ function combine(facts: FactsView, project: string, states: readonly BackendServ
     home: instance && homeOf(instance),
     isHostDown: instance !== undefined && (!isRunning(instance) || isDead(facts, instance.member)),
     isUp: states.some(({ isUp }) => isUp),
-    isOut: states.every(({ isOut }) => isOut),
-    isFailing: states.some(({ isOut, isUp }) => !isUp && !isOut),
+    isAdminDown: states.every(({ isAdminDown }) => isAdminDown),
+    isFailing: states.some(({ isAdminDown, isUp }) => !isUp && !isAdminDown),
   };
 }
 
@@ -161,7 +161,7 @@ export const backendRows = (facts: FactsView): readonly RedundancyRow[] =>
     component: 'backend',
     name,
     current: servers.filter(({ isUp }) => isUp).length,
-    expected: Math.max(2, servers.filter(({ isOut }) => !isOut).length),
+    expected: Math.max(2, servers.filter(({ isAdminDown }) => !isAdminDown).length),
     minimum: 1,
   }));
 

@@ -75,11 +75,11 @@ interface ConnectedPort {
 }
 
 function cablesOf(
-  { bundleLegs = [], neighbors = [], ports = [] }: Partial<SwitchFacts>,
+  { lagPorts = [], neighbors = [], ports = [] }: Partial<SwitchFacts>,
   switchName: string,
   { byDescription, byNeighbors }: ReturnType<typeof createEndFinder>,
 ): readonly Cable[] {
-  const bundles = new Map(bundleLegs.map(({ bundle, ifName }) => [ifName, bundle || undefined]));
+  const bundles = new Map(lagPorts.map(({ bundle, ifName }) => [ifName, bundle || undefined]));
   const connected = ports.flatMap((port): ConnectedPort[] => {
     const reported = byNeighbors(neighbors.filter(({ ifName }) => ifName === port.ifName));
     const described = byDescription(port);

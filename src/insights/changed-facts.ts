@@ -8,7 +8,7 @@ export function changeTargets<F extends object>(facts: FactsView, source: FactsO
   return {
     of: <G extends object>(other: FactsOf<G>) =>
       other.source === source.source ? (changed as unknown as readonly TargetFacts<G>[]) : facts.of(other),
-    reach: (other) => facts.reach(other),
+    reachability: (other) => facts.reachability(other),
   };
 }
 

@@ -6,7 +6,7 @@ import {
   lxdFacts,
   type MaintenanceFacts,
   type MemberFacts,
-  type PastSilenceFacts,
+  type PastOutageFacts,
 } from '../sources/lxd/facts.ts';
 import { oncePerView } from './once-per-view.ts';
 
@@ -18,10 +18,10 @@ export interface ClusterView {
   readonly endedInstances: readonly EndedInstanceFacts[];
   readonly healingAfterSeconds: number | undefined;
   /** Start of the current outage of each unreachable member, in seconds since the epoch. */
-  readonly silences: ReadonlyMap<string, number> | undefined;
-  /** Past outages. The list only contains outages that ended after `pastSilencesSince`. */
-  readonly pastSilences: readonly PastSilenceFacts[];
-  readonly pastSilencesSince: number;
+  readonly currentOutages: ReadonlyMap<string, number> | undefined;
+  /** Past outages. The list only contains outages that ended after `pastOutagesSince`. */
+  readonly pastOutages: readonly PastOutageFacts[];
+  readonly pastOutagesSince: number;
   readonly histories: ReadonlyMap<string, HistoryFacts>;
   /** Boot time of each host, by member. */
   readonly boots: ReadonlyMap<string, number>;
@@ -34,7 +34,7 @@ export const viewCluster = oncePerView((facts): ClusterView => {
   const find = <K extends keyof LxdFacts>(key: K): LxdFacts[K] | undefined =>
     targets.find((target) => target.facts[key] !== undefined)?.facts[key];
   const boots = targets.flatMap((target) => target.facts.boot ?? []);
-  const silences = find('silences');
+  const currentOutages = find('currentOutages');
   return {
     members: find('members'),
     // Without permission to read operations, the states of the members can show maintenance.
@@ -42,12 +42,12 @@ export const viewCluster = oncePerView((facts): ClusterView => {
     instances: find('instances'),
     endedInstances: find('endedInstances') ?? [],
     healingAfterSeconds: find('healingAfterSeconds'),
-    silences: silences && new Map(silences.map(({ member, since }) => [member, since])),
-    pastSilences: find('pastSilences') ?? [],
-    pastSilencesSince: find('pastSilencesSince') ?? Number.POSITIVE_INFINITY,
+    currentOutages: currentOutages && new Map(currentOutages.map(({ member, since }) => [member, since])),
+    pastOutages: find('pastOutages') ?? [],
+    pastOutagesSince: find('pastOutagesSince') ?? Number.POSITIVE_INFINITY,
     histories: new Map((find('histories') ?? []).map((history) => [history.member, history])),
     boots: new Map(boots.map(({ at, member }) => [member, at])),
-    reachable: new Map(facts.reach(lxdFacts).map(({ target, up }) => [target, up])),
+    reachable: new Map(facts.reachability(lxdFacts).map(({ target, up }) => [target, up])),
   };
 });
 

@@ -48,7 +48,7 @@ export interface ServedSerial {
   /** When another server first had a newer version, in milliseconds since the epoch. */
   readonly newerSinceMs: number;
   /** Serial before a decrease, if other servers still have a higher one. They will not transfer the current version. */
-  readonly fellFrom?: number;
+  readonly decreasedFrom?: number;
   readonly serial: number;
   readonly sinceMs: number;
 }
@@ -82,10 +82,10 @@ const hasOnePrimary = (serials: readonly RawSerial[]): boolean =>
 type RawSerial = ZoneSerial & Pick<ServedSerial, 'server' | 'zone'>;
 
 /** A version is outdated since the first newer version appeared, not the latest: a zone can change every minute. */
-function compareSerial({ earlier: _, fellFrom, ...served }: RawSerial, all: readonly RawSerial[]): ServedSerial {
+function compareSerial({ earlier: _, decreasedFrom, ...served }: RawSerial, all: readonly RawSerial[]): ServedSerial {
   const behind = Math.max(0, ...all.map(({ serial }) => newerBy(serial, served.serial)));
-  if (fellFrom !== undefined && behind > 0)
-    return { ...served, fellFrom, behind: 0, newerSinceMs: Number.POSITIVE_INFINITY };
+  if (decreasedFrom !== undefined && behind > 0)
+    return { ...served, decreasedFrom, behind: 0, newerSinceMs: Number.POSITIVE_INFINITY };
   const newerVersions = all
     .flatMap(({ earlier = [], serial, sinceMs }) => [...earlier, { serial, sinceMs }])
     .filter(({ serial }) => newerBy(serial, served.serial) > 0);
@@ -137,8 +137,8 @@ export const isOutdated = ({ behind, newerSinceMs }: ServedSerial, nowMs: number
   behind > 0 && nowMs - newerSinceMs > MAX_TRANSFER_MS;
 
 /** Whether a serial has decreased permanently, not only until the next transfer. */
-export const hasSerialDecreased = ({ fellFrom, sinceMs }: ServedSerial, nowMs: number): boolean =>
-  fellFrom !== undefined && nowMs - sinceMs > MAX_TRANSFER_MS;
+export const hasSerialDecreased = ({ decreasedFrom, sinceMs }: ServedSerial, nowMs: number): boolean =>
+  decreasedFrom !== undefined && nowMs - sinceMs > MAX_TRANSFER_MS;
 
 /**
  * Whether an instance returns correct DNS responses: it answers, has no outdated zone, and answers everything that

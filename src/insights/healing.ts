@@ -72,21 +72,21 @@ function healingTime({ name, status }: MemberFacts, view: ClusterView): HealingT
  * longer than the healing threshold.
  */
 function deriveHealingTime(member: string, view: ClusterView): HealingTime {
-  const { healingAfterSeconds, pastSilences, pastSilencesSince, reachable, silences } = view;
+  const { healingAfterSeconds, pastOutages, pastOutagesSince, reachable, currentOutages } = view;
   const answers = reachable.get(member);
   if (healingAfterSeconds === 0) return 'never';
   if (healingAfterSeconds === undefined || answers === undefined || view.instances === undefined) return undefined;
   const starts = runningElsewhere(member, view).flatMap(({ lastUsedAt }) => lastUsedAt ?? []);
   if (starts.length === 0) return 'never';
-  const silentSince = silences?.get(member);
-  if (silences === undefined || (silentSince === undefined && !answers)) return undefined;
+  const silentSince = currentOutages?.get(member);
+  if (currentOutages === undefined || (silentSince === undefined && !answers)) return undefined;
   const outages = [
     ...(silentSince === undefined ? [] : [{ member, since: silentSince, until: Number.POSITIVE_INFINITY }]),
-    ...pastSilences.filter((silence) => silence.member === member),
+    ...pastOutages.filter((outage) => outage.member === member),
   ];
   const healingStarts = starts.filter((start) =>
     outages.some(({ since, until }) => start >= since + healingAfterSeconds && start <= until + MAX_HEALING_SECONDS),
   );
   if (healingStarts.length > 0) return Math.max(...healingStarts);
-  return answers && Math.min(...starts) < pastSilencesSince ? undefined : 'never';
+  return answers && Math.min(...starts) < pastOutagesSince ? undefined : 'never';
 }

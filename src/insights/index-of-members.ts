@@ -15,7 +15,7 @@ export interface KnownMember extends MemberFacts {
 
 /** Members by name. Empty while LXD's list is unknown. */
 export const membersByName = oncePerView((facts): ReadonlyMap<string, KnownMember> => {
-  const isReached = new Map(facts.reach(lxdFacts).map(({ target, up }) => [target, up]));
+  const isReached = new Map(facts.reachability(lxdFacts).map(({ target, up }) => [target, up]));
   return new Map(
     (knownList(facts, lxdFacts, 'members') ?? []).map((member) => {
       const answers = member.status !== 'offline' && (isReached.get(member.name) ?? member.status !== 'evacuated');

@@ -27,7 +27,7 @@ interface MasterCount extends Pick<VirtualAddress, 'vrid' | 'afi' | 'address'> {
 /** Masters of each virtual address. 0 is only reported if no unreachable router can be the master. */
 export function countMasters(facts: FactsView): readonly MasterCount[] {
   const routers = new Set(facts.of(frrFacts).flatMap((target) => (target.facts.vrrp ? [target.target] : [])));
-  const isAnyUnknown = facts.reach(frrFacts).some(({ target }) => !routers.has(target));
+  const isAnyUnknown = facts.reachability(frrFacts).some(({ target }) => !routers.has(target));
   return virtualAddresses(facts).flatMap(({ address, afi, holders, vrid }) => {
     const count = holders.filter(({ master, up }) => up && master).length;
     // A backup that receives no advertisements would take over, so a backup proves that there is a master.

@@ -30,7 +30,7 @@ function hasTooManyBrackets(text: string): boolean {
 const MAX_DEPTH = 100;
 
 /** Returns the nesting depth inside the next list or object. @throws SourceError protocol if it exceeds the limit */
-export function deeper(depth: number): number {
+export function incrementDepth(depth: number): number {
   if (depth >= MAX_DEPTH) throw new SourceError('protocol', `the response has more than ${MAX_DEPTH} nested levels`);
   return depth + 1;
 }

@@ -6,7 +6,7 @@ interface Entry {
 }
 
 /** Returns how long to cache an error, in milliseconds. */
-export type FailureAge = (error: unknown) => number;
+export type ErrorTtl = (error: unknown) => number;
 
 /** Caches responses. Concurrent readers share one request. */
 export class Memo {
@@ -15,7 +15,7 @@ export class Memo {
   #cycle: AbortSignal | undefined;
 
   /** Returns a response that is at most `maxAgeMs` old. By default, errors are not cached. */
-  read<T>(key: string, maxAgeMs: number, request: () => Promise<T>, failureMs: FailureAge = () => 0): Promise<T> {
+  read<T>(key: string, maxAgeMs: number, request: () => Promise<T>, errorTtl: ErrorTtl = () => 0): Promise<T> {
     const cached = this.#entries.get(key);
     if (cached && performance.now() - cached.requestedAt <= Math.min(maxAgeMs, cached.maxAgeMs))
       return cached.response as Promise<T>;
@@ -24,7 +24,7 @@ export class Memo {
     this.#entries.set(key, entry);
     response.catch((error: unknown) => {
       if (this.#entries.get(key) !== entry) return;
-      const keepMs = failureMs(error);
+      const keepMs = errorTtl(error);
       if (keepMs === 0) this.#entries.delete(key);
       else this.#entries.set(key, { ...entry, maxAgeMs: keepMs });
     });
@@ -39,7 +39,7 @@ export class Memo {
    * Caches a value or an error for the current cycle. A target runs one cycle at a time, identified by its signal, so
    * a new signal drops the old values. A WeakMap keyed by signal would keep them until the signal times out.
    */
-  during<T>(cycle: AbortSignal, key: string, create: () => T): T {
+  perCycle<T>(cycle: AbortSignal, key: string, create: () => T): T {
     if (this.#cycle !== cycle) {
       this.#cycle = cycle;
       this.#cycleValues.clear();

@@ -121,7 +121,7 @@ function createLxd(members, networks, instances, cycle) {
   }));
   const cluster = {
     ...{ clustered: true, serverVersion: '5.21.3', members: memberList, projects, pools },
-    ...{ maintenance: [], histories: [], silences: [], healingAfterSeconds: 0 },
+    ...{ maintenance: [], histories: [], currentOutages: [], healingAfterSeconds: 0 },
     networks: networks.map((_, i) => describeNetwork(i)),
   };
   return [

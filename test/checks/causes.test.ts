@@ -164,7 +164,7 @@ test('wrong answers are explained by an expired zone or by failing recursion', (
   expect(causesOf({ dns: servers, nsd })).toEqual(['NsdZoneExpired program.NSD.p.dns1.z']);
   const missing = [{ source: 'nsd', target: 'p/dns1', kind: 'zone', name: 'z', sinceMs: 0 }];
   expect(causesOf({ dns: servers }, { missing })).toEqual(['ExpectedMissing missing.nsd.p/dns1.zone.z']);
-  expect(causesOf({ dns: [dns('resolver', 'dns1', true, { resolvesNew: false }, wrong)] })).toEqual([
+  expect(causesOf({ dns: [dns('resolver', 'dns1', true, { resolvesUncached: false }, wrong)] })).toEqual([
     'DnsRecursionFailing dns.resolver.p.dns1',
   ]);
 });
@@ -194,7 +194,7 @@ test.each([
   const backends = instances.map(({ uuid }, i) => ({ network: 'n', backend: `10.0.0.${i}:443`, instanceUuid: uuid }));
   const addresses = backends.map(({ backend }) => backend);
   const ovn = {
-    balanced: [{ network: 'n', vip: '192.0.2.80:443', protocol: 'tcp', backends: addresses, online: 0 }],
+    virtualServices: [{ network: 'n', vip: '192.0.2.80:443', protocol: 'tcp', backends: addresses, online: 0 }],
     backends,
     failedBackends: addresses.map((backend) => ({ network: 'n', backend, protocol: 'tcp', state: 'offline' })),
   };

@@ -4,12 +4,17 @@ import { findingsOf } from './judging.ts';
 
 const DAY = 86_400;
 const now = 1000 * DAY;
-const certificate = (kind: string, days: number) => ({ kind, name: '', fingerprint: 'ab12', endsAt: now + days * DAY });
+const certificate = (kind: string, days: number) => ({
+  kind,
+  name: '',
+  fingerprint: 'ab12',
+  expiresAt: now + days * DAY,
+});
 const host = (used: number) => ({ member: 'a', cpus: 8, memoryTotalBytes: 100, memoryUsedBytes: used });
-const disk = (place: string, usedRatio: number, more: object = {}) => ({
+const disk = (mountOrDevice: string, usedRatio: number, more: object = {}) => ({
   project: 'p',
   name: 'i',
-  place,
+  mountOrDevice,
   usedRatio,
   ...more,
 });
@@ -105,10 +110,10 @@ test.each<[string, object, readonly string[]]>([
   ['a disk device besides a root file system', { filesystems: [disk('/', 0.1)], disks: [disk('root', 0.99)] }, []],
   [
     'a disk device that reports the file system of the whole pool',
-    { filesystems: [disk('/', 0.1, { isOfPool: true })], disks: [disk('root', 0.99)] },
+    { filesystems: [disk('/', 0.1, { hasPoolSize: true })], disks: [disk('root', 0.99)] },
     ['InstanceDiskNearlyFull instance.p.i degraded'],
   ],
-  ['a file system of the whole pool', { filesystems: [disk('/', 0.95, { isOfPool: true })] }, []],
+  ['a file system of the whole pool', { filesystems: [disk('/', 0.95, { hasPoolSize: true })] }, []],
 ])('%s', (_what, facts, expected) => {
   expect(found({ lxd: [{ target: 'a', facts }] })).toEqual(expected);
 });

@@ -114,8 +114,8 @@ test('a load balancer address without a working backend', () => {
     backends: ['10.0.0.2:443'],
     online,
   });
-  const balanced = [vip('192.0.2.1:443', 0), vip('192.0.2.2:443', 1)];
-  const find = (up: boolean) => serviceFindings({ ovn: [{ up, facts: { balanced } }] });
+  const virtualServices = [vip('192.0.2.1:443', 0), vip('192.0.2.2:443', 1)];
+  const find = (up: boolean) => serviceFindings({ ovn: [{ up, facts: { virtualServices } }] });
   expect(find(true)).toMatchObject([
     {
       check: 'OvnLoadBalancerDown',
@@ -185,7 +185,7 @@ const backendServer = (name: string, address: string, state: 'up' | 'down' | 'ou
   name,
   address,
   isUp: state === 'up',
-  isOut: state === 'out',
+  isAdminDown: state === 'out',
 });
 const texts = (...haproxy: readonly object[]) =>
   serviceFindings({ haproxy: haproxy as [] }).map(({ state, text }) => `${state}: ${text}`);
@@ -254,7 +254,7 @@ test('a server that is behind on a zone that changes every minute', () => {
 });
 
 test('a serial that decreased is reported until the other servers have the lower one', () => {
-  const restored = nameServer('hidden', zone(50, { fellFrom: 129 }));
+  const restored = nameServer('hidden', zone(50, { decreasedFrom: 129 }));
   expect(dnsTexts(6 * MINUTE, restored, nameServer('ns1', zone(129)))).toEqual([
     'degraded: the serial of z on hidden is lower than before (50 after 129), so other servers do not fetch this version',
   ]);
@@ -268,7 +268,8 @@ test('servers of different groups have independent versions', () => {
 });
 
 test('a server that only answers small and cached questions', () => {
-  const resolver = (name: string, resolvesNew: boolean) => nameServer(name, {}, { role: 'resolver', resolvesNew });
+  const resolver = (name: string, resolvesUncached: boolean) =>
+    nameServer(name, {}, { role: 'resolver', resolvesUncached });
   expect(dnsTexts(0, nameServer('ns1', {}, { answersTcp: false }))).toEqual([
     'degraded: ns1 does not answer by TCP, so clients do not get large answers',
   ]);

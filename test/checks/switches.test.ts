@@ -45,9 +45,9 @@ test('too much light, a weak laser and a hot module', () => {
 });
 
 test('a port that the switch has disabled, and an inactive leg of a bundle', () => {
-  const bundleLegs = ['Te1', 'Te2'].map((ifName) => ({ ifName, bundle: 'Po1', isInSync: false }));
+  const lagPorts = ['Te1', 'Te2'].map((ifName) => ({ ifName, bundle: 'Po1', isInSync: false }));
   const ports = [port('Te1'), port('Te2', { isUp: false, isErrDisabled: true, ifAlias: 'core' })];
-  expect(found({ ports, bundleLegs })).toEqual([
+  expect(found({ ports, lagPorts })).toEqual([
     'SwitchPortErrDisabled: sw01 has disabled its port Te2 (core) by itself',
     'SwitchLagLegMissing: port Te1 of sw01 is not active in Po1',
   ]);

@@ -438,7 +438,7 @@ test('the start time is kept until another fault is found', () => {
 test('the start time that a system reports takes precedence', () => {
   const observed = withCluster({
     members: [member('a', 'offline'), member('b'), member('c')],
-    silences: [{ member: 'a', since: 7 }],
+    currentOutages: [{ member: 'a', since: 7 }],
   });
   const verdict = verdictOf(observed, { nowMs: 99_000 });
   expect(verdict.parts.find(({ part }) => part === 'members')?.findings[0]?.sinceMs).toBe(7000);

@@ -61,7 +61,7 @@ test('a service in an instance is read by its own program with a timeout', async
   const { failures, page, views } = await source.scrape();
   expect(failures).toEqual({});
   expect(page.value('unbound_instances')).toBe(1);
-  expect(factsView(views).of(unboundFacts)[0]?.facts).toEqual({ found: 1, idleRules: [] });
+  expect(factsView(views).of(unboundFacts)[0]?.facts).toEqual({ found: 1, unmatchedRules: [] });
   const service = { project: 'infra', name: 'dns1', member: 'm1' };
   expect(page.value('unbound_queries_total', { ...service, thread: '0' })).toBe(7);
   expect(ran).toEqual([

@@ -47,7 +47,7 @@ test('an insight gets the facts of a source with their age and the state of the 
 
 test('a missing source has an empty list', () => {
   expect(factsView([]).of(poolFacts)).toEqual([]);
-  expect(factsView([]).reach(poolFacts)).toEqual([]);
+  expect(factsView([]).reachability(poolFacts)).toEqual([]);
 });
 
 test('an insight gets the state of all targets, also without facts', () => {
@@ -58,7 +58,7 @@ test('an insight gets the state of all targets, also without facts', () => {
     viewOf('never tried', undefined, { up: false }),
     viewOf('d', { pools: [] }, { source: 'other' }),
   ];
-  expect(factsView(views).reach(poolFacts)).toEqual([
+  expect(factsView(views).reachability(poolFacts)).toEqual([
     { target: 'a', up: true },
     { target: 'b', up: false },
   ]);
@@ -91,7 +91,7 @@ test('facts of one type can come from either of two sources', () => {
   const storageFacts = defineFacts<{ readonly pools: readonly string[] }>('disks', 'tapes');
   const ofTapes = factsView([viewOf('a', { pools: ['x'] }, { source: 'tapes' })]);
   expect(ofTapes.of(storageFacts)).toMatchObject([{ source: 'tapes', target: 'a', facts: { pools: ['x'] } }]);
-  expect(ofTapes.reach(storageFacts)).toEqual([{ target: 'a', up: true }]);
-  expect(ofTapes.reach(poolFacts)).toEqual([]);
+  expect(ofTapes.reachability(storageFacts)).toEqual([{ target: 'a', up: true }]);
+  expect(ofTapes.reachability(poolFacts)).toEqual([]);
   expect(ofTapes.of(poolFacts)).toEqual([]);
 });

@@ -54,7 +54,7 @@ function sw(ports: Readonly<Record<string, Port>>, name = 'sw01'): ObservedTarge
       const [reported = '', port = '', ...hwaddrs] = neighbor ?? [];
       return neighbor ? [{ ifName, protocol: 'lldp', name: reported, port, hwaddrs }] : [];
     }),
-    bundleLegs: all.flatMap(([ifName, { bundle }]) => (bundle ? [{ ifName, bundle, isInSync: true }] : [])),
+    lagPorts: all.flatMap(([ifName, { bundle }]) => (bundle ? [{ ifName, bundle, isInSync: true }] : [])),
   };
   return { target: name, facts };
 }
@@ -157,8 +157,8 @@ test('members without known cables have no values', () => {
 
 test('the member counts the ports of its bond if only one of its two switches is known', () => {
   const { facts } = sw({ Gi1: { alias: 'abydos eno1' } });
-  const bundleLegs = [{ ifName: 'Gi1', bundle: 'Po1', isInSync: true, partner: '02:00:00:00:00:01 9' }];
-  const ledger = ledgerOf({ lxd: lxd(), switch: [{ target: 'sw01', facts: { ...facts, bundleLegs } }] });
+  const lagPorts = [{ ifName: 'Gi1', bundle: 'Po1', isInSync: true, partner: '02:00:00:00:00:01 9' }];
+  const ledger = ledgerOf({ lxd: lxd(), switch: [{ target: 'sw01', facts: { ...facts, lagPorts } }] });
   expect(Object.keys(ledger).filter((name) => name.startsWith('bond_leg'))).toEqual([
     'bond_leg abydos bond0',
     'bond_leg langara bond0',

@@ -2,12 +2,12 @@ import type { AnyInsight, FactsView } from '../../src/engine/insight.ts';
 import { linesOf } from './targets.ts';
 
 /** Whether targets of a source answer; undefined if none was read. */
-export type Reach = Readonly<Record<string, Readonly<Record<string, boolean>>>>;
+export type Reachability = Readonly<Record<string, Readonly<Record<string, boolean>>>>;
 
 /** Facts by source, each of one recently read target. */
-export function factsOf(bySource: Readonly<Record<string, object>>, reach: Reach = {}): FactsView {
+export function factsOf(bySource: Readonly<Record<string, object>>, reachability: Reachability = {}): FactsView {
   return {
-    reach: ({ source }) => Object.entries(reach[source] ?? {}).map(([target, up]) => ({ target, up })),
+    reachability: ({ source }) => Object.entries(reachability[source] ?? {}).map(([target, up]) => ({ target, up })),
     of: ({ source }) => {
       const facts = bySource[source];
       return facts ? [{ target: source, up: true, ageSeconds: 0, facts }] : [];
@@ -20,5 +20,5 @@ export const derive = (
   insight: AnyInsight,
   bySource: Readonly<Record<string, object>>,
   keys: object = {},
-  reach: Reach = {},
-): string[] => linesOf(insight, factsOf(bySource, reach), { keys });
+  reachability: Reachability = {},
+): string[] => linesOf(insight, factsOf(bySource, reachability), { keys });

@@ -26,8 +26,8 @@ const traces = {
   members: [m3],
   histories: [{ member: 'm3', seenAt: 2000 }],
   healingAfterSeconds: 60,
-  silences: [{ member: 'm3', since: 1000 }],
-  pastSilencesSince: 0,
+  currentOutages: [{ member: 'm3', since: 1000 }],
+  pastOutagesSince: 0,
   instances: [moved()],
 };
 const past = { member: 'm3', since: 1000, until: 1200 };
@@ -84,32 +84,32 @@ const rows: readonly [string, object, object, object, number | undefined][] = [
   ],
   ['derived: it responds again without a reboot', { ...traces, ...booted(900) }, on, answers, 1],
   ['derived: it responds again after a reboot', { ...traces, ...booted(1200) }, on, answers, 0],
-  ['derived: its silence has ended', { ...traces, silences: [], pastSilences: [past] }, on, answers, 1],
+  ['derived: its outage has ended', { ...traces, currentOutages: [], pastOutages: [past] }, on, answers, 1],
   [
     'derived: another member was silent',
-    { ...traces, silences: [], pastSilences: [{ ...past, member: 'm2' }] },
+    { ...traces, currentOutages: [], pastOutages: [{ ...past, member: 'm2' }] },
     on,
     answers,
     0,
   ],
-  ['derived: no member was silent', { ...traces, silences: [] }, on, answers, 0],
+  ['derived: no member was silent', { ...traces, currentOutages: [] }, on, answers, 0],
   [
-    'derived: the instances were started long after its silence',
-    { ...traces, silences: [], pastSilences: [past], instances: [moved({ lastUsedAt: 5000 })] },
+    'derived: the instances were started long after its outage',
+    { ...traces, currentOutages: [], pastOutages: [past], instances: [moved({ lastUsedAt: 5000 })] },
     on,
     answers,
     0,
   ],
   [
-    'derived: its silence may be forgotten',
-    { ...traces, silences: [], pastSilencesSince: 1101 },
+    'derived: its outage may be forgotten',
+    { ...traces, currentOutages: [], pastOutagesSince: 1101 },
     on,
     answers,
     undefined,
   ],
   ['derived: healing is disabled', { ...traces, healingAfterSeconds: 0 }, on, silent, 0],
   [
-    'derived: the instances were started before its silence',
+    'derived: the instances were started before its outage',
     { ...traces, instances: [moved({ lastUsedAt: 990 })] },
     on,
     silent,
@@ -145,15 +145,15 @@ const rows: readonly [string, object, object, object, number | undefined][] = [
   ],
   ['derived: offline, but not healed yet', { ...traces, members: [{ ...m3, status: 'offline' }] }, on, silent, 0],
   ['derived: the configuration is unreadable', { ...traces, healingAfterSeconds: undefined }, on, silent, undefined],
-  ['derived: the warnings are unreadable', { ...traces, silences: undefined }, on, silent, undefined],
+  ['derived: the warnings are unreadable', { ...traces, currentOutages: undefined }, on, silent, undefined],
   ['derived: the instances are unreadable', { ...traces, instances: undefined }, on, silent, undefined],
   ['derived: it was never read', traces, on, {}, undefined],
 ];
 
-test.each(rows)('%s', (_name, lxd, bmc, reach, expected) => {
+test.each(rows)('%s', (_name, lxd, bmc, reachability, expected) => {
   const expectedLines =
     expected === undefined ? [] : [`rackwatch_member_healed_while_powered{member="m3"} ${expected}`];
-  const lines = derive(healed, { lxd, bmc }, {}, reach as Record<string, Record<string, boolean>>);
+  const lines = derive(healed, { lxd, bmc }, {}, reachability as Record<string, Record<string, boolean>>);
   expect(lines.filter((line) => !line.startsWith('rackwatch_member_healed{'))).toEqual(expectedLines);
 });
 
@@ -161,8 +161,8 @@ test.each([
   ['without power', byEvent, { ...on, powerOn: false }, silent, 1],
   ['without a BMC', byEvent, {}, silent, 1],
   ['restored', { ...byEvent, members: [{ ...m3, status: 'online' }] }, on, answers, 0],
-])('healed, %s', (_name, lxd, bmc, reach, expected) => {
-  expect(derive(healed, { lxd, bmc }, {}, reach as Record<string, Record<string, boolean>>)).toContain(
+])('healed, %s', (_name, lxd, bmc, reachability, expected) => {
+  expect(derive(healed, { lxd, bmc }, {}, reachability as Record<string, Record<string, boolean>>)).toContain(
     `rackwatch_member_healed{member="m3"} ${expected}`,
   );
 });

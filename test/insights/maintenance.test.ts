@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { maintenance } from '../../src/insights/maintenance.ts';
-import { derive, type Reach } from './facts.ts';
+import { derive, type Reachability } from './facts.ts';
 
 const member = (name: string, status = 'online') => ({ name, status, url: `https://${name}:8443`, roles: [] });
 const moved = (name: string, more: object = {}) => ({
@@ -20,9 +20,9 @@ const evacuating = { member: 'm3', kind: 'evacuating', startedAt: 400 };
 const restoring = { member: 'm3', kind: 'restoring', startedAt: 900 };
 
 /** Samples of m3 without its name. */
-function show(lxd: object, reach: Reach = {}): string[] {
+function show(lxd: object, reachability: Reachability = {}): string[] {
   const all = { maintenance: [], histories: [], instances: [], ...lxd };
-  const lines = derive(maintenance, { lxd: all }, {}, reach).filter((line) => line.includes('member="m3"'));
+  const lines = derive(maintenance, { lxd: all }, {}, reachability).filter((line) => line.includes('member="m3"'));
   return lines.map((line) =>
     line
       .replace('rackwatch_member_', '')
@@ -150,16 +150,16 @@ test('a member that was or may have been healed mutes nothing after it responds 
   const lxd = {
     members: [member('m3', 'evacuated')],
     healingAfterSeconds: 60,
-    silences: [],
-    pastSilencesSince: 400,
+    currentOutages: [],
+    pastOutagesSince: 400,
     instances: [moved('a')],
   };
   const maintenanceOf = (more: object) =>
     show({ ...lxd, ...more }, answers).find((line) => line.startsWith('maintenance '));
-  expect(maintenanceOf({ pastSilences: [{ member: 'm3', since: 430, until: 600 }] })).toBe('maintenance 0');
+  expect(maintenanceOf({ pastOutages: [{ member: 'm3', since: 430, until: 600 }] })).toBe('maintenance 0');
   expect(maintenanceOf({})).toBe('maintenance 1');
-  expect(maintenanceOf({ pastSilencesSince: 501 })).toBeUndefined();
-  expect(maintenanceOf({ pastSilencesSince: 501, healingAfterSeconds: undefined })).toBe('maintenance 1');
+  expect(maintenanceOf({ pastOutagesSince: 501 })).toBeUndefined();
+  expect(maintenanceOf({ pastOutagesSince: 501, healingAfterSeconds: undefined })).toBe('maintenance 1');
 });
 
 test('each of several members has its own state', () => {

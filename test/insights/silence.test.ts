@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { healed } from '../../src/insights/healing.ts';
 import { instances } from '../../src/insights/instances.ts';
 import { maintenance } from '../../src/insights/maintenance.ts';
-import { derive, type Reach } from './facts.ts';
+import { derive, type Reachability } from './facts.ts';
 
 const name = fc.constantFrom('m1', 'm2', 'm3');
 const at = fc.integer({ min: 1, max: 3000 });
@@ -24,7 +24,7 @@ const lxd = fc.record({
     ),
   ),
   healingAfterSeconds: maybe(fc.constantFrom(0, 60)),
-  silences: maybe(fc.array(fc.record({ member: name, since: at }))),
+  currentOutages: maybe(fc.array(fc.record({ member: name, since: at }))),
   instances: maybe(
     fc.uniqueArray(
       fc.record({
@@ -44,16 +44,16 @@ const lxd = fc.record({
   ),
 });
 const bmc = fc.record({ member: name, reachable: maybe(fc.boolean()), powerOn: maybe(fc.boolean()) });
-const reach = fc.dictionary(name, fc.boolean()).map((targets): Reach => ({ lxd: targets }));
+const reachability = fc.dictionary(name, fc.boolean()).map((targets): Reachability => ({ lxd: targets }));
 
-const all = (facts: Record<string, object>, reached: Reach) =>
+const all = (facts: Record<string, object>, reached: Reachability) =>
   [maintenance, healed, instances].flatMap((insight) => derive(insight, facts, {}, reached));
 const value = (lines: readonly string[], series: string) =>
   lines.find((line) => line.startsWith(`${series} `))?.split(' ')[1];
 
 test('a silent source has no samples', () => {
   fc.assert(
-    fc.property(lxd, bmc, reach, (knownLxd, knownBmc, reached) => {
+    fc.property(lxd, bmc, reachability, (knownLxd, knownBmc, reached) => {
       expect(all({ bmc: knownBmc }, reached)).toEqual([]);
       const withoutBmcs = derive(healed, { lxd: knownLxd }, {}, reached);
       expect(withoutBmcs.filter((line) => line.includes('while_powered'))).toEqual([]);
@@ -67,7 +67,7 @@ type Known = typeof lxd extends fc.Arbitrary<infer T> ? T : never;
 
 test('only members that LXD lists have samples', () => {
   fc.assert(
-    fc.property(lxd, bmc, reach, (known, knownBmc, reached) => {
+    fc.property(lxd, bmc, reachability, (known, knownBmc, reached) => {
       const lines = all({ lxd: known, bmc: knownBmc }, reached).filter((line) => line.startsWith('rackwatch_member_'));
       const listed = new Set(known.members?.map((member) => member.name));
       for (const line of lines) expect(listed).toContain(/member="(\w+)"/.exec(line)?.[1]);
@@ -88,7 +88,7 @@ test('all samples of a member are consistent', () => {
     expect(present).toHaveLength(Number(inMaintenance));
   };
   fc.assert(
-    fc.property(lxd, bmc, reach, (known, knownBmc, reached) => {
+    fc.property(lxd, bmc, reachability, (known, knownBmc, reached) => {
       const lines = all({ lxd: known, bmc: knownBmc }, reached);
       for (const { name: member } of known.members ?? [])
         check(lines, member, known, knownBmc.powerOn ? knownBmc.member : undefined);
@@ -98,7 +98,7 @@ test('all samples of a member are consistent', () => {
 
 test('an instance that is down was expected to run, and instances on an absent member are unknown', () => {
   fc.assert(
-    fc.property(lxd, reach, (known, reached) => {
+    fc.property(lxd, reachability, (known, reached) => {
       const lines = derive(instances, { lxd: known }, {}, reached);
       for (const instance of known.instances ?? []) {
         const labels = `{project="web",name="${instance.name}",member="${instance.member}"}`;

@@ -16,7 +16,7 @@ export function viewOf(observed: ObservedCluster): FactsView {
   return {
     of: ({ source }) =>
       (observed[source] ?? []).map(({ facts, target = source, up = true }) => ({ target, up, ageSeconds: 0, facts })),
-    reach: ({ source }) => (observed[source] ?? []).map(({ target = source, up = true }) => ({ target, up })),
+    reachability: ({ source }) => (observed[source] ?? []).map(({ target = source, up = true }) => ({ target, up })),
   };
 }
 

@@ -33,8 +33,8 @@ test('a value of a cycle is created once, also if it fails, and again in the nex
   const [first, second] = [new AbortController().signal, new AbortController().signal];
   const create = (): Promise<number> =>
     ++count === 1 ? Promise.reject(new Error('unavailable')) : Promise.resolve(count);
-  await expect(memo.during(first, 'a', create)).rejects.toThrow('unavailable');
-  await expect(memo.during(first, 'a', create)).rejects.toThrow('unavailable');
-  expect(await memo.during(first, 'b', create)).toBe(2);
-  expect(await memo.during(second, 'a', create)).toBe(3);
+  await expect(memo.perCycle(first, 'a', create)).rejects.toThrow('unavailable');
+  await expect(memo.perCycle(first, 'a', create)).rejects.toThrow('unavailable');
+  expect(await memo.perCycle(first, 'b', create)).toBe(2);
+  expect(await memo.perCycle(second, 'a', create)).toBe(3);
 });

@@ -87,7 +87,7 @@ function simulateLoss(
   const facts = withoutMember(input.facts, { member, moves, servers: input.servers ?? {} });
   // Ignores targets that are already down, and those that go down with the member.
   const targets = input.targets.filter(({ source, target }) =>
-    facts.reach({ source }).some((reached) => reached.target === target && reached.up),
+    facts.reachability({ source }).some((reached) => reached.target === target && reached.up),
   );
   // The simulation does not change the routing tables, so they cannot be compared with the expected routes.
   const noRouteFaults = { missingRoutes: [], strayRoutes: [] };

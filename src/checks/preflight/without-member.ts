@@ -56,9 +56,9 @@ export function withoutMember(facts: FactsView, loss: Loss): FactsView {
   };
   return {
     of: withoutInstances(changed, stopped).of,
-    reach: (source) =>
+    reachability: (source) =>
       facts
-        .reach(source)
+        .reachability(source)
         .map((target) => (lostTargets[source.source]?.has(target.target) ? { ...target, up: false } : target)),
   };
 }

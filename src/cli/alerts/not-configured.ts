@@ -21,9 +21,11 @@ export function listNotConfigured(
 ): readonly NotConfigured[] {
   const isConfigured = (name: string | undefined) => name !== undefined && settings[name] !== undefined;
   const available = sources.filter(({ name }) => isConfigured(name)).flatMap(metricNames);
-  const missing = sources.filter(({ name, rival }) => !isConfigured(name) && !isConfigured(rival));
+  const missing = sources.filter(({ name, conflictsWith }) => !isConfigured(name) && !isConfigured(conflictsWith));
   // If both alternatives are missing, only the first is listed.
-  const listed = missing.filter(({ rival }, index) => !missing.slice(0, index).some(({ name }) => name === rival));
+  const listed = missing.filter(
+    ({ conflictsWith }, index) => !missing.slice(0, index).some(({ name }) => name === conflictsWith),
+  );
   return listed.map((source) => {
     const unavailable = metricNames(source);
     const hasNoData = ({ metrics }: { readonly metrics: MetricNames }) =>

@@ -18,7 +18,7 @@ export interface RmcpServerOptions {
   readonly bmcKey?: string | Buffer;
   readonly sessionLimit?: number;
   /** Rejects Set Session Privilege Level with this code, like BMCs that check a user's limit only at that command. */
-  readonly levelRefusal?: number;
+  readonly setPrivilegeError?: number;
   /** Computes authentication codes over the privilege level instead of the whole requested role, as some boards do. */
   readonly hashesLevelOnly?: boolean;
   readonly idleMs?: number;
@@ -195,7 +195,7 @@ export class RmcpServer {
   #run(session: ServerSession, netFn: number, command: number, data: Buffer): number[] {
     if (netFn !== 6 || command !== 0x3b) return this.#options.run(netFn, command, data, session.privilege);
     const level = data[0] ?? 0;
-    if (this.#options.levelRefusal !== undefined) return [this.#options.levelRefusal];
+    if (this.#options.setPrivilegeError !== undefined) return [this.#options.setPrivilegeError];
     if (level > session.maxPrivilege) return [0x81];
     if (level !== 0) session.privilege = level;
     return [0, session.privilege];

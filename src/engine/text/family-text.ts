@@ -32,7 +32,7 @@ export class FamilyText implements SealedFamily {
   constructor(header: FamilyHeader, limit?: SeriesLimit) {
     this.header = header;
     this.#limit = limit;
-    this.#isExposed = limit?.shows(header.name) ?? true;
+    this.#isExposed = limit?.exposes(header.name) ?? true;
   }
 
   /** Adds a sample line. Returns false for a duplicate, which Prometheus would drop with a warning. */

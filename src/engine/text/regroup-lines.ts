@@ -25,7 +25,7 @@ export interface RegroupOptions extends TextRules {
   /** Added to every sample. Samples that already have one of these labels are refused. */
   readonly labels?: Readonly<Record<string, string>>;
   /** Samples with one of these labels are refused as well. */
-  readonly never?: readonly string[];
+  readonly forbiddenLabels?: readonly string[];
   /** Drops samples whose value is not a valid count or size: negative, 2^63 or more, or not a number. */
   readonly onlyCounts?: boolean;
 }
@@ -62,10 +62,10 @@ export class LineGrouper {
   #samples = 0;
   #firstInvalidLine: string | undefined;
 
-  constructor({ family, labels = {}, never = [], onlyCounts = false, ...rules }: RegroupOptions) {
+  constructor({ family, labels = {}, forbiddenLabels = [], onlyCounts = false, ...rules }: RegroupOptions) {
     // Prometheus treats a label with an empty value as missing.
     const added = Object.entries(labels).filter(([, value]) => value !== '');
-    this.#forbiddenLabels = new Set([...never, ...added.map(([name]) => name)]);
+    this.#forbiddenLabels = new Set([...forbiddenLabels, ...added.map(([name]) => name)]);
     this.#families = new TextFamilies(family, rules);
     this.#onlyCounts = onlyCounts;
     this.#scanner = new LabelScanner(['__name__', ...this.#forbiddenLabels]);

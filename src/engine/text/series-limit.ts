@@ -21,7 +21,7 @@ export class SeriesLimit {
     this.#drop = drop_families.map(patternOf);
   }
 
-  shows(family: string): boolean {
+  exposes(family: string): boolean {
     const matches = (pattern: RegExp) => pattern.test(family);
     return (this.#keep.length === 0 || this.#keep.some(matches)) && !this.#drop.some(matches);
   }

@@ -38,13 +38,13 @@ const supplyItems = ({ powerSupplies = [] }: Partial<BmcFacts>, { member, target
 const fanItems = ({ fans = [], powerOn }: Partial<BmcFacts>, { member, target }: Owner): StatelessItem[] =>
   fans
     .filter(({ health }) => health !== 'absent')
-    .map(({ health, name, turns }) => ({
+    .map(({ health, name, hasSpeed }) => ({
       id: thingId('fan', member, name),
       kind: 'fan',
       label: name,
       name: `fan ${name} of ${member}`,
       target,
-      status: powerOn === false ? 'off' : (health ?? (turns ? 'ok' : 'unknown')),
+      status: powerOn === false ? 'off' : (health ?? (hasSpeed ? 'ok' : 'unknown')),
     }));
 
 /** Only unhealthy components are drawn, because a server has too many drives and memory modules to draw all. */

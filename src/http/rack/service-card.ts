@@ -89,8 +89,8 @@ function backendItem({ name, proxy, servers }: Backend): StatelessItem {
     label: `${name} ${up}/${servers.length}`,
     status: `${up} of ${servers.length} servers in use`,
     details: [
-      ['Down', join(unused.filter(({ isOut }) => !isOut))],
-      ['In maintenance or drained', join(unused.filter(({ isOut }) => isOut))],
+      ['Down', join(unused.filter(({ isAdminDown }) => !isAdminDown))],
+      ['In maintenance or drained', join(unused.filter(({ isAdminDown }) => isAdminDown))],
     ],
   };
 }

@@ -11,8 +11,8 @@ import type { AddState } from './states.ts';
 /** A card for each switch with its power supplies, fans, and ports grouped by connected member. */
 export function switchCards(facts: FactsView, addState: AddState): readonly Card[] {
   const known = new Map(facts.of(switchFacts).map((entry) => [entry.target, entry]));
-  return facts.reach(switchFacts).map(({ target, up }) => {
-    const { bundleLegs = [], parts = [], ports = [] } = known.get(target)?.facts ?? {};
+  return facts.reachability(switchFacts).map(({ target, up }) => {
+    const { lagPorts = [], parts = [], ports = [] } = known.get(target)?.facts ?? {};
     const cables = new Map(
       findCables(facts).flatMap((cable) => (cable.switch === target ? [[cable.ifName, cable]] : [])),
     );
@@ -23,7 +23,7 @@ export function switchCards(facts: FactsView, addState: AddState): readonly Card
       },
       ...portRows(ports, cables, (port) => addState(portItem(port, cables.get(port.ifName), target))),
     ];
-    const bundles = new Set(bundleLegs.map(({ bundle }) => bundle));
+    const bundles = new Set(lagPorts.map(({ bundle }) => bundle));
     const physicalPorts = ports.filter(({ ifName }) => !bundles.has(ifName));
     return {
       title: target,

@@ -21,7 +21,7 @@ export const bmcThings = listThings(bmcFacts, (facts) => {
       .filter((part) => part.kind === kind)
       .map((part) => ({ name: partName(part), member, slot: part.id })),
     // Earlier releases stored a part once for each BMC list that contains it. These duplicates are not missing.
-    unread: present.filter((part) => part.kind === kind).flatMap(({ repeats = [] }) => repeats.map(partName)),
+    unread: present.filter((part) => part.kind === kind).flatMap(({ aliases = [] }) => aliases.map(partName)),
   });
   return [
     powerSupplies &&
@@ -39,8 +39,8 @@ export const bmcThings = listThings(bmcFacts, (facts) => {
     fans &&
       fansComplete && {
         kind: 'fan',
-        things: fans.flatMap(({ name, number, turns }) =>
-          turns ? [{ name: partName({ id: number, name }), member }] : [],
+        things: fans.flatMap(({ name, number, hasSpeed }) =>
+          hasSpeed ? [{ name: partName({ id: number, name }), member }] : [],
         ),
       },
     ...(components && componentsComplete ? parts.map(ofKind) : []),

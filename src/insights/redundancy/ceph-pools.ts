@@ -167,11 +167,11 @@ function countTolerated(losses: readonly number[], spare: number): number {
  * the loss of a host affects all its chunks.
  */
 export function copiesOf(pool: CephPoolFacts) {
-  const { copiesPerUnit = 1 } = pool;
+  const { copiesPerDomain = 1 } = pool;
   const copies = rawCopiesOf(pool);
-  if (!copies || copiesPerUnit === 1) return copies;
-  const size = Math.ceil(copies.size / copiesPerUnit);
-  return { size, minSize: size - Math.floor((copies.size - copies.minSize) / copiesPerUnit) };
+  if (!copies || copiesPerDomain === 1) return copies;
+  const size = Math.ceil(copies.size / copiesPerDomain);
+  return { size, minSize: size - Math.floor((copies.size - copies.minSize) / copiesPerDomain) };
 }
 
 function rawCopiesOf({ minSize, redundancy, size }: CephPoolFacts) {

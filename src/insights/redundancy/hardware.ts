@@ -66,8 +66,8 @@ function countRequired(supplies: readonly PowerSupply[], watts: number): number 
  */
 function countFans({ fans = [], powerOn, redundancies = [] }: Partial<BmcFacts>): RedundancyRow[] {
   const present = fans.filter(({ health }) => health !== 'absent');
-  // A fan without a state counts as working if it turns.
-  const isUnknown = present.some(({ health, turns }) => health === undefined && !turns);
+  // A fan without a state counts as working if its speed is above 0.
+  const isUnknown = present.some(({ health, hasSpeed }) => health === undefined && !hasSpeed);
   if (present.length === 0 || powerOn === false || isUnknown) return [];
   const current = present.filter(({ health = 'ok' }) => health === 'ok' || health === 'noncritical').length;
   const minimum = minimumOf('fan', redundancies, current) ?? Math.max(1, present.length - 1);

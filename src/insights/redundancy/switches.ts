@@ -67,13 +67,13 @@ interface Leg {
 
 /** Bundle ports with a link. Only the member's end of the cable shows whether the other ports should have one. */
 function linkedLegs(
-  { bundleLegs = [], ports = [] }: Partial<SwitchFacts>,
+  { lagPorts = [], ports = [] }: Partial<SwitchFacts>,
   target: string,
   bondPorts: ReadonlySet<string>,
 ): readonly Leg[] {
   const linked = linkedPorts(ports);
-  const hasOneLeg = (name: string) => bundleLegs.filter(({ bundle }) => bundle === name).length === 1;
-  return bundleLegs
+  const hasOneLeg = (name: string) => lagPorts.filter(({ bundle }) => bundle === name).length === 1;
+  return lagPorts
     .filter(({ bundle, ifName }) => bundle !== '' && linked.has(ifName))
     .map(({ bundle, ifName, isInSync, partner }) => {
       const isPartial = bondPorts.has(`${target} ${ifName}`) || (partner === undefined && hasOneLeg(bundle));

@@ -34,8 +34,8 @@ const isAnnounced = ({ kind, uplink }: NetworkFacts, hasPeers: boolean): boolean
 export function announcementsOfNetwork(network: NetworkFacts, hasPeers: boolean): Announcement[] {
   if (!isAnnounced(network, hasPeers)) return [];
   const listening = (listeners: readonly ListenerFacts[], origin: Origin) =>
-    listeners.flatMap(({ address, isIdle }) =>
-      isBehindNat(network, address) ? [] : announce(network, address, origin, isIdle ? undefined : true),
+    listeners.flatMap(({ address, hasNoPorts }) =>
+      isBehindNat(network, address) ? [] : announce(network, address, origin, hasNoPorts ? undefined : true),
     );
   return [
     ...families.flatMap((family) => announceSubnet(network, family)),

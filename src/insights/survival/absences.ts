@@ -87,7 +87,7 @@ const networksOf = ({ addresses = [] }: LinkFacts): readonly string[] =>
 export const instancesOfRouters = oncePerView((facts): ReadonlyMap<string, InstanceFacts> => {
   const instances = instancesOf(facts) ?? [];
   return new Map(
-    facts.reach(frrFacts).flatMap(({ target }) => {
+    facts.reachability(frrFacts).flatMap(({ target }) => {
       const [instance, ...others] = instances.filter(({ name }) => name === target);
       return instance && others.length === 0 ? [[target, instance] as const] : [];
     }),
@@ -130,7 +130,7 @@ function sessions(facts: FactsView, memberOf: Locate): readonly Partial<Absence>
  * have no address.
  */
 export const findRouterOf = oncePerView((facts): ((peer: FrrPeer) => string | undefined) => {
-  const routers = facts.reach(frrFacts).map(({ target }) => target);
+  const routers = facts.reachability(frrFacts).map(({ target }) => target);
   return ({ description = '', hostname = '', name, vrf }) =>
     (vrf === 'default' ? routersByAddress(facts).get(name) : undefined) ??
     findName(description, routers) ??

@@ -53,7 +53,7 @@ interface Need {
 function needsOf(facts: FactsView): ReadonlyMap<InstanceFacts, Need> {
   const usedWithCache = knownList(facts, lxdFacts, 'memoryUsedBytes') ?? [];
   const usedWithoutCache = new Map(
-    (knownList(facts, lxdFacts, 'memoryTaken') ?? []).map((usage) => [instanceName(usage), usage.bytes]),
+    (knownList(facts, lxdFacts, 'memoryWithoutCache') ?? []).map((usage) => [instanceName(usage), usage.bytes]),
   );
   return new Map(
     (instancesOf(facts) ?? []).flatMap((instance, index) => {

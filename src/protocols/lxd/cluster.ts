@@ -1,5 +1,5 @@
 import { codeOf, type SourceError } from '../../engine/errors.ts';
-import { type FailureAge, Memo } from '../memo.ts';
+import { type ErrorTtl, Memo } from '../memo.ts';
 import { isExpired } from '../tls/identity.ts';
 import { maxAge } from './ages.ts';
 import { AnyServer } from './any-server.ts';
@@ -103,17 +103,17 @@ export class LxdCluster extends AnyServer implements MemberContext {
   }
 
   /**
-   * Returns a response of any member that is at most `maxAgeMs` old. Errors are cached for `failureMs`. Throws if the
+   * Returns a response of any member that is at most `maxAgeMs` old. Errors are cached for `errorTtl`. Throws if the
    * cluster does not answer in this scrape, even if the response is cached.
    */
   async getCached<T>(
     path: string,
     signal: AbortSignal,
     maxAgeMs: number = maxAge.list,
-    failureMs?: FailureAge,
+    errorTtl?: ErrorTtl,
   ): Promise<T> {
     await this.topology(signal);
-    return this.#memo.read(path, maxAgeMs, () => this.get<T>(path, signal), failureMs);
+    return this.#memo.read(path, maxAgeMs, () => this.get<T>(path, signal), errorTtl);
   }
 
   isShared({ driver }: Pick<StoragePool, 'driver'>): boolean {

@@ -30,7 +30,7 @@ export class InstanceFinder {
   readonly #rules: readonly InstanceRule[];
   readonly #memo = new Memo();
   /** Indexes of rules that match no instance, including stopped ones. */
-  idleRules: readonly number[] = [];
+  unmatchedRules: readonly number[] = [];
   #previous = new Map<string, FoundInstance>();
 
   constructor(cluster: LxdCluster, rules: readonly InstanceRule[]) {
@@ -48,7 +48,7 @@ export class InstanceFinder {
       this.#cluster.topology(signal),
       listInstances(this.#cluster, { signal, brief: true }),
     ]);
-    this.idleRules = this.#findIdleRules(listed);
+    this.unmatchedRules = this.#findIdleRules(listed);
     // Standalone servers do not return the location of instances.
     const standaloneName = clustered ? '' : (info.environment?.server_name ?? '');
     const selected = listed.filter((instance) => instance.status !== 'Stopped' && this.#isSelected(instance));

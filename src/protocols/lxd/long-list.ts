@@ -1,5 +1,5 @@
 import { yieldNow } from '../../engine/event-loop.ts';
-import { deeper, isOpeningBracket, parseJson } from '../json.ts';
+import { incrementDepth, isOpeningBracket, parseJson } from '../json.ts';
 
 /** Longer responses are parsed in chunks: JSON.parse blocks for several 100 ms on 5,000 instances (15 MB). */
 export const LONG_BYTES = 1024 * 1024;
@@ -47,7 +47,7 @@ function findChunkEnd(body: Buffer, start: number): number {
   for (let position = start; position < body.length; position++) {
     const byte = body[position] as number;
     if (byte === QUOTE) position = findStringEnd(body, position);
-    else if (isOpeningBracket(byte)) depth = deeper(depth);
+    else if (isOpeningBracket(byte)) depth = incrementDepth(depth);
     else if (depth > 0) depth -= isClosingBracket(byte) ? 1 : 0;
     else if (byte === CLOSING_BRACKET || (byte === COMMA && position - start >= CHUNK_BYTES)) return position;
   }

@@ -89,7 +89,7 @@ export class LxdMember {
    * the signal of the cycle.
    */
   checkReachable(cycle: AbortSignal): Promise<void> {
-    return this.memo.during(cycle, 'reachable', async () => {
+    return this.memo.perCycle(cycle, 'reachable', async () => {
       // `/` is the cheapest request. Daemons do not forward it, and a proxy may reject it.
       if (this.#options.target === undefined && (await this.#ping(cycle))) return;
       await this.describe(cycle, maxAge.scrape);

@@ -3,8 +3,8 @@ import type { Duplex } from 'node:stream';
 import { SourceError } from '../../engine/errors.ts';
 import { withTimeout } from '../with-timeout.ts';
 import { Feed, type Position } from './feed.ts';
-import { Member } from './member.ts';
 import { Replica, type RowObserver } from './replica.ts';
+import { ServerConnection } from './server-connection.ts';
 import type { TableSpecs } from './tables.ts';
 
 export interface DatabaseOptions<S extends TableSpecs> {
@@ -22,14 +22,14 @@ export interface DatabaseOptions<S extends TableSpecs> {
 }
 
 /** State of one server, or the reason why it did not answer. */
-export type MemberView = Awaited<ReturnType<Database<TableSpecs>['queryServers']>>[number];
+export type ServerView = Awaited<ReturnType<Database<TableSpecs>['queryServers']>>[number];
 
 /** How long a server is skipped after a failed subscription. */
 const SKIP_MS = 5_000;
 
 /** The server from which the tables are read. */
 interface Upstream<S extends TableSpecs> {
-  readonly member: Member;
+  readonly connection: ServerConnection;
   readonly feed: Feed<S>;
   /** Monotonic time. */
   readonly startedAt: number;
@@ -41,7 +41,7 @@ interface Upstream<S extends TableSpecs> {
  * returns outdated data (ovsdb(7), "Understanding Cluster Consistency").
  */
 export class Database<S extends TableSpecs> {
-  readonly members: readonly Member[];
+  readonly connections: readonly ServerConnection[];
   /** Current content, which may be outdated; `read` waits for updates. */
   readonly replica: Replica<S>;
   /** Number of times that the client has switched to another server. */
@@ -50,12 +50,12 @@ export class Database<S extends TableSpecs> {
   fullReads = 0;
   readonly #options: DatabaseOptions<S>;
   /** Servers that are skipped after a failed subscription. */
-  readonly #skipped = new Map<Member, NodeJS.Timeout>();
+  readonly #skipped = new Map<ServerConnection, NodeJS.Timeout>();
   readonly #changes = new EventEmitter().setMaxListeners(0);
   readonly #reads = new WeakMap<AbortSignal, Promise<Replica<S>>>();
   #upstream: Upstream<S> | undefined;
   /** The server of the last successful subscription. */
-  #lastMember: Member | undefined;
+  #lastConnection: ServerConnection | undefined;
   #position: Position | undefined;
   #subscriptionError: SourceError | undefined;
   #monitorCount = 0;
@@ -64,21 +64,21 @@ export class Database<S extends TableSpecs> {
   constructor(options: DatabaseOptions<S>) {
     this.#options = options;
     this.replica = new Replica(options.specs, options.observe);
-    this.members = options.servers.map(({ server, connect }) => this.#createMember(server, connect));
-    for (const member of this.members) member.start();
+    this.connections = options.servers.map(({ server, connect }) => this.#createConnection(server, connect));
+    for (const connection of this.connections) connection.start();
   }
 
   get feedingServer(): string | undefined {
-    return this.#upstream?.member.server;
+    return this.#upstream?.connection.server;
   }
 
   /** Monotonic time at which the first read of the tables began; undefined after it has ended. */
   get loadingSince(): number | undefined {
-    return this.#lastMember ? undefined : this.#upstream?.startedAt;
+    return this.#lastConnection ? undefined : this.#upstream?.startedAt;
   }
 
   get strayResponses(): number {
-    return this.members.reduce((sum, { strayResponses }) => sum + strayResponses, 0);
+    return this.connections.reduce((sum, { strayResponses }) => sum + strayResponses, 0);
   }
 
   /**
@@ -97,7 +97,7 @@ export class Database<S extends TableSpecs> {
     for (;;) {
       const upstream = this.#upstream;
       if (upstream?.feed.live) {
-        const error = await upstream.member.checkConnected();
+        const error = await upstream.connection.checkConnected();
         // The upstream can change during the request, for example if the server hangs.
         if (this.#upstream === upstream && upstream.feed.live) {
           if (error) throw error;
@@ -121,42 +121,42 @@ export class Database<S extends TableSpecs> {
   /** Waits, up to the response timeout, for the first connection attempt to every server and for the tables. */
   async settle(signal: AbortSignal): Promise<void> {
     const limit = withTimeout(signal, this.#options.answerTimeoutMs);
-    const isSettling = () => this.members.some(isConnecting) || this.#upstream?.feed.live === false;
+    const isSettling = () => this.connections.some(isConnecting) || this.#upstream?.feed.live === false;
     while (!limit.aborted && isSettling()) await this.#nextChange(limit);
   }
 
   async queryServers(signal: AbortSignal) {
     await this.settle(signal);
-    return Promise.all(this.members.map((member) => this.#viewMember(member)));
+    return Promise.all(this.connections.map((connection) => this.#queryServer(connection)));
   }
 
   close(): void {
     this.#closed = true;
     for (const timer of this.#skipped.values()) clearTimeout(timer);
-    for (const member of this.members) member.close();
+    for (const connection of this.connections) connection.close();
     this.#changes.emit('change');
   }
 
-  async #viewMember(member: Member) {
-    const [answer, failure] = await member.probe().then(
+  async #queryServer(connection: ServerConnection) {
+    const [answer, failure] = await connection.probe().then(
       (state) => [state, undefined] as const,
       (error: SourceError) => [undefined, error] as const,
     );
     return {
-      server: member.server,
+      server: connection.server,
       answer,
       failure,
       /** Schema version of the server's copy. */
-      schemaVersion: answer && member.schemaVersion,
+      schemaVersion: answer && connection.schemaVersion,
       /** Whether the tables are read from this server. */
-      feeding: this.#upstream?.member === member && this.#upstream.feed.live,
-      certificate: member.certificate,
+      feeding: this.#upstream?.connection === connection && this.#upstream.feed.live,
+      certificate: connection.certificate,
     };
   }
 
-  #createMember(server: string, connect: (signal: AbortSignal) => Promise<Duplex>): Member {
+  #createConnection(server: string, connect: (signal: AbortSignal) => Promise<Duplex>): ServerConnection {
     const { answerTimeoutMs, database, maxMessageBytes } = this.#options;
-    return new Member({
+    return new ServerConnection({
       server,
       database,
       connect,
@@ -173,18 +173,18 @@ export class Database<S extends TableSpecs> {
   #selectUpstream(): void {
     if (this.#closed) return;
     const upstream = this.#upstream;
-    if (upstream && !(isUsable(upstream.member) && upstream.member.session === upstream.feed.session))
+    if (upstream && !(isUsable(upstream.connection) && upstream.connection.session === upstream.feed.session))
       this.#leave(upstream);
-    const member = this.#upstream ? undefined : this.#chooseMember();
-    if (member) void this.#subscribe(member);
+    const connection = this.#upstream ? undefined : this.#chooseConnection();
+    if (connection) void this.#subscribe(connection);
     this.#changes.emit('change');
   }
 
-  #chooseMember(): Member | undefined {
-    const usable = this.members.filter((member) => isUsable(member) && !this.#skipped.has(member));
+  #chooseConnection(): ServerConnection | undefined {
+    const usable = this.connections.filter((connection) => isUsable(connection) && !this.#skipped.has(connection));
     const avoided = this.#options.avoid?.() ?? [];
     const preferred = usable.find(({ server }) => !avoided.includes(server));
-    const mayFindPreferred = avoided.length > 0 && this.members.some(isConnecting);
+    const mayFindPreferred = avoided.length > 0 && this.connections.some(isConnecting);
     return preferred ?? (mayFindPreferred ? undefined : usable[0]);
   }
 
@@ -194,9 +194,9 @@ export class Database<S extends TableSpecs> {
     this.#upstream = undefined;
   }
 
-  async #subscribe(member: Member): Promise<void> {
+  async #subscribe(connection: ServerConnection): Promise<void> {
     const { database, specs } = this.#options;
-    const session = member.session as NonNullable<Member['session']>;
+    const session = connection.session as NonNullable<ServerConnection['session']>;
     const feed = new Feed(session, this.#position, {
       database,
       specs,
@@ -207,33 +207,33 @@ export class Database<S extends TableSpecs> {
         this.#selectUpstream();
       },
     });
-    const upstream: Upstream<S> = { member, feed, startedAt: performance.now() };
+    const upstream: Upstream<S> = { connection, feed, startedAt: performance.now() };
     this.#upstream = upstream;
     try {
       if (!(await feed.start())) this.fullReads++;
-      if (this.#lastMember && this.#lastMember !== member) this.moves++;
-      this.#lastMember = member;
+      if (this.#lastConnection && this.#lastConnection !== connection) this.moves++;
+      this.#lastConnection = connection;
       this.#subscriptionError = undefined;
     } catch (error) {
       this.#subscriptionError = error as SourceError;
-      if (member.session === session) this.#skip(member);
+      if (connection.session === session) this.#skip(connection);
       if (this.#upstream === upstream) this.#leave(upstream);
     }
     this.#selectUpstream();
   }
 
-  #skip(member: Member): void {
-    clearTimeout(this.#skipped.get(member));
+  #skip(connection: ServerConnection): void {
+    clearTimeout(this.#skipped.get(connection));
     const timer = setTimeout(() => {
-      this.#skipped.delete(member);
+      this.#skipped.delete(connection);
       this.#selectUpstream();
     }, SKIP_MS).unref();
-    this.#skipped.set(member, timer);
+    this.#skipped.set(connection, timer);
   }
 
   /** @throws SourceError if no server can become usable or the time limit is exceeded */
   #remainingWaitMs(): number {
-    const canBecomeUsable = !this.#closed && (this.#upstream || this.members.some(isConnecting));
+    const canBecomeUsable = !this.#closed && (this.#upstream || this.connections.some(isConnecting));
     if (!canBecomeUsable) throw this.#describeFailure();
     const { answerTimeoutMs, maxLoadingWaitMs = Math.max(5_000, answerTimeoutMs) } = this.#options;
     const loadingMs = this.loadingSince === undefined ? 0 : performance.now() - this.loadingSince;
@@ -244,12 +244,12 @@ export class Database<S extends TableSpecs> {
   #describeFailure(): SourceError {
     const { database } = this.#options;
     if (this.#closed) return new SourceError('closed', `${database} was closed`);
-    if (!this.members.every(({ failure }) => failure))
+    if (!this.connections.every(({ failure }) => failure))
       return (
         this.#subscriptionError ?? new SourceError('unavailable', `${database}: no server is connected to its cluster`)
       );
-    const reasons = this.members.map(({ server, failure }) => `${server}: ${failure?.message}`).join('; ');
-    const { cause, code = 'connect' } = this.members[0]?.failure ?? {};
+    const reasons = this.connections.map(({ server, failure }) => `${server}: ${failure?.message}`).join('; ');
+    const { cause, code = 'connect' } = this.connections[0]?.failure ?? {};
     return new SourceError(code, `${database}: ${reasons}`, { cause });
   }
 
@@ -260,5 +260,5 @@ export class Database<S extends TableSpecs> {
 }
 
 /** Whether the first attempt to connect to the server is still running. */
-const isConnecting = ({ failure, session }: Member): boolean => !session && !failure;
-const isUsable = ({ session, state }: Member): boolean => session !== undefined && state?.connected === true;
+const isConnecting = ({ failure, session }: ServerConnection): boolean => !session && !failure;
+const isUsable = ({ session, state }: ServerConnection): boolean => session !== undefined && state?.connected === true;

@@ -1,5 +1,5 @@
 import { SourceError } from '../../engine/errors.ts';
-import { deeper } from '../json.ts';
+import { incrementDepth } from '../json.ts';
 
 const QUOTE = 0x22;
 const BACKSLASH = 0x5c;
@@ -65,7 +65,7 @@ export class JsonFramer {
       return false;
     }
     if (byte === QUOTE && this.#depth > 0) this.#inString = true;
-    else if (isOpening(byte)) this.#depth = deeper(this.#depth);
+    else if (isOpening(byte)) this.#depth = incrementDepth(this.#depth);
     else if (isClosing(byte) && this.#depth > 0) return --this.#depth === 0;
     else if (this.#depth === 0 && !isSpace(byte)) throw new SourceError('protocol', 'not a JSON-RPC stream');
     this.#splitter.process(byte, this.#depth, offset);

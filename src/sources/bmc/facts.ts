@@ -55,7 +55,7 @@ interface FanFacts {
   /** Number of the sensor in the BMC. */
   readonly number: string;
   /** Whether the BMC reports a speed of the fan. Without `health`, the speed must also be above 0. */
-  readonly turns: boolean;
+  readonly hasSpeed: boolean;
   /** Missing if the BMC does not report it. */
   readonly health?: HealthState;
 }

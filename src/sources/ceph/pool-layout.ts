@@ -43,7 +43,7 @@ export function resolveLayout(
     reported?.rule === undefined
       ? { rule: defaults.rule, deviceClass: defaults.device_class, failureDomain: defaults.failure_domain }
       : reported;
-  const { copiesPerUnit, roots } = placement;
+  const { copiesPerDomain, roots } = placement;
   const size = settings.size ?? reported?.size ?? sizeOf(redundancy) ?? defaults.size;
   return {
     size,
@@ -51,7 +51,7 @@ export function resolveLayout(
     rule: settings.rule ?? placement.rule,
     deviceClass: settings.device_class ?? placement.deviceClass,
     failureDomain: settings.failure_domain ?? placement.failureDomain,
-    ...(copiesPerUnit === undefined || settings.failure_domain !== undefined ? {} : { copiesPerUnit }),
+    ...(copiesPerDomain === undefined || settings.failure_domain !== undefined ? {} : { copiesPerDomain }),
     ...(roots === undefined || settings.rule !== undefined ? {} : { roots }),
   };
 }

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { instanceAccess, instanceRules } from '../../config/instance-rules.ts';
-import { haveUniqueNames, sharedName } from '../../config/services.ts';
+import { duplicateNameMessage, haveUniqueNames } from '../../config/services.ts';
 import { normalizeHost } from '../../protocols/address.ts';
 
 /**
@@ -24,7 +24,7 @@ const serverKeys = {
         port,
       }),
     )
-    .refine(haveUniqueNames, sharedName)
+    .refine(haveUniqueNames, duplicateNameMessage)
     .default([])
     .describe('Servers that are not discovered.'),
   anycast: z

@@ -26,8 +26,8 @@ export class DnsDiscovery {
     return this.#targets.specs;
   }
 
-  get idleRules(): ReadonlyMap<string, readonly number[]> {
-    return new Map(this.#searches.map(({ finder, group }) => [group, finder.idleRules]));
+  get unmatchedRules(): ReadonlyMap<string, readonly number[]> {
+    return new Map(this.#searches.map(({ finder, group }) => [group, finder.unmatchedRules]));
   }
 
   /** Returns the number of servers in each group. @throws SourceError */
@@ -42,7 +42,7 @@ export class DnsDiscovery {
     const servers = new Map<string, DnsServer>();
     for (const server of groups.flatMap((group) => group.servers))
       if (!servers.has(nameOf(server))) servers.set(nameOf(server), server);
-    this.#targets.adopt([...servers.values()]);
+    this.#targets.replace([...servers.values()]);
     return groups.map(({ group, role, servers: { length: count } }) => ({ group, role, count }));
   }
 }

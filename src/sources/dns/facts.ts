@@ -17,7 +17,7 @@ export interface DnsFacts {
   /** Number of running instances that match the rules, by group; only for the target `discovery`. */
   readonly found: ReadonlyMap<string, number>;
   /** Indexes of rules without a matching instance, by group; only for the target `discovery`. */
-  readonly idleRules: ReadonlyMap<string, readonly number[]>;
+  readonly unmatchedRules: ReadonlyMap<string, readonly number[]>;
 }
 
 export interface ZoneVersion {
@@ -30,7 +30,7 @@ export interface ZoneSerial extends ZoneVersion {
   /** Versions that the server served in the ten minutes before this one, oldest first. */
   readonly earlier?: readonly ZoneVersion[];
   /** Highest serial that the server has served. Only set if the current serial is lower. */
-  readonly fellFrom?: number;
+  readonly decreasedFrom?: number;
   /** Name of the primary server in the SOA record. */
   readonly primary?: string | undefined;
 }
@@ -66,7 +66,7 @@ export interface ServerFacts {
   /** Whether it answers over TCP. */
   readonly answersTcp?: boolean;
   /** Only for resolvers: whether it resolves names that are not cached. */
-  readonly resolvesNew?: boolean;
+  readonly resolvesUncached?: boolean;
   /** Identifier of the server (NSID). */
   readonly nsid?: string;
 }

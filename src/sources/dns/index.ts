@@ -1,5 +1,5 @@
 import { openCluster } from '../../config/lxd-access.ts';
-import { withMembers } from '../../config/services.ts';
+import { disambiguateNames } from '../../config/services.ts';
 import { defineSource, type OpenSource, type TargetSpec } from '../../engine/source.ts';
 import { answers } from './collectors/answers.ts';
 import { instances } from './collectors/instances.ts';
@@ -39,7 +39,7 @@ function open(config: DnsConfig): OpenSource<DnsClient | DnsDiscovery> {
       return { ...group, role: 'resolver' as const, subjects: namesOf(group), delegated };
     }),
   ];
-  const configured = withMembers(groups.flatMap(listServers).map(createTarget), ({ server }) => server.member);
+  const configured = disambiguateNames(groups.flatMap(listServers).map(createTarget), ({ server }) => server.member);
   const anycast = groups.flatMap((group) => group.anycast);
   const searches = groups.filter(({ instances }) => instances.length > 0).map((group) => ({ ...group, anycast }));
   if (!lxd || searches.length === 0) return { targets: () => configured, close: async () => undefined };

@@ -36,7 +36,7 @@ interface Delegation {
   readonly signature: Signature | undefined;
 }
 
-type Abilities = Pick<ServerFacts, 'answersTcp' | 'resolvesNew'>;
+type Abilities = Pick<ServerFacts, 'answersTcp' | 'resolvesUncached'>;
 
 /** Maximum age of a successful result. Failures are tested again in each cycle. */
 const MAX_AGE_MS = 60_000;
@@ -83,9 +83,9 @@ export class DnsClient {
   /** Tests TCP and recursion. Never rejects. */
   async testAbilities(signal: AbortSignal, nowMs: number): Promise<Abilities> {
     if (this.#lastTest && isFresh(this.#lastTest.testedAtMs, nowMs)) return this.#lastTest.abilities;
-    const [answersTcp, resolvesNew] = await Promise.all([this.#testTcp(signal), this.#testRecursion(signal)]);
-    const abilities = { answersTcp, ...(resolvesNew === undefined ? {} : { resolvesNew }) };
-    this.#lastTest = answersTcp && resolvesNew !== false ? { abilities, testedAtMs: nowMs } : undefined;
+    const [answersTcp, resolvesUncached] = await Promise.all([this.#testTcp(signal), this.#testRecursion(signal)]);
+    const abilities = { answersTcp, ...(resolvesUncached === undefined ? {} : { resolvesUncached }) };
+    this.#lastTest = answersTcp && resolvesUncached !== false ? { abilities, testedAtMs: nowMs } : undefined;
     return abilities;
   }
 
@@ -155,9 +155,9 @@ export class DnsClient {
 
 const isFresh = (timeMs: number, nowMs: number): boolean => nowMs >= timeMs && nowMs - timeMs < MAX_AGE_MS;
 
-function addHistory(current: ZoneVersion, { earlier = [], fellFrom, ...previous }: ZoneSerial): ZoneSerial {
-  const highestSerial = fellFrom ?? previous.serial;
-  if (newerBy(highestSerial, current.serial) > 0) return { ...current, fellFrom: highestSerial };
+function addHistory(current: ZoneVersion, { earlier = [], decreasedFrom, ...previous }: ZoneSerial): ZoneSerial {
+  const highestSerial = decreasedFrom ?? previous.serial;
+  if (newerBy(highestSerial, current.serial) > 0) return { ...current, decreasedFrom: highestSerial };
   const versions = [...earlier, previous];
   // Also keeps the version that was served at the start of HISTORY_MS.
   const oldestIndex = versions.findLastIndex(({ sinceMs }) => sinceMs <= current.sinceMs - HISTORY_MS);

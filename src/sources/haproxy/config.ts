@@ -3,10 +3,10 @@ import { checkAccess, identityKeys, passwordKeys, serverKeys } from '../../confi
 import {
   accessExample,
   checkServices,
+  duplicateNameMessage,
   haveUniqueNames,
   instanceKeys,
   serviceKeys,
-  sharedName,
 } from '../../config/services.ts';
 
 const path = z.string().regex(/^\//, 'not an absolute path');
@@ -52,7 +52,7 @@ export const haproxyConfig = z
       .describe('Socket of the master process (-S), for failed reloads. Optional.'),
     servers: z
       .array(balancer)
-      .refine(haveUniqueNames, sharedName)
+      .refine(haveUniqueNames, duplicateNameMessage)
       .prefault([])
       .describe('Load balancers that are not discovered.'),
   })

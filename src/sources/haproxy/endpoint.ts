@@ -1,6 +1,6 @@
 import { codeOf, describeError } from '../../engine/errors.ts';
 import { notMetrics, requireOk } from '../../protocols/ceph/manager/cause.ts';
-import { HttpTextClient, type PageAccess } from '../../protocols/ceph/manager/http-text.ts';
+import { HttpTextClient, type HttpTextOptions } from '../../protocols/ceph/manager/http-text.ts';
 import type { ControlChannel, Reply } from '../../protocols/control/channel.ts';
 import { withTimeout } from '../../protocols/with-timeout.ts';
 import { isMetricsText, usedFamilies } from './metrics-text.ts';
@@ -17,7 +17,7 @@ export class HaproxyEndpoint implements ControlChannel {
   readonly #url: string;
   readonly #client: HttpTextClient;
 
-  constructor(url: string, access: PageAccess) {
+  constructor(url: string, access: HttpTextOptions) {
     this.#url = `${url}${url.includes('?') ? '&' : '?'}${QUERY}`;
     this.#client = new HttpTextClient({ ...access, maxBodyBytes: MAX_BYTES });
   }

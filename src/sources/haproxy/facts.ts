@@ -33,7 +33,7 @@ export interface BackendServer {
   /** Whether it receives requests, or would receive them as a backup. */
   readonly isUp: boolean;
   /** Whether an operator or the server's agent has set it to maintenance or drained it. */
-  readonly isOut?: boolean;
+  readonly isAdminDown?: boolean;
   /** Whether its agent check fails, so that weight and state are the last ones that the agent returned. */
   readonly isAgentSilent?: boolean;
 }

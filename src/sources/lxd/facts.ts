@@ -19,11 +19,11 @@ export interface LxdFacts extends LimitFacts {
   /** Latest events of members and instances, newest first. Their times are in milliseconds. */
   readonly recentEvents: readonly RecentEvent[];
   /** Members that do not answer heartbeats, according to LXD's warnings. */
-  readonly silences: readonly SilenceFacts[];
+  readonly currentOutages: readonly OutageFacts[];
   /** Past outages of members, according to LXD's resolved warnings. */
-  readonly pastSilences: readonly PastSilenceFacts[];
-  /** `pastSilences` only contains outages that ended after this time. */
-  readonly pastSilencesSince: number;
+  readonly pastOutages: readonly PastOutageFacts[];
+  /** `pastOutages` only contains outages that ended after this time. */
+  readonly pastOutagesSince: number;
   /** Instances that stopped by themselves. Only known if rackwatch received the event. */
   readonly endedInstances: readonly EndedInstanceFacts[];
   readonly instances: readonly InstanceFacts[];
@@ -35,7 +35,7 @@ export interface LxdFacts extends LimitFacts {
    */
   readonly memoryUsedBytes: readonly (number | undefined)[];
   /** Memory usage of a member's running instances without page cache, from the target of the member. */
-  readonly memoryTaken: readonly MemoryFacts[];
+  readonly memoryWithoutCache: readonly MemoryFacts[];
   readonly projects: readonly ProjectFacts[];
   readonly placementGroups: readonly PlacementGroupFacts[];
   /** Whether `instances.placement.scriptlet` chooses the members of instances. */
@@ -80,7 +80,7 @@ export interface HistoryFacts extends MemberJournal {
   readonly member: string;
 }
 
-export interface SilenceFacts {
+export interface OutageFacts {
   readonly member: string;
   /** First missed heartbeat. Outages with less than a day between them count as one. */
   readonly since: number;
@@ -92,7 +92,7 @@ export interface EndedInstanceFacts {
   readonly endedAt: number;
 }
 
-export interface PastSilenceFacts extends SilenceFacts {
+export interface PastOutageFacts extends OutageFacts {
   /** Last missed heartbeat. */
   readonly until: number;
 }
@@ -180,7 +180,7 @@ export interface ListenerFacts {
   /** Set if the listener exists only on this member. */
   readonly member?: string;
   /** Set for a load balancer without ports. Not all servers announce its address by BGP. */
-  readonly isIdle?: true;
+  readonly hasNoPorts?: true;
 }
 
 export interface HostFacts {

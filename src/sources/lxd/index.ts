@@ -72,7 +72,7 @@ const profile: Omit<SourceProfile, 'title'> = {
 };
 
 /** Creates a collector for one type of server: metrics that are declared as `lxd_*` become `incus_*` for Incus. */
-export function named<Client, Facts extends object, Config>(
+export function withMetricPrefix<Client, Facts extends object, Config>(
   collector: Collector<Client, Facts, Config>,
   server: ServerName,
 ): Collector<Client, Facts, Config> {
@@ -91,10 +91,10 @@ export function named<Client, Facts extends object, Config>(
 }
 
 /** LXD and Incus share the code. Their metrics only differ in the prefix. */
-const defineServerSource = (server: ServerName, rival: ServerName) =>
+const defineServerSource = (server: ServerName, conflictsWith: ServerName) =>
   defineSource<ReturnType<typeof serverConfig>, LxdCluster | LxdMember, LxdFacts>({
     name: server,
-    rival,
+    conflictsWith,
     profile: { title: serverTitles[server], ...profile },
     configSchema: serverConfig(server),
     open: (config) => open(config, server),
@@ -112,23 +112,23 @@ const defineServerSource = (server: ServerName, rival: ServerName) =>
       };
     },
     collectors: [
-      named(native, server),
-      named(members, server),
-      named(hosts, server),
-      named(software, server),
-      named(instances, server),
-      named(sharedStorage, server),
-      named(localStorage, server),
-      named(volumes, server),
-      named(buckets, server),
-      named(projects, server),
-      named(images, server),
-      named(networks, server),
-      named(certificates, server),
-      named(warnings, server),
-      named(operations, server),
-      named(events, server),
-      named(links, server),
+      withMetricPrefix(native, server),
+      withMetricPrefix(members, server),
+      withMetricPrefix(hosts, server),
+      withMetricPrefix(software, server),
+      withMetricPrefix(instances, server),
+      withMetricPrefix(sharedStorage, server),
+      withMetricPrefix(localStorage, server),
+      withMetricPrefix(volumes, server),
+      withMetricPrefix(buckets, server),
+      withMetricPrefix(projects, server),
+      withMetricPrefix(images, server),
+      withMetricPrefix(networks, server),
+      withMetricPrefix(certificates, server),
+      withMetricPrefix(warnings, server),
+      withMetricPrefix(operations, server),
+      withMetricPrefix(events, server),
+      withMetricPrefix(links, server),
     ],
   });
 

@@ -41,7 +41,7 @@ export interface CertificateFacts {
   readonly kind: string;
   readonly name: string;
   readonly fingerprint: string;
-  readonly endsAt: number;
+  readonly expiresAt: number;
 }
 
 export interface SnapshotDeadlineFacts {
@@ -57,9 +57,8 @@ export interface SnapshotDeadlineFacts {
 export interface FilesystemFacts {
   readonly project: string;
   readonly name: string;
-  /** Mount point or device. */
-  readonly place: string;
+  readonly mountOrDevice: string;
   readonly usedRatio: number;
   /** Whether the size is that of the whole storage pool. */
-  readonly isOfPool?: boolean;
+  readonly hasPoolSize?: boolean;
 }

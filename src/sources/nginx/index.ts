@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import { checkAccess, identityKeys, openAccess, passwordKeys, serverKeys } from '../../config/http-access.ts';
 import {
+  duplicateNameMessage,
   haveUniqueNames,
   type Service,
   serviceKeys,
   serviceLabels,
   serviceOf,
-  sharedName,
 } from '../../config/services.ts';
 import { SourceError } from '../../engine/errors.ts';
 import type { Metric, MetricType } from '../../engine/metric.ts';
@@ -31,7 +31,7 @@ const nginxConfig = z
           .superRefine(checkAccess),
       )
       .min(1)
-      .refine(haveUniqueNames, sharedName)
+      .refine(haveUniqueNames, duplicateNameMessage)
       .describe('Web servers to monitor.'),
   })
   .meta({

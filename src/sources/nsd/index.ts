@@ -1,8 +1,8 @@
 import {
-  controlledServices,
   instancesCollector,
   listedService,
   openServices,
+  remoteControlConfig,
   type ServiceClient,
   type ServiceDiscovery,
 } from '../../config/services.ts';
@@ -13,7 +13,7 @@ import type { NsdFacts } from './facts.ts';
 /** Unlike `stats`, `stats_noreset` leaves the counters unchanged for other readers. */
 const COMMANDS = ['stats_noreset', 'zonestatus'];
 
-const nsdConfig = controlledServices(8952, 'NSD: queries and the state of every zone on every authoritative server.');
+const nsdConfig = remoteControlConfig(8952, 'NSD: queries and the state of every zone on every authoritative server.');
 
 export const nsd = defineSource<typeof nsdConfig, ServiceClient | ServiceDiscovery, NsdFacts>({
   name: 'nsd',

@@ -84,7 +84,7 @@ export class OvnClient {
     // A large response blocks a server for seconds. A blocked leader would cause an election.
     const avoid = () => [
       this.southbound?.feedingServer,
-      this.southbound?.members.find(({ state }) => state?.leader)?.server,
+      this.southbound?.connections.find(({ state }) => state?.leader)?.server,
     ];
     this.#learned ??= this.#open('southbound', learnedTables, {
       avoid,
@@ -119,7 +119,7 @@ export class OvnClient {
   /** The state of RAFT on this host; undefined without a control socket, and for a standalone database. */
   async readClusterStatus(database: DatabaseName, signal: AbortSignal): Promise<ClusterStatus | undefined> {
     await this[database]?.settle(signal);
-    if (this[database]?.members.some(({ state }) => state?.model === 'standalone')) return undefined;
+    if (this[database]?.connections.some(({ state }) => state?.model === 'standalone')) return undefined;
     try {
       const text = await this.#runControl(database, 'cluster/status', [databaseNames[database]], signal);
       return text === undefined ? undefined : parseClusterStatus(text);

@@ -18,7 +18,7 @@ export interface OvnFacts {
   /** Instance ports. The same object as in the last cycle if nothing has changed. */
   readonly ports: readonly PortFacts[];
   /** Virtual services (VIP, port and protocol) of load balancers that have health checks or no backends. */
-  readonly balanced: readonly BalancedFacts[];
+  readonly virtualServices: readonly VirtualServiceFacts[];
   /** Load balancer backends that have a health check and are instances. */
   readonly backends: readonly BackendFacts[];
   /** Backends with a failing health check. */
@@ -76,7 +76,7 @@ export interface UplinkFacts {
   readonly ports: readonly { readonly name: string; readonly works: boolean }[];
 }
 
-export interface BalancedFacts {
+export interface VirtualServiceFacts {
   readonly network: string;
   /** Address and port. */
   readonly vip: string;

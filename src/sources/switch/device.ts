@@ -48,7 +48,7 @@ export class SwitchDevice {
 
   /** Reads the interfaces once per cycle. Most collectors need them, because other tables refer to `ifIndex`. */
   interfaces(signal: AbortSignal): Promise<Interfaces> {
-    return this.#memo.during(signal, 'interfaces', async () => {
+    return this.#memo.perCycle(signal, 'interfaces', async () => {
       const rows = await this.snmp.walk(interfaceColumns, signal);
       const candidates = findMissingRows(rows);
       const oids = candidates.map(({ oid }) => oid);
@@ -77,7 +77,7 @@ export class SwitchDevice {
 
   /** ENTITY-MIB. Read again after an hour, and after parts were added or removed. */
   entities(signal: AbortSignal): Promise<Rows<keyof typeof entityColumns>> {
-    return this.#memo.during(signal, 'entities', async () => {
+    return this.#memo.perCycle(signal, 'entities', async () => {
       const changedAt = toNumber((await this.snmp.get([entLastChangeTime], signal))[0]);
       if (changedAt !== this.#partsChangedAt) for (const key of inventoryKeys) this.#memo.forget(key);
       this.#partsChangedAt = changedAt;
@@ -92,7 +92,7 @@ export class SwitchDevice {
 
   /** Reads a table at most once per cycle, even if several collectors need it. */
   walkOnce<C extends string>(columns: Readonly<Partial<Record<C, string>>>, signal: AbortSignal): Promise<Rows<C>> {
-    return this.#memo.during(signal, JSON.stringify(columns), () => this.snmp.walk(columns, signal));
+    return this.#memo.perCycle(signal, JSON.stringify(columns), () => this.snmp.walk(columns, signal));
   }
 }
 

@@ -4,7 +4,7 @@ import { defineFacts } from '../../engine/insight.ts';
 export interface SwitchFacts {
   readonly ports: readonly SwitchPortFacts[];
   readonly neighbors: readonly NeighborFacts[];
-  readonly bundleLegs: readonly BundleLegFacts[];
+  readonly lagPorts: readonly LagPortFacts[];
   /** Power supplies, fans and temperature sensors with the state that the switch reports. */
   readonly parts: readonly SwitchPartFacts[];
   readonly transceivers: readonly TransceiverFacts[];
@@ -37,7 +37,7 @@ export interface NeighborFacts {
   readonly hwaddrs: readonly string[];
 }
 
-export interface BundleLegFacts {
+export interface LagPortFacts {
   readonly ifName: string;
   /** Name of the bundle; empty until the port has joined one. */
   readonly bundle: string;

@@ -1,8 +1,8 @@
 import {
-  controlledServices,
   instancesCollector,
   listedService,
   openServices,
+  remoteControlConfig,
   type ServiceClient,
   type ServiceDiscovery,
 } from '../../config/services.ts';
@@ -13,7 +13,7 @@ import type { UnboundFacts } from './facts.ts';
 /** Unlike `stats`, this command leaves the counters unchanged for other readers. */
 const STATISTICS = 'stats_noreset';
 
-const unboundConfig = controlledServices(8953, 'unbound: queries, cache, recursion and answers of every resolver.');
+const unboundConfig = remoteControlConfig(8953, 'unbound: queries, cache, recursion and answers of every resolver.');
 
 export const unbound = defineSource<typeof unboundConfig, ServiceClient | ServiceDiscovery, UnboundFacts>({
   name: 'unbound',

@@ -39,7 +39,7 @@ export function createServers(dice: Dice, { members }: Members): Server[] {
       ? ['1', '2', '3', 'A'].map((fan, number) => ({
           name: `FAN${fan}`,
           number: `${number}`,
-          turns: fan !== 'A',
+          hasSpeed: fan !== 'A',
           health: fan === 'A' ? 'absent' : 'ok',
         }))
       : [],
@@ -75,7 +75,7 @@ export const answerOfBmcs = (servers: readonly Server[], { members }: Members): 
         powerSuppliesComplete: true,
         fansComplete: true,
         redundancies: [],
-        fans: powerOn ? fans : fans.map((fan) => ({ ...fan, turns: false, health: 'critical' as const })),
+        fans: powerOn ? fans : fans.map((fan) => ({ ...fan, hasSpeed: false, health: 'critical' as const })),
         components,
         componentsComplete: true,
         worstSensorState: isCritical || !powerOn ? 'critical' : 'ok',
@@ -117,7 +117,7 @@ export const serverFaults: Faults<Server[]> = {
   'a server is unhealthy as a whole': breakPart('BmcSystemUnhealthy', 'system', 'warning'),
   'a fan is too slow': (servers, dice) => {
     const server = pick(dice, servers);
-    const fan = server?.fans.find(({ turns }) => turns);
+    const fan = server?.fans.find(({ hasSpeed }) => hasSpeed);
     if (!server || !fan) return undefined;
     fan.health = 'critical';
     return `BmcSensorCritical fan.${server.name}.${fan.name}`;

@@ -35,7 +35,7 @@ export const limitsOfCluster = (values: Values): Partial<LimitFacts> => ({
   projectUse: [{ project: 'shop', resource: 'memory', usedRatio: values.projectUse }],
   imageUpdates: [{ project: 'default', at: NOW_SECONDS - values.imageDays * DAY_SECONDS }],
   certificates: [
-    { kind: 'cluster', name: '', fingerprint: 'f00d', endsAt: NOW_SECONDS + values.certificateDays * DAY_SECONDS },
+    { kind: 'cluster', name: '', fingerprint: 'f00d', expiresAt: NOW_SECONDS + values.certificateDays * DAY_SECONDS },
   ],
   operations: [
     { member: '', description: 'Creating instance', startedAt: NOW_SECONDS - values.operationHours * 3600 },
@@ -49,7 +49,7 @@ export const limitsOfCluster = (values: Values): Partial<LimitFacts> => ({
 
 export const limitsOfMember = ({ clocks, diskUse, usedPools }: Values, member: string): Partial<LimitFacts> => ({
   poolUse: [{ name: 'local', driver: 'zfs', member, usedRatio: usedPools.get(member) ?? 0 }],
-  filesystems: [{ project: 'default', name: 'data', place: '/', usedRatio: diskUse }],
+  filesystems: [{ project: 'default', name: 'data', mountOrDevice: '/', usedRatio: diskUse }],
   clock: { member, offsetSeconds: clocks.get(member) ?? 0 },
 });
 

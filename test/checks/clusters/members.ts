@@ -155,9 +155,9 @@ export function answerOfLxd({ instances, isClustered, members }: Members): Answe
         recentEvents: [],
         endedInstances: [],
         failedPools: [],
-        silences: [],
-        pastSilences: [],
-        pastSilencesSince: NOW_SECONDS - DAY_SECONDS,
+        currentOutages: [],
+        pastOutages: [],
+        pastOutagesSince: NOW_SECONDS - DAY_SECONDS,
         projects: ['default', 'shop', 'standby'].map((name) => ({ name, ownNetworks: false })),
         pools: [
           { name: 'remote', driver: 'ceph', shared: true },

@@ -96,7 +96,7 @@ export function answerOfOvn(ovn: Ovn, cluster: Members): Answer<OvnFacts>[] {
           };
         }),
         ports: describePorts(ovn, cluster),
-        balanced: ovn.hasBalancer
+        virtualServices: ovn.hasBalancer
           ? [
               {
                 network: 'ovn-lan',

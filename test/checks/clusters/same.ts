@@ -84,7 +84,7 @@ const addHealthy = (observed: ObservedCluster): ObservedCluster => {
     bmc: [...(observed['bmc'] ?? []), { target: 'workshop', facts: server }],
     switch: [
       ...(observed['switch'] ?? []),
-      { target: 'bench', facts: { parts, ports: [], neighbors: [], bundleLegs: [] } },
+      { target: 'bench', facts: { parts, ports: [], neighbors: [], lagPorts: [] } },
     ],
   };
 };

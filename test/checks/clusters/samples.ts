@@ -108,7 +108,7 @@ const storageSeries = (facts: FactsView): readonly Series[] =>
   ]);
 
 const networkSeries = (facts: FactsView): readonly Series[] =>
-  each(facts, ovnFacts, ({ balanced = [], chassis = [], databases = [], gateways = [], tunnels = [] }) => [
+  each(facts, ovnFacts, ({ virtualServices = [], chassis = [], databases = [], gateways = [], tunnels = [] }) => [
     ...databases.flatMap(({ db, servers }): Series[] => {
       const voters = servers.filter(({ model }) => model !== 'relay');
       return [
@@ -132,7 +132,7 @@ const networkSeries = (facts: FactsView): readonly Series[] =>
         tunnel.up,
       ],
     ),
-    ...balanced.map(
+    ...virtualServices.map(
       ({ network, online, protocol, vip }): Series => [
         'ovn_load_balancer_backends_online',
         { network, vip, protocol },

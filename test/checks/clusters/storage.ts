@@ -15,7 +15,7 @@ interface Pool {
   minSize: number;
   /** Failure domain. */
   domain: 'host' | 'osd' | 'site';
-  copiesPerUnit: number;
+  copiesPerDomain: number;
 }
 
 export interface Storage {
@@ -68,8 +68,8 @@ export function createStorage(dice: Dice, { members }: Members): Storage | undef
 function createPools(dice: Dice, hosts: number, isStretched: boolean): Pool[] {
   const copies = hosts === 2 ? 2 : 3;
   const domain = hosts === 1 ? 'osd' : 'host';
-  const replicated: Pool = { name: 'remote', chunks: copies, minSize: copies - 1, domain, copiesPerUnit: 1 };
-  const pools = [isStretched ? { ...replicated, chunks: 4, domain: 'site' as const, copiesPerUnit: 2 } : replicated];
+  const replicated: Pool = { name: 'remote', chunks: copies, minSize: copies - 1, domain, copiesPerDomain: 1 };
+  const pools = [isStretched ? { ...replicated, chunks: 4, domain: 'site' as const, copiesPerDomain: 2 } : replicated];
   if (dice.is('erasure code on few hosts'))
     pools.push({ ...replicated, name: 'archive', chunks: [4, 2], minSize: 5, domain: 'osd' });
   if (hosts >= 3 && dice.isTrue()) pools.push({ ...replicated, name: 'media', chunks: [2, 1] });
@@ -173,7 +173,7 @@ function describePool(pool: Pool, { hasKey, osds, sites }: Storage, isUp: (osd: 
   const [data, coding] = typeof pool.chunks === 'number' ? [pool.chunks, 0] : pool.chunks;
   const size = data + coding;
   const down = osds.filter((osd) => !isUp(osd));
-  const units = new Set(pool.copiesPerUnit === 1 ? down.map(unitOf) : down.map(({ member }) => member));
+  const units = new Set(pool.copiesPerDomain === 1 ? down.map(unitOf) : down.map(({ member }) => member));
   const remaining = size - Math.min(units.size, size);
   return {
     name: pool.name,
@@ -189,7 +189,7 @@ function describePool(pool: Pool, { hasKey, osds, sites }: Storage, isUp: (osd: 
     ...(hasKey
       ? { rule: `rule-of-${pool.name}`, deviceClass: undefined, failureDomain: pool.domain }
       : { rule: undefined, deviceClass: undefined, failureDomain: undefined }),
-    ...(hasKey && pool.copiesPerUnit > 1 ? { copiesPerUnit: pool.copiesPerUnit } : {}),
+    ...(hasKey && pool.copiesPerDomain > 1 ? { copiesPerDomain: pool.copiesPerDomain } : {}),
   };
 }
 

@@ -84,7 +84,7 @@ export const answerOfSwitches = (switches: readonly Switch[], { members }: Membe
             port: port.device,
             hwaddrs: [port.hwaddr],
           })),
-        bundleLegs: cables
+        lagPorts: cables
           .filter(({ link }) => link.isBond)
           .map(({ ifName, isUp, member }) => ({ ifName, bundle: `Po${member.number + 1}`, isInSync: isUp })),
       },

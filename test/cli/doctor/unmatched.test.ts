@@ -100,7 +100,10 @@ test('lists rules without an instance, and zones without a server', () => {
     ['exmaple.org', false],
   ]);
   const views = [
-    view('dns', 'discovery', { found: new Map([['authoritative', 1]]), idleRules: new Map([['authoritative', [1]]]) }),
+    view('dns', 'discovery', {
+      found: new Map([['authoritative', 1]]),
+      unmatchedRules: new Map([['authoritative', [1]]]),
+    }),
     view('dns', 'ns1', { server, correct }),
     view('lxd', 'instances', { instances: [{ project: 'default', name: 'dns1' }] }),
   ];

@@ -345,7 +345,7 @@ test('an unknown label is dropped, but not its sample', async () => {
 });
 
 test('rejects a forbidden label, even if rackwatch does not add it', async () => {
-  const { text, refused } = await regroup('a{member="m"} 1\na{x="1"} 2\n', { never: ['member'] });
+  const { text, refused } = await regroup('a{member="m"} 1\na{x="1"} 2\n', { forbiddenLabels: ['member'] });
   expect(refused).toBe(1);
   expect(text).toBe('# HELP a \n# TYPE a untyped\na{x="1"} 2\n');
 });

@@ -39,7 +39,7 @@ const sw = {
       port('Gi4', '', { isUp: false }),
       port('Po1', 'a bond0'),
     ],
-    bundleLegs: [{ ifName: 'Gi1', bundle: 'Po1', isInSync: true }],
+    lagPorts: [{ ifName: 'Gi1', bundle: 'Po1', isInSync: true }],
     parts: [
       { kind: 'supply', name: 'PS1', health: 'ok' },
       { kind: 'supply', name: 'PS2', health: 'failed' },

@@ -60,7 +60,7 @@ function see(
   const targets = Object.entries(observed).map(([target, { up = true }]) => ({ source: 'box', target, up }));
   const of = () =>
     Object.entries(observed).map(([target, { facts = {}, up = true }]) => ({ target, up, facts, ageSeconds: 0 }));
-  it.observe({ facts: { of: of as never, reach: () => [] }, targets, sources, nowMs: now });
+  it.observe({ facts: { of: of as never, reachability: () => [] }, targets, sources, nowMs: now });
   return it.missing().map(({ kind, name, source, target }) => [source, target, kind, name].filter(Boolean).join(' '));
 }
 

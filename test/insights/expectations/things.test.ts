@@ -33,8 +33,8 @@ const server = {
   ],
   componentsComplete: true,
   fans: [
-    { name: 'FAN1', number: '65', health: 'critical', turns: true },
-    { name: 'FAN2', number: '66', health: 'absent', turns: false },
+    { name: 'FAN1', number: '65', health: 'critical', hasSpeed: true },
+    { name: 'FAN2', number: '66', health: 'absent', hasSpeed: false },
   ],
   fansComplete: true,
 };

@@ -149,13 +149,18 @@ test.each([
   [
     'an erasure code with two chunks on each host',
     hosts('abc'),
-    pool({ redundancy: { kind: 'erasure', data: 3, coding: 3 }, minSize: 4, failureDomain: 'host', copiesPerUnit: 2 }),
+    pool({
+      redundancy: { kind: 'erasure', data: 3, coding: 3 },
+      minSize: 4,
+      failureDomain: 'host',
+      copiesPerDomain: 2,
+    }),
     [3, 3, 2, 1],
   ],
   [
     'the same with one spare chunk, which is less than a host',
     hosts('abc'),
-    pool({ redundancy: { kind: 'erasure', data: 4, coding: 2 }, failureDomain: 'host', copiesPerUnit: 2 }),
+    pool({ redundancy: { kind: 'erasure', data: 4, coding: 2 }, failureDomain: 'host', copiesPerDomain: 2 }),
     [3, 3, 3, 0],
   ],
   [
@@ -164,7 +169,7 @@ test.each([
     pool({
       redundancy: { kind: 'erasure', data: 4, coding: 2 },
       failureDomain: 'host',
-      copiesPerUnit: 2,
+      copiesPerDomain: 2,
       undersizedPgs: 4,
     }),
     [3, 3, 3, 0],

@@ -59,10 +59,10 @@ test.each([
   expect(ledgerOf(bmc({ fans: list, powerOn: true, ...more }))).toEqual({ 'fan abydos': line });
 });
 
-test('a fan without a state works if it turns, and is unknown if it has no speed', () => {
-  const list = (turns: boolean) => [
-    { name: 'FAN1', health: 'ok', turns: true },
-    { name: 'FAN2', turns },
+test('a fan without a state works if it has a speed, and is unknown otherwise', () => {
+  const list = (hasSpeed: boolean) => [
+    { name: 'FAN1', health: 'ok', hasSpeed: true },
+    { name: 'FAN2', hasSpeed },
   ];
   expect(ledgerOf(bmc({ fans: list(true), powerOn: true }))).toEqual({ 'fan abydos': [2, 2, 1, 1] });
   expect(ledgerOf(bmc({ fans: list(false), powerOn: true }))).toEqual({});

@@ -13,7 +13,7 @@ const legsOf = (switches: Readonly<Record<string, readonly Leg[]>>) =>
     switch: Object.entries(switches).map(([target, legs]) => {
       const named = legs.map((leg, place) => ({ isUp: true, isInSync: true, ifName: `Eth${place}`, ...leg }));
       const ports = named.map(({ ifName, isUp }) => ({ ifName, ifAlias: '', isEnabled: true, isUp }));
-      return { target, facts: { bundleLegs: named, ports } };
+      return { target, facts: { lagPorts: named, ports } };
     }),
   });
 

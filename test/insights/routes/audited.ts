@@ -91,7 +91,7 @@ export function samplesOf(
     lxd: lxd ? [target('cluster', lxd)] : [],
     frr: Object.entries(routers).map(([name, spec]) => target(name, router(spec), spec.up)),
   };
-  const facts = { of: ({ source }: { source: string }) => bySource[source] ?? [], reach: () => [] } as FactsView;
+  const facts = { of: ({ source }: { source: string }) => bySource[source] ?? [], reachability: () => [] } as FactsView;
   const { failure, repeats, text } = runInsight(routes, { facts, nowMs: 0, config: routes.configSchema?.parse(keys) });
   expect({ failure, repeats }).toEqual({ failure: undefined, repeats: 0 });
   const page = Buffer.concat(expose(text ? [text] : [])).toString();

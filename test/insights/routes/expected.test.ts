@@ -52,7 +52,7 @@ test.each<[string, readonly object[], readonly object[], string[]]>([
   ],
   [
     'no load balancer without a port',
-    [network('n', { ...v4({ nat: true }), loadBalancers: [{ address: '203.0.113.81', isIdle: true }] })],
+    [network('n', { ...v4({ nat: true }), loadBalancers: [{ address: '203.0.113.81', hasNoPorts: true }] })],
     [],
     [],
   ],

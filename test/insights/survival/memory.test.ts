@@ -37,12 +37,12 @@ const pools = [
 function lxd(
   hosts: Readonly<Record<string, Host>>,
   instances: readonly Instance[],
-  memoryTaken: readonly object[] = instances.flatMap(takeAll),
+  memoryWithoutCache: readonly object[] = instances.flatMap(takeAll),
 ) {
   const members = Object.entries(hosts).map(([name, { status = 'online' }]) => ({ name, url: '', status, roles: [] }));
   const hostTargets = Object.entries(hosts).map(([target, { isRead = true, up = true, used = 60 }]) => {
     const host = { member: target, cpus: 1, memoryTotalBytes: 100, memoryUsedBytes: used };
-    return { target, up, facts: isRead ? { host, memoryTaken } : {} };
+    return { target, up, facts: isRead ? { host, memoryWithoutCache } : {} };
   });
   const shared = { target: 'cluster', facts: { clustered: false, members, pools } };
   const listed = {

@@ -11,8 +11,8 @@ test.each([
   ['chooseleaf_firstn 0 host', { failureDomain: 'host' }],
   ['chooseleaf_indep 0 osd', { failureDomain: 'osd' }],
   ['choose_firstn 3 rack, chooseleaf_firstn 2 host', { failureDomain: 'host' }],
-  ['choose_indep 3 host, choose_indep 2 osd', { failureDomain: 'host', copiesPerUnit: 2 }],
-  ['choose_indep 3 host, chooseleaf_indep 2 osd', { failureDomain: 'host', copiesPerUnit: 2 }],
+  ['choose_indep 3 host, choose_indep 2 osd', { failureDomain: 'host', copiesPerDomain: 2 }],
+  ['choose_indep 3 host, chooseleaf_indep 2 osd', { failureDomain: 'host', copiesPerDomain: 2 }],
   ['choose_indep 1 host, choose_indep 0 osd', { failureDomain: 'osd' }],
 ])('a rule with the steps %s distributes copies as %j', (choices, expected) => {
   const steps = [{ op: 'take', item: -1, item_name: 'default' }, ...choices.split(', ').map(step), { op: 'emit' }];
@@ -31,7 +31,7 @@ test.each([
     'the same from two sites, over OSDs',
     ['east', 'west'],
     ['2 osd', '2 osd'],
-    { failureDomain: 'datacenter', copiesPerUnit: 2 },
+    { failureDomain: 'datacenter', copiesPerDomain: 2 },
   ],
   [
     'one copy on an ssd, the others on hdds',

@@ -80,7 +80,7 @@ describe('opening', () => {
     'reports a privilege level that is rejected after the login, and closes the session (%i)',
     async (completion, name) => {
       const { client, server } = start(
-        { users: [{ name: 'root', password: PASSWORD, privilege: 4 }], levelRefusal: completion },
+        { users: [{ name: 'root', password: PASSWORD, privilege: 4 }], setPrivilegeError: completion },
         { credentials: { user: 'root', password: () => PASSWORD, privilege: 'operator' } },
       );
       expect(await failure(client.request(deviceId, deadline()))).toEqual({

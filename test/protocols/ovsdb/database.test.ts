@@ -293,7 +293,7 @@ test('closes a connection that sends invalid data, and reconnects', async () => 
   const database = open([server]);
   await database.read(deadline());
   server.sendRaw('garbage');
-  await eventually(() => expect(database.members[0]?.failure?.code).toBe('protocol'));
+  await eventually(() => expect(database.connections[0]?.failure?.code).toBe('protocol'));
   await eventually(async () => expect(await namesOf(database)).toEqual(['one']));
 });
 

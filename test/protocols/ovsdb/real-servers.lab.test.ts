@@ -97,7 +97,7 @@ describeLab('ovn', () => {
   test('works with a unix socket', async () => {
     const client = open({ northbound: [`unix:${socketPath(2, 'nb.sock')}`] });
     expect((await client.readNorthbound(deadline()))?.table('NB_Global').rows.size).toBe(1);
-    expect(client.northbound?.members[0]?.server).toBe(socketPath(2, 'nb.sock'));
+    expect(client.northbound?.connections[0]?.server).toBe(socketPath(2, 'nb.sock'));
   });
 
   test('reads a relay like a server', async () => {

@@ -69,7 +69,7 @@ describe('three demo BMCs, one of them over Redfish', () => {
     expect(abydos?.powerSupplies?.[1]).toMatchObject({ name: 'PS2', hasFailed: false, isInputLost: true });
     expect(abydos?.worstSensorState).toBe('critical');
     expect(langara?.powerOn).toBe(false);
-    expect(orilla?.fans?.find(({ name }) => name === 'FAN5')).toMatchObject({ health: 'critical', turns: true });
+    expect(orilla?.fans?.find(({ name }) => name === 'FAN5')).toMatchObject({ health: 'critical', hasSpeed: true });
   });
 
   test('contain no password', () => {

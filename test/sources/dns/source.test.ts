@@ -144,7 +144,7 @@ test('an instance that matches two groups belongs to the first one', async () =>
     'authoritative.0',
     'authoritative.1',
   ]);
-  expect(facts[0]?.facts.idleRules?.get('authoritative.1')).toEqual([2]);
+  expect(facts[0]?.facts.unmatchedRules?.get('authoritative.1')).toEqual([2]);
 });
 
 /** Public key of the DNSKEY record in RFC 4034, section 5.4. */

@@ -85,7 +85,7 @@ describe('HAProxy through its own metrics', () => {
     const [balancer] = factsView(views).of(haproxyFacts);
     expect(balancer?.facts.servers).toEqual([
       { backend: 'web', name: 'a', address: '', isUp: false },
-      { backend: 'web', name: 'b', address: '', isUp: false, isOut: true },
+      { backend: 'web', name: 'b', address: '', isUp: false, isAdminDown: true },
     ]);
 
     const unauthorized = await open({ metrics }).scrape();

@@ -70,7 +70,7 @@ www,c,PARKED,2,1,10.0.0.3:80,
   const { page, views } = await source.scrape();
   const [balancer] = factsView(views).of(haproxyFacts);
   expect(balancer?.facts.servers).toEqual([
-    { backend: 'www', name: 'a', address: '10.0.0.1', port: 80, isUp: false, isOut: true },
+    { backend: 'www', name: 'a', address: '10.0.0.1', port: 80, isUp: false, isAdminDown: true },
     { backend: 'www', name: 'b', address: '2001:db8::1', port: 80, isUp: true },
   ]);
   // HAProxy also counts the drained server as UP.
@@ -90,7 +90,7 @@ www,leaving,NOLB,2,7,10.0.0.5:80,
 
 `);
   const [balancer] = factsView((await source.scrape()).views).of(haproxyFacts);
-  expect(balancer?.facts.servers?.map(({ isOut = false, isUp, name }) => [name, isUp, isOut])).toEqual([
+  expect(balancer?.facts.servers?.map(({ isAdminDown = false, isUp, name }) => [name, isUp, isAdminDown])).toEqual([
     ['up', true, false],
     ['stopped', false, false],
     ['maintained', false, true],

@@ -79,7 +79,6 @@ test('the facts are complete for insights', async () => {
   expect(Object.keys(target?.facts ?? {}).sort()).toEqual([
     'addressPools',
     'backends',
-    'balanced',
     'chassis',
     'databases',
     'failedBackends',
@@ -89,6 +88,7 @@ test('the facts are complete for insights', async () => {
     'nextHops',
     'northd',
     'ports',
+    'virtualServices',
   ]);
   const port = target?.facts.ports?.find(({ member }) => member === 'abydos');
   expect(instances.find(({ uuid }) => uuid === port?.instanceUuid)?.home).toBe('abydos');

@@ -47,7 +47,7 @@ const deadline = () => AbortSignal.timeout(15_000);
 test('learned addresses are read from a server that is neither the leader nor the one for the other tables, and delay no other data', async () => {
   await client.southbound?.queryServers(deadline());
   await client.readSouthbound(deadline());
-  const feedingServer = client.southbound?.members.findIndex(
+  const feedingServer = client.southbound?.connections.findIndex(
     ({ server }) => server === client.southbound?.feedingServer,
   );
   expect(countRequests('MAC_Binding')).toEqual([0, 0, 0]);

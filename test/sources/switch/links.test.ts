@@ -106,14 +106,14 @@ test.each([
     number(`1.2.840.10006.300.43.1.2.1.1.13.${index}`, 801),
     bytes(`1.2.840.10006.300.43.1.2.1.1.21.${index}`, state),
   ];
-  const { bundleLegs } = await read([
+  const { lagPorts } = await read([
     ...port(5, 'Te5'),
     ...port(6, 'Te6'),
     ...port(801, 'Ag1', 161),
     ...leg(5),
     ...leg(6),
   ]);
-  expect(bundleLegs).toEqual(['Te5', 'Te6'].map((ifName) => ({ ifName, bundle: 'Ag1', isInSync: true })));
+  expect(lagPorts).toEqual(['Te5', 'Te6'].map((ifName) => ({ ifName, bundle: 'Ag1', isInSync: true })));
 });
 
 test('a bundle that does not exist has no ports, although the agent lists all ports there', async () => {
@@ -122,16 +122,16 @@ test('a bundle that does not exist has no ports, although the agent lists all po
     number(`1.2.840.10006.300.43.1.2.1.1.13.${index}`, 1_879_081_088),
     bytes(`1.2.840.10006.300.43.1.2.1.1.21.${index}`, 0x70),
   ]);
-  expect((await read([...port(5, 'Port5'), ...port(6, 'Port6'), ...legs])).bundleLegs).toEqual([]);
+  expect((await read([...port(5, 'Port5'), ...port(6, 'Port6'), ...legs])).lagPorts).toEqual([]);
 });
 
 test('without IEEE8023-LAG-MIB, the legs of a bundle are read from ifStackTable', async () => {
   const stacked = ['0.1000', '1000.5', '1000.6', '5.0'].map((pair) => number(`1.3.6.1.2.1.31.1.2.1.3.${pair}`, 1));
-  const { bundleLegs } = await read([
+  const { lagPorts } = await read([
     ...[...port(5, 'Ethernet5'), ...port(6, 'Ethernet6'), ...port(1000, 'Port-Channel1', 161)],
     ...stacked,
   ]);
-  expect(bundleLegs).toEqual(
+  expect(lagPorts).toEqual(
     ['Ethernet5', 'Ethernet6'].map((ifName) => ({ ifName, bundle: 'Port-Channel1', isInSync: true })),
   );
 });

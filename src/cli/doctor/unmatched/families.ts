@@ -53,7 +53,7 @@ export const alertsWithoutFamilies = (input: DoctorInput): readonly AlertsThatCa
     const bounds = (settings ?? {}) as SourceSettings & SeriesBounds;
     const keys = KEYS.filter((key) => (bounds[key] ?? []).length > 0);
     const limit = new SeriesLimit(bounds);
-    const hidden = familiesOf(source, input).filter((family) => !limit.shows(family));
+    const hidden = familiesOf(source, input).filter((family) => !limit.exposes(family));
     const alerts = input.alerts.filter(({ metrics }) => hidden.some((family) => readsFamily(metrics, family)));
     if (keys.length === 0 || alerts.length === 0) return [];
     const reason = `${keys.join(' and ')}: ${hidden.length} families are dropped`;

@@ -33,10 +33,10 @@ function unmatchedRulesOf(program: FactsOf<SearchFacts>, input: DoctorInput): re
     readonly instances?: Rules;
     readonly servers?: readonly unknown[];
   };
-  const unusedRules = input.facts.of(program).flatMap(({ facts }) => facts.idleRules ?? []);
-  const hasNoService = unusedRules.length > 0 && unusedRules.length === instances.length && servers.length === 0;
+  const unmatchedRules = input.facts.of(program).flatMap(({ facts }) => facts.unmatchedRules ?? []);
+  const hasNoService = unmatchedRules.length > 0 && unmatchedRules.length === instances.length && servers.length === 0;
   const affectedAlerts = hasNoService ? alertsOfSource(source, input) : [];
-  return describeRules(`sources.${source}.instances`, instances, unusedRules, input, affectedAlerts);
+  return describeRules(`sources.${source}.instances`, instances, unmatchedRules, input, affectedAlerts);
 }
 
 const alertsOfSource = (source: string, { alerts, sources }: DoctorInput): readonly string[] => {
@@ -50,12 +50,12 @@ const alertsOfSource = (source: string, { alerts, sources }: DoctorInput): reado
 function describeRules(
   path: string,
   rules: Rules,
-  unusedRules: readonly number[],
+  unmatchedRules: readonly number[],
   input: DoctorInput,
   alerts: readonly string[] = [],
 ): readonly UnmatchedLine[] {
   const instances = knownList(input.facts, lxdFacts, 'instances') ?? [];
-  return unusedRules.flatMap((index) => {
+  return unmatchedRules.flatMap((index) => {
     const rule = rules[index];
     if (!rule) return [];
     const [key, value] = rule.name === undefined ? ['project', rule.project ?? ''] : ['name', rule.name];
@@ -83,13 +83,13 @@ function unmatchedDns(
 ): readonly UnmatchedLine[] {
   const path = `sources.dns.${group.group}`;
   const targets = input.facts.of(dnsFacts).map(({ facts }) => facts);
-  const unusedRules = targets.flatMap((facts) => facts.idleRules?.get(group.group) ?? []);
+  const unmatchedRules = targets.flatMap((facts) => facts.unmatchedRules?.get(group.group) ?? []);
   const answering = targets.filter(
     ({ server }) => server?.group === group.group && server.role !== 'anycast' && server.answers,
   );
   const lists = 'zones' in group ? { zones: group.zones } : { names: group.names, bogus_names: group.bogus_names };
   return [
-    ...describeRules(`${path}.instances`, group.instances, unusedRules, input),
+    ...describeRules(`${path}.instances`, group.instances, unmatchedRules, input),
     ...Object.entries(lists).flatMap(([list, domains]) => unansweredDomains(`${path}.${list}`, domains, answering)),
   ];
 }

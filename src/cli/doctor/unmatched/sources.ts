@@ -16,7 +16,7 @@ import { type UnmatchedLine, unmatched } from './line.ts';
 export function unmatchedLinks({ alerts, config, facts, sources }: DoctorInput): readonly UnmatchedLine[] {
   const members = facts.of(lxdFacts).filter((target) => target.facts.devices !== undefined);
   // An unreachable member may have the device.
-  if (members.length === 0 || facts.reach(lxdFacts).some(({ up }) => !up)) return [];
+  if (members.length === 0 || facts.reachability(lxdFacts).some(({ up }) => !up)) return [];
   const devices = [...new Set(members.flatMap((target) => target.facts.devices ?? []))];
   return ['lxd', 'incus'].flatMap((name) => {
     const { links = [] } = (config.sources[name] ?? {}) as Partial<LxdConfig>;

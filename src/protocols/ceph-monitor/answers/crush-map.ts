@@ -8,7 +8,7 @@ export interface CrushRule {
   /** Bucket type over which copies are distributed, such as `host`. Undefined if the steps do not determine it. */
   readonly failureDomain: string | undefined;
   /** Number of copies or chunks in each failure domain; absent if it is one. */
-  readonly copiesPerUnit?: number;
+  readonly copiesPerDomain?: number;
   /** Buckets in the `take` steps of the rule, such as `default`. Copies are only stored below them. */
   readonly roots: readonly string[];
 }
@@ -87,13 +87,13 @@ function readSteps(steps: readonly Item[], types: ReadonlyMap<string, string | u
 function readChoices(
   steps: readonly Item[],
   siteType: string | undefined,
-): Pick<CrushRule, 'failureDomain' | 'copiesPerUnit'> {
+): Pick<CrushRule, 'failureDomain' | 'copiesPerDomain'> {
   const choices = steps.filter((step) => /^choose/.test(textAt(step, 'op') ?? ''));
   const [domain = choices[0], parent] = choices.filter((step) => numberAt(step, 'num') !== 1).reverse();
   if (!domain) return { failureDomain: undefined };
-  const copiesPerUnit = numberAt(domain, 'num') ?? 0;
+  const copiesPerDomain = numberAt(domain, 'num') ?? 0;
   const parentType = parent ? textAt(parent, 'type') : siteType;
-  return parentType !== undefined && copiesPerUnit > 1 && domain['type'] === 'osd'
-    ? { failureDomain: parentType, copiesPerUnit }
+  return parentType !== undefined && copiesPerDomain > 1 && domain['type'] === 'osd'
+    ? { failureDomain: parentType, copiesPerDomain }
     : { failureDomain: textAt(domain, 'type') };
 }

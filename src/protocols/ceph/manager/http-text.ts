@@ -9,7 +9,7 @@ const MAX_BODY_BYTES = 48 * 1024 * 1024;
 export type FetchText = (url: string, signal: AbortSignal) => Promise<HttpResponse>;
 
 /** Credentials, TLS settings and limits for all servers. */
-export type PageAccess = Partial<Omit<HttpOptions, 'endpoint'>>;
+export type HttpTextOptions = Partial<Omit<HttpOptions, 'endpoint'>>;
 
 /** Reads metrics from several servers. Opens a connection for each request, because requests are seconds apart. */
 export class HttpTextClient {
@@ -20,7 +20,7 @@ export class HttpTextClient {
   readonly #options: Omit<HttpOptions, 'endpoint'>;
   readonly #clients = new Map<string, HttpClient>();
 
-  constructor(options: PageAccess = {}) {
+  constructor(options: HttpTextOptions = {}) {
     this.#options = { maxBodyBytes: MAX_BODY_BYTES, connections: 4, keepAliveMs: 0, ...options };
     this.isPinned = options.pin !== undefined;
   }

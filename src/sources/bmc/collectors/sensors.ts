@@ -103,7 +103,7 @@ function readFacts(reports: readonly SensorReport[]): Partial<BmcFacts> {
     fans: reports.flatMap(({ health, kind, name, number, quantity, value = -1 }) =>
       // If the BMC reports a health, a speed of 0 is not a fault, because fans may stop while the server is cool.
       kind === 'fan' && quantity
-        ? [{ name, number, ...(health ? { health } : {}), turns: health ? value >= 0 : value > 0 }]
+        ? [{ name, number, ...(health ? { health } : {}), hasSpeed: health ? value >= 0 : value > 0 }]
         : [],
     ),
     redundancies: reports.flatMap(({ kind, name, states }) =>

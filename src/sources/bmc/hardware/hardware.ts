@@ -178,7 +178,7 @@ export interface Component {
   /** Only for drives: model, serial number and slot. */
   readonly part?: Readonly<Partial<Record<'slot' | 'model' | 'serial' | 'media', string>>>;
   /** Ids and names under which other lists of the BMC contain the same part. */
-  readonly repeats?: readonly { readonly id: string; readonly name: string }[];
+  readonly aliases?: readonly { readonly id: string; readonly name: string }[];
 }
 
 /** Totals since the start. */

@@ -58,8 +58,8 @@ function merge(group: readonly ListedComponent[]): Component {
   const { isSimpleStorage, path, serial, ...component } = best;
   if (others.length === 0) return component;
   const health = healthsWorstFirst.find((candidate) => group.some((entry) => entry.health === candidate));
-  const repeats = others.flatMap(({ id, name }) => (id === best.id && name === best.name ? [] : [{ id, name }]));
-  return { ...component, ...(health ? { health } : {}), ...(repeats.length > 0 ? { repeats } : {}) };
+  const aliases = others.flatMap(({ id, name }) => (id === best.id && name === best.name ? [] : [{ id, name }]));
+  return { ...component, ...(health ? { health } : {}), ...(aliases.length > 0 ? { aliases } : {}) };
 }
 
 const healthsWorstFirst: readonly ComponentHealth[] = ['critical', 'warning', 'ok', 'absent'];

@@ -57,7 +57,7 @@ export const answers: Collector<DnsClient, DnsFacts> = {
     const labels = { project, name, member, role };
     emit(up, labels, answers.length > 0 ? 1 : 0);
     emitKnown(emit, tcp, labels, abilities.answersTcp);
-    emitKnown(emit, recursion, labels, abilities.resolvesNew);
+    emitKnown(emit, recursion, labels, abilities.resolvesUncached);
     if (answers.length > 0) emit(serverInfo, { ...labels, address, nsid: nsid ?? '' }, 1);
     for (const reply of replies) emitReply(reply, labels, emit);
     const serials = replies.flatMap(({ answer, domain }) =>

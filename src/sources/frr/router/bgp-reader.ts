@@ -47,12 +47,12 @@ export class BgpReader {
 
   /** Summaries of all families, read once per cycle. */
   readView(signal: AbortSignal): Promise<BgpView> {
-    return this.#memo.during(signal, 'view', () => this.#readSummaries(signal));
+    return this.#memo.perCycle(signal, 'view', () => this.#readSummaries(signal));
   }
 
   /** Reads the details of some peers once per cycle, and returns all known details. */
   readNeighbors(signal: AbortSignal): Promise<Neighbors> {
-    return this.#memo.during(signal, 'neighbors', async () =>
+    return this.#memo.perCycle(signal, 'neighbors', async () =>
       this.#neighbors.read(await this.readView(signal), signal),
     );
   }

@@ -126,7 +126,7 @@ export class Router {
 
   /** Runs a command, unless it has already run in this cycle. */
   #run(command: Command, signal: AbortSignal): Promise<Reply> {
-    return this.#replies.during(signal, `${command.daemon} ${command.text}`, async () => {
+    return this.#replies.perCycle(signal, `${command.daemon} ${command.text}`, async () => {
       const { name, version } = await this.readBuild(command.daemon, signal);
       if (!isAtLeast(version, OLDEST_SUPPORTED))
         throw new SourceError('unsupported', `FRR ${name} is too old: rackwatch requires 7.5 or later`);

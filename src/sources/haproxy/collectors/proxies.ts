@@ -168,16 +168,16 @@ function readServer(server: HaproxyRow): readonly BackendServer[] {
   const state = stateOf(server);
   if (state === undefined) return [];
   // Servers with weight 0 are drained, although HAProxy reports them as UP.
-  const isOut = state === 'UP' ? server.number('weight') === 0 : state !== 'DOWN' && !isUnresolved(server);
+  const isAdminDown = state === 'UP' ? server.number('weight') === 0 : state !== 'DOWN' && !isUnresolved(server);
   const [, port] = /:(\d+)$/.exec(server.text('addr')) ?? [];
   return [
     {
       backend: server.proxy,
       name: server.name,
-      isUp: state === 'UP' && !isOut,
+      isUp: state === 'UP' && !isAdminDown,
       address: normalizeHost(server.text('addr').replace(/:\d+$/, '')),
       ...(port === undefined ? {} : { port: Number(port) }),
-      ...(isOut ? { isOut } : {}),
+      ...(isAdminDown ? { isAdminDown } : {}),
       ...(failedCheck.test(server.text('agent_status')) ? { isAgentSilent: true } : {}),
     },
   ];

@@ -30,9 +30,9 @@ export const certificates: ClusterCollector = {
         const fingerprint = shortFingerprint({ fingerprint: normalizeFingerprint(fingerprint256) });
         const key = JSON.stringify([kind, name, fingerprint]);
         if (facts.has(key)) return;
-        const endsAt = Date.parse(validTo) / 1000;
-        facts.set(key, { kind, name, fingerprint, endsAt });
-        emit(expiry, { kind, name, fingerprint }, endsAt);
+        const expiresAt = Date.parse(validTo) / 1000;
+        facts.set(key, { kind, name, fingerprint, expiresAt });
+        emit(expiry, { kind, name, fingerprint }, expiresAt);
       } catch (error) {
         reportItemError(`certificate ${kind} ${givenName}`, error);
       }

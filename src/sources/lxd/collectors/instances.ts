@@ -180,7 +180,7 @@ const readDisks = ({ name, project, state, type }: Instance): readonly Filesyste
   type === 'virtual-machine'
     ? []
     : Object.entries(state?.disk ?? {}).flatMap(([device, { total = 0, usage }]) =>
-        total > 0 && usage >= 0 ? [{ project, name, place: device, usedRatio: usage / total }] : [],
+        total > 0 && usage >= 0 ? [{ project, name, mountOrDevice: device, usedRatio: usage / total }] : [],
       );
 
 function emitDisks(

@@ -26,10 +26,10 @@ export function readInstanceFilesystems(text: Buffer, metricPrefix: string): Fil
     ([key, { labels, name, project, value: size }]) => {
       const free = available.get(key)?.value;
       if (free === undefined || size === 0 || ignoredTypes.test(labels.get('fstype') ?? '')) return [];
-      const place = labels.get('mountpoint') ?? '';
+      const mountOrDevice = labels.get('mountpoint') ?? '';
       // If the label `device` is empty, the size is that of the storage pool.
-      const poolProperty = labels.get('device') ? {} : { isOfPool: true };
-      return [{ project, name, place, usedRatio: 1 - free / size, ...poolProperty }];
+      const poolProperty = labels.get('device') ? {} : { hasPoolSize: true };
+      return [{ project, name, mountOrDevice, usedRatio: 1 - free / size, ...poolProperty }];
     },
   );
 }

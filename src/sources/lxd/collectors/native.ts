@@ -51,7 +51,7 @@ export const native: MemberCollector = {
     emit(refused, labels, texts.refused);
     emit(trimmed, labels, texts.trimmed);
     client.sampleFaults = { refused: texts.refused, trimmed: texts.trimmed, impossible: texts.impossible };
-    return { filesystems: texts.filesystems, memoryTaken: texts.memory };
+    return { filesystems: texts.filesystems, memoryWithoutCache: texts.memory };
   },
 };
 
@@ -108,7 +108,12 @@ class NativeTexts {
     };
     const selectNative = (scope: FamilyScope) => (name: string) =>
       isNative(name) && scopeOfFamily(name, rules) === scope;
-    const clusterOptions = { family, isStrict: isNative, labelsOf: allowedLabelsOf(prefix), never: ['member'] };
+    const clusterOptions = {
+      family,
+      isStrict: isNative,
+      labelsOf: allowedLabelsOf(prefix),
+      forbiddenLabels: ['member'],
+    };
     const memberOptions = { ...clusterOptions, labels: { member } };
     // Invalid samples appear in each pass, but are only counted in the first one.
     this.refused += await this.#read(text, { ...memberOptions, keep: selectNative('of-member'), onlyCounts: true });

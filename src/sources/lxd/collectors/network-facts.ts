@@ -22,7 +22,7 @@ export function readNetworkFacts({ forwards, loadBalancers, network, project }: 
     forwards: (forwards ?? []).map(readListener),
     loadBalancers: (loadBalancers ?? []).map((balancer) => ({
       ...readListener(balancer),
-      ...(balancer.ports?.length === 0 ? { isIdle: true } : {}),
+      ...(balancer.ports?.length === 0 ? { hasNoPorts: true } : {}),
     })),
   };
 }

@@ -1,7 +1,7 @@
 import { gauge } from '../../../engine/metric.ts';
 import type { ClusterMember, Warning } from '../../../protocols/lxd/api.ts';
 import { parseTimestamp } from '../../../protocols/lxd/limits.ts';
-import type { PastSilenceFacts, SilenceFacts } from '../facts.ts';
+import type { OutageFacts, PastOutageFacts } from '../facts.ts';
 import { type ClusterCollector, groupBy } from './collector.ts';
 
 const warningCount = gauge('lxd_warnings', {
@@ -34,17 +34,17 @@ export const warnings: ClusterCollector = {
         type: labels.warning,
         count: items.length,
       })),
-      silences: serverWarnings.flatMap((warning) =>
-        warning.status === 'resolved' ? [] : readSilence(warning, members),
+      currentOutages: serverWarnings.flatMap((warning) =>
+        warning.status === 'resolved' ? [] : readOutage(warning, members),
       ),
-      pastSilences: serverWarnings.flatMap((warning) => readPastSilence(warning, members)),
-      pastSilencesSince: clock.now() / 1000 - RETENTION_SECONDS,
+      pastOutages: serverWarnings.flatMap((warning) => readPastOutage(warning, members)),
+      pastOutagesSince: clock.now() / 1000 - RETENTION_SECONDS,
     };
   },
 };
 
 /** Warnings of LXD 5.0 only identify the unreachable member by its address in the message. */
-function readSilence(warning: Warning, members: readonly ClusterMember[]): SilenceFacts[] {
+function readOutage(warning: Warning, members: readonly ClusterMember[]): OutageFacts[] {
   if (warning.type !== 'Offline cluster member') return [];
   const member = members.find(
     ({ server_name: name, url }) =>
@@ -54,7 +54,7 @@ function readSilence(warning: Warning, members: readonly ClusterMember[]): Silen
   return member && since !== undefined ? [{ member: member.server_name, since }] : [];
 }
 
-function readPastSilence(warning: Warning, members: readonly ClusterMember[]): PastSilenceFacts[] {
+function readPastOutage(warning: Warning, members: readonly ClusterMember[]): PastOutageFacts[] {
   const until = warning.status === 'resolved' ? parseTimestamp(warning.last_seen_at) : undefined;
-  return until === undefined ? [] : readSilence(warning, members).map((silence) => ({ ...silence, until }));
+  return until === undefined ? [] : readOutage(warning, members).map((outage) => ({ ...outage, until }));
 }

@@ -1,5 +1,5 @@
 import { counter, type Emit, emitKnown, emitValues, gauge, info } from '../../../engine/metric.ts';
-import type { Database, MemberView } from '../../../protocols/ovsdb/database.ts';
+import type { Database, ServerView } from '../../../protocols/ovsdb/database.ts';
 import type { TableSpecs } from '../../../protocols/ovsdb/tables.ts';
 import { shortFingerprint } from '../../../protocols/tls/fingerprint.ts';
 import { type DatabaseName, type OvnClient, type OvnCollector, RELAY } from '../client.ts';
@@ -74,7 +74,7 @@ export const databases: OvnCollector = {
   },
 };
 
-function emitServer(emit: Emit, db: DatabaseName, view: MemberView): void {
+function emitServer(emit: Emit, db: DatabaseName, view: ServerView): void {
   const { answer, certificate, schemaVersion = '', server } = view;
   const labels = { db, server };
   emit(up, labels, answer ? 1 : 0);
@@ -89,7 +89,7 @@ function emitServer(emit: Emit, db: DatabaseName, view: MemberView): void {
   emit(serverInfo, { ...labels, cid, model, schema_version: schemaVersion }, 1);
 }
 
-function toFacts({ answer, server }: MemberView, isKnownRelay: boolean): DatabaseServerFacts {
+function toFacts({ answer, server }: ServerView, isKnownRelay: boolean): DatabaseServerFacts {
   if (!answer) return { server, up: false, ...(isKnownRelay && { model: RELAY }) };
   const { connected, leader, model } = answer.state;
   return { server, up: true, connected, model, leader: model === RELAY ? undefined : leader, index: answer.index };
@@ -98,7 +98,7 @@ function toFacts({ answer, server }: MemberView, isKnownRelay: boolean): Databas
 /** Servers that last reported the model `relay`, per client. An unreachable server cannot report its model. */
 const relaysByClient = new WeakMap<OvnClient, Set<string>>();
 
-function isRelay(client: OvnClient, db: DatabaseName, { answer, server }: MemberView): boolean {
+function isRelay(client: OvnClient, db: DatabaseName, { answer, server }: ServerView): boolean {
   const relays = relaysByClient.get(client) ?? new Set();
   relaysByClient.set(client, relays);
   const id = `${db} ${server}`;

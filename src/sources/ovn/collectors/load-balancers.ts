@@ -1,6 +1,6 @@
 import { gauge } from '../../../engine/metric.ts';
 import type { OvnCollector } from '../client.ts';
-import type { BalancedFacts } from '../facts.ts';
+import type { VirtualServiceFacts } from '../facts.ts';
 import { networkOf } from '../lxd-names.ts';
 import type { Southbound } from '../southbound.ts';
 import { backendOf } from './service-monitors.ts';
@@ -20,7 +20,7 @@ export const loadBalancers: OvnCollector = {
     if (!northbound || !southbound) return undefined;
     const checks = readChecks(southbound);
     // Load balancers in different networks can have the same address.
-    const virtualServices = new Map<string, BalancedFacts>();
+    const virtualServices = new Map<string, VirtualServiceFacts>();
     for (const { name, protocol = 'tcp', vips } of northbound.table('Load_Balancer').rows.values()) {
       const network = networkOf(name);
       for (const [vip, addresses] of vips) {
@@ -37,7 +37,7 @@ export const loadBalancers: OvnCollector = {
     }
     for (const { network, online, protocol, vip } of virtualServices.values())
       emit(onlineBackends, { network, vip, protocol }, online);
-    return { balanced: [...virtualServices.values()] };
+    return { virtualServices: [...virtualServices.values()] };
   },
 };
 

@@ -77,8 +77,8 @@ export const raft: OvnCollector = {
       const status = await client.readClusterStatus(db, signal);
       if (!status) return [];
       // Uses the configured name of the server if there is one, as in the metrics of the databases.
-      const member = client[db]?.members.find(({ state }) => state?.sid === status.serverId);
-      const labels = { db, server: member?.server ?? status.address };
+      const connection = client[db]?.connections.find(({ state }) => state?.sid === status.serverId);
+      const labels = { db, server: connection?.server ?? status.address };
       emitCluster(emit, labels, status);
       return [{ ...labels, status: membershipOf(status) }];
     };

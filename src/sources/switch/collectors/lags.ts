@@ -1,7 +1,7 @@
 import { gauge } from '../../../engine/metric.ts';
 import { type SnmpValue, toMac, toNumber } from '../../../protocols/snmp/value.ts';
 import type { Interface, Interfaces, SwitchCollector, SwitchDevice } from '../device.ts';
-import type { BundleLegFacts } from '../facts.ts';
+import type { LagPortFacts } from '../facts.ts';
 import { ifStackColumns, lagColumns } from '../mib.ts';
 
 const inSync = gauge('switch_lag_member_in_sync', {
@@ -30,7 +30,7 @@ export const lags: SwitchCollector = {
     });
     const bundlePorts = lagMibPorts.length > 0 ? lagMibPorts : await readInterfaceStack(client, interfaces, signal);
     return {
-      bundleLegs: bundlePorts.map(({ bundle, isInSync, partner, port: { ifName } }): BundleLegFacts => {
+      lagPorts: bundlePorts.map(({ bundle, isInSync, partner, port: { ifName } }): LagPortFacts => {
         const lag = interfaces.byIndex.get(bundle)?.ifName ?? '';
         emit(inSync, { switch: client.name, ifName, lag }, isInSync ? 1 : 0);
         return { ifName, bundle: lag, isInSync, ...(partner === undefined ? {} : { partner }) };

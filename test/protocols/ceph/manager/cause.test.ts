@@ -2,7 +2,7 @@ import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
 import { createIdentity } from '../../../../src/demo/certificate.ts';
-import { HttpTextClient, type PageAccess } from '../../../../src/protocols/ceph/manager/http-text.ts';
+import { HttpTextClient, type HttpTextOptions } from '../../../../src/protocols/ceph/manager/http-text.ts';
 import { Managers } from '../../../../src/protocols/ceph/manager/managers.ts';
 import { basic } from '../../../../src/protocols/http/authorization.ts';
 import { startFakeManager } from '../../../fakes/ceph-manager.ts';
@@ -14,7 +14,7 @@ afterEach(async () => {
   for (const close of closers.splice(0).reverse()) await close();
 });
 
-async function readManager(url: string, access: PageAccess = {}) {
+async function readManager(url: string, access: HttpTextOptions = {}) {
   const http = new HttpTextClient(access);
   closers.push(() => http.close());
   const [answer] = await new Managers([url], http.fetch).read(AbortSignal.timeout(20_000), 0, false);

@@ -19,7 +19,7 @@ test("the redundancy sensor of the fans on Dell's boards is not a fan", async ()
     { ...fan, name: 'Fan1A', number: '48', quantity: 'fan_rpm', value: 7200 },
     { ...fan, name: 'Fan Redundancy', number: '117', states: [{ name: 'fully_redundant', isAsserted: true }] },
   ]);
-  expect(facts?.fans).toEqual([{ name: 'Fan1A', number: '48', health: 'ok', turns: true }]);
+  expect(facts?.fans).toEqual([{ name: 'Fan1A', number: '48', health: 'ok', hasSpeed: true }]);
   expect(facts?.redundancies).toEqual([{ sensor: 'Fan Redundancy', kind: 'fan', state: 'fully_redundant' }]);
 });
 
@@ -28,11 +28,11 @@ test.each([
   ['ok', undefined, false],
   [undefined, 4000, true],
   [undefined, 0, false],
-] as const)('a fan with the health %s and the speed %s works: %s', async (health, value, turns) => {
+] as const)('a fan with the health %s and the speed %s works: %s', async (health, value, hasSpeed) => {
   const { health: _, ...rest } = fan;
   const report = { ...rest, ...(health ? { health } : {}), ...(value === undefined ? {} : { value }) };
   const facts = await collect([{ ...report, name: 'Fan1', number: '1', quantity: 'fan_rpm' }]);
-  expect(facts?.fans?.map((fanFacts) => fanFacts.turns)).toEqual([turns]);
+  expect(facts?.fans?.map((fanFacts) => fanFacts.hasSpeed)).toEqual([hasSpeed]);
 });
 
 test('the worst state is that of a reading, because power supplies and drives have their own checks', async () => {

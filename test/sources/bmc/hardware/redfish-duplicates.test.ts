@@ -27,7 +27,7 @@ test('a part in two lists is exposed once, with all known properties and the wor
       id: '1.DE00.0',
       health: 'critical',
       lifeLeftRatio: 0.9,
-      repeats: [{ id: 'DE00.0', name: 'SSD' }],
+      aliases: [{ id: 'DE00.0', name: 'SSD' }],
     },
   ]);
 });

@@ -65,11 +65,11 @@ test('the facts contain data about maintenance and healing', async () => {
     healingAfterSeconds: 60,
     maintenance: [{ member: 'm2', kind: 'evacuating', startedAt }],
     histories: [{ member: 'm2', startedAt }],
-    silences: [
+    currentOutages: [
       { member: 'm2', since },
       { member: 'm1', since },
     ],
-    pastSilences: [
+    pastOutages: [
       {
         member: 'm1',
         since: Date.parse('2026-11-24T20:00:00Z') / 1000,

@@ -15,7 +15,7 @@ import {
 import { Session } from './session.ts';
 import { decodeMonitorReply, decodeSchema, encodeMonitorRequests, NO_TRANSACTION, planTables } from './tables.ts';
 
-interface MemberOptions {
+interface ConnectionOptions {
   /** Configured address without `tcp:`, `ssl:` or `unix:`. */
   readonly server: string;
   /** `OVN_Northbound` or `OVN_Southbound`. */
@@ -34,14 +34,14 @@ const IDLE_MS = 5_000;
 const MIN_RETRY_MS = 250;
 const MAX_RETRY_MS = 8_000;
 
-/** One server of a database. Keeps a session open, reconnects, and monitors the server's state in `_Server`. */
-export class Member {
+/** Connection to one database server. Keeps a session open, reconnects, and monitors its state in `_Server`. */
+export class ServerConnection {
   readonly server: string;
   /** Certificate of the latest connection; undefined without TLS. */
   certificate: ServerCertificate | undefined;
   /** Last connection error; undefined while connected and until the first attempt has ended. */
   failure: SourceError | undefined;
-  readonly #options: MemberOptions;
+  readonly #options: ConnectionOptions;
   readonly #stop = new AbortController();
   #session: Session | undefined;
   /** Undefined until the state of the server was received. */
@@ -52,7 +52,7 @@ export class Member {
   /** Schema version, and the column `schema` of `_Server` when the version was read. A change means a conversion. */
   #schema: { readonly version: string | undefined; readonly json: string | undefined } | undefined;
 
-  constructor(options: MemberOptions) {
+  constructor(options: ConnectionOptions) {
     this.server = options.server;
     this.#options = options;
   }
