@@ -172,7 +172,7 @@ test.each([
     `${ceph('monitor_keyring', 'keyring', '[client.admin]\n')}    monitors: [10.0.0.11]\n`,
     [
       expect.stringMatching(
-        /^rackwatch.yaml:4:22: sources.ceph.monitor_keyring: keyring cannot be used: .*no key of client.rackwatch/,
+        /^rackwatch.yaml:4:22: sources.ceph.monitor_keyring: keyring cannot be used: .*no key for client.rackwatch/,
       ),
     ],
   ],

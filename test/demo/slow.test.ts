@@ -14,7 +14,7 @@ test.concurrent.each([100, 170, 330, 1000])(
       for (let scrape = 0; scrape < 2; scrape++) await app.scrape(app.deadline());
       // On a busy machine, managers of Ceph and the first read of the OVN databases may take longer than a cycle.
       const isLate = (failure: string) =>
-        /\(timeout\)$|: no response$| (is loading: for \d+ s so far|timed out after \d+ ms) \(unavailable\)$/.test(
+        /\(timeout\)$|: no response$| (is still loading after \d+ s|timed out after \d+ ms) \(unavailable\)$/.test(
           failure,
         );
       expect(failuresOf(app).filter((failure) => !isLate(failure))).toEqual([]);

@@ -4,7 +4,7 @@ export function describeRedundancy(row: Redundancy): string {
   const { component, current, expected, faults_tolerated: tolerated, member, minimum, name } = row;
   const subject = [component, member, name].filter((part) => part !== null).join(' ');
   const verdict = tolerated < 0 ? 'this is an outage' : 'the next failure is an outage';
-  return `${subject}: ${current} of ${expected} there, ${minimum} needed: ${verdict}`;
+  return `${subject}: ${current} of ${expected} working, ${minimum} needed: ${verdict}`;
 }
 
 export function describeMemberLoss({ margin_bytes, margin_ratio, member, name, resource }: MemberLoss): string {

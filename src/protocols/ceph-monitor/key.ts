@@ -57,8 +57,8 @@ export function readKeyring(keyring: string, entity: string): CephKey {
   const key = sections.get(entity)?.get('key');
   if (key !== undefined) return parseKey(key);
   const entities = [...sections].flatMap(([name, keys]) => (keys.has('key') ? [name] : []));
-  const available = entities.length > 0 ? `, only of ${entities.join(', ')}` : '';
-  throw new SourceError('not_found', `the keyring has no key of ${entity}${available}`);
+  const available = entities.length > 0 ? `, only for ${entities.join(', ')}` : '';
+  throw new SourceError('not_found', `the keyring has no key for ${entity}${available}`);
 }
 
 const AES_IV = Buffer.from('cephsageyudagreg', 'latin1');

@@ -115,7 +115,7 @@ export class Database<S extends TableSpecs> {
     const since = this.loadingSince;
     if (since === undefined) return new SourceError('timeout', this.#describeFailure().message);
     const seconds = Math.round((performance.now() - since) / 1000);
-    return new SourceError('unavailable', `${this.#options.database} is loading: for ${seconds} s so far`);
+    return new SourceError('unavailable', `${this.#options.database} is still loading after ${seconds} s`);
   }
 
   /** Waits, up to the response timeout, for the first connection attempt to every server and for the tables. */

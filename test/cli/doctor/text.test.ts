@@ -176,7 +176,7 @@ test('a cluster with all sources', () => {
     '    set members: { <member>: { ceph_host: … } } if Ceph has another name for the host',
     '',
     'Impact of the next failure',
-    '  psu abydos: 1 of 2 there, 1 needed: the next failure is an outage',
+    '  psu abydos: 1 of 2 working, 1 needed: the next failure is an outage',
     '  without abydos: no memory for its instances elsewhere, 1.0 KiB short',
     '  without osd.3: its data cannot be recovered elsewhere',
     '',

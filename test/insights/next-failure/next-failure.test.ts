@@ -52,8 +52,8 @@ test.each([
 });
 
 test.each([
-  [0, 1, 'psu abydos: 1 of 2 there, 1 needed: the next failure is an outage'],
-  [-1, 0, 'psu abydos: 0 of 2 there, 1 needed: this is an outage'],
+  [0, 1, 'psu abydos: 1 of 2 working, 1 needed: the next failure is an outage'],
+  [-1, 0, 'psu abydos: 0 of 2 working, 1 needed: this is an outage'],
 ])('a component that tolerates %d failures', (faults_tolerated, current, text) => {
   const row = { component: 'psu', member: 'abydos', name: null, current, expected: 2, minimum: 1, faults_tolerated };
   expect(describeRedundancy(row)).toBe(text);

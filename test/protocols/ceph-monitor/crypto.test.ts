@@ -85,7 +85,7 @@ describe('a keyring', () => {
       'client.other',
       keyring,
       'not_found',
-      'the keyring has no key of client.other, only of client.admin, client.rackwatch',
+      'the keyring has no key for client.other, only for client.admin, client.rackwatch',
     ],
     ['a truncated key', 'client.admin', keyring, 'protocol', 'key: truncated'],
     ['a key that is not base64', 'client.x', '[client.x]\nkey = hello, world', 'auth', 'the key is not base64'],

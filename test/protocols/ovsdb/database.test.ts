@@ -225,7 +225,7 @@ test('reports a database that takes longer than a cycle, and reads it once', asy
   server.isSlow = true;
   const database = open([server]);
   const cycle = new AbortController();
-  const error = { code: 'unavailable', message: expect.stringContaining('is loading') };
+  const error = { code: 'unavailable', message: expect.stringContaining('is still loading') };
   const reading = expect(database.read(cycle.signal)).rejects.toMatchObject(error);
   await eventually(() => expect(database.loadingSince).toBeTypeOf('number'));
   cycle.abort();

@@ -53,7 +53,7 @@ test('learned addresses are read from a server that is neither the leader nor th
   expect(countRequests('MAC_Binding')).toEqual([0, 0, 0]);
   for (const server of servers) server.isSlow = true;
   const cycle = new AbortController();
-  const loading = expect(client.readLearned(cycle.signal)).rejects.toThrow(/is loading/);
+  const loading = expect(client.readLearned(cycle.signal)).rejects.toThrow(/is still loading/);
   await eventually(() => expect(client.isLoading('southbound')).toBe(true));
   cycle.abort();
   await loading;
