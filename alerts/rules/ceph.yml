@@ -81,7 +81,7 @@ groups:
         labels: { severity: critical, component: ceph }
         annotations:
           summary: Ceph has no quorum
-          description: Fewer than half of the monitors respond, or they do not agree. Clients hang as soon as they need a monitor, and with them every instance on Ceph. Start the monitors that are down with systemctl start ceph-mon@HOST. With rackwatch's inhibition rules, this mutes 12 kinds of alert about its effects.
+          description: No majority of the monitors responds, or they do not agree. Clients hang as soon as they need a monitor, and with them every instance on Ceph. Start the monitors that are down with systemctl start ceph-mon@HOST. With rackwatch's inhibition rules, this mutes 12 kinds of alert about its effects.
           runbook_url: /runbooks/CephQuorumLost.md
           dashboard_url: /d/rackwatch-storage
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
@@ -169,7 +169,7 @@ groups:
         annotations:
           summary: "{{ $labels.daemon }} on {{ $labels.member }} has {{ $value }} slow operations"
           description: >-
-            {{ $labels.daemon }} has had operations of over half a minute for five minutes ({{ $value }} now). For instances, their disk hangs.
+            {{ $labels.daemon }} has reported slow operations for five minutes ({{ $value }} now), which take over 30 s. Disks of instances hang.
             ceph daemon {{ $labels.daemon }} dump_ops_in_flight on {{ $labels.member }} shows what they wait for.
             {{- with printf "max by (affected, name) (last_over_time(rackwatch_finding_affects_info{cluster=%q, check='CephSlowOps', thing=%q}[5m]))" $labels.cluster $labels.daemon | query | sortByLabel "affected" }} Possibly affected:{{ range $index, $one := . }}{{ if lt $index 10 }}{{ if $index }},{{ end }} {{ .Labels.name }}{{ end }}{{ end }}{{ if gt (len .) 10 }} and others on the status page{{ end }}.{{ end }}
           runbook_url: /runbooks/CephSlowOps.md

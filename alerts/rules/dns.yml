@@ -28,7 +28,7 @@ groups:
         labels: { severity: critical, component: services }
         annotations:
           summary: No DNS server answers ({{ $labels.role }}{{ with $labels.name }} {{ . }}{{ end }})
-          description: No server with the role {{ $labels.role }} responds to any query; with the role anycast, none at the address {{ $labels.name }}. Everything that needs names fails. Run dig @ADDRESS for the own address of each server, then check whether the anycast route is announced.
+          description: No server with the role {{ $labels.role }} responds to any query{{ with $labels.name }} at the address {{ . }}{{ end }}. Everything that needs names fails. Run dig @ADDRESS with the unicast address of each server, then check whether the anycast route is announced.
           runbook_url: /runbooks/DnsServiceDown.md
           dashboard_url: /d/rackwatch-dns
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
@@ -61,7 +61,7 @@ groups:
         labels: { severity: warning, component: services }
         annotations:
           summary: "{{ $labels.name }} answers {{ $labels.zone }}{{ $labels.domain }} incorrectly"
-          description: "{{ $labels.name }} responds, but the response for {{ $labels.zone }}{{ $labels.domain }} is wrong. A zone must have its SOA record and authority, a name an address, and a name with an invalid signature no response. An expired zone returns SERVFAIL. dig @ADDRESS {{ $labels.zone }}{{ $labels.domain }} shows the response."
+          description: "{{ $labels.name }} responds, but the response for {{ $labels.zone }}{{ $labels.domain }} is wrong. rackwatch expects an authoritative SOA record for a zone, a record for a name, and SERVFAIL for a name with an invalid signature. An expired zone returns SERVFAIL. dig @ADDRESS {{ $labels.zone }}{{ $labels.domain }} shows the response."
           runbook_url: /runbooks/DnsAnswerWrong.md
           dashboard_url: /d/rackwatch-dns
           verdict: *verdict

@@ -120,7 +120,7 @@ groups:
         labels: { severity: warning, component: frr }
         annotations:
           summary: "{{ $labels.router }} has no session with provider {{ $labels.peer }} ({{ $labels.afi }})"
-          description: "{{ $labels.router }} has had no {{ $labels.afi }} session with {{ $labels.peer }} (AS {{ $labels.peer_as }}) for three minutes, but other routers have. Run vtysh -c 'show bgp neighbors {{ $labels.peer }}' there, then ping the peer from there."
+          description: "{{ $labels.router }} has had no {{ $labels.afi }} session with {{ $labels.peer }} (AS {{ $labels.peer_as }}) for three minutes. Other routers still have a session with it. Run vtysh -c 'show bgp neighbors {{ $labels.peer }}' there, then ping the peer from there."
           runbook_url: /runbooks/BgpTransitSessionDown.md
           dashboard_url: /d/rackwatch-routing
           verdict: *verdict

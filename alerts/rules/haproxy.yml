@@ -99,7 +99,7 @@ groups:
         labels: { severity: warning, component: services }
         annotations:
           summary: "{{ $value | humanizePercentage }} of the responses of {{ $labels.proxy }} are errors{{ with $labels.project }} ({{ . }}){{ end }}"
-          description: This part of the responses of the frontend {{ $labels.proxy }} has a status of 5xx. HAProxy itself returns 503 if no server is available or responds in time. Other errors come from the servers; see their logs.
+          description: More than 5 % of the responses of the frontend {{ $labels.proxy }} have a 5xx status. HAProxy itself returns 503 if no server is available, and 504 after a timeout. Other errors come from the servers; see their logs.
           runbook_url: /runbooks/HaproxyErrors.md
           dashboard_url: /d/rackwatch-haproxy
           verdict: *verdict

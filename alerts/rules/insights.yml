@@ -83,7 +83,7 @@ groups:
         labels: { severity: warning, component: redundancy, maintenance: expected }
         annotations:
           summary: The next failure of {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} is an outage
-          description: There are only as many {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} as the cluster needs. Users notice nothing yet. The dashboard about redundancy shows the missing ones. Repair them before any maintenance.
+          description: The component {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} has only the minimum number of working units left. Users notice nothing yet. The dashboard about redundancy shows the missing ones. Repair them before any maintenance.
           runbook_url: /runbooks/RedundancyExhausted.md
           dashboard_url: /d/rackwatch-cluster
           verdict: *verdict
@@ -97,7 +97,7 @@ groups:
         labels: { severity: critical, component: redundancy }
         annotations:
           summary: There are fewer {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} than the cluster needs
-          description: There are fewer {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} than the cluster needs. Something does not work for users, or cannot be changed. The dashboard about redundancy shows the missing ones.
+          description: The component {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} has fewer working units than the cluster needs. Something does not work for users, or cannot be changed. The dashboard about redundancy shows the missing ones.
           runbook_url: /runbooks/RedundancyBelowMinimum.md
           dashboard_url: /d/rackwatch-cluster
           verdict: *verdict

@@ -270,7 +270,7 @@ groups:
         labels: { severity: warning, component: lxd }
         annotations:
           summary: Certificate {{ $labels.kind }} {{ with $labels.name }}{{ . }} {{ end }}({{ $labels.fingerprint }}) expires in {{ $value | humanizeDuration }}
-          description: When a certificate of the kind cluster expires, members cannot connect to each other, and clients to no member. Other kinds affect only the user of the certificate. Renew it before it expires; the runbook has the commands.
+          description: When a certificate of the kind cluster expires, neither members nor clients can connect to any member. Other kinds affect only the user of the certificate. Renew it before it expires; the runbook has the commands.
           runbook_url: /runbooks/CertificateExpiring.md
           dashboard_url: /d/rackwatch-maintenance
           verdict: *verdict
@@ -282,7 +282,7 @@ groups:
         labels: { severity: critical, component: lxd }
         annotations:
           summary: Certificate {{ $labels.kind }} ({{ $labels.fingerprint }}) expires in {{ $value | humanizeDuration }}
-          description: There has been a warning for at least a week. When a certificate of the kind cluster or server expires, the cluster stops working at once. With the kind own, rackwatch loses its access. Renew it today; the runbook has the commands.
+          description: The certificate expires within a week, or has expired. When a certificate of the kind cluster or server expires, the cluster stops working at once. With the kind own, rackwatch loses its access. Renew it today; the runbook has the commands.
           runbook_url: /runbooks/CertificateExpiresSoon.md
           dashboard_url: /d/rackwatch-maintenance
           verdict: *verdict
@@ -297,7 +297,7 @@ groups:
         labels: { severity: warning, component: lxd, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: The clock of {{ $labels.member }} is wrong by {{ $value | humanizeDuration }}
-          description: The clock of {{ $labels.member }} differs from the median of all members by {{ $value | humanizeDuration }}. From 5 s, they treat it as offline, and its Ceph monitor leaves the quorum much earlier. chronyc tracking on the member shows whether it has a time server.
+          description: The clock of {{ $labels.member }} differs from the median of all members by {{ $value | humanizeDuration }}. At an offset of 5 s, the others treat it as offline, and its Ceph monitor leaves the quorum much earlier. chronyc tracking on the member shows whether it has a time server.
           runbook_url: /runbooks/MemberClockOff.md
           dashboard_url: /d/rackwatch-maintenance
           verdict: *verdict
@@ -368,7 +368,7 @@ groups:
         labels: { severity: warning, component: instances }
         annotations:
           summary: Snapshots of {{ $labels.name }}{{ $labels.volume }} ({{ $labels.project }}) are overdue
-          description: According to the schedule, {{ with $labels.name }}instance {{ . }}{{ end }}{{ with $labels.volume }}volume {{ . }}{{ end }} of project {{ $labels.project }} has missed two snapshots. Current changes and deletions cannot be undone. The log of the server shows the reason.
+          description: According to the schedule, {{ with $labels.name }}instance {{ . }}{{ end }}{{ with $labels.volume }}volume {{ . }}{{ end }} of project {{ $labels.project }} has missed two snapshots. Changes since the last snapshot are not protected. The log of the server shows the reason.
           runbook_url: /runbooks/SnapshotOverdue.md
           dashboard_url: /d/rackwatch-instances
           verdict: *verdict
@@ -400,7 +400,7 @@ groups:
         labels: { severity: warning, component: instances }
         annotations:
           summary: "{{ $labels.name }} ({{ $labels.project }}) uses {{ $value | humanizePercentage }} of a disk"
-          description: "{{ with $labels.mountpoint }}{{ . }}{{ else }}Disk {{ $labels.device }}{{ end }} of {{ $labels.name }} in project {{ $labels.project }} is {{ $value | humanizePercentage }} full. When it is full, programs in the instance fail at their next write. Run df there, then lxc (or incus) config device show {{ $labels.name }}."
+          description: "{{ with $labels.mountpoint }}{{ . }}{{ else }}Disk {{ $labels.device }}{{ end }} of {{ $labels.name }} in project {{ $labels.project }} is {{ $value | humanizePercentage }} full. When it is full, programs in the instance fail at their next write. Run df there, then lxc (or incus) config device show {{ $labels.name }} --project {{ $labels.project }}."
           runbook_url: /runbooks/InstanceDiskNearlyFull.md
           dashboard_url: /d/rackwatch-instance
           verdict: *verdict
@@ -412,7 +412,7 @@ groups:
         labels: { severity: warning, component: instances }
         annotations:
           summary: "{{ $labels.name }} ({{ $labels.project }}) ran out of memory"
-          description: The kernel has killed processes in {{ $labels.name }} of project {{ $labels.project }} within the last 15 minutes, because the instance reached its memory limit. Check which services are missing there, then lxc (or incus) config get {{ $labels.name }} limits.memory.
+          description: The kernel has killed processes in {{ $labels.name }} of project {{ $labels.project }} within the last 15 minutes, because the instance reached its memory limit. Check which services are missing there, then lxc (or incus) config get {{ $labels.name }} limits.memory --project {{ $labels.project }}.
           runbook_url: /runbooks/InstanceOutOfMemory.md
           dashboard_url: /d/rackwatch-instance
           verdict: *verdict
@@ -539,7 +539,7 @@ groups:
         labels: { severity: warning, component: network, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: "{{ $labels.device }} on {{ $labels.member }} has lost {{ $value }} of its legs"
-          description: The bond {{ $labels.device }} ({{ $labels.role }}) of {{ $labels.member }} lacks {{ $value }} of its legs, and the last one is a single point of failure. cat /proc/net/bonding/{{ $labels.device }} shows the port. Then check its cable.
+          description: The bond {{ $labels.device }} ({{ $labels.role }}) of {{ $labels.member }} lacks {{ $value }} of its legs, and may have no redundancy left. cat /proc/net/bonding/{{ $labels.device }} shows the port. Then check its cable.
           runbook_url: /runbooks/BondLegLost.md
           dashboard_url: /d/rackwatch-network
           verdict: *verdict

@@ -146,7 +146,7 @@ groups:
         labels: { severity: warning, component: ovn }
         annotations:
           summary: ovn-northd restarts repeatedly
-          description: The ovn-northd on the host of rackwatch has started {{ $value }} times within 15 minutes. Between these failures, it or another one processes changes, so instances may wait for their network. journalctl -u ovn-northd there shows the reason. Possible causes are too little memory, or an invalid entry in a database, which stops all ovn-northd processes.
+          description: The ovn-northd on the host of rackwatch has started {{ $value }} times within 15 minutes. Network changes are applied late, so instances may wait for their network. journalctl -u ovn-northd there shows the reason. Possible causes are too little memory, or an invalid entry in a database, which stops all ovn-northd processes.
           runbook_url: /runbooks/OvnNorthdCrashing.md
           dashboard_url: /d/rackwatch-network
           verdict: *verdict
@@ -258,7 +258,7 @@ groups:
         labels: { severity: warning, component: ovn }
         annotations:
           summary: ovn-controller on {{ $labels.member }} repeatedly computes all flows
-          description: "ovn-controller on {{ $labels.member }} has computed all flows more than once a second for ten minutes. Changes of networks are late there. A possible cause are two hosts with the same system-id: compare ovs-vsctl get Open_vSwitch . external_ids:system-id on all members."
+          description: "ovn-controller on {{ $labels.member }} has computed all flows more than once a second for ten minutes. Changes of networks are late there. Two hosts may have the same system-id: compare ovs-vsctl get Open_vSwitch . external_ids:system-id on all members."
           runbook_url: /runbooks/OvnControllerRecomputing.md
           dashboard_url: /d/rackwatch-network
           verdict: *verdict
@@ -342,7 +342,7 @@ groups:
         labels: { severity: warning, component: network }
         annotations:
           summary: "{{ or $labels.member $labels.instance }} uses {{ $value | humanizePercentage }} of its connection tracking table"
-          description: The connection tracking table of {{ or $labels.member $labels.instance }} is {{ $value | humanizePercentage }} full. When it is full, new connections of all instances there are dropped, first those with NAT and access rules. conntrack -S on the member counts them. Search for an instance that opens connections and closes none.
+          description: The connection tracking table of {{ or $labels.member $labels.instance }} is {{ $value | humanizePercentage }} full. When it is full, new connections of all instances there are dropped, first those with NAT and access rules. conntrack -S on the member counts the drops. Search for an instance that opens connections and closes none.
           runbook_url: /runbooks/ConnectionsNearlyFull.md
           dashboard_url: /d/rackwatch-network
           verdict: *verdict
@@ -386,7 +386,7 @@ groups:
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: "ovn-northd on the host of rackwatch cannot process changes"
-          description: "It is not connected to both databases, is paused, hangs, or was killed. It cannot take over if the active ovn-northd fails, and if it is the active one, no change of a network has an effect. ovn-appctl -t ovn-northd status shows whether it is paused."
+          description: "It has no connection to at least one database, is paused, hangs, or was killed. It cannot take over if the active ovn-northd fails, and if it is the active one, no change of a network has an effect. ovn-appctl -t ovn-northd status shows whether it is paused."
           runbook_url: /runbooks/OvnNorthdCutOff.md
           dashboard_url: /d/rackwatch-network
           verdict: *verdict

@@ -63,7 +63,7 @@ groups:
         labels: { severity: none, component: rackwatch }
         annotations:
           summary: Alerting works
-          description: This alert always fires. If the dead man's switch does not receive it any more, Prometheus, Alertmanager or the connection to the switch has failed.
+          description: This alert always fires. If the dead man's switch does not receive it any more, Prometheus, Alertmanager or the connection to that service has failed.
           runbook_url: /runbooks/Watchdog.md
           dashboard_url: /d/rackwatch-self
 
@@ -76,7 +76,7 @@ groups:
         labels: { severity: critical, component: rackwatch }
         annotations:
           summary: No scrape of rackwatch succeeds
-          description: Less than a quarter of the scrapes of any rackwatch have succeeded for three minutes, now {{ $value | humanizePercentage }}. Other alerts of this cluster may neither fire nor end. Start with systemctl status rackwatch, and the page of targets in Prometheus. With rackwatch's inhibition rules, this mutes 185 kinds of alert.
+          description: For every rackwatch process, less than a quarter of the scrapes in the last three minutes have succeeded (at most {{ $value | humanizePercentage }}). Other alerts of this cluster may neither fire nor end. Start with systemctl status rackwatch, and the page of targets in Prometheus. With rackwatch's inhibition rules, this mutes 185 kinds of alert.
           runbook_url: /runbooks/RackwatchDown.md
           dashboard_url: /d/rackwatch-self
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
@@ -98,7 +98,7 @@ groups:
         labels: { severity: warning, component: rackwatch }
         annotations:
           summary: Only {{ $value | humanizePercentage }} of the scrapes of rackwatch at {{ $labels.instance }} succeed
-          description: "{{ $value | humanizePercentage }} of the scrapes of rackwatch at {{ $labels.instance }} in the last 15 minutes have succeeded. Alerts are late, and those with a long `for` may not fire. The page of targets in Prometheus shows the reason, and scrape_duration_seconds whether the page is slow."
+          description: "{{ $value | humanizePercentage }} of the scrapes of rackwatch at {{ $labels.instance }} in the last 15 minutes have succeeded. Alerts are late, and those with a long `for` may not fire. The page of targets in Prometheus shows the reason, and scrape_duration_seconds shows whether scrapes are slow."
           runbook_url: /runbooks/RackwatchScrapesFailing.md
           dashboard_url: /d/rackwatch-self
           verdict: *verdict
@@ -207,7 +207,7 @@ groups:
         labels: { severity: warning, component: rackwatch }
         annotations:
           summary: rackwatch cannot write its state file
-          description: "rackwatch at {{ $labels.instance }} cannot write expectations: state_file. After its next restart, it does not report things that are missing by then, and reports accepted faults again. Its log shows the reason."
+          description: "rackwatch at {{ $labels.instance }} cannot write its state file (expectations.state_file). After its next restart, it does not report things that are missing by then, and reports accepted faults again. Its log shows the reason."
           runbook_url: /runbooks/RackwatchStateNotSaved.md
           dashboard_url: /d/rackwatch-self
           verdict: *verdict

@@ -23,7 +23,7 @@ groups:
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: unbound in {{ $labels.name }} does not answer its control channel
-          description: "{{ $labels.name }}{{ with $labels.member }} on {{ . }}{{ end }} runs, but unbound in it has stopped or hangs. If its control channel hangs, it does not answer DNS queries either. unbound-control status in the instance shows which."
+          description: "{{ $labels.name }}{{ with $labels.member }} on {{ . }}{{ end }} runs, but unbound in it has stopped or hangs. If its control channel hangs, it does not answer DNS queries either. unbound-control status in the instance shows whether it has stopped or hangs."
           runbook_url: /runbooks/UnboundDown.md
           dashboard_url: /d/rackwatch-dns
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.

@@ -29,7 +29,7 @@ tests:
               severity: 'critical'
             exp_annotations:
               summary: 'Ceph has no quorum'
-              description: Fewer than half of the monitors respond, or they do not agree. Clients hang as soon as they need a monitor, and with them every instance on Ceph. Start the monitors that are down with systemctl start ceph-mon@HOST. With rackwatch's inhibition rules, this mutes 12 kinds of alert about its effects.
+              description: No majority of the monitors responds, or they do not agree. Clients hang as soon as they need a monitor, and with them every instance on Ceph. Start the monitors that are down with systemctl start ceph-mon@HOST. With rackwatch's inhibition rules, this mutes 12 kinds of alert about its effects.
               runbook_url: '/runbooks/CephQuorumLost.md'
               dashboard_url: '/d/rackwatch-storage'
               verdict: ''
@@ -315,7 +315,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: 'osd.3 on langara has 12 slow operations'
-              description: 'osd.3 has had operations of over half a minute for five minutes (12 now). For instances, their disk hangs. ceph daemon osd.3 dump_ops_in_flight on langara shows what they wait for. Possibly affected: pool hdd, default/www.'
+              description: 'osd.3 has reported slow operations for five minutes (12 now), which take over 30 s. Disks of instances hang. ceph daemon osd.3 dump_ops_in_flight on langara shows what they wait for. Possibly affected: pool hdd, default/www.'
               runbook_url: '/runbooks/CephSlowOps.md'
               dashboard_url: '/d/rackwatch-storage'
               verdict: ''

@@ -28,7 +28,7 @@ tests:
               scope: member
             exp_annotations:
               summary: ovn-northd on the host of rackwatch cannot process changes
-              description: It is not connected to both databases, is paused, hangs, or was killed. It cannot take over if the active ovn-northd fails, and if it is the active one, no change of a network has an effect. ovn-appctl -t ovn-northd status shows whether it is paused.
+              description: It has no connection to at least one database, is paused, hangs, or was killed. It cannot take over if the active ovn-northd fails, and if it is the active one, no change of a network has an effect. ovn-appctl -t ovn-northd status shows whether it is paused.
               verdict: ""
               runbook_url: /runbooks/OvnNorthdCutOff.md
               dashboard_url: /d/rackwatch-network

@@ -31,7 +31,7 @@ tests:
               severity: 'critical'
             exp_annotations:
               summary: 'No DNS server answers (resolver)'
-              description: No server with the role resolver responds to any query; with the role anycast, none at the address . Everything that needs names fails. Run dig @ADDRESS for the own address of each server, then check whether the anycast route is announced.
+              description: No server with the role resolver responds to any query. Everything that needs names fails. Run dig @ADDRESS with the unicast address of each server, then check whether the anycast route is announced.
               runbook_url: '/runbooks/DnsServiceDown.md'
               dashboard_url: '/d/rackwatch-dns'
               verdict: ''
@@ -141,7 +141,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: dns1 answers example.net incorrectly
-              description: dns1 responds, but the response for example.net is wrong. A zone must have its SOA record and authority, a name an address, and a name with an invalid signature no response. An expired zone returns SERVFAIL. dig @ADDRESS example.net shows the response.
+              description: dns1 responds, but the response for example.net is wrong. rackwatch expects an authoritative SOA record for a zone, a record for a name, and SERVFAIL for a name with an invalid signature. An expired zone returns SERVFAIL. dig @ADDRESS example.net shows the response.
               runbook_url: '/runbooks/DnsAnswerWrong.md'
               dashboard_url: '/d/rackwatch-dns'
               verdict: ''

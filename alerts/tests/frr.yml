@@ -236,7 +236,7 @@ tests:
               vrf: 'default'
             exp_annotations:
               summary: 'frr1 has no session with provider 192.0.2.1 (ipv4)'
-              description: frr1 has had no ipv4 session with 192.0.2.1 (AS 64500) for three minutes, but other routers have. Run vtysh -c 'show bgp neighbors 192.0.2.1' there, then ping the peer from there.
+              description: frr1 has had no ipv4 session with 192.0.2.1 (AS 64500) for three minutes. Other routers still have a session with it. Run vtysh -c 'show bgp neighbors 192.0.2.1' there, then ping the peer from there.
               runbook_url: '/runbooks/BgpTransitSessionDown.md'
               dashboard_url: '/d/rackwatch-routing'
               verdict: ''

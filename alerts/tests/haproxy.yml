@@ -191,7 +191,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: 25% of the responses of www are errors (web)
-              description: This part of the responses of the frontend www has a status of 5xx. HAProxy itself returns 503 if no server is available or responds in time. Other errors come from the servers; see their logs.
+              description: More than 5 % of the responses of the frontend www have a 5xx status. HAProxy itself returns 503 if no server is available, and 504 after a timeout. Other errors come from the servers; see their logs.
               runbook_url: '/runbooks/HaproxyErrors.md'
               dashboard_url: '/d/rackwatch-haproxy'
               verdict: ''

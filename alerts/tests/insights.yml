@@ -162,7 +162,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: 'The next failure of ceph_mon is an outage'
-              description: There are only as many ceph_mon as the cluster needs. Users notice nothing yet. The dashboard about redundancy shows the missing ones. Repair them before any maintenance.
+              description: The component ceph_mon has only the minimum number of working units left. Users notice nothing yet. The dashboard about redundancy shows the missing ones. Repair them before any maintenance.
               runbook_url: '/runbooks/RedundancyExhausted.md'
               dashboard_url: '/d/rackwatch-cluster'
               verdict: ''
@@ -203,7 +203,7 @@ tests:
               severity: 'critical'
             exp_annotations:
               summary: There are fewer ceph_osd_host hdd than the cluster needs
-              description: There are fewer ceph_osd_host hdd than the cluster needs. Something does not work for users, or cannot be changed. The dashboard about redundancy shows the missing ones.
+              description: The component ceph_osd_host hdd has fewer working units than the cluster needs. Something does not work for users, or cannot be changed. The dashboard about redundancy shows the missing ones.
               runbook_url: '/runbooks/RedundancyBelowMinimum.md'
               dashboard_url: '/d/rackwatch-cluster'
               verdict: ''

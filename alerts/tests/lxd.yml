@@ -429,7 +429,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: Certificate client deploy (0a1b2c3d4e5f) expires in 29d 22h 20m 0s
-              description: When a certificate of the kind cluster expires, members cannot connect to each other, and clients to no member. Other kinds affect only the user of the certificate. Renew it before it expires; the runbook has the commands.
+              description: When a certificate of the kind cluster expires, neither members nor clients can connect to any member. Other kinds affect only the user of the certificate. Renew it before it expires; the runbook has the commands.
               runbook_url: '/runbooks/CertificateExpiring.md'
               dashboard_url: '/d/rackwatch-maintenance'
               verdict: ''
@@ -441,7 +441,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: Certificate cluster acme (9f8e7d6c5b4a) expires in 13d 22h 20m 0s
-              description: When a certificate of the kind cluster expires, members cannot connect to each other, and clients to no member. Other kinds affect only the user of the certificate. Renew it before it expires; the runbook has the commands.
+              description: When a certificate of the kind cluster expires, neither members nor clients can connect to any member. Other kinds affect only the user of the certificate. Renew it before it expires; the runbook has the commands.
               runbook_url: '/runbooks/CertificateExpiring.md'
               dashboard_url: '/d/rackwatch-maintenance'
               verdict: ''
@@ -482,7 +482,7 @@ tests:
               severity: 'critical'
             exp_annotations:
               summary: Certificate cluster (0a1b2c3d4e5f) expires in 6d 23h 10m 0s
-              description: There has been a warning for at least a week. When a certificate of the kind cluster or server expires, the cluster stops working at once. With the kind own, rackwatch loses its access. Renew it today; the runbook has the commands.
+              description: The certificate expires within a week, or has expired. When a certificate of the kind cluster or server expires, the cluster stops working at once. With the kind own, rackwatch loses its access. Renew it today; the runbook has the commands.
               runbook_url: '/runbooks/CertificateExpiresSoon.md'
               dashboard_url: '/d/rackwatch-maintenance'
               verdict: ''
@@ -526,7 +526,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: The clock of abydos is wrong by 7.5s
-              description: The clock of abydos differs from the median of all members by 7.5s. From 5 s, they treat it as offline, and its Ceph monitor leaves the quorum much earlier. chronyc tracking on the member shows whether it has a time server.
+              description: The clock of abydos differs from the median of all members by 7.5s. At an offset of 5 s, the others treat it as offline, and its Ceph monitor leaves the quorum much earlier. chronyc tracking on the member shows whether it has a time server.
               runbook_url: '/runbooks/MemberClockOff.md'
               dashboard_url: '/d/rackwatch-maintenance'
               verdict: ''
@@ -609,7 +609,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: 'Snapshots of pg1 (db) are overdue'
-              description: According to the schedule, instance pg1 of project db has missed two snapshots. Current changes and deletions cannot be undone. The log of the server shows the reason.
+              description: According to the schedule, instance pg1 of project db has missed two snapshots. Changes since the last snapshot are not protected. The log of the server shows the reason.
               runbook_url: '/runbooks/SnapshotOverdue.md'
               dashboard_url: '/d/rackwatch-instances'
               verdict: ''
@@ -750,7 +750,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: dns1 (infra) uses 92% of a disk
-              description: / of dns1 in project infra is 92% full. When it is full, programs in the instance fail at their next write. Run df there, then lxc (or incus) config device show dns1.
+              description: / of dns1 in project infra is 92% full. When it is full, programs in the instance fail at their next write. Run df there, then lxc (or incus) config device show dns1 --project infra.
               runbook_url: '/runbooks/InstanceDiskNearlyFull.md'
               dashboard_url: '/d/rackwatch-instance'
               verdict: ''
@@ -762,7 +762,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: files (infra) uses 95% of a disk
-              description: Disk root of files in project infra is 95% full. When it is full, programs in the instance fail at their next write. Run df there, then lxc (or incus) config device show files.
+              description: Disk root of files in project infra is 95% full. When it is full, programs in the instance fail at their next write. Run df there, then lxc (or incus) config device show files --project infra.
               runbook_url: '/runbooks/InstanceDiskNearlyFull.md'
               dashboard_url: '/d/rackwatch-instance'
               verdict: ''
@@ -802,7 +802,7 @@ tests:
               type: 'container'
             exp_annotations:
               summary: 'dns1 (infra) ran out of memory'
-              description: The kernel has killed processes in dns1 of project infra within the last 15 minutes, because the instance reached its memory limit. Check which services are missing there, then lxc (or incus) config get dns1 limits.memory.
+              description: The kernel has killed processes in dns1 of project infra within the last 15 minutes, because the instance reached its memory limit. Check which services are missing there, then lxc (or incus) config get dns1 limits.memory --project infra.
               runbook_url: '/runbooks/InstanceOutOfMemory.md'
               dashboard_url: '/d/rackwatch-instance'
               verdict: ''
@@ -1064,7 +1064,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: 'bond-sw01 on abydos has lost 1 of its legs'
-              description: The bond bond-sw01 (switch) of abydos lacks 1 of its legs, and the last one is a single point of failure. cat /proc/net/bonding/bond-sw01 shows the port. Then check its cable.
+              description: The bond bond-sw01 (switch) of abydos lacks 1 of its legs, and may have no redundancy left. cat /proc/net/bonding/bond-sw01 shows the port. Then check its cable.
               runbook_url: '/runbooks/BondLegLost.md'
               dashboard_url: '/d/rackwatch-network'
               verdict: ''

@@ -741,7 +741,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: abydos uses 95% of its connection tracking table
-              description: The connection tracking table of abydos is 95% full. When it is full, new connections of all instances there are dropped, first those with NAT and access rules. conntrack -S on the member counts them. Search for an instance that opens connections and closes none.
+              description: The connection tracking table of abydos is 95% full. When it is full, new connections of all instances there are dropped, first those with NAT and access rules. conntrack -S on the member counts the drops. Search for an instance that opens connections and closes none.
               runbook_url: '/runbooks/ConnectionsNearlyFull.md'
               dashboard_url: '/d/rackwatch-network'
               verdict: ''
@@ -820,7 +820,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: ovn-northd restarts repeatedly
-              description: The ovn-northd on the host of rackwatch has started 7 times within 15 minutes. Between these failures, it or another one processes changes, so instances may wait for their network. journalctl -u ovn-northd there shows the reason. Possible causes are too little memory, or an invalid entry in a database, which stops all ovn-northd processes.
+              description: The ovn-northd on the host of rackwatch has started 7 times within 15 minutes. Network changes are applied late, so instances may wait for their network. journalctl -u ovn-northd there shows the reason. Possible causes are too little memory, or an invalid entry in a database, which stops all ovn-northd processes.
               runbook_url: '/runbooks/OvnNorthdCrashing.md'
               dashboard_url: '/d/rackwatch-network'
               verdict: ''
@@ -936,7 +936,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: ovn-controller on langara repeatedly computes all flows
-              description: "ovn-controller on langara has computed all flows more than once a second for ten minutes. Changes of networks are late there. A possible cause are two hosts with the same system-id: compare ovs-vsctl get Open_vSwitch . external_ids:system-id on all members."
+              description: "ovn-controller on langara has computed all flows more than once a second for ten minutes. Changes of networks are late there. Two hosts may have the same system-id: compare ovs-vsctl get Open_vSwitch . external_ids:system-id on all members."
               runbook_url: '/runbooks/OvnControllerRecomputing.md'
               dashboard_url: '/d/rackwatch-network'
               verdict: ''

@@ -20,7 +20,7 @@ tests:
               severity: 'none'
             exp_annotations:
               summary: 'Alerting works'
-              description: This alert always fires. If the dead man's switch does not receive it any more, Prometheus, Alertmanager or the connection to the switch has failed.
+              description: This alert always fires. If the dead man's switch does not receive it any more, Prometheus, Alertmanager or the connection to that service has failed.
               runbook_url: '/runbooks/Watchdog.md'
               dashboard_url: '/d/rackwatch-self'
       # always
@@ -32,7 +32,7 @@ tests:
               severity: 'none'
             exp_annotations:
               summary: 'Alerting works'
-              description: This alert always fires. If the dead man's switch does not receive it any more, Prometheus, Alertmanager or the connection to the switch has failed.
+              description: This alert always fires. If the dead man's switch does not receive it any more, Prometheus, Alertmanager or the connection to that service has failed.
               runbook_url: '/runbooks/Watchdog.md'
               dashboard_url: '/d/rackwatch-self'
       # always
@@ -44,7 +44,7 @@ tests:
               severity: 'none'
             exp_annotations:
               summary: 'Alerting works'
-              description: This alert always fires. If the dead man's switch does not receive it any more, Prometheus, Alertmanager or the connection to the switch has failed.
+              description: This alert always fires. If the dead man's switch does not receive it any more, Prometheus, Alertmanager or the connection to that service has failed.
               runbook_url: '/runbooks/Watchdog.md'
               dashboard_url: '/d/rackwatch-self'
     promql_expr_test:
@@ -78,7 +78,7 @@ tests:
               severity: 'critical'
             exp_annotations:
               summary: No scrape of rackwatch succeeds
-              description: Less than a quarter of the scrapes of any rackwatch have succeeded for three minutes, now 0%. Other alerts of this cluster may neither fire nor end. Start with systemctl status rackwatch, and the page of targets in Prometheus. With rackwatch's inhibition rules, this mutes 185 kinds of alert.
+              description: For every rackwatch process, less than a quarter of the scrapes in the last three minutes have succeeded (at most 0%). Other alerts of this cluster may neither fire nor end. Start with systemctl status rackwatch, and the page of targets in Prometheus. With rackwatch's inhibition rules, this mutes 185 kinds of alert.
               runbook_url: '/runbooks/RackwatchDown.md'
               dashboard_url: '/d/rackwatch-self'
               verdict: ''
@@ -118,7 +118,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: Only 75% of the scrapes of rackwatch at a:9947 succeed
-              description: 75% of the scrapes of rackwatch at a:9947 in the last 15 minutes have succeeded. Alerts are late, and those with a long `for` may not fire. The page of targets in Prometheus shows the reason, and scrape_duration_seconds whether the page is slow.
+              description: 75% of the scrapes of rackwatch at a:9947 in the last 15 minutes have succeeded. Alerts are late, and those with a long `for` may not fire. The page of targets in Prometheus shows the reason, and scrape_duration_seconds shows whether scrapes are slow.
               runbook_url: '/runbooks/RackwatchScrapesFailing.md'
               dashboard_url: '/d/rackwatch-self'
               verdict: ''
@@ -491,7 +491,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: 'rackwatch cannot write its state file'
-              description: "rackwatch at a:9947 cannot write expectations: state_file. After its next restart, it does not report things that are missing by then, and reports accepted faults again. Its log shows the reason."
+              description: "rackwatch at a:9947 cannot write its state file (expectations.state_file). After its next restart, it does not report things that are missing by then, and reports accepted faults again. Its log shows the reason."
               runbook_url: '/runbooks/RackwatchStateNotSaved.md'
               dashboard_url: '/d/rackwatch-self'
               verdict: ''

@@ -31,7 +31,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: 'unbound in dns1 does not answer its control channel'
-              description: dns1 on abydos runs, but unbound in it has stopped or hangs. If its control channel hangs, it does not answer DNS queries either. unbound-control status in the instance shows which.
+              description: dns1 on abydos runs, but unbound in it has stopped or hangs. If its control channel hangs, it does not answer DNS queries either. unbound-control status in the instance shows whether it has stopped or hangs.
               runbook_url: '/runbooks/UnboundDown.md'
               dashboard_url: '/d/rackwatch-dns'
               verdict: ''

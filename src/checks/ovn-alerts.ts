@@ -49,7 +49,7 @@ export const northdCutOff: CheckAlert = {
   for: ['5m', 'an upgrade or a restart of the databases'],
   summary: 'ovn-northd on the host of rackwatch cannot process changes',
   description:
-    'It is not connected to both databases, is paused, hangs, or was killed. It cannot take over if the active ovn-northd fails, and if it is the active one, no change of a network has an effect. ovn-appctl -t ovn-northd status shows whether it is paused.',
+    'It has no connection to at least one database, is paused, hangs, or was killed. It cannot take over if the active ovn-northd fails, and if it is the active one, no change of a network has an effect. ovn-appctl -t ovn-northd status shows whether it is paused.',
   runbook: `Traffic is not affected. If no other ovn-northd is active, changes of networks have no effect.
 
 1. Run \`ovn-appctl -t ovn-northd status\`. If it is paused, run \`ovn-appctl -t ovn-northd resume\`. If there is no response, run \`systemctl restart ovn-northd\`.
