@@ -24,6 +24,8 @@ const neighbor = JSON.parse(read('bgp-neighbors.json'))[PEER];
 let table: object;
 let peer: object;
 let vrrp: string;
+/** Replies that a test replaces, by command. */
+let replies: Record<string, string>;
 function answer(command: string): VtyAnswer {
   const answers: Readonly<Record<string, () => string>> = {
     'show watchfrr': () => read('watchfrr.txt'),
@@ -39,7 +41,7 @@ function answer(command: string): VtyAnswer {
     enable: () => '',
     'show vrf': () => '',
   };
-  return [answers[command]?.() ?? '{}', 0];
+  return [replies[command] ?? answers[command]?.() ?? '{}', 0];
 }
 
 const names = ['watchfrr', 'zebra', 'bgpd', 'bfdd', 'vrrpd'];
@@ -50,6 +52,7 @@ beforeEach(async () => {
   table = { tableVersion: 7, totalPeers: 1 };
   peer = { ...established, pfxRcd: 3 };
   vrrp = read('vrrp.json');
+  replies = {};
   daemons = await Promise.all(names.map((name) => startFakeVty(name, answer)));
   const sockets = Object.fromEntries(
     daemons.map(({ folder }, index) => [names[index], `${folder}/${names[index]}.vty`]),
@@ -105,6 +108,32 @@ test('the carrier of a master is read in every cycle, and the carrier of a backu
   vrrp = vrrp.replaceAll('"Master"', '"Backup"');
   expect(await scrapeAfter(15, CARRIER)).toEqual([CARRIER]);
   expect(await scrapeAfter(15, CARRIER)).toEqual([]);
+});
+
+test('the carrier of a backup is read again if it was master in between', async () => {
+  const master = vrrp;
+  const backup = master.replaceAll('"Master"', '"Backup"');
+  for (vrrp of [backup, master, backup]) expect(await scrapeAfter(15, CARRIER)).toEqual([CARRIER]);
+});
+
+/** Scrapes after 15 s with BFD sessions in these states, and returns how often the first one went down. */
+async function scrapeBfd(states: readonly string[], wentDown: number): Promise<number | undefined> {
+  const sessions = states.map((status, index) => ({ peer: `192.0.2.${index + 1}`, status, 'session-down': wentDown }));
+  replies = { 'show bfd peers json': JSON.stringify(sessions), [COUNTERS]: JSON.stringify(sessions) };
+  vi.advanceTimersByTime(15_000);
+  const { samples } = await frr.scrape();
+  return [...samples].find(([series]) => series.startsWith('frr_bfd_peer_session_down_total'))?.[1];
+}
+
+test('the counters of a BFD session do not decrease after a flap', async () => {
+  const values = [await scrapeBfd(['up'], 0)];
+  for (const status of ['down', 'up', 'up', 'up']) values.push(await scrapeBfd([status], 1));
+  expect(values).toEqual([0, 1, 1, 1, 1]);
+});
+
+test('the counters of BFD are read again if one session goes down while another comes up', async () => {
+  await scrapeBfd(['up', 'down'], 0);
+  expect(await scrapeBfd(['down', 'up'], 1)).toBe(1);
 });
 
 test('routes disappear with zebra, and are read again when it returns', async () => {

@@ -3,6 +3,7 @@ import { showBfdCounters, showBfdPeers } from '../../../protocols/vty/commands.t
 import { listOf, textIn } from '../../../protocols/vty/json.ts';
 import { parseBfdCounters, parseBfdSessions } from '../router/bfd.ts';
 import type { FrrCollector } from '../router/client.ts';
+import type { Router } from '../router/router.ts';
 import { frrExporterGauge } from './labels.ts';
 
 const labelNames = ['router', 'local', 'peer', 'vrf', 'interface', 'multihop', 'bfd_name'] as const;
@@ -32,6 +33,9 @@ const packets = counter('frr_bfd_peer_control_packets_total', {
   help: 'BFD control packets received or sent in the session.',
 });
 
+/** Which sessions of a router were up in its previous cycle. */
+const previousUpStates = new WeakMap<Router, string>();
+
 export const bfd: FrrCollector = {
   name: 'bfd',
   provesReachable: false,
@@ -41,12 +45,15 @@ export const bfd: FrrCollector = {
     const { router } = client;
     const peers = await router.readJsonIfRunning(showBfdPeers, signal);
     if (peers === undefined) return { bfdSessions: [] };
-    // The cache key contains the number of sessions that are up, so that the counters are read again after a change.
-    // Otherwise, a session that just came up would count as never up.
-    const upCount = listOf(peers).filter((session) => textIn(session, 'status') === 'up').length;
+    // The counters are read again after a change. Otherwise, a session that just came up would count as never up.
+    const upStates = listOf(peers)
+      .map((session) => textIn(session, 'status') === 'up')
+      .join();
+    if (upStates !== previousUpStates.get(router)) router.invalidate('bfdd', 'counters');
+    previousUpStates.set(router, upStates);
     const readCounters = async () => parseBfdCounters(await router.readJson(showBfdCounters, signal));
     const counters = await router
-      .readCached('bfdd', `counters with ${upCount} up`, signal, readCounters)
+      .readCached('bfdd', 'counters', signal, readCounters)
       .catch((error: unknown) => void reportItemError('counters of the sessions', error));
     const { sessions, unread } = parseBfdSessions(peers, counters);
     for (const { item, error } of unread) reportItemError(item, error);

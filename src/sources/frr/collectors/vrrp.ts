@@ -57,8 +57,11 @@ async function readDevices(
   );
   const readDevice = async (name: string) => {
     const read = async () => parseDevice(await router.readJson(showInterface(name), signal), name);
+    const key = `carrier of ${name}`;
+    if (!masters.has(name)) return router.readCached('zebra', key, signal, read);
     // A master's carrier is read in each cycle: FRR reports Master without a carrier, even for a former backup.
-    return masters.has(name) ? read() : router.readCached('zebra', `carrier of ${name}`, signal, read);
+    router.invalidate('zebra', key);
+    return read();
   };
   // Releases before 8.1 do not support the command, and zebra may be down: then only the state from vrrpd counts.
   const readIfPossible = (name: string) => readDevice(name).catch(() => undefined);

@@ -21,8 +21,8 @@ const NO_CACHE: MaxAges = { defaultMs: 0, unchangedMs: 0 };
 export class Router {
   readonly #transport: Transport;
   readonly #replies = new Memo();
-  /** Cached data by connection. Each connection has its own `Build` object. */
-  readonly #caches = new WeakMap<Build, Memo>();
+  /** Cached data of the current connection to each daemon. Each connection has its own `Build` object. */
+  readonly #caches = new Map<Daemon, { readonly build: Build; readonly memo: Memo }>();
 
   constructor(transport: Transport) {
     this.#transport = transport;
@@ -48,9 +48,15 @@ export class Router {
     const { defaultMs } = this.maxAges;
     if (defaultMs === 0) return read();
     const build = await this.checkDaemon(daemon, signal);
-    const cache = this.#caches.get(build) ?? new Memo();
-    this.#caches.set(build, cache);
-    return cache.read(key, defaultMs, read);
+    const cache = this.#caches.get(daemon);
+    const memo = cache?.build === build ? cache.memo : new Memo();
+    this.#caches.set(daemon, { build, memo });
+    return memo.read(key, defaultMs, read);
+  }
+
+  /** Makes the next `readCached` with this key read again. */
+  invalidate(daemon: Daemon, key: string): void {
+    this.#caches.get(daemon)?.memo.forget(key);
   }
 
   readBuild(daemon: Daemon, signal: AbortSignal): Promise<Build> {
