@@ -1,4 +1,4 @@
-import { isIPv6 } from 'node:net';
+import { isIPv6, SocketAddress } from 'node:net';
 
 /**
  * Returns an IPv6 address in its canonical form (RFC 5952) without brackets, an IPv4-mapped address as IPv4, and any
@@ -13,4 +13,10 @@ export function normalizeHost(text: string): string {
   if (!mapped || zone.length > 0) return [short, ...zone].join('%');
   const groups = mapped.slice(1).map((group) => Number.parseInt(group, 16));
   return groups.flatMap((group) => [group >> 8, group & 255]).join('.');
+}
+
+/** Returns an IPv6 prefix in the notation of inet_ntop(3), which FRR uses, and any other text unchanged. */
+export function normalizePrefix(prefix: string): string {
+  const [address = '', ...length] = prefix.split('/');
+  return isIPv6(address) ? [new SocketAddress({ address, family: 'ipv6' }).address, ...length].join('/') : prefix;
 }

@@ -131,3 +131,11 @@ test('finds names in regular expressions of __name__ as well', () => {
   for (const name of ['lxd_instance_up_total', 'xlxd_instance_up', 'lxd_pool_up'])
     expect(names.has(name), name).toBe(false);
 });
+
+test('a prefix matches the table of a router in any notation', () => {
+  const routers = [view('frr', 'r1', { routes: { complete: ['ipv6'], paths: new Map([['2001:db8::/48', [{}]]]) } })];
+  const prefixes = '["2001:DB8:0::/48", "2001:db8:1::/48"]';
+  expect(report(`sources: { frr: { prefixes: ${prefixes}, routers: [{ name: r1, sockets: /s }] } }`, routers)).toEqual([
+    'sources.frr.prefixes.1: 2001:db8:1::/48: no router has a path to this prefix',
+  ]);
+});

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { knownList } from '../../../insights/known-list.ts';
+import { normalizePrefix } from '../../../protocols/address.ts';
 import { matchesWildcard } from '../../../protocols/wildcard.ts';
 import type { CephConfig } from '../../../sources/ceph/config.ts';
 import { cephFacts } from '../../../sources/ceph/facts.ts';
@@ -54,7 +55,7 @@ export function unmatchedPrefixes({ config, facts, views }: DoctorInput): readon
   const tables = facts.of(frrFacts).flatMap((router) => router.facts.routes ?? []);
   const isAnnounced = (prefix: string) => tables.some(({ paths }) => (paths.get(prefix)?.length ?? 0) > 0);
   return prefixes.flatMap((prefix, index) => {
-    if (tables.length === 0 || isAnnounced(prefix)) return [];
+    if (tables.length === 0 || isAnnounced(normalizePrefix(prefix))) return [];
     return [unmatched(`sources.frr.prefixes.${index}`, prefix, 'no router has a path to this prefix')];
   });
 }

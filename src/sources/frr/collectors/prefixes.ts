@@ -1,4 +1,5 @@
 import { emitKnown, gauge } from '../../../engine/metric.ts';
+import { normalizePrefix } from '../../../protocols/address.ts';
 import { afiOf } from '../../../protocols/vty/commands.ts';
 import type { FrrCollector } from '../router/client.ts';
 
@@ -16,7 +17,7 @@ export const prefixes: FrrCollector = {
     const { complete: completeFamilies, routes } = await client.routes.read(await client.bgp.readView(signal), signal);
     for (const prefix of config.prefixes) {
       // A prefix without an entry has no paths if the whole table was read. Otherwise it has not been read yet.
-      const prefixPaths = routes.get(prefix) ?? (completeFamilies.has(afiOf(prefix)) ? [] : undefined);
+      const prefixPaths = routes.get(normalizePrefix(prefix)) ?? (completeFamilies.has(afiOf(prefix)) ? [] : undefined);
       emitKnown(emit, paths, { router: client.name, prefix }, prefixPaths?.filter(({ valid }) => valid).length);
     }
     // The route audit calls `request` with the prefixes that it checks.

@@ -1,3 +1,4 @@
+import { normalizePrefix } from '../../../protocols/address.ts';
 import {
   type Afi,
   afiOf,
@@ -44,8 +45,8 @@ export class RouteReader {
   constructor(router: Router, configured: readonly string[], now: () => number) {
     this.#router = router;
     this.#now = now;
-    this.#configured = configured;
-    this.#requested = selectValid(configured);
+    this.#configured = configured.map(normalizePrefix);
+    this.#requested = selectValid(this.#configured);
   }
 
   /** Sets the prefixes to read in addition to the configured ones. Ignores invalid prefixes. */
