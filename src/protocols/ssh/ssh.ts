@@ -34,7 +34,11 @@ export class SshTunnel {
 
   /** Connects to the socket at this path. @throws SourceError */
   async dial(path: string): Promise<Duplex> {
-    this.#client ??= this.#connect();
+    this.#client ??= this.#connect().catch((error: unknown) => {
+      // An unreadable or invalid key fails before the client can emit an event.
+      this.#client = undefined;
+      throw error;
+    });
     const client = await this.#client;
     return new Promise((resolve, reject) => {
       client.openssh_forwardOutStreamLocal(path, (error, stream) => {
