@@ -38,7 +38,9 @@ export class JsonApi {
     }
     try {
       return parseJson(body.toString('utf8'));
-    } catch {
+    } catch (error) {
+      if (error instanceof SourceError)
+        throw new SourceError(error.code, `${this.#http.endpoint}${resource}: ${error.message}`);
       throw new SourceError('protocol', `${this.#http.endpoint}: the response to ${resource} is not JSON`);
     }
   }

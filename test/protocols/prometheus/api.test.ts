@@ -1,0 +1,22 @@
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { expect, onTestFinished, test } from 'vitest';
+import { JsonApi } from '../../../src/protocols/prometheus/api.ts';
+
+test.each([
+  ['too_large', '/api/v2/alerts: the response has more than 100000 lists', `[${'[],'.repeat(100_000)}[]]`],
+  ['protocol', 'the response to /api/v2/alerts is not JSON', '<html>'],
+])('reports %s: %s', async (code, message, body) => {
+  const server = createServer((_request, response) => response.end(body)).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const api = new JsonApi({ url: `http://127.0.0.1:${(server.address() as AddressInfo).port}` });
+  onTestFinished(async () => {
+    await api.close();
+    server.close();
+  });
+  await expect(api.get('/api/v2/alerts?active=true', AbortSignal.timeout(10_000))).rejects.toMatchObject({
+    code,
+    message: expect.stringContaining(message),
+  });
+});
