@@ -1,6 +1,6 @@
 import { codeOf, type SourceError } from '../../engine/errors.ts';
 import { type ErrorTtl, Memo } from '../memo.ts';
-import { isExpired } from '../tls/identity.ts';
+import { faultOfValidity } from '../tls/identity.ts';
 import { maxAge } from './ages.ts';
 import { AnyServer } from './any-server.ts';
 import {
@@ -225,7 +225,7 @@ export class LxdCluster extends AnyServer implements MemberContext {
   /** Tests whether the certificate can at least read metrics. Uses the configured endpoints, whose TLS names match. */
   async #explainUntrusted(signal: AbortSignal): Promise<SourceError> {
     const { endpoints, identity, metrics } = this.#options;
-    if (!identity || isExpired(identity.certificate)) return explainInvalidClient(this.#options, this.server);
+    if (!identity || faultOfValidity(identity.certificate)) return explainInvalidClient(this.#options, this.server);
     const canReadMetrics = await this.getText('/1.0/metrics', signal).then(
       () => true,
       () => false,

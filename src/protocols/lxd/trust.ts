@@ -14,7 +14,10 @@ export function explainInvalidClient(
   server: ServerName,
 ): SourceError {
   if (identity)
-    return new SourceError('auth', `the client certificate ${describeIdentity(identity)} is expired or not yet valid`);
+    return new SourceError(
+      'auth',
+      `${serverTitles[server]} rejects the client certificate ${describeIdentity(identity)}`,
+    );
   const client = authorization ? 'the token' : 'this process on its unix socket';
   return new SourceError('auth', `${serverTitles[server]} does not trust ${client}`);
 }

@@ -26,13 +26,15 @@ export function readIdentity(certificateFile: string, keyFile: string): Identity
 
 /** Returns subject and fingerprint, so that an operator can find the certificate on the server. Neither is secret. */
 export function describeIdentity({ certificate }: Identity): string {
-  const { fingerprint256, subject, validTo } = new X509Certificate(certificate);
+  const { fingerprint256, subject } = new X509Certificate(certificate);
   const name = `${subject?.replaceAll('\n', ', ') ?? 'no subject'} (${normalizeFingerprint(fingerprint256).slice(0, 12)})`;
-  return isExpired(certificate) ? `${name}, expired on ${validTo}` : name;
+  const fault = faultOfValidity(certificate);
+  return fault === undefined ? name : `${name}, ${fault}`;
 }
 
-/** Also true for a certificate that is not valid yet. */
-export function isExpired(certificate: string, nowMs = Date.now()): boolean {
+/** Undefined if the certificate is within its validity period. */
+export function faultOfValidity(certificate: string): string | undefined {
   const { validFrom, validTo } = new X509Certificate(certificate);
-  return nowMs > Date.parse(validTo) || nowMs < Date.parse(validFrom);
+  if (Date.now() > Date.parse(validTo)) return `expired on ${validTo}`;
+  return Date.now() < Date.parse(validFrom) ? `not valid before ${validFrom}` : undefined;
 }
