@@ -36,6 +36,7 @@ export function rackPage(server: FastifyInstance, app: App): void {
   const monitoring = new MonitoringReader(() => app.config.links, app.log);
   server.addHook('onClose', () => monitoring.close());
   server.get<{ Querystring: Query }>('/', async ({ query }, reply) => {
+    if (Array.isArray(query.part)) return reply.code(400).send('name one part: /?part=ID\n');
     await refresh();
     return reply
       .type('text/html; charset=utf-8')

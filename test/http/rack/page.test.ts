@@ -20,6 +20,7 @@ import { eventually } from '../../eventually.ts';
 
 let rack: DemoRack;
 let app: App;
+let statusServer: ReturnType<typeof buildServer>;
 
 beforeAll(async () => {
   rack = await startDemoRack();
@@ -28,6 +29,7 @@ beforeAll(async () => {
   const text = stringify({ sources: Object.fromEntries(settings), insights: rack.insights, scrape_timeout: '5m' });
   const config = parseConfig(configSchema(sources, insights), text, 'demo');
   app = new App({ config, sources, insights, log: createLogger('silent') });
+  statusServer = buildServer(app);
   // Sessions with databases are opened in parallel to the first scrape.
   await eventually(async () => {
     await app.scrape(app.deadline());
@@ -41,9 +43,21 @@ afterAll(async () => {
 });
 
 test('the page of the reference cluster is small', async () => {
-  const { body } = await buildServer(app).inject('/');
+  const { body } = await statusServer.inject('/');
   expect(body).toContain('aria-label="server abydos: online"');
   expect(Buffer.byteLength(body)).toBeLessThan(200_000);
+});
+
+test.each([
+  ['/?part=a&part=b', 400],
+  ['/?without=abydos&without=orilla', 200],
+  ['/?kiosk&kiosk&follow&follow', 200],
+  ['/metrics?source=lxd&source=ceph&target=a&target=b', 200],
+  ['/probe?source=bmc&target=a&target=b', 400],
+  ['/service-discovery/lxd?port=1&port=2', 400],
+  ['/api/preflight?member=abydos&member=orilla', 400],
+])('%s with a repeated parameter returns %i', async (url, status) => {
+  expect((await statusServer.inject(url)).statusCode).toBe(status);
 });
 
 test('shows state, findings and alerts of a part with their runbooks', () => {
