@@ -1,3 +1,4 @@
+import { z } from 'zod';
 import { appendAcceptance } from '../checks/acceptances.ts';
 import { checkNames } from '../checks/index.ts';
 import { loadConfig } from '../config/load.ts';
@@ -32,9 +33,8 @@ function acceptFinding(stateFile: string, check: string, thing: string, until?: 
   if (thing === '' || until === undefined) throw new Error('accept needs CHECK, THING and --until DATE');
   const names = [...checkNames, ...sources.flatMap(({ profile }) => ['cluster', ''].map(profile.silenceAlert))];
   if (!names.includes(check)) throw new Error(`there is no check ${check}${suggest(check, names)}`);
+  if (!z.iso.date().safeParse(until).success) throw new Error(`--until ${until}: not a date such as 2027-01-31`);
   const untilMs = new Date(`${until}T23:59:59`).getTime();
-  if (!/^\d{4}-\d\d-\d\d$/.test(until) || Number.isNaN(untilMs))
-    throw new Error(`--until ${until}: not a date such as 2027-01-31`);
   if (untilMs < Date.now()) throw new Error(`--until ${until}: this date is in the past`);
   for (const path of stateFiles(stateFile)) appendAcceptance(path, { check, thing, untilMs });
   return print([`accepted until ${until}: ${check} ${thing}`]);

@@ -114,6 +114,8 @@ test.each([
   [['BmcPsuFailt', 'supply.a.PS1', '--until', '2999-01-31'], 'did you mean BmcPsuFailed?'],
   [['BmcPsuFailed', 'supply.a.PS1'], '--until DATE'],
   [['BmcPsuFailed', 'supply.a.PS1', '--until', 'tomorrow'], 'not a date'],
+  [['BmcPsuFailed', 'supply.a.PS1', '--until', '2999-02-31'], 'not a date'],
+  [['BmcPsuFailed', 'supply.a.PS1', '--until', '2999-02-29'], 'not a date'],
   [['BmcPsuFailed', 'supply.a.PS1', '--until', '2020-01-31'], 'this date is in the past'],
 ])('rejects %j with a reason', async (args, reason) => {
   expect(await accept(...args)).toBe(1);
