@@ -20,8 +20,8 @@ class WebConfigReader {
   readonly #onChange: (web: WebConfig) => void;
   readonly #log: WebLog;
   #checkedAt = performance.now();
-  /** Stamp of the files when they were last invalid, so that the error is logged once. */
-  #invalidStamp = '';
+  /** Stamp of the files and reason of the last failure, so that it is logged once. */
+  #loggedFailure = '';
 
   constructor(web: WebConfig, log: WebLog, onChange: (web: WebConfig) => void) {
     this.current = web;
@@ -34,7 +34,8 @@ class WebConfigReader {
     this.#checkedAt = performance.now();
     const { file, files, stamp } = this.current;
     const newStamp = stampOf(files);
-    if (newStamp === stamp || newStamp === this.#invalidStamp) return this.current;
+    // An invalid configuration is retried at each check, because it may name files that are not in the stamp.
+    if (newStamp === stamp) return this.current;
     try {
       // An empty file disables all protection, and may be the result of a full disk.
       if (statSync(file).size === 0) throw new Error(`${file} is empty`);
@@ -43,8 +44,11 @@ class WebConfigReader {
       this.current = keepTls(this.current, changed);
       this.#onChange(this.current);
     } catch (error) {
-      this.#invalidStamp = newStamp;
-      this.#log.error({ reason: describeError(error) }, 'invalid web configuration; keeping the old one');
+      const reason = describeError(error);
+      const failure = `${newStamp}\n${reason}`;
+      if (failure !== this.#loggedFailure)
+        this.#log.error({ reason }, 'invalid web configuration; keeping the old one');
+      this.#loggedFailure = failure;
     }
     return this.current;
   }
