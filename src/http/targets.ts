@@ -51,8 +51,8 @@ export function renderFailures(outcomes: readonly Pick<CollectorOutcome, 'collec
 /** Lists values that a target would expose with other settings. */
 export function renderUnreported(facts: FactsView): string {
   const items = listUnreported(facts).map(
-    ({ remedy, source, what }) =>
-      `<li>${escapeHtml(source)} does not report ${escapeHtml(what)}. To enable: <code>${escapeHtml(remedy)}</code></li>`,
+    ({ remedy, source, target, what }) =>
+      `<li>${escapeHtml(source)}: ${escapeHtml(target)} does not report ${escapeHtml(what)}. To enable: <code>${escapeHtml(remedy)}</code></li>`,
   );
   return items.length === 0 ? '' : `<h3>Disabled values</h3><ul class="unreported">${items.join('')}</ul>`;
 }

@@ -15,7 +15,7 @@ test('each unreported value is a series', () => {
 
 test('the status page shows the command that enables it', () => {
   expect(renderUnreported(viewOf(observed))).toContain(
-    '<li>ceph does not report how full &lt;each&gt; OSD is. To enable: <code>ceph config set a b</code></li>',
+    '<li>ceph: cluster does not report how full &lt;each&gt; OSD is. To enable: <code>ceph config set a b</code></li>',
   );
   expect(renderUnreported(viewOf({}))).toBe('');
 });
