@@ -2,17 +2,31 @@ import { z } from 'zod';
 import { duration } from '../../config/duration.ts';
 import { hasValidPort, invalidPort } from '../../config/port.ts';
 import type { TargetSettings } from '../../engine/source.ts';
+import { parseRemote, serverOf } from '../../protocols/ovsdb/transport.ts';
 
 /** Name of the target for both databases. */
 export const DATABASES = 'ovn';
 
+const invalidRemote = 'not an OVSDB server: ssl:HOST:PORT, tcp:HOST:PORT or unix:/PATH';
+
 const remote = z
   .string()
-  .regex(
-    /^(unix:\/.+|(tcp|ssl):(\[[0-9a-fA-F:.%a-z]+\]|[^[\]:\s]+):\d{1,5})$/,
-    'not an OVSDB server: ssl:HOST:PORT, tcp:HOST:PORT or unix:/PATH',
-  )
-  .refine(hasValidPort, invalidPort);
+  .regex(/^(unix:\/.+|(tcp|ssl):(\[[0-9a-fA-F:.%a-z]+\]|[^[\]:\s]+):\d{1,5})$/, { error: invalidRemote, abort: true })
+  .refine(hasValidPort, { error: invalidPort, abort: true })
+  .refine(isRemote, invalidRemote);
+
+function isRemote(address: string): boolean {
+  try {
+    parseRemote(address);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Earlier releases accepted `tcp:HOST:PORT` together with `tcp://HOST:PORT`, so such a list must still load. */
+const uniqueServers = (list: string[]): string[] =>
+  list.filter((address, index) => list.map(serverOf).indexOf(serverOf(address)) === index);
 
 const remotes = (help: string) =>
   z
@@ -21,6 +35,7 @@ const remotes = (help: string) =>
       (list) => new Set(list.map((address) => address.replace(/^\w+:/, ''))).size === list.length,
       'a server is listed twice',
     )
+    .overwrite(uniqueServers)
     .default([])
     .describe(help);
 
