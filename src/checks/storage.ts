@@ -171,7 +171,8 @@ function findInactivePgs(
       }),
     );
   if (faults.length > 0 || !health?.inactivePgs) return faults;
-  const text = `${plural(health.inactivePgs, 'placement group')} of Ceph do not serve data`;
+  const verb = health.inactivePgs === 1 ? 'does' : 'do';
+  const text = `${plural(health.inactivePgs, 'placement group')} of Ceph ${verb} not serve data`;
   const possiblePools = namesOf(pools.filter(({ inactivePgs }) => inactivePgs === undefined));
   return [
     {

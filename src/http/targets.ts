@@ -12,8 +12,10 @@ export const renderTargets = (views: readonly TargetView[]): string =>
 
 function summarize(count: number, down: number): string {
   if (count === 0) return 'No source is configured.';
-  if (down > 0) return `<span class="bad">✗ ${down} of ${count} targets do not answer.</span>`;
-  return `${count} ${count === 1 ? 'target' : 'targets'}, none down.`;
+  const noun = count === 1 ? 'target' : 'targets';
+  if (down > 0)
+    return `<span class="bad">✗ ${down} of ${count} ${noun} ${down === 1 ? 'does' : 'do'} not answer.</span>`;
+  return `${count} ${noun}, none down.`;
 }
 
 function renderRow(view: TargetView): string {

@@ -33,6 +33,14 @@ test('the monitors count inactive placement groups before they name the pools', 
   expect(causesOf(observed)).toEqual(['broken CephPgsInactive ceph.ceph.pgs']);
 });
 
+test.each([
+  [1, '1 placement group of Ceph does not serve data'],
+  [2, '2 placement groups of Ceph do not serve data'],
+])('the verb agrees with %i inactive placement groups', (inactivePgs, text) => {
+  const findings = findingsOf(ceph({ pools: [], ...health('ok', [], { inactivePgs }) }));
+  expect(findings.find(({ check }) => check === 'CephPgsInactive')?.text).toBe(text);
+});
+
 const lxd = {
   pools: [
     { name: 'remote', driver: 'ceph', shared: true, cephPool: 'vms', volumes: [{ project: 'db', name: 'data' }] },

@@ -45,7 +45,8 @@ function describeHistory(spans: readonly Span[], nowMs: number): string {
   if (!first) return 'no data for the last 24 hours';
   const hours = Math.min(24, (nowMs - first.fromMs) / 3_600_000);
   const bad = spans.filter(({ state }) => state !== 'ok').map(({ state }) => stateNames[state].toLowerCase());
-  const words = bad.length === 0 ? 'ok throughout' : `${bad.length} times not ok: ${[...new Set(bad)].join(', ')}`;
+  const words =
+    bad.length === 0 ? 'ok throughout' : `${plural(bad.length, 'time')} not ok: ${[...new Set(bad)].join(', ')}`;
   return `last ${hours < 1 ? 'hour' : `${Math.round(hours)} hours`}: ${words}`;
 }
 
