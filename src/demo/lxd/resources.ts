@@ -108,11 +108,15 @@ function describePort(member: string, link: HostLink, index: number, state: Rack
   };
 }
 
+/** Linux continues with `sdaa` after `sdz`. */
+export const diskName = (index: number): string =>
+  (index < 26 ? 'sd' : diskName(Math.floor(index / 26) - 1)) + String.fromCharCode(0x61 + (index % 26));
+
 function describeDisks(member: string) {
   const disks = osds
     .filter((osd) => osd.member === member)
     .map(({ deviceClass, sizeBytes }, index) => ({
-      id: `sd${'abcd'[index]}`,
+      id: diskName(index),
       device: `8:${16 * index}`,
       model: deviceClass === 'hdd' ? 'HGST HUH721008AL' : 'SAMSUNG MZ7KH1T9',
       type: 'sata',

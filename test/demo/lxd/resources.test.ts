@@ -1,0 +1,6 @@
+import { expect, test } from 'vitest';
+import { diskName } from '../../../src/demo/lxd/resources.ts';
+
+test('disks are named as in Linux', () => {
+  expect([0, 4, 25, 26, 701, 702].map(diskName)).toEqual(['sda', 'sde', 'sdz', 'sdaa', 'sdzz', 'sdaaa']);
+});
