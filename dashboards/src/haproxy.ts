@@ -124,7 +124,7 @@ const balancers: Row = {
         { field: 'Value #B', title: 'Up', unit: 'none', width: 90 },
         { field: 'Value #C', title: 'Maintenance', unit: 'none', width: 110 },
       ],
-      sortBy: { title: 'Down' },
+      sortBy: { title: 'Down', descending: true },
       width: 12,
     }),
     timeline({

@@ -129,3 +129,12 @@ test('every value has a link', () => {
   );
   expect(stuck).toEqual([]);
 });
+
+test('the table of HAProxy lists backends with failed servers first', () => {
+  const panels = built.flatMap(([, dashboard]) =>
+    dashboard.uid === 'rackwatch-haproxy' ? contentPanels(dashboard) : [],
+  );
+  expect(panels.find(({ title }) => title === 'Backends')?.options?.sortBy).toEqual([
+    { displayName: 'Down', desc: true },
+  ]);
+});

@@ -56,7 +56,7 @@ export const answers: Row = {
         'NSID of the server that answered. It is normal that servers alternate, but an unknown server is a fault.',
       queries: {
         '{{nsid}}': `max by (nsid) (dns_server_info{${selected}, role="anycast"})`,
-        '{{name}}: one of ours': `min by (name) (dns_anycast_server_known{${selected}})`,
+        '{{name}}: known server': `min by (name) (dns_anycast_server_known{${selected}})`,
       },
       mappings: yesIsGood,
       needs: 'an anycast address in the source dns',

@@ -15,7 +15,7 @@ export const cpuAndMemory: Row = {
       description: 'CPU usage in cores by mode, and the limit.',
       queries: {
         '{{mode}}': `sum by (mode) (max by (cpu, mode) (${lxdOrIncus('rate', 'cpu_seconds_total', `${selected}, mode!="idle"`, '$__rate_interval')}))`,
-        'may use': `max({__name__=~"(lxd|incus)_cpu_effective_total", ${selected}})`,
+        limit: `max({__name__=~"(lxd|incus)_cpu_effective_total", ${selected}})`,
       },
       width: 12,
     }),
@@ -41,8 +41,8 @@ export const faults: Row = {
       description:
         'Processes per hour that the kernel killed at the memory limit, and unexpected stops of the instance.',
       queries: {
-        'killed for memory': `max(${lxdOrIncus('increase', 'memory_OOM_kills_total', selected, '1h')})`,
-        'ended by itself': `max(rackwatch_instance_ended_by_itself{${selected}})`,
+        'OOM kills': `max(${lxdOrIncus('increase', 'memory_OOM_kills_total', selected, '1h')})`,
+        'stopped unexpectedly': `max(rackwatch_instance_ended_by_itself{${selected}})`,
       },
       count: true,
       width: 12,

@@ -82,7 +82,7 @@ export const state: Row = {
       queries: {
         load: `max({__name__=~"(lxd|incus)_cluster_member_load_average", ${selected}, window="5m"})`,
         'used by instances': cpuUsed(selected, '$__rate_interval', 'member'),
-        'there are': `max({__name__=~"(lxd|incus)_cluster_member_cpus", ${selected}})`,
+        CPUs: `max({__name__=~"(lxd|incus)_cluster_member_cpus", ${selected}})`,
       },
       width: 8,
     }),
@@ -91,7 +91,7 @@ export const state: Row = {
       description: 'Used memory of the host without page cache, and total memory.',
       queries: {
         'in use': `max({__name__=~"(lxd|incus)_cluster_member_memory_used_bytes", ${selected}})`,
-        'there is': `max({__name__=~"(lxd|incus)_cluster_member_memory_total_bytes", ${selected}})`,
+        total: `max({__name__=~"(lxd|incus)_cluster_member_memory_total_bytes", ${selected}})`,
       },
       unit: 'bytes',
       width: 8,
