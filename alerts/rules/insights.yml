@@ -34,7 +34,7 @@ groups:
         labels: { severity: critical, component: routes }
         annotations:
           summary: No router has a route to {{ $labels.prefix }}
-          description: "{{ $labels.prefix }} should be announced, but no responding router has a route to it. Its service is not reachable from the internet. Run vtysh -c 'show bgp {{ $labels.prefix }}' on a router, then check the instance or network of this prefix."
+          description: "{{ $labels.prefix }} should be announced, but no responding router has a route to it. Its service is not reachable from the internet. Run vtysh -c 'show bgp {{ if match `:` $labels.prefix }}ipv6{{ else }}ipv4{{ end }} unicast {{ $labels.prefix }}' on a router, then check the instance or network of this prefix."
           runbook_url: /runbooks/PrefixUnreachable.md
           dashboard_url: /d/rackwatch-routing
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
@@ -56,7 +56,7 @@ groups:
         labels: { severity: warning, component: routes }
         annotations:
           summary: The route to {{ $labels.prefix }} via {{ $labels.nexthop }} is missing
-          description: "{{ $labels.prefix }} via {{ $labels.nexthop }} should be announced, but a router lacks it. Other next hops may carry the traffic. rackwatch_route_missing names the router. Compare lxc (or incus) network get NETWORK bgp.ipv4.nexthop with vtysh -c 'show bgp {{ $labels.prefix }}'."
+          description: "{{ $labels.prefix }} via {{ $labels.nexthop }} should be announced, but a router lacks it. Other next hops may carry the traffic. rackwatch_route_missing names the router. Compare lxc (or incus) network get NETWORK bgp.ipv4.nexthop with vtysh -c 'show bgp {{ if match `:` $labels.prefix }}ipv6{{ else }}ipv4{{ end }} unicast {{ $labels.prefix }}'."
           runbook_url: /runbooks/RouteMissing.md
           dashboard_url: /d/rackwatch-routing
           verdict: *verdict
@@ -69,7 +69,7 @@ groups:
         labels: { severity: warning, component: routes }
         annotations:
           summary: "{{ $labels.prefix }} is unexpectedly announced via {{ $labels.nexthop }}"
-          description: A router has a route to {{ $labels.prefix }} via {{ $labels.nexthop }} that is not in the configuration of the cluster. It may lead traffic to a wrong destination. vtysh -c 'show bgp {{ $labels.prefix }}' shows which peer announces it.
+          description: A router has a route to {{ $labels.prefix }} via {{ $labels.nexthop }} that is not in the configuration of the cluster. It may lead traffic to a wrong destination. vtysh -c 'show bgp {{ if match `:` $labels.prefix }}ipv6{{ else }}ipv4{{ end }} unicast {{ $labels.prefix }}' shows which peer announces it.
           runbook_url: /runbooks/RouteUnexpected.md
           dashboard_url: /d/rackwatch-routing
           verdict: *verdict

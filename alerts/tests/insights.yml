@@ -27,7 +27,7 @@ tests:
               severity: 'critical'
             exp_annotations:
               summary: 'No router has a route to 203.0.113.53/32'
-              description: 203.0.113.53/32 should be announced, but no responding router has a route to it. Its service is not reachable from the internet. Run vtysh -c 'show bgp 203.0.113.53/32' on a router, then check the instance or network of this prefix.
+              description: 203.0.113.53/32 should be announced, but no responding router has a route to it. Its service is not reachable from the internet. Run vtysh -c 'show bgp ipv4 unicast 203.0.113.53/32' on a router, then check the instance or network of this prefix.
               runbook_url: '/runbooks/PrefixUnreachable.md'
               dashboard_url: '/d/rackwatch-routing'
               verdict: ''
@@ -42,6 +42,26 @@ tests:
         exp_samples:
           - labels: 'ALERTS{alertname="PrefixUnreachable", alertstate="firing", component="routes", prefix="203.0.113.53/32", severity="critical"}'
             value: 1
+
+  - name: PrefixUnreachable names the address family of an IPv6 prefix
+    interval: 1m
+    input_series:
+      - series: 'rackwatch_route_received{router="frr1",prefix="2001:db8::/48",nexthop="fd00::40"}'
+        values: '0x9'
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: PrefixUnreachable
+        exp_alerts:
+          - exp_labels:
+              component: 'routes'
+              prefix: '2001:db8::/48'
+              severity: 'critical'
+            exp_annotations:
+              summary: 'No router has a route to 2001:db8::/48'
+              description: 2001:db8::/48 should be announced, but no responding router has a route to it. Its service is not reachable from the internet. Run vtysh -c 'show bgp ipv6 unicast 2001:db8::/48' on a router, then check the instance or network of this prefix.
+              runbook_url: '/runbooks/PrefixUnreachable.md'
+              dashboard_url: '/d/rackwatch-routing'
+              verdict: ''
 
   - name: RouteMissing
     interval: 1m
@@ -68,7 +88,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: 'The route to 203.0.113.53/32 via 172.17.0.40 is missing'
-              description: 203.0.113.53/32 via 172.17.0.40 should be announced, but a router lacks it. Other next hops may carry the traffic. rackwatch_route_missing names the router. Compare lxc (or incus) network get NETWORK bgp.ipv4.nexthop with vtysh -c 'show bgp 203.0.113.53/32'.
+              description: 203.0.113.53/32 via 172.17.0.40 should be announced, but a router lacks it. Other next hops may carry the traffic. rackwatch_route_missing names the router. Compare lxc (or incus) network get NETWORK bgp.ipv4.nexthop with vtysh -c 'show bgp ipv4 unicast 203.0.113.53/32'.
               runbook_url: '/runbooks/RouteMissing.md'
               dashboard_url: '/d/rackwatch-routing'
               verdict: ''
@@ -107,7 +127,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: 203.0.113.9/32 is unexpectedly announced via 172.17.0.40
-              description: A router has a route to 203.0.113.9/32 via 172.17.0.40 that is not in the configuration of the cluster. It may lead traffic to a wrong destination. vtysh -c 'show bgp 203.0.113.9/32' shows which peer announces it.
+              description: A router has a route to 203.0.113.9/32 via 172.17.0.40 that is not in the configuration of the cluster. It may lead traffic to a wrong destination. vtysh -c 'show bgp ipv4 unicast 203.0.113.9/32' shows which peer announces it.
               runbook_url: '/runbooks/RouteUnexpected.md'
               dashboard_url: '/d/rackwatch-routing'
               verdict: ''
