@@ -28,7 +28,7 @@ const frontendResponses = counter('haproxy_frontend_http_responses_total', {
 });
 const frontendStatus = statusGauge(
   'haproxy_frontend_status',
-  '1 for the current state of the frontend, 0 for the other; DOWN means disabled or stopped.',
+  '1 for the current state of the frontend, 0 for the other (DOWN means disabled or stopped).',
 );
 const backendStatus = statusGauge(
   'haproxy_backend_status',
