@@ -101,7 +101,7 @@ function renderKey(name: string, node: SchemaNode, value: unknown, depth: number
   // If a key accepts several forms, the example shows the mapping.
   const mapping =
     node.properties || value === undefined ? node : (node.anyOf?.find(({ properties }) => properties) ?? node);
-  if (mapping.properties && !isScalar(value)) {
+  if (mapping.properties && !isScalarOrList(value)) {
     const indentedLines = renderMapping(mapping, (value ?? {}) as Record<string, unknown>, depth + 1);
     const lines = indentedLines.map((line) => line.replace(/^ {2}/, '').replace(new RegExp(`^ {${2 * depth}}`), ''));
     const isCommentedOut = lines.every((line) => line === '' || line.trimStart().startsWith('#'));
@@ -114,7 +114,7 @@ function renderKey(name: string, node: SchemaNode, value: unknown, depth: number
 
 const toYaml = (value: object): string[] => stringify(value, { lineWidth: 0 }).trimEnd().split('\n');
 
-const isScalar = (value: unknown): boolean =>
+const isScalarOrList = (value: unknown): boolean =>
   value !== undefined && (typeof value !== 'object' || Array.isArray(value));
 
 function wrap(text: string, width: number): string[] {

@@ -11,7 +11,7 @@ const MAX_CLIENTS = 100;
 /** Size of the cache of failed logins. A misconfigured client sends the same wrong password again and again. */
 const MAX_REJECTED = 1000;
 
-/** Runs in a worker thread, because a comparison would block all scrapes. */
+/** Source of the worker thread. On the main thread, a bcrypt comparison would block all scrapes. */
 const workerSource = `
 const { parentPort, workerData } = require('node:worker_threads');
 const bcrypt = require(workerData);

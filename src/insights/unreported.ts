@@ -11,7 +11,7 @@ interface UnreportedOfTarget extends UnreportedValue {
 }
 
 const unreportedMetric = gauge('rackwatch_untold', {
-  help: '1 for values that a system would report with other settings.',
+  help: '1 for each subject that the target does not report because of its settings.',
   labels: ['source', 'target', 'subject'],
 });
 

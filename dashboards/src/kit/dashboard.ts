@@ -39,7 +39,7 @@ interface DashboardOptions {
   readonly description: string;
   readonly variables: readonly Variable[];
   readonly rows: readonly Row[];
-  /** Default link target for values whose labels and panel select no other dashboard. */
+  /** Dashboard that a click on a value opens, unless the labels of the value or its panel select another one. */
   readonly next: DashboardName;
   readonly from?: string;
   /** Allows several clusters and "All"; otherwise exactly one. */

@@ -23,7 +23,7 @@ export const health: Row = {
     }),
     stat({
       title: 'Bond ports down',
-      description: 'Ports of bonds without carrier. The bond has less bandwidth and redundancy.',
+      description: 'Bond ports that have no carrier. Their bond has less bandwidth and redundancy.',
       queries: {
         legs: orZero(
           `sum(max by (member, device) ({__name__=~"(lxd|incus)_link_bond_legs", ${ofMembers}}) - min by (member, device) ({__name__=~"(lxd|incus)_link_bond_legs_up", ${ofMembers}}))`,

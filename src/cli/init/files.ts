@@ -51,7 +51,7 @@ function copyInto(folder: string, file: string, name: string): string {
   }
 }
 
-/** Creates `secrets/` for passwords and `alerts/` for Prometheus and Alertmanager, unless they exist. */
+/** Creates `secrets/` (passwords) and `alerts/` (Prometheus, Alertmanager) next to `file`, unless they exist. */
 export function createFolders(file: string): readonly string[] {
   const folder = dirname(resolve(file));
   const [secrets, alerts] = [join(folder, 'secrets'), join(folder, 'alerts')];

@@ -44,7 +44,7 @@ function roleOf(device: string, state: NetworkState, host: Host, evidence: LinkE
   const { bmcs, hosts, storage } = evidence;
   const subnets = subnetsOf(state);
   if (subnets.some(({ address }) => address === host.address)) return 'hosts';
-  if (subnets.some((subnet) => connectsTwoMembers(subnet, state, hosts))) return 'mesh';
+  if (subnets.some((subnet) => isMeshLink(subnet, state, hosts))) return 'mesh';
   if (subnets.some(({ address }) => storage.includes(address))) return 'storage';
   if (subnets.some(({ contains }) => bmcs.some(contains))) return 'bmc';
   return [...host.devices.values()].some(({ vlan }) => vlan?.lower_device === device) ? 'switch' : undefined;
@@ -68,8 +68,8 @@ const subnetsOf = ({ addresses }: NetworkState): readonly Subnet[] =>
 
 const family = (address: string) => (isIPv6(address) ? 'ipv6' : 'ipv4');
 
-/** Two members may also share a subnet with a provider. A mesh link has room for only two hosts, or jumbo frames. */
-function connectsTwoMembers({ contains, hostBits }: Subnet, { mtu }: NetworkState, hosts: readonly Host[]): boolean {
+/** Requires a point-to-point subnet or jumbo frames, because two members may also share the subnet of a provider. */
+function isMeshLink({ contains, hostBits }: Subnet, { mtu }: NetworkState, hosts: readonly Host[]): boolean {
   const members = hosts.filter(({ devices }) =>
     [...devices.values()].some((state) => subnetsOf(state).some(({ address }) => contains(address))),
   );

@@ -27,7 +27,7 @@ const memberActions: Readonly<Record<string, string>> = {
   'Restoring cluster member': 'cluster-member-restored',
 };
 
-/** A change of these faults sends `config-updated`. In real LXD, they develop slowly or follow an event. */
+/** Changes of these faults send `config-updated` to refresh clients. Real ones develop slowly or follow an event. */
 const serverFaults = [
   'clockOffsets',
   'deletedPeers',

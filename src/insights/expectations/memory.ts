@@ -35,7 +35,7 @@ type Group = Map<string, KnownThing>;
 
 type GroupId = Pick<KnownThing, 'source' | 'target' | 'kind'>;
 
-/** Known and missing things. Counts changes, so that an unchanged state is not saved. Has no last-seen times. */
+/** Known and missing things, without last-seen times. Counts changes, so that an unchanged state is not saved. */
 export class ThingMemory {
   readonly #groups = new Map<string, Group>();
   #size = 0;
@@ -121,7 +121,7 @@ export class ThingMemory {
     }
   }
 
-  /** Forgets things, and the parts that went missing with them, until they are seen again. */
+  /** Forgets things, and their children that went missing with them, until they are seen again. */
   forget(isForgotten: (thing: KnownThing) => boolean): void {
     const forgotten = new Set([...this.all()].filter(isForgotten));
     if (forgotten.size === 0) return;
@@ -136,7 +136,7 @@ export class ThingMemory {
     this.changes += forgotten.size;
   }
 
-  /** A zone that no other server has either was removed on purpose. */
+  /** A zone that is missing on all servers was removed on purpose. */
   #isRemovedZone({ kind, name, source }: KnownThing): boolean {
     if (kind !== 'zone') return false;
     const copies = [...this.#groups.values()].flatMap((group) => group.get(name) ?? []);
@@ -164,13 +164,13 @@ export class ThingMemory {
   }
 }
 
-/** A thing can go missing a few cycles after its parts. Parts that went missing much earlier have another cause. */
+/** A parent can go missing a few cycles after its children. Children lost much earlier have another cause. */
 const MAX_DETECTION_DELAY_MS = 5 * 60_000;
 
-/** Parts have no `missingSinceMs` while their parent does not answer. */
+/** Children have no `missingSinceMs` while their parent does not answer. */
 const wentMissingTogether = (
   { missingSinceMs: parentMs = 0 }: KnownThing,
-  { missingSinceMs: partMs = parentMs }: KnownThing,
-): boolean => partMs >= parentMs - MAX_DETECTION_DELAY_MS;
+  { missingSinceMs: childMs = parentMs }: KnownThing,
+): boolean => childMs >= parentMs - MAX_DETECTION_DELAY_MS;
 
 const groupKey = ({ kind, source, target }: GroupId): string => JSON.stringify([source, target, kind]);

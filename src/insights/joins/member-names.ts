@@ -30,7 +30,7 @@ export function describeMembers(facts: FactsView): readonly MemberNames[] {
   }));
 }
 
-/** Ceph daemons with a known host. Those of one member are on the same host. */
+/** Ceph daemons with a known host. All daemons of a member have the same host, so any of them gives its name. */
 function daemonsOf(facts: FactsView): readonly { readonly member: string; readonly host: string }[] {
   return facts
     .of(cephFacts)

@@ -62,7 +62,7 @@ export function planRoutes(facts: FactsView, { expect, ignore, origins }: PlanOp
     ...(instanceAnnouncements?.flat() ?? []),
   ]
     .filter(({ prefix }) => !isIgnored(prefix))
-    // Announcements of other software are allowed but not required, unless they should not exist at all.
+    // Routes that LXD does not announce itself become optional. Routes that must be withdrawn stay forbidden.
     .map((announcement) =>
       requiredOrigins.has(announcement.origin) || !announcement.isRequired
         ? announcement

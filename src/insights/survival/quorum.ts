@@ -12,8 +12,8 @@ import type { Loss, Resource } from './loss.ts';
 import { createLocator, type ServerMembers } from './server-members.ts';
 
 /**
- * Whether each quorum survives the loss of a member with everything on it. There is no result if the member of a
- * working server is unknown, because it could be the lost one.
+ * Whether each quorum survives the loss of a member with everything on it. A quorum has no result if it is unknown
+ * on which member one of its working voters runs, because that could be the lost member.
  */
 export function quorumLosses(facts: FactsView, servers: ServerMembers): Loss[] {
   const memberOf = createLocator(facts, servers);

@@ -20,7 +20,7 @@ export class SelContents {
     this.#newer = Buffer.concat([this.#newer, this.#encode(entry)]);
   }
 
-  /** Adds the next entry that existed when the log was first read. */
+  /** Adds an entry that already existed when the log was first read. Must be called in the order of the log. */
   addOlder(entry: SelEntry): void {
     this.#older = Buffer.concat([this.#older, this.#encode(entry)]);
   }

@@ -16,7 +16,7 @@ export interface InstanceListOptions {
   readonly brief?: boolean;
   /** Called for projects whose instances cannot be read. Without this callback, `listInstances` throws. */
   readonly onFailure?: (project: string, error: unknown) => void;
-  /** Called if projects may be hidden from this client. */
+  /** Called if the server refuses `all-projects`, which means that projects may be hidden from this client. */
   readonly onRestriction?: () => void;
 }
 

@@ -32,7 +32,7 @@ const expiryUnits: Readonly<Record<string, number>> = {
 
 /** Cached intervals by schedule. Most instances share a few schedules, and a calculation checks thousands of dates. */
 const intervals = new Map<string, number | undefined>();
-const MAX_INTERVALS = 1000;
+const MAX_CACHED_INTERVALS = 1000;
 
 /**
  * Returns the time by which the schedule must have created another snapshot: twice its longest interval after the
@@ -77,8 +77,8 @@ export class ScheduleHistory {
   }
 
   /**
-   * Time from which snapshots are expected: the last change of the schedule. If rackwatch saw no change, it is 0, or
-   * without any snapshot the start of rackwatch, because the schedule may have been set just before.
+   * Time from which snapshots are expected: the last change of the schedule, or 0 if rackwatch saw none. With neither a
+   * change nor a snapshot, it is the start of rackwatch, because the schedule may have been set just before.
    */
   validSince(key: string, hasSnapshots: boolean): number {
     return this.#schedules?.get(key)?.changedAt || (hasSnapshots ? 0 : this.#startedAt);
@@ -92,13 +92,13 @@ export class ScheduleHistory {
  */
 export function longestInterval(schedule = ''): number | undefined {
   if (!intervals.has(schedule)) {
-    if (intervals.size >= MAX_INTERVALS) intervals.clear();
+    if (intervals.size >= MAX_CACHED_INTERVALS) intervals.clear();
     intervals.set(schedule, parseSchedule(schedule.trim().toLowerCase()));
   }
   return intervals.get(schedule);
 }
 
-/** The shortest interval of all entries. A comma only separates entries if a space or `@` follows it. */
+/** The minimum of the entries' longest intervals. A comma only separates entries if a space or `@` follows it. */
 function parseSchedule(schedule: string): number | undefined {
   const entries = schedule.split(/,\s+|,(?=@)/);
   const seconds = entries.flatMap((entry) => parseCron(aliases[entry] ?? entry) ?? []);

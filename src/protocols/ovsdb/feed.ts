@@ -66,13 +66,13 @@ export class Feed<S extends TableSpecs> {
     });
   }
 
-  /** Cancels the monitor if the session stays open. */
+  /** Cancels the monitor. Only needed if the session stays open. */
   stop(): void {
     this.live = false;
     this.session.request('monitor_cancel', [this.#options.monitor]).catch(() => undefined);
   }
 
-  /** Handles a notification of the session. */
+  /** Handles a notification of the session. @param more whether further parts of this notification follow */
   handle(method: string, params: readonly unknown[], more: boolean): void {
     if (params[0] !== this.#options.monitor) return;
     if (method === 'monitor_canceled') {

@@ -22,7 +22,7 @@ export interface RedfishOptions extends TlsOptions {
   readonly clock: Clock;
 }
 
-/** Limit for the received data. All resources of a real board add up to a few megabytes. */
+/** Limit for the total size of all responses. All resources of a real board add up to a few megabytes. */
 const MAX_BYTES_PER_MINUTE = 64 * 1024 * 1024;
 
 const SESSIONS = '/redfish/v1/SessionService/Sessions';
@@ -56,7 +56,7 @@ export class RedfishConnection {
     });
   }
 
-  /** Whether the certificate is pinned, so that its validity period is ignored. */
+  /** Whether the certificate is pinned. The validity period of a pinned certificate is ignored. */
   get isPinned(): boolean {
     return this.#options.pin !== undefined;
   }

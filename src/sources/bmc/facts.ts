@@ -19,13 +19,13 @@ export interface BmcFacts {
   /** Whether all supplies were readable. If false, a supply that is not in the list may still exist. */
   readonly powerSuppliesComplete: boolean;
   readonly fans: readonly FanFacts[];
-  /** Whether all sensors were readable. */
+  /** Whether all sensors were readable. If false, a fan that is not in `fans` may still exist. */
   readonly fansComplete: boolean;
   /** Asserted states of redundancy sensors, named as in the IPMI specification: `fully_redundant`. */
   readonly redundancies: readonly { readonly sensor: string; readonly kind: string; readonly state: string }[];
   /** Asserted states of discrete sensors, named as in the IPMI specification: `uncorrectable_ecc`. */
   readonly sensorStates: readonly SensorStateFacts[];
-  /** Whether a discrete sensor reports chassis intrusion, in addition to `isIntruded`. */
+  /** Whether the BMC has a discrete sensor for chassis intrusion, asserted or not. It duplicates `isIntruded`. */
   readonly hasIntrusionSensor: boolean;
   /** Whether an event log has a new critical entry within the last hour. */
   readonly hasNewCriticalEvent: boolean;
@@ -37,7 +37,7 @@ export interface BmcFacts {
   readonly worstSensorState: HealthState;
   /** Drives, memory, processors and other parts with a health state. */
   readonly components: readonly Component[];
-  /** Whether all parts were readable. */
+  /** Whether all components were readable. */
   readonly componentsComplete: boolean;
 }
 
@@ -54,7 +54,7 @@ interface FanFacts {
   readonly name: string;
   /** Number of the sensor in the BMC. */
   readonly number: string;
-  /** Whether the BMC reports a speed of the fan. Without `health`, the speed must also be above 0. */
+  /** Whether the BMC reports a speed of the fan. If `health` is missing, a speed of 0 counts as no speed. */
   readonly hasSpeed: boolean;
   /** Missing if the BMC does not report it. */
   readonly health?: HealthState;

@@ -13,7 +13,7 @@ const MAX_OPEN_BMCS = 2000;
 
 /**
  * BMCs that are read through `/probe`. The credentials of a module are only used for configured addresses and ranges,
- * because a server at another address could obtain a password hash.
+ * because any host that rackwatch logs in to could obtain the password or its hash.
  */
 export class ProbedBmcs {
   readonly #fleet: Fleet;

@@ -65,7 +65,7 @@ export class CephClient {
   readonly #monitors: MonitorProbe;
   /** Undefined without a monitor key. */
   readonly #monitorReader: MonitorReader | undefined;
-  /** True in the first cycle, and after a cycle with outdated or contradictory data. */
+  /** Whether to query standby managers again: in the first cycle, and after outdated or contradictory data. */
   #refreshStandbys = true;
   /** The collectors of a cycle have the same signal and share one reading. */
   readonly #readings = new WeakMap<AbortSignal, Promise<Reading>>();
@@ -232,7 +232,7 @@ function listMonitorAddresses(
   return mons.map(({ address }) => address);
 }
 
-/** A standby can close its port. It still counts as a standby if the active manager reports it. */
+/** A standby may not listen on its port. It still counts as a standby if the active manager reports it. */
 const markSilentStandby = (answer: ManagerAnswer, { silentStandbys }: Freshness): ManagerAnswer =>
   answer.state === 'unavailable' && silentStandbys.includes(answer.manager)
     ? { manager: answer.manager, state: 'standby', code: answer.code }

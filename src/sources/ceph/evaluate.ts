@@ -83,8 +83,8 @@ export function evaluate(observations: Observations, settings: EvaluationSetting
 }
 
 /**
- * Keeps the manager of the last cycle until only the counter of another one increases, so that values do not alternate.
- * Otherwise, prefers the manager that the monitors report, then one whose counter has increased.
+ * Prefers the manager that the monitors report as active, then one whose collection counter has increased. So that
+ * values do not alternate, the manager of the last cycle is only replaced by one whose counter has increased.
  */
 function selectPage(
   pages: readonly PageObservation[],

@@ -85,7 +85,7 @@ export class FreshnessTracker {
     return { monitor, reachable, unchangedMs: nowMs - sinceMs };
   }
 
-  /** Uses the largest value of each monitor, because a frozen page has an old one. */
+  /** Uses the highest commit count of each monitor, because a frozen manager reports an old one. */
   #observeCommits({ exporters, nowMs, pages }: CycleData): CommitObservation[] {
     const commits = new Map<string, number>();
     for (const { commits: reported } of [...pages, ...exporters]) {

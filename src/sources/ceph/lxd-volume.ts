@@ -7,7 +7,7 @@ export interface LxdVolume {
 }
 
 /**
- * Parses the name that LXD gives to an image: `<kind>_<project>_<name>`, without the project for instances of the
+ * Parses the name that LXD gives to an RBD image: `<kind>_<project>_<name>`, without the project for instances of the
  * default project. Images of virtual machines end in `.block`. Projects and instances cannot have underscores in their
  * names, but custom volumes can (lxd/storage/drivers/driver_ceph_utils.go, getRBDVolumeName, and lxd/project).
  */

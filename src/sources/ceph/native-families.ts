@@ -71,8 +71,8 @@ export const coreFamilies: readonly string[] = [
 export const corePrefixes: readonly string[] = ['ceph_osd_flag_'];
 
 /**
- * Prefixes of performance counters, some four hundred families. Managers of release 16 and exporters have them, and
- * later managers if configured.
+ * Prefixes of performance counters, some four hundred families. ceph-exporter and the managers of Ceph 16 expose
+ * them. Managers of later releases only do so if they are configured to.
  */
 export const counterPrefixes: readonly string[] = [
   ...['ceph_AsyncMessenger', 'ceph_bluefs_', 'ceph_bluestore_', 'ceph_cct_', 'ceph_dir_fetch_', 'ceph_finisher_'],

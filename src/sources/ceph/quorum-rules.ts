@@ -23,8 +23,8 @@ export const hasStopped = (page: PageObservation, frozenAfterMs: number): boolea
   page.unchangedMs !== undefined && page.unchangedMs >= maxUnchangedMs(page, frozenAfterMs);
 
 /**
- * Whether the counter of the current page has stopped while the other page was collected twice. If it was never seen to
- * increase, a single increase of the other counter is enough.
+ * Whether the counter of `current` has not changed for two collection periods of `other`, whose counter still
+ * increases. If the counter of `current` was never seen to increase, a single increase of the other one is enough.
  */
 export function isSuperseded(current: PageObservation, other: PageObservation): boolean {
   if (current.unchangedMs === undefined || other.unchangedMs === undefined || !other.hasIncreased) return false;
@@ -92,9 +92,9 @@ export function findQuorum(observations: Observations, context: QuorumContext): 
 }
 
 /**
- * Decides about the quorum if too few monitors are reachable. Later commits prove a quorum. If no monitor is
- * reachable and no commits are known, a manager that still collects makes the quorum unknown, because collecting needs
- * a monitor. Increases that appear shortly after the loss do not count, because they may have happened before it.
+ * Decides about the quorum if too few monitors are reachable. Commits after that loss prove a quorum. If no monitor
+ * is reachable and no commits are known, a manager that still collects makes the quorum unknown, because collecting
+ * needs a monitor. Increases seen shortly after the loss do not count, because they may have happened before it.
  */
 function findQuorumAfterLoss(
   { banners, commits }: Observations,

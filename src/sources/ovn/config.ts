@@ -4,7 +4,7 @@ import { hasValidPort, invalidPort } from '../../config/port.ts';
 import type { TargetSettings } from '../../engine/source.ts';
 import { parseRemote, serverOf } from '../../protocols/ovsdb/transport.ts';
 
-/** Name of the target for both databases. */
+/** Name of the single target that reads both the northbound and the southbound database. */
 export const DATABASES = 'ovn';
 
 const invalidRemote = 'not an OVSDB server: ssl:HOST:PORT, tcp:HOST:PORT or unix:/PATH';

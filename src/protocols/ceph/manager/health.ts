@@ -6,7 +6,7 @@ export interface HealthCheck {
   readonly name: string;
   /** Monitors report the current severity, managers of release 18 the severity when the check was first raised. */
   readonly level: 'warn' | 'error';
-  /** Muted by an operator. Managers do not report this, but a check that is raised during HEALTH_OK must be muted. */
+  /** Muted by an operator. Managers do not report this, so it is inferred for checks that are raised in HEALTH_OK. */
   readonly muted?: boolean;
 }
 
@@ -35,7 +35,7 @@ export function decodeHealth(samples: Samples) {
 }
 
 /**
- * Checks that were raised once stay in the list with the value 0. The family is missing if no check was ever raised,
+ * Checks that have cleared stay in the list with the value 0. The family is missing if no check was ever raised,
  * and before 16.2.8. If a check is listed several times, with different severities or messages, the worst one is used.
  */
 function decodeChecks(samples: Samples, isOk: boolean): HealthCheck[] {

@@ -34,7 +34,7 @@ export const requestsOfTree = ({ chassis, root, systems }: RedfishTree): Compone
   ...systems.flatMap(requestsOfSystem),
   ...chassis.flatMap((tree) => [
     ...requestsOfChassis(tree.chassis),
-    // Other parts of the subsystems are read in every cycle.
+    // Only batteries, because the power supplies and fans of the subsystems are already read in every cycle.
     ...tree.subsystems.flatMap((subsystem) => collection('battery', linkOf(subsystem, 'Batteries'))),
   ]),
   ...single('update', linkOf(root, 'UpdateService')),
@@ -94,7 +94,7 @@ export function requestsOfResource(kind: ComponentRequest['kind'], resource: Res
   ];
 }
 
-/** Reports a storage resource, and the controllers and devices that it includes. */
+/** Converts a storage resource, and the controllers and devices that it includes, to components. */
 export function reportStorage(storage: Resource): Component[] {
   const owner = idOf(pathOf(storage) ?? '');
   const reportList = (kind: ComponentKind, key: string) =>
@@ -165,7 +165,7 @@ const moduleHealths: Readonly<Record<string, Health>> = {
   MapOutError: 'critical',
 };
 
-/** Health of a memory module of HPE, which has no `Status` after a failure. */
+/** Health of a memory module in an HPE server, where a failed module has no `Status`. */
 function moduleHealthOf(module: Resource): Health | undefined {
   const { Hp, Hpe } = objectOf(module, 'Oem');
   const oem = [Hpe, Hp].find(isResource) ?? {};

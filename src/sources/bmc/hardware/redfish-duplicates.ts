@@ -11,7 +11,7 @@ export interface ListedComponent extends Component {
 
 /**
  * Merges duplicates, because BMCs list drives and cards below chassis, system and storage. Keeps the entry with the
- * most fields, with the worst health of all. Two entries of one list are always two parts, even with equal serials.
+ * most fields, and gives it the worst health of all. Two entries of one list are never merged just for equal serials.
  */
 export function mergeDuplicates(all: readonly ListedComponent[]): Component[] {
   const groups: ListedComponent[][] = [];

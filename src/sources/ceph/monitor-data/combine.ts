@@ -15,7 +15,7 @@ export interface ManagerMetrics {
   readonly cluster: Cluster;
 }
 
-/** Metrics of a cluster from all sources. The `replacedFamilies` of a text are skipped in favour of the monitors. */
+/** Metrics of managers, exporters and monitors. The monitors' data replace the `replacedFamilies` of a body. */
 export interface ClusterMetrics {
   readonly bodies: readonly { readonly bytes: Buffer; readonly replacedFamilies: ReadonlySet<string> }[];
   readonly cluster: Cluster;
@@ -25,7 +25,7 @@ export interface ClusterMetrics {
  * Combines the data of monitors and managers. Monitors have precedence for health, quorum and the state of OSDs, and
  * managers for the rest. If the managers' metrics are missing or outdated, monitors have precedence for everything.
  * @param isFresh whether the managers' metrics are current
- * @param hasCurrentUsage whether a manager has recently updated capacity and IO in the monitors; else they are omitted
+ * @param hasCurrentUsage whether a manager has recently sent capacity and IO to the monitors; if not, both are omitted
  */
 export async function combineMetrics(
   managers: ManagerMetrics | undefined,

@@ -87,13 +87,13 @@ export const neighbors: FrrCollector = {
       const labels = createPeerLabels(client.name, entry);
       const details = allDetails.find(instance.vrf, peer);
       if (details) emitDetails(emit, labels, entry, details);
-      // Name and AS are known without details, and usually determine the role.
+      // Also exposed if the details are unreadable: name and AS are known without them, and usually give the role.
       if (isFirst && (details || allDetails.isUnreadable(instance.vrf, peer)))
         emit(peerInfo, { ...labels, ...describePeer(entry, details?.neighbor, config.roles) }, 1);
     }
     emitKnown(emit, age, { router: client.name }, allDetails.oldestAgeSeconds);
     emit(missing, { router: client.name }, allDetails.missing);
-    // Peers whose name cannot be used safely in a command are only counted, because the error would never disappear.
+    // Peers whose name cannot be used safely in a command are counted but not reported: that error is permanent.
     for (const [name, error] of allDetails.failures)
       if (codeOf(error) !== 'unsupported') reportItemError(`peer ${name}`, error);
     return undefined;

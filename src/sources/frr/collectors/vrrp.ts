@@ -59,7 +59,7 @@ async function readDevices(
     const read = async () => parseDevice(await router.readJson(showInterface(name), signal), name);
     const key = `carrier of ${name}`;
     if (!masters.has(name)) return router.readCached('zebra', key, signal, read);
-    // A master's carrier is read in each cycle: FRR reports Master without a carrier, even for a former backup.
+    // Not cached for a master, because FRR reports Master for a router without a carrier, even a former backup.
     router.invalidate('zebra', key);
     return read();
   };

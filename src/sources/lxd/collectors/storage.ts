@@ -123,7 +123,7 @@ async function emitUsage(
     items: pools,
     signal,
     timeoutMs: itemTimeoutMs(config),
-    // For shared pools, the cluster has just listed its members. The list of pools may be cached, so it proves nothing.
+    // For shared pools, `topology` has just succeeded. A list of pools may be cached, so it is no proof of an answer.
     hasAnswered: member === '',
     async read({ driver, name: pool, status }, deadline) {
       // For a directory that is not mounted, the server would report the size of the parent file system.
@@ -173,7 +173,7 @@ async function emitVolumes(
   { cluster, listVolumes, member, pools }: PoolOptions,
 ): Promise<void> {
   if (!cluster.hasExtension(volumeExtension)) return;
-  // On a standalone server, `member` is empty, as in the metrics of the collector `volumes`.
+  // On a standalone server, the label `member` is empty, as in the metrics of the collector `volumes`.
   const location = cluster.isClustered ? member : '';
   await readEach({
     // For unmounted Ceph volumes, the server would count all objects.

@@ -36,7 +36,7 @@ interface VswitchOptions {
   readonly tls: TlsFiles | undefined;
   readonly answerTimeoutMs: number;
   readonly maxMessageBytes: number;
-  /** Control sockets of its daemons on this host. */
+  /** Control sockets of ovs-vswitchd and ovn-controller, if the member is the host of rackwatch. */
   readonly vswitchd: string | undefined;
   readonly controller: string | undefined;
   /** Returns the data of a chassis in the OVN databases by its system-id; undefined if unknown. */
