@@ -1,6 +1,6 @@
 # Alertmanager for the rules in this folder. Replace the addresses, put the secrets into the named files, and choose a
 # pager in the line marked "the pager". To use a receiver that is commented out, remove the `#` from its lines, but
-# not from the sentence above it.
+# not from the description above it.
 # Works with Alertmanager 0.25 and later. Check the file with `amtool check-config alertmanager.yml`, and send a test
 # alert with `rackwatch rehearse MemberOffline`.
 global:
@@ -72,7 +72,7 @@ inhibit_rules:
   - source_matchers: [alertname="RackwatchDown"]
     target_matchers: [component=~"lxd|instances|network|ceph|ovn|frr|hardware|switch|routes|redundancy|survival|services"]
     equal: [cluster]
-  # An absent member (down or in maintenance) mutes alerts with its name in `absent` …
+  # An absent member (down or in maintenance) mutes alerts with its name in the label `absent` …
   - source_matchers: [alertname=~"MemberInMaintenance|MemberOffline|MemberHealedAway"]
     target_matchers: [severity=~"warning|info"]
     equal: [cluster, absent]
@@ -131,11 +131,11 @@ inhibit_rules:
   - source_matchers: [alertname=~"CephWritesRefused|CephFilesystemDown|CephPgsInactive|CephObjectsUnfound"]
     target_matchers: [alertname="CephHealthError"]
     equal: [cluster]
-  # Ceph raises health checks for daemons that are down.
+  # The alert for an OSD or monitor that is down mutes the health warnings that such a daemon causes.
   - source_matchers: [alertname=~"CephOsdDown|CephMonitorDown"]
     target_matchers: [alertname="CephHealthWarning", maintenance="expected"]
     equal: [cluster]
-  # An outage mutes alerts about lost redundancy.
+  # An outage mutes alerts about lost redundancy, and CephSlowOps mutes the health warning for the same fault.
   - source_matchers: [alertname="DnsServiceDown"]
     target_matchers: [alertname="RedundancyBelowMinimum", part="anycast_origin"]
     equal: [cluster]
@@ -145,7 +145,7 @@ inhibit_rules:
   - source_matchers: [alertname="CephSlowOps"]
     target_matchers: [alertname="CephHealthWarning", check="SLOW_OPS"]
     equal: [cluster]
-  # A bond without working links is reported as a link that is down.
+  # A bond that is down mutes the alert about its lost legs.
   - source_matchers: [alertname=~"LinkDown|MeshLinkDown"]
     target_matchers: [alertname=~"BondLegLost|MeshBondLegLost"]
     equal: [cluster, member, device]

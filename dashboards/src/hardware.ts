@@ -153,7 +153,7 @@ export const hardware = defineDashboard({
         }),
         graph({
           title: 'Fans',
-          description: 'Speed of each fan. Fans at 0 have failed or were removed.',
+          description: 'Speed of each fan. A fan at 0 has failed, was removed, or is stopped while the server is cool.',
           queries: { '{{member}} {{sensor}}': `max by (member, sensor) (bmc_fan_speed_rpm{${ofMembers}})` },
           unit: 'rotrpm',
           table: true,

@@ -14,7 +14,8 @@ export const managersConflict: CheckAlert = {
   runbook: `Clients are not affected. A manager without a connection to the monitors may repeat old values permanently.
 
 1. \`ceph mgr stat\` names the active manager. The status page of rackwatch shows the difference.
-2. If several claim to be active, restart the one that \`ceph mgr stat\` does not name: run \`systemctl restart ceph-mgr@NAME\` on its host.
+2. If several claim to be active, restart the one that \`ceph mgr stat\` does not name:
+   run \`systemctl restart ceph-mgr@HOST\` on its host.
 3. If rackwatch cannot reach the monitors, open TCP 3300 and 6789 from its host to all of them.`,
 };
 
@@ -27,7 +28,7 @@ export const instanceWithoutDestination: CheckAlert = {
   summary: '{{ $labels.name }} can only run on {{ $labels.member }}',
   description:
     'If {{ $labels.member }} fails or is evacuated, {{ $labels.name }} stays down, even if other members have enough memory. Compare its architecture, cluster group and project with lxc (or incus) cluster list.',
-  runbook: `Nothing is broken yet. A placement rule of the server excludes every other member. The label \`reason\` of
+  runbook: `Nothing is broken yet. A placement rule of LXD or Incus excludes every other member. The label \`reason\` of
 \`rackwatch_instance_without_destination_info\` names this rule:
 
 | reason | what to compare |
@@ -54,7 +55,7 @@ export const frontendStopped: CheckAlert = {
   runbook: `Clients of this load balancer get no connection. The frontend may still be open on other load balancers.
 
 1. \`echo "show stat" | socat - /run/haproxy/admin.sock\` in the instance: the line of the frontend has \`STOP\` or \`PAUSED\`.
-2. If it is \`PAUSED\`, run \`echo "enable frontend NAME" | socat - /run/haproxy/admin.sock\`.
+2. If it is \`PAUSED\`, run \`echo "enable frontend FRONTEND" | socat - /run/haproxy/admin.sock\`.
 3. If it is \`STOP\`, the frontend has released its port. Reload HAProxy.`,
 };
 
@@ -109,7 +110,7 @@ export const tcpFails: CheckAlert = {
   summary: '{{ $labels.name }} does not answer DNS by TCP',
   description:
     'Small responses arrive by UDP, but large ones and zone transfers fail. A firewall blocks TCP port 53, or the server does not listen there.',
-  runbook: `Clients get no responses that do not fit into a datagram, such as signed ones and long TXT records.
+  runbook: `Clients cannot get responses that are too large for UDP, such as signed ones and long TXT records.
 
 1. \`dig +tcp SOA ZONE @ADDRESS\` from the host of rackwatch, then from the server itself.
 2. If it only works on the server itself, open TCP port 53 in the firewall or the network ACL.
@@ -152,7 +153,7 @@ export const catalogInvalid: CheckAlert = {
   runbook: `Zones that were added after the catalog became invalid do not exist on this server: it answers REFUSED.
 
 1. \`nsd-control zonestatus CATALOG\` in the instance: the line \`catalog-invalid\` has the reason.
-2. Correct the catalog at its primary: it needs one TXT record \`version\` with the value \`2\`, and one PTR record for each member.
+2. Correct the catalog at its primary: it needs one TXT record \`version\` with the value \`2\`, and one PTR per zone.
 3. NSD can consume only one catalog zone, and rejects a second one as invalid.`,
 };
 

@@ -94,7 +94,6 @@ export const chassisChecks: readonly Check[] = [
   }),
 ];
 
-/** Default for targets without Open vSwitch. */
 const noVswitch: VswitchFacts = { member: '', failedInterfaces: [], uplinks: [] };
 
 /**

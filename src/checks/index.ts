@@ -39,7 +39,7 @@ export const checkNames: readonly string[] = [
   ...['RedundancyBelowMinimum', 'RedundancyExhausted', 'TargetSilent', 'RackwatchCollectorFailing'],
 ];
 
-/** Runs all checks. Redundancy comes last, because a lost unit is only reported if no other check has found it. */
+/** Runs all checks. Redundancy comes last, because it only reports failed units that no other check has found. */
 export function findFaults(input: CheckInput): readonly Finding[] {
   const findings = [...findTargetFailures(input), ...runChecks(checks, input)];
   return [...findings, ...redundancyFindings(input.rows, findings)];

@@ -24,7 +24,7 @@ const checkLinks = (
       const servers = [member, ...peers.map(({ absent }) => absent)].map((name) => thingId('server', name));
       const previousCauses = previousFindings.find((finding) => finding.thing === thing)?.dependsOn ?? [];
       const dependsOn = [...new Set([...servers, ...findLowerLink(link, links), ...previousCauses])];
-      // Both ends of a mesh link report the same fault, so one of them is the cause.
+      // Both ends of a mesh link report the same fault, so the end on the member that sorts first is the cause.
       const farEnds = meshLinks(facts).filter(
         (other) =>
           other.absent === member && other.member < member && peers.some(({ absent }) => absent === other.member),

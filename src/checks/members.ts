@@ -61,7 +61,7 @@ export const memberChecks: readonly Check[] = [
   ),
 ];
 
-/** Shared pools have no member. */
+/** The fields of a fault that identify a storage pool. Shared pools have no member. */
 export const aboutPool = ({ member, name }: { readonly name: string; readonly member?: string }) => ({
   thing: thingId('pool', ...(member === undefined ? [] : [member]), name),
   name: member === undefined ? name : `${name} of ${member}`,
@@ -142,7 +142,7 @@ function findWorstFault(
 function describeHealed(member: MemberFacts, view: ClusterView, isPowered: boolean | undefined): MemberFault {
   const { name } = member;
   if (!mayRunTwice(member, view)) {
-    // The member has rebooted since, and LXD starts no instances on evacuated members.
+    // The member has rebooted since the healing, and LXD starts no instances on evacuated members.
     const text = `${name} died, is back, and waits to be restored: its instances run elsewhere`;
     return { check: 'MemberHealedAway', state: 'degraded', text, isAbsent: true };
   }

@@ -14,7 +14,6 @@ import { type Fault, type Finding, ofMember } from './finding.ts';
 import { instanceId } from './instances.ts';
 import { thingId } from './things.ts';
 
-/** Fallback for a source without a profile. */
 const unknownSource: SourceProfile = {
   title: 'unknown',
   healthy: {},
@@ -80,7 +79,7 @@ function describeSilence(watched: WatchedTarget, { dependsOn, lost }: Causes): r
   const text = isPending ? `${name} has not been read yet` : `${name} does not answer`;
   const common = { name, text, isPending, lost };
   const thing = thingId('target', source, target);
-  // If LXD does not answer, neither do its members and instances.
+  // If LXD's target `cluster` does not answer, that explains why its other targets do not.
   const cluster = thingId('target', source, 'cluster');
   const check = profile.silenceAlert(target);
   return [
@@ -129,7 +128,7 @@ function findReason({ kind, member = '', name }: KnownThing, facts: FactsView): 
     };
   // ovn-controller removes its chassis when it stops.
   if (kind === 'chassis') return { lost: [thingId('controller', member)] };
-  // A service is no longer a target when its instance stops. Its name is `infra/dns1` or `resolver infra/dns1`.
+  // A service is no longer a target when its instance stops. Targets are named `infra/dns1` or `resolver infra/dns1`.
   const [, project = '', instance = ''] = (kind === 'target' && /([^ /]+)\/([^ /]+)/.exec(name)) || [];
   return instance === '' ? {} : { dependsOn: [thingId('instance', project, instance)] };
 }

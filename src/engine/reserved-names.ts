@@ -6,10 +6,11 @@ const reservedNames = /^(rackwatch_|scrape_|go_|process_|promhttp_|prometheus_|n
 
 type WithMetrics = Pick<Collector<never, object>, 'metrics'>;
 
-/** Wraps `open` so that a server cannot forge metrics of rackwatch or the source. The collector can open its own. */
+/** Wraps `open` to reject reserved names and those of `collectors`, so that a target cannot forge these metrics. */
 export const protectReservedNames =
   (collectors: readonly WithMetrics[], { metrics }: WithMetrics, open: OpenFamily): OpenFamily =>
   (header) =>
+    // The running collector may open the metrics that it has declared.
     metrics.some((metric: FamilyHeader) => metric === header) || !isReserved(collectors, header.name)
       ? open(header)
       : undefined;

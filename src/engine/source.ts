@@ -6,7 +6,7 @@ import type { ErrorCode } from './errors.ts';
 import type { Emit, Metric } from './metric.ts';
 import type { OpenFamily } from './text/family-text.ts';
 
-/** Log and clock for a source. Everything else comes from its configuration. */
+/** Dependencies that a source receives in addition to its configuration. */
 export interface Io {
   readonly log: Logger;
   readonly clock: Clock;
@@ -30,14 +30,14 @@ export interface CollectInput<Client, Config = unknown> {
 export interface Collector<Client, Facts extends object, Config = unknown> {
   /** A plural noun; the key under `collectors:` in the configuration. */
   readonly name: string;
-  /** One sentence for the reference. */
+  /** One sentence for the generated documentation. */
   readonly help: string;
   /** Kind of target that it runs on, if the source has several. */
   readonly scope?: string;
   readonly metrics: readonly Metric<string>[];
   /** False if the collector also succeeds when the target is down, for example to report that. True by default. */
   readonly provesReachable?: boolean;
-  /** Returns false if there is nothing to read. The collector is skipped, so it cannot mark a dead target as up. */
+  /** Returns false if there is nothing to read. The collector is then skipped, and cannot mark a dead target as up. */
   isNeeded?(config: Config): boolean;
   collect(input: CollectInput<Client, Config>): Promise<Partial<Facts> | undefined>;
 }
@@ -110,7 +110,7 @@ export interface TargetSettings {
   readonly timeout: number;
   readonly stale_after: number;
   readonly collectors: Readonly<Record<string, boolean | undefined>>;
-  /** Maps the name of a host in this source to the name of the configured member. */
+  /** Maps host names as this source reports them to the names of the configured members. */
   readonly members: ReadonlyMap<string, string>;
 }
 

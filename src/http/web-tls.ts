@@ -5,7 +5,7 @@ import { createSecureContext } from 'node:tls';
 import { z } from 'zod';
 import { normalizeHost } from '../protocols/address.ts';
 
-/** Names of the versions in Go and Node. */
+/** Maps Go's names of TLS versions to those of Node. */
 const versions = { TLS10: 'TLSv1', TLS11: 'TLSv1.1', TLS12: 'TLSv1.2', TLS13: 'TLSv1.3' } as const;
 const versionNames = Object.keys(versions);
 

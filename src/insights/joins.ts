@@ -8,7 +8,7 @@ const memberInfo = info('rackwatch_member_info', {
   labels: ['member', 'hostname', 'chassis', 'bmc', 'ceph_host'],
 });
 const coverage = gauge('rackwatch_join_coverage_ratio', {
-  help: 'Ratio of things of one system that have a match in another system.',
+  help: 'Fraction of the things in one system that have a match in another system.',
   labels: ['join'],
 });
 

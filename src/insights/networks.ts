@@ -17,11 +17,11 @@ const portUp = gauge('ovn_port_up', {
   labels: portLabels,
 });
 const portMismatch = gauge('ovn_port_location_mismatch', {
-  help: '1 if OVN has bound the port to another member than the server reports for the instance.',
+  help: '1 if OVN has bound the port to a member on which the instance is not located according to LXD or Incus.',
   labels: portLabels,
 });
 
-/** Maps OVN networks to their names in LXD through instances with a port. */
+/** Maps OVN networks to their names in LXD, using the instances that have a port in them. */
 export const networks = defineInsight({
   name: 'networks',
   help: 'Names of the OVN networks in LXD.',

@@ -26,7 +26,7 @@ const memberMarginBytes = gauge('rackwatch_member_loss_margin_bytes', {
   labels: perMember,
 });
 const memberMarginRatio = gauge('rackwatch_member_loss_margin_ratio', {
-  help: 'Free memory or usable raw storage after the loss of the member, relative to the total of the other members.',
+  help: 'Free memory or raw storage after the loss of the member, relative to the remaining usable capacity.',
   labels: perMember,
 });
 const survivesOsd = gauge('rackwatch_survives_osd_loss', {
@@ -52,7 +52,7 @@ const absence = info('rackwatch_absence_info', {
   labels: absenceLabels,
 });
 const serversDown = gauge('rackwatch_backend_servers_down', {
-  help: 'Servers of an HAProxy backend that a load balancer cannot reach.',
+  help: 'Number of servers of an HAProxy backend that are down on at least one load balancer, except disabled ones.',
   labels: ['project', 'proxy', 'member'],
 });
 
@@ -67,7 +67,7 @@ const configSchema = z.strictObject({
     .record(z.string(), z.string().min(1))
     .default({})
     .describe(
-      'Members of OVN database servers by HOST or HOST:PORT. Only required if the address is not a known address of the member.',
+      'Maps HOST or HOST:PORT of an OVN database server to the member that runs it. Only needed for unknown addresses.',
     ),
 });
 

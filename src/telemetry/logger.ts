@@ -42,7 +42,7 @@ export class LogDestination {
     }
   }
 
-  /** Files and terminals are written synchronously. Pipes and sockets, such as that of journald, may block. */
+  /** Writes files and terminals synchronously. Buffers for pipes and sockets (journald), where a write could block. */
   #open(): (line: string) => void {
     const stats = fstatSync(this.#descriptor);
     if (stats.isFIFO() || stats.isSocket()) return this.#openPipe();

@@ -1,6 +1,6 @@
 import { collectDefaultMetrics, Registry } from 'prom-client';
 
-/** These metrics are expensive or deprecated in Node. The heap spaces would add 27 series to the heap total. */
+/** These metrics are expensive or deprecated in Node. The heap spaces would add 27 series; their total is kept. */
 const excluded = /^nodejs_(eventloop_lag|active|heap_space)_/;
 
 /** The event loop monitor cannot be turned off. With an interval of an hour it does not wake an idle process. */

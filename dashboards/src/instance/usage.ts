@@ -39,7 +39,7 @@ export const faults: Row = {
     graph({
       title: 'Ended processes',
       description:
-        'Processes per hour that the kernel killed at the memory limit, and unexpected stops of the instance.',
+        'Processes per hour that the kernel killed at the memory limit, and whether the instance stopped unexpectedly.',
       queries: {
         'OOM kills': `max(${lxdOrIncus('increase', 'memory_OOM_kills_total', selected, '1h')})`,
         'stopped unexpectedly': `max(rackwatch_instance_ended_by_itself{${selected}})`,

@@ -97,7 +97,7 @@ export interface AlertsThatCannotFire {
   /** `insights` for a disabled insight. */
   readonly source: string;
   readonly reason: string;
-  /** Empty if one entry of a role matches no peer, but another entry does, so that the alerts can still fire. */
+  /** Empty if one entry of an FRR role matches no BGP peer but another does, so that the alerts can still fire. */
   readonly alerts: readonly string[];
   /** True if the configuration disables the alerts on purpose. Such an entry is informational. */
   readonly intended: boolean;

@@ -41,7 +41,7 @@ export const loopbackState = {
   ovn: null,
 };
 
-/** LACP settings with the names of the Linux kernel. */
+/** Settings of an LACP bond, with the values spelled as in the Linux kernel. */
 const describeBond = (link: HostLink, up: boolean) => ({
   mode: '802.3ad',
   transmit_policy: 'layer3+4',

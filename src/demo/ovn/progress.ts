@@ -14,7 +14,7 @@ export interface Progress {
   readonly at: number;
 }
 
-/** Tracks which `nb_cfg` the databases and each chassis have reached, from the clock, faults and outages. */
+/** Computes from the clock, faults and outages which `nb_cfg` the databases and each chassis have reached. */
 export class ProgressClock {
   readonly #state: RackState;
   readonly #startedAt: number;

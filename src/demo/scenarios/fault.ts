@@ -23,6 +23,7 @@ export const fault = (
   ],
 });
 
+/** The fault calls `cause` for each item, and the repair calls `repair` for each item. */
 export const forEach = <T>(
   items: readonly T[],
   cause: (state: RackState, item: T) => void,

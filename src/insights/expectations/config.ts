@@ -13,7 +13,7 @@ export const expectationsConfig = z
       ),
     forget_after: duration()
       .prefault('1d')
-      .describe('Time after which the absence of a thing counts as accepted. Only counts while rackwatch runs.'),
+      .describe('Time after which a missing thing is no longer reported. Downtime of rackwatch does not count.'),
     expected: z
       .array(z.strictObject({ source: text, target: text, kind: text, name: text }))
       .default([])

@@ -23,12 +23,12 @@ export const ovnThings = listThings(ovnFacts, ({ chassis, gateways }) => [
   gateways && { kind: 'gateway', things: gateways.map(({ logicalPort }) => ({ name: logicalPort })) },
 ]);
 
-/** Zones of a server, with normalized names. A zone that all servers have lost was removed on purpose. */
+/** Zones of an NSD server, with normalized names. A zone that is gone from all servers counts as removed on purpose. */
 const nsdThings = listThings(nsdFacts, ({ zones }) => [
   zones && { kind: 'zone', things: zones.map((name) => ({ name: name.toLowerCase().replace(/(.)\.$/, '$1') })) },
 ]);
 
-/** Expected things by source. Sources and targets themselves are always expected. */
+/** Functions that list the expected things of each source. Sources and targets themselves are always expected. */
 export const listers: readonly Lister[] = [
   ...[lxdThings, cephThings, ovnThings, frrThings, bmcThings, switchThings, nsdThings],
 ];

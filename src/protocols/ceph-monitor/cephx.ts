@@ -21,7 +21,6 @@ export interface Identity {
   readonly ticket: Buffer;
   /** Encrypts the blob of the next ticket. */
   readonly sessionKey: CephKey;
-  /** Validity period of the ticket. */
   readonly validSeconds: number;
 }
 
@@ -53,7 +52,7 @@ export function encodeAuthenticate(
   ]);
 }
 
-/** @throws SourceError `protocol` if the monitor does not have the client's key, so it is an impostor */
+/** @throws SourceError `protocol` if the response is invalid, or was not encrypted with the client's key */
 export function decodeAuthDone(payload: Buffer, globalId: bigint, key: CephKey, previous: Identity | undefined) {
   const reader = new Reader(payload, 'ticket');
   const type = reader.u16();

@@ -9,7 +9,7 @@ export interface MonitorEndpoint {
   readonly port: number;
 }
 
-/** Returns the connected socket, and the IP address and port, which the login sends to the monitor. */
+/** Returns the connected socket, and the resolved address and port of the monitor, which the login needs. */
 export async function dialTcp({ host, port }: MonitorEndpoint, signal: AbortSignal) {
   let socket: Socket | undefined;
   try {

@@ -30,7 +30,7 @@ const MAX_RECORDS = 4096;
 const MAX_RESERVATIONS = 10;
 /** Number of ids that are tried after an unreadable record. */
 const MAX_GAP = 16;
-/** Maximum number of timeouts before the repository counts as unresponsive. */
+/** Number of timeouts that one read of the repository tolerates. The next timeout fails the read. */
 const MAX_TIMEOUTS = 2;
 /** Attempts per request, which limits the time lost on a record that the BMC never returns. */
 export const RECORD_ATTEMPTS = 3;
@@ -100,8 +100,8 @@ export class SdrReader {
       error instanceof CompletionError
         ? !['forbidden', 'unavailable'].includes(error.code)
         : codeOf(error) === 'protocol';
-    const isRareTimeout = codeOf(error) === 'timeout' && ++this.#timeouts <= MAX_TIMEOUTS;
-    if (!isRecordError && !isRareTimeout) throw error;
+    const isToleratedTimeout = codeOf(error) === 'timeout' && ++this.#timeouts <= MAX_TIMEOUTS;
+    if (!isRecordError && !isToleratedTimeout) throw error;
   }
 
   /** Returns the id after an unreadable record. */

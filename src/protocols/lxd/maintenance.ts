@@ -49,5 +49,5 @@ export async function readUnlisted(
   return (await Promise.all(operations)).flat();
 }
 
-/** Incus 6.20 and later have the states `Evacuating` and `Restoring`. */
+/** Also true during an evacuation or restore, for which Incus 6.20 and later have separate states. */
 export const isEvacuated = (status: string): boolean => ['Evacuated', 'Evacuating', 'Restoring'].includes(status);

@@ -100,10 +100,10 @@ export const encodeMonitorRequests = (plan: Plan): Readonly<Record<string, reado
     ]),
   );
 
-/** An id that no transaction has; requests all rows. */
+/** An id that no transaction has. With it, `monitor_cond_since` returns all rows. */
 export const NO_TRANSACTION = '00000000-0000-0000-0000-000000000000';
 
-/** Decodes the result of `monitor_cond_since` (ovsdb-server(7) section 4.1.12). */
+/** Decodes the result of `monitor_cond_since` (ovsdb-server(7) section 4.1.15). */
 export function decodeMonitorReply(result: unknown) {
   if (!Array.isArray(result) || typeof result[0] !== 'boolean' || typeof result[1] !== 'string')
     throw new SourceError('protocol', 'monitor_cond_since did not return found, transaction and tables');

@@ -27,7 +27,7 @@ interface Cycle {
   queue: PendingCommand[];
 }
 
-/** Maximum number of runs per batch. Each run ends at the first command that fails. */
+/** Maximum number of vtysh runs for one queue of commands. Each run ends at the first command that fails. */
 const MAX_RUNS = 4;
 
 /**

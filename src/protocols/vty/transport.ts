@@ -15,7 +15,7 @@ export interface Transport {
    */
   readonly runsCommandsTogether: boolean;
   isConfigured(daemon: Daemon): boolean;
-  /** Returns the cached version if the daemon is connected. @throws SourceError */
+  /** Returns the version of the daemon, from a cache while it is connected. @throws SourceError */
   readBuild(daemon: Daemon, signal: AbortSignal): Promise<Build>;
   /** @param signal signal of the cycle, shared by all its commands @throws SourceError */
   run(command: Command, signal: AbortSignal): Promise<Reply>;

@@ -2,7 +2,7 @@ import { isIPv4 } from 'node:net';
 import type { MonDaemon } from '../../protocols/ceph/manager/daemons.ts';
 import type { ProbedMonitor } from '../../protocols/ceph/monitor/probe.ts';
 
-/** Configured monitors, and others that the cluster reports. */
+/** Pairs each configured monitor with the daemon that the cluster reports, and appends unconfigured daemons. */
 export function joinMonitors(monitors: readonly ProbedMonitor[], daemons: readonly MonDaemon[] = []) {
   const joined = monitors.map((probed) => ({ probed, daemon: findDaemon(probed, monitors, daemons) }));
   const unconfigured = daemons.filter((daemon) => !joined.some((monitor) => monitor.daemon === daemon));

@@ -27,7 +27,7 @@ function open(config: DnsConfig): OpenSource<DnsClient | DnsDiscovery> {
   const { lxd } = config;
   const authoritative = groupsOf('authoritative', config.authoritative);
   const resolvers = groupsOf('resolvers', config.resolvers);
-  // The root zone has no parent.
+  // The root zone has no parent that could delegate it.
   const delegatedZones = ({ zones }: Authoritative) => zones.filter((zone) => zone !== '.');
   const groups: readonly Group[] = [
     ...authoritative.map((group) => {

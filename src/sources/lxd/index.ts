@@ -71,7 +71,7 @@ const profile: Omit<SourceProfile, 'title'> = {
   },
 };
 
-/** Creates a collector for one type of server: metrics that are declared as `lxd_*` become `incus_*` for Incus. */
+/** Adapts a collector to LXD or Incus: metrics that are declared as `lxd_*` become `incus_*` for Incus. */
 export function withMetricPrefix<Client, Facts extends object, Config>(
   collector: Collector<Client, Facts, Config>,
   server: ServerName,

@@ -3,11 +3,11 @@ import { defineFacts } from '../../engine/insight.ts';
 
 export interface NsdFacts extends SearchFacts {
   readonly service: Service;
-  /** Whether its control channel answered in this cycle. */
+  /** Whether NSD's control channel answered in this cycle. */
   readonly answers: boolean;
-  /** All zones of its configuration and its catalog. */
+  /** All zones from the configuration and from the catalog zone. */
   readonly zones: readonly string[];
-  /** Catalog zones that it rejects. */
+  /** Catalog zones that NSD rejects. */
   readonly invalidCatalogs: readonly string[];
   /** Zones that expired because their primary was unreachable for too long. */
   readonly expired: readonly string[];

@@ -2,7 +2,7 @@ import type { PortBinding } from './southbound.ts';
 
 /**
  * Counts how often each gateway moved to another chassis. Uses every update, so that moves between two scrapes are
- * included. A gateway that returns to the same chassis has not moved.
+ * included. A gateway that is unbound and then bound to the same chassis again has not moved.
  */
 export class GatewayMoves {
   readonly #lastChassis = new Map<string, string>();

@@ -89,11 +89,11 @@ function airTemperature(reports: readonly SensorReport[], inlets: readonly numbe
   return celsius === undefined ? {} : { airCelsius: Math.round(celsius) };
 }
 
-/** States of generic event type 0Bh, redundancy. */
+/** Matches the states of IPMI's generic event type 0Bh (redundancy). */
 const isRedundancy = (state: string): boolean => /redundan|insufficient_resources/.test(state);
 
 function readFacts(reports: readonly SensorReport[]): Partial<BmcFacts> {
-  // Ignores discrete sensors, because the parts that they monitor have their own checks.
+  // Ignores discrete sensors, because the components that they monitor have their own checks.
   const healths = reports.flatMap(({ health, states }) =>
     health && health !== 'absent' && states.length === 0 ? [health] : [],
   );

@@ -47,12 +47,12 @@ const intrusionStates: Readonly<Record<string, boolean>> = {
 
 const DEFAULT_CYCLE_MS = 25_000;
 const MIN_REQUEST_TIMEOUT_MS = 2000;
-/** Share of a cycle after which no request for a component may start. */
+/** Fraction of the cycle timeout after which no request for a component may start. */
 const COMPONENTS_SHARE = 0.8;
-/** Share of a cycle after which the walk of sensors, power and chassis may start no request. */
+/** Fraction of the cycle timeout after which the walk of sensors, power and chassis may start no request. */
 const WALK_SHARE = 0.6;
 
-/** A BMC with Redfish. Concurrent callers share one walk. */
+/** A BMC with Redfish. Concurrent callers share one walk (a pass over its resource tree). */
 export class RedfishBmc implements Bmc {
   readonly protocol = 'redfish';
   readonly #connection: RedfishConnection;

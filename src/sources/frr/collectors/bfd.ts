@@ -39,13 +39,13 @@ const previousUpStates = new WeakMap<Router, string>();
 export const bfd: FrrCollector = {
   name: 'bfd',
   provesReachable: false,
-  help: 'BFD sessions, and their counters once a minute. bfdd only reports them after `enable`.',
+  help: 'BFD sessions, and their counters once a minute. Reading them requires the vty command `enable`.',
   metrics: [count, ...Object.values(sessionMetrics), ...Object.values(sessionCounters), packets],
   async collect({ client, signal, emit, reportItemError }) {
     const { router } = client;
     const peers = await router.readJsonIfRunning(showBfdPeers, signal);
     if (peers === undefined) return { bfdSessions: [] };
-    // The counters are read again after a change. Otherwise, a session that just came up would count as never up.
+    // Read the counters again if a state changed. Otherwise, a session that just came up would count as never up.
     const upStates = listOf(peers)
       .map((session) => textIn(session, 'status') === 'up')
       .join();

@@ -6,7 +6,6 @@ import { BgpReader } from './bgp-reader.ts';
 import { RouteReader } from './route-reader.ts';
 import { Router } from './router.ts';
 
-/** Client of one router for collectors. */
 export type RouterClient = ReturnType<typeof createRouterClient>;
 export type FrrCollector = Collector<RouterClient, FrrFacts, FrrConfig>;
 
@@ -21,9 +20,9 @@ export function createRouterClient(
     router,
     bgp: new BgpReader(router, { neighborsPerCycle, now }),
     routes: new RouteReader(router, prefixes, now),
-    /** Families that were ever negotiated, including those of the state file. */
+    /** Address families that were ever negotiated, including those from the state file: `VRF PEER ipv4/unicast`. */
     exchangedFamilies: new Set<string>(),
-    /** Peers that a listen range has ever created, except providers. */
+    /** All dynamic peers (`bgp listen range`) seen so far, except those with the role `transit`. */
     dynamicPeers: new Set<string>(),
   };
 }

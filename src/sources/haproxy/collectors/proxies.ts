@@ -36,7 +36,7 @@ const backendStatus = statusGauge(
 );
 const serverStatus = statusGauge('haproxy_backend_agg_server_status', 'Servers of the backend by their state.');
 
-/** A missing response is a result, not an error of the collector. */
+/** If HAProxy does not answer, the collector succeeds and exposes `haproxy_up` 0. */
 export const proxies: Collector<ServiceClient, HaproxyFacts> = {
   name: 'proxies',
   scope: 'service',
@@ -124,6 +124,7 @@ function acceptsConnections(frontend: HaproxyRow): boolean | undefined {
 }
 
 const readFrontends = ({ info: processInfo, rows }: HaproxyStatus): readonly Frontend[] => [
+  // The entry without a name is the whole process, with its global connection limit.
   {
     name: '',
     isOpen: true,

@@ -53,7 +53,7 @@ export const chassis: OvnCollector = {
   },
 };
 
-/** Returns the member names of the writers, or their tunnel addresses if all have the same name, as cloned hosts do. */
+/** Names the hosts that overwrite one Chassis row: by member, or by tunnel address if all have one name (clones). */
 function nameWriters(writers: readonly string[], members: ReadonlyMap<string, string>): readonly string[] {
   const hosts = writers.map((writer) => writer.split(' '));
   const names = new Set(hosts.map(([hostname = '']) => memberOf(members, { name: '', hostname })));
@@ -94,8 +94,8 @@ export function findStaleChassis(southbound: Southbound, members: ReadonlyMap<st
 
 /**
  * If a host has several chassis, for example after a change of its system-id, those with a larger lag are obsolete. A
- * chassis with instance ports is never obsolete: ports move to the new system-id, so it must belong to another host
- * with the same name.
+ * chassis with instance ports is never obsolete: ports move to the new system-id, so such a chassis belongs to another
+ * host with the same name.
  */
 function findObsolete(chassisFacts: readonly ChassisFacts[], southbound: Southbound): ReadonlySet<string> {
   const minLags = new Map<string, number>();

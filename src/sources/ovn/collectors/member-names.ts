@@ -17,7 +17,7 @@ export const addFullNames = (southbound: Southbound, configured: Members): Membe
     const bindings = [...southbound.table('Port_Binding').rows.values()];
     const locations = [...new Set(bindings.flatMap(({ external_ids }) => lxdValue(external_ids, 'location') ?? []))];
     const hostnames = [...southbound.table('Chassis').rows.values()].map(({ hostname }) => hostname);
-    // A member without instances has no port. If all other members have full names, assume that it has one too.
+    // A member without instances has no port. If all other members have full names, assume that its name is full too.
     const others = locations.length > 0 && locations.every(isFullName) ? hostnames : [];
     const names = [...others, ...locations].filter(isFullName);
     const entries = names.flatMap((name) => [[name.replace(/\..*/, ''), name] as const, [name, name] as const]);

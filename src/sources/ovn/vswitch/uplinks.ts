@@ -18,8 +18,8 @@ export const findFailedInterfaces = (vswitch: Vswitch): VswitchFacts['failedInte
   );
 
 /**
- * The bridges of `ovn-bridge-mappings`: `uplink:lxdovn1,other:br-other`. `ovn-bridge-mappings-SYSTEM-ID` overrides it
- * (ovn-controller(8)).
+ * Reads the bridges from `ovn-bridge-mappings`, such as `uplink:lxdovn1,other:br-other`. The key
+ * `ovn-bridge-mappings-SYSTEM-ID` takes precedence (ovn-controller(8)).
  */
 export function readUplinks(vswitch: Vswitch): readonly UplinkFacts[] {
   const [settings] = vswitch.table('Open_vSwitch').rows.values();
