@@ -74,7 +74,7 @@ groups:
           dashboard_url: /d/rackwatch-routing
           verdict: *verdict
 
-      # Power supplies, fans, bonds and links have their own alerts, which name the part. The label `component` of the metric is
+      # Power supplies, fans, bonds and links have their own alerts, which name the faulty unit. The label `component` of the metric is
       # renamed to `part`, because alerts have their own label `component`.
       - alert: RedundancyExhausted
         expr: rackwatch_scrapes:redundancy_faults_tolerated{part!~"psu|fan|bond_leg|mesh_link"} == 0 and rackwatch_scrapes:redundancy_designed > 0
@@ -103,8 +103,8 @@ groups:
           verdict: *verdict
 
       # Ignores storage_recovery: if a pool has as many copies as hosts, Ceph can never restore the copies of a lost host. The
-      # alert fires only if the cluster would have survived the loss for most of the last day. A shorter time is not enough,
-      # because a cluster with too little memory would survive the loss of a member while that member is evacuated.
+      # alert fires only if the loss was survivable for most of the last day, or if the alert was already active in that day. A
+      # shorter period would cause false alerts: even a cluster with too little memory survives the loss of an evacuated member.
       - alert: MemberLossNotSurvivable
         expr: >-
           rackwatch_scrapes:survives_member_loss{resource!="storage_recovery"} == 0

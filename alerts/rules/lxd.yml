@@ -206,7 +206,7 @@ groups:
           dashboard_url: /d/rackwatch-cluster
           verdict: *verdict
 
-      # At 0.95, the kernel has already freed its caches, which do not count, and is about to kill processes.
+      # The ratio excludes caches. At 0.95, the kernel has already freed them and is about to kill processes.
       - alert: MemberMemoryFull
         expr: rackwatch_scrapes:member_memory_used_ratio > 0.95
         for: 10m # an evacuation causes a peak
@@ -235,7 +235,7 @@ groups:
           dashboard_url: /d/rackwatch-maintenance
           verdict: *verdict
 
-      # A large volume is copied within 6 h. Commands and consoles are ignored, because they last as long as they are used.
+      # Even copying a large volume takes less than 6 h. Commands and consoles are ignored: they last as long as they are used.
       - alert: OperationHangs
         expr: time() - rackwatch_scrapes:operations_oldest_start_timestamp_seconds{description!~"Executing command|Showing console"} > 6 * 3600
         keep_firing_for: 5m
@@ -287,7 +287,7 @@ groups:
           dashboard_url: /d/rackwatch-maintenance
           verdict: *verdict
 
-      # Compared with the median of all members, because the clock of rackwatch's host is not more accurate. The limit is 3 s,
+      # Compared with the median of all members, because the clock of rackwatch's host may be wrong too. The limit is 3 s,
       # because other members treat a member with a difference of 5 s as offline. Aggregated over members, for their median.
       - alert: MemberClockOff
         expr: >-
@@ -442,7 +442,7 @@ groups:
           dashboard_url: /d/rackwatch-storage
           verdict: *verdict
 
-      # 0.85 leaves time to react. Pools on Ceph have alerts with Ceph's own values, which include copies.
+      # 0.85 leaves time to react. Pools on Ceph have their own alerts, which use Ceph's values and account for replication.
       - alert: StoragePoolNearlyFull
         expr: rackwatch_scrapes:local_pool_used_ratio > 0.85 or rackwatch_scrapes:local_pool_inodes_used_ratio > 0.85
         for: 30m # a backup temporarily needs space

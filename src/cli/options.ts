@@ -25,7 +25,7 @@ export const options = {
   name: { type: 'string', value: 'NAME', help: 'name of the missing thing' },
   kind: { type: 'string', value: 'KIND', help: 'all missing things of a kind, such as osd' },
   target: { type: 'string', value: 'TARGET', help: 'all missing things of a target' },
-  until: { type: 'string', value: 'DATE', help: 'last day of the acceptance: 2027-01-31' },
+  until: { type: 'string', value: 'DATE', help: 'last day on which the fault is accepted: 2027-01-31' },
   all: { type: 'boolean', help: 'all missing things' },
   scenario: { type: 'string', value: 'NAME', help: 'scenario to play, such as rolling-reboot; the demo lists all' },
   speed: { type: 'string', value: 'FACTOR', help: 'how many times faster the scenario runs' },
@@ -59,7 +59,7 @@ export const options = {
   cluster: {
     type: 'string',
     value: 'NAME',
-    help: 'value of the label cluster of the test alert, for routes that match on it; rehearsal by default',
+    help: 'value of the label cluster of the test alert, for routes that match on it; the default value is rehearsal',
   },
   url: { type: 'string', value: 'URL', help: 'URL of the running rackwatch; http://127.0.0.1:9947 by default' },
   wait: { type: 'string', value: 'DURATION', help: 'how long to wait until the member can be rebooted: 30m' },

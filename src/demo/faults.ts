@@ -6,11 +6,11 @@ export type SwitchPortFault =
   | 'err_disabled'
   | 'half_duplex'
   | 'bad_frames'
-  | 'dim'
-  | 'full'
+  | 'dim' // weak optical signal
+  | 'full' // overloaded, so that the switch drops frames
   | 'unbundled'
   | 'misbundled'
-  | 'replugged';
+  | 'replugged'; // cabled to another member
 
 /** Growth of a Ceph pool that is filling up. */
 export interface PoolGrowth {

@@ -4,7 +4,7 @@ import { MAX_TEXT, plainText } from './plain-text.ts';
 /** Error codes in the log, in the label `code` of `rackwatch_collector_errors_total` and on the status page. */
 export const errorCodes = {
   auth: 'Authentication failed: the credential is wrong, unknown or expired.',
-  forbidden: 'The credential lacks a required right.',
+  forbidden: 'The credential lacks a required permission.',
   connect: 'Connection failed: refused, unreachable, reset or not resolved.',
   tls: 'The TLS handshake failed, or the certificate does not match the pinned one.',
   timeout: 'No complete response within the timeout.',

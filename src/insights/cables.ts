@@ -12,7 +12,7 @@ const endUp = gauge('rackwatch_cable_end_up', {
   labels: [...cableLabels, 'end'],
 });
 const cableFault = gauge('rackwatch_cable_fault', {
-  help: '1 if both ends of a cable contradict each other.',
+  help: '1 if the switch and the member disagree about a cable in the way that the label fault names.',
   labels: [...cableLabels, 'fault'],
 });
 

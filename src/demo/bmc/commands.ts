@@ -9,7 +9,7 @@ const ADMINISTRATOR = 4;
 const DENIED = [0xd4];
 const UNKNOWN = [0xc1];
 const NOT_PRESENT = [0xcb];
-/** X10 firmware sends sensor data records in parts of at most this size. */
+/** The firmware of Supermicro X10 boards sends sensor data records in parts of at most this size. */
 const MAX_PART_BYTES = 36;
 const MAX_EVENTS = 512;
 /** Time of the first log entry, in seconds since the epoch. */

@@ -47,7 +47,7 @@ const customerCount = rackSize().peers - 4 - members.length - (routers.length - 
 
 /** Addresses: providers in 192.0.2.0/24 (RFC 5737), routers and hosts on the OVN uplink. */
 const routerAddress = (index: number): string => `172.17.0.${2 + index}`;
-/** Skips 172.17.0.100 and above, which belong to the routers of the networks. */
+/** Skips 172.17.0.100 and above, which the OVN routers of the networks use. */
 const hostAddress = (index: number): string => `172.17.${index < 89 ? 0 : 1}.${11 + index}`;
 const customerAddress = (index: number): string => `198.18.${index >> 8}.${index & 255}`;
 

@@ -40,9 +40,9 @@ export function northboundContents(state: RackState, progress: ProgressClock): C
 
 /** Switches of networks without free addresses. */
 function exhaustedSwitches({ faults }: RackState): Rows {
-  const reserved = networks.filter(({ name }) => faults.exhaustedNetworks.has(name));
+  const exhausted = networks.filter(({ name }) => faults.exhaustedNetworks.has(name));
   return Object.fromEntries(
-    reserved.map((network) => {
+    exhausted.map((network) => {
       const uuid = uuidOf('Logical_Switch', `lxd-net${network.id}-ls-int`);
       const usedAddresses = instancesOf(network).map(({ ipv4 }) => ipv4);
       const addresses = Array.from({ length: 253 }, (_, index) => network.ipv4.replace('.0/24', `.${index + 2}`));
@@ -108,7 +108,7 @@ function addNetwork(addRow: AddRow, network: DemoNetwork): void {
   }
 }
 
-/** The addresses of a routed network are announced; others use NAT. */
+/** Only networks that are not routed get NAT rules. The subnet of a routed network is announced by BGP. */
 function addRouter(addRow: AddRow, network: DemoNetwork): void {
   const name = `lxd-net${network.id}`;
   const publicInstances = instancesOf(network).filter(({ externalRoute }) => externalRoute);

@@ -14,11 +14,11 @@ import { networkItems } from './network-items.ts';
 import { stateAdder } from './states.ts';
 import { storageItems } from './storage-items.ts';
 
-/** Builds the picture: a server with its items for each member, and cards for everything else. */
-export function drawRack(facts: FactsView, verdict: Verdict, servers: ServerMembers): Rack {
+/** Builds the rack of the status page: a server with its items for each member, and cards for everything else. */
+export function drawRack(facts: FactsView, verdict: Verdict, serverMembers: ServerMembers): Rack {
   const addState = stateAdder(verdict);
   const hardware = hardwareItems(facts);
-  const placed = [...storageItems(facts), ...memberItems(facts), ...networkItems(facts, servers)];
+  const placed = [...storageItems(facts), ...memberItems(facts), ...networkItems(facts, serverMembers)];
   const members = (viewCluster(facts).members ?? []).map(({ name }) => name);
   const names = [...new Set([...members, ...hardware.keys(), ...placed.map(({ member }) => member)])].filter(Boolean);
   const byMember = new Map<string, Item[]>();

@@ -6,11 +6,11 @@ export interface Thing {
   readonly name: string;
   /** Member to which the thing belongs, if any. */
   readonly member?: string | undefined;
-  /** Id of the slot, with which `name` ends: `Disk (SLOT)`. A new thing in the same slot replaces the old one. */
+  /** Id of the slot. `name` ends with it: `Disk (SLOT)`. A new thing in the same slot replaces the old one. */
   readonly slot?: string | undefined;
   /** Name in the state files of earlier releases. */
   readonly formerly?: string | undefined;
-  /** The thing that this one is part of. If both are missing, only that thing is reported. */
+  /** Parent thing, which contains this one. If both are missing, only the parent is reported. */
   readonly of?: ThingId | undefined;
 }
 
@@ -29,7 +29,7 @@ export interface Inventory {
   readonly things: readonly Thing[];
   /** Names of things without current data, which do not count as missing. `others`: all names not in `things`. */
   readonly unread?: readonly string[] | 'others';
-  /** Output: the names of all known things of this kind are added, for a source that needs them after a restart. */
+  /** `Expectations` adds the names of all known things of this kind here, so that a source has them after a restart. */
   readonly recalled?: Set<string>;
   /** Things in the configuration of the target. They are expected even if they were never seen. */
   readonly configured?: readonly Thing[];

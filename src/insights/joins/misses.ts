@@ -10,12 +10,12 @@ import { knownList } from '../known-list.ts';
 
 /** Descriptions by value of the label `join`. */
 export const joinMeanings = {
-  instance_port: "instances' ports in OVN whose instance LXD lists",
+  instance_port: 'instance ports in OVN that match an instance in LXD',
   port_chassis: 'ports of running instances that are bound to a chassis',
   chassis_member: 'chassis that are on a member of LXD',
   osd_member: 'OSDs that are on a member of LXD',
   bmc_member: 'BMCs that belong to a member of LXD',
-  image_instance: "instances' RBD images whose instance LXD lists",
+  image_instance: 'instance images in Ceph that match an instance in LXD',
   instance_member: 'instances that are on a member of LXD',
 } as const;
 
@@ -92,7 +92,7 @@ function joinHosts(facts: FactsView): readonly Join[] {
   if (!members) return [];
   const isMember = ({ member }: { readonly member: string }) => members.has(member);
   const bmcs = facts.of(bmcFacts).flatMap(({ facts: { member } }) => (member === undefined ? [] : [{ member }]));
-  // A BMC without a member is only a mistake if a member has no BMC.
+  // A BMC that matches no member counts as missed only if some member has no BMC.
   const hasEveryBmc = [...members].every((name) => bmcs.some(({ member }) => member === name));
   return [
     ...measure(

@@ -40,7 +40,7 @@ export function databaseQuorum({ servers }: DatabaseFacts): Quorum | undefined {
 }
 
 /**
- * Units are the ovn-northd processes. OVN only reports the one whose control socket is configured. If it is in standby,
+ * Counts the ovn-northd processes. rackwatch only sees the one whose control socket is configured. If it is in standby,
  * another one is active, so there are two. If it is active, the number of standbys is unknown, so there is no row. If
  * it is active but disconnected from a database, it holds the lock and cannot work, so none works.
  */

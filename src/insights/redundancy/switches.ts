@@ -5,7 +5,7 @@ import { findCables } from '../cables.ts';
 import { thingKinds } from '../expectations/switch-things.ts';
 import type { RedundancyRow } from './row.ts';
 
-/** Switches by the role of the links that need them, and redundant parts of each switch. */
+/** One row per link role for the switches that carry it, and rows for supplies, fans and bundles of each switch. */
 export const switchRows = (facts: FactsView, hasSeen: HasSeen): readonly RedundancyRow[] => [
   ...countSwitches(findCabledPorts(facts)),
   ...countUnitsOfSwitches(facts, hasSeen),
@@ -33,7 +33,7 @@ function countUnitsOfSwitches(facts: FactsView, hasSeen: HasSeen): readonly Redu
   return [...switches.flatMap((target) => countParts(target.facts, target.target, hasSeen)), ...countLegs(legs)];
 }
 
-/** Current and former power supplies and fans. One supply is sufficient, and the loss of one fan is tolerated. */
+/** Counts power supplies and fans, including removed ones. One supply is sufficient, and one fan may fail. */
 function countParts({ parts = [] }: Partial<SwitchFacts>, name: string, hasSeen: HasSeen): readonly RedundancyRow[] {
   const ofKind = (kind: 'supply' | 'fan') => {
     const thing = { source: 'switch', target: name, kind: thingKinds[kind] };
@@ -52,7 +52,7 @@ function countParts({ parts = [] }: Partial<SwitchFacts>, name: string, hasSeen:
 export const linkedPorts = (ports: SwitchFacts['ports']): ReadonlySet<string> =>
   new Set(ports.filter(({ isUp }) => isUp).map(({ ifName }) => ifName));
 
-/** Every switch has a power supply, so an empty list means that it does not report them. True if parts are unknown. */
+/** False if `parts` is known and has no power supply: every switch has one, so this switch does not report them. */
 export const reportsSupplies = ({ parts }: Partial<SwitchFacts>): boolean =>
   parts === undefined || parts.some(({ kind }) => kind === 'supply');
 

@@ -6,7 +6,7 @@ import { canonicalAddress, coveredBy, type Prefix, parsePrefix } from './prefix.
 export const origins = ['network', 'instance', 'forward', 'load_balancer'] as const;
 export type Origin = (typeof origins)[number];
 
-/** A route that LXD announces for a network, an instance or a listen address, or would announce in another state. */
+/** A route of a network, an instance or a listen address. `isRequired` is whether LXD must announce it now. */
 export interface Announcement {
   readonly prefix: Prefix;
   /** Empty if any next hop is allowed, because the announcing host uses its own address. */

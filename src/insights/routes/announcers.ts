@@ -3,9 +3,9 @@ import { type FrrFacts, frrFacts } from '../../sources/frr/facts.ts';
 import { instancesOf } from '../index-of-instances.ts';
 
 /**
- * Whether a host of the cluster may have a BGP session with a router, now or earlier. If all peers are providers and
- * monitored routers, LXD announces nothing. By default, it answers ARP requests for its addresses on the uplink
- * instead.
+ * Whether a host of the cluster may be, or may have been, a BGP peer of a router. False if every peer is a provider or
+ * a monitored router. LXD then announces nothing and, by default, answers ARP requests for its addresses on the
+ * uplink instead.
  */
 export function mayHostsAnnounce(facts: FactsView): boolean {
   const targets = facts.of(frrFacts);

@@ -89,7 +89,7 @@ export function decodeAuthBadMethod(payload: Buffer) {
 const LOSSY = 1n;
 /** MSG_ADDR2: the address format of this client. */
 const REQUIRED_FEATURES = 1n << 59n;
-/** All features of Pacific. Monitors require those of their maps; claiming them is safe, as no map is decoded. */
+/** All features of Pacific. Monitors require the features that their maps use. Safe, as no map is decoded. */
 export const PACIFIC_FEATURES = 0x3f01cfbdfffdffffn;
 
 export const encodeClientIdent = (

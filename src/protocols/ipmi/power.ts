@@ -13,8 +13,8 @@ export const getPowerReading: IpmiRequest = {
 export type PowerReading = Readonly<NonNullable<ReturnType<typeof decodePowerReading>>>;
 
 /**
- * Response of Get Power Reading in watts (DCMI 1.5 §6.6.1); undefined if the measurement is disabled. Extremes and average
- * refer to the sampling period of the BMC.
+ * Response of Get Power Reading in watts (DCMI 1.5 §6.6.1); undefined if the measurement is disabled. Minimum, maximum
+ * and average refer to the sampling period of the BMC.
  */
 export function decodePowerReading(data: Buffer) {
   if (data.length < 18 || data[0] !== DCMI_GROUP)
@@ -36,7 +36,7 @@ const MASTER_WRITE_READ = 0x52;
 const PSU_BUS = 0x07;
 const READ_PIN = 0x97;
 
-/** Reads the input power (PMBus register 97h) with Master Write-Read (IPMI 2.0 §22.11). */
+/** Request for the input power of a supply (PMBus register 97h), with Master Write-Read (IPMI 2.0 §22.11). */
 export const readInputPower = (address: number): IpmiRequest => ({
   netFn: netFns.app,
   command: MASTER_WRITE_READ,

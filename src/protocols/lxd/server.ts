@@ -19,7 +19,7 @@ export interface LxdApi {
   getServerInfo(signal: AbortSignal, query?: Query): Promise<ServerDescription>;
 }
 
-/** Server information that is available without authentication. */
+/** Result of `GET /1.0`, which the server also answers for untrusted clients. */
 export interface ServerDescription {
   readonly info: ServerInfo;
   /** Clock of the server minus local clock. */
@@ -59,7 +59,7 @@ export interface Reply {
 /** A TLS handshake costs more than all requests of a scrape. LXD 5.21.7 and 6.9 close idle connections after 30 s. */
 const KEEP_ALIVE_MS = 25_000;
 
-/** Requests can hang, such as those to pools of an unavailable Ceph cluster, and must leave connections for others. */
+/** High enough that hanging requests, such as those for pools of an unavailable Ceph, do not block the others. */
 const MAX_CONNECTIONS = 16;
 
 /** Most events have a few hundred bytes, but operations on many instances list them all. */
@@ -94,7 +94,7 @@ export class LxdServer implements LxdApi {
     throw this.#explain(path, status < 300 ? (envelope.error_code ?? status) : status, envelope);
   }
 
-  /** Returns the body of a GET request that is not JSON. Error responses are still JSON. */
+  /** Returns the unparsed body of the response to a GET request. Error responses are still JSON. */
   async getText(path: string, signal: AbortSignal, query: Query = {}): Promise<Buffer> {
     const { body, status } = await this.#get(path, query, signal);
     if (status < 300) return body;

@@ -41,7 +41,7 @@ export interface PoolPart {
   readonly member?: LxdMember;
 }
 
-/** Returns the parts that `listSnapshots` reads separately. Parts of offline members cannot be read. */
+/** Returns the parts that `listSnapshots` reads separately. Omits those on offline members, which are unreadable. */
 export function splitPools(
   cluster: LxdCluster,
   pools: readonly StoragePool[],

@@ -47,9 +47,9 @@ export class ServerConnection {
   /** Undefined until the state of the server was received. */
   #states: Replica<typeof serverTables> | undefined;
   #probe: Promise<ServerAnswer> | undefined;
-  /** Stray responses of earlier sessions. */
+  /** Number of responses without a pending request in earlier sessions. */
   #strayResponses = 0;
-  /** Schema version, and the column `schema` of `_Server` when the version was read. A change means a conversion. */
+  /** `json` is the column `schema` of `_Server` at the time `version` was read. It changes with a schema conversion. */
   #schema: { readonly version: string | undefined; readonly json: string | undefined } | undefined;
 
   constructor(options: ConnectionOptions) {

@@ -10,13 +10,13 @@ export interface LogSeverity {
 
 const severities = ['ok', 'warning', 'critical'] as const;
 
-/** Interval between reads, because each log needs at least one slow request. */
+/** Logs are checked for new entries only this often, because each log needs at least one slow request. */
 const INTERVAL_MS = 300_000;
-/** Maximum number of requests per call. A long log is read over several calls. */
+/** Maximum number of requests for further entries per call of `read`. A long log takes several calls. */
 const REQUESTS_PER_CALL = 10;
 const MAX_CALL_MS = 3000;
 
-/** Logs with hardware events, unlike audit, lifecycle and task logs. */
+/** True for logs with hardware events, false for audit, lifecycle and task logs. */
 const isEventLog = (service: Resource): boolean =>
   /^(sel|log\d*$|event|system|iml|platformlog|activelog)/i.test(textOf(service, 'Id', 'Name') ?? '');
 
@@ -104,7 +104,7 @@ class EventLog {
   #current: LogRead | undefined;
   /** `state` of the last complete read. */
   #lastState = '';
-  /** Whether a page failed, which the next read must retry. */
+  /** Whether the request for a page failed. It is repeated after the next `startRead`. */
   #hasFailed = false;
 
   constructor(name: string) {

@@ -54,7 +54,7 @@ export interface LxdFacts extends LimitFacts {
   readonly links: readonly LinkFacts[];
   /** Names of all ports, bonds, VLANs and networks of a member, from its target. */
   readonly devices: readonly string[];
-  /** Whether all selected links were readable. */
+  /** Whether `links` has every link that the configuration selects; false if one was unreadable. */
   readonly linksComplete: boolean;
 }
 

@@ -168,7 +168,7 @@ export interface GatewayFacts {
   readonly network: string;
   /** Name of the port in the southbound database. */
   readonly logicalPort: string;
-  /** Current chassis. Absent if there is none: the network then has no external connectivity. */
+  /** Chassis that hosts the gateway now. Absent if there is none: the network then has no external connectivity. */
   readonly active?: { readonly chassis: string; readonly member: string };
   /** Possible chassis in OVN's order of preference. */
   readonly candidates: readonly GatewayCandidate[];

@@ -15,7 +15,7 @@ const check = gauge('rackwatch_ceph_health_check_active', {
   labels: ['check', 'level'],
 });
 const muted = gauge('rackwatch_ceph_health_check_muted', {
-  help: '1 for each active health check that is muted.',
+  help: '1 if an active health check is muted, 0 if not.',
   labels: ['check', 'level'],
 });
 const recentCrash = gauge('rackwatch_ceph_recent_crash', { help: '1 if a daemon has an unacknowledged recent crash.' });

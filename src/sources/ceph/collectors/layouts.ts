@@ -17,7 +17,7 @@ const layout = info('rackwatch_ceph_pool_layout_info', {
 
 export const layouts: CephCollector = {
   name: 'layouts',
-  help: 'Placement of the copies of pools, read from the monitors with a key.',
+  help: 'Number and placement of the copies in each pool, read from the monitors with `monitor_keyring`.',
   metrics: [copies, minCopies, layout],
   isNeeded: (config) => config.monitor_keyring !== undefined,
   async collect({ client, emit, signal }) {

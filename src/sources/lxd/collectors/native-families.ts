@@ -1,4 +1,4 @@
-/** Rules for the native families of a member. `prefix` is `lxd_` or `incus_`. */
+/** Rules for the metric families that a member returns at `/1.0/metrics`. `prefix` is `lxd_` or `incus_`. */
 export interface NativeRules {
   readonly prefix: string;
   /** Whether the cluster-wide metrics are taken from this member. All members return the same values for them. */

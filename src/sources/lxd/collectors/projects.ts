@@ -14,7 +14,7 @@ const limit = gauge('lxd_project_limit', {
   help: 'Limit of the project, in bytes for memory and disk, otherwise a count.',
   labels,
 });
-const usage = gauge('lxd_project_usage', { help: 'Usage of the limited resource in the project.', labels });
+const usage = gauge('lxd_project_usage', { help: 'Usage of a resource in the project, limited or not.', labels });
 
 export const projects: ClusterCollector = {
   name: 'projects',
@@ -53,8 +53,8 @@ export const projects: ClusterCollector = {
 const hasLimits = ({ config }: Project): boolean => Object.keys(config ?? {}).some((key) => key.startsWith('limits.'));
 
 /**
- * LXD 5.21 and 6 cannot compute the usage of a project without its own profiles if a profile defines the root disk.
- * `lxc project info` fails as well. The error is only reported for projects with limits.
+ * LXD 5.21 and 6 cannot compute the usage of a project that uses the profiles of `default`, if one of them defines the
+ * root disk. `lxc project info` fails as well. The error is only reported for projects with limits.
  */
 const isMissingRootDisk = (error: unknown): boolean => /Failed getting root disk device/.test(describeError(error));
 

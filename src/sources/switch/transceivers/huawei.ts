@@ -46,8 +46,8 @@ export async function readHuaweiModules(
 }
 
 /**
- * Returns the optical power of each lane in watts. The value for the whole module is in hundredths of dBm, as the MIB
- * specifies, or in microwatts. The per-lane text is in dBm if its first value matches that, else in hundredths of dBm.
+ * Returns the optical power of each lane in watts. The module's value is in hundredths of dBm (as in the MIB) or in
+ * microwatts. The lane values are in dBm if the first is a hundredth of the module's value, else in hundredths of dBm.
  */
 function wattsOf(kind: 'received' | 'transmitted', row: Row): readonly number[] {
   const value = toNumber(row[kind]);
