@@ -40,7 +40,7 @@ export class VerdictHistory {
     this.#addChanges(verdict, nowMs);
     this.#addState('cluster', verdict.state, nowMs);
     for (const { part, state } of verdict.parts) this.#addState(part, state, nowMs);
-    // `parts` contains a part without a source only while the part has a finding. Afterwards, its state is unknown.
+    // A part that no source monitors is in `parts` only while it has a finding. Afterwards, its state is unknown.
     for (const part of verdict.unwatched) if (this.#spans.has(part)) this.#addState(part, 'unknown', nowMs);
   }
 

@@ -89,7 +89,7 @@ export const systemIdShared: CheckAlert = {
   summary: '{{ $labels.name }} have the same system-id in Open vSwitch',
   description:
     'They overwrite the same chassis in the southbound database many times a second. Instances and gateways on them lose their network, and ovn-controller uses a whole CPU. Give one of them a new system-id.',
-  runbook: `Tunnels to both hosts come and go, and gateways move. The usual reason is a cloned disk.
+  runbook: `Tunnels to both hosts flap, and gateways move. The usual reason is a cloned disk.
 
 1. \`ovs-vsctl get Open_vSwitch . external_ids:system-id\` on each member shows which members share the ID.
 2. On the clone, run \`systemctl stop ovn-controller\`, then write the output of \`uuidgen\` to \`/etc/openvswitch/system-id.conf\`.

@@ -16,7 +16,7 @@ const faultStates = new Set([
   ...['post_error', 'post_hang'],
 ]);
 
-/** Only faults of sensors that do not report presence. Those that do are power supply and processor sensors. */
+/** Faults unless the sensor reports presence, as those of power supplies and processors do: other checks cover them. */
 const faultStatesWithoutPresence = new Set(['failure_detected', 'configuration_error']);
 
 export const isFaultState = (state: string, hasPresence: boolean): boolean =>

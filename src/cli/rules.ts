@@ -32,7 +32,7 @@ const formats: Readonly<Record<string, (files: readonly RuleFile[]) => string>> 
   },
 };
 
-/** Earlier releases printed a single resource named `rackwatch`. One file keeps this name to overwrite it. */
+/** Earlier releases printed a single resource named `rackwatch`. One resource keeps this name to replace it. */
 const resourceName = (file: string): string =>
   file === 'rackwatch.yml' ? 'rackwatch' : `rackwatch-${file.replace('.yml', '')}`;
 
@@ -108,7 +108,7 @@ const variables = [
 ]
   .map((label) => `{{ with $labels.${label} }}&var-${label}={{ . | urlquery }}{{ end }}`)
   .join('')
-  // The name of a finding is a display name, not a value of the dashboard variable.
+  // In alerts of findings, which have `thing`, `name` is a display name and not a value of the dashboard variable.
   .replace('{{ with $labels.name }}', '{{ with and (not $labels.thing) $labels.name }}');
 
 /** Completes the links. The shipped annotations have only paths, because the Alertmanager templates add the host. */

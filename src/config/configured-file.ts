@@ -20,7 +20,7 @@ export function describeFileError(error: unknown): string {
     EACCES: `cannot be read by ${userName()}`,
     EPERM: `cannot be read by ${userName()}`,
     EISDIR: 'is a folder, not a file',
-    ELOOP: 'is a symbolic link to itself',
+    ELOOP: 'is a loop of symbolic links',
   };
   return messages[code] ?? `cannot be read: ${describeError(error)}`;
 }

@@ -1,4 +1,4 @@
-/** Time for which all long loops together may block the event loop. */
+/** Length of a slice: the time for which all long loops together may block one turn of the event loop. */
 const SLICE_MS = 5;
 
 /** Loops that wait for a slice. Only one continues per turn of the event loop, which limits the length of a turn. */

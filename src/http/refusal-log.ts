@@ -3,7 +3,7 @@ import type { Logger } from 'pino';
 import { plainText } from '../engine/plain-text.ts';
 import { TokenBucket } from './token-bucket.ts';
 
-/** Each reason is logged only once. This many reasons are remembered. */
+/** A reason is not logged again while it is among this many most recently logged reasons. */
 const MAX_REASONS = 100;
 
 /** Prevents a scanner from filling the log. */

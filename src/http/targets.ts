@@ -56,5 +56,5 @@ export function renderUnreported(facts: FactsView): string {
     ({ remedy, source, target, what }) =>
       `<li>${escapeHtml(source)}: ${escapeHtml(target)} does not report ${escapeHtml(what)}. To enable: <code>${escapeHtml(remedy)}</code></li>`,
   );
-  return items.length === 0 ? '' : `<h3>Disabled values</h3><ul class="unreported">${items.join('')}</ul>`;
+  return items.length === 0 ? '' : `<h3>Values that are not reported</h3><ul class="unreported">${items.join('')}</ul>`;
 }

@@ -20,7 +20,7 @@ class WebConfigReader {
   readonly #onChange: (web: WebConfig) => void;
   readonly #log: WebLog;
   #checkedAt = performance.now();
-  /** Stamp of the files and reason of the last failure, so that it is logged once. */
+  /** File stamp and reason of the last failed reload, so that each failure is logged once. */
   #loggedFailure = '';
 
   constructor(web: WebConfig, log: WebLog, onChange: (web: WebConfig) => void) {
@@ -34,7 +34,7 @@ class WebConfigReader {
     this.#checkedAt = performance.now();
     const { file, files, stamp } = this.current;
     const newStamp = stampOf(files);
-    // An invalid configuration is retried at each check, because it may name files that are not in the stamp.
+    // A failed reload keeps the old stamp and is retried at each check, as it may depend on files outside the stamp.
     if (newStamp === stamp) return this.current;
     try {
       // An empty file disables all protection, and may be the result of a full disk.
@@ -54,7 +54,7 @@ class WebConfigReader {
   }
 }
 
-/** Applies a changed file. TLS itself cannot be turned on or off before a restart, so its old settings are kept. */
+/** Returns the new configuration, with the old TLS settings if it turns TLS on or off: that needs a restart. */
 function keepTls(before: WebConfig, { policy, tls, ...changed }: WebConfig): WebConfig {
   if (!before.tls) return changed;
   return tls ? { ...changed, policy, tls } : { ...changed, policy: before.policy, tls: before.tls };

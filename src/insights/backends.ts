@@ -25,11 +25,11 @@ export interface Backend {
 interface LocatedServer {
   /** Unique within the backend. */
   readonly name: string;
-  /** Whether at least one load balancer uses it. */
+  /** Whether at least one load balancer reports the server as up. */
   readonly isUp: boolean;
   /** Whether all load balancers have it in maintenance or drain it. */
   readonly isAdminDown: boolean;
-  /** Whether its check fails on at least one load balancer. */
+  /** Whether its health check fails on at least one load balancer. */
   readonly isFailing: boolean;
   /** Undefined if unknown. */
   readonly instance: Service | undefined;
@@ -153,8 +153,8 @@ export const redundantBackends = (facts: FactsView): readonly Backend[] =>
   backendsOf(facts).filter(({ servers }) => servers.length > 1);
 
 /**
- * Units are the servers of a backend. One is sufficient. Servers in maintenance are not expected, but the expected
- * number is at least two.
+ * Redundancy of each backend, which needs at least one server. `expected` excludes servers in maintenance, but is never
+ * less than two.
  */
 export const backendRows = (facts: FactsView): readonly RedundancyRow[] =>
   redundantBackends(facts).map(({ name, servers }) => ({
@@ -165,7 +165,7 @@ export const backendRows = (facts: FactsView): readonly RedundancyRow[] =>
     minimum: 1,
   }));
 
-/** Whether a backend keeps a server after the loss of a member with some of its servers. */
+/** For each member that runs servers of a backend: whether the backend still has a server after losing the member. */
 export const backendLosses = (facts: FactsView): readonly Loss[] =>
   redundantBackends(facts).flatMap(({ name, servers }) => {
     const members = servers.filter(({ isUp }) => isUp).map(({ member }) => member);
@@ -173,7 +173,7 @@ export const backendLosses = (facts: FactsView): readonly Loss[] =>
       if (lost === undefined) return [];
       const remaining = members.filter((member) => member !== lost);
       const survives = remaining.some((member) => member !== undefined);
-      // Servers on unknown members may be on the lost one.
+      // No result if all remaining servers are on unknown members, because they may be on the lost one.
       return survives || remaining.length === 0 ? [{ member: lost, resource: 'backend', name, survives }] : [];
     });
   });
@@ -186,7 +186,7 @@ interface ServersDown {
   readonly count: number;
 }
 
-/** Number of servers with a failing check for each backend, by home member. */
+/** Number of servers with a failing health check for each backend, by home member. */
 export function countServersDown(facts: FactsView): readonly ServersDown[] {
   const counts = new Map<string, ServersDown>();
   for (const { project, proxy, servers } of backendsOf(facts))

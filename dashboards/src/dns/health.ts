@@ -27,7 +27,7 @@ export const health: Row = {
     }),
     stat({
       title: 'Wrong responses',
-      description: 'Zones and names with a wrong response from a reachable server.',
+      description: 'Zones and names with a wrong response from a reachable server, counted once per server.',
       queries: {
         answers: orZero(
           `count((${perQuestion('dns_answer_correct', 'zone', 'domain')} == 0) and on(${SERVER}) (max by (${SERVER}) (dns_up{${selected}}) == 1))`,

@@ -78,7 +78,7 @@ export const state: Row = {
     }),
     graph({
       title: 'Load and processors',
-      description: 'Load average over five minutes, CPU usage of its instances, and number of CPUs.',
+      description: 'Load average over five minutes, CPU usage of the instances on this server, and number of CPUs.',
       queries: {
         load: `max({__name__=~"(lxd|incus)_cluster_member_load_average", ${selected}, window="5m"})`,
         'used by instances': cpuUsed(selected, '$__rate_interval', 'member'),

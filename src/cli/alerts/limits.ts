@@ -1,7 +1,7 @@
 import { suggest } from '../../config/messages.ts';
 import type { Rule } from './shipped-rules.ts';
 
-/** Matches a comparison with a plain number, such as `> 0.9`. It also matches quoted text, so that this is skipped. */
+/** Matches a comparison with a plain number, such as `> 0.9`. Also consumes quoted text, to skip comparisons in it. */
 const comparison = /"[^"]*"|([<>]=?)(\s*)(-?\d+(?:\.\d+)?)(?![\w.])/g;
 
 /** The threshold of an expression; undefined if it has none or several. Comparisons with 0 do not count. */

@@ -15,7 +15,7 @@ export interface DoctorInput {
   readonly nowMs: number;
 }
 
-/** Whether every target of a source was read completely. If not, a name may only seem to match nothing. */
+/** Whether every target of a source was read completely. If not, a configured name may match unread data. */
 export function isFullyRead(views: readonly TargetView[], source: string): boolean {
   const targets = views.filter((view) => view.source === source);
   return (

@@ -46,7 +46,7 @@ const rulesOf = ({ groups }: RuleFile) =>
     rules.map(({ alert, labels, record = '' }) => ({ rule: alert ?? record, component: labels?.['component'] })),
   );
 
-/** Maps our loaded rules to their files. The label `component` distinguishes them from others with the same name. */
+/** Maps loaded rackwatch rules to their files. The label `component` distinguishes them from same-named user rules. */
 function findLoaded(groups: readonly LoadedGroup[], shipped: readonly RuleFile[]): ReadonlyMap<string, string> {
   const components = new Map(shipped.flatMap(rulesOf).map(({ component, rule }) => [rule, component]));
   const isOurs = ({ labels, name }: LoadedGroup['rules'][number]) =>
@@ -59,7 +59,7 @@ interface LocatedFile {
   /** Path from which Prometheus has loaded the rules of this shipped file, possibly in an older version. */
   readonly path: string | undefined;
   readonly missing: readonly string[];
-  /** Missing rules of partly loaded components only, because `rackwatch rules --config` omits whole components. */
+  /** Like `missing`, without components that have no loaded rule: `rackwatch rules --config` omits unused ones. */
   readonly outdated: readonly string[];
 }
 

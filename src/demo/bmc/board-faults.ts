@@ -6,8 +6,8 @@ const PRESENT = 0x01;
 const FAILED = 0x02;
 
 /**
- * Bits of the same table: 2 is a predicted failure, 3 a lost input. A removed supply has no bits. Supermicro also
- * reports a supply without input as failed.
+ * In the same table, bit 2 is a predicted failure and bit 3 a lost input. A removed supply has no bits set. Supermicro
+ * also reports a supply without input as failed.
  */
 const supplyBits: Readonly<Record<SupplyState, number>> = {
   removed: 0,

@@ -35,7 +35,7 @@ const FAILOVER_MS = 32_000;
 /** Each voter has a monitor, a manager and an MDS, and each member has OSDs. Daemons are named after their member. */
 export class CephCluster {
   readonly state: RackState;
-  /** Checks that were raised in the past, also before the start of the demo. */
+  /** Health checks that were raised in the past, also before the start of the demo. */
   readonly #raisedChecks = new Set(['MON_DOWN', 'OSD_DOWN', 'OSD_HOST_DOWN', 'PG_DEGRADED', 'OSDMAP_FLAGS']);
   #activeManager = voters[0]?.name as string;
   #activeMds = voters[1]?.name as string;
@@ -96,7 +96,7 @@ export class CephCluster {
     return new Set([...osdFlags, ...pauseFlags.keys(), ...(isRebootPlanned ? ['noout'] : [])]);
   }
 
-  /** The checks that a manager lists: active checks, and checks that were raised in the past. */
+  /** The health checks that a manager lists: active ones, and those that were raised in the past. */
   listChecks() {
     return checks.flatMap(([name, severity, isRaised]) => {
       const isActive = isRaised(this);

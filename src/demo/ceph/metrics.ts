@@ -6,7 +6,7 @@ import { MetricsWriter } from './metrics-writer.ts';
 import { writeOsds } from './osd-metrics.ts';
 import { FILESYSTEM, writePools } from './pool-metrics.ts';
 
-/** Collection interval of the prometheus module at speed 1. It collects independently of requests. */
+/** Collection interval of the prometheus module at demo speed 1. The module collects independently of requests. */
 const COLLECT_MS = 15_000;
 
 const osdFlags = 'noup nodown noout noin nobackfill norebalance norecover noscrub nodeep_scrub'.split(' ');

@@ -31,7 +31,7 @@ export async function startOvn(state: RackState): Promise<DemoPart> {
     listeners.push(listener);
     return `127.0.0.1:${listener.port}`;
   };
-  /** Members by the address of their servers. */
+  /** Member names by the address of their database servers. */
   const memberByAddress: Record<string, string> = {};
   const startCluster = async (database: DemoDatabase) => {
     const addresses: string[] = [];

@@ -28,7 +28,7 @@ function listCard(title: string, items: readonly Item[]): readonly Card[] {
 
 const MAX_LABEL_LENGTH = 50;
 
-/** Faults without a member, such as a split database, that no card shows. */
+/** Active findings that belong to no member and that no card shows, such as a split database. */
 const clusterWideFindings = ({ parts }: Verdict, drawn: readonly Item[]): readonly Item[] =>
   parts
     .flatMap(({ findings }) => findings.filter(isActive))

@@ -44,7 +44,7 @@ const ranks: Readonly<Record<string, number>> = { critical: 0, warning: 1, info:
 const rankOf = ({ labels }: FiringAlert): number => ranks[labels['severity'] ?? ''] ?? 3;
 const states: Readonly<Record<string, string>> = { critical: 'broken', warning: 'degraded' };
 
-/** Firing alerts; empty if Alertmanager is not configured or does not answer. */
+/** Section with the firing alerts; an empty string if Alertmanager is not configured or does not answer. */
 export function renderAlerts(alerts: readonly FiringAlert[] | undefined, nowMs: number): string {
   if (!alerts) return '';
   return `<section><h2>Alerts</h2>${listAlerts(alerts, nowMs) || '<p>No alert fires.</p>'}</section>`;

@@ -7,11 +7,11 @@ export const cephThings = listThings(cephFacts, (facts) => {
   const { exporters, mdss, mgrs, mons, osds, staleReasons } = facts;
   if (staleReasons?.length !== 0) return [];
   return [
-    // Until the cluster lists them, monitors have their names from the configuration.
+    // Waits until the cluster lists its monitors. Before that, only their configured names are known.
     mons?.majority !== undefined && { kind: 'monitor', things: monitorsOf(facts).map(toThing) },
     isKnown(mgrs) && { kind: 'manager', things: mgrs.map(toThing) },
     mdss && { kind: 'mds', things: mdss.map(toThing) },
-    // Configured exporters that do not answer are missing, because nothing else reports them.
+    // Configured exporters that do not answer count as missing, because nothing else reports their failure.
     exporters && {
       kind: 'exporter',
       things: exporters.filter(({ up }) => up).map(toExporter),

@@ -4,7 +4,7 @@ import type { Absence, AbsenceTimer } from './absence-timer.ts';
 import type { ThingMemory } from './memory.ts';
 import { readAbsences, readState, renameUnreadable, type State, writeAbsences, writeState } from './state-file.ts';
 
-/** A change of the number of missing things is written immediately, without this delay. */
+/** Maximum delay before changes are written. A change of the number of missing things is written immediately. */
 const MAX_SAVE_DELAY_MS = 30_000;
 
 /** Interval at which the durations of absences are written. A crash loses at most this much of each duration. */
@@ -45,7 +45,7 @@ export class StateStore {
       return { state: readState(file), absences: readAbsences(file) };
     } catch (error) {
       const kept = this.#isWriter ? this.#renameUnreadable(file) : undefined;
-      this.#log.warn({ reason: describeError(error), kept }, 'state_file cannot be read: things are learned again');
+      this.#log.warn({ reason: describeError(error), kept }, 'state_file cannot be read: relearning expectations');
       return empty;
     }
   }
@@ -87,13 +87,13 @@ export class StateStore {
       this.#savedMissing = missing;
       this.lastSaveSucceeded = true;
     } catch (error) {
-      // Logged once; the metric shows it until a write succeeds.
+      // Logged once. A metric exposes `lastSaveSucceeded`.
       if (this.lastSaveSucceeded !== false) this.#log.warn({ reason: describeError(error) }, 'cannot write state_file');
       this.lastSaveSucceeded = false;
     }
   }
 
-  /** Returns the new name, or undefined if the file could not be renamed. Then it cannot be replaced either. */
+  /** Returns the new name, or undefined if the file cannot be renamed. Such a file cannot be overwritten either. */
   #renameUnreadable(file: string): string | undefined {
     try {
       return renameUnreadable(file);

@@ -17,7 +17,7 @@ export interface NextFailure {
   readonly redundancy: readonly Redundancy[];
   /** Resources that would not survive the loss of a member. */
   readonly member_loss: readonly MemberLoss[];
-  /** OSDs whose data could not be restored. */
+  /** OSDs after whose loss Ceph could not recreate all copies. */
   readonly osd_loss: readonly OsdLoss[];
 }
 

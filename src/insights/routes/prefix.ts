@@ -24,7 +24,7 @@ export const canonicalAddress = cached((text) => {
 /** Maximum number of entries in a cache. A full cache needs a few megabytes. */
 const MAX_CACHED = 16_384;
 
-/** Caches results, because each scrape has the same texts, and parsing them takes most of the time. */
+/** Caches results, because every scrape parses the same strings, and this would take most of its time. */
 function cached<T>(parse: (text: string) => T): (text: string) => T {
   const cache = new Map<string, T>();
   return (text) => {
@@ -51,7 +51,7 @@ function readPrefix(text: string): Prefix | undefined {
 }
 
 /**
- * Returns a test whether a prefix is inside or equal to one of these. It does one lookup per distinct prefix length.
+ * Returns a predicate: is a prefix inside or equal to one of `prefixes`? It does one lookup per distinct length.
  */
 export function coveredBy(prefixes: readonly Prefix[]): (prefix: Prefix) => boolean {
   const keyOf = (family: string, network: bigint, length: number) => `${family} ${network}/${length}`;

@@ -40,7 +40,7 @@ export function decodeMessage([header = EMPTY, front = EMPTY, , data = EMPTY]: r
 export const encodeMonCommand = (fsid: Buffer, command: string): Buffer =>
   Buffer.concat([PAXOS, fsid, u32(1), blob(command)]);
 
-/** Result of a command: 0 or a negative error number, a message, and the response. */
+/** Result of a command: 0 or a negative error number, a status message, and the output. */
 export interface CommandResult {
   readonly code: number;
   readonly status: string;
@@ -62,5 +62,5 @@ export function decodeMonMapFsid(front: Buffer): Buffer {
   return Buffer.from(reader.structure(MONMAP_VERSION).take(FSID_BYTES));
 }
 
-/** @param seconds time stamp that the peer returns */
+/** @param seconds time stamp that the peer echoes in its acknowledgement */
 export const encodeKeepalive = (seconds: number): Buffer => Buffer.concat([u32(seconds), u32(0)]);

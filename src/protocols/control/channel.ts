@@ -1,12 +1,12 @@
 import type { Identity } from '../tls/identity.ts';
 
-/** Response of a daemon, or in `silence` why it counts as unresponsive. If its state is unknown, `ask` throws. */
+/** The daemon's response in `text`, or the reason why it did not respond in `silence`. */
 export type Reply =
   | { readonly text: string; readonly silence?: never }
   | { readonly text?: never; readonly silence: string };
 
 export interface ControlChannel {
-  /** @throws SourceError */
+  /** @throws SourceError if the state of the daemon cannot be determined */
   ask(signal: AbortSignal): Promise<Reply>;
 }
 

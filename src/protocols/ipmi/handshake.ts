@@ -76,7 +76,7 @@ interface SetupResult<T> {
 
 /** Maximum number of attempts, both for Open Session and for the login after it. */
 const MAX_ATTEMPTS = 3;
-/** Timeout for slow boards as a multiple of their round-trip time. */
+/** Handshake timeouts are this multiple of the normal timeout, or of the round-trip time of a slow board. */
 const TIMEOUT_FACTOR = 3;
 
 /**
@@ -168,7 +168,7 @@ function describeMismatch(context: RakpContext, kuid: Buffer, receivedCode: Buff
   if (isSame(receivedCode, rakp2Code(levelOnly, kuid)))
     return new SourceError(
       'unsupported',
-      'the code in RAKP 2 does not include the lookup by name: set name_only_lookup: false for this BMC',
+      'the BMC computes the code in RAKP 2 without the name-only lookup bit: set name_only_lookup: false for this BMC',
     );
   return new SourceError(
     'auth',

@@ -24,7 +24,7 @@ interface Call {
   timer: NodeJS.Timeout | undefined;
 }
 
-/** The common listener of all calls with the same signal. */
+/** The abort listener that is shared by all calls with the same signal. */
 interface AbortListener {
   readonly signal: AbortSignal;
   readonly onAbort: () => void;
@@ -154,7 +154,7 @@ export class Session {
     else this.#reject(call, error);
   }
 
-  /** Determines whether only one response is missing or the session was lost. */
+  /** Rejects the call after a probe has shown whether only its response or the whole session was lost. */
   async #rejectAfterProbe(call: Call, error: SourceError): Promise<void> {
     this.#release(call);
     const retry = { ...this.#retry, attempts: 2 };

@@ -11,7 +11,7 @@ const statuses: Readonly<Record<number, readonly [code: ErrorCode, meaning: stri
   6: ['unsupported', 'no matching authentication payload'],
   7: ['unsupported', 'no matching integrity payload'],
   8: ['protocol', 'inactive session id'],
-  9: ['forbidden', 'invalid role: the user may not have this privilege level'],
+  9: ['forbidden', 'invalid role: this privilege level is not permitted for the user'],
   10: ['forbidden', 'unauthorized role or privilege level'],
   11: ['unavailable', 'no free session for this role'],
   12: ['auth', 'invalid name length'],

@@ -29,7 +29,7 @@ export class InstanceFinder {
   readonly #cluster: LxdCluster;
   readonly #rules: readonly InstanceRule[];
   readonly #memo = new Memo();
-  /** Indexes of rules that match no instance, including stopped ones. */
+  /** Indexes of rules that match neither a running nor a stopped instance. */
   unmatchedRules: readonly number[] = [];
   #previous = new Map<string, FoundInstance>();
 
@@ -48,7 +48,7 @@ export class InstanceFinder {
       this.#cluster.topology(signal),
       listInstances(this.#cluster, { signal, brief: true }),
     ]);
-    this.unmatchedRules = this.#findIdleRules(listed);
+    this.unmatchedRules = this.#findUnmatchedRules(listed);
     // Standalone servers do not return the location of instances.
     const standaloneName = clustered ? '' : (info.environment?.server_name ?? '');
     const selected = listed.filter((instance) => instance.status !== 'Stopped' && this.#isSelected(instance));
@@ -58,7 +58,7 @@ export class InstanceFinder {
   }
 
   /** Returns no rules while the configuration of an instance is unknown, because any rule may match it. */
-  #findIdleRules(listed: readonly Instance[]): readonly number[] {
+  #findUnmatchedRules(listed: readonly Instance[]): readonly number[] {
     if (listed.some((instance) => !instance.expanded_config)) return [];
     return this.#rules.flatMap((rule, index) =>
       listed.some((instance) => matchesRule(rule, instance)) ? [] : [index],

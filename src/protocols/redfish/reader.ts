@@ -21,7 +21,7 @@ export const ROOT = '/redfish/v1/';
 /** A collection with more resources is truncated, and an error is reported. */
 const MAX_ITEMS = 512;
 const MAX_PAGES = 32;
-/** Maximum backoff after repeated failures, in walks. This is one or two hours with the default settings. */
+/** Maximum backoff, in walks (complete reads of the resource tree): one or two hours with the default settings. */
 const MAX_SKIPPED_WALKS = 128;
 
 /**
@@ -34,7 +34,7 @@ export class RedfishReader {
   #isExpansionRejected = false;
   /** Backoff of failed requests, by path. The entry for `ROOT` disables `$expand` for all collections. */
   readonly #backoff = new Backoff();
-  /** Whether a collection is longer than its list in Thermal or Power, by path of the collection or its subsystem. */
+  /** Whether a collection has more items than Thermal or Power list, by path of the collection or its subsystem. */
   readonly #isLongerByPath = new Map<string, boolean>();
   readonly #connection: Pick<RedfishConnection, 'get'>;
   readonly #requestTimeoutMs: number;

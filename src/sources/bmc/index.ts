@@ -61,7 +61,7 @@ function open({ defaults, fleet, targets, timeout }: BmcConfig & TargetSettings,
   };
 }
 
-/** Number of requests without retries, which only increases while the BMC responds. */
+/** Number of requests, not counting retransmissions. It only increases while the BMC responds. */
 function countProgress(bmc: Bmc): number {
   const { requests, retries } = bmc.traffic();
   return requests - retries;

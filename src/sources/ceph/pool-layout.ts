@@ -9,7 +9,7 @@ export interface PoolLayout extends Omit<CrushRule, 'name' | 'roots'> {
   readonly size: number | undefined;
   /** Minimum number of copies for IO. If it is neither reported nor configured, Ceph's default for `size` is used. */
   readonly minSize: number | undefined;
-  /** Name of the CRUSH rule. Like the device class and the failure domain, only known from the monitors or the configuration. */
+  /** Name of the CRUSH rule. Like device class and failure domain, it comes from the monitors or the configuration. */
   readonly rule: string | undefined;
   /** CRUSH buckets that contain the copies; absent if unknown. */
   readonly roots?: readonly string[];
@@ -29,7 +29,7 @@ export function reportedLayouts(monitorData: MonitorData | undefined): ReadonlyM
 }
 
 /**
- * Settings of the pool override reported values, and these override `pool_defaults`. Managers only report the size.
+ * Precedence: the entry under `pools`, then reported values, then `pool_defaults`. Managers only report the size.
  * @param reported layout according to the monitors
  */
 export function resolveLayout(

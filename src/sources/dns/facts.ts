@@ -5,7 +5,7 @@ export interface DnsFacts {
   readonly server: ServerFacts;
   /** Serials by configured name of the zone. */
   readonly serials: ReadonlyMap<string, ZoneSerial>;
-  /** Signature that expires first, for signed zones. */
+  /** For each signed zone, the signature that expires first. */
   readonly signatures: ReadonlyMap<string, Signature>;
   /**
    * DS records as text, by zone. For an authoritative server, they are computed from its keys, for signed zones only.
@@ -27,7 +27,7 @@ export interface ZoneVersion {
 }
 
 export interface ZoneSerial extends ZoneVersion {
-  /** Versions that the server served in the ten minutes before this one, oldest first. */
+  /** Versions that the server served in the ten minutes before this version, oldest first. */
   readonly earlier?: readonly ZoneVersion[];
   /** Highest serial that the server has served. Only set if the current serial is lower. */
   readonly decreasedFrom?: number;

@@ -13,9 +13,9 @@ export interface FrrFacts {
   readonly peers: readonly FrrPeer[];
   /** Whether all BGP data were readable. Otherwise, a peer that is not in the list may still exist. */
   readonly peersComplete: boolean;
-  /** Whether all roles are known. Some depend on the peer group, which is part of the details. */
+  /** Whether all roles are known. Some depend on the peer group, which only `show bgp neighbors` reports. */
   readonly rolesComplete: boolean;
-  /** Families that were ever negotiated: `default 192.0.2.1 ipv4/unicast`. Includes those of the state file. */
+  /** Families that were ever negotiated: `default 192.0.2.1 ipv4/unicast`. Includes those in the state file. */
   readonly exchangedFamilies: Set<string>;
   /** Peers that a listen range has created since the start of rackwatch, except providers: `default 192.0.2.9`. */
   readonly dynamicPeers: ReadonlySet<string>;
@@ -28,7 +28,6 @@ export interface FrrFacts {
   readonly routes: FrrRoutes;
 }
 
-/** Role of a peer for this cluster. */
 export type PeerRole = 'transit' | 'host' | 'internal' | 'other';
 
 export interface FrrPeer {
@@ -43,6 +42,7 @@ export interface FrrPeer {
   readonly hostname?: string | undefined;
   readonly established: boolean;
   readonly adminDown: boolean;
+  /** Whether the router closed the session because of its prefix limit. */
   readonly limitHit: boolean;
   /** Whether it was created by a listen range. */
   readonly dynamic: boolean;
@@ -76,7 +76,7 @@ export interface FrrVirtualRouter {
 export interface FrrRoutes {
   /** Families whose table was read completely: a prefix that is not in `paths` is not in the table. */
   readonly complete: readonly Afi[];
-  /** Paths by prefix, in the default instance. */
+  /** Paths by prefix, in the default BGP instance. */
   readonly paths: ReadonlyMap<string, readonly BgpPath[]>;
   /**
    * Sets the prefixes that the next cycles read. Only needed for families whose table is not read completely. Invalid

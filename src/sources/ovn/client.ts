@@ -94,7 +94,7 @@ export class OvnClient {
     return this.#learned?.read(signal);
   }
 
-  /** Whether a part of the database is being read for the first time. */
+  /** Whether any tables of the database are being read for the first time. */
   isLoading(name: DatabaseName): boolean {
     const databases = name === 'southbound' ? [this.southbound, this.#learned] : [this.northbound];
     return databases.some((database) => database?.loadingSince !== undefined);
@@ -111,7 +111,7 @@ export class OvnClient {
     return this.#gatewayMoves.count(logicalPort);
   }
 
-  /** Hosts that overwrite each other's row of a chassis, because they have the same system-id. */
+  /** Hosts that have alternately overwritten the row of a chassis since the last call: they share its system-id. */
   takeWriters(chassis: string): readonly string[] {
     return this.#writers.take(chassis);
   }

@@ -22,7 +22,7 @@ export const itemsAt = (item: Item, key: string): readonly Item[] => itemsOf(ite
 export const entriesAt = (item: Item, key: string): readonly (readonly [string, Item])[] =>
   Object.entries(itemAt(item, key)).filter((entry): entry is [string, Item] => isItem(entry[1]));
 
-/** Maps the number in field `key` of each item to the result of `read`. Omits items without a number of at least 0. */
+/** Maps the number in field `key` of each item to the result of `read`. Skips missing and negative numbers. */
 export const indexItems = <T>(items: readonly Item[], key: string, read: (item: Item) => T): ReadonlyMap<number, T> =>
   new Map(
     items.flatMap((item) => {

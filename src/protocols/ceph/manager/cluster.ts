@@ -75,7 +75,7 @@ const COLLECTIONS_UNTIL_REPORTS = 3;
 
 /**
  * After a failover, the new manager has no reports of OSDs yet. At first it reports a capacity of 0, all placement
- * groups as unknown, and counters of 0. After three collections the values count as real: no OSD is reachable.
+ * groups as unknown, and counters of 0. After three collections, such values mean that no OSD is reachable.
  */
 export const isAwaitingOsdReports = (samples: Samples): boolean =>
   single(samples, 'ceph_cluster_total_bytes') === 0 &&

@@ -110,7 +110,7 @@ export function reportPowerSupplies({ chassis }: RedfishTree): PowerSupply[] {
         inputVolts: numberOf(objectOf(metrics, 'InputVoltage'), 'Reading'),
       });
     });
-    // Uses the newer model unless the older one lists more supplies.
+    // Uses the newer schema (PowerSubsystem) unless the older one (Power) lists more supplies.
     return omitSharedSerials(newer.length > 0 && newer.length >= older.length ? newer : older);
   });
   return omitImplausibleAbsence(withUniqueIds(mergeBySerial(supplies), () => ''));

@@ -63,7 +63,7 @@ export const monitorData: CephCollector = {
     // Without a session, all commands fail for the same reason, which is reported once.
     if (firstError !== undefined && Object.keys(answers).length === 0) throw firstError;
     for (const [name, error] of failures) reportItemError(readCommands[name].prefix, error);
-    // Without permission to read the quorum, the responses are not reliable.
+    // Responses are only reliable if the monitor is in a quorum, which is unknown without permission to read it.
     if (!data)
       throw failures.get('quorum') ?? new SourceError('unavailable', 'the connected monitor is not in a quorum');
     for (const [subject, count] of differences) emit(difference, { subject }, count);

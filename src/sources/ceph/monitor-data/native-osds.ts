@@ -3,7 +3,7 @@ import type { OsdMapOsd } from '../../../protocols/ceph-monitor/answers/osd-map.
 import { type NativeFamily, nativeFamily } from './native-family.ts';
 import type { MonitorData } from './reader.ts';
 
-/** Flags that managers always expose. */
+/** Flags for which a Ceph manager exposes a metric, whether they are set or not. */
 const flags = ['noup', 'nodown', 'noout', 'noin', 'nobackfill', 'norebalance', 'norecover', 'noscrub', 'nodeep-scrub'];
 
 export function* nativeOsds({ answers }: MonitorData): Generator<NativeFamily> {

@@ -30,7 +30,7 @@ export const daemons: FrrCollector = {
     });
     const { name, os } = zebra ?? (await client.router.readBuild('watchfrr', signal));
     emit(version, { router, version: name }, 1);
-    // With vtysh, the response does not prove that zebra works.
+    // With vtysh, a response to `show version` does not prove that zebra works.
     const isDown = watchdog?.daemons.some((daemon) => daemon.name === 'zebra' && !daemon.up) ?? false;
     if (zebra && !isDown) emit(status, { router, version: name, os }, 1);
     return { version: name, ...(watchdog ? { daemons: watchdog.daemons } : {}) };

@@ -5,7 +5,7 @@ import type { FrrCollector } from '../router/client.ts';
 
 const paths = gauge('frr_bgp_prefix_paths', {
   labels: ['router', 'prefix'],
-  help: 'Valid paths to a configured prefix in the default instance.',
+  help: 'Valid paths to a configured prefix in the default BGP instance.',
 });
 
 export const prefixes: FrrCollector = {

@@ -86,8 +86,8 @@ export class BgpReader {
   }
 
   /**
-   * Reads the families other than IPv4 and IPv6 unicast. The reply contains these two as well, so it is rarely
-   * requested from a router without other families. If the reply may be too large for this version, only EVPN is read.
+   * Reads the families other than IPv4 and IPv6 unicast. The reply repeats these two, so a router without other
+   * families is only asked every `RECHECK_MS`. If the reply may be too large for this version, only EVPN is read.
    */
   async #readOthers(signal: AbortSignal, bytes: number): Promise<Summaries> {
     if (this.#now() - this.#foundNoOthersAt < RECHECK_MS) return { families: [], unread: [] };

@@ -15,9 +15,9 @@ export const unicast = (afi: Afi): BgpFamily => ({ afi, safi: 'unicast', key: `$
 export const familyName = ({ afi, safi }: BgpFamily): string => `${afi}/${safi}`;
 
 export interface BgpView {
-  /** Instances of each configured address family. */
+  /** BGP instances, one per VRF, of each configured address family. */
   readonly families: readonly { readonly family: BgpFamily; readonly instances: readonly BgpInstance[] }[];
-  /** Seconds since the epoch on the router's clock; FRR 10 and later. */
+  /** Start of bgpd in seconds since the epoch on the router's clock; FRR 10 and later. */
   readonly startedAt?: number | undefined;
   /** Error if the start time should be available but could not be read. */
   readonly startFailure?: unknown;
@@ -25,7 +25,7 @@ export interface BgpView {
   readonly unread: readonly Unread[];
 }
 
-/** A peer of an instance in one address family. */
+/** A peer of a BGP instance in one address family. */
 export interface PeerEntry {
   /** Identifies the peer within the router. */
   readonly id: string;

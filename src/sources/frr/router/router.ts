@@ -7,9 +7,9 @@ import { maxSafeReplyBytes, OLDEST_SUPPORTED } from '../../../protocols/vty/safe
 import type { Reply, Transport } from '../../../protocols/vty/transport.ts';
 import { type Build, isAtLeast } from '../../../protocols/vty/version.ts';
 
-/** Maximum ages of expensive data. */
+/** How long the replies of expensive commands are cached. */
 interface MaxAges {
-  /** Slightly less than a minute, so that every fourth scrape at an interval of 15 s reads them. */
+  /** Slightly less than a minute, so that every fourth scrape at an interval of 15 s refreshes them. */
   readonly defaultMs: number;
   /** Applies while a cheaper command shows that the data have not changed. */
   readonly unchangedMs: number;
@@ -21,7 +21,7 @@ const NO_CACHE: MaxAges = { defaultMs: 0, unchangedMs: 0 };
 export class Router {
   readonly #transport: Transport;
   readonly #replies = new Memo();
-  /** Cached data of the current connection to each daemon. Each connection has its own `Build` object. */
+  /** Cached data of the current connection to each daemon. A different `Build` object means a new connection. */
   readonly #caches = new Map<Daemon, { readonly build: Build; readonly memo: Memo }>();
 
   constructor(transport: Transport) {

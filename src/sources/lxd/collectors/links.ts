@@ -67,7 +67,7 @@ function createDeviceReader(
       return state;
     },
     async portSpeed(device: string): Promise<number | undefined> {
-      // Without the resources, only the speed of the ports is missing.
+      // If `/1.0/resources` fails, only the speed of the ports is missing.
       resources ??= client.resources(signal).catch((error: unknown) => {
         reportItemError('speed of the ports', error);
         return undefined;

@@ -7,9 +7,9 @@ export function readInstanceMemory(text: Buffer, metricPrefix: string): MemoryFa
   const readFamily = (part: string) => readSamples(text, `${metricPrefix}memory_${part}_bytes`);
   const [free, cached, shared] = ['MemFree', 'Cached', 'Shmem'].map(readFamily);
   return [...readFamily('MemTotal')].flatMap(([key, { name, project, value: total }]) => {
-    // Cached memory includes shared memory, which is in use.
     const findValue = (values?: ReturnType<typeof readFamily>) => values?.get(key)?.value ?? Number.NaN;
     const used = total - findValue(free);
+    // Cached memory includes shared memory, which is in use.
     const cache = Math.max(0, findValue(cached) - findValue(shared));
     // If the kernel does not report the cache, Incus reports more free than total memory. The usage is then unknown.
     return used >= 0 && cache >= 0 ? [{ project, name, bytes: Math.max(0, used - cache) }] : [];

@@ -11,12 +11,12 @@ const up = gauge('nsd_up', {
   labels: serviceLabels,
 });
 const zoneState = gauge('nsd_zone_state', {
-  help: 'State of the zone, in the label `state`.',
+  help: 'Always 1, with the current state of the zone in the label `state`.',
   labels: [...serviceLabels, 'zone', 'state'],
 });
 
 const zoneSerial = gauge('nsd_zone_serial', {
-  help: 'Serial of a transferred zone.',
+  help: 'SOA serial of a transferred zone by kind: served, commit or notified.',
   labels: [...serviceLabels, 'zone', 'kind'],
 });
 
@@ -41,10 +41,10 @@ export const families: readonly StatisticFamily[] = [
   family('queries_dropped_total', 'num.dropped', 'Dropped queries.'),
   family('queries_rx_failed_total', 'num.rxerr', 'Errors while receiving queries.'),
   family('answers_tx_failed_total', 'num.txerr', 'Errors while sending responses.'),
-  family('answers_without_aa_total', 'num.answer_wo_aa', 'Responses without authority, such as referrals.'),
+  family('answers_without_aa_total', 'num.answer_wo_aa', 'Responses without the AA flag, such as referrals.'),
   family('answers_truncated_total', 'num.truncated', 'Truncated responses.'),
-  family('size_db_in_mem_bytes', 'size.db.mem', 'Memory of the zones.'),
-  family('size_xfrd_in_mem_bytes', 'size.xfrd.mem', 'Memory of the process that transfers zones.'),
+  family('size_db_in_mem_bytes', 'size.db.mem', 'Memory used by the zone data.'),
+  family('size_xfrd_in_mem_bytes', 'size.xfrd.mem', 'Memory used by the process that transfers zones.'),
   // A `zonestats` name stands for one or several zones, and can contain dots.
   family('zonestats_queries_total', '*.num.queries', 'Queries by `zonestats` name of nsd.conf.', 'zone'),
 ];

@@ -26,7 +26,7 @@ const certificateExpiry = gauge('ovn_certificate_expiry_timestamp_seconds', {
   help: 'Expiry of the TLS certificate of a database server, in seconds since the epoch.',
   labels: ['kind', 'name', 'fingerprint'],
 });
-const servers = databaseGauge('ovn_db_servers', 'Configured servers of the database.');
+const servers = databaseGauge('ovn_db_servers', 'Configured servers of the database, excluding relays.');
 const serversConnected = databaseGauge(
   'ovn_db_servers_connected',
   'Servers of the database that answer and are in contact with the majority.',

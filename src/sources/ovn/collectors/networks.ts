@@ -48,7 +48,7 @@ export const networks: OvnCollector = {
   },
 };
 
-/** Excludes NB_Global, which changes with every other table, and ports, which are not counted here. */
+/** Inputs of the cache. Excludes NB_Global, which changes whenever any table does, and the uncounted ports. */
 const tableNames = (Object.keys(northboundTables) as (keyof typeof northboundTables)[]).filter(
   (name) => name !== 'NB_Global' && name !== 'Logical_Switch_Port',
 );
@@ -126,7 +126,7 @@ function countAcls(northbound: Northbound, uuids: Iterable<string>, byAction: Ma
   for (const uuid of uuids) increment(byAction, northbound.table('ACL').rows.get(uuid)?.action);
 }
 
-/** Ignores references to rows that do not exist. */
+/** Adds 1 to the count of `key`. Ignores undefined, which results from a reference to a missing row. */
 export function increment(counts: Map<string, number>, key: string | undefined): void {
   if (key !== undefined) counts.set(key, (counts.get(key) ?? 0) + 1);
 }

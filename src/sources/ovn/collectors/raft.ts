@@ -43,11 +43,11 @@ const membership = gauge('ovn_raft_status', {
   labels: [...serverLabels, 'status'],
 });
 const peerMessageAge = gauge('ovn_raft_peer_last_message_age_seconds', {
-  help: 'Time since the last message from the other server.',
+  help: 'Time since the server received the last message from the peer.',
   labels: peerLabels,
 });
 const peerLag = gauge('ovn_raft_peer_lag_entries', {
-  help: 'Log entries that the other server lacks.',
+  help: 'Log entries of the leader that the peer has not confirmed yet.',
   labels: peerLabels,
 });
 const northdStatus = gauge('ovn_northd_status', {

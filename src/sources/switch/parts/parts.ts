@@ -93,8 +93,8 @@ function healthOf({ states }: StateTable, { presence, state }: Row): Part['healt
   return states[word] ?? states[word.split(/[_ ]/)[0] ?? ''] ?? 'unknown';
 }
 
-/** Without a limit, some agents return 0 or an impossible value. */
-const isPlausible = (celsius: number): boolean => celsius > 0 && celsius < 200;
+/** Checks a temperature limit. For a sensor without one, some agents return 0 or an impossible value. */
+const isPlausibleLimit = (celsius: number): boolean => celsius > 0 && celsius < 200;
 
 /** Temperatures with a limit from ENTITY-SENSOR-MIB or CISCO-ENTITY-SENSOR-MIB, without those of transceivers. */
 async function readTemperatures(device: SwitchDevice, signal: AbortSignal): Promise<readonly Part[]> {
@@ -104,7 +104,7 @@ async function readTemperatures(device: SwitchDevice, signal: AbortSignal): Prom
   const ports = new Set((await device.interfaces(signal)).all.map(({ ifName }) => ifName));
   return [...sensors].flatMap(([index, { scale, unit, value }]) => {
     const name = names.get(index) ?? index;
-    const highest = (limits.get(index)?.highest ?? []).map((raw) => scale(raw) ?? 0).filter(isPlausible);
+    const highest = (limits.get(index)?.highest ?? []).map((raw) => scale(raw) ?? 0).filter(isPlausibleLimit);
     if (unit !== 'celsius' || value === undefined || highest.length === 0 || findPort(name, ports)) return [];
     const exceeded = highest.filter((limit) => value >= limit).length;
     const health = exceeded === 0 ? 'ok' : exceeded > 1 && exceeded === highest.length ? 'failed' : 'warning';
