@@ -177,8 +177,8 @@ groups:
           verdict: *verdict
 
       # Ceph reports most of these as warnings, but clients that write hang or get an error. A full OSD also raises POOL_FULL for
-      # its pools, so that check only counts if a pool has reached its quota. Aggregated over `level`, because these checks stop
-      # writes whether they are warnings or errors.
+      # its pools. While an OSD is full, POOL_FULL therefore only counts if a pool has reached its quota. Aggregated over `level`,
+      # because these checks stop writes whether they are warnings or errors.
       - alert: CephWritesRefused
         expr: >-
           max without (level) (rackwatch_scrapes:ceph_health_check_active{check=~"OSD_FULL|MDS_READ_ONLY"}) == 1
@@ -276,7 +276,7 @@ groups:
           dashboard_url: /d/rackwatch-storage
           verdict: *verdict
 
-      # After `ceph osd pause`, all clients hang, and Ceph reports a warning. Managers do not report these flags. Without a key
+      # After `ceph osd pause`, all clients hang, and Ceph reports a warning. Managers omit the pause flags. Without a key
       # for the monitors, the rule assumes a pause if Ceph raises OSDMAP_FLAGS, no reported flag explains it, and the clients of a
       # normally busy cluster are idle. The last condition excludes other unreported flags, such as nosnaptrim, which stop no
       # client. Aggregated over the flags, because a pause sets two, and over the pools.
@@ -331,8 +331,8 @@ groups:
           dashboard_url: /d/rackwatch-storage
           verdict: *verdict
 
-      # For writes, the median of the commit latency of an OSD, without idle OSDs, which report 0. For reads, the mean latency, if
-      # performance counters are available.
+      # For writes, the median commit latency of each OSD over four minutes. Idle OSDs report 0 and are omitted. For reads, the
+      # mean latency, if performance counters are available.
       - record: osd:rackwatch_ceph_latency_seconds:typical
         expr: >-
           label_replace(max without (instance, replica, job) (quantile_over_time(0.5, rackwatch_ceph_osd_commit_latency_seconds[4m])) > 0, "operation", "write", "", "")
@@ -372,7 +372,7 @@ groups:
           dashboard_url: /d/rackwatch-ceph
           verdict: *verdict
 
-      # A monitor that the others report in the quorum works; only rackwatch cannot reach it.
+      # Ignores a monitor that is in the quorum according to the others: it works, and only rackwatch cannot reach it.
       - alert: CephMonitorDown
         expr: rackwatch_scrapes:ceph_mon_reachable == 0 unless on (cluster, mon) rackwatch_scrapes:ceph_mon_in_quorum == 1
         for: 5m # a monitor that restarts is back within seconds

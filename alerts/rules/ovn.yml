@@ -109,7 +109,7 @@ groups:
           verdict: *verdict
 
       # Aggregated over servers, because one leader is sufficient. A server that is connected to a majority has a leader, even if
-      # rackwatch does not read the leader.
+      # the leader is not among the servers that rackwatch reads.
       - alert: OvnDatabaseNoLeader
         expr: >-
           max without (server) (rackwatch_scrapes:ovn_db_leader) == 0

@@ -93,7 +93,7 @@ export const networkChecks: readonly Check[] = [
   checkOvn({ name: 'OvnNorthdStuck' }, ({ northdWaitsSinceMs: sinceMs }, { nowMs }) => {
     if (sinceMs === undefined || nowMs - sinceMs <= MAX_NORTHD_DELAY_MS) return [];
     const text = 'ovn-northd does not process network changes';
-    // The local ovn-northd can be the active one.
+    // A fault of the local ovn-northd explains this one, because it may be the active ovn-northd.
     const lost = [thingId('northd', 'local')];
     return [{ state: 'broken', thing: thingId('northd', 'active'), name: 'ovn-northd', sinceMs, text, lost }];
   }),
@@ -132,7 +132,7 @@ export const networkChecks: readonly Check[] = [
         text: `${member} does not reach ${peer} through their tunnel`,
         many: 'tunnels are down',
         dependsOn: [thingId('server', peer), thingId('server', member)],
-        // Both ends report the same fault, so one of them is the cause.
+        // Both ends report the same fault. The finding of the member whose name sorts first counts as the cause.
         lost: peer < member ? [thingId('tunnel', peer, member)] : [],
       })),
   ),
@@ -147,7 +147,7 @@ export const listLostServers = (databases: OvnFacts['databases']): readonly stri
 /** End of the message, by the status of ovn-northd. */
 const northdFaults: Readonly<Record<string, string>> = { paused: 'is paused', silent: 'does not answer' };
 
-/** Same thresholds as NetworkAddressesFew. Networks with at most eight addresses are meant to be full. */
+/** Same thresholds as the alert NetworkAddressesFew. Networks with at most eight addresses are meant to be full. */
 const isNearlyExhausted = ({ free, size }: { readonly size: number; readonly free: number }): boolean =>
   size > 8 && free / size < 0.05;
 

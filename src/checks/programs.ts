@@ -14,7 +14,7 @@ export function placeOf({ member, name, project }: Service): Pick<Fault, 'member
 export const hostsOf = (service: Service | undefined): readonly string[] =>
   (service && placeOf(service).dependsOn) ?? [];
 
-/** Reports rules that match no running instance. Stopped instances are not read, so no other check reports them. */
+/** Reports that discovery finds no running instance. No other check does, because stopped instances are not read. */
 export const findUnmatchedRules = (serviceTitle: string, instanceCount: number | undefined): readonly Fault[] =>
   instanceCount === 0
     ? [
@@ -38,8 +38,8 @@ export const programId = (program: string, { name, project }: Service): string =
 /**
  * Defines a check for programs that do not answer on their control channel. Other checks, such as those of DNS, report
  * whether clients are affected.
- * @param listServed ids of things that clients reach through the program. If they are absent as well, they are the
- * cause.
+ * @param listServed ids of things that the program serves to clients, such as its DNS servers. If one of them is absent
+ * as well, its finding counts as the cause of this one.
  */
 export function checkProgram(
   name: string,

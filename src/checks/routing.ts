@@ -39,7 +39,7 @@ function findOtherEnd(facts: FactsView, router: string, peer: FrrPeer): Required
     .map((remote) => sessionId(other, remote));
   return {
     dependsOn: [thingId('daemon', other, 'bgpd'), ...(instance ? [instanceId(instance)] : []), ...sessions],
-    // Both routers report the same fault, so one of them is the cause.
+    // Both routers report the same fault. The finding of the router whose name sorts first counts as the cause.
     lost: other < router ? sessions : [],
   };
 }

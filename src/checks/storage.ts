@@ -61,7 +61,7 @@ const checkOsds = (
 /** `text` is the part of the message after the name of the OSD. */
 type OsdFault = Pick<Fault, 'state' | 'text' | 'many' | 'isAbsent' | 'lost'>;
 
-/** Same threshold as CephPoolNearQuota. Ceph does not warn before a quota is reached. */
+/** Same threshold as the alert CephPoolNearQuota. Ceph does not warn before a quota is reached. */
 const MAX_QUOTA_RATIO = 0.9;
 
 export const storageChecks: readonly Check[] = [

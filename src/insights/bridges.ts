@@ -13,7 +13,7 @@ const totalAddresses = gauge('rackwatch_bridge_addresses', {
   labels,
 });
 const freeAddresses = gauge('rackwatch_bridge_addresses_free', {
-  help: 'IPv4 addresses of a bridge that no instance on the member uses.',
+  help: 'IPv4 addresses in the DHCP ranges of a bridge that no running instance on the member uses.',
   labels,
 });
 

@@ -56,14 +56,14 @@ export function reportedPhase({ name, status }: MemberFacts, { maintenance }: Cl
   return operation?.kind ?? phases.find((phase) => phase === status);
 }
 
-/** Undefined if neither operations nor member states show maintenance: an online member may then be in a restore. */
+/** If operations are unreadable and LXD lacks the state `restoring`, the phase of an online member is undefined. */
 function phaseOf(member: MemberFacts, view: ClusterView): Phase | 'none' | undefined {
   const phase = reportedPhase(member, view);
   if (phase === 'evacuated') return phaseOfEvacuated(member, view);
   return phase ?? (view.maintenance ? 'none' : undefined);
 }
 
-/** Undefined if the cluster may have healed the member away, because then no alert may be muted. */
+/** Undefined if it is unknown whether the cluster has healed the member away: a failure must not mute alerts. */
 function phaseOfEvacuated(member: MemberFacts, view: ClusterView): Phase | 'none' | undefined {
   const healed = isHealed(member, view);
   if (healed === undefined && view.healingAfterSeconds) return undefined;

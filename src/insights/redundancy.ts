@@ -13,7 +13,7 @@ import { switchRows } from './redundancy/switches.ts';
 const labels = ['component', 'member', 'name'] as const;
 
 const current = gauge('rackwatch_redundancy_current', {
-  help: 'Working units of a component.',
+  help: 'Number of working units of a redundant component, such as power supplies or monitors.',
   labels,
 });
 const expected = gauge('rackwatch_redundancy_expected', {

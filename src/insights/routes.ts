@@ -107,7 +107,7 @@ interface RouterAudit extends Audit {
   readonly router: string;
 }
 
-/** Routes of unreachable routers are unknown. */
+/** Omits unreachable routers, because their routes are unknown. */
 const auditRouters = (plan: Plan, facts: FactsView): readonly RouterAudit[] =>
   facts.of(frrFacts).flatMap(({ facts: { peers = [], routes: table }, target: router, up }) => {
     if (!up || !table) return [];
@@ -123,7 +123,7 @@ function requestPrefixes({ prefixes, prefixesOf }: Plan, { complete, request }: 
   if (family) request(others.length > 0 ? prefixes : prefixesOf[family]);
 }
 
-/** Number of origins of each expected prefix, from the router with the most. */
+/** Emits the number of next hops of each expected prefix, as the maximum of all routers. */
 function emitOrigins({ destinations }: Plan, audits: readonly Audit[], emit: Emit): void {
   for (const [index, destination] of destinations.entries()) {
     if (destination.expected.length === 0) continue;

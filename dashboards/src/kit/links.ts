@@ -24,7 +24,7 @@ const BASE_PARAMETERS = '${datasource:queryparam}&${job:queryparam}&${__url_time
 export const LINK_PARAMETERS = BASE_PARAMETERS.replace('&', '&${cluster:queryparam}&');
 
 /** A series links to the dashboard of the first entry whose labels are all in its legend. */
-const targets: readonly (readonly [labels: readonly string[], dashboard: DashboardName, variables: string])[] = [
+const linkRules: readonly (readonly [labels: readonly string[], dashboard: DashboardName, variables: string])[] = [
   [['project', 'name'], 'instance', 'var-project=${__field.labels.project}&var-name=${__field.labels.name}'],
   [['router'], 'routing', 'var-router=${__field.labels.router}'],
   [['switch'], 'switch', 'var-switch=${__field.labels.switch}'],
@@ -45,7 +45,7 @@ function linkOf(legends: readonly string[], next: DashboardName): Link {
       title: titles.cluster,
       url: `/d/rackwatch-cluster?var-cluster=\${__field.labels.cluster}&${BASE_PARAMETERS}`,
     };
-  const [, dashboard, variables] = targets.find(([labels]) => labels.every(hasLabel)) ?? [];
+  const [, dashboard, variables] = linkRules.find(([labels]) => labels.every(hasLabel)) ?? [];
   if (dashboard === undefined) return { title: titles[next], url: `/d/rackwatch-${next}?${LINK_PARAMETERS}` };
   return { title: titles[dashboard], url: `/d/rackwatch-${dashboard}?${variables}&${LINK_PARAMETERS}` };
 }

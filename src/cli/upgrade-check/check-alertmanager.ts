@@ -66,7 +66,7 @@ function checkAbsentLabel(rules: readonly InhibitRule[]): readonly Change[] {
   return [
     {
       location: 'alertmanager.yml: inhibit_rules',
-      reason: 'no rule uses the label absent, so the failure of a member sends a notification for each of its parts',
+      reason: 'no rule uses the label absent, so the failure of a member sends a notification for each consequence',
       write: [
         '- source_matchers: [alertname=~"MemberInMaintenance|MemberOffline|MemberHealedAway"]',
         '  target_matchers: [severity=~"warning|info"]',
@@ -135,8 +135,8 @@ export function migrateMatcher(matcher: Matcher): string | undefined {
   if (operator === '=' || operator === '!=') {
     const renamed = renamedAlerts[value];
     if (renamed === undefined) return undefined;
-    const part = operator === '=' ? extraMatchers[value] : undefined;
-    return [formatMatcher({ ...matcher, value: renamed }), ...(part === undefined ? [] : [part])].join(', ');
+    const extra = operator === '=' ? extraMatchers[value] : undefined;
+    return [formatMatcher({ ...matcher, value: renamed }), ...(extra === undefined ? [] : [extra])].join(', ');
   }
   const migrated = migratePattern(value);
   return migrated === value ? undefined : formatMatcher({ ...matcher, value: migrated });

@@ -1,4 +1,3 @@
-/** A simulated board: sensors with the numbers of a Supermicro X10DRU, an event log and an inventory. */
 export interface BoardSensor {
   readonly number: number;
   readonly name: string;
@@ -37,6 +36,7 @@ export interface BoardDrive {
   isFailing: boolean;
 }
 
+/** A simulated board: sensors with the numbers of a Supermicro X10DRU, an event log and an inventory. */
 export interface Board {
   readonly name: string;
   readonly sensors: BoardSensor[];
@@ -137,7 +137,7 @@ const createAnalogSensors = (
     value: Number.isNaN(value) ? undefined : value,
   }));
 
-/** A correctable error of a memory module (table 42-3, type 0Ch, offset 0). */
+/** A correctable error of a memory module (IPMI 2.0 table 42-3, type 0Ch, offset 0). */
 export const memoryError: BoardEvent = {
   sensorType: 0x0c,
   sensorNumber: 0xff,

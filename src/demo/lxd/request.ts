@@ -27,7 +27,7 @@ export class ApiError extends Error {
   }
 }
 
-/** RFC 3339 as Go writes it, with nanoseconds. Simulated times are whole milliseconds. */
+/** RFC 3339 with milliseconds. LXD writes nanoseconds, but simulated times are whole milliseconds. */
 export const formatTime = (ms: number): string => new Date(ms).toISOString();
 
 /** `/1.0/instances/c1?project=web`, without the project if it is the default. */

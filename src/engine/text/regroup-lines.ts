@@ -20,7 +20,7 @@ const CARRIAGE_RETURN = 0x0d;
 const byteOrderMark = Buffer.from('\ufeff');
 
 export interface RegroupOptions extends TextRules {
-  /** `family` of the collector's input. */
+  /** Opens the family to which samples are written. A collector passes the function `family` of its input. */
   readonly family: OpenFamily;
   /** Added to every sample. Samples that already have one of these labels are refused. */
   readonly labels?: Readonly<Record<string, string>>;
@@ -39,7 +39,7 @@ export class LineGrouper {
   skipped = 0;
   /** Samples dropped by `onlyCounts`. */
   impossible = 0;
-  /** Possibly forged samples: in the section of another family, or with a label of `never` or `labels`. */
+  /** Possibly forged samples: in the section of another family, or with a label of `forbiddenLabels` or `labels`. */
   refused = 0;
   /** Samples from which `labelsOf` removed a label. */
   trimmed = 0;

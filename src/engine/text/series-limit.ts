@@ -1,7 +1,7 @@
 /** Settings that restrict the exposed series of a target. */
 export interface SeriesBounds {
   readonly max_series?: number | undefined;
-  /** Names of families, with `*` as a wildcard; all by default. */
+  /** Families to expose, with `*` as a wildcard; all by default. */
   readonly keep_families?: readonly string[] | undefined;
   /** Families to drop, even if they match `keep_families`. */
   readonly drop_families?: readonly string[] | undefined;

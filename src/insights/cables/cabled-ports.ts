@@ -4,7 +4,7 @@ import { findCables } from '../cables.ts';
 import { currentList } from '../known-list.ts';
 import { oncePerView } from '../once-per-view.ts';
 
-/** A port that carries links of a role. */
+/** A network port of a member, with the role of the link that uses it. */
 export interface CabledPort {
   readonly role: string;
   /** The switch at the other end; undefined for a direct link to another member. */

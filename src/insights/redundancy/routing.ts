@@ -37,9 +37,9 @@ function countVirtualRouters(facts: FactsView): readonly RedundancyRow[] {
 
 /**
  * Units are the transit peers by address, because two routers with a session to the same provider router have one peer.
- * Peers with an interface or link-local address belong to one router. VRFs are separate. All configured peers are
- * expected, unless they are shut down. A peer works if a reachable router has a session with this address family. One
- * is sufficient.
+ * A peer that is named by an interface or link-local address counts once per router. Each VRF has its own rows. All
+ * configured peers are expected, unless they are shut down. A peer works if a reachable router has a session with this
+ * address family. One working peer is sufficient.
  */
 function countTransit(facts: FactsView): readonly RedundancyRow[] {
   const families: Units = new Map();

@@ -5,12 +5,12 @@ import { apiHostOf, membersByName } from '../index-of-members.ts';
 import { knownList } from '../known-list.ts';
 import { oncePerView } from '../once-per-view.ts';
 
-/** Members by address of a server, with or without port. */
+/** Member names by the address of a server process, such as an OVN database or a BGP peer, with or without port. */
 export type ServerMembers = Readonly<Record<string, string>>;
 
 /**
- * Finds the member of a server by its address: the configured one, otherwise the only member whose LXD, links or
- * tunnels have this address.
+ * Returns a function that maps the address of a server process to its member. Uses `configured` first, and otherwise
+ * the only member whose LXD API, links or tunnels have this address.
  */
 export function createLocator(facts: FactsView, configured: ServerMembers): (server: string) => string | undefined {
   const members = membersByAddress(facts);

@@ -46,8 +46,8 @@ export function poolsWithUnknownAvailability(facts: FactsView, member: string): 
 
 /**
  * Whether all copies could be restored on the remaining hosts, each on a different host or rack, with an average usage
- * below the limit. With fewer hosts than copies, nothing of the lost host can be restored, and its data are the
- * shortage: three hosts with three copies can never restore the third copy.
+ * below the limit. If fewer hosts than copies remain, nothing can be restored, and the margin is minus the bytes on the
+ * lost host: three hosts with three copies can never restore the third copy.
  */
 function recoveryLosses({ name, serving, spreads, used }: DeviceClass, usableRatio: number): Loss[] {
   return [...new Set(serving.map(({ member }) => member))].map((member) => {

@@ -12,7 +12,7 @@ const errorPriority: readonly ErrorCode[] = [
 
 /**
  * Returns the result of the first attempt that succeeds. Starts the next attempt when the previous one has failed or
- * has taken `hedgeMs`. The other attempts are then aborted; if one still succeeds, its session is closed.
+ * has taken `hedgeMs`. The first success aborts the other attempts; if one still succeeds, its session is closed.
  * @throws SourceError the most useful error
  */
 export function hunt<T extends { readonly session: { close(): void } }>(

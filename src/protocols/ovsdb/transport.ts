@@ -91,8 +91,8 @@ export function readTlsOptions({ authority, client, serverNames }: TlsFiles): tl
     return {
       ca: readText(authority),
       ...(client && { cert: readText(client.certificate), key: readText(client.key) }),
-      // Certificates of ovs-pki contain a generated name instead of the host name. So only the chain is verified, as in
-      // the tools of Open vSwitch.
+      // Certificates of ovs-pki contain a generated name instead of the host name. So without `serverNames`, only the
+      // chain is verified, as in the tools of Open vSwitch.
       checkServerIdentity: (_host, certificate) => checkNames(serverNames, certificate),
     };
   } catch (error) {

@@ -29,7 +29,7 @@ const balancer = z
       .union([z.ipv4(), z.ipv6()], { error: 'not an IP address' })
       .optional()
       .describe('Address of a `stats socket` with a TCP port. It has neither authentication nor encryption.'),
-    port: z.int().min(1).max(65535).optional().describe('Port of the socket.'),
+    port: z.int().min(1).max(65535).optional().describe('TCP port of the `stats socket` at `address`.'),
     metrics: z
       .url({ protocol: /^https?$/, error: 'not a URL such as https://10.0.0.5:8404/metrics' })
       .optional()
@@ -49,7 +49,7 @@ export const haproxyConfig = z
       .describe('`stats socket` of haproxy.cfg. `level operator` or `admin` also provides the addresses of servers.'),
     master_socket: path
       .default(defaultSockets.master_socket)
-      .describe('Socket of the master process (-S), for failed reloads. Optional.'),
+      .describe('Socket of the master process (-S), which reports failed reloads and old workers. Optional.'),
     servers: z
       .array(balancer)
       .refine(haveUniqueNames, duplicateNameMessage)

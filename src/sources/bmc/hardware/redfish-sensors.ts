@@ -91,7 +91,7 @@ export function reportSensors(
   return { sensors: withUniqueNumbers(all), hasSeveralChassis };
 }
 
-/** Selects the more complete model for each kind of sensor, because both models list a sensor under different names. */
+/** Selects the more complete model for each kind of sensor. Merging would list sensors twice, under two names. */
 function selectMoreComplete(allOlder: readonly SensorReport[], allNewer: readonly SensorReport[]): SensorReport[] {
   const kinds = new Set([...allOlder, ...allNewer].map(({ kind }) => kind));
   return [...kinds].flatMap((kind) => {
@@ -139,7 +139,7 @@ function reportNewer({ fans, sensors }: ChassisTree): SensorReport[] {
   return [...sensorReports, ...(hasSpeeds ? fanReports.filter(isFaulty) : fanReports)];
 }
 
-/** Older sensors have no ReadingType, only units (UCUM). */
+/** Some Sensor resources have no ReadingType, only units (UCUM). */
 function typeOf(sensor: Resource): SensorType | undefined {
   const type = textOf(sensor, 'ReadingType') ?? typesByUnit[textOf(sensor, 'ReadingUnits') ?? ''] ?? '';
   const isFan = textOf(sensor, 'PhysicalContext') === 'Fan' || /\bfan/i.test(textOf(sensor, 'Name') ?? '');

@@ -6,12 +6,12 @@ import { conflicts, staleReasons } from '../evaluate.ts';
 import type { CephFacts } from '../facts.ts';
 import type { CephCollector } from './collector.ts';
 
-const fresh = gauge('rackwatch_ceph_data_fresh', { help: '1 if the values of the cluster are current.' });
+const fresh = gauge('rackwatch_ceph_data_fresh', { help: '1 if a manager or monitor provides current data.' });
 const stale = gauge('rackwatch_ceph_data_stale_state', {
   help: 'Reasons why the metrics of the managers are out of date: 1 for each reason that applies.',
   labels: ['state'],
 });
-const age = gauge('rackwatch_ceph_data_age_seconds', { help: 'Time since the data of the cluster were last current.' });
+const age = gauge('rackwatch_ceph_data_age_seconds', { help: 'Time since the data from Ceph were last current.' });
 const quorum = gauge('rackwatch_ceph_quorum_state', {
   help: 'State of the quorum according to all observations: yes, no or unknown.',
   labels: ['state'],
@@ -35,7 +35,7 @@ const certificateExpiry = gauge('ceph_certificate_expiry_timestamp_seconds', {
 });
 
 const fromMonitors = gauge('rackwatch_ceph_monitors_asked', {
-  help: '1 if the values come from a monitor with a quorum.',
+  help: '1 if the monitor that rackwatch reads with its key has a quorum, so that its data are used.',
 });
 
 const managerStates = ['active', 'standby', 'unavailable'];
@@ -105,7 +105,7 @@ function exporterFacts(reading: Reading, config: CephSettings): Partial<CephFact
   };
 }
 
-/** Member whose monitor has the address of a URL. */
+/** Finds the member of an exporter through the monitor that has the same address as the exporter's URL. */
 function memberAt({ lastCluster }: Reading, config: CephSettings, url: string): string {
   const host = new URL(url).hostname.replace(/^\[(.*)\]$/, '$1');
   return memberOf(config, lastCluster?.daemons.mons.find(({ address }) => address === host)?.host);

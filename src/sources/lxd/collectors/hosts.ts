@@ -97,6 +97,6 @@ async function readState(client: LxdMember, clock: Clock, signal: AbortSignal): 
   }
 }
 
-/** LXD calls the third value "10 minutes", but it is the third number of /proc/loadavg. */
+/** LXD calls the third value "10 minutes", but it is the 15-minute average of /proc/loadavg. */
 const loadsOf = ({ load }: Partial<Resources> = {}): readonly number[] =>
   load ? [load.Average1Min, load.Average5Min, load.Average10Min] : [];

@@ -24,10 +24,10 @@ const northdDelay = gauge('ovn_northd_delay_seconds', {
   help: 'Time that ovn-northd took to process the newest configuration.',
 });
 const slowestDelay = gauge('ovn_hv_delay_seconds', {
-  help: 'Time until the newest configuration was active on all chassis.',
+  help: 'Time from the newest change in the northbound database until all chassis had applied it.',
 });
 const chassisDelay = gauge('ovn_chassis_delay_seconds', {
-  help: 'Time until the newest configuration was applied on the chassis.',
+  help: 'Time from the newest change in the northbound database until the chassis had applied it.',
   labels: ['chassis', 'member'],
 });
 const northdInfo = info('ovn_northd_info', {
