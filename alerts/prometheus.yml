@@ -44,8 +44,8 @@ scrape_configs:
       - action: labeldrop
         regex: exporter
 
-  # BMCs that are listed under `bmc: fleet:`. Each is a separate target, so that several Prometheus servers can share
-  # them. Without a fleet, the list is empty.
+  # BMCs that are listed under `bmc: fleet:`. Each is a separate target, so that they can be sharded across several
+  # Prometheus servers. Without a fleet, the list is empty.
   - job_name: bmc
     scrape_interval: 1m # reading the sensors of a BMC takes seconds
     scrape_timeout: 30s

@@ -188,7 +188,7 @@ export class App {
 
   /** Applies the changed file, or throws and keeps the old configuration. */
   reload(): Promise<void> {
-    // Requests during a reload share the next one, which reads the file after all of them.
+    // All calls during a running reload share one further reload, so the file is read after the last of these calls.
     this.#nextReload ??= this.#reloading.then(() => {
       this.#nextReload = undefined;
       const reloading = this.#reloadNow();

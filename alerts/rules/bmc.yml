@@ -82,7 +82,7 @@ groups:
           dashboard_url: /d/rackwatch-hardware
           verdict: *verdict
 
-      # A bay that was always empty is no fault. The alert keeps itself firing until the power supply is back, because a query
+      # A bay that was always empty is not a fault. The alert keeps itself firing until the power supply is back, because a query
       # over the whole absence would read weeks of samples at each evaluation.
       - alert: BmcPsuRemoved
         expr: >-
@@ -112,8 +112,8 @@ groups:
 
       # Covers threshold sensors, including those without a current reading, because a failed fan may have none. States of power
       # supplies, drives and memory have their own alerts: a BMC reports a failed power supply as "critical", although the server
-      # has another one. The fans and voltages of a server that is switched off can be "critical" as well. Aggregated over the two
-      # critical states.
+      # has another one. The fans and voltages of a server that is switched off can be "critical" as well, so such servers are
+      # excluded. Aggregated over the two critical states.
       - alert: BmcSensorCritical
         expr: >-
           max without (state) (rackwatch_scrapes:bmc_sensor_state{state=~"critical|nonrecoverable"}) == 1
@@ -214,8 +214,8 @@ groups:
           verdict: *verdict
 
       # States of discrete sensors, except those of power supplies and drives, which have their own alerts. Power units and cables
-      # share the states failure_detected and configuration_error with power supplies and processors. The rule excludes the latter
-      # two, which it recognises by their state presence_detected.
+      # share the states failure_detected and configuration_error with power supplies and processors. For these two states, the
+      # rule excludes power supplies and processors, which it recognises by their state presence_detected.
       - alert: BmcSensorFault
         expr: >-
           rackwatch_scrapes:bmc_state{state=~"ierr|therm.*|frb.*|.*uncorr.*|parity|scrub.*|.*limit_(reached|exceeded)|critical.*|redundancy_lost|insuf.*|pci.*|bus_(f|t).*|.*_nmi|eisa.*|undet.*|fault.*|run_time.*|ac_lost|soft_p.*|.*_intrusion|nonrecov.*|battery_(f|l).*|(sensor|fru)_failure|controller_(off|unav).*|post_(e|h).*"} == 1

@@ -67,7 +67,7 @@ groups:
           runbook_url: /runbooks/Watchdog.md
           dashboard_url: /d/rackwatch-self
 
-      # Aggregated over replicas, because one that responds is sufficient. The limit is a quarter: an occasional successful scrape
+      # Aggregated over replicas, because one that responds is sufficient. The threshold is 25 %: an occasional successful scrape
       # is not enough to monitor the cluster, and a restart fails only two to four scrapes.
       - alert: RackwatchDown
         expr: max by (cluster) (instance:rackwatch_scrapes:success_ratio2m) < 0.25
@@ -90,7 +90,7 @@ groups:
             {{ if $index }}, {{ else }}State of the cluster: {{ end }}{{ .Labels.part }} {{ .Labels.state }}
             {{- end }}
 
-      # Per replica, because each is scraped separately. A restart causes a single lost scrape; permanent losses delay all alerts.
+      # Per replica, because each is scraped separately. A restart causes a single lost scrape; continuous losses delay all alerts.
       - alert: RackwatchScrapesFailing
         expr: (instance:rackwatch_scrapes:success_ratio15m < 0.9) >= 0.25
         for: 10m # longer than an upgrade with its restarts
@@ -116,7 +116,7 @@ groups:
           dashboard_url: /d/rackwatch-self
           verdict: *verdict
 
-      # Per replica, because each has its own file.
+      # Per replica, because each has its own configuration file.
       - alert: RackwatchConfigReloadFailed
         expr: instance:rackwatch_config_last_reload_successful:newest == 0
         for: 5m # time to correct a mistake and reload again
@@ -199,7 +199,7 @@ groups:
           dashboard_url: /d/rackwatch-self
           verdict: *verdict
 
-      # Per replica, because each has its own file.
+      # Per replica, because each has its own state file.
       - alert: RackwatchStateNotSaved
         expr: instance:rackwatch_expectations_saved:newest == 0
         for: 10m # rackwatch tries again at each change
@@ -309,7 +309,7 @@ groups:
           dashboard_url: /d/rackwatch-self
           verdict: *verdict
 
-      # Aggregated over the routers, because all of them are silent.
+      # Aggregated over the routers, because the alert fires only if all of them are silent.
       - alert: FrrAllRoutersSilent
         expr: max without (target) (rackwatch_scrapes:target_up{source="frr"}) == 0
         for: 2m # routers restart one after the other, never all together
@@ -394,7 +394,7 @@ groups:
           dashboard_url: /d/rackwatch-self
           verdict: *verdict
 
-      # Per replica, because each has its own file.
+      # Per replica, because each has its own configuration file.
       - alert: AlertingReloadFailed
         expr: instance:alerting_config_last_reload_successful:newest == 0
         for: 5m # time to correct a mistake and reload again
@@ -421,7 +421,7 @@ groups:
           verdict: *verdict
 
       # Things that depend on a missing thing get no alert of their own. Discovered targets, such as DNS servers, are missing
-      # while an evacuation has stopped their instances.
+      # while an evacuation has stopped their instances, so they get the label `maintenance: expected`.
       - alert: ExpectedMissing
         expr: label_replace(rackwatch_scrapes:expected_missing, "maintenance", "expected", "kind", "target") == 1
         for: 15m # longer than any restart

@@ -10,7 +10,7 @@ type Affected = Required<Pick<Fault, 'affects' | 'details'>>;
 
 const MAX_LISTED = 50;
 
-/** Lists Ceph pools that serve data slowly or not at all, and their clients, which may hang. */
+/** Lists the given Ceph pools, which serve data slowly or not at all, and their clients, which may hang. */
 export function listAffectedPools(facts: FactsView, pools: readonly string[]): Affected {
   const clients = pools.map((pool) => listAffectedClients(facts, pool));
   const things = pools.map((pool) => ({ thing: thingId('cephpool', pool), name: `pool ${pool}` }));

@@ -15,7 +15,7 @@ export interface WatchedTarget {
   /** True until the first read has ended or timed out. */
   readonly isPending: boolean;
   readonly up: boolean;
-  /** True if the target is not up, but has answered. Then a check of its source reports the fault. */
+  /** True if a daemon, such as a Ceph monitor, answered even if `up` is false. Then a check reports the fault. */
   readonly hasAnswered?: boolean;
   /** Collectors that returned nothing in the newest cycle. */
   readonly failed: readonly string[];

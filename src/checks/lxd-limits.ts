@@ -171,7 +171,7 @@ function findFullPools(alert: 'StoragePoolNearlyFull' | 'StoragePoolFull'): Find
     poolUse
       .filter(({ driver, usedRatio }) => !driver.startsWith('ceph') && usedRatio > limits[alert])
       .map((pool) => {
-        // A member in maintenance does not explain that its pool is full.
+        // Drops `dependsOn`, because a member that is down or in maintenance is not the cause of a full pool.
         const { dependsOn: _, ...about } = aboutPool(pool);
         // StoragePoolFull also reports pools above its limit. `lost` makes that finding the cause of this one.
         const isExplained = alert === 'StoragePoolNearlyFull' && pool.usedRatio > limits.StoragePoolFull;
@@ -192,14 +192,14 @@ const describeCertificates = ({ certificates = [] }: Partial<LxdFacts>, { limits
   certificates.map(({ expiresAt, fingerprint, kind, name }) => {
     const days = (expiresAt * 1000 - nowMs) / DAY_MS;
     const isUrgent = criticalCertificateKinds.includes(kind) && days < limits.CertificateExpiresSoon;
-    // The server renews these certificates at least 18 days before they expire.
+    // The server renews ACME certificates at least 18 days before they expire, so at 14 days the renewal has failed.
     const isAutoRenewed = kind === 'cluster' && name === 'acme' && days > 14;
     const title = name ? `${kind} ${name}` : kind;
     const fault: Fault = {
       state: isUrgent ? 'broken' : 'degraded',
       thing: thingId('certificate', kind, name, fingerprint),
       name: title,
-      text: `the certificate ${title} ${days < 0 ? 'has expired' : `ends in ${plural(Math.floor(days), 'day')}`}`,
+      text: `the certificate ${title} ${days < 0 ? 'has expired' : `expires in ${plural(Math.floor(days), 'day')}`}`,
     };
     return { days, isAutoRenewed, isUrgent, fault };
   });

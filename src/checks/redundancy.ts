@@ -111,7 +111,7 @@ export function redundancyFindings(rows: readonly RedundancyRow[], findings: rea
   });
 }
 
-/** Whether the finding can mean a lost unit. Servers, instances and OSDs still work with a fault that is no absence. */
+/** Whether the finding can mean a lost unit. Servers, instances and OSDs still work unless it has `isAbsent`. */
 const mayLoseUnit = ({ isAbsent, state, thing }: Finding): boolean =>
   state === 'unknown' || (state !== 'info' && (isAbsent === true || !/^(server|instance|osd)\./.test(thing)));
 

@@ -47,7 +47,7 @@ function findRule(name: string): Rule {
   throw new Error(`there is no alert ${name}${suggest(name, names)}`);
 }
 
-/** Copies the static labels for routing. Its own `cluster` keeps it from inhibiting or grouping with real alerts. */
+/** Copies the rule's static labels for routing. The default `cluster` avoids inhibiting or joining real alerts. */
 function createAlert(rule: Rule, { cluster = 'rehearsal', member }: CliOptions, id: string): Omit<Alert, 'endsAt'> {
   const { alert = '', annotations = {}, labels = {} } = rule;
   const fixedLabels = Object.entries(labels).filter(([, value]) => !value.includes('{{'));

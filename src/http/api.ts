@@ -10,8 +10,8 @@ interface ProbeQuery {
 }
 
 /**
- * `GET /probe?source=NAME&target=ADDRESS&module=NAME`: metrics of one target that is not in the configuration, for fleets
- * that are sharded by Prometheus. An unreachable target has `rackwatch_target_up 0`.
+ * `GET /probe?source=NAME&target=ADDRESS&module=NAME`: metrics of one target that is not in the configuration, for
+ * fleets that are sharded by Prometheus. An unreachable target has `rackwatch_target_up 0`.
  */
 export function probeRoute(server: FastifyInstance, app: App): void {
   server.get<{ Querystring: ProbeQuery }>('/probe', async (request, reply) => {
@@ -34,8 +34,8 @@ interface DiscoveryRequest {
 }
 
 /**
- * `GET /service-discovery/SOURCE[?port=NUMBER]`: addresses in the format of http_sd. The port is appended: `lxd?port=9100` lists
- * node_exporter on every member, `haproxy?port=8404` the native endpoint of every load balancer.
+ * `GET /service-discovery/SOURCE[?port=NUMBER]`: addresses in the format of http_sd. The port is appended:
+ * `lxd?port=9100` lists node_exporter on every member, `haproxy?port=8404` the native endpoint of every load balancer.
  * https://prometheus.io/docs/prometheus/latest/http_sd/
  */
 export function serviceDiscoveryRoute(server: FastifyInstance, app: App): void {

@@ -66,10 +66,10 @@ interface AddressInstance extends VrrpInstance {
 }
 
 /**
- * The virtual addresses of all routers. A virtual router is identified by its VRID and its LAN (RFC 9568 section 4.1), and
- * routers of one LAN have the address in common. LANs with the same link-local address differ in their networks. Interface
- * names are local to a router, so they are only used if one router has the same VRID and address twice. Excludes virtual
- * routers that are shut down everywhere.
+ * The virtual addresses of all routers. A virtual router is identified by its VRID and its LAN (RFC 9568 section 4.1).
+ * Routers on one LAN have the same virtual address. LANs that use the same link-local address differ in their subnets.
+ * Interface names are local to a router, so they are only used if one router has the same VRID and address twice.
+ * Excludes virtual routers that are shut down everywhere.
  */
 export function virtualAddresses(facts: FactsView): readonly VirtualAddress[] {
   const vrrpInstances = facts.of(frrFacts).flatMap(({ facts: { vrrp = [] }, target: router, up }) =>

@@ -165,8 +165,8 @@ function emitVerdict(emit: Emit, { parts, state: clusterState }: Verdict): void 
     emit(metrics.finding, { check, part, member, thing, name, state }, 1);
     emit(metrics.findingSince, { check, thing }, Math.round(sinceMs / 1000));
     if (cause) emit(metrics.findingCause, { check, thing, cause_check: cause.check, cause_thing: cause.thing }, 1);
-    for (const { name: affected, thing: id } of affects)
-      emit(metrics.findingAffects, { check, thing, affected: id, name: affected }, 1);
+    for (const affected of affects)
+      emit(metrics.findingAffects, { check, thing, affected: affected.thing, name: affected.name }, 1);
   }
 }
 

@@ -66,7 +66,7 @@ export const currentState: Row = {
     table({
       title: 'Operations in progress',
       description:
-        'Running operations of LXD or Incus by type, with the start of the oldest. Operations that take hours may hang.',
+        'Running operations of LXD or Incus by type, with the start of the oldest. One that takes hours may be stuck.',
       queries: [
         `max by (member, description) ({__name__=~"(lxd|incus)_operations_oldest_start_timestamp_seconds", ${ofMembers}}) * 1000`,
       ],

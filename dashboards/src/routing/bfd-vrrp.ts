@@ -11,7 +11,7 @@ export const bfdAndVrrp: Row = {
   panels: [
     timeline({
       title: 'VRRP',
-      description: 'Master of each virtual router. There must be exactly one.',
+      description: 'VRRP state of each router. Each virtual router must have exactly one master.',
       queries: { '{{router}} {{vrid}} {{proto}}': `2 * ${vrrpState('Master')} + ${vrrpState('Backup')}` },
       mappings: texts(
         { value: 2, text: '★ master', color: 'neutral' },

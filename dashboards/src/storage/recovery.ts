@@ -30,7 +30,7 @@ export const recovery: Row = {
     }),
     graph({
       title: 'PGs by state',
-      description: 'Placement groups of all pools by state, excluding the states active and clean.',
+      description: 'Placement groups of the selected pools by state, excluding the states active and clean.',
       queries: orNone(
         `sum by (state) (max by (pool, state) (rackwatch_ceph_pool_pgs_state{${ofPool}, state!~"active|clean"})) > 0`,
         'state',

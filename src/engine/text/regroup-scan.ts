@@ -1,7 +1,7 @@
 /*
- * Fast path for sample lines, on bytes. It supports the usual format `name{a="x",b="y"} 1.5` and returns -1 for everything
- * else, which regroup-sample.ts then parses. Every scan stops at a line feed. The caller guarantees that there is one, so bounds
- * are not checked.
+ * Fast path for sample lines, on bytes. It supports the usual format `name{a="x",b="y"} 1.5` and returns -1 for
+ * everything else, which regroup-sample.ts then parses. Every scan stops at a line feed. The caller guarantees that
+ * there is one, so bounds are not checked.
  */
 
 const DOT = 0x2e;

@@ -26,7 +26,7 @@ const thingSchema = thingKey.extend({
 
 const stateSchema = z.strictObject({
   version: z.literal(1),
-  /** Digest of each source's settings. Targets that disappear after a change of them were removed on purpose. */
+  /** Digest of each source's settings. Targets that disappear when it changes count as removed on purpose. */
   sources: z.record(z.string(), z.string()),
   things: z.array(thingSchema),
 });
@@ -85,7 +85,7 @@ const absencesSchema = z.object({
   missed: z.array(thingKey.extend({ missingSinceMs: z.number(), observedMs: z.number() })),
 });
 
-/** A separate file, because earlier releases cannot read these times. */
+/** A separate file, because earlier releases reject a state file with additional fields. */
 const absenceFile = (file: string): string => `${file}.missed`;
 
 export async function writeAbsences(file: string, missed: readonly Absence[]): Promise<void> {
@@ -116,7 +116,7 @@ const acceptFile = (file: string): string => `${file}.accept`;
 export const appendAcceptances = (file: string, patterns: readonly Pattern[]): void =>
   appendLines(acceptFile(file), patterns, file);
 
-/** Appends JSON lines for the running rackwatch process. Under root, gives the file to the owner of the state file. */
+/** Appends JSON lines for the running rackwatch process. As root, sets the owner to that of the state file. */
 export function appendLines(file: string, lines: readonly object[], stateFile: string): void {
   appendFileSync(file, lines.map((line) => `${JSON.stringify(line)}\n`).join(''), { mode: 0o600 });
   const { gid, uid } = statSync(stateFile, { throwIfNoEntry: false }) ?? statSync(dirname(stateFile));

@@ -3,7 +3,7 @@ import { type LinkFacts, lxdFacts, type MemberFacts } from '../../sources/lxd/fa
 import { membersByName } from '../index-of-members.ts';
 import { majorityOf, type Quorum, type RedundancyRow, toRow } from './row.ts';
 
-/** Configured links of the members that answer. */
+/** Redundancy of the configured bonds and mesh links of the members that answer. */
 export const linkRows = (facts: FactsView): readonly RedundancyRow[] =>
   facts
     .of(lxdFacts)
@@ -17,7 +17,7 @@ function countLegs({ bondLegs, bondLegsUp, device, member }: LinkFacts): Redunda
 
 /**
  * Units are the links with the role `mesh`, which connect two members directly. One is sufficient, because traffic can
- * use another member.
+ * be routed through another member.
  */
 function countMeshLinks(links: readonly LinkFacts[]): RedundancyRow[] {
   const meshLinks = links.filter(({ role }) => role === 'mesh');

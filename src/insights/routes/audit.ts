@@ -39,7 +39,7 @@ export interface Audit {
 
 type Paths = NonNullable<ReturnType<FrrRoutes['paths']['get']>>;
 
-/** Compares a router's table with the plan. */
+/** Compares a router's BGP table with the expected routes in `plan`. */
 export function auditTable(plan: Plan, router: string, table: FrrRoutes, peers: FrrFacts['peers']): Audit {
   const { complete, paths } = table;
   // With a complete table, prefixes without an entry have no path.

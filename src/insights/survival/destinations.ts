@@ -21,9 +21,9 @@ type PlacementRule = 'architecture' | 'scheduler' | 'cluster_group' | 'project' 
 
 export interface Destination {
   readonly instance: InstanceFacts;
-  /** Members that may run it, independent of their memory. Undefined if a placement scriptlet chooses among several. */
+  /** Members that may run it, independent of their memory. Undefined if a placement scriptlet chooses among them. */
   readonly members: readonly string[] | undefined;
-  /** Set if there is no such member. */
+  /** Set if the instance is bound to its member, or if a placement rule excludes all candidates. */
   readonly obstacle?: Obstacle;
 }
 
@@ -45,7 +45,7 @@ export function findDestinations(
 
 const usesMemory = ({ state }: InstanceFacts): boolean => ['running', 'ready', 'frozen'].includes(state);
 
-/** Whether a policy, a local device or a local pool binds the instance to its member. It is meant to stop with it. */
+/** Whether a policy, a local device or a local pool binds the instance to its member. Both then stop together. */
 export const isBound = ({ obstacle }: Destination): boolean =>
   obstacle !== undefined && ['policy', 'device', 'pool'].includes(obstacle);
 
@@ -58,7 +58,7 @@ export const instancesWithoutDestination = oncePerView((facts): readonly Destina
 
 interface Context {
   readonly localPools: ReadonlySet<string>;
-  /** Networks of the project default; undefined if unknown. Bridges belong to no other project. */
+  /** Networks of the project default; undefined if unknown. Only this project can have managed bridges. */
   readonly managedNetworks: ReadonlySet<string> | undefined;
   readonly projects: ReadonlyMap<string, ProjectFacts>;
   readonly placementGroups: ReadonlyMap<string, PlacementGroupFacts>;

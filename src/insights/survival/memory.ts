@@ -73,7 +73,7 @@ function memoryOf({ kind, memoryLimitBytes: limit }: InstanceFacts, used: number
 const freeOf = ({ memoryTotalBytes, memoryUsedBytes }: HostFacts): number =>
   Math.max(0, memoryTotalBytes - memoryUsedBytes);
 
-/** Smallest margin of all sets of members to which instances are restricted; undefined if unknown. */
+/** Free minus needed bytes: the minimum over the sets of members that instances may move to; undefined if unknown. */
 function smallestMargin(
   moving: readonly Destination[],
   hosts: readonly HostFacts[],

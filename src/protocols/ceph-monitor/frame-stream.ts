@@ -64,7 +64,7 @@ export class FrameStream {
   }
 
   /**
-   * Sets the mode and the maximum size of all following frames. Returns the bytes so far, which both sides sign.
+   * Sets the mode and the maximum size of all following frames. Returns the handshake bytes, which both sides sign.
    * @param keys undefined for mode crc
    */
   endHandshake(keys: SecureKeys | undefined, maxBytes: number): Handshake {

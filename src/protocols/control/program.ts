@@ -21,8 +21,8 @@ const timeoutCodes: readonly number[] = [124, 143];
 const NOT_FOUND = 127;
 
 /**
- * Reads a service by running its control program, such as unbound-control, on its host under `timeout`. This way, a
- * slow network or a suspended rackwatch cannot block the service.
+ * Reads a service by running its control program, such as unbound-control, in its instance under `timeout`. The
+ * control connection is then local, so a slow network or a suspended rackwatch cannot block the service.
  */
 export class ControlProgram implements ControlChannel {
   readonly #exec: Exec;

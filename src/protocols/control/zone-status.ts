@@ -16,7 +16,7 @@ const renamedStates: Readonly<Record<string, string>> = { master: 'primary' };
 /** Decodes `nsd-control zonestatus`. https://nlnetlabs.nl/documentation/nsd/nsd-control/ */
 export const readZoneStatus = (text: string): readonly ZoneStatus[] =>
   [...text.matchAll(/^zone:\t(\S+)\n((?:\t.*\n?)*)/gm)].flatMap(([, zone = '', lines = '']) => {
-    // Since 4.9, the line about an invalid catalog can be truncated.
+    // Since 4.9, the line about an invalid catalog can lack its line feed, so `state` may not start a line.
     const state = /\tstate: ([a-z-]+)$/m.exec(lines)?.[1];
     if (state === undefined) return [];
     const serials = [...lines.matchAll(/^\t([a-z]+)-serial: "(\d+)\b/gm)].map(([, kind, serial]) => [

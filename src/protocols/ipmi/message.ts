@@ -34,8 +34,8 @@ export function encodeRequest(request: IpmiRequest, sequence: number): Buffer {
 }
 
 /**
- * Returns undefined if the data are too short. Ignores the checksums, because the packet is authenticated, and some boards
- * (Supermicro X9SCM-iiF, X9DRi-F) send wrong ones.
+ * Returns undefined if the data are too short. Ignores the checksums, because the packet is authenticated, and some
+ * boards (Supermicro X9SCM-iiF, X9DRi-F) send wrong ones.
  */
 export function decodeResponse(bytes: Buffer) {
   if (bytes.length < 8) return undefined;

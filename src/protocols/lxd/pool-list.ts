@@ -9,14 +9,14 @@ const PATH = '/1.0/storage-pools';
 /** Whether the error comes from the pool itself, not from the connection or a missing permission. */
 export const isPoolError = (error: unknown): boolean => ['timeout', 'unavailable'].includes(codeOf(error));
 
-/** Errors of pools are cached like responses, because each request to a hanging pool leaves a process on the server. */
+/** Milliseconds to cache an error. Pool errors are cached: each request to a hanging pool leaves a server process. */
 export const failureAge = (error: unknown): number => (isPoolError(error) ? maxAge.list : 0);
 
 export const listPools = (cluster: LxdCluster, signal: AbortSignal): Promise<readonly StoragePool[]> =>
   withUnloadablePools(cluster, cluster.getCached(`${PATH}?recursion=1`, signal), signal);
 
 /**
- * Returns the requested list. If it fails because the server cannot load one of the pools, such as a ZFS pool without
+ * Returns the result of `list`. If it fails because the server cannot load one of the pools, such as a ZFS pool without
  * the kernel module, reads each pool separately.
  */
 export async function withUnloadablePools(

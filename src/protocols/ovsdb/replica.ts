@@ -41,7 +41,7 @@ export class Replica<S extends TableSpecs> {
     return this.#tables.get(name) as unknown as Table<RowOf<S[K]>>;
   }
 
-  /** Replaces all rows. With `more`, other parts follow with the same plan; the tables change after the last one. */
+  /** Replaces all rows. With `more`, further calls with the same plan add rows; the tables change after the last. */
   replace(plan: Plan, updates: unknown, more = false): void {
     if (this.#incoming?.plan !== plan) this.#incoming = { plan, tables: createTables(this.#tables.keys()) };
     const { tables } = this.#incoming;

@@ -164,13 +164,13 @@ export function loadMonitors({ monitors, conf }: CephConfig): readonly Monitor[]
   return joinAddresses(listed);
 }
 
-/** Without brackets or quotes, `v2:10.0.0.11:3300,v1:10.0.0.11:6789` are two entries for one monitor. */
+/** Merges entries of one monitor: without brackets or quotes, `v2:10.0.0.11:3300,v1:10.0.0.11:6789` gives two. */
 function joinAddresses(monitors: readonly Monitor[]): readonly Monitor[] {
   const byLabel = new Map<string, MonitorAddress[]>();
   for (const { addresses, label } of monitors) listAt(byLabel, label).push(...addresses);
   return [...byLabel].map(([label, addresses]) => ({ label, addresses }));
 }
 
-/** LXD member of a Ceph host; empty if the host is unknown, which omits the label. */
+/** Member of a Ceph host, by default the host's name. Empty if `host` is undefined, which omits the label. */
 export const memberOf = ({ members }: Pick<CephSettings, 'members'>, host: string | undefined): string =>
   host === undefined ? '' : (members.get(host) ?? host);

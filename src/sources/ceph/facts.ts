@@ -13,7 +13,7 @@ import type { PoolLayout } from './pool-layout.ts';
 export interface CephFacts {
   /** Always present. If it is not empty, all other data are outdated and are dropped after `stale_after`. */
   readonly staleReasons: readonly StaleReason[];
-  /** Always present: whether the monitors have a quorum, and contradictions between sources. */
+  /** Always present: whether the monitors have a quorum, and contradictions between managers and monitors. */
   readonly quorum: Evaluation['quorum'];
   readonly conflicts: readonly Conflict[];
   readonly health: {
@@ -81,7 +81,7 @@ export interface CephPoolFacts
     Pick<Pool, 'name' | 'redundancy' | 'storedBytes' | 'usedBytes' | 'availableBytes' | 'pgs'> {
   /** Usage of the quota for bytes or objects, whichever is higher; undefined without a quota. */
   readonly usedQuota?: number | undefined;
-  /** Inactive placement groups, and those with too few copies. */
+  /** Numbers of placement groups by state. `undersizedPgs` counts those with too few copies. */
   readonly inactivePgs: number | undefined;
   readonly undersizedPgs: number | undefined;
   readonly inconsistentPgs?: number | undefined;
@@ -95,7 +95,7 @@ export interface CephMonitorFacts {
   readonly reachable: boolean | undefined;
   /** Whether it is in the quorum; undefined without current data. */
   readonly inQuorum: boolean | undefined;
-  /** Whether it does not answer, and no other source reports it as running. */
+  /** Whether it does not answer, and no manager reports it as part of the quorum. */
   readonly isAbsent: boolean;
 }
 

@@ -71,6 +71,6 @@ export interface EvaluationSettings {
   readonly monitorCount: number;
   /** Manager that was selected in the last cycle. */
   readonly selected?: string | undefined;
-  /** Whether the quorum was lost in the last cycle. Pages then count as outdated until the next collection. */
+  /** Whether the quorum was lost in the last cycle. Pages are then outdated until the manager collects again. */
   readonly hadLostQuorum: boolean;
 }

@@ -38,7 +38,7 @@ interface Delegation {
 
 type Abilities = Pick<ServerFacts, 'answersTcp' | 'resolvesUncached'>;
 
-/** Maximum age of a successful result. Failures are tested again in each cycle. */
+/** How long delegations and successful tests of TCP and recursion are cached. Failures are retried in each cycle. */
 const MAX_AGE_MS = 60_000;
 /** How long earlier serials are kept. Longer than it takes to transfer a new version of a zone to all servers. */
 const HISTORY_MS = 10 * 60_000;
@@ -67,7 +67,7 @@ export class DnsClient {
     );
   }
 
-  /** A name can exist without an IPv4 address, for example with IPv6 only, for a service, or in a reverse zone. */
+  /** Tries other types if a name has no A record, such as an IPv6-only host, a service, or a name in a reverse zone. */
   async #query(subject: Subject, signal: AbortSignal): Promise<TimedAnswer> {
     const question = questionOf(subject);
     const answer = await askDns(this.server, question, signal);
@@ -92,7 +92,7 @@ export class DnsClient {
   async #testTcp(signal: AbortSignal): Promise<boolean> {
     const [subject] = this.server.subjects;
     if (!subject) return true;
-    // Without EDNS, which some servers ignore, and without recursion, because other servers may be slow.
+    // Without EDNS, which some servers ignore, and without recursion, because upstream servers may be slow.
     const question = { ...questionOf(subject), edns: false, recurse: false };
     return askDnsByTcp(this.server, question, signal).then(
       () => true,
@@ -108,7 +108,7 @@ export class DnsClient {
   }
 
   /**
-   * Queries a random subdomain of a configured name, so that the answer cannot be cached. NXDOMAIN counts as success.
+   * Queries a random subdomain of a configured name, so that the answer is not in the cache. NXDOMAIN is a success.
    * Returns undefined if the resolver refuses the query but is authoritative for the configured name, like dnsmasq for
    * its hosts. Such a resolver may have no upstream server on purpose.
    */

@@ -1,4 +1,4 @@
-/** OIDs from the MIBs. The columns of each object are read together. "By interface" means indexed by interface. */
+/** OIDs from the MIBs. The columns in each constant are read together. "By interface" means indexed by interface. */
 
 const ifEntry = '1.3.6.1.2.1.2.2.1';
 const ifXEntry = '1.3.6.1.2.1.31.1.1.1';

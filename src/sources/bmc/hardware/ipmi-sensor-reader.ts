@@ -116,7 +116,7 @@ export class IpmiSensorReader {
     );
   }
 
-  /** Clears the timer after the scan, because thousands of boards would keep theirs for minutes. */
+  /** Clears the timer after the scan. Otherwise each scan of thousands of BMCs would leave a timer for ten minutes. */
   async #scanWithTimeout(): Promise<IpmiScan> {
     const timeout = new AbortController();
     const error = new SourceError('timeout', 'timed out while reading the sensors');

@@ -136,7 +136,7 @@ export const bgp: FrrCollector = {
       bgpInstances: listInstances(view),
       peers: toPeerFacts(peers),
       peersComplete: view.unread.length === 0,
-      // If details are disabled or unreadable, the role is derived from the summary.
+      // False until all peers' details are read. If they are disabled or unreadable, the summary determines the role.
       rolesComplete: peers.every(
         ({ instance, neighbor, peer }) => !neighbors || neighbor || neighbors.isUnreadable(instance.vrf, peer),
       ),

@@ -26,9 +26,9 @@ interface Table {
 }
 
 /**
- * Reads paths in parts of limited size. Small tables are read completely after a change, and every five minutes. From
- * larger tables, only the requested prefixes are read, `PREFIXES_PER_CYCLE` in each cycle. A full Internet table is
- * never read.
+ * Reads BGP paths with requests whose responses stay small. Small tables are read completely after a change, and every
+ * five minutes. From larger tables, only the requested prefixes are read, `PREFIXES_PER_CYCLE` in each cycle. A full
+ * Internet table is never read.
  */
 export class RouteReader {
   readonly #router: Router;

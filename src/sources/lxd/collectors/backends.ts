@@ -24,7 +24,7 @@ export function emitBackends(
   for (const health of backends) {
     const key = `${health.vip} ${health.protocol}`;
     const byBackend = addresses.get(key) ?? new Map<string, BackendHealth>();
-    // Several backends can have the same address.
+    // Backends with the same target address and port count once, because they would have the same labels.
     addresses.set(key, byBackend.set(health.backend, health));
   }
   for (const byBackend of addresses.values()) {

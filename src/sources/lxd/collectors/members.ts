@@ -62,15 +62,15 @@ export const members: ClusterCollector = {
 };
 
 /**
- * Returns the role names of older releases. LXD 6.7 and later report `database-voter` instead of `database`, and omit
- * this role for the leader, although the leader is also a voter.
+ * Converts roles to their names in older releases. LXD 6.7 and later report `database-voter` instead of `database`, and
+ * omit this role for the leader, although the leader is also a voter.
  */
 function readRoles({ roles }: ClusterMember): readonly string[] {
   const renamed = (roles ?? []).map((role) => (role === 'database-voter' ? 'database' : role));
   return renamed.includes('database-leader') ? [...new Set([...renamed, 'database'])] : renamed;
 }
 
-/** LXD never evacuates instances to members with the value `group`, even if the instance has a matching group. */
+/** LXD never evacuates to a member with `scheduler.instance: group`, even if the instance has a matching group. */
 function readScheduling({ config }: ClusterMember, server: ServerName): MemberFacts['scheduling'] {
   const configured = config?.['scheduler.instance'];
   if (configured === 'group') return server === 'lxd' ? 'manual' : 'group';

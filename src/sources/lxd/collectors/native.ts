@@ -101,7 +101,7 @@ class NativeTexts {
     const rules = {
       prefix,
       isClusterMetricsMember: cluster.clusterMetricsMember === member,
-      // This unrelated extension identifies the releases in which the bug is fixed (lxc/incus#2534).
+      // Older Incus omits daemon families from some scrapes (lxc/incus#2534). An unrelated extension marks the fix.
       isIntermittent: cluster.server === 'incus' && !cluster.hasExtension('network_hwaddr_pattern'),
       // This extension was added in the same release as the counts per member.
       countsByMember: cluster.hasExtension('metrics_api_requests'),
@@ -119,10 +119,10 @@ class NativeTexts {
     this.refused += await this.#read(text, { ...memberOptions, keep: selectNative('of-member'), onlyCounts: true });
     if (rules.isClusterMetricsMember)
       await this.#read(text, { ...clusterOptions, keep: selectNative('of-cluster'), onlyCounts: true });
-    // Metrics of the host, such as temperatures and clock offsets, can be negative.
+    // No `onlyCounts` here: metrics of the host, such as temperatures and clock offsets, can be negative.
     const isOfHost = (name: string) => !isNative(name) && scopeOfFamily(name, rules) === 'of-member';
     if (text.includes('\nnode_')) await this.#read(text, { ...memberOptions, keep: isOfHost });
-    // Only instance families have another label before the project.
+    // Detects samples of instances: only they have another label before `project`.
     this.hasInstances ||= text.includes('",project="');
     this.memory.push(...readInstanceMemory(text, prefix));
     this.filesystems.push(...readInstanceFilesystems(text, prefix));

@@ -1,6 +1,6 @@
 import type { TransceiverFacts } from '../facts.ts';
 
-/** Converts a value of an agent to watts or °C. */
+/** Converts a raw SNMP value to watts or °C. */
 export type Unit = (raw: number) => number;
 
 export const dbm =
@@ -19,7 +19,6 @@ const round = (value: number): number => Number(value.toPrecision(4));
 const placeholders = { received: 0.001, transmitted: 0.001, temperature: 0 } as const;
 const plausibleRanges = { received: [0, 1], transmitted: [0, 1], temperature: [-100, 200] } as const;
 
-/** Identifies a reading. */
 export type Subject = Pick<TransceiverFacts, 'ifName' | 'kind' | 'lane'>;
 
 /** Returns an empty list for an invalid value. Omits minimum and maximum if they are equal, which means no limits. */
