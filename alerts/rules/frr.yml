@@ -1,6 +1,6 @@
 # Routing: BGP with providers and inside the cluster, VRRP, BFD. A router that does not respond has no samples, so FrrRouterSilent
 # (rackwatch.yml) fires instead of alerts about its sessions. rackwatch exposes its last values for three more minutes. Alerts
-# that one established session would prevent ignore these values.
+# that fire only if no router has an established session do not use these old values.
 groups:
   - name: frr
     rules:
@@ -126,7 +126,7 @@ groups:
           verdict: *verdict
 
       # Sessions with hosts and other routers, which end when a member reboots. FRR learns the AS number of some peers with their
-      # first session, which starts a new series.
+      # first session, which starts a new series. The last `unless` ignores the old series.
       - alert: BgpSessionDown
         expr: >-
           ((rackwatch_scrapes:frr_bgp_peer_state == 0) * on (cluster, router, vrf, peer) group_left (absent, member) rackwatch_scrapes:frr_absent or ignoring (absent, member) rackwatch_scrapes:frr_bgp_peer_state == 0)

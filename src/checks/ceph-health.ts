@@ -10,7 +10,8 @@ type Ceph = Partial<CephFacts>;
 type HealthAlert = 'CephHealthError' | 'CephHealthWarning' | 'CephWritesRefused';
 
 /**
- * Ceph reports old keys as an error since 19.2.6 and 20.2.4. They do not endanger data, and may be needed for weeks.
+ * Since 19.2.6 and 20.2.4, Ceph reports keys of old, insecure types as an error. rackwatch only warns, because they do
+ * not endanger data and may be needed for weeks.
  */
 const oldKeyChecks = /^AUTH_(EMERGENCY_CIPHERS|INSECURE_.*(KEY|TICKETS))/;
 const refusedWriteChecks = /^(POOL_FULL|OSD_FULL|MDS_READ_ONLY)$/;
@@ -42,7 +43,7 @@ export const findHealthFaults =
           thing: checkThing,
           ...(oldKeyChecks.test(check.name) ? { text: describeKeys(check) } : {}),
           ...(check.name === 'POOL_FULL' ? describeQuotas(ceph) : {}),
-          // `checkThing`: CephWritesRefused explains CephHealthError for the same health check.
+          // CephHealthError lists its own thing, so that CephWritesRefused for that health check becomes its cause.
           lost: [
             ...listRelatedThings(check, ceph, target),
             ...listIndependentCauses(check, input),
@@ -74,7 +75,7 @@ const describe = (alert: HealthAlert, name: string) => ({
 
 function alertsOf({ level, name }: CephCheckFacts, { health, pools = [] }: Ceph): readonly HealthAlert[] {
   if (oldKeyChecks.test(name)) return ['CephHealthWarning'];
-  // A full OSD raises POOL_FULL for its pools.
+  // A full OSD also raises POOL_FULL, which then only duplicates OSD_FULL unless a quota is reached.
   const isQuotaReached = pools.some(({ usedQuota = 0 }) => usedQuota >= 1);
   const hasFullOsd = health?.checks.some((check) => check.name === 'OSD_FULL');
   const isRefused = refusedWriteChecks.test(name) && (name !== 'POOL_FULL' || isQuotaReached || !hasFullOsd);
@@ -114,7 +115,7 @@ const hostsOf = ({ mdss = [], mgrs = [], mons, osds = [] }: Ceph): readonly stri
 export const usedRatio = ({ sizeBytes, usedBytes }: CephOsdFacts): number =>
   sizeBytes && usedBytes !== undefined ? usedBytes / sizeBytes : 0;
 
-/** Same thresholds as CephOsdNearlyFull and CephOsdFull. They decrease with Ceph's own nearfull and full ratios. */
+/** Same thresholds as CephOsdNearlyFull and CephOsdFull. Low nearfull and full ratios in Ceph lower them. */
 export const osdLimits = ({ fullRatios: { full = 1, nearfull = 1 } = {} }: Ceph) => ({
   nearlyFull: Math.min(0.8, nearfull),
   full: Math.min(0.9, full - 0.05),

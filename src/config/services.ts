@@ -95,7 +95,7 @@ interface ServicesConfig {
   readonly servers: readonly unknown[];
 }
 
-/** For `superRefine`. */
+/** For `superRefine`: requires `instances` or `servers`, and `lxd` if there are `instances`. */
 export function checkServices({ instances, lxd, servers }: ServicesConfig, context: z.core.$RefinementCtx): void {
   const report = (key: string, message: string) => context.addIssue({ code: 'custom', path: [key], message });
   if (instances.length + servers.length === 0) report('instances', 'set instances or servers');
@@ -226,7 +226,7 @@ export function openServices(
 /** The collector that finds instances, for sources that use `openServices`. */
 export function instancesCollector<Facts extends SearchFacts>(source: string): Collector<ServiceDiscovery, Facts> {
   const foundInstances = gauge(`${source}_instances`, {
-    help: 'Instances that the rules of the configuration find, without those that are stopped.',
+    help: 'Instances that match a rule under `instances` in the configuration and are not stopped.',
   });
   return {
     name: 'instances',

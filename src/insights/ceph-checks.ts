@@ -2,10 +2,10 @@ import type { CephCheckFacts } from '../sources/ceph/facts.ts';
 
 /** Maximum number of details in a description. */
 const MAX_DETAILS = 5;
-/** Most of Ceph's messages are short, except for lists of daemons. */
+/** Maximum length of a line. Most of Ceph's messages are short, except for lists of daemons. */
 const MAX_LENGTH = 300;
 
-/** Describes a raised check: Ceph's summary, and a line for each detail. */
+/** Describes an active health check of Ceph: its summary, and a line for each detail. */
 export function describeCheck({ details = [], muted, name, summary = '' }: CephCheckFacts): readonly string[] {
   const omitted = details.length - MAX_DETAILS;
   const head = `${name}${muted ? ' (muted)' : ''}${summary && `: ${summary}`}`;

@@ -12,8 +12,8 @@ import { exchangedFamilies } from './redundancy/routing.ts';
 import { routeFaults } from './routes.ts';
 import { uplinkOf } from './uplinks.ts';
 
-/** Parts of the path from a network to the internet, in order. */
-type PathPart = 'gateway' | 'member' | 'uplink_port' | 'switch_port' | 'route' | 'provider';
+/** Segments of the path from a network to the internet, in order. */
+type PathSegment = 'gateway' | 'member' | 'uplink_port' | 'switch_port' | 'route' | 'provider';
 
 /** Path of an OVN network to the internet, as far as known. */
 export interface Egress {
@@ -24,12 +24,12 @@ export interface Egress {
   readonly project: string;
   /** Member, uplink ports, switch ports and providers: `langara → enp3s0f1 → sw01 Gi1/0/5 → 192.0.2.1`. */
   readonly path: string;
-  /** First part that does not work. */
-  readonly cutAt?: PathPart;
+  /** First segment that does not work. */
+  readonly cutAt?: PathSegment;
 }
 
 const egress = gauge('rackwatch_network_egress', {
-  help: '1 if no part of the path from the network to the internet is known to fail.',
+  help: '1 unless a segment of the path from the network to the internet is known to be down.',
   labels: ['project', 'network', 'cut_at'],
 });
 
@@ -62,7 +62,7 @@ export const egressPaths = oncePerView((facts): readonly Egress[] => {
 function followToSwitch(
   facts: FactsView,
   { active, network }: GatewayFacts,
-): { readonly path: readonly string[]; readonly cutAt?: PathPart } {
+): { readonly path: readonly string[]; readonly cutAt?: PathSegment } {
   if (!active) return { path: [], cutAt: 'gateway' };
   const { member } = active;
   if (isDead(facts, member)) return { path: [member], cutAt: 'member' };
@@ -77,7 +77,7 @@ function followToSwitch(
   return cables.some(({ isUpAtSwitch }) => isUpAtSwitch) ? { path } : { path, cutAt: 'switch_port' };
 }
 
-/** Next hops of the networks whose prefix no reachable router has. */
+/** Next hops of those network prefixes to which no reachable router has a route. */
 function findLostNexthops(facts: FactsView): ReadonlySet<string> {
   const { missingRoutes, unreachablePrefixes } = routeFaults(facts, { ignore: [], expect: [], origins: ['network'] });
   return new Set(

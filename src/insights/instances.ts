@@ -7,7 +7,7 @@ import { instanceName } from './index-of-instances.ts';
 const labels = ['project', 'name', 'member'] as const;
 
 const expectedRunning = gauge('rackwatch_instance_expected_running', {
-  help: '1 if the server would start the instance at boot.',
+  help: '1 if LXD or Incus would start the instance at boot.',
   labels,
 });
 const down = gauge('rackwatch_instance_down', {
@@ -19,7 +19,7 @@ const displaced = gauge('rackwatch_instance_displaced', {
   labels: [...labels, 'origin'],
 });
 
-const endedByItself = gauge('rackwatch_instance_ended_by_itself', {
+const selfStopped = gauge('rackwatch_instance_ended_by_itself', {
   help: '1 if the instance stopped without a request and is not expected to run.',
   labels,
 });
@@ -27,7 +27,7 @@ const endedByItself = gauge('rackwatch_instance_ended_by_itself', {
 export const instances = defineInsight({
   name: 'instances',
   help: 'Instances that should run and do not, and instances that did not return after an evacuation.',
-  metrics: [expectedRunning, down, displaced, endedByItself],
+  metrics: [expectedRunning, down, displaced, selfStopped],
   derive({ facts, emit }) {
     const view = viewCluster(facts);
     for (const instance of view.instances ?? []) {
@@ -38,8 +38,7 @@ export const instances = defineInsight({
       if (!hasKnownState(instance, view)) continue;
       emit(down, { project, name, member }, isExpected && !isRunning(instance) ? 1 : 0);
     }
-    for (const { member, name, project } of selfStoppedInstances(view))
-      emit(endedByItself, { project, name, member }, 1);
+    for (const { member, name, project } of selfStoppedInstances(view)) emit(selfStopped, { project, name, member }, 1);
     for (const { evacuateOrigin: origin = '', member, name, project } of displacedInstances(view))
       emit(displaced, { project, name, member, origin }, 1);
   },

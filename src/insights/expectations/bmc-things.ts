@@ -47,7 +47,7 @@ export const bmcThings = listThings(bmcFacts, (facts) => {
   ];
 });
 
-/** Kind of a power supply that was installed at some time. BMCs also list slots that were always empty. */
+/** Inventory kind that records which slots ever had a power supply. BMCs also list slots that were always empty. */
 export const INSTALLED_SUPPLY = 'installed_power_supply';
 
 /** The vendor's name of a part, followed by the identifier that the BMC assigns to it. */

@@ -8,7 +8,6 @@ export const components = [
 
 export type Component = (typeof components)[number];
 
-/** Redundancy of one component. */
 export interface RedundancyRow {
   readonly component: Component;
   readonly member?: string;
@@ -39,5 +38,6 @@ export const toRow = (component: Component, { expected, minimum, working }: Quor
 
 export const majorityOf = (count: number): number => Math.floor(count / 2) + 1;
 
+/** Number of units that may still fail. Negative if the service already has too few. */
 export const tolerated = ({ current, minimum }: Pick<RedundancyRow, 'current' | 'minimum'>): number =>
   current - minimum;

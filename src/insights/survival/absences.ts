@@ -39,7 +39,7 @@ export function absences(facts: FactsView, configured: ServerMembers): readonly 
 
 type Locate = (address: string) => string | undefined;
 
-/** A server can be configured for both databases. */
+/** Servers of the OVN databases. A server that is configured for both databases is listed once. */
 function databaseServers(facts: FactsView, memberOf: Locate): readonly Partial<Absence>[] {
   const databases = knownList(facts, ovnFacts, 'databases') ?? [];
   const servers = new Set(databases.flatMap((database) => database.servers.map(({ server }) => server)));
@@ -69,18 +69,18 @@ export const meshLinks = oncePerView((facts): readonly Pick<Absence, 'absent' | 
   const links = (knownList(facts, lxdFacts, 'links') ?? []).filter(({ role }) => role === 'mesh');
   const members = new Map<string, Set<string>>();
   for (const link of links)
-    for (const network of networksOf(link)) members.set(network, (members.get(network) ?? new Set()).add(link.member));
+    for (const subnet of subnetsOf(link)) members.set(subnet, (members.get(subnet) ?? new Set()).add(link.member));
   return links.flatMap((link) => {
     const { device, member } = link;
-    const peers = networksOf(link).flatMap((network) => {
-      const others = [...(members.get(network) ?? [])].filter((other) => other !== member);
+    const peers = subnetsOf(link).flatMap((subnet) => {
+      const others = [...(members.get(subnet) ?? [])].filter((other) => other !== member);
       return others.length === 1 ? others : [];
     });
     return peers[0] === undefined ? [] : [{ absent: peers[0], member, device }];
   });
 });
 
-const networksOf = ({ addresses = [] }: LinkFacts): readonly string[] =>
+const subnetsOf = ({ addresses = [] }: LinkFacts): readonly string[] =>
   addresses.flatMap((address) => parsePrefix(address)?.text ?? []);
 
 /** The instance of each router: the one with the name of the router, unless several projects have such an instance. */
@@ -104,7 +104,7 @@ const routersByAddress = oncePerView(
     ),
 );
 
-/** Members on which routers run. */
+/** The member of each router; after an evacuation, its original member. */
 const homesOfRouters = oncePerView(
   (facts): ReadonlyMap<string, string> =>
     new Map([...instancesOfRouters(facts)].map(([router, instance]) => [router, homeOf(instance)])),

@@ -25,7 +25,7 @@ interface Spread {
 export interface DeviceClass {
   readonly name: string;
   readonly serving: readonly ServingOsd[];
-  /** Data on all OSDs that are in, including those that are down, which must be restored as well. */
+  /** Bytes on all OSDs that are in. Includes OSDs that are down, because their data must be recovered as well. */
   readonly used: number;
   /** One for each type of failure domain, with the maximum number of copies of the pools on the class. */
   readonly spreads: readonly Spread[];
@@ -45,7 +45,7 @@ function deviceClassesOf(ceph: Partial<CephFacts>): DeviceClass[] {
   const mostHosts = Math.max(0, ...[...byClass.values()].map(countHosts));
   return [...byClass].flatMap(([name, osds]) => {
     const hosts = countHosts(osds);
-    // A pool of an unknown class does not use a class with fewer hosts than copies if another class has enough.
+    // Assumes that a pool of unknown class uses the classes with a host for each copy, or else with the most hosts.
     const usesClass = (pool: CephPoolFacts) =>
       pool.deviceClass === undefined
         ? Math.min(mostHosts, copiesOf(pool)?.size ?? 0) <= hosts

@@ -94,10 +94,7 @@ export class IpmiClient {
     return this.#session !== undefined && !this.#session.ended;
   }
 
-  /**
-   * Number of opened sessions. If it changes, the BMC may have restarted, and settings that it does not store must be
-   * read again.
-   */
+  /** Number of opened sessions. If it changes, the BMC may have restarted, so volatile settings must be read again. */
   get sessionCount(): number {
     return this.statistics.sessions;
   }

@@ -4,7 +4,7 @@ import { decodeSelEntry, decodeSelInfo, getSelEntry, getSelInfo, SEL_END, type S
 import { SelContents } from './sel-contents.ts';
 import { CompletionError, completionCodes } from './status.ts';
 
-/** If the log has more entries at the first read, the counters start at 0 and only count later entries. */
+/** If the log has more entries than this at the first read, the counters start at 0 and only count later entries. */
 const MAX_COUNTED_AT_START = 64;
 /** Maximum number of new entries per call, because a slow BMC needs half a minute for a full log. */
 const NEWER_PER_CALL = 64;
@@ -35,15 +35,15 @@ export class SelReader {
   /**
    * Returns `counts`, the number of events by kind since the log was cleared, without deassertions, and `held`, the
    * current entries. `counts` is missing until the end of the log is first reached, `held` while entries are unread.
-   * @param limit returns an `Ask` with a timeout for older entries; after a timeout, the next call continues
+   * @param createOlderAsk returns an `Ask` with a timeout for older entries; after a timeout, the next call continues
    */
-  async read(ask: Ask, limit = () => ask) {
+  async read(ask: Ask, createOlderAsk = () => ask) {
     const info = decodeSelInfo(await ask(getSelInfo));
     if (await this.#isCleared(ask, info)) this.#reset();
     this.#previousInfo = info;
     if (!this.#completeInfo && info.entries > MAX_COUNTED_AT_START) await this.#skipToEnd(ask, info);
     else if (this.#hasChanged(info) && (await this.#readNewer(ask, info))) this.#completeInfo = info;
-    if (this.#older) await this.#readOlder(limit(), this.#older);
+    if (this.#older) await this.#readOlder(createOlderAsk(), this.#older);
     const isComplete = !this.#older && !this.#hasChanged(info);
     return {
       info,

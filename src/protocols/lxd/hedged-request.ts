@@ -12,7 +12,7 @@ type Outcome<S, T> = { readonly server: S } & ({ readonly response: T } | { read
 /**
  * Tries the servers in turn, starting the next one when the previous one fails or has not answered in time. Returns
  * the first successful response, or throws the error of the first server. The delay doubles with each server, so that a
- * slow request does not go to forty members at once.
+ * slow request does not go to all members of a large cluster at once.
  */
 export async function requestHedged<S, T>(
   servers: readonly S[],

@@ -26,7 +26,7 @@ interface CachedDetails {
   readonly failure?: unknown;
 }
 
-/** Maximum age of a state that has no address or agent yet, as shortly after a start. Doubles at each read. */
+/** Initial maximum age of a state without address or agent, as shortly after a start. Doubles at each read. */
 const MIN_INCOMPLETE_AGE_MS = 10_000;
 /** If the outdated instances exceed both this count and this share, one request for all states is cheaper. */
 const MIN_BULK_COUNT = 10;

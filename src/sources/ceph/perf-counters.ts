@@ -26,14 +26,14 @@ interface ExporterAnswer {
 }
 
 /**
- * If the managers have no performance counters, reads the exporters and the local admin sockets. `exporters` contains the
- * error of each exporter that was read, or undefined.
+ * Reads the exporters if the managers have no performance counters, and the local admin sockets if the exporters have
+ * none either. In the result, `exporters` maps the URL of each queried exporter to its failure, if any.
  */
 export async function readPerfCounters(
-  pages: readonly { readonly samples: Samples }[],
+  managers: readonly { readonly samples: Samples }[],
   { exporters, fetch, queryOsds }: PerfCounterAccess,
 ) {
-  const isNeeded = pages.length > 0 && !pages.some(({ samples }) => samples.has(PERF_COUNTER_FAMILY));
+  const isNeeded = managers.length > 0 && !managers.some(({ samples }) => samples.has(PERF_COUNTER_FAMILY));
   const answers = await Promise.all((isNeeded ? exporters : []).map((url) => readExporter(url, fetch)));
   const samples = answers.flatMap(({ text }) => text?.samples ?? []);
   if (isNeeded && !samples.some((text) => text.has(PERF_COUNTER_FAMILY))) samples.push(await readPerfDumps(queryOsds));

@@ -111,7 +111,7 @@ export const frrConfig = z
         internal: peers.describe('Other routers, in the same format. Peers in the same AS are internal by default.'),
       })
       .prefault({})
-      .describe('Roles of peers. Other peers are classified by their AS.'),
+      .describe('Roles of peers. Unlisted peers have the role `internal` in the AS of the router, otherwise `other`.'),
     prefixes: z
       .array(z.union([z.cidrv4(), z.cidrv6()], { error: 'not a prefix such as 192.0.2.0/24' }))
       .default([])
@@ -152,7 +152,7 @@ export const frrConfig = z
     },
   });
 
-/** Includes `collectors`, a setting of every source that the collector `bgp` reads. */
+/** Includes `collectors`, a key that every source has, because the collector `bgp` reads it. */
 export type FrrConfig = z.output<typeof frrConfig> & {
   readonly collectors: { readonly neighbors?: boolean | undefined };
 };

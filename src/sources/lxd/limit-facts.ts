@@ -1,9 +1,9 @@
-/** Values that checks compare with a threshold. */
+/** Values that checks compare with a threshold. Times are in seconds since the epoch. */
 export interface LimitFacts {
   /** Only pools that report their size. */
   readonly poolUse: readonly PoolUseFacts[];
   readonly projectUse: readonly ProjectUseFacts[];
-  /** Time of the newest automatically updated image by project. */
+  /** For each project, when the newest image with `auto_update` was stored. */
   readonly imageUpdates: readonly { readonly project: string; readonly at: number }[];
   readonly certificates: readonly CertificateFacts[];
   /** Oldest running operation of each type. */

@@ -13,8 +13,8 @@ export class ChassisWriters {
   }
 
   /**
-   * Hosts that have written the row alternately since the last call. Excludes hosts that were renamed or got a new
-   * address.
+   * Returns the hosts that have written the row alternately since the last call. Empty if the row never returned to an
+   * earlier host, as after a rename or a change of address.
    */
   take(chassis: string): readonly string[] {
     const hosts = this.#hosts.get(chassis) ?? [];

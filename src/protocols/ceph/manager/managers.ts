@@ -32,7 +32,7 @@ export type ManagerAnswer =
 const GRACE_MS = 500;
 /** If no manager has answered as the active one after this time, the standbys are queried despite the cache. */
 const ACTIVE_TIMEOUT_MS = 1000;
-/** Slightly less than a minute, so that every fourth scrape queries the standbys at an interval of 15 s. */
+/** Slightly less than a minute, so that with a scrape interval of 15 s, every fourth scrape queries the standbys. */
 const STANDBY_MAX_AGE_MS = 55_000;
 
 /**

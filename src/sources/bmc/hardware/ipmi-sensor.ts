@@ -22,6 +22,7 @@ const thresholdLabels: Readonly<Record<ThresholdName, ThresholdLabel>> = {
   unr: 'upper_nonrecoverable',
 };
 
+// Sensor types.
 const TEMPERATURE = 0x01;
 const FAN = 0x04;
 const PROCESSOR = 0x07;
@@ -29,6 +30,7 @@ const POWER_SUPPLY = 0x08;
 const MEMORY = 0x0c;
 const DRIVE = 0x0d;
 const ENTITY_PRESENCE = 0x25;
+// Event/reading types.
 const SENSOR_SPECIFIC = 0x6f;
 const PRESENCE = 0x08;
 

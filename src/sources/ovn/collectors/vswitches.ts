@@ -34,7 +34,7 @@ const lookups = counter('ovn_vswitch_datapath_lookups_total', {
 /** The keys are properties of `Datapath`. */
 const datapathGauges = {
   flows: datapathGauge('ovn_vswitch_datapath_flows', 'Flows in the datapath.'),
-  flowLimit: datapathGauge('ovn_vswitch_datapath_flows_limit', 'Flows that ovs-vswitchd currently allows.'),
+  flowLimit: datapathGauge('ovn_vswitch_datapath_flows_limit', 'Current limit of flows in the datapath.'),
   connections: datapathGauge('ovn_vswitch_connections', 'Connections that the datapath tracks.'),
   connectionLimit: datapathGauge(
     'ovn_vswitch_connections_limit',
@@ -46,7 +46,7 @@ const controllerConnected = gauge('ovn_controller_connected', {
   labels: ['member'],
 });
 const computations = counter('ovn_controller_flow_computations_total', {
-  help: 'Flow computations of ovn-controller by type: full or incremental.',
+  help: 'Flow computations of ovn-controller by kind: full or incremental.',
   labels: ['member', 'kind'],
 });
 

@@ -28,7 +28,7 @@ const sensorFaulty = gauge('switch_sensor_faulty', {
 
 export const entities: SwitchCollector = {
   name: 'entities',
-  help: 'Power supplies, modules and sensors, with the names of ENTITY-MIB.',
+  help: 'Power supplies, modules and sensors, labelled with their names in ENTITY-MIB.',
   metrics: [powerStatus, sensorValue, sensorFaulty],
   async collect({ client, emit, signal }) {
     const modules = await client.walkOnce(powerColumns, signal);

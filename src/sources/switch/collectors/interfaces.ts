@@ -45,7 +45,7 @@ const missingRows = gauge('switch_column_rows_missing', {
 
 export const interfaces: SwitchCollector<SwitchConfig> = {
   name: 'interfaces',
-  help: 'State, speed, traffic and errors of all interfaces, with the names of the MIBs.',
+  help: 'State, speed, traffic and errors of all interfaces, with the names of the MIB objects as metric names.',
   metrics: [...portMetrics.map(({ metric }) => metric), errDisabled, portInfo, missingRows],
   async collect({ client, config: { roles }, emit, reportItemError, signal }) {
     const interfaceTable = await client.interfaces(signal);
