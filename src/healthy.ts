@@ -2,9 +2,9 @@ import { existsSync, readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 
 /**
- * `healthy.js ADDRESS|FILE`: health check for containers and systemd. The address is HOST:PORT, or the content of the file that
- * `serve` writes; a missing file means that rackwatch is still starting. Any response counts as healthy: a server with
- * TLS, passwords or client certificates refuses this request, but only a hanging process does not react at all.
+ * `healthy.js HOST:PORT|FILE`: health check for containers and systemd. `serve` writes its address to FILE; a missing
+ * file counts as healthy, because rackwatch is still starting. Any reaction counts as healthy: a server with TLS,
+ * passwords or client certificates refuses this request, but only a hanging process does not react at all.
  */
 const TIMEOUT_MS = 4000;
 

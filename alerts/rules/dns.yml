@@ -83,7 +83,7 @@ groups:
       # Queries to the anycast address reach different servers, so an unknown server answers only some of them.
       - alert: DnsOriginMismatch
         expr: rackwatch_scrapes:dns_anycast_server_known_min10m == 0
-        for: 15m # a new server is discovered a minute after its route appears, and stays in the range for ten more minutes
+        for: 15m # a new server is unknown for a minute after its route appears, and the 10m minimum stays 0 for ten more
         keep_firing_for: 5m
         labels: { severity: warning, component: services }
         annotations:

@@ -73,7 +73,7 @@ groups:
           verdict: *verdict
 
       # Ignores servers that an operator has drained or set to maintenance. HAProxy's own count is used if the insights are
-      # disabled. Aggregated over load balancers, with the highest number of missing servers.
+      # disabled. It is taken from the load balancer that reports the most servers as down.
       - alert: HaproxyServerDown
         expr: >-
           label_replace(rackwatch_scrapes:backend_servers_down > 0, "absent", "$1", "member", "(.*)")
@@ -89,8 +89,8 @@ groups:
           dashboard_url: /d/rackwatch-haproxy
           verdict: *verdict
 
-      # Aggregated over load balancers and response codes, for the ratio. Requires 0.2 requests per second, because with fewer, a
-      # single failure gives a high ratio.
+      # Aggregated over load balancers and response codes, for the ratio. Requires more than 0.2 requests per second, because
+      # with less traffic a single error gives a high ratio.
       - alert: HaproxyErrors
         expr: >-
           sum without (name, member, code) (rackwatch_scrapes:haproxy_frontend_http_responses_rate5m{code="5xx"}) / (sum without (name, member, code) (rackwatch_scrapes:haproxy_frontend_http_responses_rate5m) > 0.2) > 0.05

@@ -66,7 +66,7 @@ groups:
             {{ if $index }}, {{ else }}State of the cluster: {{ end }}{{ .Labels.part }} {{ .Labels.state }}
             {{- end }}
 
-      # Ignores ports without a link during the last week, which are unused.
+      # A port that never had a link during the last week counts as unused, and is ignored.
       - alert: SwitchPortDown
         expr: >-
           (rackwatch_scrapes:ifOperStatus != 1 and on (cluster, switch, ifName) rackwatch_scrapes:ifAdminStatus == 1 and on (cluster, switch, ifName) min_over_time(ifOperStatus[7d]) == 1) * on (cluster, switch, ifName) group_left (role) rackwatch_scrapes:switch_port_info
@@ -182,7 +182,7 @@ groups:
           rackwatch_scrapes:ciscoEnvMonTemperatureState > 1 != 5
           or rackwatch_scrapes:switch_part_healthy{kind="temperature"} == 0
           unless on (cluster, switch) rackwatch_scrapes:ciscoEnvMonTemperatureState > 1 != 5
-        for: 5m # a person may block the air inlet
+        for: 5m # a person may block the air inlet briefly
         keep_firing_for: 5m
         labels: { severity: warning, component: switch }
         annotations:
@@ -192,7 +192,7 @@ groups:
           dashboard_url: /d/rackwatch-switch
           verdict: *verdict
 
-      # Fires if a port has lost a neighbour of the last hour and now has a different one.
+      # Fires if a neighbour that the port had during the last hour is gone, and the port now has a different one.
       - alert: SwitchNeighborChanged
         expr: >-
           max without (instance, replica, job) (last_over_time(switch_neighbor_info[1h]))
@@ -208,7 +208,7 @@ groups:
           dashboard_url: /d/rackwatch-switch
           verdict: *verdict
 
-      # The switch is read once a minute, and the member at each scrape.
+      # The switch is read once a minute and the member at each scrape, so they can disagree briefly after a change.
       - alert: SwitchCableWrong
         expr: rackwatch_scrapes:cable_fault == 1
         for: 5m # someone may be moving cables

@@ -29,7 +29,7 @@ export const delivery: Row = {
     }),
     graph({
       title: 'Configuration and mesh',
-      description: 'Whether the last reload succeeded (1), and number of connected Alertmanagers.',
+      description: '1 if the last configuration reload succeeded, and the number of Alertmanagers in the mesh.',
       queries: {
         'Prometheus reloaded': `min(prometheus_config_last_reload_successful{${ofCluster}})`,
         'Alertmanager reloaded': `min(alertmanager_config_last_reload_successful{${ofCluster}})`,

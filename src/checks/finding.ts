@@ -34,7 +34,7 @@ export interface Fault {
   readonly affects?: readonly AffectedThing[];
   /** Things whose absence would explain this fault. */
   readonly dependsOn?: readonly string[];
-  /** Things whose faults explain this one, such as lost units. Unlike in `dependsOn`, they need not be absent. */
+  /** Things whose faults explain this one, such as the fans of a cooling group. Any fault counts, not only absence. */
   readonly lost?: readonly string[];
   /** The thing is gone or out of service, which explains the faults of everything that depends on it. */
   readonly isAbsent?: boolean;
@@ -65,7 +65,7 @@ export interface DatedFinding extends Finding {
   /** Start of the fault in milliseconds since the epoch: as the system reports it, or when rackwatch first saw it. */
   readonly sinceMs: number;
   readonly cause?: FindingId;
-  /** End of the acceptance in milliseconds since the epoch. Until then, the fault does not affect its part. */
+  /** Set if an operator has accepted the fault. Until then (milliseconds since the epoch), its part is not affected. */
   readonly acceptedUntilMs?: number;
 }
 

@@ -90,7 +90,7 @@ function listCausesOf({ id, kind }: Component, server: Server): readonly string[
   return isWholeSystem({ kind }) ? [...supplyIds(server), ...fanIds(server)] : [];
 }
 
-/** Reports unhealthy components. `isReported` also gets the other unhealthy components of the server. */
+/** Reports unhealthy components. `isReported` also gets all unhealthy components of the server. */
 const checkComponents = (
   options: ServerCheckOptions,
   isReported: (component: Component, unhealthy: readonly Component[]) => boolean,
@@ -130,7 +130,7 @@ const findWornDrives = ({ bmc: { components = [] }, owner }: Server): readonly O
       return { state: 'degraded', thing: componentId(owner, drive), name, text };
     });
 
-/** The health of these components includes that of the others, so it is only reported if the others are healthy. */
+/** The health of a system or chassis summarizes all components, so it is only reported if none of them is unhealthy. */
 const isWholeSystem = ({ kind }: Pick<Component, 'kind'>): boolean => kind === 'system' || kind === 'chassis';
 
 const HOUR_MS = 3_600_000;
@@ -156,11 +156,11 @@ const checkLog = (
     );
     // Over IPMI, only events of memory, processors and buses are counted.
     const isIpmi = bmc.hasNewMemoryEvent !== undefined;
-    const parts = (bmc.components ?? [])
+    const componentIds = (bmc.components ?? [])
       .filter(({ kind }) => !isIpmi || kind === 'memory' || kind === 'processor')
       .map((component) => componentId(owner, component));
     const others = isIpmi ? [] : [...supplyIds(server), ...fanIds(server), thing];
-    const lost = [...others, ...parts].filter((id) => !olderFaults.has(id));
+    const lost = [...others, ...componentIds].filter((id) => !olderFaults.has(id));
     return [{ state: 'degraded', thing, name: owner, text, lost }];
   });
 
@@ -217,7 +217,7 @@ export const hardwareChecks: readonly Check[] = [
       if (faultState === undefined) return [];
       const name = `${sensor} of ${owner}`;
       const text = `${name} reports ${faultState.replaceAll('_', ' ')}`;
-      // Memory can be redundant as well.
+      // A redundancy sensor can also be about memory, whose faults no fan or power supply explains.
       const { kind = '' } = bmc.redundancies?.find((redundancy) => redundancy.sensor === sensor) ?? {};
       const isCooling = kind === 'fan' || kind === 'cooling_device';
       const lost = isCooling || kind.startsWith('power_') ? unitIds(server, isCooling) : [];
@@ -230,7 +230,7 @@ export const hardwareChecks: readonly Check[] = [
   checkServers({ name: 'BmcPoweredOff', needs: ['chassis'] }, ({ bmc: { member = '', powerOn }, owner }, { facts }) => {
     const about = { thing: thingId('server', owner), name: owner };
     if (powerOn === undefined) return [{ ...about, state: 'unknown', text: `whether ${owner} has power is unknown` }];
-    // The checks of members report a member that is powered off.
+    // A cluster member that is powered off is reported by the member checks instead.
     const isMember = viewCluster(facts).members?.some(({ name }) => name === member);
     return powerOn || isMember ? [] : [{ ...about, state: 'broken', text: `${owner} is powered off`, isAbsent: true }];
   }),

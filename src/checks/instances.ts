@@ -50,7 +50,7 @@ const aboutInstance = (instance: InstanceFacts) => ({
   member: instance.member,
   dependsOn: [
     thingId('server', instance.member),
-    // Shared pools have no member.
+    // The id of a local pool contains the member, and that of a shared pool does not.
     ...instance.pools.flatMap((pool) => [thingId('pool', instance.member, pool), thingId('pool', pool)]),
   ],
 });

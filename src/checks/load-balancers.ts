@@ -136,7 +136,7 @@ const isNearlyFull = ({ limit, sessions = 0 }: Frontend): boolean =>
 /** A few old workers remain while clients keep their connections, such as WebSockets. */
 const MAX_OLD_WORKERS = 5;
 
-/** A fault of one load balancer; `subject` is empty if it is about the whole program. */
+/** A fault of one load balancer. `subject` names a proxy or an aspect such as `reload`; empty for the whole process. */
 const createFault = (
   service: HaproxyFacts['service'],
   subject: string,

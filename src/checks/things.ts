@@ -26,7 +26,7 @@ const nouns = {
   /** An OVN chassis, or a chassis fault that a BMC reports. */
   chassis: ['chassis', 'chassis'],
   sensors: ['set of sensors', 'sets of sensors'],
-  /** Another component that a BMC reports, such as a drive. */
+  /** Another component that a BMC reports, such as a drive. Not a part of the cluster (`ClusterPart`). */
   part: ['part', 'parts'],
   /** A Ceph cluster, or one of its flags and health checks. */
   ceph: ['report of Ceph', 'reports of Ceph'],

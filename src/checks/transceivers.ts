@@ -5,7 +5,7 @@ import { type Check, checkTargetsOf, type TargetCheckOptions, type TargetInput }
 import type { Fault } from './finding.ts';
 import { aboutPort, cablesByPort } from './switches.ts';
 
-/** One end of a fibre, and its neighbour. */
+/** A switch port with a fibre, and the device at the other end. */
 interface FibreEnd {
   readonly port: string;
   readonly farEnd: string;

@@ -20,5 +20,5 @@ export const limitsConfig = z
   .prefault({})
   .describe('Limits of checks and alerts, by the name of the alert.');
 
-/** Limits by alert. The defaults are those of the released rules. */
+/** Limits by alert. The defaults are the thresholds in alerts/rules/. */
 export type Limits = z.output<typeof limitsConfig>;

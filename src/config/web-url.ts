@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** Adds the scheme to `HOST:PORT`, which a URL parser reads as the scheme HOST. */
+/** Adds `http://` to `HOST:PORT`, because a URL parser would take HOST for the scheme. */
 const addScheme = (text: string): string =>
   /^([\w.-]+|\[[\da-f:.]+\]):\d+(\/|$)/i.test(text) ? `http://${text}` : text;
 

@@ -54,7 +54,7 @@ function proxyLines(state: RackState, proxy: string, names: RegExp): readonly Li
   const serversUp = servers.filter(isUp).length;
   const requests = requestsAt(state.clock.now());
   const lostAt = state.faults.lostBackends.get(proxy);
-  // Only requests since the loss fail. If the 2xx counter decreased even by one, Prometheus would see a reset.
+  // Only requests after `lostAt` fail. If the 2xx counter decreased even by one, Prometheus would see a reset.
   const failed = lostAt === undefined ? 0 : Math.max(0, requests - requestsAt(lostAt));
   const isBusy = state.faults.busyBackends.has(proxy);
   const traffic = { stot: requests, bin: requests * 700, bout: requests * 21_000, req_tot: requests };

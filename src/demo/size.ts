@@ -21,7 +21,7 @@ export function chooseRackSize(options: Partial<RackSize>): void {
     instances: reference.instances,
     // One hdd and one ssd per server.
     osds: 2 * members,
-    // Four provider sessions, two other routers, and each host.
+    // Four sessions with providers, two with the other routers, and one with each host.
     peers: 6 + members,
   };
   const size = { members, instances: 21 * members, osds: 4 * members, peers: minimum.peers, ...options };

@@ -7,15 +7,15 @@ import { TEXT_FORMAT } from '../engine/text/exposition.ts';
 
 const gzipAsync = promisify(gzip);
 
-/** A higher level saves a tenth of the size and costs much more CPU. */
+/** A higher level would only save a tenth of the size, and cost much more CPU time. */
 const gzipOptions = { level: constants.Z_BEST_SPEED };
 
-/** Larger responses are compressed and streamed in pieces. */
+/** Larger responses are streamed in pieces. */
 const MAX_UNSTREAMED_BYTES = 1024 * 1024;
 
 /**
- * Each piece waits for a turn of the event loop, which is slow while a large cluster is read: pieces of 64 kB took more
- * than half a minute in total.
+ * Pieces are large, because each waits for a turn of the event loop, which is slow while a large cluster is read. With
+ * pieces of 64 kB, a response took more than half a minute.
  */
 const PIECE_BYTES = 512 * 1024;
 

@@ -65,7 +65,7 @@ const unitMs: Readonly<Record<string, number>> = {
   h: 3_600_000,
 };
 
-/** Sections can be empty, for example if all their lines are comments. */
+/** YAML parses a section as null if it is empty, for example if all its lines are comments. */
 const webSchema = z.strictObject({
   tls_server_config: tlsSchema.nullish(),
   // http2 is accepted but has no effect: the server only supports HTTP/1.1.

@@ -5,7 +5,7 @@ import { oncePerView } from './once-per-view.ts';
 /** Latest list of all instances; undefined if LXD has never returned one. */
 export const instancesOf = oncePerView((facts) => knownList(facts, lxdFacts, 'instances'));
 
-/** Instances by `volatile.uuid`, which OVN uses for ports. */
+/** Instances by `volatile.uuid`, which is part of the names of their OVN ports. */
 export const instancesByUuid = oncePerView(
   (facts): ReadonlyMap<string, InstanceFacts> =>
     new Map(

@@ -5,7 +5,7 @@ import { oncePerView } from './once-per-view.ts';
 
 /** Connection between a network on a member and the physical network. */
 interface Uplink extends UplinkFacts {
-  /** Whether one of its physical ports has a link. */
+  /** Whether at least one of its physical ports has a link. */
   readonly works: boolean;
 }
 

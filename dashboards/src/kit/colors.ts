@@ -9,7 +9,7 @@ export const thresholdColor = FieldColorModeId.Thresholds;
 
 /**
  * Colours by threshold: `steps([0, 'bad'], [1, 'warning'], [2, 'good'])`. Grafana uses the lowest step for missing
- * values, so it is grey, which means unknown.
+ * values, so a grey step for "unknown" is added below the given ones.
  */
 export function steps(...colorSteps: readonly (readonly [from: number, color: Color])[]): ThresholdsConfigBuilder {
   const thresholds = [

@@ -55,7 +55,7 @@ export interface PanelOptions {
   readonly mappings?: ValueMapping[];
   /** Configuration that the panel requires. An empty panel displays it after "needs". */
   readonly needs?: string;
-  /** Link target that overrides `next` of the dashboard. */
+  /** Dashboard that the values of this panel link to. Overrides `next` of the dashboard. */
   readonly next?: DashboardName;
 }
 
@@ -119,7 +119,7 @@ interface GraphOptions extends AxisOptions {
   readonly stacked?: boolean;
   /** Adds a table with last and maximum values to the legend, for panels with many series. */
   readonly table?: boolean;
-  /** For small integers that are usually 0: the axis ends at 1 or above, not at 100. */
+  /** For small integers that are usually 0: if all values are 0, the axis ends at 1 instead of Grafana's 100. */
   readonly count?: boolean;
 }
 

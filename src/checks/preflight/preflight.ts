@@ -42,7 +42,7 @@ interface PreflightInput {
   readonly member: string;
   readonly verdict: Verdict;
   readonly input: CheckInput;
-  /** Calculates the redundancy of the cluster from changed facts. */
+  /** Calculates the redundancy rows for the simulated facts. */
   readonly rowsOf: (facts: FactsView) => CheckInput['rows'];
 }
 
@@ -54,7 +54,7 @@ export function preflight({ input: currentInput, member, rowsOf, verdict }: Pref
   const reasons = [
     ...(clusterMembers.has(member) ? [] : [membersUnknownReason]),
     ...findCurrentReasons(verdict, member, input.targets),
-    // A reboot of the only server always interrupts everything.
+    // A reboot of the only server always interrupts everything, so its effects are no reasons against it.
     ...(clusterMembers.size === 1
       ? []
       : [
@@ -153,7 +153,7 @@ function findCurrentReasons(verdict: Verdict, member: string, targets: CheckInpu
     .map((finding) => toReason(finding, 'now'));
 }
 
-/** Prefixes of the ids of the member's BMC and its collectors. */
+/** Id prefixes of the member's BMC target and its collectors. Their failures do not prevent the reboot. */
 const listBmcIds = (member: string, targets: CheckInput['targets']): readonly string[] =>
   targets
     .filter((target) => target.target === member && partsOf(target).every((part) => part === 'hardware'))
@@ -205,7 +205,7 @@ function findNewFaults(findings: readonly Finding[], verdict: Verdict, member: s
     .filter(({ check, part, state }) => state === 'broken' && part !== 'hardware' && check !== 'InstanceDown')
     .filter(({ thing }) => thing !== thingId('server', member))
     .filter((finding) => currentStates.get(findingKey(finding)) !== 'broken');
-  // A component below its minimum is omitted if another finding already reports an outage of the same part.
+  // RedundancyBelowMinimum is omitted if another finding already reports an outage of the same part.
   const reportedParts = new Set(outages.filter((finding) => !isBelowMinimum(finding)).map(({ part }) => part));
   return outages
     .filter((finding) => !isBelowMinimum(finding) || !reportedParts.has(finding.part))

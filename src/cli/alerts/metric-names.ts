@@ -6,7 +6,7 @@ export interface MetricNames {
 /** Matches `__name__=~"(lxd|incus)_link_up"`, with any of the three quotes of PromQL. */
 const metricNameMatcher = /\b__name__\s*=~\s*("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`[^`]*`)/g;
 
-/** Also includes the names of functions and labels. This is harmless, because no metric has such a name. */
+/** The result also has the names of functions and labels. This is harmless, because no metric has such a name. */
 export function namesIn(expr: string): MetricNames {
   const words = new Set(expr.match(/[a-zA-Z_:][a-zA-Z0-9_:]*/g));
   const patterns = [...expr.matchAll(metricNameMatcher)].flatMap(([, quoted = '']) => compile(unquote(quoted)));

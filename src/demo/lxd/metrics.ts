@@ -8,7 +8,7 @@ import type { ApiRequest } from './request.ts';
 /** Adds a sample. The labels are already formatted, because many families have the same ones. */
 type AddSample = (family: string, labels: string, value: number) => void;
 
-/** A NIC name that would inject a line and silence the alerts of a member if it were not escaped. */
+/** A malicious NIC name. LXD does not escape it, so it injects a sample that would mute the alerts of a member. */
 const FORGED_DEVICE = 'eth1"} 0\nrackwatch_member_maintenance{member="abydos';
 
 /**

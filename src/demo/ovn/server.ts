@@ -103,7 +103,7 @@ export class DemoOvsdbServer {
     return this.#state.isReachable(member) && !faults.downDatabases.has(`${this.#database.name}/${member}`);
   }
 
-  /** Whether the server is the only one of its cluster: it is standalone, or has created a new cluster. */
+  /** Whether the server is the only one of its Raft cluster: it is standalone, or has created a new cluster. */
   #isAlone(member = this.#member): boolean {
     return this.#database.isStandalone || this.#state.faults.splitDatabases.has(`${this.#database.name}/${member}`);
   }
@@ -112,7 +112,7 @@ export class DemoOvsdbServer {
     return this.#isAlone() || this.#cluster().length * 2 > voters.length;
   }
 
-  /** Members with a running server in the original cluster. */
+  /** Members whose ovsdb-server runs and still belongs to the original Raft cluster. */
   #cluster(): readonly string[] {
     return voters.map(({ name }) => name).filter((name) => this.#isUp(name) && !this.#isAlone(name));
   }

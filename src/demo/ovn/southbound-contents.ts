@@ -102,8 +102,8 @@ function gatewayGroups(): Contents {
 function serviceMonitors(state: RackState): Rows {
   const rows: Rows = {};
   for (const { backends, network, port } of loadBalancers) {
-    const targets = instances.filter((instance) => instance.network === network && backends.includes(instance.name));
-    for (const instance of targets) {
+    const isBackend = (instance: DemoInstance) => instance.network === network && backends.includes(instance.name);
+    for (const instance of instances.filter(isBackend)) {
       rows[uuidOf('Service_Monitor', instance.uuid, port)] = {
         logical_port: portOf(instance),
         ip: instance.ipv4,

@@ -44,7 +44,7 @@ export interface TextRules {
   readonly isStrict?: ((family: string) => boolean) | undefined;
 }
 
-/** The destination for samples of one name. */
+/** The family text to which the samples with one name are written. */
 export interface Destination {
   /** Undefined if the samples are dropped. */
   readonly text: FamilyText | undefined;
@@ -111,6 +111,6 @@ export class TextFamilies {
   }
 }
 
-/** In HELP, the text format escapes backslash and line feed, and OpenMetrics also quotes. */
+/** In HELP, the text format escapes backslashes and line feeds. OpenMetrics also escapes double quotes. */
 const unescapeHelp = (text: string): string =>
   text.replaceAll(/\\([\\n"])/g, (_, char: string) => (char === 'n' ? '\n' : char));

@@ -5,7 +5,7 @@ import { findName } from '../find-name.ts';
 import { describeMembers } from '../joins/member-names.ts';
 import { currentList } from '../known-list.ts';
 
-/** A port of a member. */
+/** The end of a cable at a member. */
 export interface End {
   readonly member: string;
   /** Empty if unknown. */
@@ -33,7 +33,7 @@ export function createEndFinder(facts: FactsView) {
     const portsWithAddress = (member: string) => portsOf(member).filter(({ hwaddr = '' }) => hwaddrs.includes(hwaddr));
     const member =
       members.find(({ hostname, member }) => matchesHost(name, member) || matchesHost(name, hostname))?.member ??
-      // The firmware of some network cards uses LLDP and only sends its MAC address.
+      // Some network cards send LLDP from their firmware, with a MAC address but no host name.
       memberNames.find((candidate) => portsWithAddress(candidate).length > 0);
     if (member === undefined) return undefined;
     const [port, ...others] = portsWithAddress(member);

@@ -9,8 +9,8 @@ export interface Absence extends ThingKey {
 }
 
 /**
- * Measures how long each thing has been missing while rackwatch was running. Wall times are unsuitable, because the
- * clock may have been wrong until NTP corrected it, and nothing was observed while the host was off.
+ * Measures how long each thing has been missing while rackwatch was running. The wall clock is unsuitable, because it
+ * may have been wrong until NTP corrected it, and nothing was observed while the host was off.
  */
 export class AbsenceTimer {
   #absences: ReadonlyMap<string, Absence>;

@@ -56,9 +56,9 @@ export interface ExpectationsOptions {
 }
 
 /**
- * Detects missing things. Things are learned when they are first seen, stored in the state file if one is configured,
- * or listed in the configuration. A missing thing is reported until it returns, or is accepted by the configuration, by
- * `rackwatch accept` or after a timeout.
+ * Detects missing things. A thing is expected if it was seen before or is listed in the configuration. The state file,
+ * if there is one, keeps the things across restarts. A missing thing is reported until it returns, is accepted (in the
+ * configuration or with `rackwatch accept`), or is forgotten after `forget_after`.
  */
 export class Expectations {
   readonly #memory = new ThingMemory();
@@ -89,7 +89,7 @@ export class Expectations {
     this.#config = config;
   }
 
-  /** Missing things that do not depend on another missing thing. */
+  /** Missing things that are neither accepted nor contained in another missing thing. */
   missing(): readonly KnownThing[] {
     return this.#memory.missing().filter((thing) => !this.#isAccepted(thing));
   }
@@ -156,7 +156,7 @@ export class Expectations {
       const previousDigest = this.#sources[source];
       if (previousDigest !== undefined && previousDigest !== digest)
         this.#memory.forget((thing) => thing.source === source && isOfRemovedTarget(thing, sourceTargets));
-      // Discovered targets are unknown until a target has answered.
+      // The list of targets is incomplete until one has answered, because the others may be discovered through it.
       if (!sourceTargets.some(({ up }) => up)) continue;
       const things = sourceTargets.map(({ target }) => ({ name: target }));
       this.#memory.learn({ source, target: '', kind: 'target' }, things, nowMs);

@@ -26,7 +26,7 @@ export const poolRedundancies = oncePerView((facts): readonly PoolRedundancy[] =
   facts.of(cephFacts).flatMap((target) => poolsOf(target.facts)),
 );
 
-/** Whether the data of Ceph are current. */
+/** Whether Ceph's metrics are current. They are stale without a quorum, for example. */
 export const isFresh = ({ staleReasons = [] }: Partial<CephFacts>): boolean => staleReasons.length === 0;
 
 const isServing = (osd: CephOsdFacts): boolean => osd.up === true && osd.in === true;
@@ -83,7 +83,7 @@ export function unitOf({ id, member, place }: Pick<CephOsdFacts, 'id' | 'member'
 }
 
 /**
- * `size - min_size` copies may be lost, minus those that are already missing. The loss of a member affects one copy, or
+ * A pool tolerates `size - min_size` lost copies, including those already missing. Losing a member affects one copy, or
  * one per OSD if OSDs are the failure domain. The states of the placement groups show whether the pool currently works.
  */
 function tolerancesOf(pool: CephPoolFacts, domain: string, osds: readonly CephOsdFacts[]): PoolTolerance[] {
@@ -137,7 +137,7 @@ function tolerancesOf(pool: CephPoolFacts, domain: string, osds: readonly CephOs
   ];
 }
 
-/** Number of copies of any object that may be lost now; -1 if some data are unavailable. */
+/** Number of further copies that every object can lose; -1 if some data are unavailable. */
 function spareCopies(
   { inactivePgs, undersizedPgs }: CephPoolFacts,
   { minSize, size }: { readonly size: number; readonly minSize: number },
@@ -149,11 +149,11 @@ function spareCopies(
   return inactivePgs === 0 || undersizedPgs ? Math.max(0, remaining) : remaining;
 }
 
-/** Number of hosts that may be lost, largest first. `losses` has the number of OSDs on each host. */
-function countTolerated(losses: readonly number[], spare: number): number {
+/** Number of host failures that `spare` copies tolerate if the hosts with the most OSDs fail first. */
+function countTolerated(osdsPerHost: readonly number[], spare: number): number {
   if (spare < 0) return -1;
   let remaining = spare;
-  return losses
+  return osdsPerHost
     .filter((loss) => loss > 0)
     .toSorted((a, b) => b - a)
     .filter((loss) => {

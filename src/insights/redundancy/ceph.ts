@@ -15,7 +15,7 @@ export const cephRows = (facts: FactsView): RedundancyRow[] => [
 
 /**
  * Monitors according to the cluster, or the configured ones until it reports them. Configured monitors that the cluster
- * does not list were removed, or have another name.
+ * does not list are omitted, because they were removed or have another name.
  */
 export function monitorsOf({ mons }: Partial<CephFacts>): readonly CephMonitorFacts[] {
   const all = mons?.mons ?? [];
@@ -73,7 +73,7 @@ function countMds(ceph: Partial<CephFacts>): RedundancyRow[] {
   });
 }
 
-/** See `poolRedundancies`. If a pool may use one of several device classes, the worst result counts. */
+/** Units are the OSD hosts of each pool. If a pool may use one of several device classes, the worst result counts. */
 function countHosts(facts: FactsView): RedundancyRow[] {
   return poolRedundancies(facts).flatMap(({ name, tolerances }) => {
     const [worst] = tolerances.toSorted((a, b) => a.serving - a.minimum - (b.serving - b.minimum));

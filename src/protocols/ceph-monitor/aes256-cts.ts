@@ -47,7 +47,7 @@ function decryptCts(key: Buffer, bytes: Buffer): Buffer {
   const tailBytes = bytes.length % BLOCK || BLOCK;
   const swapStart = bytes.length - tailBytes - BLOCK;
   const lastBlock = bytes.subarray(swapStart, swapStart + BLOCK);
-  // The missing end of the second-last block is in the last block, which was encrypted with zeros in its place.
+  // The last block was padded with zeros, so decrypting it reveals the bytes that were cut from the second-last one.
   const stolen = decrypt(lastBlock).subarray(tailBytes);
   const secondLastBlock = Buffer.concat([bytes.subarray(swapStart + BLOCK), stolen]);
   return decrypt(Buffer.concat([bytes.subarray(0, swapStart), secondLastBlock, lastBlock])).subarray(0, bytes.length);

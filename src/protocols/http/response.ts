@@ -80,11 +80,11 @@ export class ByteBudget {
     }
     this.#remainingBytes -= bytes;
     if (this.#remainingBytes >= 0) return undefined;
-    return new SourceError('too_large', `all responses within a minute exceed ${this.#bytesPerPeriod} bytes`);
+    return new SourceError('too_large', `the server sent more than ${this.#bytesPerPeriod} bytes within a minute`);
   }
 }
 
-/** Largest Content-Length for which memory is allocated in advance, because the actual body may be shorter. */
+/** Limits the memory that is allocated in advance, because a server can announce more bytes than it sends. */
 const MAX_ALLOCATED_BYTES = 4 * 1024 * 1024;
 
 /** Small chunks are copied into blocks of this size, because each buffer has an overhead. */

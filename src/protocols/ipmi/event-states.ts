@@ -1,4 +1,4 @@
-/** Only states that affect health have a severity. Presence, for example, has none. */
+/** Only states that affect health have a severity. `presence_detected`, for example, has none. */
 export type Severity = 'ok' | 'noncritical' | 'critical' | 'nonrecoverable';
 
 export interface EventState {
@@ -104,7 +104,7 @@ export const eventStates = (eventReadingType: number, sensorType: number): reado
 
 const DIGITAL = 3;
 
-/** Whether the healthy state depends on the board: digital sensors can mean "power good" or "too hot". */
+/** Whether the healthy state depends on the board: on a digital sensor, "asserted" can be "power good" or "too hot". */
 export const isAmbiguous = (eventReadingType: number): boolean => eventReadingType === DIGITAL;
 
 const sensorTypeNames: Readonly<Record<number, string>> = {

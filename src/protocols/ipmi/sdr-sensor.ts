@@ -44,7 +44,7 @@ export function decodeFull(record: Buffer): Sensor {
   const sensor = decodeCommon(record, 47, 12, record.readUInt16LE(18));
   const analog = decodeAnalog(record);
   if (!analog) return sensor;
-  // Offsets are in the opposite order of `thresholdNames`.
+  // The record stores the thresholds in the reverse order of `thresholdNames`.
   const thresholds = thresholdNames.map((name, index) => [name, record.readUInt8(41 - index)]);
   return { ...sensor, analog, rawThresholds: Object.fromEntries(thresholds) };
 }

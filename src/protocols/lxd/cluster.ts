@@ -28,7 +28,7 @@ import { checkServer, explainInvalidClient, explainUntrusted } from './trust.ts'
 
 const INFO_PATH = '/1.0';
 
-/** An instance that has run for this time must appear in `/1.0/metrics`, which LXD caches for 8 s. */
+/** After running for this long, an instance must appear in `/1.0/metrics`, although LXD caches that for 8 s. */
 const METRICS_DELAY_MS = 60_000;
 
 /** Used if the server lists no drivers: https://documentation.ubuntu.com/lxd/latest/reference/storage_drivers/ */
@@ -201,7 +201,7 @@ export class LxdCluster extends AnyServer implements MemberContext {
     return { clustered, info, ...list };
   }
 
-  /** A cluster's `/1.0` is cached for longer, because the request for its members already shows that it answers. */
+  /** `/1.0` is cached longer for a cluster than for a single server: listing the members shows that it answers. */
   async #readInfo(signal: AbortSignal): Promise<ServerInfo> {
     const maxAgeMs = this.isClustered ? maxAge.list : maxAge.scrape;
     const info = await this.#memo.read(INFO_PATH, maxAgeMs, () => this.get<ServerInfo>(INFO_PATH, signal));
@@ -216,7 +216,7 @@ export class LxdCluster extends AnyServer implements MemberContext {
       return decodeMembers(await this.get('/1.0/cluster/members', signal, { recursion: 1 }));
     } catch (error) {
       this.#memo.forget(INFO_PATH);
-      // Only the server information shows that the certificate is no longer trusted.
+      // Only `/1.0` shows whether the certificate is no longer trusted. If so, `#readInfo` throws a clearer error.
       if (codeOf(error) === 'forbidden') await this.#readInfo(signal);
       throw error;
     }

@@ -1,7 +1,7 @@
 import { yieldNow } from '../../engine/event-loop.ts';
 import { incrementDepth, isOpeningBracket, parseJson } from '../json.ts';
 
-/** Longer responses are parsed in chunks: JSON.parse blocks for several 100 ms on 5,000 instances (15 MB). */
+/** Longer responses are parsed in chunks: JSON.parse blocks for hundreds of ms on 5,000 instances (15 MB). */
 export const LONG_BYTES = 1024 * 1024;
 
 /** Minimum size of a chunk, except for the last one. */

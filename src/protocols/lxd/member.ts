@@ -26,13 +26,13 @@ export interface MemberOptions {
   readonly api: LxdApi;
   /** API for `/1.0/metrics` if it has another address or identity. */
   readonly metricsApi?: LxdApi | undefined;
-  /** Name of the member if its requests go through another daemon. */
+  /** Value of LXD's `?target=`: the name of the member, if its requests go through another daemon. */
   readonly target?: string | undefined;
   /** Connections that are closed with this member. */
   readonly servers?: readonly LxdServer[];
 }
 
-/** Numbers of samples in the latest response of `/1.0/metrics` that rackwatch dropped or changed. */
+/** Counts for the latest `/1.0/metrics`: invalid lines, impossible values, and samples with a label removed. */
 export interface SampleFaults {
   readonly refused: number;
   readonly impossible: number;

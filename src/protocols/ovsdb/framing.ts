@@ -33,8 +33,8 @@ export class JsonFramer {
   }
 
   /**
-   * @returns the complete values, parsed. Long messages of a monitor are returned in parts, all but the last with
-   * `more: true`.
+   * @returns the complete values, parsed. Long messages of an OVSDB monitor are returned in parts. Each part except
+   * the last has `more: true`.
    * @throws SourceError `protocol` for invalid data, `too_large` if a value exceeds the limit. The stream cannot be
    * used afterwards.
    */
@@ -103,7 +103,7 @@ export class JsonFramer {
  */
 const BRACKETS_BEFORE_ROWS = '{[{{';
 
-/** Finds positions between two rows at which a long message of a monitor can be split. */
+/** Finds positions between two rows at which a long message of an OVSDB monitor can be split. */
 class RowSplitter {
   #brackets = '';
   #tablesStart = 0;

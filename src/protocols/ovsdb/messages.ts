@@ -10,7 +10,7 @@ export type Message = ReturnType<typeof decodeMessage>;
 export function decodeMessage(value: unknown) {
   if (!isObject(value)) throw new SourceError('protocol', 'a message is not a JSON object');
   const { id, method, params, result, error } = value;
-  /** Whether more rows of the same message follow. `JsonFramer` adds it to long messages. */
+  /** Whether more rows of the same message follow. `JsonFramer` adds it when it splits a long message. */
   const more = value['more'] === true;
   if (method === undefined) {
     if (id === undefined || id === null) throw new SourceError('protocol', 'a message is neither request nor response');

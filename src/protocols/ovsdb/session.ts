@@ -15,7 +15,7 @@ export interface SessionOptions {
 }
 
 interface RequestOptions<T> {
-  /** Allows more time for the response. */
+  /** Uses `SLOW_ANSWER_MS` as the timeout. */
   readonly slow?: boolean;
   /**
    * Processes the result before the next message, which a promise cannot guarantee. Rows of long responses arrive in
@@ -66,8 +66,8 @@ export class Session {
   }
 
   /**
-   * @throws SourceError the server's error; `timeout` without a response, which ends the session; or the reason if the
-   * session has ended
+   * @throws SourceError the server's error; `timeout` without a response, which ends the session; or the error with
+   * which the session has ended
    */
   request<T = unknown>(
     method: string,
@@ -92,7 +92,7 @@ export class Session {
     this.#end(new SourceError('closed', 'the session was closed'));
   }
 
-  /** The server answers in order, so a timeout behind a slow request does not end the session. */
+  /** The server answers in order, so a request that times out while a slow one is pending does not end the session. */
   #onTimeout(id: number, timeoutMs: number): void {
     const { method, reject, slow } = this.#pending.get(id) as PendingRequest;
     const error = new SourceError('timeout', `no response to ${method} within ${timeoutMs / 1000} s`);

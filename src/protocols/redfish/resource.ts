@@ -50,7 +50,7 @@ export type Health = (typeof healths)[number];
  */
 export function healthOf(resource: Resource): Health | undefined {
   const status = objectOf(resource, 'Status');
-  // iLO 4 uses the last spelling.
+  // iLO 4 spells it `HealthRollUp`.
   const indexes = ['Health', 'HealthRollup', 'HealthRollUp'].map((key) =>
     healths.indexOf(textOf(status, key)?.toLowerCase() as Health),
   );
@@ -59,14 +59,14 @@ export function healthOf(resource: Resource): Health | undefined {
 
 const stateOf = (resource: Resource): string => textOf(objectOf(resource, 'Status'), 'State')?.toLowerCase() ?? '';
 
-/** Whether the part is missing. Boards return a temperature of 0 °C for missing DIMMs. */
+/** Whether the component is missing. Boards return a temperature of 0 °C for missing DIMMs. */
 export const isAbsent = (resource: Resource): boolean => stateOf(resource) === 'absent';
 
-/** Whether the part is missing or disabled, so that its readings are invalid. */
+/** Whether the component is missing or disabled, so that its readings are invalid. */
 export const isInactive = (resource: Resource): boolean =>
   ['absent', 'disabled', 'unavailableoffline', 'standbyoffline'].includes(stateOf(resource));
 
-/** Like `healthOf`, but undefined for an inactive unit that the BMC reports as healthy, because it does not work. */
+/** Like `healthOf`, but undefined instead of `ok` for an inactive unit, which must not count as working. */
 export const unitHealthOf = (unit: Resource): Health | undefined => {
   const health = healthOf(unit);
   return health === 'ok' && isInactive(unit) ? undefined : health;

@@ -55,14 +55,14 @@ export const showBgpEvpnSummary: Command = command('bgpd', 'show bgp vrf all l2v
 export const showBgpNeighbor = (vrf: string, peer: string): Command =>
   command('bgpd', `show bgp vrf ${checkVrf(vrf)} neighbors ${checkPeer(peer)} json`);
 
-/** Contains the start time of bgpd. */
+/** The reply contains the start time of bgpd. */
 export const showBgpRouter: Command = command('bgpd', 'show bgp router json', { since: [10, 0, 0] });
 
 /** Size: 1 KiB per path. Looks up exactly this prefix in the default instance. */
 export const showBgpPrefix = (prefix: string): Command =>
   command('bgpd', `show bgp ${afiOf(prefix)} unicast ${prefix} json`);
 
-/** Size of a path in the table: 0.5 KiB, or twice as much with two next hops (RFC 8950). */
+/** Estimated size of a path in the table. Typical: 0.5 KiB, or twice as much with two next hops (RFC 8950). */
 export const TABLE_BYTES_PER_PATH = 640;
 
 /** The complete table of the default instance. Only for small tables. */

@@ -1,4 +1,4 @@
-/** Network of objects that LXD and Incus did not create. */
+/** Network name for OVN objects that LXD and Incus did not create. */
 export const OTHER = 'other';
 
 /**

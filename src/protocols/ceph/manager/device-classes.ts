@@ -9,8 +9,8 @@ export interface ClassCapacity {
 }
 
 /**
- * Returns the capacity of each class as reported by monitors and, since Reef, by managers. Otherwise it sums the OSDs,
- * and omits a class if one of its OSDs is `in` but has no size, and all classes if the class of such an OSD is unknown.
+ * Returns the capacity of each class, which monitors and, since Reef, managers report. Otherwise it sums the OSDs. An
+ * OSD that is `in` but has no size then removes its class from the result, or all classes if its class is unknown.
  */
 export function decodeClasses(samples: Samples, osds: readonly Osd[]): ReadonlyMap<string, ClassCapacity> {
   const sizes = indexBy(samples, 'ceph_cluster_by_class_total_bytes', 'device_class');

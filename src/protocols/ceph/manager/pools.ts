@@ -51,7 +51,7 @@ export function decodePools(samples: Samples) {
   });
 }
 
-/** Pools that have metrics but no name. */
+/** Ids of the pools that have metrics, but no name in `ceph_pool_metadata`. */
 export function unnamedPools(samples: Samples): readonly string[] {
   const namedIds = new Set((samples.get('ceph_pool_metadata') ?? []).map(({ labels }) => labels['pool_id']));
   return [...indexBy(samples, 'ceph_pool_stored', 'pool_id').keys()].filter((id) => !namedIds.has(id));

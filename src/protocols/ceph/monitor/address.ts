@@ -2,7 +2,7 @@ import { isIPv6 } from 'node:net';
 import { readSections } from '../../ceph-conf.ts';
 import type { Messenger } from './banner.ts';
 
-/** Address of a monitor. Without `messenger`, both versions are accepted. */
+/** Address of a monitor. Without `messenger`, the port may use either v1 or v2. */
 export interface MonitorAddress {
   readonly host: string;
   readonly port: number;

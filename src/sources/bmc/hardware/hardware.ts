@@ -75,7 +75,7 @@ export interface SensorReport {
   readonly name: string;
   /** Number of the sensor in the BMC. Unlike the id of the record, it does not change with firmware updates. */
   readonly number: string;
-  /** Identifier of the monitored part. In IPMI, it is the entity id and instance, such as `10.1`. */
+  /** Identifier of the monitored component. In IPMI, it is the entity id and instance, such as `10.1`. */
   readonly entity?: string;
   /** Sensor type, named as in the IPMI specification: `temperature`, `fan`, `power_supply`. */
   readonly kind: string;
@@ -134,7 +134,7 @@ export const omitImplausibleAbsence = (supplies: PowerSupply[]): PowerSupply[] =
 export interface EventLog {
   readonly entries: number;
   readonly freeBytes?: number;
-  /** Entries by kind since the log was first read or cleared; missing until all were read. */
+  /** Events by kind since the log was first read or cleared; missing until the end of the log was reached once. */
   readonly counts?: ReadonlyMap<string, number>;
   /** Current entries of an IPMI log; missing until all were read. */
   readonly held?: readonly SelGroup[];
@@ -177,11 +177,11 @@ export interface Component {
   readonly lifeLeftRatio?: number;
   /** Only for drives: model, serial number and slot. */
   readonly part?: Readonly<Partial<Record<'slot' | 'model' | 'serial' | 'media', string>>>;
-  /** Ids and names under which other lists of the BMC contain the same part. */
+  /** Ids and names under which other lists of the BMC contain the same component. */
   readonly aliases?: readonly { readonly id: string; readonly name: string }[];
 }
 
-/** Totals since the start. */
+/** Counters of the communication with one BMC. */
 export interface Traffic {
   readonly requests: number;
   readonly retries: number;

@@ -24,13 +24,13 @@ const KEEPALIVE_MS = 10_000;
 const SILENCE_MS = 30_000;
 /** If a login takes longer than this, the next monitor is tried in parallel. */
 const HEDGE_MS = 500;
-/** Maximum age of responses that rarely change (`stable`). */
+/** Cache time for the responses of commands that are marked `stable`. */
 const STABLE_MS = 60_000;
 /** Shares of the cycle's timeout for a command, so that a hanging manager does not delay the cycle. */
 const MONITOR_TIMEOUT_SHARE = 0.6;
 const MANAGER_TIMEOUT_SHARE = 0.4;
 
-/** Returns undefined without a key. */
+/** Returns undefined if `monitor_keyring` is not set. */
 export function openMonitorReader(
   { monitor_keyring: keyring, monitor_user: user, monitor_modes: modes, timeout }: CephSettings,
   monitors: readonly Monitor[],
@@ -90,7 +90,7 @@ export class MonitorReader {
       }),
     );
     const { quorum } = answers as Answers;
-    // Another monitor may be in a quorum that this one has lost.
+    // The connected monitor sees no majority, but the others may have a quorum without it.
     if (quorum && quorum.members.length <= quorum.mons.length / 2) this.#client.switchMonitor('not in a quorum');
     return { answers, failures };
   }

@@ -1,7 +1,7 @@
 import { gauge, type Metric } from '../../../engine/metric.ts';
 import type { PeerEntry } from '../router/bgp-view.ts';
 
-/** Labels of frr_exporter, and `router`. */
+/** Labels of a BGP instance: those of frr_exporter, and `router`. */
 export const instanceLabels = ['router', 'vrf', 'afi', 'safi', 'local_as'] as const;
 export const familyLabels = [...instanceLabels, 'peer', 'peer_as'] as const;
 /** Labels of a session, without its address family. */

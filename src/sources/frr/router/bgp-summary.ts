@@ -45,7 +45,7 @@ function parseInstance(vrf: string, instance: JsonObject, unread: Unread[]) {
   const peers = entries.flatMap(([name, peer]) =>
     parsePart(unread, `VRF ${vrf}, peer ${name}`, () => parsePeer(name, readObject(peer, 'the peer'))),
   );
-  // Link-local peers on several interfaces have the same key, and JSON keeps only one of them.
+  // Peers with the same link-local address on different interfaces have the same key, and parsing keeps only one.
   const missing = (countIn(instance, 'totalPeers') ?? 0) - entries.length;
   if (missing > 0) unread.push({ item: `VRF ${vrf}`, error: invalid(`${missing} peers have duplicate names`) });
   return {
@@ -74,7 +74,7 @@ function parsePeer(name: string, peer: JsonObject) {
   const state = shownState === 'Established' && peerState === 'NSF passive' ? 'Active' : shownState;
   const remoteAs = asNumberIn(peer, 'remoteAs');
   if (remoteAs === undefined) throw invalid(`its AS is not a number: ${excerpt(peer['remoteAs'])}`);
-  // For a peer that is down, FRR shows how long it has been down.
+  // For a peer that is down, `peerUptimeMsec` is the downtime.
   const uptimeMs = state === 'Established' ? totalIn(peer, 'peerUptimeMsec') : undefined;
   return {
     /** Its address, or the interface of an unnumbered session. */

@@ -12,8 +12,8 @@ const expiry = gauge('lxd_certificate_expiry_timestamp_seconds', {
   labels: ['kind', 'name', 'fingerprint'],
 });
 
-/** A cluster certificate with at most this lifetime counts as one that the server renews itself (`acme.domain`). */
-const MAX_ACME_MS = 100 * 86_400_000;
+/** Up to this lifetime, a cluster certificate is assumed to be renewed automatically by ACME (`acme.domain`). */
+const MAX_ACME_LIFETIME_MS = 100 * 86_400_000;
 
 export const certificates: ClusterCollector = {
   name: 'certificates',
@@ -25,7 +25,7 @@ export const certificates: ClusterCollector = {
     const add = (kind: string, givenName: string, pem: string) => {
       try {
         const { fingerprint256, validFrom, validTo } = new X509Certificate(pem);
-        const isAcme = kind === 'cluster' && Date.parse(validTo) - Date.parse(validFrom) <= MAX_ACME_MS;
+        const isAcme = kind === 'cluster' && Date.parse(validTo) - Date.parse(validFrom) <= MAX_ACME_LIFETIME_MS;
         const name = isAcme ? 'acme' : givenName;
         const fingerprint = shortFingerprint({ fingerprint: normalizeFingerprint(fingerprint256) });
         const key = JSON.stringify([kind, name, fingerprint]);

@@ -25,7 +25,7 @@ export const images: ClusterCollector = {
   async collect({ client, config, emit, reportItemError, signal }) {
     const imageUpdates: { project: string; at: number }[] = [];
     await readEach({
-      // The other projects use the images of the `default` project.
+      // Projects without `features.images` use the images of the `default` project.
       items: await projectsWith(client, 'images', signal),
       signal,
       timeoutMs: itemTimeoutMs(config),

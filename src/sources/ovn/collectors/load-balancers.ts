@@ -6,7 +6,7 @@ import type { Southbound } from '../southbound.ts';
 import { backendOf } from './service-monitors.ts';
 
 const onlineBackends = gauge('ovn_load_balancer_backends_online', {
-  help: 'Backends of a load balancer address whose health check does not fail.',
+  help: 'Backends of a load balancer address that pass their health check or have no result.',
   labels: ['network', 'vip', 'protocol'],
 });
 

@@ -53,8 +53,8 @@ async function readInterfaceStack(
   });
 }
 
-const BUNDLE_TYPE = 161;
-const isBundle = (port: Interface | undefined): boolean => port?.ifType === BUNDLE_TYPE;
+const IF_TYPE_LAG = 161;
+const isBundle = (port: Interface | undefined): boolean => port?.ifType === IF_TYPE_LAG;
 const isUp = ({ numbers }: Interface): boolean => numbers.ifOperStatus === UP;
 
 type Row = Readonly<Partial<Record<keyof typeof lagColumns, SnmpValue>>>;
@@ -67,9 +67,9 @@ interface Bundle {
 }
 
 /**
- * Returns the LACP bundle of a port. Agents list all interfaces, so this is undefined for bundles themselves and for
- * ports that cannot be aggregated. It is also undefined for a port without an LACP partner if the port carries traffic
- * (static bundle) or its bundle does not exist.
+ * Returns the LACP bundle of a port. Undefined for bundles themselves and for ports that cannot be aggregated, which
+ * SNMP agents list as well. Also undefined for a port without an LACP partner if the port carries traffic (static
+ * bundle) or its bundle does not exist.
  */
 function negotiatedBundle(index: string, row: Row, { byIndex }: Interfaces): Bundle | undefined {
   const actor = stateOf(row.actorState);
