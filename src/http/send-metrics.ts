@@ -72,14 +72,12 @@ async function* coalesce(chunks: readonly Buffer[]): AsyncGenerator<Buffer> {
   if (bytes > 0) yield Buffer.concat(pending, bytes);
 }
 
-/** RFC 9110 section 12.5.3: a weight of 0 means "not acceptable". */
+/** RFC 9110 section 12.5.3: a weight of 0 means "not acceptable", and `*` only applies to unlisted codings. */
 function acceptsGzip(header: string | string[] | undefined): boolean {
   const codings = String(header ?? '')
     .toLowerCase()
     .split(',');
-  return codings.some((text) => {
-    const [coding = '', ...parameters] = text.trim().split(/\s*;\s*/);
-    const isRefused = parameters.some((parameter) => /^q=0(\.0*)?$/.test(parameter));
-    return ['gzip', 'x-gzip', '*'].includes(coding) && !isRefused;
-  });
+  const find = (pattern: RegExp) => codings.find((coding) => pattern.test(coding));
+  const entry = find(/^\s*(x-)?gzip\s*(;|$)/) ?? find(/^\s*\*\s*(;|$)/);
+  return entry !== undefined && !/;\s*q=0(\.0*)?\s*(;|$)/.test(entry);
 }
