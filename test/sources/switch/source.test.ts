@@ -211,6 +211,7 @@ test('the view in the README covers all tables that are read', () => {
 
 test.each([
   [{ user: 'monitor' }, /password_file or password is required/],
+  [{ user: 'monitor', community_file: '/dev/null' }, /not both/],
   [{}, /either user, or community_file or community, is required/],
   [{ user: 'monitor', password: { env: 'P' }, community: { env: 'C' } }, /either user/],
 ])('rejects a login with %j', (login, problem) => {
