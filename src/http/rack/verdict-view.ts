@@ -90,7 +90,7 @@ const MAX_DETAIL_LENGTH = 200;
 const renderDetail = (line: string): string =>
   line.length <= MAX_DETAIL_LENGTH
     ? `<br><span class="dim">${escapeHtml(line)}</span>`
-    : `<details class="dim"><summary>${escapeHtml(line.slice(0, line.indexOf(' ', MAX_DETAIL_LENGTH / 2)))} …</summary>${escapeHtml(line)}</details>`;
+    : `<details class="dim"><summary>${escapeHtml(line.slice(0, MAX_DETAIL_LENGTH / 2).replace(/ [^ ]*$/, ''))} …</summary>${escapeHtml(line)}</details>`;
 
 export const since = (atMs: number, nowMs: number): string => `for ${formatElapsed(atMs, nowMs)}`;
 
