@@ -6,6 +6,7 @@ import type { MonitorData } from './reader.ts';
 /** Flags for which a Ceph manager exposes a metric, whether they are set or not. */
 const flags = ['noup', 'nodown', 'noout', 'noin', 'nobackfill', 'norebalance', 'norecover', 'noscrub', 'nodeep-scrub'];
 
+/** Builds the `ceph_osd_*` families of the manager's Prometheus module from the data of the monitors. */
 export function* nativeOsds({ answers }: MonitorData): Generator<NativeFamily> {
   const { osdMap, osdLatency, osdUsage } = answers;
   if (!osdMap) return;
@@ -48,4 +49,4 @@ function metadata({ osdMap, osdMetadata, crushMap }: MonitorData['answers']): Na
 }
 
 /** Returns the first IP address in `[v2:10.0.0.1:6800/1,v1:10.0.0.1:6801/1]` or `10.0.0.1:6800/1`. */
-const hostOf = (address = ''): string => /^\[?(?:v\d:)?(.+?):\d+\/\d+/.exec(address)?.[1] ?? '';
+const hostOf = (address = ''): string => /^(?:\[?v\d:)?(.+?):\d+\/\d+/.exec(address)?.[1] ?? '';
