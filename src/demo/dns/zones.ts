@@ -1,7 +1,7 @@
 import type { RackState } from '../state.ts';
 
 /** Zones for which NSD in dns1 to dns3 is a secondary. */
-export const zones = ['example.net', '0.113.203.in-addr.arpa'];
+export const zones = ['example.net', '113.0.203.in-addr.arpa'];
 
 const MINUTE_MS = 60_000;
 
