@@ -38,7 +38,7 @@ export const hardware = defineDashboard({
           description: 'Power supplies that have failed or have no input power.',
           queries: {
             supplies: orZero(
-              `sum(max by (member, psu, id) (bmc_psu_failed{${ofMembers}} or bmc_psu_input_lost{${ofMembers}}))`,
+              `sum(max by (member, psu, id) (bmc_psu_failed{${ofMembers}} == 1 or bmc_psu_input_lost{${ofMembers}}))`,
               isAnswering('bmc'),
             ),
           },
