@@ -43,26 +43,6 @@ tests:
           - labels: 'ALERTS{alertname="PrefixUnreachable", alertstate="firing", component="routes", prefix="203.0.113.53/32", severity="critical"}'
             value: 1
 
-  - name: PrefixUnreachable names the address family of an IPv6 prefix
-    interval: 1m
-    input_series:
-      - series: 'rackwatch_route_received{router="frr1",prefix="2001:db8::/48",nexthop="fd00::40"}'
-        values: '0x9'
-    alert_rule_test:
-      - eval_time: 5m
-        alertname: PrefixUnreachable
-        exp_alerts:
-          - exp_labels:
-              component: 'routes'
-              prefix: '2001:db8::/48'
-              severity: 'critical'
-            exp_annotations:
-              summary: 'No router has a route to 2001:db8::/48'
-              description: 2001:db8::/48 should be announced, but no responding router has a route to it. Its service is not reachable from the internet. Run vtysh -c 'show bgp ipv6 unicast 2001:db8::/48' on a router, then check the instance or network of this prefix.
-              runbook_url: '/runbooks/PrefixUnreachable.md'
-              dashboard_url: '/d/rackwatch-routing'
-              verdict: ''
-
   - name: RouteMissing
     interval: 1m
     input_series:
@@ -107,7 +87,7 @@ tests:
   - name: RouteUnexpected
     interval: 1m
     input_series:
-      - series: 'rackwatch_route_unexpected{router="frr1",prefix="203.0.113.9/32",nexthop="172.17.0.40"}'
+      - series: 'rackwatch_route_unexpected{router="frr1",prefix="2001:db8:9::/48",nexthop="fd00::40"}'
         values: 'stale _x9 1x20 stale _x17 1x20 stale _x4'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x48 1x25'
@@ -122,12 +102,12 @@ tests:
         exp_alerts:
           - exp_labels:
               component: 'routes'
-              nexthop: '172.17.0.40'
-              prefix: '203.0.113.9/32'
+              nexthop: 'fd00::40'
+              prefix: '2001:db8:9::/48'
               severity: 'warning'
             exp_annotations:
-              summary: 203.0.113.9/32 is unexpectedly announced via 172.17.0.40
-              description: A router has a route to 203.0.113.9/32 via 172.17.0.40 that is not in the configuration of the cluster. It may lead traffic to a wrong destination. vtysh -c 'show bgp ipv4 unicast 203.0.113.9/32' shows which peer announces it.
+              summary: 2001:db8:9::/48 is unexpectedly announced via fd00::40
+              description: A router has a route to 2001:db8:9::/48 via fd00::40 that is not in the configuration of the cluster. It may lead traffic to a wrong destination. vtysh -c 'show bgp ipv6 unicast 2001:db8:9::/48' shows which peer announces it.
               runbook_url: '/runbooks/RouteUnexpected.md'
               dashboard_url: '/d/rackwatch-routing'
               verdict: ''
@@ -140,7 +120,7 @@ tests:
       - expr: 'ALERTS{alertname="RouteUnexpected", alertstate="firing"}'
         eval_time: 1h5m
         exp_samples:
-          - labels: 'ALERTS{alertname="RouteUnexpected", alertstate="firing", component="routes", nexthop="172.17.0.40", prefix="203.0.113.9/32", severity="warning"}'
+          - labels: 'ALERTS{alertname="RouteUnexpected", alertstate="firing", component="routes", nexthop="fd00::40", prefix="2001:db8:9::/48", severity="warning"}'
             value: 1
 
   - name: RedundancyExhausted

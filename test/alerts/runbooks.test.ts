@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { commands, isCommand } from '../../src/cli/commands.ts';
+import { type Command, commands, isCommand } from '../../src/cli/commands.ts';
 import { parseCommandLine } from '../../src/cli/options.ts';
 import { buildCatalogue } from '../catalogue.ts';
 import { labelsOf } from '../promql.ts';
@@ -61,6 +61,8 @@ test('runbooks use existing commands and options of rackwatch', () => {
     const [name = ''] = positionals;
     if (!isCommand(name)) throw new Error(`there is no ${call}`);
     expect(commands[name].takes).toEqual(expect.arrayContaining(Object.keys(values)));
+    const { needs = [] }: Command = commands[name];
+    expect(Object.keys(values), call).toEqual(expect.arrayContaining([...needs]));
   }
 });
 
