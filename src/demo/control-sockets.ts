@@ -2,10 +2,10 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { DemoPart } from './part.ts';
 import { type DemoInstance, instances } from './rack.ts';
 import { listen } from './server.ts';
 import type { RackState } from './state.ts';
+import type { SimulatedSystem } from './system.ts';
 
 interface Service {
   /** Names of the instances in which the service runs. */
@@ -15,7 +15,10 @@ interface Service {
 }
 
 /** Listens on a unix socket per instance. It accepts one command per connection, like unbound, NSD and HAProxy. */
-export async function startControlSockets(state: RackState, { answer, instanceNames }: Service): Promise<DemoPart> {
+export async function startControlSockets(
+  state: RackState,
+  { answer, instanceNames }: Service,
+): Promise<SimulatedSystem> {
   const folder = await mkdtemp(join(tmpdir(), 'rackwatch-control-'));
   const serviceInstances = instances.filter(({ name }) => instanceNames.test(name));
   const pathOf = ({ name }: DemoInstance) => join(folder, name);

@@ -1,7 +1,7 @@
 import { startControlSockets } from './control-sockets.ts';
-import type { DemoPart } from './part.ts';
 import { type DemoInstance, instances } from './rack.ts';
 import type { RackState } from './state.ts';
+import type { SimulatedSystem } from './system.ts';
 
 /** Per frontend of each load balancer. */
 const REQUESTS_PER_SECOND = 25;
@@ -11,7 +11,7 @@ const backends: Readonly<Record<string, RegExp>> = { www: /^www\d$/, blog: /^blo
 const SESSION_LIMIT = 1000;
 
 /** Simulates HAProxy in the instances haproxy1 to haproxy3, which all have the same backends. */
-export async function startHaproxy(state: RackState): Promise<DemoPart> {
+export async function startHaproxy(state: RackState): Promise<SimulatedSystem> {
   const part = await startControlSockets(state, {
     instanceNames: /^haproxy\d$/,
     answer: ({ name }, command) => {

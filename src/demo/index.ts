@@ -8,13 +8,13 @@ import { startLxd } from './lxd/index.ts';
 import { startNginx } from './nginx.ts';
 import { startNsd } from './nsd.ts';
 import { startOvn } from './ovn/index.ts';
-import type { DemoPart } from './part.ts';
-import { type DemoServer, RackState } from './state.ts';
+import { type LxdFlavor, RackState } from './state.ts';
 import { startSwitch } from './switch/index.ts';
+import type { SimulatedSystem } from './system.ts';
 import { startUnbound } from './unbound.ts';
 
 /** The function that starts each simulated system, by source name. `lxd` can also simulate Incus. */
-const startFunctions: Readonly<Record<string, (state: RackState) => Promise<DemoPart>>> = {
+const startFunctions: Readonly<Record<string, (state: RackState) => Promise<SimulatedSystem>>> = {
   bmc: (state) => startBmcs({ isPowered: (member) => state.isPowered(member), faults: state.faults }),
   ceph: startCeph,
   dns: startDns,
@@ -30,7 +30,7 @@ const startFunctions: Readonly<Record<string, (state: RackState) => Promise<Demo
 
 export interface DemoRack {
   /** Values of the key `sources:` of the configuration. */
-  readonly sources: Readonly<Record<string, DemoPart['config']>>;
+  readonly sources: Readonly<Record<string, SimulatedSystem['config']>>;
   /** Values of the key `insights:` of the configuration. */
   readonly insights: Readonly<Record<string, object>>;
   readonly state: RackState;
@@ -45,20 +45,20 @@ export interface DemoRack {
 export async function startDemoRack(
   clock: WallClock = systemClock,
   speed = 1,
-  server: DemoServer = 'lxd',
+  server: LxdFlavor = 'lxd',
 ): Promise<DemoRack> {
   const state = new RackState(clock, speed, server);
   const results = await Promise.allSettled(
     Object.entries(startFunctions).map(async ([name, start]) => [name, await start(state)] as const),
   );
-  const parts = results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
-  const close = async () => void (await Promise.all(parts.map(([, part]) => part.close())));
+  const systems = results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
+  const close = async () => void (await Promise.all(systems.map(([, system]) => system.close())));
   const failure = results.find((result) => result.status === 'rejected');
   if (failure) {
     await close();
     throw failure.reason;
   }
-  const sources = Object.fromEntries(parts.map(([name, { config }]) => [name === 'lxd' ? server : name, config]));
-  const insights: DemoRack['insights'] = Object.assign({}, ...parts.map(([, part]) => part.insights));
+  const sources = Object.fromEntries(systems.map(([name, { config }]) => [name === 'lxd' ? server : name, config]));
+  const insights: DemoRack['insights'] = Object.assign({}, ...systems.map(([, system]) => system.insights));
   return { sources, insights, state, close };
 }

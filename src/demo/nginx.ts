@@ -1,13 +1,13 @@
 import { createServer } from 'node:http';
-import type { DemoPart } from './part.ts';
 import { listen } from './server.ts';
 import type { RackState } from './state.ts';
+import type { SimulatedSystem } from './system.ts';
 
 const REQUESTS_PER_SECOND = 25;
 const DAY_SECONDS = 86_400;
 
 /** Simulates nginx in the instance www1. Its counters start at midnight. */
-export async function startNginx({ clock }: RackState): Promise<DemoPart> {
+export async function startNginx({ clock }: RackState): Promise<SimulatedSystem> {
   const status = createServer((_request, response) => {
     const requests = Math.floor(((clock.now() / 1000) % DAY_SECONDS) * REQUESTS_PER_SECOND);
     const accepted = Math.ceil(requests / 4);

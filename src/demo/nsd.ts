@@ -1,14 +1,14 @@
 import { formatStatistics, startControlSockets } from './control-sockets.ts';
 import { zoneSerial, zones } from './dns/zones.ts';
-import type { DemoPart } from './part.ts';
 import type { RackState } from './state.ts';
+import type { SimulatedSystem } from './system.ts';
 
 const QUERIES_PER_SECOND = 40;
 /** The simulated servers restart at midnight. */
 const DAY_SECONDS = 86_400;
 
 /** Simulates NSD in the instances dns1 to dns3. */
-export const startNsd = (state: RackState): Promise<DemoPart> =>
+export const startNsd = (state: RackState): Promise<SimulatedSystem> =>
   startControlSockets(state, {
     instanceNames: /^dns\d$/,
     answer: ({ key }, command) => {

@@ -19,7 +19,7 @@ export interface DemoWarning {
   readonly project?: string;
 }
 
-export type DemoServer = 'lxd' | 'incus';
+export type LxdFlavor = 'lxd' | 'incus';
 
 interface MemberState {
   readonly bootedAt: number;
@@ -38,7 +38,7 @@ export class RackState {
   readonly clock: WallClock;
   /** Speed factor of moves and failovers. */
   readonly speed: number;
-  readonly server: DemoServer;
+  readonly server: LxdFlavor;
   readonly faults = noFaults();
   /** Server configuration of LXD, such as the addresses of OVN. */
   readonly lxdConfig = new Map<string, string>();
@@ -54,7 +54,7 @@ export class RackState {
   readonly #linkOutages = new Outages();
   #maintenance: readonly Maintenance[] = [];
 
-  constructor(clock: WallClock, speed = 1, server: DemoServer = 'lxd') {
+  constructor(clock: WallClock, speed = 1, server: LxdFlavor = 'lxd') {
     this.clock = clock;
     this.speed = speed;
     this.server = server;

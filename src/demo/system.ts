@@ -1,5 +1,5 @@
 /** A simulated system: servers on loopback that speak the real protocol. */
-export interface DemoPart {
+export interface SimulatedSystem {
   /** Configuration of the source that monitors the system. */
   readonly config: Readonly<Record<string, unknown>>;
   /** Configuration of insights: mappings that rackwatch cannot derive because all servers listen on 127.0.0.1. */

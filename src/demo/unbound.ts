@@ -1,6 +1,6 @@
 import { formatStatistics, startControlSockets } from './control-sockets.ts';
-import type { DemoPart } from './part.ts';
 import type { RackState } from './state.ts';
+import type { SimulatedSystem } from './system.ts';
 
 const QUERIES_PER_SECOND = 120;
 /** Ratio of queries that need recursion. */
@@ -9,7 +9,7 @@ const MISS_RATIO = 0.15;
 const DAY_SECONDS = 86_400;
 
 /** Simulates unbound in the instances dns1 to dns3. */
-export const startUnbound = (state: RackState): Promise<DemoPart> =>
+export const startUnbound = (state: RackState): Promise<SimulatedSystem> =>
   startControlSockets(state, {
     instanceNames: /^dns\d$/,
     answer: ({ key }, command) => {

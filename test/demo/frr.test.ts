@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { startFrr } from '../../src/demo/frr/index.ts';
-import type { DemoPart } from '../../src/demo/part.ts';
 import { RackState } from '../../src/demo/state.ts';
+import type { SimulatedSystem } from '../../src/demo/system.ts';
 import { Page } from '../labs/page.ts';
 import { type OpenFrr, openFrr } from '../sources/frr/open-frr.ts';
 
 let state: RackState;
-let part: DemoPart;
+let part: SimulatedSystem;
 let frr: OpenFrr;
 
 beforeEach(async () => {

@@ -4,8 +4,8 @@ import { App } from '../../src/app.ts';
 import { parseConfig } from '../../src/config/problems.ts';
 import { configSchema } from '../../src/config/schema.ts';
 import { startLxd } from '../../src/demo/lxd/index.ts';
-import type { DemoPart } from '../../src/demo/part.ts';
 import { RackState } from '../../src/demo/state.ts';
+import type { SimulatedSystem } from '../../src/demo/system.ts';
 import { instances } from '../../src/insights/instances.ts';
 import { maintenance } from '../../src/insights/maintenance.ts';
 import { maxAge } from '../../src/protocols/lxd/ages.ts';
@@ -17,7 +17,7 @@ import { createClock } from './manual-clock.ts';
 
 const clock = createClock();
 const state = new RackState(clock);
-let part: DemoPart;
+let part: SimulatedSystem;
 let app: App;
 
 beforeAll(async () => {

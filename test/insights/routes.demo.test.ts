@@ -5,9 +5,9 @@ import { parseConfig } from '../../src/config/problems.ts';
 import { configSchema } from '../../src/config/schema.ts';
 import { startFrr } from '../../src/demo/frr/index.ts';
 import { startLxd } from '../../src/demo/lxd/index.ts';
-import type { DemoPart } from '../../src/demo/part.ts';
 import { type DemoInstance, instances, members } from '../../src/demo/rack.ts';
 import { RackState } from '../../src/demo/state.ts';
+import type { SimulatedSystem } from '../../src/demo/system.ts';
 import { routes } from '../../src/insights/routes.ts';
 import { frr } from '../../src/sources/frr/index.ts';
 import { lxd } from '../../src/sources/lxd/index.ts';
@@ -20,7 +20,7 @@ const mail = instances.find(({ name }) => name === 'mail') as DemoInstance;
 const mailRoute = 'prefix="203.0.113.25/32",nexthop="172.17.0.101"';
 
 let state: RackState;
-let parts: DemoPart[];
+let parts: SimulatedSystem[];
 let app: App;
 
 beforeEach(async () => {

@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { noFaults, type RackFaults } from '../faults.ts';
-import type { DemoPart } from '../part.ts';
 import { members, osds } from '../rack.ts';
 import { listen, listenUdp, type RunningServer } from '../server.ts';
+import type { SimulatedSystem } from '../system.ts';
 import { type Board, createBoard } from './board.ts';
 import { createFaultUpdater } from './board-faults.ts';
 import { createCommands } from './commands.ts';
@@ -12,7 +12,7 @@ import { buildResources } from './redfish-resources.ts';
 import { createRedfishServer } from './redfish-server.ts';
 import { RmcpServer } from './rmcp-server.ts';
 
-export interface BmcPart extends DemoPart {
+export interface BmcPart extends SimulatedSystem {
   /** Boards by member. Changes are visible to all clients of the BMC. */
   readonly boards: ReadonlyMap<string, Board>;
 }

@@ -1,9 +1,9 @@
 import { createServer as createHttpServer } from 'node:http';
 import { createServer, type Server } from 'node:net';
-import type { DemoPart } from '../part.ts';
 import { voters } from '../rack.ts';
 import { listen, type RunningServer } from '../server.ts';
 import type { RackState } from '../state.ts';
+import type { SimulatedSystem } from '../system.ts';
 import { CephCluster } from './cluster.ts';
 import { renderMetrics } from './metrics.ts';
 
@@ -11,7 +11,7 @@ import { renderMetrics } from './metrics.ts';
 const greeting = Buffer.from('ceph v2\n\x10\0\x01\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0', 'latin1');
 
 /** Starts a manager and a monitor for each voter. The daemons of a dead member close connections at once. */
-export async function startCeph(state: RackState): Promise<DemoPart> {
+export async function startCeph(state: RackState): Promise<SimulatedSystem> {
   const cluster = new CephCluster(state);
   const servers: RunningServer[] = [];
   const managers: string[] = [];

@@ -1,8 +1,8 @@
 import { createServer } from 'node:net';
-import type { DemoPart } from '../part.ts';
 import { type DemoInstance, instances } from '../rack.ts';
 import { listen, listenUdp, type RunningServer } from '../server.ts';
 import type { RackState } from '../state.ts';
+import type { SimulatedSystem } from '../system.ts';
 import { A, type Question, readQuestion, SOA, soaData, writeReply } from './message.ts';
 import { zoneSerial, zones } from './zones.ts';
 
@@ -14,7 +14,7 @@ const NXDOMAIN = 3;
 const dnsInstances = instances.filter(({ name }) => /^dns\d$/.test(name));
 
 /** Answers queries like NSD and unbound in dns1 to dns3: on one port per instance, and on one for anycast. */
-export async function startDns(state: RackState): Promise<DemoPart> {
+export async function startDns(state: RackState): Promise<SimulatedSystem> {
   const anycast = await startServer((datagram) => answerAnycast(state, datagram));
   const unicast = await Promise.all(
     dnsInstances.map((instance) => startServer((datagram) => answer(state, instance, datagram))),

@@ -2,16 +2,16 @@ import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { createServer, type Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { DemoPart } from '../part.ts';
 import { instances } from '../rack.ts';
 import { listen } from '../server.ts';
 import type { RackState } from '../state.ts';
+import type { SimulatedSystem } from '../system.ts';
 import { answer, daemonNames, daemonOf } from './answers.ts';
 import { createExecApi } from './exec-server.ts';
 import { type DemoRouter, RoutingModel, routers } from './model.ts';
 
 /** Starts the three routers. The first two have vty sockets; the third is read by running vtysh through LXD. */
-export async function startFrr(state: RackState): Promise<DemoPart> {
+export async function startFrr(state: RackState): Promise<SimulatedSystem> {
   const model = new RoutingModel(state);
   const folder = await mkdtemp(join(tmpdir(), 'rackwatch-frr-'));
   const lxdSocket = join(folder, 'lxd.socket');

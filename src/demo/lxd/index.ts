@@ -2,10 +2,10 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createIdentity } from '../certificate.ts';
-import type { DemoPart } from '../part.ts';
 import { members } from '../rack.ts';
 import { listen, type RunningServer } from '../server.ts';
 import type { RackState } from '../state.ts';
+import type { SimulatedSystem } from '../system.ts';
 import { EventServer } from './events.ts';
 import { createMemberServer } from './server.ts';
 
@@ -22,7 +22,7 @@ const links = [
 ];
 
 /** Starts the API of every member, with one cluster certificate and one trusted, unrestricted client certificate. */
-export async function startLxd(state: RackState, eventWaitMs = EVENT_WAIT_MS): Promise<DemoPart> {
+export async function startLxd(state: RackState, eventWaitMs = EVENT_WAIT_MS): Promise<SimulatedSystem> {
   const hosts = [members[0]?.name as string, '127.0.0.1', '::1'];
   const identity = createIdentity({ commonName: `root@${hosts[0]}`, usage: 'server', hosts });
   const client = createIdentity({ commonName: 'rackwatch', usage: 'client' });

@@ -1,7 +1,7 @@
-import type { DemoPart } from '../part.ts';
 import { members, voters } from '../rack.ts';
 import { listen, type RunningServer } from '../server.ts';
 import type { RackState } from '../state.ts';
+import type { SimulatedSystem } from '../system.ts';
 import { startDaemons } from './daemons.ts';
 import { DemoDatabase } from './database.ts';
 import { northboundContents } from './northbound-contents.ts';
@@ -16,7 +16,7 @@ import { vswitchContents } from './vswitch-contents.ts';
 const REFRESH_MS = 500;
 
 /** Starts a northbound and a southbound server for each voter, and the Open vSwitch database of each member. */
-export async function startOvn(state: RackState): Promise<DemoPart> {
+export async function startOvn(state: RackState): Promise<SimulatedSystem> {
   const progress = new ProgressClock(state);
   const rename = state.server === 'incus' ? renameForIncus : (contents: Contents) => contents;
   const databases = new Set<DemoDatabase>();

@@ -1,9 +1,9 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { DemoPart } from '../part.ts';
 import { listenUdp } from '../server.ts';
 import type { RackState } from '../state.ts';
+import type { SimulatedSystem } from '../system.ts';
 import { SnmpAgent } from './agent.ts';
 import { leavesOf } from './leaves.ts';
 import { SwitchState } from './ports.ts';
@@ -11,7 +11,7 @@ import { SwitchState } from './ports.ts';
 const COMMUNITY = 'demo';
 
 /** The top-of-rack switch, a C3750X. */
-export async function startSwitch(rack: RackState): Promise<DemoPart> {
+export async function startSwitch(rack: RackState): Promise<SimulatedSystem> {
   const folder = mkdtempSync(join(tmpdir(), 'rackwatch-demo-switch-'));
   const communityFile = join(folder, 'community');
   writeFileSync(communityFile, `${COMMUNITY}\n`, { mode: 0o600 });

@@ -1,14 +1,14 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { startCeph } from '../../../src/demo/ceph/index.ts';
-import type { DemoPart } from '../../../src/demo/part.ts';
 import { instances, osds } from '../../../src/demo/rack.ts';
 import { RackState } from '../../../src/demo/state.ts';
+import type { SimulatedSystem } from '../../../src/demo/system.ts';
 import { Page, type WatchedCeph, watchCeph } from '../../sources/ceph/page.ts';
 import { createClock, type ManualClock } from '../manual-clock.ts';
 
 let clock: ManualClock;
 let state: RackState;
-let part: DemoPart;
+let part: SimulatedSystem;
 let watched: WatchedCeph;
 
 beforeEach(async () => {

@@ -1,9 +1,9 @@
 import pino from 'pino';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { startOvn } from '../../../src/demo/ovn/index.ts';
-import type { DemoPart } from '../../../src/demo/part.ts';
 import { instances, networks } from '../../../src/demo/rack.ts';
 import { RackState } from '../../../src/demo/state.ts';
+import type { SimulatedSystem } from '../../../src/demo/system.ts';
 import { runCycle } from '../../../src/engine/cycle.ts';
 import { factsView } from '../../../src/engine/insight.ts';
 import type { Snapshot } from '../../../src/engine/snapshot.ts';
@@ -25,7 +25,7 @@ const settings = {
 };
 let clock: ManualClock;
 let state: RackState;
-let rack: DemoPart;
+let rack: SimulatedSystem;
 let source: ReturnType<typeof ovn.open>;
 
 beforeEach(async () => {

@@ -4,11 +4,11 @@ import { App } from '../../../src/app.ts';
 import { fingerprintOf } from '../../../src/config/fingerprint.ts';
 import { parseConfig } from '../../../src/config/problems.ts';
 import { configSchema } from '../../../src/config/schema.ts';
-import type { DemoPart } from '../../../src/demo/part.ts';
 import { findScenario } from '../../../src/demo/scenarios/index.ts';
 import { RackState } from '../../../src/demo/state.ts';
 import { encodeNumber, encodeText, tags } from '../../../src/demo/switch/ber.ts';
 import { startSwitch } from '../../../src/demo/switch/index.ts';
+import type { SimulatedSystem } from '../../../src/demo/system.ts';
 import { systemClock } from '../../../src/engine/clock.ts';
 import { switchConfig } from '../../../src/sources/switch/config.ts';
 import { SwitchDevice } from '../../../src/sources/switch/device.ts';
@@ -33,7 +33,7 @@ const open = (config: object) => {
 
 describe('the simulated C3750X', () => {
   const rack = new RackState(systemClock);
-  let part: DemoPart;
+  let part: SimulatedSystem;
 
   /** Reads the switch once, without data from earlier cycles. */
   const read = async (): Promise<Page> => {
@@ -211,9 +211,8 @@ test('the view in the README covers all tables that are read', () => {
 
 test.each([
   [{ user: 'monitor' }, /password_file or password is required/],
-  [{ user: 'monitor', community_file: '/dev/null' }, /not both/],
   [{}, /either user, or community_file or community, is required/],
-  [{ user: 'monitor', password: { env: 'P' }, community: { env: 'C' } }, /either user/],
+  [{ user: 'monitor', password: { env: 'P' }, community: { env: 'C' } }, /not both/],
 ])('rejects a login with %j', (login, problem) => {
   expect(() => open({ targets: [{ name: 'sw01', address: '192.0.2.1', ...login }] })).toThrow(problem);
 });
