@@ -350,7 +350,7 @@ sources:
       # Data from the monitors, read with a key: quorum, clocks, muted checks, placement groups, MDS, crashes,
       # wear, versions.
       # truths: true
-      # Placement of the copies of pools, read from the monitors with a key.
+      # Number and placement of the copies in each pool, read from the monitors with `monitor_keyring`.
       # layouts: true
       # Health status, active health checks, flags, slow operations, and degraded, misplaced and unfound objects.
       # health: true
@@ -482,7 +482,7 @@ sources:
           instance: frr01
       - name: edge
         sockets: /var/run/frr
-    # Roles of peers. Other peers are classified by their AS.
+    # Roles of peers. Unlisted peers have the role `internal` in the AS of the router, otherwise `other`.
     roles:
       # Providers: AS numbers, peer groups, or names of peers.
       transit:
@@ -526,7 +526,7 @@ sources:
       # VRRP state, priority and transitions by virtual router and address family, and the carrier of its
       # interface.
       # vrrp: true
-      # BFD sessions, and their counters once a minute. bfdd only reports them after `enable`.
+      # BFD sessions, and their counters once a minute. Reading them requires the vty command `enable`.
       # bfd: true
       # OSPF neighbours for IPv4, if ospfd runs.
       # ospf: true
@@ -734,7 +734,7 @@ sources:
     # collectors:
       # Availability and version of the switch, and statistics of the connection.
       # availability: true
-      # State, speed, traffic and errors of all interfaces, with the names of the MIBs.
+      # State, speed, traffic and errors of all interfaces, with the names of the MIB objects as metric names.
       # interfaces: true
       # Ports in bundles, with LACP or static, and whether they carry traffic.
       # lags: true
@@ -742,7 +742,7 @@ sources:
       # neighbors: true
       # Power supplies, fans and temperatures, from the MIB that the switch supports.
       # environment: true
-      # Power supplies, modules and sensors, with the names of ENTITY-MIB.
+      # Power supplies, modules and sensors, labelled with their names in ENTITY-MIB.
       # entities: true
       # Optical power and temperature of transceivers, with the limits that each module specifies.
       # transceivers: true
@@ -879,7 +879,7 @@ sources:
         name: haproxy*
     # `stats socket` of haproxy.cfg. `level operator` or `admin` also provides the addresses of servers.
     # socket: /run/haproxy/admin.sock
-    # Socket of the master process (-S), for failed reloads. Optional.
+    # Socket of the master process (-S), which reports failed reloads and old workers. Optional.
     # master_socket: /run/haproxy-master.sock
     # Load balancers that are not discovered.
     # servers: []
@@ -937,7 +937,7 @@ sources:
   # be writable.
   # state_file: …
 
-  # Time after which the absence of a thing counts as accepted. Only counts while rackwatch runs.
+  # Time after which a missing thing is no longer reported. Downtime of rackwatch does not count.
   # forget_after: 1d
 
   # Things that must exist even if rackwatch has never seen them: `{ source: frr, target: frr01, kind: bgp_peer,

@@ -153,7 +153,7 @@ export const catalogInvalid: CheckAlert = {
   runbook: `Zones that were added after the catalog became invalid do not exist on this server: it answers REFUSED.
 
 1. \`nsd-control zonestatus CATALOG\` in the instance: the line \`catalog-invalid\` has the reason.
-2. Correct the catalog at its primary: it needs one TXT record \`version\` with the value \`2\`, and one PTR per zone.
+2. Correct the catalog at its primary: it needs one TXT record \`version\` with the value \`2\`, and one PTR record per member zone.
 3. NSD can consume only one catalog zone, and rejects a second one as invalid.`,
 };
 
@@ -165,7 +165,7 @@ export const delegationBroken: CheckAlert = {
     'Validating resolvers answer all names of the zone with SERVFAIL. The zone has new keys, and its parent still has the DS records of the old ones. Replace them at the registrar, or restore the old key.',
   runbook: `The whole zone fails for clients of validating resolvers, as soon as their caches expire.
 
-1. \`dig +short DS ZONE\` shows the records of the parent, with the key tag first. \`dig +multiline DNSKEY ZONE @SERVER\` shows the keys with their tags (\`key id\`).
+1. \`dig +short DS NAME\` shows the records of the parent, with the key tag first. \`dig +multiline DNSKEY NAME @SERVER\` shows the keys with their tags (\`key id\`).
 2. If the old key still exists, publish it again and sign with it. That is the fastest way, since caches keep DS records for up to a day.
 3. If the old key is lost, remove the DS records at the registrar, and add the DS record of the new key once all caches have expired. \`dnssec-dsfromkey\` or \`ldns-key2ds\` prints that record.
 4. If only some servers lack the key, their transfers fail.`,
@@ -211,5 +211,5 @@ export const transceiverFailing: CheckAlert = {
   runbook: `The link still works. The status page has the reading and the limit.
 
 1. If the transceiver is too hot, compare it with the others in the switch. If all are hot, check the intake air and the fans of the switch.
-2. If it transmits too little light, the laser is worn. Replace the transceiver; most switches can keep running.`,
+2. If it transmits too little light, the laser is worn. Replace the transceiver; most switches can keep running during the replacement.`,
 };

@@ -42,7 +42,7 @@ export class Feed<S extends TableSpecs> {
 
   /**
    * Monitors the selected tables. The server returns the difference if it still has the last transaction, otherwise all
-   * rows (ovsdb-server(7) section 4.1.12, `monitor_cond_since`).
+   * rows (ovsdb-server(7) section 4.1.15, `monitor_cond_since`).
    * @returns whether the replica continued from its previous state
    */
   async start(): Promise<boolean> {

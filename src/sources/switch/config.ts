@@ -51,7 +51,8 @@ const target = z
     const hasCommunity = (community ?? community_file) !== undefined;
     const report = (path: string, message: string) => context.addIssue({ code: 'custom', path: [path], message });
     if (user === undefined && !hasCommunity) report('user', 'either user, or community_file or community, is required');
-    if (user !== undefined && hasCommunity) report('user', 'set either a user (SNMPv3) or a community (SNMPv2c), not both');
+    if (user !== undefined && hasCommunity)
+      report('user', 'set either a user (SNMPv3) or a community (SNMPv2c), not both');
     if (user !== undefined && !(password ?? password_file))
       report('password_file', 'password_file or password is required');
   });
