@@ -347,8 +347,8 @@ sources:
       # freshness: true
       # Whether rackwatch can reach each monitor, and whether the monitor is in the quorum.
       # monitors: true
-      # Data from the monitors, read with a key: quorum, clocks, muted checks, placement groups, MDS, crashes,
-      # wear, versions.
+      # Quorum, clocks, health checks, placement groups, MDS, crashes, wear and versions, from the monitors with
+      # `monitor_keyring`.
       # truths: true
       # Number and placement of the copies in each pool, read from the monitors with `monitor_keyring`.
       # layouts: true

@@ -38,7 +38,7 @@ route:
     - matchers: [severity="none"]
       receiver: nobody
     - matchers: [severity="critical"]
-      receiver: pager # the pager: pager, webhook, or one of the receivers that are commented out
+      receiver: pager # the pager: `pager` (PagerDuty), `webhook`, or a receiver that is commented out below
       # Small groups, because a pager notifies only once per group: nobody would notice an alert that joins an acknowledged group.
       group_by: [cluster, alertname, member]
       group_wait: 10s
@@ -64,23 +64,23 @@ route:
 #        times: [{ start_time: "08:00", end_time: "18:00" }]
 #        location: Europe/Berlin
 
-# `equal` treats a missing label as empty. If the source alert always has a label in `equal`, the rule does not mute alerts
-# without this label.
+# `equal` treats a missing label as empty. So if the source alert sets a label that is listed in `equal`, target alerts
+# without that label are not muted.
 inhibit_rules:
   # Without rackwatch, the state of the cluster is unknown. Mutes "resolved" notifications that only result from missing
   # series.
   - source_matchers: [alertname="RackwatchDown"]
     target_matchers: [component=~"lxd|instances|network|ceph|ovn|frr|hardware|switch|routes|redundancy|survival|services"]
     equal: [cluster]
-  # An absent member (down or in maintenance) mutes alerts with its name in the label `absent` …
+  # While a member is down or in maintenance, mute warning and info alerts whose label `absent` names that member.
   - source_matchers: [alertname=~"MemberInMaintenance|MemberOffline|MemberHealedAway"]
     target_matchers: [severity=~"warning|info"]
     equal: [cluster, absent]
-  # … alerts about its links to other members, which have its name in `member` …
+  # maintenance="expected" marks alerts that an absent member can cause. Mute them if `member` names the absent member.
   - source_matchers: [alertname=~"MemberInMaintenance|MemberOffline|MemberHealedAway"]
     target_matchers: [maintenance="expected"]
     equal: [cluster, member]
-  # … and alerts that the absence of any member can cause, if they have no label `absent`.
+  # If such an alert has no label `absent`, mute it while any member is absent.
   - source_matchers: [alertname=~"MemberInMaintenance|MemberOffline|MemberHealedAway"]
     target_matchers: [maintenance="expected", absent=""]
     equal: [cluster]
@@ -101,13 +101,14 @@ inhibit_rules:
   - source_matchers: [alertname="OvnDatabaseNoQuorum"]
     target_matchers: [alertname="OvnDatabaseNoLeader"]
     equal: [cluster, db]
-  # The wider fault mutes the narrower one: all providers of an address family, then one router of a provider, then one session.
+  # The loss of all transit mutes the alerts about single peers and sessions. A peer that is down mutes those about its sessions.
   - source_matchers: [alertname="BgpTransitLost"]
     target_matchers: [alertname=~"BgpTransitPeerDown|BgpTransitSessionDown"]
     equal: [cluster, vrf, afi]
   - source_matchers: [alertname="BgpTransitPeerDown"]
     target_matchers: [alertname="BgpTransitSessionDown"]
     equal: [cluster, vrf, afi, peer]
+  # An alert about all routers or all next hops mutes the alerts about single ones.
   - source_matchers: [alertname="FrrAllRoutersSilent"]
     target_matchers: [alertname="FrrRouterSilent"]
     equal: [cluster]
@@ -145,7 +146,7 @@ inhibit_rules:
   - source_matchers: [alertname="CephSlowOps"]
     target_matchers: [alertname="CephHealthWarning", check="SLOW_OPS"]
     equal: [cluster]
-  # A bond that is down mutes the alert about its lost legs.
+  # A bond that is down mutes the alert about its failed ports.
   - source_matchers: [alertname=~"LinkDown|MeshLinkDown"]
     target_matchers: [alertname=~"BondLegLost|MeshBondLegLost"]
     equal: [cluster, member, device]

@@ -50,32 +50,32 @@ const exclusiveKeys: readonly (readonly Key[])[] = [
 export function checkAccess(config: AccessConfig, context: z.core.$RefinementCtx): void {
   const report = (key: Key, message: string) => context.addIssue({ code: 'custom', path: [key], message });
   if ((config.certificate === undefined) !== (config.key_file === undefined))
-    report('certificate', 'certificate and key_file need each other');
+    report('certificate', 'certificate and key_file must be set together');
   for (const keys of exclusiveKeys) {
     const [first, second] = keys.filter((key) => config[key] !== undefined);
-    if (first && second) report(second, `${first} and ${second} exclude each other`);
+    if (first && second) report(second, `${first} and ${second} are mutually exclusive`);
   }
   const hasPassword = config.password_file !== undefined || config.password !== undefined;
   if ((config.user !== undefined) !== hasPassword)
     report('user', 'user and a password (password_file or password) must be set together');
   if (hasPassword && (config.token_file ?? config.token) !== undefined)
-    report(config.token_file ? 'token_file' : 'token', 'a password and a token exclude each other');
+    report(config.token_file ? 'token_file' : 'token', 'a password and a token are mutually exclusive');
 }
 
 /** Reads the CA or pinned certificate that verifies the server. @throws an error with the name of the file */
-export const openTrust = ({ ca_file, server_certificate, server_fingerprint }: AccessConfig) => ({
+export const loadTrustOptions = ({ ca_file, server_certificate, server_fingerprint }: AccessConfig) => ({
   ca: ca_file && readText(ca_file),
   pin: server_certificate ? fingerprintOfFile(server_certificate) : server_fingerprint,
 });
 
 /** Reads the certificates and returns the options of an HTTP client. @throws an error with the name of the file */
-export function openAccess(config: AccessConfig): Pick<HttpOptions, 'identity' | 'ca' | 'pin' | 'authorization'> {
+export function loadHttpOptions(config: AccessConfig): Pick<HttpOptions, 'identity' | 'ca' | 'pin' | 'authorization'> {
   const { certificate, key_file, user } = config;
   const password = config.password_file ?? config.password;
   const token = config.token_file ?? config.token;
   return {
     identity: certificate && key_file ? readIdentity(certificate, key_file) : undefined,
-    ...openTrust(config),
+    ...loadTrustOptions(config),
     ...(user !== undefined && password ? { authorization: () => basic(user, password.reveal()) } : {}),
     ...(token ? { authorization: () => bearer(token.reveal()) } : {}),
   };

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { LxdCluster } from '../protocols/lxd/cluster.ts';
-import { type AccessConfig, identityKeys, openAccess, serverKeys, tokenKeys } from './http-access.ts';
+import { type AccessConfig, identityKeys, loadHttpOptions, serverKeys, tokenKeys } from './http-access.ts';
 import { hasValidPort, invalidPort } from './port.ts';
 
 const endpoint = z
@@ -42,4 +42,4 @@ const MAX_BODY_BYTES = 16 * 2 ** 20;
 
 /** For sources that only find instances or run commands in them. @throws if a certificate cannot be read */
 export const openCluster = (access: LxdAccess): LxdCluster =>
-  new LxdCluster({ ...openAccess(access), endpoints: access.endpoints ?? [], maxBodyBytes: MAX_BODY_BYTES });
+  new LxdCluster({ ...loadHttpOptions(access), endpoints: access.endpoints ?? [], maxBodyBytes: MAX_BODY_BYTES });

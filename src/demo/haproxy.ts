@@ -12,7 +12,7 @@ const SESSION_LIMIT = 1000;
 
 /** Simulates HAProxy in the instances haproxy1 to haproxy3, which all have the same backends. */
 export async function startHaproxy(state: RackState): Promise<SimulatedSystem> {
-  const part = await startControlSockets(state, {
+  const system = await startControlSockets(state, {
     instanceNames: /^haproxy\d$/,
     answer: ({ name }, command) => {
       if (state.faults.deadBalancers.has(name)) return undefined;
@@ -22,8 +22,8 @@ export async function startHaproxy(state: RackState): Promise<SimulatedSystem> {
     },
   });
   // One socket serves as both stats socket and master socket. The command determines the response.
-  const { servers } = part.config as { servers: readonly { socket: string }[] };
-  return { ...part, config: { servers: servers.map((server) => ({ ...server, master_socket: server.socket })) } };
+  const { servers } = system.config as { servers: readonly { socket: string }[] };
+  return { ...system, config: { servers: servers.map((server) => ({ ...server, master_socket: server.socket })) } };
 }
 
 const uptimeSecondsAt = (ms: number): number => (ms / 1000) % DAY_SECONDS;
@@ -54,7 +54,7 @@ function proxyLines(state: RackState, proxy: string, names: RegExp): readonly Li
   const serversUp = servers.filter(isUp).length;
   const requests = requestsAt(state.clock.now());
   const lostAt = state.faults.lostBackends.get(proxy);
-  // Only requests after `lostAt` fail. If the 2xx counter decreased even by one, Prometheus would see a reset.
+  // Only requests after `lostAt` count as failed, so that the 2xx counter (requests minus failures) never decreases.
   const failed = lostAt === undefined ? 0 : Math.max(0, requests - requestsAt(lostAt));
   const isBusy = state.faults.busyBackends.has(proxy);
   const traffic = { stot: requests, bin: requests * 700, bout: requests * 21_000, req_tot: requests };

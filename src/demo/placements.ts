@@ -22,31 +22,30 @@ export class Placements {
 
   current(instance: DemoInstance): Placement {
     const now = this.#clock.now();
-    const placements = this.#allOf(instance);
+    const placements = this.#allPlacements(instance);
     return placements.findLast(({ since }) => since <= now) ?? (placements[0] as Placement);
   }
 
   /** Adds a placement and removes planned ones. */
   append(instance: DemoInstance, placement: Placement): void {
-    this.#placements.set(instance, [...this.#startedOf(instance), placement]);
+    this.#placements.set(instance, [...this.#pastAndCurrentPlacements(instance), placement]);
   }
 
   /** Removes planned moves to and from a member. */
   cancelPlannedMoves(member: string): void {
     for (const instance of instances) {
-      const planned = this.#allOf(instance).at(-1) as Placement;
+      const planned = this.#allPlacements(instance).at(-1) as Placement;
       const affectedMembers = [planned.location, planned.origin, this.current(instance).location];
-      if (affectedMembers.includes(member)) this.#placements.set(instance, this.#startedOf(instance));
+      if (affectedMembers.includes(member)) this.#placements.set(instance, this.#pastAndCurrentPlacements(instance));
     }
   }
 
-  /** Returns the past placements and the current one, without planned ones. */
-  #startedOf(instance: DemoInstance): readonly Placement[] {
+  #pastAndCurrentPlacements(instance: DemoInstance): readonly Placement[] {
     const now = this.#clock.now();
-    return this.#allOf(instance).filter(({ since }) => since <= now);
+    return this.#allPlacements(instance).filter(({ since }) => since <= now);
   }
 
-  #allOf(instance: DemoInstance): readonly Placement[] {
+  #allPlacements(instance: DemoInstance): readonly Placement[] {
     return this.#placements.get(instance) ?? [];
   }
 }

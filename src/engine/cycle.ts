@@ -72,7 +72,7 @@ async function runCollector<Client>(
   const outcome = () => ({
     collector: collector.name,
     durationSeconds: (clock.monotonic() - started) / 1000,
-    repeats: buffer.repeats,
+    duplicates: buffer.duplicates,
     provesReachable: collector.provesReachable ?? true,
   });
   try {

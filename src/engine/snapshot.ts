@@ -6,7 +6,7 @@ export interface CollectorOutcome {
   readonly collector: string;
   readonly durationSeconds: number;
   /** Number of duplicate series that were dropped. Anything but 0 is a bug. */
-  readonly repeats: number;
+  readonly duplicates: number;
   readonly failure?: Failure;
   /** True if the collector failed only for some items. Samples of the other items are exposed. */
   readonly partial?: boolean;

@@ -105,7 +105,7 @@ export class Target {
     const outcomes = this.#collectors.map(({ name, provesReachable = true }) => ({
       collector: name,
       durationSeconds: 0,
-      repeats: 0,
+      duplicates: 0,
       provesReachable,
       failure,
     }));
@@ -126,7 +126,9 @@ export class Target {
     const { log } = this.#input;
     const failures = outcomes.flatMap(({ collector, failure }) => (failure ? [{ collector, ...failure }] : []));
     if (failures.length > 0) log.warn({ failures }, 'collection failed');
-    const repeated = outcomes.flatMap(({ collector, repeats }) => (repeats > 0 ? [{ collector, repeats }] : []));
+    const repeated = outcomes.flatMap(({ collector, duplicates }) =>
+      duplicates > 0 ? [{ collector, duplicates }] : [],
+    );
     if (repeated.length > 0) log.debug({ repeated }, 'dropped duplicate series');
   }
 }

@@ -69,7 +69,7 @@ export const tlsSchema = z
       context.addIssue({ code: 'custom', path: [key], message });
     for (const key of ['cert', 'key', 'client_ca'] as const) {
       const file = `${key}_file` as const;
-      if (tls[key] !== undefined && tls[file] !== undefined) report(key, `${key} and ${file} exclude each other`);
+      if (tls[key] !== undefined && tls[file] !== undefined) report(key, `${key} and ${file} are mutually exclusive`);
     }
     for (const key of isEnabled(tls) ? (['cert', 'key'] as const) : [])
       if (tls[key] === undefined && tls[`${key}_file`] === undefined) report(`${key}_file`, 'missing');

@@ -118,9 +118,9 @@ const auditRouters = (plan: Plan, facts: FactsView): readonly RouterAudit[] =>
 const routesOf = ({ destinations }: Audit): readonly RouteAudit[] =>
   destinations.flatMap((destination) => destination?.routes ?? []);
 
-function requestPrefixes({ prefixes, prefixesOf }: Plan, { complete, request }: FrrRoutes): void {
+function requestPrefixes({ prefixes, prefixesByFamily }: Plan, { complete, request }: FrrRoutes): void {
   const [family, ...others] = families.filter((candidate) => !complete.includes(candidate));
-  if (family) request(others.length > 0 ? prefixes : prefixesOf[family]);
+  if (family) request(others.length > 0 ? prefixes : prefixesByFamily[family]);
 }
 
 /** Emits the number of next hops of each expected prefix, as the maximum of all routers. */

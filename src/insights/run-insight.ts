@@ -8,7 +8,7 @@ export interface InsightResult {
   readonly insight: string;
   readonly durationSeconds: number;
   /** Number of dropped duplicate series. */
-  readonly repeats: number;
+  readonly duplicates: number;
   /** Absent after an error. */
   readonly text?: Families;
   readonly failure?: Failure;
@@ -21,7 +21,7 @@ export function runInsight(insight: AnyInsight, input: Omit<InsightInput, 'emit'
   const outcome = () => ({
     insight: insight.name,
     durationSeconds: (performance.now() - startedAt) / 1000,
-    repeats: buffer.repeats,
+    duplicates: buffer.duplicates,
   });
   try {
     insight.derive({ ...input, config: input.config as Record<string, unknown>, emit: buffer.emit });

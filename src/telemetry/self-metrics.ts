@@ -179,11 +179,11 @@ export function emitTarget(emit: Emit, view: TargetView): void {
     emit(metrics.snapshotSeries, labels, countSeries(view.snapshot));
     emit(metrics.seriesLeftOut, labels, view.snapshot.leftOut ?? 0);
   }
-  for (const { collector, durationSeconds, failure, repeats } of view.newest?.outcomes ?? []) {
+  for (const { collector, durationSeconds, failure, duplicates } of view.newest?.outcomes ?? []) {
     const collectorLabels = { ...labels, collector };
     emit(metrics.collectorSuccess, collectorLabels, failure ? 0 : 1);
     emit(metrics.collectorDuration, collectorLabels, durationSeconds);
-    emit(metrics.collectorRepeats, collectorLabels, repeats);
+    emit(metrics.collectorRepeats, collectorLabels, duplicates);
   }
   for (const [collector, counts] of view.errorCounts)
     for (const [code, count] of counts) emit(metrics.collectorErrors, { ...labels, collector, code }, count);

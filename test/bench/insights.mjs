@@ -94,8 +94,8 @@ function scrape(rack, selectedInsights) {
   );
   const cpuMs = cpuMsSince(started);
   let series = 0;
-  for (const { failure, insight, repeats, text } of results) {
-    if (failure || repeats > 0) throw new Error(`${insight}: ${JSON.stringify({ failure, repeats })}`);
+  for (const { failure, insight, duplicates, text } of results) {
+    if (failure || duplicates > 0) throw new Error(`${insight}: ${JSON.stringify({ failure, duplicates })}`);
     for (const family of text.values()) series += family.series;
   }
   return { cpuMs, series, texts: results.map(({ text }) => text) };

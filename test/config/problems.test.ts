@@ -53,7 +53,7 @@ const invalidConfigs: readonly [name: string, yaml: string, message: string][] =
   [
     'two pins',
     lxd(`${endpoints}    server_certificate: s\n    server_fingerprint: "${'ab'.repeat(32)}"\n`),
-    'f.yaml:7:25: sources.lxd.server_fingerprint: server_certificate and server_fingerprint exclude each other',
+    'f.yaml:7:25: sources.lxd.server_fingerprint: server_certificate and server_fingerprint are mutually exclusive',
   ],
   [
     'unknown collector',

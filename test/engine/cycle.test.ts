@@ -195,7 +195,7 @@ test('reports duplicate series', async () => {
     for (let i = 0; i < 3; i++) emit(value, { item: 'x' }, i);
     return undefined;
   });
-  expect((await run([twice])).outcomes[0]?.repeats).toBe(2);
+  expect((await run([twice])).outcomes[0]?.duplicates).toBe(2);
 });
 
 test('a collector logs to the log of its target', async () => {

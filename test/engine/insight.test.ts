@@ -70,7 +70,7 @@ test('an insight turns facts into samples', () => {
   expect(Buffer.concat(expose(text ? [text] : [])).toString()).toBe(
     '# HELP rackwatch_pools Pools.\n# TYPE rackwatch_pools gauge\nrackwatch_pools{target="a"} 2\n',
   );
-  expect(outcome).toMatchObject({ insight: 'counting', repeats: 0 });
+  expect(outcome).toMatchObject({ insight: 'counting', duplicates: 0 });
   expect(outcome).not.toHaveProperty('failure');
 });
 

@@ -37,11 +37,11 @@ test('exposes series up to the limit over all families and collectors, and count
   for (const buffer of buffers) for (const x of ['1', '2']) buffer.emit(a, { x }, 1);
   const exposed = buffers.map((buffer) => {
     const series = buffer.seal().get('a')?.series;
-    return { series, repeats: buffer.repeats };
+    return { series, duplicates: buffer.duplicates };
   });
   expect(exposed).toEqual([
-    { series: 2, repeats: 0 },
-    { series: 1, repeats: 0 },
+    { series: 2, duplicates: 0 },
+    { series: 1, duplicates: 0 },
   ]);
   expect(limit.leftOut).toBe(1);
 });

@@ -222,7 +222,7 @@ test.each([
     },
     'client_allowed_sans',
   ],
-  ['both ways', { tls_server_config: { cert: 'a', cert_file: 'a', key: 'b' } }, 'exclude each other'],
+  ['both ways', { tls_server_config: { cert: 'a', cert_file: 'a', key: 'b' } }, 'are mutually exclusive'],
   ['no certificate', { tls_server_config: { cert: 'a', key: 'b' } }, 'cannot be used'],
   ['no file', { tls_server_config: { cert_file: 'nowhere', key_file: 'nowhere' } }, 'nowhere'],
   [

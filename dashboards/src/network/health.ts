@@ -11,7 +11,7 @@ export const health: Row = {
   panels: [
     stat({
       title: 'Links down',
-      description: 'Links of the members without carrier. A bond counts as one link.',
+      description: 'Network links that have no carrier, on the selected members. A bond counts as one link.',
       queries: {
         links: orZero(
           `sum(max by (member, device) ({__name__=~"(lxd|incus)_link_up", ${ofMembers}}) == bool 0)`,
@@ -35,7 +35,8 @@ export const health: Row = {
     }),
     stat({
       title: 'Tolerated database failures',
-      description: 'Number of OVN database servers that may still fail. At 0, the next failure causes an outage.',
+      description:
+        'Number of additional OVN database servers that can fail without an outage. At 0, the next failure causes an outage.',
       queries: {
         '{{component}}': `min by (component) (rackwatch_redundancy_faults_tolerated{${job}, component=~"ovn_nb|ovn_sb"})`,
       },

@@ -1,10 +1,10 @@
 import { z } from 'zod';
-import { openAccess } from '../../config/http-access.ts';
+import { loadHttpOptions } from '../../config/http-access.ts';
 import type { Config } from '../../config/schema.ts';
 import { JsonApi } from '../../protocols/prometheus/api.ts';
 import { limitOf } from '../alerts/limits.ts';
 
-/** A configured limit that differs from the rule in Prometheus, so that status page and alerts disagree. */
+/** A value in `limits` that differs from the threshold of the rule in Prometheus. Status page and alert then disagree. */
 export interface LimitDifference {
   readonly alert: string;
   readonly configured: number;
@@ -22,7 +22,7 @@ const rulesResponse = z.object({
 /** Empty if no Prometheus is configured or it does not answer. */
 export async function compareLimits({ limits, links }: Config): Promise<readonly LimitDifference[]> {
   if (links.prometheus === undefined) return [];
-  const api = new JsonApi({ url: links.prometheus, ...openAccess(links) });
+  const api = new JsonApi({ url: links.prometheus, ...loadHttpOptions(links) });
   try {
     const response = rulesResponse.safeParse(
       await api.get('/api/v1/rules?type=alert', AbortSignal.timeout(TIMEOUT_MS)),

@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline/promises';
 
 export interface Prompt {
-  /** Returns the answer, or the default if it is empty. @param option command-line option that answers the question */
+  /** Returns the answer, or the default for an empty one. @param option flag to suggest if the input ends early */
   ask(question: string, defaultAnswer: string, option: string): Promise<string>;
   /** @param notice text that --yes prints in place of the user's answer */
   confirm(question: string, notice: string): Promise<boolean>;
@@ -19,7 +19,7 @@ export function askUser(input: NodeJS.ReadableStream, output: NodeJS.WritableStr
     const { done, value } = await answers.next();
     if (!done) return value.trim();
     output.write('\n');
-    throw new Error(`end of input without an answer: ${hint}, or use --yes to accept the defaults`);
+    throw new Error(`end of input without an answer: ${hint}, or use --yes to accept the defaults and confirm all`);
   };
   return {
     ask: async (question, defaultAnswer, option) =>
@@ -29,7 +29,7 @@ export function askUser(input: NodeJS.ReadableStream, output: NodeJS.WritableStr
   };
 }
 
-/** For `--yes`: accepts every default and prints what was confirmed. */
+/** For `--yes`: uses the default of each question, answers yes to each confirmation, and prints the confirmations. */
 export const acceptDefaults = (output: NodeJS.WritableStream): Prompt => ({
   ask: async (_question, defaultAnswer) => defaultAnswer,
   confirm: async (question, notice) => {

@@ -34,7 +34,7 @@ export interface RegroupOptions extends TextRules {
 export class LineGrouper {
   series = 0;
   /** Dropped duplicates. LXD 5.0.2 prints every sample twice. */
-  repeats = 0;
+  duplicates = 0;
   /** Invalid lines. */
   skipped = 0;
   /** Samples dropped by `onlyCounts`. */
@@ -186,7 +186,7 @@ export class LineGrouper {
 
   #count(isNew: boolean): void {
     if (isNew) this.series++;
-    else this.repeats++;
+    else this.duplicates++;
   }
 
   #skip(line: string): void {

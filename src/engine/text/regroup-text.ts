@@ -4,7 +4,7 @@ import { LineGrouper, MAX_LINE_BYTES, type RegroupOptions } from './regroup-line
 export type { RegroupOptions } from './regroup-lines.ts';
 
 export type RegroupResult = Readonly<
-  Pick<LineGrouper, 'series' | 'repeats' | 'impossible' | 'refused' | 'trimmed' | 'skipped'>
+  Pick<LineGrouper, 'series' | 'duplicates' | 'impossible' | 'refused' | 'trimmed' | 'skipped'>
 >;
 
 /** Amount of text that is read before yielding to the event loop. */

@@ -8,7 +8,7 @@ const NUMERAL = /^-?\d+(\.\d+)?$/;
 export class SampleBuffer {
   readonly #families = new Map<string, FamilyText>();
   readonly #limit: SeriesLimit;
-  repeats = 0;
+  duplicates = 0;
   readonly nonNumericMetrics = new Set<string>();
 
   constructor(limit = new SeriesLimit()) {
@@ -18,10 +18,10 @@ export class SampleBuffer {
   readonly emit: Emit = <L extends string>(metric: Metric<L>, labels: Readonly<Record<L, string>>, value: number) => {
     const number = typeof value === 'string' && NUMERAL.test(value) ? Number(value) : value;
     if (typeof number !== 'number' || Number.isNaN(number)) this.nonNumericMetrics.add(metric.name);
-    else if (!this.family(metric).add(renderSeries(metric, labels), renderValue(number))) this.repeats++;
+    else if (!this.family(metric).add(renderSeries(metric, labels), renderValue(number))) this.duplicates++;
   };
 
-  /** Opens a family for native metrics. The first header of a name is kept. */
+  /** Returns the family with this name, and creates it on first use. Later calls do not change its HELP or TYPE. */
   readonly family = (header: FamilyHeader): FamilyText => {
     let family = this.#families.get(header.name);
     if (!family) {

@@ -1,7 +1,7 @@
 import type { Logger } from 'pino';
 import { type VerdictState, verdictStates } from '../../checks/finding.ts';
 import { HISTORY_MS, type Span, type Subject } from '../../checks/history.ts';
-import { openAccess } from '../../config/http-access.ts';
+import { loadHttpOptions } from '../../config/http-access.ts';
 import type { Config } from '../../config/schema.ts';
 import { describeError } from '../../engine/errors.ts';
 import {
@@ -74,7 +74,7 @@ export class MonitoringReader {
     this.#opened = links;
     this.#requestedAtMs = Number.NEGATIVE_INFINITY;
     const open = (url: string | undefined) =>
-      url === undefined ? undefined : new JsonApi({ url, ...openAccess(links) });
+      url === undefined ? undefined : new JsonApi({ url, ...loadHttpOptions(links) });
     this.#prometheus = open(links.prometheus);
     this.#alertmanager = open(links.alertmanager);
   }

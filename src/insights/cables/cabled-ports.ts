@@ -7,12 +7,12 @@ import { oncePerView } from '../once-per-view.ts';
 /** A network port of a member, with the role of the link that uses it. */
 export interface CabledPort {
   readonly role: string;
-  /** The switch at the other end; undefined for a direct link to another member. */
+  /** The switch at the other end; undefined if no cable to a switch is known, which counts as a direct link. */
   readonly switch: string | undefined;
   readonly isUp: boolean;
 }
 
-/** Ports of all links with a role. Omits members without any known cable, because they may or may not use a switch. */
+/** Physical ports of the links that have a role in `links`. Skips members without any known cable to a switch. */
 export const findCabledPorts = oncePerView((facts): readonly CabledPort[] => {
   const cables = findCables(facts).filter(({ device }) => device !== '' && device !== 'bmc');
   const switches = new Map(cables.map((cable) => [JSON.stringify([cable.member, cable.device]), cable.switch]));
@@ -32,7 +32,7 @@ interface SwitchLoss {
   readonly survives: boolean;
 }
 
-/** Whether links of each role remain after the loss of a switch. */
+/** One entry per switch and role: whether any member has a working port of that role that is not on this switch. */
 export function switchLosses(facts: FactsView): readonly SwitchLoss[] {
   const ports = findCabledPorts(facts).filter(({ isUp }) => isUp);
   const switches = new Set(ports.flatMap((port) => port.switch ?? []));

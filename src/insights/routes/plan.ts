@@ -20,32 +20,32 @@ import { canonicalAddress, coveredBy, type Prefix, parsePrefix } from './prefix.
 interface PlanOptions {
   readonly ignore: readonly string[];
   readonly expect: readonly { readonly prefix: string; readonly nexthop?: string | undefined }[];
-  /** Origins that LXD announces. Other origins are not announced, or are announced by other software. */
+  /** Kinds of routes that LXD announces (label `origin`). Other software may announce routes of other kinds. */
   readonly origins: readonly Origin[];
 }
 
 /** Expected and allowed routes of a prefix. */
 export interface Destination {
   readonly prefix: Prefix;
-  /** The labels of the samples: each expected next hop with its origins. */
+  /** Required routes, one per next hop and origin. Each entry is the label set of a sample. */
   readonly expected: readonly (Pick<Announcement, 'nexthop' | 'origin'> & { readonly prefix: string })[];
   /** Expected next hops without duplicates. */
   readonly nexthops: readonly string[];
-  /** Next hops with which LXD may announce the prefix, whether or not it has to. */
+  /** Allowed next hops, both required and optional. */
   readonly allowed: readonly string[];
 }
 
 /** Expected routes with which the routers are compared. */
 export interface Plan {
   readonly destinations: readonly Destination[];
-  /** Their prefixes in the same order. */
+  /** The prefix of each entry of `destinations`, in the same order. */
   readonly prefixes: readonly string[];
-  readonly prefixesOf: Readonly<Record<Prefix['family'], readonly string[]>>;
+  readonly prefixesByFamily: Readonly<Record<Prefix['family'], readonly string[]>>;
   /** Whether the plan contains the prefix. */
   isKnown(prefix: string): boolean;
-  /** Whether only LXD may announce the prefix and it is not ignored. */
+  /** True if the prefix is within a range that only LXD may announce. False for prefixes that `ignore` covers. */
   isReserved(prefix: Prefix): boolean;
-  /** Addresses of LXD's routers and members. */
+  /** Next hops that belong to the cluster: addresses of its members and of the routers of its networks. */
   readonly nexthops: ReadonlySet<string>;
 }
 
@@ -77,7 +77,7 @@ export function planRoutes(facts: FactsView, { expect, ignore, origins }: PlanOp
   return {
     destinations,
     prefixes: prefixes.map(({ text }) => text),
-    prefixesOf: { ipv4: textsOf('ipv4'), ipv6: textsOf('ipv6') },
+    prefixesByFamily: { ipv4: textsOf('ipv4'), ipv6: textsOf('ipv6') },
     isKnown: (prefix) => groups.has(prefix),
     isReserved: (prefix) => isInReservedRange(prefix) && !isIgnored(prefix),
     nexthops: new Set([...addressesOfMembers(facts), ...addressesOfRouters(networks)]),
@@ -85,7 +85,7 @@ export function planRoutes(facts: FactsView, { expect, ignore, origins }: PlanOp
 }
 
 /**
- * A next hop is allowed if any announcement allows it, even if another announcement with it must be withdrawn.
+ * A next hop is allowed if a required or optional announcement uses it, even if a forbidden one has the same next hop.
  * @param announcements the announcements of one prefix, at least one
  */
 function describeDestination(announcements: readonly Announcement[]): Destination {
@@ -108,7 +108,7 @@ const removeDuplicates = <T>(items: readonly T[]): readonly T[] => [
   ...new Map(items.map((item) => [JSON.stringify(item), item])).values(),
 ];
 
-/** External routes of instances, with the labels of their samples. The next hop is empty if any is allowed. */
+/** One label set per external route of an instance. An empty `nexthop` matches any next hop. */
 export const routesOfInstances = oncePerView((facts) => {
   const announcements = announcementsOfInstances(facts) ?? [];
   const routes = (instancesOf(facts) ?? []).flatMap(({ name, project }, index) =>
@@ -126,7 +126,7 @@ const announcementsOfInstances = oncePerView((facts): readonly (readonly Announc
   const networks = networksByName(facts);
   const hasPeers = hasBgpPeers([...networks.values()]);
   return instancesOf(facts)?.map((instance) => {
-    // Instances of a project without its own networks use those of the project default.
+    // Projects without their own networks use the networks of the `default` project.
     const networkOf = (name: string) => networks.get(`${instance.project}/${name}`) ?? networks.get(`default/${name}`);
     return announcementsOfInstance(instance, networkOf, hasPeers);
   });

@@ -47,12 +47,12 @@ export class FrameDecoder {
     if (!this.#head) {
       const bytes = this.takeBytes(this.#parser.headBytes);
       if (!bytes) return undefined;
-      this.#head = { bytes, head: this.#parser.openHead(bytes, this.#maxBytes) };
+      this.#head = { bytes, head: this.#parser.decodeHead(bytes, this.#maxBytes) };
     }
     const { bytes, head } = this.#head;
     const body = this.takeBytes(head.bodyBytes);
     if (!body) return undefined;
     this.#head = undefined;
-    return { ...head.openBody(body), wire: [bytes, body] };
+    return { ...head.decodeBody(body), wire: [bytes, body] };
   }
 }

@@ -98,7 +98,7 @@ export function createSecureParser(key: Buffer, firstNonce: Buffer): FrameParser
   };
   return {
     headBytes: PREAMBLE_BYTES + INLINE_BYTES + TAG_BYTES,
-    openHead(bytes, maxBytes) {
+    decodeHead(bytes, maxBytes) {
       const head = open(bytes);
       const preamble = decodePreamble(head.subarray(0, PREAMBLE_BYTES), maxBytes);
       const [first = 0, ...others] = preamble.lengths;
@@ -106,13 +106,13 @@ export function createSecureParser(key: Buffer, firstNonce: Buffer): FrameParser
       const othersBytes = others.reduce((sum, length) => sum + paddedLength(length), 0);
       return {
         bodyBytes: restBytes + (others.length > 0 ? othersBytes + EPILOGUE_BYTES + TAG_BYTES : 0),
-        openBody: (body) => openBody(preamble, head.subarray(PREAMBLE_BYTES), body, restBytes, open),
+        decodeBody: (body) => decodeBody(preamble, head.subarray(PREAMBLE_BYTES), body, restBytes, open),
       };
     },
   };
 }
 
-function openBody(
+function decodeBody(
   { tag, lengths }: Preamble,
   inline: Buffer,
   body: Buffer,

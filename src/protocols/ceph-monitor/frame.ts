@@ -9,15 +9,18 @@ export interface Frame {
   readonly segments: readonly Buffer[];
 }
 
-/** Parses frames of one mode, `crc` or `secure`. A frame has a head of fixed size, which gives the size of the body. */
+/**
+ * Parses frames of one mode, `crc` or `secure`. The head is the fixed-size start of a frame, which contains the size of
+ * the body: the preamble, plus the inline buffer and the authentication tag in secure mode.
+ */
 export interface FrameParser {
   readonly headBytes: number;
-  openHead(bytes: Buffer, maxBytes: number): FrameHead;
+  decodeHead(bytes: Buffer, maxBytes: number): FrameHead;
 }
 
 export interface FrameHead {
   readonly bodyBytes: number;
-  openBody(bytes: Buffer): Frame;
+  decodeBody(bytes: Buffer): Frame;
 }
 
 /** A frame with its original bytes. */
@@ -107,7 +110,7 @@ export function cutSegments(bytes: Buffer, lengths: readonly number[], alignment
  * @throws SourceError `protocol` if the sender aborted the frame
  */
 export function requireComplete(status: number): void {
-  if ((status & 0x0f) !== COMPLETE) throw new SourceError('protocol', 'frame: aborted by the sender');
+  if ((status & 0x0f) !== COMPLETE) throw new SourceError('protocol', 'frame: aborted by the sender, or corrupt');
 }
 
 const SEED = 0xffffffff;
@@ -131,16 +134,16 @@ export function encodeCrcFrame(frame: Frame): Buffer {
 
 export const crcParser: FrameParser = {
   headBytes: PREAMBLE_BYTES,
-  openHead(bytes, maxBytes) {
+  decodeHead(bytes, maxBytes) {
     const preamble = decodePreamble(bytes, maxBytes);
     const [first = 0, ...others] = preamble.lengths;
     const sum = others.reduce((total, length) => total + length, 0);
     const bodyBytes = (first && first + CRC_BYTES) + (others.length > 0 ? sum + CRC_EPILOGUE_BYTES : 0);
-    return { bodyBytes, openBody: (body) => openBody(preamble, body) };
+    return { bodyBytes, decodeBody: (body) => decodeBody(preamble, body) };
   },
 };
 
-function openBody({ tag, lengths }: Preamble, body: Buffer): Frame {
+function decodeBody({ tag, lengths }: Preamble, body: Buffer): Frame {
   const [firstLength = 0, ...otherLengths] = lengths;
   const first = body.subarray(0, firstLength);
   if (firstLength > 0) requireCrc(first, body.readUInt32LE(firstLength));

@@ -26,7 +26,7 @@ export interface Sensor {
   readonly rawThresholds?: Readonly<Record<ThresholdName, number>>;
 }
 
-/** Fields of all sensor records. The event/reading type follows the sensor type. */
+/** Fields of all sensor records. The event/reading type is the byte after the sensor type. */
 const decodeCommon = (record: Buffer, nameOffset: number, typeOffset: number, readableMask: number): Sensor => ({
   ownerId: record.readUInt8(5),
   lun: record.readUInt8(6) & 0x03,

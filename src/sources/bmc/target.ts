@@ -1,4 +1,4 @@
-import { openTrust } from '../../config/http-access.ts';
+import { loadTrustOptions } from '../../config/http-access.ts';
 import type { Clock } from '../../engine/clock.ts';
 import type { Collector } from '../../engine/source.ts';
 import type { InventoryPool } from '../../protocols/ipmi/inventory.ts';
@@ -118,7 +118,7 @@ function openRedfish(login: Login, { clock, cycleMs }: Shared): Bmc {
     user: login.user,
     password: () => login.secret.reveal(),
     authentication: login.authentication ?? 'basic',
-    ...openTrust(login),
+    ...loadTrustOptions(login),
     maxBodyBytes: login.max_body_bytes ?? MAX_BODY_BYTES,
     clock,
     cycleMs,

@@ -1,4 +1,4 @@
-import { openAccess } from '../../config/http-access.ts';
+import { loadHttpOptions } from '../../config/http-access.ts';
 import type { Clock } from '../../engine/clock.ts';
 import { yieldNow } from '../../engine/event-loop.ts';
 import { listOsdSockets, sendAdminCommand } from '../../protocols/ceph/admin-socket/connection.ts';
@@ -76,7 +76,7 @@ export class CephClient {
 
   constructor(settings: CephSettings, clock: Clock) {
     const monitors = loadMonitors(settings);
-    this.http = new HttpTextClient(openAccess(settings));
+    this.http = new HttpTextClient(loadHttpOptions(settings));
     this.#settings = settings;
     this.#clock = clock;
     this.#freshness = new FreshnessTracker(settings.frozen_after);

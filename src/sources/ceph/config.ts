@@ -134,7 +134,7 @@ export const cephConfig = z
   })
   .superRefine(checkAccess)
   .refine(({ conf, monitors }) => conf === undefined || monitors.length === 0, {
-    message: 'monitors and conf exclude each other',
+    message: 'monitors and conf are mutually exclusive',
     path: ['conf'],
   })
   .refine(

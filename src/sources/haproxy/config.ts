@@ -75,10 +75,10 @@ function checkAccessType(server: Readonly<Record<string, unknown>>, context: z.c
   ];
   // The first configured key of each type. It is one of `httpKeys` only if `metrics` is missing.
   const [first, second] = types.flatMap((keys) => keys.find((key) => server[key] !== undefined) ?? []);
-  if (first !== undefined && second !== undefined) addIssue(second, `${first} and ${second} exclude each other`);
+  if (first !== undefined && second !== undefined) addIssue(second, `${first} and ${second} are mutually exclusive`);
   else if (first !== undefined && first in httpKeys) addIssue(first, `${first} needs metrics`);
   else if ((server['address'] === undefined) !== (server['port'] === undefined))
-    addIssue(first ?? '', 'address and port need each other');
+    addIssue(first ?? '', 'address and port must be set together');
 }
 
 export type BalancerConfig = z.output<typeof balancer>;

@@ -1,4 +1,4 @@
-import { openAccess } from '../../config/http-access.ts';
+import { loadHttpOptions } from '../../config/http-access.ts';
 import {
   instancesCollector,
   openServices,
@@ -44,7 +44,7 @@ function openChannel(server: BalancerConfig): ControlChannel {
     master_socket = defaultSockets.master_socket,
     socket = defaultSockets.socket,
   } = server;
-  if (metrics !== undefined) return new HaproxyEndpoint(metrics, openAccess(server));
+  if (metrics !== undefined) return new HaproxyEndpoint(metrics, loadHttpOptions(server));
   if (address !== undefined && port !== undefined) return new HaproxyChannel({ host: address, port });
   return new HaproxyChannel({ socket }, master_socket);
 }

@@ -1,4 +1,4 @@
-import { openAccess } from '../../config/http-access.ts';
+import { loadHttpOptions } from '../../config/http-access.ts';
 import type { SourceProfile } from '../../engine/cluster-part.ts';
 import { SourceError } from '../../engine/errors.ts';
 import type { Emit, Metric } from '../../engine/metric.ts';
@@ -143,7 +143,7 @@ function open(config: LxdConfig, server: ServerName): OpenSource<LxdCluster | Lx
   const cluster = new LxdCluster({
     endpoints: config.endpoints,
     server,
-    ...openAccess(config),
+    ...loadHttpOptions(config),
     metrics: config.metrics && {
       identity: readIdentity(config.metrics.certificate, config.metrics.key_file),
       port: config.metrics.port,

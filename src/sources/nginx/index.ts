@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { checkAccess, identityKeys, openAccess, passwordKeys, serverKeys } from '../../config/http-access.ts';
+import { checkAccess, identityKeys, loadHttpOptions, passwordKeys, serverKeys } from '../../config/http-access.ts';
 import {
   duplicateNameMessage,
   haveUniqueNames,
@@ -94,7 +94,12 @@ export const nginx = defineSource<typeof nginxConfig, NginxClient, object>({
   open({ servers }) {
     const targets = servers.map((server) => {
       const { origin, pathname, search } = new URL(server.url);
-      const http = new HttpClient({ ...openAccess(server), endpoint: origin, maxBodyBytes: 64 * 1024, connections: 1 });
+      const http = new HttpClient({
+        ...loadHttpOptions(server),
+        endpoint: origin,
+        maxBodyBytes: 64 * 1024,
+        connections: 1,
+      });
       const service = serviceOf(server);
       const name = [service.project, service.name, service.member].filter(Boolean).join('/');
       return { name, client: { service, path: pathname + search, http } };

@@ -36,9 +36,9 @@ export const errDisableColumns = { cErrDisableIfStatusCause: `${cisco}.548.1.3.1
 
 /** IEEE8023-LAG-MIB and CISCO-PAGP-MIB, by interface. CISCO-PAGP-MIB includes static channels (`mode on`). */
 export const lagColumns = {
-  channel: `${cisco}.98.1.1.1.1.8`,
-  selected: '1.2.840.10006.300.43.1.2.1.1.12',
-  attached: '1.2.840.10006.300.43.1.2.1.1.13',
+  pagpGroupIfIndex: `${cisco}.98.1.1.1.1.8`,
+  selectedAggId: '1.2.840.10006.300.43.1.2.1.1.12',
+  attachedAggId: '1.2.840.10006.300.43.1.2.1.1.13',
   actorState: '1.2.840.10006.300.43.1.2.1.1.21',
   partnerState: '1.2.840.10006.300.43.1.2.1.1.23',
   partnerSystem: '1.2.840.10006.300.43.1.2.1.1.9',
@@ -48,7 +48,7 @@ export const lagColumns = {
 /** IF-MIB, ifStackTable, by the upper and the lower interface. */
 export const ifStackColumns = { ifStackStatus: '1.3.6.1.2.1.31.1.2.1.3' } as const;
 
-/** LLDP-MIB, by its own port numbers. */
+/** LLDP-MIB, indexed by lldpLocPortNum, which may differ from ifIndex. */
 export const lldpPortColumns = { id: '1.0.8802.1.1.2.1.3.7.1.3', description: '1.0.8802.1.1.2.1.3.7.1.4' } as const;
 
 /** BRIDGE-MIB: the interface of each bridge port. */
@@ -56,9 +56,9 @@ export const bridgePortColumns = { ifIndex: '1.3.6.1.2.1.17.1.4.1.2' } as const;
 
 /** LLDP-MIB, by time, port and neighbour. */
 export const lldpNeighborColumns = {
-  chassisKind: '1.0.8802.1.1.2.1.4.1.1.4',
+  chassisIdSubtype: '1.0.8802.1.1.2.1.4.1.1.4',
   chassis: '1.0.8802.1.1.2.1.4.1.1.5',
-  portKind: '1.0.8802.1.1.2.1.4.1.1.6',
+  portIdSubtype: '1.0.8802.1.1.2.1.4.1.1.6',
   port: '1.0.8802.1.1.2.1.4.1.1.7',
   portDescription: '1.0.8802.1.1.2.1.4.1.1.8',
   name: '1.0.8802.1.1.2.1.4.1.1.9',
@@ -67,7 +67,7 @@ export const lldpNeighborColumns = {
 /** CISCO-CDP-MIB, by interface and neighbour. */
 export const cdpColumns = { name: `${cisco}.23.1.2.1.1.6`, port: `${cisco}.23.1.2.1.1.7` } as const;
 
-/** CISCO-ENVMON-MIB, by its own numbers, which no other table uses. */
+/** CISCO-ENVMON-MIB. Its indexes are unrelated to ifIndex and entPhysicalIndex. */
 export const environmentColumns = {
   temperatureName: `${cisco}.13.1.3.1.2`,
   ciscoEnvMonTemperatureStatusValue: `${cisco}.13.1.3.1.3`,
@@ -95,8 +95,8 @@ const sensorColumnsOf = (entry: string) =>
 export const sensorColumns = sensorColumnsOf('1.3.6.1.2.1.99.1.1.1');
 export const ciscoSensorColumns = sensorColumnsOf(`${cisco}.91.1.1.1.1`);
 
-/** CISCO-ENTITY-SENSOR-MIB, by entity and limit. */
-export const ciscoLimitColumns = { relation: `${cisco}.91.1.2.1.1.3`, value: `${cisco}.91.1.2.1.1.4` } as const;
+/** CISCO-ENTITY-SENSOR-MIB, indexed by entity and threshold index. */
+export const ciscoThresholdColumns = { relation: `${cisco}.91.1.2.1.1.3`, value: `${cisco}.91.1.2.1.1.4` } as const;
 
 const entPhysicalEntry = '1.3.6.1.2.1.47.1.1.1.1';
 /** ENTITY-MIB (RFC 6933). */

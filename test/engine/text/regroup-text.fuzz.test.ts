@@ -45,7 +45,7 @@ const sampleText = Buffer.from(
 
 test('a text with every kind of line returns its valid samples', async () => {
   const { result } = await regroup(sampleText, { member: 'm1' });
-  expect(result).toEqual({ series: 5, repeats: 1, impossible: 0, refused: 0, skipped: 1, trimmed: 0 });
+  expect(result).toEqual({ series: 5, duplicates: 1, impossible: 0, refused: 0, skipped: 1, trimmed: 0 });
 });
 
 test('a text that is truncated anywhere only returns samples of the whole text', async () => {
@@ -151,7 +151,7 @@ test('every sample of a valid text is returned once, in its family, with its lab
       expect(samplesOf(read)).toEqual(expected);
       expect(result).toEqual({
         series: expected.size,
-        repeats: lines.length - expected.size,
+        duplicates: lines.length - expected.size,
         impossible: 0,
         refused: 0,
         trimmed: 0,

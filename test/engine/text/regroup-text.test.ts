@@ -36,13 +36,13 @@ test('a family in several places is joined, with its first HELP and TYPE', async
     '# HELP a A gauge.\n# TYPE a gauge\na 5\n' +
       '# HELP b_total First words.\n# TYPE b_total counter\nb_total{x="1"} 1\nb_total{x="2"} 2\n',
   );
-  expect(result).toMatchObject({ series: 3, repeats: 0, skipped: 0 });
+  expect(result).toMatchObject({ series: 3, duplicates: 0, skipped: 0 });
 });
 
 test('a repeated series is exposed once with its first value, and counted separately from those of emit', async () => {
-  const { text, repeats, series, buffer } = await regroup('a{x="1"} 1\na{x="2"} 2\na{x="1"} 1\na{x="2"} 3\n');
+  const { text, duplicates, series, buffer } = await regroup('a{x="1"} 1\na{x="2"} 2\na{x="1"} 1\na{x="2"} 3\n');
   expect(text).toContain('a{x="1"} 1\na{x="2"} 2\n');
-  expect({ repeats, series, ofStage: buffer.repeats }).toEqual({ repeats: 2, series: 2, ofStage: 0 });
+  expect({ duplicates, series, ofStage: buffer.duplicates }).toEqual({ duplicates: 2, series: 2, ofStage: 0 });
 });
 
 test('labels distinguish series of several texts and of emit in one buffer', async () => {
@@ -52,8 +52,8 @@ test('labels distinguish series of several texts and of emit in one buffer', asy
   await regroupText([Buffer.from('up{x="1"} 1\n')], { ...options, labels: { member: 'm2' } });
   const again = await regroupText([Buffer.from('up{x="1"} 0\n')], { ...options, labels: { member: 'm1' } });
   buffer.emit(gauge('up', { help: '', labels: ['x', 'member'] }), { x: '1', member: 'm2' }, 5);
-  expect(again).toEqual({ series: 0, repeats: 1, impossible: 0, refused: 0, skipped: 0, trimmed: 0 });
-  expect(buffer.repeats).toBe(1);
+  expect(again).toEqual({ series: 0, duplicates: 1, impossible: 0, refused: 0, skipped: 0, trimmed: 0 });
+  expect(buffer.duplicates).toBe(1);
   expect(Buffer.concat(expose([buffer.seal()])).toString()).toBe(
     '# HELP up \n# TYPE up untyped\nup{x="1",member="m1"} 1\nup{x="1",member="m2"} 1\n',
   );
@@ -229,7 +229,7 @@ test('keep selects families by their exposed name, once per family', async () =>
 
 test('an empty text has no families, and neither has one of blank lines and comments', async () => {
   for (const body of ['', '\n', '# EOF\n', '\r\n \n#\n# HELP a\n'])
-    expect(await regroup(body)).toMatchObject({ series: 0, repeats: 0, skipped: 0, text: '' });
+    expect(await regroup(body)).toMatchObject({ series: 0, duplicates: 0, skipped: 0, text: '' });
 });
 
 test('a byte order mark and invalid UTF-8 do not affect other samples', async () => {

@@ -36,7 +36,7 @@ test('a repeated series is exposed once and counted', () => {
   const buffer = new SampleBuffer();
   for (const value of [1, 2, 3]) buffer.emit(size, { pool: 'p', disk: 'a' }, value);
   buffer.emit(size, { pool: 'p', disk: 'b' }, 4);
-  expect(buffer.repeats).toBe(2);
+  expect(buffer.duplicates).toBe(2);
   expect(textOf(buffer)).toContain('\nsize_bytes{pool="p",disk="a"} 1\nsize_bytes{pool="p",disk="b"} 4\n');
 });
 

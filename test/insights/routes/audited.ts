@@ -92,8 +92,12 @@ export function samplesOf(
     frr: Object.entries(routers).map(([name, spec]) => target(name, router(spec), spec.up)),
   };
   const facts = { of: ({ source }: { source: string }) => bySource[source] ?? [], reachability: () => [] } as FactsView;
-  const { failure, repeats, text } = runInsight(routes, { facts, nowMs: 0, config: routes.configSchema?.parse(keys) });
-  expect({ failure, repeats }).toEqual({ failure: undefined, repeats: 0 });
+  const { failure, duplicates, text } = runInsight(routes, {
+    facts,
+    nowMs: 0,
+    config: routes.configSchema?.parse(keys),
+  });
+  expect({ failure, duplicates }).toEqual({ failure: undefined, duplicates: 0 });
   const page = Buffer.concat(expose(text ? [text] : [])).toString();
   return page.split('\n').filter((line) => line && !line.startsWith('#'));
 }

@@ -45,7 +45,7 @@ describe('three demo BMCs, one of them over Redfish', () => {
     pool = openPool({ ...part.config, timeout: '5m' });
     const views = await pool.read(performance.now() + 60_000);
     expect(views.flatMap(({ newest }) => newest?.outcomes.filter(({ failure }) => failure) ?? [])).toEqual([]);
-    expect(views.flatMap(({ newest }) => newest?.outcomes.map(({ repeats }) => repeats) ?? [])).not.toContain(1);
+    expect(views.flatMap(({ newest }) => newest?.outcomes.map(({ duplicates }) => duplicates) ?? [])).not.toContain(1);
     page = Buffer.concat(expose(views.flatMap(({ snapshot }) => snapshot?.texts ?? []))).toString();
   });
 

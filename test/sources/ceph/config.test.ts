@@ -44,7 +44,7 @@ test.each([
   [{ managers, mon: [] }, /mon/],
   [{ managers, pools: { ssd: { size: 0 } } }, /pools.*ssd.*size/],
   [{ managers, pool_defaults: { domain: 'host' } }, /domain/],
-  [{ managers, monitors: ['10.0.0.11'], conf: '/etc/ceph/ceph.conf' }, /exclude each other/],
+  [{ managers, monitors: ['10.0.0.11'], conf: '/etc/ceph/ceph.conf' }, /are mutually exclusive/],
 ])('rejects %j', (config, message) => {
   const { error } = cephConfig.safeParse(config);
   expect(JSON.stringify(error?.issues)).toMatch(message);

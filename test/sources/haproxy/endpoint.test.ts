@@ -157,10 +157,10 @@ test.each([
   [
     'two types of access',
     { socket: '/run/a', metrics: 'http://127.0.0.1/metrics' },
-    'socket and metrics exclude each other',
+    'socket and metrics are mutually exclusive',
   ],
-  ['an address without a port', { address: '127.0.0.1' }, 'address and port need each other'],
-  ['a password for a socket', { socket: '/run/a', user: 'a', password: { env: 'HOME' } }, 'exclude each other'],
+  ['an address without a port', { address: '127.0.0.1' }, 'address and port must be set together'],
+  ['a password for a socket', { socket: '/run/a', user: 'a', password: { env: 'HOME' } }, 'are mutually exclusive'],
   ['only a password', { user: 'a', password: { env: 'HOME' } }, 'user needs metrics'],
   ['no URL', { metrics: '10.0.0.5:8404' }, 'not a URL such as'],
 ])('rejects the configuration: %s', (_name, balancer, message) => {

@@ -14,8 +14,8 @@ import type { Rows } from './replicas.ts';
  */
 export async function collect(name: string, client: OvnClient, members: ReadonlyMap<string, string> = new Map()) {
   const { facts, lines, outcome } = await collectPartly(name, client, members);
-  const { collector, failure, repeats } = outcome ?? {};
-  expect({ collector, failure, repeats }).toEqual({ collector: name, failure: undefined, repeats: 0 });
+  const { collector, failure, duplicates } = outcome ?? {};
+  expect({ collector, failure, duplicates }).toEqual({ collector: name, failure: undefined, duplicates: 0 });
   return { lines, facts };
 }
 

@@ -61,7 +61,7 @@ function withoutVariableParts(page: Page): string {
 test('the page of the simulated rack', async () => {
   const { page, snapshot } = await scrape();
   expect(snapshot.outcomes.flatMap(({ failure }) => failure ?? [])).toEqual([]);
-  expect(snapshot.outcomes.map(({ repeats }) => repeats)).toEqual(snapshot.outcomes.map(() => 0));
+  expect(snapshot.outcomes.map(({ duplicates }) => duplicates)).toEqual(snapshot.outcomes.map(() => 0));
   await expect(withoutVariableParts(page)).toMatchFileSnapshot('golden/ovn.prom');
 });
 

@@ -26,7 +26,7 @@ const checkCount = gauge('rackwatch_ceph_health_check_count', {
 });
 const pgs = gauge('rackwatch_ceph_pgs', { help: 'Placement groups of all pools.' });
 const pgState = gauge('rackwatch_ceph_pgs_state', {
-  help: 'Placement groups of all pools by state.',
+  help: 'Number of placement groups in the state, in all pools (one that is active+clean counts for both states).',
   labels: ['state'],
 });
 const mdsState = gauge('rackwatch_ceph_mds_state', {
@@ -48,8 +48,8 @@ const wear = gauge('rackwatch_ceph_device_wear_ratio', {
 const versions = gauge('rackwatch_ceph_daemons', { help: 'Daemons by type and version.', labels: ['kind', 'version'] });
 
 export const monitorData: CephCollector = {
-  name: 'truths',
-  help: 'Data from the monitors, read with a key: quorum, clocks, muted checks, placement groups, MDS, crashes, wear, versions.',
+  name: 'truths', // released name of the configuration key
+  help: 'Quorum, clocks, health checks, placement groups, MDS, crashes, wear and versions, from the monitors with `monitor_keyring`.',
   metrics: [
     ...[difference, leader, quorumAge, clockOffset, checkCount, pgs, pgState],
     ...[mdsState, ranksWanted, crashes, wear, versions],
@@ -63,7 +63,7 @@ export const monitorData: CephCollector = {
     // Without a session, all commands fail for the same reason, which is reported once.
     if (firstError !== undefined && Object.keys(answers).length === 0) throw firstError;
     for (const [name, error] of failures) reportItemError(readCommands[name].prefix, error);
-    // Responses are only reliable if the monitor is in a quorum, which is unknown without permission to read it.
+    // Responses are only reliable if the monitor is in a quorum. If the quorum command failed, its error is reported.
     if (!data)
       throw failures.get('quorum') ?? new SourceError('unavailable', 'the connected monitor is not in a quorum');
     for (const [subject, count] of differences) emit(difference, { subject }, count);

@@ -16,11 +16,11 @@ export const prefixes: FrrCollector = {
     if (!(await client.router.isEnabled('bgpd', signal))) return undefined;
     const { complete: completeFamilies, routes } = await client.routes.read(await client.bgp.readView(signal), signal);
     for (const prefix of config.prefixes) {
-      // A prefix without an entry has no paths if the whole table was read. Otherwise it has not been read yet.
+      // A prefix without an entry has no paths if the whole table was read. Otherwise its paths are unknown.
       const prefixPaths = routes.get(normalizePrefix(prefix)) ?? (completeFamilies.has(afiOf(prefix)) ? [] : undefined);
       emitKnown(emit, paths, { router: client.name, prefix }, prefixPaths?.filter(({ valid }) => valid).length);
     }
-    // The route audit calls `request` with the prefixes that it checks.
+    // The route audit calls `request` to set the prefixes that later cycles read.
     return { routes: { complete: [...completeFamilies], paths: routes, request: client.routes.request } };
   },
 };

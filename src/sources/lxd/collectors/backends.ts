@@ -9,7 +9,7 @@ const backendState = gauge('lxd_load_balancer_backend_state', {
   labels: [...labels, 'backend', 'state'],
 });
 const online = gauge('lxd_load_balancer_backends_online', {
-  help: 'Number of backends of a load balancer address that have not failed their health check.',
+  help: 'Number of backends of a load balancer address that are online or whose health is unknown.',
   labels,
 });
 

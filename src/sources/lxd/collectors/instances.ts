@@ -22,7 +22,7 @@ const metrics = {
     help: 'State of the instance: 1 for the current state, 0 for the others.',
     labels: [...labels, 'state'],
   }),
-  cpuLimit: gauge('lxd_instance_cpu_limit', { help: 'CPU limit of the instance.', labels }),
+  cpuLimit: gauge('lxd_instance_cpu_limit', { help: 'CPU limit of the instance, as a number of CPUs.', labels }),
   memoryLimit: gauge('lxd_instance_memory_limit_bytes', { help: 'Memory limit of the instance.', labels }),
   processes: gauge('lxd_instance_processes', { help: 'Processes in the instance.', labels }),
   diskUsage: gauge('lxd_instance_disk_usage_bytes', {
@@ -43,7 +43,7 @@ const metrics = {
     labels,
   }),
   snapshotDeadline: gauge('lxd_instance_snapshot_deadline_timestamp_seconds', {
-    help: 'Time by which the instance must have a new scheduled snapshot, in seconds since the epoch.',
+    help: 'Time after which the scheduled snapshot of the instance is overdue, in seconds since the epoch.',
     labels,
   }),
   agentUp: gauge('lxd_instance_agent_up', {
@@ -74,7 +74,7 @@ export const instances: ClusterCollector = {
     const response: unknown = await client.projects(signal).catch(() => undefined);
     const projects = Array.isArray(response) ? (response as readonly Project[]) : undefined;
     const standby = new Set(projects?.filter(({ replica_mode: mode }) => mode === 'standby').map(({ name }) => name));
-    let isPartial = await hidesProjects(client, server, projects, signal);
+    let isPartial = await isRestrictedClient(client, server, projects, signal);
     const reportMissing = (item: string, error: unknown) => {
       isPartial = true;
       reportItemError(item, error);
@@ -120,10 +120,10 @@ export const instances: ClusterCollector = {
 };
 
 /**
- * Whether the server omits projects that a restricted certificate cannot read. True if the project `default`, which
+ * Detects a restricted client, for which the list of projects may be incomplete. True if the project `default`, which
  * always exists, is not listed, or if the client can read neither the configuration (Incus) nor the warnings (LXD).
  */
-async function hidesProjects(
+async function isRestrictedClient(
   client: LxdCluster,
   { config }: ServerInfo,
   projects: readonly Project[] | undefined,
@@ -147,7 +147,7 @@ function emitInstance(emit: Emit, instance: Instance, facts: InstanceFacts): voi
   emitKnown(emit, metrics.memoryLimit, instanceLabels, facts.memoryLimitBytes);
   emitKnown(emit, metrics.created, instanceLabels, parseTimestamp(instance.created_at));
   emitKnown(emit, metrics.lastUsed, instanceLabels, parseTimestamp(instance.last_used_at));
-  // LXD reports -1, or 0 for stopped instances, if the number is unknown.
+  // LXD reports 0 processes for a stopped instance, and -1 if the count is unknown, as for a VM without its agent.
   const processCount = instance.state?.processes ?? 0;
   if (processCount > 0) emit(metrics.processes, instanceLabels, processCount);
   if (kind === 'virtual-machine' && ['running', 'ready'].includes(facts.state) && processCount !== 0)
@@ -165,7 +165,7 @@ function emitSnapshots(emit: Emit, instance: Instance, scheduledSince: number): 
   const newestAt = newestTime(instance.snapshots ?? []);
   emitKnown(emit, metrics.newestSnapshot, instanceLabels, newestAt);
   emitKnown(emit, metrics.newestBackup, instanceLabels, newestTime(instance.backups ?? []));
-  // `snapshots` is null if there are none, but also if the member does not answer.
+  // `snapshots` is null if there are none, or if the member is unreachable. In the second case, the status is Error.
   if (instance.status !== 'Error') emit(metrics.snapshots, instanceLabels, instance.snapshots?.length ?? 0);
   const config = instance.expanded_config ?? {};
   const isScheduled = instance.status !== 'Stopped' || parseBoolean(config['snapshots.schedule.stopped']);

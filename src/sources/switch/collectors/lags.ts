@@ -73,8 +73,8 @@ interface Bundle {
  */
 function negotiatedBundle(index: string, row: Row, { byIndex }: Interfaces): Bundle | undefined {
   const actor = stateOf(row.actorState);
-  const attached = toNumber(row.attached) ?? 0;
-  const bundle = String(attached || (toNumber(row.selected) ?? 0));
+  const attached = toNumber(row.attachedAggId) ?? 0;
+  const bundle = String(attached || (toNumber(row.selectedAggId) ?? 0));
   const partner = partnerOf(row);
   if (actor === undefined || !(actor & AGGREGATION) || bundle === index) return undefined;
   const [isActorActive, isPartnerActive] = [actor, stateOf(row.partnerState) ?? 0].map(
@@ -92,11 +92,11 @@ function partnerOf({ partnerKey, partnerSystem }: Row): string | undefined {
 }
 
 /**
- * Returns the bundle of a port without LACP, from the column `attached` or `channel`. A port without a bundle has its
+ * Returns the bundle of a port without LACP, from `attachedAggId` or `pagpGroupIfIndex`. A port without a bundle has its
  * own index in `channel`. Without LACP, the link state is the only information about the other end.
  */
-function staticBundle(index: string, { attached, channel }: Row, port: Interface, all: Interfaces): Bundle | undefined {
-  const attachedTo = String(toNumber(attached));
-  const bundle = isBundle(all.byIndex.get(attachedTo)) ? attachedTo : String(toNumber(channel) ?? 0);
+function staticBundle(index: string, row: Row, port: Interface, all: Interfaces): Bundle | undefined {
+  const attachedTo = String(toNumber(row.attachedAggId));
+  const bundle = isBundle(all.byIndex.get(attachedTo)) ? attachedTo : String(toNumber(row.pagpGroupIfIndex) ?? 0);
   return bundle === '0' || bundle === index ? undefined : { bundle, isInSync: isUp(port) };
 }

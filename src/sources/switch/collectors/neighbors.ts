@@ -42,11 +42,11 @@ async function readNeighbors(client: SwitchDevice, signal: AbortSignal): Promise
     const ifName = mikrotikPorts
       ? (interfaces.byIndex.get(String(toNumber(mikrotikPorts.get(index)?.ifIndex)))?.ifName ?? '')
       : findPort(interfaces, number, ports.get(number), bridgePorts);
-    const name = toText(row.name) || readId(row.chassis, row.chassisKind, chassisIds);
+    const name = toText(row.name) || readId(row.chassis, row.chassisIdSubtype, chassisIds);
     // Linux uses the MAC address as the port id, and puts the interface name in the port description.
-    const portId = readId(row.port, row.portKind, portIds);
+    const portId = readId(row.port, row.portIdSubtype, portIds);
     const port = (isMac(portId) && toText(row.portDescription)) || portId;
-    const hwaddrs = [readId(row.chassis, row.chassisKind, chassisIds), portId].filter(isMac);
+    const hwaddrs = [readId(row.chassis, row.chassisIdSubtype, chassisIds), portId].filter(isMac);
     return name === '' ? [] : [{ ifName, protocol: 'lldp', name, port, hwaddrs }];
   });
   const byCdp = [...(await client.snmp.walk(cdpColumns, signal))].flatMap(([index, row]): NeighborFacts[] => {

@@ -1,7 +1,7 @@
 import type { Rows } from '../../../protocols/snmp/client.ts';
 import { toNumber } from '../../../protocols/snmp/value.ts';
 import type { SwitchDevice } from '../device.ts';
-import { ciscoLimitColumns, ciscoSensorColumns, sensorColumns } from '../mib.ts';
+import { ciscoSensorColumns, ciscoThresholdColumns, sensorColumns } from '../mib.ts';
 
 /** Sensors by entity index. */
 export async function readSensors(device: SwitchDevice, signal: AbortSignal) {
@@ -69,7 +69,7 @@ export const readSensorLimits = (device: SwitchDevice, signal: AbortSignal): Pro
       limits.set(index, sensorLimits);
       if (value !== undefined) sensorLimits[kind].push(value);
     };
-    for (const [index, row] of await device.snmp.walk(ciscoLimitColumns, signal)) {
+    for (const [index, row] of await device.snmp.walk(ciscoThresholdColumns, signal)) {
       // Without a relation, the comparisons below are false, and the limit is ignored.
       const relation = toNumber(row.relation) ?? Number.NaN;
       const kind = relation <= LAST_MINIMUM ? 'lowest' : 'highest';
