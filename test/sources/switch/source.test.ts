@@ -125,7 +125,7 @@ test('a channel without a protocol has its legs, and a port that refers to itsel
   const port = (index: number, channel: number, status: number) => [
     leaf(`${ifName}.${index}`, encodeText(index > 100 ? 'Po1' : `Gi${index}`)),
     leaf(`${ifOperStatus}.${index}`, encodeNumber(tags.integer, status)),
-    leaf(`${mib.lagColumns.channel}.${index}`, encodeNumber(tags.integer, channel)),
+    leaf(`${mib.lagColumns.pagpGroupIfIndex}.${index}`, encodeNumber(tags.integer, channel)),
   ];
   const agent = await startAgent([...port(1, 101, 1), ...port(2, 101, 2), ...port(3, 3, 1), ...port(101, 0, 1)]);
   process.env['SWITCH_COMMUNITY'] = 'public';
