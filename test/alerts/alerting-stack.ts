@@ -7,6 +7,7 @@ import type { RackState } from '../../src/demo/state.ts';
 import { systemClock } from '../../src/engine/clock.ts';
 import { buildServer } from '../../src/http/server.ts';
 import { insights } from '../../src/insights/index.ts';
+import { maxAge } from '../../src/protocols/lxd/ages.ts';
 import { sources } from '../../src/sources/index.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
 import type { AlertLab } from '../labs/needs.ts';
@@ -52,6 +53,8 @@ export async function startAlertingStack(
 /** Starts the simulated rack, and a rackwatch that reads it at every scrape. */
 async function startRackwatch(speed: number) {
   const rack = await startDemoRack(systemClock, speed);
+  // A timeout of a storage pool is cached for this long. A real minute would be longer than the `for` of its alert.
+  Object.assign(maxAge, { list: maxAge.list / speed });
   // Generous limits for a busy machine, so that no value becomes stale while it is read.
   const fastSettings = {
     min_age: `${slowdown}s`,
