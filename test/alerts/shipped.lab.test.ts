@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { rackwatch } from '../cli/program.ts';
 import { endedClusters } from '../dashboards/ended-clusters.ts';
+import { failedSupplies } from '../dashboards/failed-supplies.ts';
 import { describeLab, run } from '../labs/lab.ts';
 import { alertLabs, programOf } from '../labs/needs.ts';
 import { runPromtool } from '../labs/prometheus.ts';
@@ -151,6 +152,7 @@ for (const lab of alertLabs) {
     once?.each([
       ['thresholds fit small clusters', smallClusters],
       ['dashboards list removed clusters for an hour, and dark ones while they are scraped', endedClusters],
+      ['dashboards count unplugged power supplies as failed', failedSupplies],
       ['alerts work with other labels, jobs and histories than those of the shipped files', installations],
     ])('%s', async (_, write) => {
       const path = temporaryFile('cases.yml');
