@@ -70,8 +70,8 @@ export default defineConfig({
           name: 'scenarios',
           include: scenarios,
           ...timeouts,
-          // Each uses up to a core, and misses scrapes if it gets less.
-          maxWorkers: 2,
+          // Each uses about half a core.
+          maxWorkers: 3,
           sequence: { groupOrder: 2 },
         },
       },
