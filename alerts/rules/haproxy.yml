@@ -73,7 +73,7 @@ groups:
           verdict: *verdict
 
       # Ignores servers that an operator has drained or set to maintenance. HAProxy's own count is used if the insights are
-      # disabled. It is taken from the load balancer that reports the most servers as down.
+      # disabled. Aggregated over load balancers: the one that reports the most servers as down counts.
       - alert: HaproxyServerDown
         expr: >-
           label_replace(rackwatch_scrapes:backend_servers_down > 0, "absent", "$1", "member", "(.*)")

@@ -50,7 +50,9 @@ async function logIn(
 ): Promise<void> {
   const login = (await json(request)) as { UserName?: string; Password?: string };
   if (login.UserName !== user || login.Password !== password) return reply(response, 401, {});
-  const [path, token] = [`${SESSIONS}/${randomUUID()}`, randomUUID()];
+  let id = 1;
+  while (tokens.has(`${SESSIONS}/${id}`)) id++;
+  const [path, token] = [`${SESSIONS}/${id}`, randomUUID()];
   tokens.set(path, token);
   reply(response, 201, { '@odata.id': path }, { 'x-auth-token': token, location: path });
 }
