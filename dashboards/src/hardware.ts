@@ -214,6 +214,7 @@ export const hardware = defineDashboard({
           description: 'New entries per hour. `ipmitool sel list` shows their text.',
           queries: orNone(
             `max by (member, kind) (increase(bmc_sel_events_total{${ofMembers}}[1h])) > 0`,
+            isAnswering('bmc'),
             'member',
             'kind',
           ),

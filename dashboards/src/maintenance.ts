@@ -113,7 +113,11 @@ export const maintenance = defineDashboard({
         graph({
           title: 'Events',
           description: 'Lifecycle events of LXD per five minutes, such as moves, starts and stops.',
-          queries: orNone(`max by (action) (increase(rackwatch_lifecycle_events_total{${job}}[5m])) > 0`, 'action'),
+          queries: orNone(
+            `max by (action) (increase(rackwatch_lifecycle_events_total{${job}}[5m])) > 0`,
+            isAnswering('lxd|incus'),
+            'action',
+          ),
           count: true,
           width: 12,
         }),
@@ -127,6 +131,7 @@ export const maintenance = defineDashboard({
           description: 'Components that tolerate no further failure. Their number increases during a reboot.',
           queries: orNone(
             `count by (component) (min by (component, member, name) (rackwatch_redundancy_faults_tolerated{${job}}) <= 0)`,
+            `rackwatch_redundancy_faults_tolerated{${job}}`,
             'component',
           ),
           count: true,

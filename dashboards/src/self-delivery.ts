@@ -10,11 +10,13 @@ export const delivery: Row = {
       description: 'Notifications that a receiver did not accept. Alertmanager retries them.',
       queries: orNone(
         `sum by (integration, receiver_name) (rate(alertmanager_notifications_failed_total{${ofCluster}}[$__rate_interval])) > 0`,
+        `alertmanager_config_last_reload_successful{${ofCluster}}`,
         'integration',
         'receiver_name',
       ),
       unit: 'ops',
       width: 8,
+      needs: 'Prometheus to scrape Alertmanager',
     }),
     graph({
       title: 'Dropped alerts and failed rules',

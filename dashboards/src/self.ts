@@ -80,6 +80,7 @@ export const self = defineDashboard({
           description: 'Failed collector runs per second, by error code.',
           queries: orNone(
             `sum by (source, code, instance) (rate(rackwatch_collector_errors_total{${selected}}[$__rate_interval])) > 0`,
+            `rackwatch_collector_success{${selected}}`,
             'source',
             'code',
             'instance',

@@ -147,6 +147,11 @@ describe.each(built)('%s', (_, dashboard) => {
     expect(new Set(titles).size).toBe(titles.length);
   });
 
+  test('no query returns a constant without data, except for the numbers of alerts', () => {
+    const withConstant = targets.filter(({ expr }) => /\bvector\s*\(/.test(expr) && !countsAlerts(expr));
+    expect(withConstant.map(({ panel }) => panel.title)).toEqual([]);
+  });
+
   test('sorts tables by existing columns', () => {
     for (const { fieldConfig, options, title } of panels) {
       const columns = fieldConfig?.overrides.map(({ matcher }) => matcher.options);
@@ -181,6 +186,10 @@ describe.each(built)('%s', (_, dashboard) => {
   );
 });
 
+/** Prometheus creates `ALERTS` itself, so their number is known while rackwatch is down. */
+const countsAlerts = (expression: string): boolean =>
+  /^count\(\(ALERTS\{[^}]*\}( or ALERTS\{[^}]*\})*\)\) or vector\(0\)$/.test(expression);
+
 /** Targets of the links in table columns. */
 const linksOf = ({ fieldConfig }: BuiltPanel): string[] =>
   (fieldConfig?.overrides ?? [])
@@ -205,7 +214,7 @@ function problemsOf(panel: BuiltPanel): string[] {
     [panel.datasource?.uid === datasource.uid, 'has another data source'],
     [(panel.targets ?? []).length > 0, 'has no query'],
     [isTable || defaults.unit !== undefined, 'has no unit'],
-    [defaults.noValue !== undefined, 'does not explain missing data'],
+    [defaults.noValue?.startsWith('nothing known') === true, 'does not show "nothing known" without data'],
     [panel.type !== 'timeseries' || panel.options?.legend?.showLegend === true, 'has no legend'],
   ];
   return checks.filter(([isOk]) => !isOk).map(([, problem]) => `${panel.title} ${problem}`);

@@ -2,7 +2,7 @@ import { steps } from '../kit/colors.ts';
 import type { Row } from '../kit/dashboard.ts';
 import { bars, graph } from '../kit/panels.ts';
 import { ofCluster, orNone } from '../kit/query.ts';
-import { lxdOrIncus } from '../kit/shared.ts';
+import { isAnswering, lxdOrIncus } from '../kit/shared.ts';
 import { cpuUsed, diskUsed, memoryUsed, ofProject, selected } from './selectors.ts';
 
 const usageSteps = steps([0, 'neutral'], [0.85, 'warning'], [0.95, 'bad']);
@@ -39,6 +39,7 @@ export const limits: Row = {
       description: 'The ten projects closest to a limit. At the limit, LXD rejects new instances or volumes.',
       queries: orNone(
         `topk(10, max by (project, resource) ({__name__=~"(lxd|incus)_project_usage", ${ofProject}}) / (max by (project, resource) ({__name__=~"(lxd|incus)_project_limit", ${ofProject}}) > 0))`,
+        isAnswering('lxd|incus'),
         'project',
         'resource',
       ),

@@ -6,20 +6,24 @@ export const datasource = { type: 'prometheus', uid: '${datasource}' };
 /** PromQL expressions by their legend, in the format of Grafana: `{{member}}`. */
 export type Queries = Readonly<Record<string, string>>;
 
-/**
- * Shows a series "none" with the value 0 if the query has no result. That series has none of `labels`, so the legend
- * uses the label `series`, into which the values of `labels` are joined.
- */
-export const orNone = (expr: string, ...labels: readonly string[]): Queries => ({
-  '{{series}}': `label_join(${expr}, "series", " ", ${labels.map((label) => `"${label}"`).join(', ')}) or on() label_replace(vector(0), "series", "none", "", "")`,
-});
-
 /** Returns 0 if `expr` is empty but `condition` is not. If both are empty, the value is unknown and stays absent. */
 export const orZero = (expr: string, condition: string): string => `${expr} or 0 * max(${condition})`;
 
 /** For tables: returns a row "none" if `expr` is empty but `condition` is not. */
 export const orNoRow = (expr: string, condition: string, label: string): string =>
   `${expr} or on() label_replace(0 * max(${condition}), "${label}", "none", "", "")`;
+
+/**
+ * Shows a series "none" with the value 0 if `expr` is empty but `condition` is not. That series has none of `labels`, so
+ * the legend uses the label `series`, into which the values of `labels` are joined.
+ */
+export const orNone = (expr: string, condition: string, ...labels: readonly string[]): Queries => ({
+  '{{series}}': orNoRow(
+    `label_join(${expr}, "series", " ", ${labels.map((label) => `"${label}"`).join(', ')})`,
+    condition,
+    'series',
+  ),
+});
 
 /**
  * Selects the series with the highest values at any time of the range, and shows them for the whole range; `topk` alone

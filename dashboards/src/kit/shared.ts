@@ -13,11 +13,11 @@ export const ofMembers = `${job}, member=~"$member"`;
 /** The selected members, and series without a member. */
 export const memberOrNone = 'member=~"$member|"';
 
-/** A condition for `orZero` and `orNoRow`: it has a result while a target of the source answers. */
+/** A condition for `orZero`, `orNoRow` and `orNone`: it has a result while a target of the source answers. */
 export const isAnswering = (source: 'lxd|incus' | 'ovn' | 'frr' | 'bmc'): string =>
   `rackwatch_target_up{${job}, source${source.includes('|') ? '=~' : '='}"${source}"} == 1`;
 
-/** A condition for `orZero` and `orNoRow`: it has a result while the data from Ceph are up to date. */
+/** A condition for `orZero`, `orNoRow` and `orNone`: it has a result while the data from Ceph are up to date. */
 export const hasCephData = `rackwatch_ceph_data_fresh{${job}} == 1`;
 
 /** Builds a selector. A family that starts with a parenthesis, such as `(lxd|incus)_*`, is a regular expression. */

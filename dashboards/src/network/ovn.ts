@@ -2,7 +2,7 @@ import { badAbove0, steps, texts, upOrDown, warningAbove0, yesIsBad, yesIsGood }
 import type { Row } from '../kit/dashboard.ts';
 import { graph, timeline } from '../kit/panels.ts';
 import { ofCluster, orNone, orNoRow } from '../kit/query.ts';
-import { job, ofMembers, projectColumn } from '../kit/shared.ts';
+import { isAnswering, job, ofMembers, projectColumn } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
 import { ofNetwork, withLxdName } from './selectors.ts';
 
@@ -210,6 +210,7 @@ export const networks: Row = {
       description: 'Number of times per hour that a gateway moved to another chassis.',
       queries: orNone(
         `${withLxdName(`max by (network) (increase(ovn_gateway_moves_total{${ofNetwork}}[1h]))`)} > 0`,
+        isAnswering('ovn'),
         'project',
         'lxd_network',
       ),

@@ -2,7 +2,7 @@ import { badAbove0, steps, upOrDown } from '../kit/colors.ts';
 import type { Row } from '../kit/dashboard.ts';
 import { bars, graph, timeline } from '../kit/panels.ts';
 import { orNone } from '../kit/query.ts';
-import { routerColumn } from '../kit/shared.ts';
+import { isAnswering, routerColumn } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
 import { established, SESSION, selected, withDescription } from './selectors.ts';
 
@@ -61,6 +61,7 @@ export const sessions: Row = {
       description: 'Number of times per hour that an established session went down.',
       queries: orNone(
         `max by (router, peer) (increase(frr_bgp_peer_dropped_total{${selected}}[1h])) > 0`,
+        isAnswering('frr'),
         'router',
         'peer',
       ),

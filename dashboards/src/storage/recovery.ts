@@ -1,7 +1,7 @@
 import type { Row } from '../kit/dashboard.ts';
 import { graph, stat } from '../kit/panels.ts';
 import { orNone } from '../kit/query.ts';
-import { job } from '../kit/shared.ts';
+import { hasCephData, job } from '../kit/shared.ts';
 import { ofPool } from './selectors.ts';
 
 const objectsToRecover = `max(rackwatch_ceph_objects_degraded{${job}}) + max(rackwatch_ceph_objects_misplaced{${job}})`;
@@ -24,7 +24,11 @@ export const recovery: Row = {
     graph({
       title: 'Recovery by pool',
       description: 'Bytes per second that Ceph copies or moves.',
-      queries: orNone(`max by (pool) (rackwatch_ceph_pool_recovery_bytes_per_second{${ofPool}}) > 0`, 'pool'),
+      queries: orNone(
+        `max by (pool) (rackwatch_ceph_pool_recovery_bytes_per_second{${ofPool}}) > 0`,
+        hasCephData,
+        'pool',
+      ),
       unit: 'Bps',
       width: 7,
     }),
@@ -33,6 +37,7 @@ export const recovery: Row = {
       description: 'Placement groups of the selected pools by state, excluding the states active and clean.',
       queries: orNone(
         `sum by (state) (max by (pool, state) (rackwatch_ceph_pool_pgs_state{${ofPool}, state!~"active|clean"})) > 0`,
+        hasCephData,
         'state',
       ),
       count: true,
