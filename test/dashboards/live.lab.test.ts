@@ -47,6 +47,7 @@ const emptyWhenHealthy: readonly string[] = [
   'rackwatch / rackwatch: Errors of the process',
   'rackwatch / rackwatch: Dropped alerts and failed rules',
   'rackwatch / rackwatch: Configuration and mesh',
+  'rackwatch / rackwatch: Failed notifications',
 ];
 
 /** Columns without data on a healthy rack, by panel and query. For example, no pool has a quota. */
