@@ -91,8 +91,10 @@ groups:
             {{- end }}
 
       # Per replica, because each is scraped separately. A restart causes a single lost scrape; continuous losses delay all alerts.
+      # An outage lowers the average for 15 minutes after its end. RackwatchDown has reported it, and resets `for` until less than
+      # ten of these minutes remain.
       - alert: RackwatchScrapesFailing
-        expr: (instance:rackwatch_scrapes:success_ratio15m < 0.9) >= 0.25
+        expr: (instance:rackwatch_scrapes:success_ratio15m < 0.9) >= 0.25 unless on (cluster) max_over_time(ALERTS{alertname="RackwatchDown", alertstate="firing"}[3m])
         for: 10m # longer than an upgrade with its restarts
         keep_firing_for: 15m # the average of 15 minutes varies around the threshold
         labels: { severity: warning, component: rackwatch }

@@ -1,3 +1,5 @@
+import { stringify } from 'yaml';
+import { alertsFolder } from './shipped.ts';
 import { type Case, ruleTestsOf } from './small-clusters.ts';
 
 /** File systems of two hosts whose node_exporter has no label `member`. The first is full. */
@@ -150,3 +152,62 @@ const cases: readonly Case[] = [
 /** Tests for promtool with other setups than the shipped files. */
 export const installations = (): string =>
   ruleTestsOf(cases, ['rackwatch', 'lxd', 'ceph', 'ovn', 'hosts', 'recording']);
+
+/** Series during an hour, and the number of alerts that match `alerts` and fire at any time of it. */
+interface History {
+  readonly name: string;
+  readonly scrapeSeconds: number;
+  readonly series: Readonly<Record<string, string>>;
+  readonly alerts: string;
+  readonly count: number;
+}
+
+const upOf = (instance: string, cluster = 'rack1') => `up{job="rackwatch",instance="${instance}",cluster="${cluster}"}`;
+
+const failedScrapes = [15, 60, 120].flatMap((scrapeSeconds): History[] => {
+  const hour = (isUp: (minute: number, scrape: number) => boolean) =>
+    Array.from({ length: 3600 / scrapeSeconds + 1 }, (_, scrape) =>
+      Number(isUp((scrape * scrapeSeconds) / 60, scrape)),
+    ).join(' ');
+  const outage = (minutes: number) => hour((minute) => minute < 16 || minute >= 16 + minutes);
+  const lossy = hour((_, scrape) => scrape % 4 !== 3);
+  const history = (name: string, count: number, series: History['series']) => ({
+    name: `${name}, scraped every ${scrapeSeconds} s`,
+    scrapeSeconds,
+    series,
+    alerts: 'alertname="RackwatchScrapesFailing"',
+    count,
+  });
+  return [
+    ...[4, 8, 11, 20].map((minutes) => history(`an outage of ${minutes} minutes`, 0, { [upOf('a')]: outage(minutes) })),
+    history('one of two replicas loses every fourth scrape', 1, { [upOf('a')]: lossy, [upOf('b')]: hour(() => true) }),
+    history('every fourth scrape is lost after an outage', 1, {
+      [upOf('a')]: hour((minute, scrape) => minute >= 5 && scrape % 4 !== 3),
+    }),
+    history('every fourth scrape is lost, and another cluster is down', 1, {
+      [upOf('a')]: lossy,
+      [upOf('b', 'rack2')]: hour(() => false),
+    }),
+  ];
+});
+
+const histories: readonly History[] = [...failedScrapes];
+
+/** Tests for promtool of alerts that must fire, or must not fire even briefly, after a change. */
+export const changes = (): string =>
+  stringify({
+    rule_files: ['rackwatch', 'hosts'].map((file) => `${alertsFolder}rules/${file}.yml`),
+    evaluation_interval: '30s',
+    tests: histories.map(({ alerts, count, name, scrapeSeconds, series }) => ({
+      name,
+      interval: `${scrapeSeconds}s`,
+      input_series: Object.entries(series).map(([text, values]) => ({ series: text, values })),
+      promql_expr_test: [
+        {
+          expr: `count(max_over_time(ALERTS{${alerts}, alertstate="firing"}[1h])) or vector(0)`,
+          eval_time: '1h',
+          exp_samples: [{ labels: '{}', value: count }],
+        },
+      ],
+    })),
+  });

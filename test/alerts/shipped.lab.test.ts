@@ -10,7 +10,7 @@ import { runPromtool } from '../labs/prometheus.ts';
 import { temporaryFile, temporaryFolder } from '../temporary.ts';
 import { endedSeries } from './ended-series.ts';
 import { firing, upgradeOfForty } from './forty-members.ts';
-import { installations } from './installations.ts';
+import { changes, installations } from './installations.ts';
 import { isolateTests } from './isolated-tests.ts';
 import { outages } from './outage.ts';
 import { replay } from './replays.ts';
@@ -154,6 +154,7 @@ for (const lab of alertLabs) {
       ['dashboards list removed clusters for an hour, and dark ones while they are scraped', endedClusters],
       ['dashboards count unplugged power supplies as failed', failedSupplies],
       ['alerts work with other labels, jobs and histories than those of the shipped files', installations],
+      ['repairs and intended changes cause no false alerts', changes],
     ])('%s', async (_, write) => {
       const path = temporaryFile('cases.yml');
       writeFileSync(path, write());
