@@ -27,7 +27,7 @@ export function outages(file: string, isRenamed: boolean): string {
       name: test.name,
       interval: test.interval,
       input_series: [
-        ...seriesOf(test, steps),
+        ...seriesOf(test, steps, isRenamed ? 0 : outageSteps),
         ...[...members].map((member) => ({
           series: `bmc_up{cluster="old",member="${member}"}`,
           values: `1x${steps} stale`,
@@ -50,11 +50,20 @@ export function outages(file: string, isRenamed: boolean): string {
   );
 }
 
-/** The series of a test until its alert fires, as those of the cluster `old`. */
-const seriesOf = ({ input_series }: RuleTest, steps: number) =>
+/**
+ * The series of a test until its alert fires, as those of the cluster `old`. Prometheus scrapes node_exporter directly,
+ * so its series continue at their last rate for `hostSteps`.
+ */
+const seriesOf = ({ input_series }: RuleTest, steps: number, hostSteps: number) =>
   input_series
     .filter(({ series }) => !/^(up|rackwatch_build_info)\b/.test(series))
-    .map(({ series, values }) => ({
-      series: series.replace(/\{|$/, (found) => `{cluster="old"${found ? ',' : '}'}`),
-      values: `${Array.from({ length: steps + 1 }, (_, step) => valueAt(values, step) ?? '_').join(' ')} stale`,
-    }));
+    .map(({ series, values }) => {
+      const before = Array.from({ length: steps + 1 }, (_, step) => valueAt(values, step));
+      const [previous = 0, last = 0] = before.slice(-2);
+      const length = series.startsWith('node_') ? hostSteps : 0;
+      const after = Array.from({ length }, (_, step) => last + (last - previous) * (step + 1));
+      return {
+        series: series.replace(/\{|$/, (found) => `{cluster="old"${found ? ',' : '}'}`),
+        values: [...before, ...after, 'stale'].map((value) => value ?? '_').join(' '),
+      };
+    });

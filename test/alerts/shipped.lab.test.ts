@@ -131,7 +131,7 @@ for (const lab of alertLabs) {
       },
     );
 
-    const continuing = ['bmc', 'ceph', 'dns', 'frr', 'haproxy', 'insights', 'lxd', 'nsd', 'switch', 'unbound'];
+    const continuing = ['bmc', 'ceph', 'dns', 'frr', 'haproxy', 'insights', 'lxd', 'nsd', 'ovn', 'switch', 'unbound'];
     once?.each(continuing.flatMap((name) => [[`${name}.yml`, false] as const, [`${name}.yml`, true] as const]))(
       'alerts of %s fire while rackwatch is down, and end if their cluster is renamed: %s',
       async (file, isRenamed) => {
