@@ -7,6 +7,9 @@ const MINUTES = 20;
 /** Alerts without `for`, which fire after a single sample. */
 const immediate = new Set(alerts.flatMap((alert) => (alert.for === undefined ? [alert.alert] : [])));
 
+/** Alerts that cannot fire before the test ends. They must no longer be pending by then. */
+const slow = new Set(alerts.flatMap((alert) => (secondsOf(alert.for ?? '') >= MINUTES * 60 ? [alert.alert] : [])));
+
 /** Alerts on failed scrapes, which `thenLost` causes. */
 const scrapeAlerts = new Set(['RackwatchDown', 'RackwatchReplicaDown']);
 
@@ -33,7 +36,9 @@ export function endedSeries(file: string, thenLost: boolean): string {
         ],
         promql_expr_test: [
           {
-            expr: `max_over_time(ALERTS{alertname="${test.name}", alertstate="firing"}[${MINUTES}m])`,
+            expr: slow.has(test.name)
+              ? `ALERTS{alertname="${test.name}"}`
+              : `max_over_time(ALERTS{alertname="${test.name}", alertstate="firing"}[${MINUTES}m])`,
             eval_time: `${MINUTES}m`,
             exp_samples: [],
           },
