@@ -4,6 +4,7 @@ import { alerts, alertsFolder, type RuleTest, readShipped, secondsOf, valueAt } 
 /** Scrape interval, and time from the fault to the first scrape. */
 const scrapes = [
   { everySeconds: 15, offsetSeconds: 0 },
+  { everySeconds: 60, offsetSeconds: 15 },
   { everySeconds: 60, offsetSeconds: 45 },
   { everySeconds: 120, offsetSeconds: 0 },
   { everySeconds: 120, offsetSeconds: 105 },
