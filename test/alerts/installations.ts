@@ -191,7 +191,57 @@ const failedScrapes = [15, 60, 120].flatMap((scrapeSeconds): History[] => {
   ];
 });
 
-const histories: readonly History[] = [...failedScrapes];
+/** A clock for which the kernel's sync status is not set. */
+const clock = (name: string, maxErrorSeconds: number, count: number): History => ({
+  name,
+  scrapeSeconds: 60,
+  series: {
+    'node_timex_sync_status{instance="a:9100"}': '0x60',
+    'node_timex_maxerror_seconds{instance="a:9100"}': `${maxErrorSeconds}x60`,
+  },
+  alerts: 'alertname="HostClockFree"',
+  count,
+});
+
+/** The alert must name the current member, although `topk` returns the oldest series among equal values. */
+const movedRouter = (from: string, to: string): History[] =>
+  [from, to].map((member) => ({
+    name: `a router moves from ${from} to ${to} and fails later, alerts with absent=${member}`,
+    scrapeSeconds: 60,
+    series: {
+      [`rackwatch_absence_info{absent="${from}",target="frr1"}`]: '1x10 stale',
+      [`rackwatch_absence_info{absent="${to}",target="frr1"}`]: '_x11 1x49',
+      'rackwatch_target_up{source="frr",target="frr1"}': '1x25 0x34',
+      'rackwatch_target_up{source="frr",target="frr2"}': '1x60',
+    },
+    alerts: `alertname="FrrRouterSilent", absent="${member}"`,
+    count: member === to ? 1 : 0,
+  }));
+
+/** A cluster whose scrapes succeed while it is a target of Prometheus. */
+const scraped = (cluster: string, values: string) => ({
+  [upOf('a', cluster)]: values,
+  [`rackwatch_build_info{job="rackwatch",instance="a",cluster="${cluster}"}`]: values,
+  [`rackwatch_target_up{job="rackwatch",instance="a",cluster="${cluster}",source="lxd",target="cluster"}`]: values,
+});
+
+const endedCluster = (name: string, others: History['series']): History => ({
+  name,
+  scrapeSeconds: 60,
+  series: { ...scraped('rack1', '1x20 stale'), ...others },
+  alerts: 'alertname=~"RackwatchDown|RackwatchReplicaDown"',
+  count: 0,
+});
+
+const histories: readonly History[] = [
+  ...failedScrapes,
+  clock('chrony synchronises the clock without rtcsync', 0.012, 0),
+  clock('nothing synchronises the clock', 16, 1),
+  ...movedRouter('langara', 'abydos'),
+  endedCluster('a cluster is renamed', scraped('berlin', '_x21 1x39')),
+  endedCluster('one of two clusters is removed', scraped('berlin', '1x60')),
+  endedCluster('the only cluster is removed', {}),
+];
 
 /** Tests for promtool of alerts that must fire, or must not fire even briefly, after a change. */
 export const changes = (): string =>
