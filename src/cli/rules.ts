@@ -1,4 +1,5 @@
 import { stringify } from 'yaml';
+import { sourcesOfAlerts } from './alerts/alert-sources.ts';
 import { limitChanger } from './alerts/limits.ts';
 import { type Rule, type RuleFile, readShippedRuleFiles } from './alerts/shipped-rules.ts';
 import type { CliOptions } from './options.ts';
@@ -53,7 +54,8 @@ export async function rules(options: CliOptions): Promise<number> {
     .map(({ file, groups }) => {
       // These files have alerts on several sources.
       const isShared = file === 'rackwatch.yml' || file === 'insights.yml';
-      const isRuleUsed = ({ labels }: Rule) => !isShared || isUsed(labels?.['component'] ?? '');
+      const isRuleUsed = ({ alert = '', labels }: Rule) =>
+        !isShared || (isUsed(labels?.['component'] ?? '') && isUsed(alert));
       return { file, groups: groups.map((group) => ({ ...group, rules: group.rules.filter(isRuleUsed).map(change) })) };
     });
   await new Promise((resolve) => process.stdout.write(format(changedFiles), resolve));
@@ -63,17 +65,18 @@ export async function rules(options: CliOptions): Promise<number> {
 interface RuleConfig {
   /** In the format of `--set`. */
   readonly limits: readonly string[];
-  /** Takes the name of a rule file or a `component` label. False only if it belongs to an unconfigured source. */
+  /** Takes a rule file, a `component` label or an alert. False only if it needs a source that is not configured. */
   readonly isUsed: (name: string) => boolean;
 }
 
 const withoutConfig: RuleConfig = { limits: [], isUsed: () => true };
 
-/** Maps rule files and `component` labels to their sources, where the names differ. */
+/** Maps rule files, `component` labels and alerts to their sources, where the names differ. */
 const sourcesOf: Readonly<Record<string, readonly string[]>> = {
   lxd: ['lxd', 'incus'],
   hardware: ['bmc'],
   routes: ['frr'],
+  ...sourcesOfAlerts,
 };
 
 /** Imports the sources only here, because loading them takes longer than the rest of the command. */

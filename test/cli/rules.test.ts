@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { type Rule, type RuleGroup, readShippedRules } from '../../src/cli/alerts/shipped-rules.ts';
 import { freePort } from '../free-port.ts';
+import { temporaryFile } from '../temporary.ts';
 import { rackwatch } from './program.ts';
 import { runCommand } from './run-command.ts';
 
@@ -86,6 +87,21 @@ test('rules of sources that the configuration lacks are omitted', async () => {
     'RouteMissing',
   ];
   expect(otherAlerts.filter((name) => names.includes(name))).toEqual([]);
+});
+
+test.each([
+  ['nginx: { servers: [{ name: www1, url: "http://127.0.0.1/status" }] }', []],
+  ['lxd: { endpoints: ["unix:///s"] }', ['MemberLossNotSurvivable']],
+  ['incus: { endpoints: ["unix:///s"] }', ['MemberLossNotSurvivable']],
+  ['ovn: { northbound: ["tcp:127.0.0.1:6641"], southbound: ["tcp:127.0.0.1:6642"] }', ['MemberLossNotSurvivable']],
+  ['ceph: { managers: ["http://127.0.0.1:9283"] }', ['MemberLossNotSurvivable', 'OsdLossNotSurvivable']],
+])('survival alerts are printed only if they can fire with %s', async (source, expected) => {
+  const file = temporaryFile('rackwatch.yaml');
+  writeFileSync(file, `sources: { ${source} }\n`);
+  const rules = rulesOf(parse(await print('--config', file)));
+  expect(rules.filter(({ labels }) => labels?.['component'] === 'survival').map(({ alert }) => alert)).toEqual(
+    expected,
+  );
 });
 
 test.each([
