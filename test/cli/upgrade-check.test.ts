@@ -86,6 +86,16 @@ test('prints a single file again if it is older, but not for sources that are no
   ]);
 });
 
+test('accepts that OsdLossNotSurvivable is omitted without Ceph', async () => {
+  const file = configFile('sources: { lxd: { endpoints: ["unix:///s"] } }');
+  const { stdout } = await runCommand('rules', '--config', file);
+  const { groups } = parse(stdout) as { readonly groups: readonly RuleGroup[] };
+  const rules = groups.flatMap((group) =>
+    group.rules.map(({ alert, expr, record = '' }) => ({ name: alert ?? record, query: expr })),
+  );
+  expect(check([{ file: '/etc/rackwatch.yml', rules }])).toEqual([]);
+});
+
 test('accepts that the Prometheus operator has no rules for sources that are not configured', () => {
   const path = (name: string) =>
     `/etc/prometheus/rules/prometheus-k8s-rulefiles-0/monitoring-rackwatch-${name.replace('.yml', '')}-0b8f2c1e-5d0c-4f57-9a39-6f2f6c1d0a11.yaml`;

@@ -1,5 +1,6 @@
 import { basename, dirname, join } from 'node:path';
 import { groupBy } from '../../engine/list-at.ts';
+import { sourcesOfAlerts } from '../alerts/alert-sources.ts';
 import type { RuleFile } from '../alerts/shipped-rules.ts';
 import type { Change } from './check-alertmanager.ts';
 import { renamedAlerts, renamedRecordings } from './old-names.ts';
@@ -77,7 +78,8 @@ function locate(shipped: RuleFile, loaded: ReadonlyMap<string, string>): Located
   const path = paths.find((file) => basename(file) === name) ?? paths[0];
   const missing = rules.filter(({ rule }) => !loaded.has(rule));
   const components = new Set(rules.filter(({ rule }) => pathOf(rule)).map(({ component }) => component));
-  const outdated = missing.filter(({ component }) => components.has(component));
+  // `rackwatch rules --config` may omit the alerts in `sourcesOfAlerts` and keep others of their component.
+  const outdated = missing.filter(({ component, rule }) => components.has(component) && !sourcesOfAlerts[rule]);
   return { name, path, missing: missing.map(({ rule }) => rule), outdated: outdated.map(({ rule }) => rule) };
 }
 
