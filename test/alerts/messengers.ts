@@ -33,6 +33,7 @@ interface Options {
   readonly scrapeMs?: number;
   /** Number of Alertmanagers. */
   readonly replicas?: number;
+  readonly prometheusFlags?: readonly string[];
 }
 
 export async function startMessengers(options: Options): Promise<Messengers> {
@@ -46,7 +47,8 @@ export async function startMessengers(options: Options): Promise<Messengers> {
     '127.0.0.1:9090': `127.0.0.1:${prometheusPort}`,
   };
   const copies = copyShipped(speed, prometheusReplacements, receivers.replacements, scrapeMs);
-  const prometheus = await startPrometheus(join(copies.folder, 'prometheus.yml'), prometheusPort, lab);
+  const prometheusFile = join(copies.folder, 'prometheus.yml');
+  const prometheus = await startPrometheus(prometheusFile, prometheusPort, lab, options.prometheusFlags);
   await waitForTargets(prometheus, targets, silent).catch(async (error) => {
     await prometheus.stop();
     throw error;

@@ -76,6 +76,8 @@ export async function openInbox(options: Options): Promise<Inbox> {
       response.end();
     });
   });
+  // Otherwise, Alertmanager may send a request while Node closes the idle connection.
+  http.keepAliveTimeout = 0;
   const smtpPort = await listen(smtp.server as unknown as Server);
   const httpPort = await listen(http);
   return {

@@ -5,7 +5,7 @@ import { freePort } from '../free-port.ts';
 import { run, until } from './lab.ts';
 import { type AlertLab, programOf } from './needs.ts';
 import { Page } from './page.ts';
-import { start } from './process.ts';
+import { type Running, start } from './process.ts';
 
 /** Saves a third of the CPU time of rule evaluations, at the cost of memory. */
 const LESS_GARBAGE_COLLECTION = { GOGC: '800' };
@@ -35,6 +35,8 @@ export interface Prometheus {
   ownMetrics(): Promise<Page>;
   /** Reloads the configuration. `prometheus_config_last_reload_successful` shows the result. */
   reload(): void;
+  /** Stops Prometheus and starts it again with the same data. */
+  restart(): Promise<void>;
   log(): string;
   stop(): Promise<void>;
 }
@@ -44,6 +46,7 @@ export async function startPrometheus(
   config: object | string,
   wantedPort?: number,
   lab: AlertLab = 'alertmanager',
+  flags: readonly string[] = [],
 ): Promise<Prometheus> {
   const folder = mkdtempSync(join(tmpdir(), 'rackwatch-prometheus-'));
   const file = typeof config === 'string' ? config : join(folder, 'prometheus.yml');
@@ -54,13 +57,9 @@ export async function startPrometheus(
     `--config.file=${file}`,
     `--storage.tsdb.path=${folder}/data`,
     `--web.listen-address=127.0.0.1:${port}`,
+    ...flags,
   ];
-  const child = start('prometheus', programOf(lab, 'prometheus'), args, { env: LESS_GARBAGE_COLLECTION });
-  const isReady = async () => (await fetch(`${url}/-/ready`)).ok;
-  await until(isReady, { what: 'Prometheus is ready' }).catch(async (error) => {
-    await child.stop();
-    throw new Error(`${error.message}\n${child.output()}`, { cause: error });
-  });
+  let child = await startProcess(lab, args, url);
   return {
     url,
     query: (promql) => query(url, promql),
@@ -70,12 +69,26 @@ export async function startPrometheus(
     },
     ownMetrics: async () => new Page(await (await fetch(`${url}/metrics`)).text()),
     reload: () => child.signal('SIGHUP'),
-    log: child.output,
+    restart: async () => {
+      await child.stop();
+      child = await startProcess(lab, args, url);
+    },
+    log: () => child.output(),
     stop: async () => {
       await child.stop();
       rmSync(folder, { recursive: true });
     },
   };
+}
+
+async function startProcess(lab: AlertLab, args: readonly string[], url: string): Promise<Running> {
+  const child = start('prometheus', programOf(lab, 'prometheus'), args, { env: LESS_GARBAGE_COLLECTION });
+  const isReady = async () => (await fetch(`${url}/-/ready`)).ok;
+  await until(isReady, { what: 'Prometheus is ready' }).catch(async (error) => {
+    await child.stop();
+    throw new Error(`${error.message}\n${child.output()}`, { cause: error });
+  });
+  return child;
 }
 
 async function query(url: string, promql: string): Promise<readonly Result[]> {
