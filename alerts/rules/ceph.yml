@@ -462,14 +462,15 @@ groups:
           dashboard_url: /d/rackwatch-storage
           verdict: *verdict
 
-      # Two weeks are sufficient to order disks. The growth of the last day must also fill the pool, so that a finished restore
-      # does not count as a trend.
+      # Two weeks are sufficient to order disks. The growth of the last day must also fill the pool, so the condition ends a day
+      # after a restore, before `for` does. 26 hours always contain a nightly backup, even a late one. Growth is measured from the
+      # minimum, because the deletion of old backups would otherwise restart `for`.
       - alert: CephPoolFillingUp
         expr: >-
           rackwatch_scrapes:ceph_pool_used_ratio > 0.5
           and predict_linear(max without (instance, replica, job) (rackwatch_ceph_pool_used_ratio)[3d:10m], 14 * 86400) > 0.85
-          and rackwatch_scrapes:ceph_pool_used_ratio + 14 * max without (instance, replica, job) (delta(rackwatch_ceph_pool_used_ratio[1d])) > 0.85
-        for: 6h # one large import is not a trend
+          and rackwatch_scrapes:ceph_pool_used_ratio + 14 * (rackwatch_scrapes:ceph_pool_used_ratio - min without (instance, replica, job) (min_over_time(rackwatch_ceph_pool_used_ratio[26h]))) > 0.85
+        for: 2d # a single import meets the condition while it runs and for 26 more hours
         keep_firing_for: 5m
         labels: { severity: info, component: ceph }
         annotations:

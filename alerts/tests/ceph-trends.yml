@@ -47,16 +47,16 @@ tests:
     interval: 5m
     input_series:
       - series: 'rackwatch_ceph_pool_used_ratio{pool="hdd"}'
-        values: '0.6x10 0.602+0.002x166 0.6x877 0.602+0.002x166 0.6x4'
+        values: '0.6x10 0.6004+0.0004x659 0.6x9'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x1054 1x172'
+        values: '0x654 1x25'
     alert_rule_test:
       # silent
       - eval_time: 45m
         alertname: CephPoolFillingUp
         exp_alerts: []
       # fires
-      - eval_time: 14h25m
+      - eval_time: 54h10m
         alertname: CephPoolFillingUp
         exp_alerts:
           - exp_labels:
@@ -65,18 +65,18 @@ tests:
               severity: 'info'
             exp_annotations:
               summary: Pool hdd will be full within two weeks
-              description: Pool hdd is 92.6% full. With the growth of the last three days, it will exceed 85 % within 14 days. Find the growing images on the dashboard, or order disks.
+              description: Pool hdd is 85.6% full. With the growth of the last three days, it will exceed 85 % within 14 days. Find the growing images on the dashboard, or order disks.
               runbook_url: '/runbooks/CephPoolFillingUp.md'
               dashboard_url: '/d/rackwatch-storage'
               verdict: ''
       # recovers
-      - eval_time: 5245m
+      - eval_time: 3390m
         alertname: CephPoolFillingUp
         exp_alerts: []
     promql_expr_test:
       # in maintenance
       - expr: 'ALERTS{alertname="CephPoolFillingUp", alertstate="firing"}'
-        eval_time: 6090m
+        eval_time: 3320m
         exp_samples:
           - labels: 'ALERTS{alertname="CephPoolFillingUp", alertstate="firing", component="ceph", pool="hdd", severity="info"}'
             value: 1

@@ -8,6 +8,8 @@ export interface Case {
   readonly series: Readonly<Record<string, number | string>>;
   readonly alertname: string;
   readonly count: number;
+  /** For trends: series have a sample every five minutes, and alerts count if they fire at any time in these hours. */
+  readonly hours?: number;
 }
 
 /** A cluster in which the first `evacuated` members are in maintenance. */
@@ -95,27 +97,56 @@ const cases: readonly Case[] = [
   { name: 'the only OSD is slow', series: { [latency(0)]: 0.2 }, alertname: osdSlow, count: 0 },
 ];
 
+const usage = (pool: string): string => `rackwatch_ceph_pool_used_ratio{pool="${pool}"}`;
+
+/** The growing pools share a case, because promtool needs several seconds for each. */
+const pools: readonly Case[] = [
+  {
+    name: 'a restore fills a pool to 60 % in twelve hours',
+    series: { [usage('restored')]: '0+0.004167x143 0.6x624' },
+    alertname: 'CephPoolFillingUp',
+    count: 0,
+    hours: 64,
+  },
+  {
+    name: 'pools grow steadily, or with a nightly backup',
+    series: {
+      [usage('steady')]: '0.6+0.00014x768',
+      [usage('backup-an-hour-late')]: '0.6x47 0.65x299 0.7x275 0.75x144',
+      [usage('old-backup-deleted-later')]: '0.6x47 0.68x47 0.65x239 0.73x47 0.7x239 0.78x47 0.75x96',
+    },
+    alertname: 'CephPoolFillingUp',
+    count: 3,
+    hours: 64,
+  },
+];
+
+function firing(alertname: string, hours: number | undefined): string {
+  const selector = `ALERTS{alertname="${alertname}", alertstate="firing"}`;
+  return hours ? `max_over_time(${selector}[${hours}h])` : selector;
+}
+
 /** A file for `promtool test rules`. */
 export const ruleTestsOf = (cases: readonly Case[], ruleFiles: readonly string[]): string =>
   stringify({
     rule_files: ruleFiles.map((file) => `${alertsFolder}rules/${file}.yml`),
     evaluation_interval: '1m',
-    tests: cases.map(({ alertname, count, name, series }) => ({
+    tests: cases.map(({ alertname, count, hours, name, series }) => ({
       name,
-      interval: '1m',
+      interval: hours ? '5m' : '1m',
       input_series: Object.entries(series).map(([text, value]) => ({
         series: text,
         values: typeof value === 'number' ? `${value}x40` : value,
       })),
       promql_expr_test: [
         {
-          expr: `count(ALERTS{alertname="${alertname}", alertstate="firing"}) or vector(0)`,
-          eval_time: '35m',
+          expr: `count(${firing(alertname, hours)}) or vector(0)`,
+          eval_time: hours ? `${hours}h` : '35m',
           exp_samples: [{ labels: '{}', value: count }],
         },
       ],
     })),
   });
 
-/** Clusters of one to five members, in which "several" and "the others" mean different numbers. */
-export const smallClusters = (): string => ruleTestsOf(cases, ['lxd', 'insights', 'ceph']);
+/** Clusters of one to five members, in which "several" and "the others" mean different numbers, and their histories. */
+export const smallClusters = (): string => ruleTestsOf([...cases, ...pools], ['lxd', 'insights', 'ceph']);
