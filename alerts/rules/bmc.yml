@@ -250,11 +250,13 @@ groups:
 
       # Aggregated over the logs of one BMC, because many BMCs write the same event to two logs. Over IPMI, the alert only covers
       # events that can end before their sensor is read again: machine checks and bus errors. The sensor alerts cover the other
-      # events.
+      # events. The rule avoids increase(), which in VictoriaMetrics counts the first sample of a series, and thus old events.
+      # After a reset of the counter, all its events are new.
       - alert: BmcLogCritical
         expr: >-
-          max by (cluster, member) (rackwatch_scrapes:bmc_log_entries{severity="critical"} - max without (instance, replica, job) (min_over_time(bmc_log_entries{severity="critical"}[1h]))) > 0
-          or max by (cluster, member) (increase(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h])) > 0 and on (cluster, member) rackwatch_scrapes:bmc_sel_events
+          max by (cluster, member) (rackwatch_scrapes:bmc_log_entries{severity="critical"} - max without (instance, replica, job) (min_over_time(bmc_log_entries{severity="critical"}[1h]))
+          or last_over_time(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) - min_over_time(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) * (resets(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) == bool 0)
+          and on (cluster, member) rackwatch_scrapes:bmc_sel_events) > 0
         for: 1m # the range of the query already delays the alert
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -264,12 +266,15 @@ groups:
           runbook_url: /runbooks/BmcLogCritical.md
           dashboard_url: /d/rackwatch-hardware
           verdict: *verdict
-      # The series for memory events can first appear with the first error, which increase() does not count. The rule detects such
-      # a new series because it has fewer samples than the series of other kinds. Aggregated over the kinds, to compare with the
+
+      # Avoids increase(), like BmcLogCritical. All events of the counter are new if it was reset, or if it appeared with the first
+      # error and therefore has fewer samples than the counters of other kinds. Aggregated over the kinds, to compare with the
       # oldest series.
       - alert: BmcMemoryErrors
         expr: >-
-          max without (instance, replica, job, kind) (increase(bmc_sel_events_total{kind="memory"}[1h]) > 0 or last_over_time(bmc_sel_events_total{kind="memory"}[1h]) > 0 and ignoring (kind) count_over_time(bmc_sel_events_total{kind="memory"}[1h]) < ignoring (kind) max without (kind) (count_over_time(bmc_sel_events_total[1h])))
+          max without (instance, replica, job, kind) (last_over_time(bmc_sel_events_total{kind="memory"}[1h])
+          and ignoring (kind) (resets(bmc_sel_events_total{kind="memory"}[1h]) > 0 or count_over_time(bmc_sel_events_total{kind="memory"}[1h]) < ignoring (kind) max without (kind) (count_over_time(bmc_sel_events_total[1h])))
+          or last_over_time(bmc_sel_events_total{kind="memory"}[1h]) - min_over_time(bmc_sel_events_total{kind="memory"}[1h])) > 0
           and on (cluster, member) rackwatch_scrapes:bmc_sel_events
         for: 1m # the range of the query already delays the alert
         keep_firing_for: 5m

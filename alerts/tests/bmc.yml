@@ -426,7 +426,7 @@ tests:
     interval: 1m
     input_series:
       - series: 'bmc_sel_events_total{member="abydos",kind="memory"}'
-        values: '0+0x9 0+1x6 7+0x67 7+1x6 14+0x4'
+        values: '0x9 2x6 7x67 14x11'
       - series: 'bmc_sel_events_total{member="abydos",kind="power_supply"}'
         values: '0+1x96'
       - series: 'rackwatch_member_maintenance{member="abydos"}'

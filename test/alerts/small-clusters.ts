@@ -121,6 +121,30 @@ const pools: readonly Case[] = [
   },
 ];
 
+const events = (kind: string, instance = 'a'): string =>
+  `bmc_sel_events_total{member="m0",kind="${kind}",instance="${instance}"}`;
+
+const eventLogs: readonly Case[] = Object.entries({ BmcMemoryErrors: 'memory', BmcLogCritical: 'processor' }).flatMap(
+  ([alertname, kind]) =>
+    (
+      [
+        ['an old event', { [events(kind)]: 1 }, 0],
+        ['an old event and failed scrapes', { [events(kind)]: '1x9 stale _x9 1x20' }, 0],
+        ['an event while scrapes fail', { [events(kind)]: '1x9 stale _x9 2x20' }, 1],
+        ['a cleared log', { [events(kind)]: '5x9 0x30' }, 0],
+        ['a log that is cleared and has a new event at the next scrape', { [events(kind)]: '5x9 1x30' }, 1],
+        ['replicas that started to count at different times', { [events(kind)]: 70, [events(kind, 'b')]: 0 }, 0],
+      ] as const
+    ).map(([name, series, count]) => ({ name: `${alertname} with ${name}`, series, alertname, count })),
+);
+
+const firstMemoryEvent: Case = {
+  name: 'the counter of memory events appears with the first event',
+  series: { [events('fan')]: 0, [events('memory')]: '_x10 1x30' },
+  alertname: 'BmcMemoryErrors',
+  count: 1,
+};
+
 function firing(alertname: string, hours: number | undefined): string {
   const selector = `ALERTS{alertname="${alertname}", alertstate="firing"}`;
   return hours ? `max_over_time(${selector}[${hours}h])` : selector;
@@ -149,4 +173,5 @@ export const ruleTestsOf = (cases: readonly Case[], ruleFiles: readonly string[]
   });
 
 /** Clusters of one to five members, in which "several" and "the others" mean different numbers, and their histories. */
-export const smallClusters = (): string => ruleTestsOf([...cases, ...pools], ['lxd', 'insights', 'ceph']);
+export const smallClusters = (): string =>
+  ruleTestsOf([...cases, ...pools, ...eventLogs, firstMemoryEvent], ['lxd', 'insights', 'ceph', 'bmc']);
