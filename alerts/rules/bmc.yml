@@ -218,7 +218,7 @@ groups:
       # rule excludes power supplies and processors, which it recognises by their state presence_detected.
       - alert: BmcSensorFault
         expr: >-
-          rackwatch_scrapes:bmc_state{state=~"ierr|therm.*|frb.*|.*uncorr.*|parity|scrub.*|.*limit_(reached|exceeded)|critical.*|redundancy_lost|insuf.*|pci.*|bus_(f|t).*|.*_nmi|eisa.*|undet.*|fault.*|run_time.*|ac_lost|soft_p.*|.*_intrusion|nonrecov.*|battery_(f|l).*|(sensor|fru)_failure|controller_(off|unav).*|post_(e|h).*"} == 1
+          rackwatch_scrapes:bmc_state{state=~"ierr|parity|redundancy_lost|ac_lost|(sensor|fru)_failure|.*uncorr.*|.*limit_(reached|exceeded)|.*_nmi|.*_intrusion|(therm|frb|scrub|critical|insuf|pci|bus_(f|t)|eisa|undet|fault|run_time|soft_p|nonrecov|battery_(f|l)|controller_(off|unav)|post_(e|h)).*"} == 1
           or rackwatch_scrapes:bmc_state{state=~"failure_detected|configuration_error"} == 1
           unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_state{state="presence_detected"}
         for: 2m # two readings of the BMC
