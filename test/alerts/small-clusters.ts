@@ -145,6 +145,18 @@ const firstMemoryEvent: Case = {
   count: 1,
 };
 
+/** Both series exist for five minutes. promtool fails if a rule cannot be evaluated during that time. */
+const renamedManufacturer: Case = {
+  name: 'a BMC reports its manufacturer as HPE instead of HP after an update',
+  series: {
+    'bmc_info{member="m0",protocol="ipmi",manufacturer="HP",product="DL360",firmware="2.78"}': '1x20',
+    'bmc_info{member="m0",protocol="redfish",manufacturer="HPE",product="DL360",firmware="iLO 5 v2.78"}': '_x21 1x19',
+    'bmc_firmware_info{member="m0",component="BIOS",version="U32 v2.90"}': 1,
+  },
+  alertname: 'BmcFirmwareDiffers',
+  count: 0,
+};
+
 function firing(alertname: string, hours: number | undefined): string {
   const selector = `ALERTS{alertname="${alertname}", alertstate="firing"}`;
   return hours ? `max_over_time(${selector}[${hours}h])` : selector;
@@ -174,4 +186,7 @@ export const ruleTestsOf = (cases: readonly Case[], ruleFiles: readonly string[]
 
 /** Clusters of one to five members, in which "several" and "the others" mean different numbers, and their histories. */
 export const smallClusters = (): string =>
-  ruleTestsOf([...cases, ...pools, ...eventLogs, firstMemoryEvent], ['lxd', 'insights', 'ceph', 'bmc']);
+  ruleTestsOf(
+    [...cases, ...pools, ...eventLogs, firstMemoryEvent, renamedManufacturer],
+    ['lxd', 'insights', 'ceph', 'bmc'],
+  );
