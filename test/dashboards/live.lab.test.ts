@@ -5,7 +5,7 @@ import { type DemoPrometheus, startDemoPrometheus } from '../labs/demo-prometheu
 import { describeLab, until } from '../labs/lab.ts';
 import { type BuiltDashboard, type BuiltPanel, built, contentPanels, type Target } from './built.ts';
 import { type Choice, faultsOf, labelFaultsOf, Reader } from './live.ts';
-import { differences, knownDifferences, queryValues, startVictoriaMetrics } from './victoria-metrics.ts';
+import { differences, queryValues, startVictoriaMetrics } from './victoria-metrics.ts';
 
 const INTERVAL = 3;
 /** A fault lasts for three minutes, so that the slowest source detects it. */
@@ -171,7 +171,7 @@ describeLab(['prometheus', 'victoria metrics'], () => {
         what: 'all scraped samples have arrived',
         everyMs: 500,
       });
-      expect(await differences(demo.prometheus.url, store.url, at)).toEqual(knownDifferences);
+      expect(await differences(demo.prometheus.url, store.url, at)).toEqual([]);
     } finally {
       await victoria.stop();
     }

@@ -43,9 +43,6 @@ export async function queryValues(url: string, query: string, at: number): Promi
 const nameOf = (metric: object): string =>
   JSON.stringify(Object.entries(metric).toSorted(([a], [b]) => (a < b ? -1 : 1)));
 
-/** Alerts that may differ between the stores. docs/many-clusters.md must explain each of them. */
-export const knownDifferences: readonly string[] = [];
-
 /** Alerts that fire in only one of the two servers, or for different series. */
 export async function differences(prometheus: string, victoria: string, at: number): Promise<readonly string[]> {
   const differing = new Set<string>();
