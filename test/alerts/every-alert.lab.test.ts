@@ -51,6 +51,9 @@ const firstScene = scenarios
   .filter((name) => usedFaults.has(name) && !laterScenes.flat().includes(name));
 const scenes = [['nothing', ...firstScene], ...laterScenes];
 
+/** Their alerts compare with healthy values of the last minute, which the preceding `all-dark` has displaced. */
+const needsHistory = ['clients-paused', 'cable-swapped'];
+
 /** Alerts that must agree with a check. */
 const urgent = new Set(
   alerts.filter(({ labels }) => ['critical', 'warning'].includes(labels['severity'] ?? '')).map(({ alert }) => alert),
@@ -112,6 +115,12 @@ describeLab('alertmanager', () => {
     'way-out-dead': () => stack.closeReceivers(),
   };
 
+  async function waitForHistory(): Promise<void> {
+    const query = `min(min_over_time(rackwatch_target_up{source=~"ceph|switch"}[${20 * slowdown}s])) == 1`;
+    const hasHistory = async () => (await stack.prometheus.query(query)).length > 0;
+    await until(hasHistory, { what: 'Ceph and the switch have answered for a while', everyMs: 500 });
+  }
+
   /** Starts all faults of a scene at once. */
   async function begin(scene: readonly string[]): Promise<readonly Play[]> {
     const { rack } = stack;
@@ -156,6 +165,7 @@ describeLab('alertmanager', () => {
         return firingBefore.every((alert) => alert === 'Watchdog');
       };
       await until(isOver, { what: '', timeoutMs: MAX_WAIT_MS, everyMs: 500 }).catch(() => undefined);
+      if (scene.some((fault) => needsHistory.includes(fault))) await waitForHistory();
     });
 
     test('no alert fires before its fault, and all fire after it', { timeout: 240_000 * slowdown }, async () => {
