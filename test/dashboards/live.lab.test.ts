@@ -133,8 +133,9 @@ describeLab(['prometheus', 'victoria metrics'], () => {
       { url: `${store.url}/api/v1/write`, queue_config: { batch_send_deadline: '1s', max_backoff: '1s' } },
     ]);
     reader = new Reader(demo);
-    const isFull = async () =>
-      (await demo.prometheus.query(`min(count_over_time(rackwatch_target_up[5m])) >= ${MIN_SCRAPES}`)).length > 0;
+    // After an incomplete first scrape, the readiness for a reboot is unknown for a minute.
+    const history = `min(count_over_time(rackwatch_target_up[5m])) >= ${MIN_SCRAPES} and on () rackwatch_preflight_ready`;
+    const isFull = async () => (await demo.prometheus.query(history)).length > 0;
     await until(isFull, { what: 'there is history', everyMs: 1000, timeoutMs: 150_000 });
   }, 180_000);
 
