@@ -70,8 +70,8 @@ export default defineConfig({
           name: 'scenarios',
           include: scenarios,
           ...timeouts,
-          // Each uses about half a core.
-          maxWorkers: 3,
+          // Each uses more than half a core, so three would leave no reserve on two cores.
+          maxWorkers: 2,
           sequence: { groupOrder: 2 },
         },
       },
