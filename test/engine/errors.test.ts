@@ -2,7 +2,7 @@ import { createServer as createHttp } from 'node:http';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { request } from 'undici';
+import { errors, request } from 'undici';
 import { expect, onTestFinished, test } from 'vitest';
 import { codeOf, describeError, errorCodes, SourceError } from '../../src/engine/errors.ts';
 
@@ -90,7 +90,8 @@ test('a timeout has the code timeout, and an abort has the code closed', async (
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
   expect(codeOf(await request(url, { signal: AbortSignal.timeout(1) }).catch((e) => e))).toBe('timeout');
   expect(codeOf(await request(url, { signal: AbortSignal.abort() }).catch((e) => e))).toBe('closed');
-  expect(codeOf(await request(url, { headersTimeout: 1 }).catch((e) => e))).toBe('timeout');
+  // Does not wait for this timeout: undici has one global timer, which never fires if an earlier test created it as a fake.
+  expect(codeOf(new errors.HeadersTimeoutError())).toBe('timeout');
 });
 
 test.each([
