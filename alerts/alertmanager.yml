@@ -46,6 +46,10 @@ route:
       repeat_interval: 4h
       # Critical alerts are also sent by mail.
       continue: true
+      routes:
+        # The healing of a failed member belongs to the incident of its failure.
+        - matchers: [alertname=~"MemberOffline|MemberHealedAway"]
+          group_by: [cluster, member]
     - matchers: [severity=~"critical|warning"]
       receiver: mail
       #active_time_intervals: [working-hours] # delays mails until working hours, including those about critical alerts
@@ -91,12 +95,13 @@ inhibit_rules:
   - source_matchers: [alertname="ClusterSilent"]
     target_matchers: [alertname="TargetSilent"]
     equal: [cluster, source]
-  # Without monitors, the managers' data is outdated.
+  # Without a quorum, the data of Ceph or OVN is outdated. Alerts that count the events of the last half hour are not muted,
+  # because they would outlast the outage and notify after its repair.
   - source_matchers: [alertname=~"CephSilent|CephQuorumLost"]
-    target_matchers: [component="ceph", severity="warning"]
+    target_matchers: [component="ceph", severity="warning", alertname!="CephOsdFlapping"]
     equal: [cluster]
   - source_matchers: [alertname=~"OvnSilent|OvnDatabaseNoQuorum"]
-    target_matchers: [component="ovn", severity="warning"]
+    target_matchers: [component="ovn", severity="warning", alertname!~"OvnGatewayMoving|OvnNorthdCrashing|OvnTunnelFlapping"]
     equal: [cluster]
   - source_matchers: [alertname="OvnDatabaseNoQuorum"]
     target_matchers: [alertname="OvnDatabaseNoLeader"]
@@ -108,6 +113,10 @@ inhibit_rules:
   - source_matchers: [alertname="BgpTransitPeerDown"]
     target_matchers: [alertname="BgpTransitSessionDown"]
     equal: [cluster, vrf, afi, peer]
+  # BFD fails together with the BGP session that it monitors.
+  - source_matchers: [alertname="BgpTransitSessionDown"]
+    target_matchers: [alertname="BfdSessionDown"]
+    equal: [cluster, router, vrf, peer]
   # An alert about all routers or all next hops mutes the alerts about single ones.
   - source_matchers: [alertname="FrrAllRoutersSilent"]
     target_matchers: [alertname="FrrRouterSilent"]

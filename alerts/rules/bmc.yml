@@ -59,6 +59,7 @@ groups:
           description: "{{ $labels.member }} only has its other power supply. ipmitool sdr type 'Power Supply' shows the states. Replace {{ $labels.psu }}; the server can keep running."
           runbook_url: /runbooks/BmcPsuFailed.md
           dashboard_url: /d/rackwatch-hardware
+          dashboard_panel: "82999" # Power supplies
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
             {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
@@ -80,6 +81,7 @@ groups:
           description: The input voltage of {{ $labels.psu }} of {{ $labels.member }} is missing or out of range. If other servers report the same, the cause is a PDU, a fuse or the UPS. Check the PDU first, then the cable.
           runbook_url: /runbooks/BmcPsuInputLost.md
           dashboard_url: /d/rackwatch-hardware
+          dashboard_panel: "82999" # Power supplies
           verdict: *verdict
 
       # A bay that was always empty is not a fault. The alert keeps itself firing until the power supply is back, because a query
@@ -96,6 +98,7 @@ groups:
           description: "{{ $labels.psu }} of {{ $labels.member }} was there, and is now missing: it was removed, or is so defective that the BMC does not detect it. {{ $labels.member }} only has its other power supply. Insert one, or silence the alert if the bay is to stay empty."
           runbook_url: /runbooks/BmcPsuRemoved.md
           dashboard_url: /d/rackwatch-hardware
+          dashboard_panel: "82999" # Power supplies
           verdict: *verdict
 
       - alert: BmcPsuFailurePredicted
@@ -108,6 +111,7 @@ groups:
           description: "{{ $labels.psu }} of {{ $labels.member }} predicts its failure, or works with a warning. Order a spare one now."
           runbook_url: /runbooks/BmcPsuFailurePredicted.md
           dashboard_url: /d/rackwatch-hardware
+          dashboard_panel: "82999" # Power supplies
           verdict: *verdict
 
       # Covers threshold sensors, including those without a current reading, because a failed fan may have none. States of power
@@ -127,6 +131,7 @@ groups:
           description: The BMC of {{ $labels.member }} reports {{ $labels.sensor }} as critical. A server that overheats switches itself off. ipmitool sensor get '{{ $labels.sensor }}' shows the reading and its thresholds.
           runbook_url: /runbooks/BmcSensorCritical.md
           dashboard_url: /d/rackwatch-hardware
+          dashboard_panel: "97201" # Sensors beyond their limits
           verdict: *verdict
 
       - alert: BmcSensorWarning
@@ -142,6 +147,7 @@ groups:
           description: "{{ $labels.sensor }} of {{ $labels.member }} has exceeded its first threshold for 15 minutes. ipmitool sensor get '{{ $labels.sensor }}' shows the reading and its thresholds. Compare it with the other servers."
           runbook_url: /runbooks/BmcSensorWarning.md
           dashboard_url: /d/rackwatch-hardware
+          dashboard_panel: "97201" # Sensors beyond their limits
           verdict: *verdict
 
       # If a sensor reports that the chassis is open, BmcSensorFault fires instead.
@@ -158,6 +164,7 @@ groups:
           description: The chassis of {{ $labels.member }} reports a fault of {{ $labels.fault }}. ipmitool chassis status shows it, and ipmitool sel elist its time and details.
           runbook_url: /runbooks/BmcChassisFault.md
           dashboard_url: /d/rackwatch-hardware
+          dashboard_panel: "54513" # Faults by chassis
           verdict: *verdict
 
       - alert: BmcPoweredOff
@@ -170,6 +177,7 @@ groups:
           description: According to its BMC, {{ $labels.member }} has been switched off for five minutes, and it is not in maintenance. Read ipmitool sel elist before you switch it on with ipmitool chassis power on.
           runbook_url: /runbooks/BmcPoweredOff.md
           dashboard_url: /d/rackwatch-hardware
+          dashboard_panel: "49860" # Power state
           verdict: *verdict
 
       # Aggregated over the two states that are not healthy.
@@ -185,6 +193,7 @@ groups:
           description: The BMC of {{ $labels.member }} reports drive {{ $labels.drive }} as worn or failing. Find its OSD with ceph device ls-by-host {{ $labels.member }}, and remove it from the cluster before it fails.
           runbook_url: /runbooks/BmcDriveUnhealthy.md
           dashboard_url: /d/rackwatch-hardware
+          dashboard_panel: "63641" # Drives
           verdict: *verdict
 
       # Aggregated over the two states that are not healthy.
@@ -198,6 +207,7 @@ groups:
           description: The BMC of {{ $labels.member }} reports this part as worn or failed. If several parts have the same name, the label id identifies it. The BMC's web page and ipmitool sel elist show the reason and the time. Evacuate the member before you open it.
           runbook_url: /runbooks/BmcPartUnhealthy.md
           dashboard_url: /d/rackwatch-hardware
+          dashboard_panel: "69712" # Unhealthy parts
           verdict: *verdict
 
       # The overall health that the BMC reports, which includes parts that rackwatch cannot read. Aggregated over the two states.
@@ -211,6 +221,7 @@ groups:
           description: The BMC of {{ $labels.member }} reports that the server as a whole is not healthy. Another alert of this server names the part. If there is none, see the BMC's web page and its log.
           runbook_url: /runbooks/BmcSystemUnhealthy.md
           dashboard_url: /d/rackwatch-hardware
+          dashboard_panel: "69712" # Unhealthy parts
           verdict: *verdict
 
       # States of discrete sensors, except those of power supplies and drives, which have their own alerts. Power units and cables
@@ -229,6 +240,7 @@ groups:
           description: "{{ $labels.sensor }} of {{ $labels.member }} has been in the state {{ $labels.state }} for two minutes. ipmitool sel elist shows the time of the change, and other events at that time."
           runbook_url: /runbooks/BmcSensorFault.md
           dashboard_url: /d/rackwatch-server
+          dashboard_panel: "53656" # States of discrete sensors
           verdict: *verdict
 
       # Aggregated over the servers of one product, which should have equal versions of the BMC, and of the BIOS if it is
@@ -246,6 +258,7 @@ groups:
           description: Servers of {{ $labels.manufacturer }} {{ $labels.product }} have had {{ $value }} different firmware versions for a day. bmc_info shows the versions of the BMCs, and bmc_firmware_info those of other parts. Update the older ones.
           runbook_url: /runbooks/BmcFirmwareDiffers.md
           dashboard_url: /d/rackwatch-hardware
+          dashboard_panel: "86530" # Firmware
           verdict: *verdict
 
       # Aggregated over the logs of one BMC, because many BMCs write the same event to two logs. Over IPMI, the alert only covers
@@ -265,6 +278,7 @@ groups:
           description: An event log of {{ $labels.member }} has {{ $value | printf "%.0f" }} new critical entries within an hour. The BMC's web page, or ipmitool sel elist, shows their text.
           runbook_url: /runbooks/BmcLogCritical.md
           dashboard_url: /d/rackwatch-hardware
+          dashboard_panel: "64913" # Event log entries
           verdict: *verdict
 
       # Avoids increase(), like BmcLogCritical. All events of the counter are new if it was reset, or if it appeared with the first
@@ -276,7 +290,7 @@ groups:
           and ignoring (kind) (resets(bmc_sel_events_total{kind="memory"}[1h]) > 0 or count_over_time(bmc_sel_events_total{kind="memory"}[1h]) < ignoring (kind) max without (kind) (count_over_time(bmc_sel_events_total[1h])))
           or last_over_time(bmc_sel_events_total{kind="memory"}[1h]) - min_over_time(bmc_sel_events_total{kind="memory"}[1h])) > 0
           and on (cluster, member) rackwatch_scrapes:bmc_sel_events
-        for: 1m # the range of the query already delays the alert
+        for: 2m # the range of the query already delays the alert
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
         annotations:
@@ -284,6 +298,7 @@ groups:
           description: The event log of {{ $labels.member }} has {{ $value | printf "%.0f" }} new memory events within an hour. Corrected errors are often followed by uncorrected ones. ipmitool sel elist names the module. Evacuate the member and replace the module.
           runbook_url: /runbooks/BmcMemoryErrors.md
           dashboard_url: /d/rackwatch-hardware
+          dashboard_panel: "45680" # New entries by kind
           verdict: *verdict
 
       # 1 KiB is sufficient for 64 events of 16 bytes. Most boards record no new events when the log is full.
@@ -297,4 +312,5 @@ groups:
           description: The event log of {{ $labels.member }} has {{ $value | humanize1024 }}B left. Save it with ipmitool sel save FILE, then clear it with ipmitool sel clear.
           runbook_url: /runbooks/BmcEventLogNearlyFull.md
           dashboard_url: /d/rackwatch-hardware
+          dashboard_panel: "26147" # Free space in the event log
           verdict: *verdict

@@ -11,6 +11,9 @@ groups:
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
       - record: ceph:rackwatch_scrapes:down
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(ceph:rackwatch_scrapes:down[4m]))
+      # Scrapes are more than a minute apart. Alerts with `for: 1m` then wait 90 s longer, so that they need a second reading.
+      - record: ceph:rackwatch_scrapes:slow
+        expr: max by (cluster) (count_over_time(up[5m30s]) and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
       - record: rackwatch_scrapes:ceph_daemon_slow_ops
         expr: max without (instance, replica, job) (rackwatch_ceph_daemon_slow_ops) or rackwatch_scrapes:ceph_daemon_slow_ops and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_daemon_slow_ops[5m]) and on (cluster) ceph:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ceph_data_fresh
@@ -70,20 +73,23 @@ groups:
       # A rackwatch replica without access to the storage network also reports no quorum, so a replica with current data takes
       # precedence. rackwatch before 0.2 has no rackwatch_ceph_quorum_state. For these releases, the alert fires if some monitors
       # respond, but too few for a quorum, and no manager has current data.
-      - alert: CephQuorumLost
+      - record: rackwatch_scrapes:ceph_quorum_lost
         expr: >-
           max without (state) (rackwatch_scrapes:ceph_quorum_state{state="no"}) == 1
           unless on (cluster) rackwatch_scrapes:ceph_data_fresh == 1
           or (rackwatch_scrapes:ceph_monitors_reachable < rackwatch_scrapes:ceph_mons_majority) > 0
           unless on (cluster) (rackwatch_scrapes:ceph_quorum_state or rackwatch_scrapes:ceph_data_fresh == 1)
+      - alert: CephQuorumLost
+        expr: rackwatch_scrapes:ceph_quorum_lost unless on (cluster) ceph:rackwatch_scrapes:slow or rackwatch_scrapes:ceph_quorum_lost and rackwatch_scrapes:ceph_quorum_lost offset 90s
         for: 1m # monitors elect a new quorum within seconds
-        keep_firing_for: 10m # the warnings that it mutes end later, because managers return after the monitors
+        keep_firing_for: 12m # the warnings that it mutes end later, because managers return after the monitors
         labels: { severity: critical, component: ceph }
         annotations:
           summary: Ceph has no quorum
-          description: No majority of the monitors responds, or they do not agree. Clients hang as soon as they need a monitor, and with them every instance on Ceph. Start the monitors that are down with systemctl start ceph-mon@HOST. With rackwatch's inhibition rules, this mutes 12 kinds of alert about its effects.
+          description: No majority of the monitors responds, or they do not agree. Clients hang as soon as they need a monitor, and with them every instance on Ceph. Start the monitors that are down with systemctl start ceph-mon@HOST. With rackwatch's inhibition rules, this mutes 11 kinds of alert about its effects.
           runbook_url: /runbooks/CephQuorumLost.md
           dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "89539" # Quorum
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
             {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
@@ -108,7 +114,7 @@ groups:
           or on (cluster, pool) rackwatch_scrapes:ceph_pgs_inactive_before
           or on (cluster) rackwatch_scrapes:ceph_pgs_inactive > 0
         for: 5m # placement groups peer for seconds when an OSD stops or starts; a new pool takes a minute
-        keep_firing_for: 5m
+        keep_firing_for: 7m # longer than CephHealthError, which it mutes
         labels: { severity: critical, component: ceph }
         annotations:
           summary: "{{ if $labels.pool }}Pool {{ $labels.pool }}{{ else }}Ceph{{ end }} has placement groups that serve no data"
@@ -118,30 +124,33 @@ groups:
             {{- with printf "max by (affected, name) (last_over_time(rackwatch_finding_affects_info{cluster=%q, check='CephPgsInactive', thing=~%q}[5m]))" $labels.cluster (or $labels.pool "ceph.*" | printf "(cephpool[.])?%s") | query | sortByLabel "affected" }} Possibly affected:{{ range $index, $one := . }}{{ if lt $index 10 }}{{ if $index }},{{ end }} {{ .Labels.name }}{{ end }}{{ end }}{{ if gt (len .) 10 }} and others on the status page{{ end }}.{{ end }}
           runbook_url: /runbooks/CephPgsInactive.md
           dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "47241" # PGs by state
           verdict: *verdict
 
       - alert: CephFilesystemDown
         expr: rackwatch_scrapes:ceph_filesystem_ranks == 0
         for: 3m # a standby takes over after 15 seconds and replays its journal
-        keep_firing_for: 5m
+        keep_firing_for: 7m # longer than CephHealthError, which it mutes
         labels: { severity: critical, component: ceph }
         annotations:
           summary: No MDS serves the file system {{ $labels.filesystem }}
           description: No MDS has a rank of {{ $labels.filesystem }}, and all its clients hang. ceph fs status shows the state of each MDS. Start one on a member with systemctl start ceph-mds@HOST.
           runbook_url: /runbooks/CephFilesystemDown.md
           dashboard_url: /d/rackwatch-ceph
+          dashboard_panel: "66429" # File systems
           verdict: *verdict
 
       - alert: CephObjectsUnfound
         expr: rackwatch_scrapes:ceph_objects_unfound > 0
         for: 5m # Ceph searches for copies while an OSD starts
-        keep_firing_for: 5m
+        keep_firing_for: 7m # longer than CephHealthError, which it mutes
         labels: { severity: critical, component: ceph }
         annotations:
           summary: Ceph cannot find {{ $value }} objects
           description: No running OSD has a valid copy of {{ $value }} objects, and clients that read them hang. An OSD that is down may have copies, so start all OSDs first. ceph health detail names the placement groups.
           runbook_url: /runbooks/CephObjectsUnfound.md
           dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "99343" # Objects
           verdict: *verdict
 
       # One alert per health check, so that a permanent error does not hide others. Since 19.2.6 and 20.2.4, Ceph reports old keys
@@ -158,6 +167,7 @@ groups:
           description: Ceph has reported the error {{ $labels.check }} for five minutes. ceph health detail names the daemons, pools or placement groups.
           runbook_url: /runbooks/CephHealthError.md
           dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "66619" # Health checks
           verdict: *verdict
 
       # A daemon reports an operation as slow after 30 s. With a failing disk, slow operations persist.
@@ -174,18 +184,21 @@ groups:
             {{- with printf "max by (affected, name) (last_over_time(rackwatch_finding_affects_info{cluster=%q, check='CephSlowOps', thing=%q}[5m]))" $labels.cluster $labels.daemon | query | sortByLabel "affected" }} Possibly affected:{{ range $index, $one := . }}{{ if lt $index 10 }}{{ if $index }},{{ end }} {{ .Labels.name }}{{ end }}{{ end }}{{ if gt (len .) 10 }} and others on the status page{{ end }}.{{ end }}
           runbook_url: /runbooks/CephSlowOps.md
           dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "65009" # Daemons with slow operations
           verdict: *verdict
 
       # Ceph reports most of these as warnings, but clients that write hang or get an error. A full OSD also raises POOL_FULL for
       # its pools. While an OSD is full, POOL_FULL therefore only counts if a pool has reached its quota. Aggregated over `level`,
       # because these checks stop writes whether they are warnings or errors.
-      - alert: CephWritesRefused
+      - record: rackwatch_scrapes:ceph_writes_refused
         expr: >-
           max without (level) (rackwatch_scrapes:ceph_health_check_active{check=~"OSD_FULL|MDS_READ_ONLY"}) == 1
           or max without (level) (rackwatch_scrapes:ceph_health_check_active{check="POOL_FULL"}) == 1
           unless on (cluster) (rackwatch_scrapes:ceph_health_check_active{check="OSD_FULL"} unless on (cluster) (rackwatch_scrapes:ceph_pool_quota_bytes_used >= 1 or rackwatch_scrapes:ceph_pool_quota_objects_used >= 1))
+      - alert: CephWritesRefused
+        expr: rackwatch_scrapes:ceph_writes_refused unless on (cluster) ceph:rackwatch_scrapes:slow or rackwatch_scrapes:ceph_writes_refused and rackwatch_scrapes:ceph_writes_refused offset 90s
         for: 1m # none of these faults ends by itself
-        keep_firing_for: 5m
+        keep_firing_for: 7m # longer than CephHealthError, which it mutes
         labels: { severity: critical, component: ceph }
         annotations:
           summary: >-
@@ -197,6 +210,7 @@ groups:
           description: "{{ $labels.check }} has been reported for a minute. Clients that write there hang or get an error. ceph health detail names the pool, the OSD or the MDS, and ceph df detail shows quotas and free space."
           runbook_url: /runbooks/CephWritesRefused.md
           dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "66619" # Health checks
           verdict: *verdict
 
       # The table in the runbook describes each check, and shows whether the absence of a member explains it. Managers before
@@ -274,6 +288,7 @@ groups:
           description: Ceph has reported the health check {{ $labels.check }} for 15 minutes. ceph health detail names the daemons, pools or placement groups, and the runbook has the steps for each check.
           runbook_url: /runbooks/CephHealthWarning.md
           dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "66619" # Health checks
           verdict: *verdict
 
       # After `ceph osd pause`, all clients hang, and Ceph reports a warning. Managers omit the pause flags. Without a key
@@ -291,6 +306,7 @@ groups:
           description: Reads, writes or both have been paused for two minutes, so every instance on Ceph hangs. Unless the cluster is being shut down, run ceph osd unpause. ceph osd dump | grep flags shows the flags.
           runbook_url: /runbooks/CephPaused.md
           dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "61038" # Flags
           verdict: *verdict
 
       # CephScrubDisabled and CephPaused cover the flags that disable scrubs or pause the cluster. nosnaptrim, notieragent and
@@ -305,6 +321,7 @@ groups:
           description: "{{ $labels.flag }} has been set for an hour, and no member is in maintenance. Ceph does not recover after the next failure. If nobody is working on it, run ceph osd unset {{ $labels.flag }}."
           runbook_url: /runbooks/CephFlagLeftSet.md
           dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "61038" # Flags
           verdict: *verdict
 
       - alert: CephScrubDisabled
@@ -317,6 +334,7 @@ groups:
           description: "{{ $labels.flag }} has been set for a day. Only scrubs detect damaged copies. Run ceph osd unset {{ $labels.flag }}; in commands, nodeep_scrub is written nodeep-scrub."
           runbook_url: /runbooks/CephScrubDisabled.md
           dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "61038" # Flags
           verdict: *verdict
 
       - alert: CephDataStale
@@ -329,6 +347,7 @@ groups:
           description: The data about Ceph has been out of date for five minutes, so other alerts about Ceph may be missing. Inactive placement groups can block a manager. Run ceph health detail first, and start OSDs that are down. Only restart a manager if the storage works.
           runbook_url: /runbooks/CephDataStale.md
           dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "62348" # Manager data
           verdict: *verdict
 
       # For writes, the median commit latency of each OSD over four minutes. Idle OSDs report 0 and are omitted. For reads, the
@@ -355,7 +374,8 @@ groups:
           summary: OSD {{ $labels.osd }}{{ with $labels.device_class }} ({{ . }}){{ end }}{{ with $labels.member }} on {{ . }}{{ end }} is down
           description: OSD {{ $labels.osd }}{{ with $labels.member }} on {{ . }}{{ end }} has been down for five minutes. After ten minutes, Ceph copies its data to other OSDs. journalctl -u ceph-osd@{{ $labels.osd }} and dmesg on {{ or $labels.member "its host" }} show whether the disk or only the process has failed.
           runbook_url: /runbooks/CephOsdDown.md
-          dashboard_url: /d/rackwatch-storage
+          dashboard_url: /d/rackwatch-ceph
+          dashboard_panel: "43945" # OSDs
           verdict: *verdict
 
       # A reboot or an upgrade stops an OSD once, not twice in half an hour. Each time that the OSD stops, Ceph starts to move its
@@ -370,6 +390,7 @@ groups:
           description: OSD {{ $labels.osd }} ({{ $labels.device_class }}) on {{ $labels.member }} has gone down or returned {{ $value }} times within half an hour. Possible causes are a hanging disk, a link with packet loss, or too little memory. See journalctl -u ceph-osd@{{ $labels.osd }} and dmesg there. ceph osd out {{ $labels.osd }} removes it from the cluster.
           runbook_url: /runbooks/CephOsdFlapping.md
           dashboard_url: /d/rackwatch-ceph
+          dashboard_panel: "43945" # OSDs
           verdict: *verdict
 
       # Ignores a monitor that is in the quorum according to the others: it works, and only rackwatch cannot reach it.
@@ -383,6 +404,7 @@ groups:
           description: The monitor {{ $labels.mon }} has not responded to rackwatch for five minutes. With three monitors, the next failure ends the quorum. Check systemctl status ceph-mon@{{ $labels.mon }} and df -h /var/lib/ceph/mon there.
           runbook_url: /runbooks/CephMonitorDown.md
           dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "74731" # Monitors
           verdict: *verdict
 
       # A disk with five times the median latency of its class slows all its placement groups down. Any latency below 10 ms is
@@ -402,6 +424,7 @@ groups:
             The disk may be failing: smartctl -a, and ceph device ls-by-host {{ $labels.member }}.
           runbook_url: /runbooks/CephOsdSlow.md
           dashboard_url: /d/rackwatch-ceph
+          dashboard_panel: "50295" # Commit latency by OSD
           verdict: *verdict
 
       - alert: CephPgsInconsistent
@@ -414,6 +437,7 @@ groups:
           description: A scrub found different copies in {{ $value }} placement groups of {{ $labels.pool }}. rados list-inconsistent-obj PG shows which disk is wrong, and ceph pg repair PG repairs the copies.
           runbook_url: /runbooks/CephPgsInconsistent.md
           dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "47241" # PGs by state
           verdict: *verdict
 
       # Ceph does not move data to an OSD above 0.9 (backfillfull), and stops all writes at 0.95 (full). One full OSD stops its
@@ -431,6 +455,7 @@ groups:
           description: OSD {{ $labels.osd }} ({{ $labels.device_class }}) on {{ $labels.member }} is {{ $value | humanizePercentage }} full. By default, Ceph moves no data to it at 90 %, and its pools accept no writes at 95 %. ceph osd df tree shows whether only this one or all are full.
           runbook_url: /runbooks/CephOsdNearlyFull.md
           dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "32467" # Usage by OSD
           verdict: *verdict
 
       # Aggregated like in CephOsdNearlyFull.
@@ -439,13 +464,14 @@ groups:
           rackwatch_scrapes:ceph_osd_used_ratio > 0.9
           or rackwatch_scrapes:ceph_osd_used_ratio > on (cluster) group_left () (max by (cluster) (rackwatch_scrapes:ceph_full_ratio{threshold="full"}) - 0.05)
         for: 5m # short, because the remaining space can run out within minutes
-        keep_firing_for: 5m
+        keep_firing_for: 7m # longer than CephOsdNearlyFull, which it mutes
         labels: { severity: critical, component: ceph }
         annotations:
           summary: OSD {{ $labels.osd }} on {{ $labels.member }} is {{ $value | humanizePercentage }} full
           description: OSD {{ $labels.osd }} ({{ $labels.device_class }}) on {{ $labels.member }} is {{ $value | humanizePercentage }} full. At 95 %, or a lower configured limit, all its pools stop accepting writes, and all instances on them hang. Delete or move data now.
           runbook_url: /runbooks/CephOsdFull.md
           dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "32467" # Usage by OSD
           verdict: *verdict
 
       # Ceph does not warn before a quota is reached, because mon_pool_quota_warn_threshold is 0. At the quota, clients that write
@@ -460,6 +486,7 @@ groups:
           description: Pool {{ $labels.pool }} has used {{ $value | humanizePercentage }} of its quota for bytes or objects. At 100 %, clients that write there hang. ceph osd pool get-quota {{ $labels.pool }} shows the limits. Increase them, or delete data.
           runbook_url: /runbooks/CephPoolNearQuota.md
           dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "29635" # Pools
           verdict: *verdict
 
       # Two weeks are sufficient to order disks. The growth of the last day must also fill the pool, so the condition ends a day
@@ -478,6 +505,7 @@ groups:
           description: Pool {{ $labels.pool }} is {{ $value | humanizePercentage }} full. With the growth of the last three days, it will exceed 85 % within 14 days. Find the growing images on the dashboard, or order disks.
           runbook_url: /runbooks/CephPoolFillingUp.md
           dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "29635" # Pools
           verdict: *verdict
 
       # Generated from src/checks by `npm run docs`: change the check instead.
@@ -494,4 +522,5 @@ groups:
           description: "Several managers claim to be active, the monitors report another active manager than the one that responds, or rackwatch cannot reach the monitors. Compare ceph mgr stat with the status page."
           runbook_url: /runbooks/CephManagersConflict.md
           dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "59633" # Faults
           verdict: *verdict

@@ -9,6 +9,9 @@ groups:
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
       - record: dns:rackwatch_scrapes:down
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(dns:rackwatch_scrapes:down[4m]))
+      # Scrapes are more than a minute apart. Alerts with `for: 1m` then wait 90 s longer, so that they need a second reading.
+      - record: dns:rackwatch_scrapes:slow
+        expr: max by (cluster) (count_over_time(up[5m30s]) and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
       - record: rackwatch_scrapes:dns_answer_correct
         expr: max without (instance, replica, job) (dns_answer_correct) or rackwatch_scrapes:dns_answer_correct and on (cluster) dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_answer_correct[5m]) and on (cluster) dns:rackwatch_scrapes:down
       - record: rackwatch_scrapes:dns_anycast_server_known_min10m
@@ -19,10 +22,12 @@ groups:
         expr: max without (instance, replica, job) (dns_zone_serial_lag) or rackwatch_scrapes:dns_zone_serial_lag and on (cluster) dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_zone_serial_lag[5m]) and on (cluster) dns:rackwatch_scrapes:down
 
       # Aggregated over servers, because one working server is sufficient. Each anycast address counts separately.
-      - alert: DnsServiceDown
+      - record: rackwatch_scrapes:dns_service_down
         expr: >-
           max by (cluster, role, name) (rackwatch_scrapes:dns_up{role="anycast"}) == 0
           or max by (cluster, role) (rackwatch_scrapes:dns_up{role!="anycast"}) == 0
+      - alert: DnsServiceDown
+        expr: rackwatch_scrapes:dns_service_down unless on (cluster) dns:rackwatch_scrapes:slow or rackwatch_scrapes:dns_service_down and rackwatch_scrapes:dns_service_down offset 90s
         for: 1m # a route moves to the next server within seconds
         keep_firing_for: 7m # the alerts that it mutes end later, because their data is read once a minute
         labels: { severity: critical, component: services }
@@ -31,6 +36,7 @@ groups:
           description: No server with the role {{ $labels.role }} responds to any query{{ with $labels.name }} at the address {{ . }}{{ end }}. Everything that needs names fails. Run dig @ADDRESS with the unicast address of each server, then check whether the anycast route is announced.
           runbook_url: /runbooks/DnsServiceDown.md
           dashboard_url: /d/rackwatch-dns
+          dashboard_panel: "60459" # Servers
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
             {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
@@ -52,6 +58,7 @@ groups:
           description: "{{ $labels.name }}{{ with $labels.member }} on {{ . }} runs, but{{ end }} does not respond at its own address. Clients whose anycast route leads to it have no DNS. Read the log of the server in the instance, and withdraw its route until it responds."
           runbook_url: /runbooks/DnsOriginDown.md
           dashboard_url: /d/rackwatch-dns
+          dashboard_panel: "60459" # Servers
           verdict: *verdict
 
       - alert: DnsAnswerWrong
@@ -64,6 +71,7 @@ groups:
           description: "{{ $labels.name }} responds, but the response for {{ $labels.zone }}{{ $labels.domain }} is wrong. rackwatch expects an authoritative SOA record for a zone, a record for a name, and SERVFAIL for a name with an invalid signature. An expired zone returns SERVFAIL. dig @ADDRESS {{ $labels.zone }}{{ $labels.domain }} shows the response."
           runbook_url: /runbooks/DnsAnswerWrong.md
           dashboard_url: /d/rackwatch-dns
+          dashboard_panel: "57435" # Zones and names
           verdict: *verdict
 
       # Ignores a server whose lag has decreased within ten minutes, because it still transfers the zone. Some zones never have
@@ -78,6 +86,7 @@ groups:
           description: "{{ $labels.name }} has returned an old version of {{ $labels.zone }} for 15 minutes, so clients get different data depending on the server. Search for the transfer in the log of the server."
           runbook_url: /runbooks/DnsSerialLag.md
           dashboard_url: /d/rackwatch-dns
+          dashboard_panel: "57435" # Zones and names
           verdict: *verdict
 
       # Queries to the anycast address reach different servers, so an unknown server answers only some of them.
@@ -91,6 +100,7 @@ groups:
           description: The server that responds at {{ $labels.name }} is none of the known servers. A forgotten or foreign server announces the route. dig +nsid @{{ $labels.name }} shows its name, and the route tables show its location.
           runbook_url: /runbooks/DnsOriginMismatch.md
           dashboard_url: /d/rackwatch-dns
+          dashboard_panel: "93072" # Servers behind the anycast address
           verdict: *verdict
 
       # Generated from src/checks by `npm run docs`: change the check instead.
@@ -107,6 +117,7 @@ groups:
           description: "Other servers keep the version with the higher serial, and never fetch this one. Clients get old data from them. Set a serial that is higher than that of every server."
           runbook_url: /runbooks/DnsSerialWentBack.md
           dashboard_url: /d/rackwatch-dns
+          dashboard_panel: "59633" # Faults
           verdict: *verdict
 
       - alert: DnsTcpFailing
@@ -119,6 +130,7 @@ groups:
           description: "Small responses arrive by UDP, but large ones and zone transfers fail. A firewall blocks TCP port 53, or the server does not listen there."
           runbook_url: /runbooks/DnsTcpFailing.md
           dashboard_url: /d/rackwatch-dns
+          dashboard_panel: "59633" # Faults
           verdict: *verdict
 
       - alert: DnsRecursionFailing
@@ -131,6 +143,7 @@ groups:
           description: "The resolver only answers names from its cache, perhaps with expired data, because it cannot reach other servers. Check its external connection."
           runbook_url: /runbooks/DnsRecursionFailing.md
           dashboard_url: /d/rackwatch-dns
+          dashboard_panel: "59633" # Faults
           verdict: *verdict
 
       - alert: DnsSignatureExpiring
@@ -143,6 +156,7 @@ groups:
           description: "After the expiry, validating resolvers answer all names of the zone with SERVFAIL. The signer has stopped, or a server does not fetch the new version. Sign the zone again."
           runbook_url: /runbooks/DnsSignatureExpiring.md
           dashboard_url: /d/rackwatch-dns
+          dashboard_panel: "59633" # Faults
           verdict: *verdict
 
       - alert: DnsDelegationBroken
@@ -155,4 +169,5 @@ groups:
           description: "Validating resolvers answer all names of the zone with SERVFAIL. The zone has new keys, and its parent still has the DS records of the old ones. Replace them at the registrar, or restore the old key."
           runbook_url: /runbooks/DnsDelegationBroken.md
           dashboard_url: /d/rackwatch-dns
+          dashboard_panel: "59633" # Faults
           verdict: *verdict

@@ -11,6 +11,9 @@ groups:
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
       - record: frr:rackwatch_scrapes:down
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(frr:rackwatch_scrapes:down[4m]))
+      # Scrapes are more than a minute apart. Alerts with `for: 1m` then wait 90 s longer, so that they need a second reading.
+      - record: frr:rackwatch_scrapes:slow
+        expr: max by (cluster) (count_over_time(up[5m30s]) and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
       - record: rackwatch_scrapes:bgpd_restarts30m
         expr: max by (cluster, router) (changes(frr_bgp_start_time_seconds[30m]) and frr_bgp_start_time_seconds or quantile without (vrf, afi, safi, local_as, peer, peer_as) (0.5, resets(frr_bgp_peer_message_received_total[30m]) and frr_bgp_peer_message_received_total)) or rackwatch_scrapes:bgpd_restarts30m and on (cluster) frr:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bgpd_restarts30m[5m]) and on (cluster) frr:rackwatch_scrapes:down
       - record: rackwatch_scrapes:frr_absent
@@ -47,16 +50,19 @@ groups:
         expr: (rackwatch_scrapes:frr_bgp_peer_state{safi="unicast"} == bool 1) and on (cluster, router, vrf, local_as, peer, peer_as) rackwatch_scrapes:frr_bgp_peer_info{role="transit"} unless on (cluster, router) rackwatch_scrapes:frr_router_up == 0
 
       # Aggregated over routers and peers, because one session with one provider is sufficient.
-      - alert: BgpTransitLost
+      - record: rackwatch_scrapes:frr_transit_lost
         expr: max by (cluster, vrf, afi) (rackwatch_scrapes:frr_transit_up) == 0
+      - alert: BgpTransitLost
+        expr: rackwatch_scrapes:frr_transit_lost unless on (cluster) frr:rackwatch_scrapes:slow or rackwatch_scrapes:frr_transit_lost and rackwatch_scrapes:frr_transit_lost offset 90s
         for: 1m # longer than a reset of a session
-        keep_firing_for: 5m
+        keep_firing_for: 11m # longer than BgpTransitPeerDown, which it mutes
         labels: { severity: critical, component: frr }
         annotations:
           summary: No session with any provider ({{ $labels.afi }})
           description: No router has an established session with any provider for {{ $labels.afi }}. The cluster has no internet access for this address family. Run vtysh -c 'show bgp summary' on each router, check the WAN links, then call the provider.
           runbook_url: /runbooks/BgpTransitLost.md
           dashboard_url: /d/rackwatch-routing
+          dashboard_panel: "71525" # Sessions
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
             {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
@@ -84,11 +90,14 @@ groups:
           description: There were sessions with providers for {{ $labels.afi }} within the last day, and now no router lists any, up or down. bgpd does not run, or has lost its configuration. Run vtysh -c 'show bgp summary' and systemctl status frr on each router, then check /etc/frr/daemons and frr.conf.
           runbook_url: /runbooks/BgpTransitGone.md
           dashboard_url: /d/rackwatch-routing
+          dashboard_panel: "71525" # Sessions
           verdict: *verdict
 
       # One alert for both faults: without a master there is no gateway, and with two there is an address conflict.
-      - alert: VrrpMasterCount
+      - record: rackwatch_scrapes:frr_vrrp_masters_wrong
         expr: rackwatch_scrapes:frr_vrrp_masters != 1
+      - alert: VrrpMasterCount
+        expr: rackwatch_scrapes:frr_vrrp_masters_wrong unless on (cluster) frr:rackwatch_scrapes:slow or rackwatch_scrapes:frr_vrrp_masters_wrong and rackwatch_scrapes:frr_vrrp_masters_wrong offset 90s
         for: 1m # an election takes three to four advertisement intervals, which are seconds
         keep_firing_for: 5m
         labels: { severity: critical, component: frr }
@@ -97,32 +106,35 @@ groups:
           description: Virtual router {{ $labels.vrid }} with the address {{ $labels.address }} has {{ $value }} masters instead of one. Without a master, OVN networks have no external access; with two, half of the packets are lost. Run vtysh -c 'show vrrp' on each router, then check the uplink VLAN.
           runbook_url: /runbooks/VrrpMasterCount.md
           dashboard_url: /d/rackwatch-routing
+          dashboard_panel: "76644" # VRRP masters
           verdict: *verdict
 
       # Aggregated over our routers, because one session is sufficient.
       - alert: BgpTransitPeerDown
         expr: max by (cluster, vrf, afi, peer, peer_as) (rackwatch_scrapes:frr_transit_up) == 0
         for: 3m # ignores a reset, and a restart of the only router with a session
-        keep_firing_for: 5m
+        keep_firing_for: 9m # longer than BgpTransitSessionDown, which it mutes
         labels: { severity: warning, component: frr }
         annotations:
           summary: No router has a session with the provider's router {{ $labels.peer }} ({{ $labels.afi }})
           description: None of our routers has a session with {{ $labels.peer }} (AS {{ $labels.peer_as }}) for {{ $labels.afi }}. The remaining provider is a single point of failure. vtysh -c 'show bgp neighbors {{ $labels.peer }}' shows why the last session ended. Call the provider.
           runbook_url: /runbooks/BgpTransitPeerDown.md
           dashboard_url: /d/rackwatch-routing
+          dashboard_panel: "71525" # Sessions
           verdict: *verdict
 
       - alert: BgpTransitSessionDown
         expr: >-
           max without (safi) (rackwatch_scrapes:frr_bgp_peer_state{safi="unicast"} and on (cluster, router, vrf, local_as, peer, peer_as) rackwatch_scrapes:frr_bgp_peer_info{role="transit"}) == 0
         for: 3m # a router opens its sessions within a minute after its start
-        keep_firing_for: 5m
+        keep_firing_for: 7m # longer than BfdSessionDown, which it mutes
         labels: { severity: warning, component: frr }
         annotations:
           summary: "{{ $labels.router }} has no session with provider {{ $labels.peer }} ({{ $labels.afi }})"
           description: "{{ $labels.router }} has had no {{ $labels.afi }} session with {{ $labels.peer }} (AS {{ $labels.peer_as }}) for three minutes. Other routers still have a session with it. Run vtysh -c 'show bgp neighbors {{ $labels.peer }}' there, then ping the peer from there."
           runbook_url: /runbooks/BgpTransitSessionDown.md
           dashboard_url: /d/rackwatch-routing
+          dashboard_panel: "71525" # Sessions
           verdict: *verdict
 
       # Sessions with hosts and other routers, which end when a member reboots. FRR learns the AS number of some peers with their
@@ -140,6 +152,7 @@ groups:
           description: "{{ $labels.router }} has had no {{ $labels.afi }} session with {{ $labels.peer }} (AS {{ $labels.peer_as }}) for ten minutes. The routes of this peer are only reachable through others, or not at all. Run vtysh -c 'show bgp neighbors {{ $labels.peer }}' there."
           runbook_url: /runbooks/BgpSessionDown.md
           dashboard_url: /d/rackwatch-routing
+          dashboard_panel: "71525" # Sessions
           verdict: *verdict
 
       # Maintenance of either side drops the session fewer than three times in half an hour.
@@ -153,6 +166,7 @@ groups:
           description: '{{ $labels.router }} has lost its session with {{ $labels.peer }} (AS {{ $labels.peer_as }}) {{ $value | printf "%.0f" }} times within half an hour. Each time, its routes are withdrawn and announced again. vtysh -c ''show bgp neighbors {{ $labels.peer }}'' shows the last notification.'
           runbook_url: /runbooks/BgpSessionFlapping.md
           dashboard_url: /d/rackwatch-routing
+          dashboard_panel: "77393" # Sessions lost
           verdict: *verdict
 
       # Aggregated over peers. watchfrr restarts bgpd within seconds, so scrapes may not detect that it was down. FRR before 10
@@ -168,6 +182,7 @@ groups:
           description: bgpd on {{ $labels.router }} has started at least three times within half an hour. Each time, all its sessions end. journalctl -u frr there shows the reason. If an update of a peer causes the crash, it happens again with each session of this peer.
           runbook_url: /runbooks/BgpdCrashing.md
           dashboard_url: /d/rackwatch-routing
+          dashboard_panel: "56961" # Changes
           verdict: *verdict
 
       # VrrpMasterCount misses an address that moves between two scrapes, because each scrape finds one master.
@@ -181,11 +196,12 @@ groups:
           description: "Virtual router {{ $labels.vrid }} on {{ $labels.interface }} of {{ $labels.router }} has changed its state more than six times within half an hour. Each time, connections through its address are interrupted. Advertisements are lost: check the switch and the load of the routers."
           runbook_url: /runbooks/VrrpFlapping.md
           dashboard_url: /d/rackwatch-routing
+          dashboard_panel: "56961" # Changes
           verdict: *verdict
 
       - alert: BgpPrefixLimitHit
         expr: rackwatch_scrapes:frr_bgp_peer_prefix_limit_hit == 1
-        for: 1m # the session stays down unless a restart timer is configured
+        for: 2m # the session stays down unless a restart timer is configured
         keep_firing_for: 5m
         labels: { severity: warning, component: frr }
         annotations:
@@ -193,6 +209,7 @@ groups:
           description: "{{ $labels.router }} closed the session with {{ $labels.peer }} (AS {{ $labels.peer_as }}), which sent more prefixes than allowed. The peer leaks routes, or the limit is too low. Only run clear bgp {{ $labels.peer }} when you know the cause."
           runbook_url: /runbooks/BgpPrefixLimitHit.md
           dashboard_url: /d/rackwatch-routing
+          dashboard_panel: "71525" # Sessions
           verdict: *verdict
 
       - alert: BgpShutDownForgotten
@@ -205,6 +222,7 @@ groups:
           description: The session of {{ $labels.router }} with {{ $labels.peer }} (AS {{ $labels.peer_as }}) has been shut down for at least a day. If the maintenance is over, enable it with no neighbor {{ $labels.peer }} shutdown.
           runbook_url: /runbooks/BgpShutDownForgotten.md
           dashboard_url: /d/rackwatch-routing
+          dashboard_panel: "10667" # Sessions shut down
           verdict: *verdict
 
       - alert: BfdSessionDown
@@ -219,6 +237,7 @@ groups:
           description: The BFD session of {{ $labels.router }} with {{ $labels.peer }} has been down for five minutes, so a failed link is only detected after the hold time of BGP. Run vtysh -c 'show bfd peer {{ $labels.peer }}' there.
           runbook_url: /runbooks/BfdSessionDown.md
           dashboard_url: /d/rackwatch-routing
+          dashboard_panel: "62390" # BFD
           verdict: *verdict
 
       # Maintenance of either side drops the session fewer than three times in half an hour.
@@ -232,6 +251,7 @@ groups:
           description: The BFD session of {{ $labels.router }} with {{ $labels.peer }} has gone down at least three times within half an hour, and with it BGP. Packets are lost, or the timers are too short for the link. Run vtysh -c 'show bfd peer {{ $labels.peer }} counters' there.
           runbook_url: /runbooks/BfdSessionFlapping.md
           dashboard_url: /d/rackwatch-routing
+          dashboard_panel: "56961" # Changes
           verdict: *verdict
 
       # Aggregated over caches, because one connected cache is sufficient.
@@ -245,6 +265,7 @@ groups:
           description: bgpd on {{ $labels.router }} is connected to none of its RPKI caches. When their data has expired, it cannot detect hijacked prefixes. Run vtysh -c 'show rpki cache-connection' there, then check the validator.
           runbook_url: /runbooks/RpkiCachesGone.md
           dashboard_url: /d/rackwatch-routing
+          dashboard_panel: "29945" # Daemons and RPKI caches
           verdict: *verdict
 
       # watchfrr restarts a daemon that crashes repeatedly, so only some scrapes find it down. BgpdCrashing covers bgpd.
@@ -258,6 +279,7 @@ groups:
           description: watchfrr on {{ $labels.router }} has found {{ $labels.daemon }} down or hanging {{ if $value }}at least {{ $value }} times within half an hour{{ else }}for two minutes{{ end }}. Read journalctl -u frr there, then run systemctl restart frr, which ends all its sessions.
           runbook_url: /runbooks/FrrDaemonDown.md
           dashboard_url: /d/rackwatch-routing
+          dashboard_panel: "29945" # Daemons and RPKI caches
           verdict: *verdict
 
       # Generated from src/checks by `npm run docs`: change the check instead.
@@ -274,4 +296,5 @@ groups:
           description: "FRR exchanges no routes with an eBGP peer without a policy (RFC 8212), although the session is established. vtysh -c 'show bgp summary' marks it with (Policy). Add a route-map for both directions."
           runbook_url: /runbooks/BgpPolicyMissing.md
           dashboard_url: /d/rackwatch-routing
+          dashboard_panel: "59633" # Faults
           verdict: *verdict

@@ -49,6 +49,7 @@ groups:
           description: No load balancer reaches any server of the backend {{ $labels.proxy }}, so its users get errors. Check the servers first, then the network between them and the load balancer. show stat at the socket of HAProxy shows the result of each health check.
           runbook_url: /runbooks/HaproxyNoServers.md
           dashboard_url: /d/rackwatch-haproxy
+          dashboard_panel: "31682" # Backends without a server
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
             {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
@@ -70,6 +71,7 @@ groups:
           description: "{{ $labels.name }}{{ with $labels.member }} on {{ . }}{{ end }} runs, but HAProxy in it does not respond at its socket. Clients of this load balancer get no response. Run systemctl status haproxy in the instance, and withdraw its address until it works."
           runbook_url: /runbooks/HaproxyDown.md
           dashboard_url: /d/rackwatch-haproxy
+          dashboard_panel: "87020" # Load balancers
           verdict: *verdict
 
       # Ignores servers that an operator has drained or set to maintenance. HAProxy's own count is used if the insights are
@@ -87,6 +89,7 @@ groups:
           description: Load balancers do not reach {{ $value }} of the servers of the backend {{ $labels.proxy }}, and use the others. A load balancer that reaches none returns errors. The status page, and show stat at the socket of HAProxy, name the servers.
           runbook_url: /runbooks/HaproxyServerDown.md
           dashboard_url: /d/rackwatch-haproxy
+          dashboard_panel: "90238" # Backends
           verdict: *verdict
 
       # Aggregated over load balancers and response codes, for the ratio. Requires more than 0.2 requests per second, because
@@ -102,6 +105,7 @@ groups:
           description: More than 5 % of the responses of the frontend {{ $labels.proxy }} have a 5xx status. HAProxy itself returns 503 if no server is available, and 504 after a timeout. Other errors come from the servers; see their logs.
           runbook_url: /runbooks/HaproxyErrors.md
           dashboard_url: /d/rackwatch-haproxy
+          dashboard_panel: "88411" # Errors
           verdict: *verdict
 
       # Aggregated over load balancers, which have the same servers.
@@ -115,6 +119,7 @@ groups:
           description: All servers of the backend {{ $labels.proxy }} have reached maxconn, so {{ $value }} more requests wait at the load balancer. Users notice the delay. The usual cause is slow or missing servers, not more users.
           runbook_url: /runbooks/HaproxyQueue.md
           dashboard_url: /d/rackwatch-haproxy
+          dashboard_panel: "10887" # Queued requests
           verdict: *verdict
 
       - alert: HaproxySessionsNearLimit
@@ -129,11 +134,12 @@ groups:
           description: When {{ with $labels.proxy }}the frontend {{ . }}{{ else }}HAProxy{{ end }} reaches its limit, it accepts no more connections, and clients hang. Increase maxconn if there is enough memory, or find the clients with many sessions.
           runbook_url: /runbooks/HaproxySessionsNearLimit.md
           dashboard_url: /d/rackwatch-haproxy
+          dashboard_panel: "71525" # Sessions
           verdict: *verdict
 
       - alert: HaproxyReloadFailed
         expr: rackwatch_scrapes:haproxy_failed_reloads > 0
-        for: 1m # ignores a mistake that is corrected immediately
+        for: 2m # ignores a mistake that is corrected immediately
         keep_firing_for: 5m
         labels: { severity: warning, component: services }
         annotations:
@@ -141,6 +147,7 @@ groups:
           description: The last reload of HAProxy in {{ $labels.name }} has failed. It keeps its previous configuration, and would not start after a reboot. Run haproxy -c -f /etc/haproxy/haproxy.cfg in the instance to find the mistake.
           runbook_url: /runbooks/HaproxyReloadFailed.md
           dashboard_url: /d/rackwatch-haproxy
+          dashboard_panel: "46391" # Failed reloads
           verdict: *verdict
 
       # Generated from src/checks by `npm run docs`: change the check instead.
@@ -157,6 +164,7 @@ groups:
           description: "HAProxy rejects all clients of this frontend, although its servers may work. It was disabled at the socket of HAProxy. If it is paused, the command enable frontend NAME enables it again. If it is stopped, reload HAProxy."
           runbook_url: /runbooks/HaproxyFrontendStopped.md
           dashboard_url: /d/rackwatch-haproxy
+          dashboard_panel: "59633" # Faults
           verdict: *verdict
 
       - alert: HaproxyOldWorkers
@@ -169,6 +177,7 @@ groups:
           description: "Each reload leaves a worker that serves its old connections with the old configuration, and keeps its memory. Set hard-stop-after in the section global, or reload less often."
           runbook_url: /runbooks/HaproxyOldWorkers.md
           dashboard_url: /d/rackwatch-haproxy
+          dashboard_panel: "59633" # Faults
           verdict: *verdict
 
       - alert: HaproxyAgentSilent
@@ -181,4 +190,5 @@ groups:
           description: "HAProxy keeps the last weight and state that the agent has returned. A drained server stays drained, and an overloaded one gets as many requests as before. Check the agent on the server."
           runbook_url: /runbooks/HaproxyAgentSilent.md
           dashboard_url: /d/rackwatch-haproxy
+          dashboard_panel: "59633" # Faults
           verdict: *verdict

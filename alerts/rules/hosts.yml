@@ -23,6 +23,7 @@ groups:
           description: "{{ $labels.mountpoint }} on {{ or $labels.member $labels.instance }} is {{ $value | humanizePercentage }} full. When it is full, the log, the database of LXD and upgrades stop. Ceph's monitor stops at 95 %. du -xh -d2 {{ $labels.mountpoint }} shows the large directories."
           runbook_url: /runbooks/HostDiskNearlyFull.md
           dashboard_url: /d/rackwatch-server
+          dashboard_panel: "66429" # File systems
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
             {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
@@ -46,6 +47,7 @@ groups:
           description: The kernel of {{ or $labels.member $labels.instance }} has reported for 15 minutes that its clock is not synchronised. It drifts by up to some seconds a day, and Ceph's monitors tolerate 0.05 s. chronyc sources on the member shows which time servers respond.
           runbook_url: /runbooks/HostClockFree.md
           dashboard_url: /d/rackwatch-server
+          dashboard_panel: "92003" # Clock flag of the kernel
           verdict: *verdict
 
       - alert: HostArrayDegraded
@@ -58,4 +60,5 @@ groups:
           description: The array {{ $labels.device }} on {{ or $labels.member $labels.instance }} lacks {{ $value }} of its disks, and may not survive the loss of another one. /proc/mdstat shows the missing disk, and whether the array is being rebuilt.
           runbook_url: /runbooks/HostArrayDegraded.md
           dashboard_url: /d/rackwatch-server
+          dashboard_panel: "58320" # Software RAID
           verdict: *verdict

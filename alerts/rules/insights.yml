@@ -30,13 +30,14 @@ groups:
       - alert: PrefixUnreachable
         expr: max without (router, nexthop) (rackwatch_scrapes:route_received) == 0
         for: 3m # after a failure, graceful restart keeps routes for two minutes
-        keep_firing_for: 5m
+        keep_firing_for: 7m # longer than RouteMissing, which it mutes
         labels: { severity: critical, component: routes }
         annotations:
           summary: No router has a route to {{ $labels.prefix }}
           description: "{{ $labels.prefix }} should be announced, but no responding router has a route to it. Its service is not reachable from the internet. Run vtysh -c 'show bgp {{ if match `:` $labels.prefix }}ipv6{{ else }}ipv4{{ end }} unicast {{ $labels.prefix }}' on a router, then check the instance or network of this prefix."
           runbook_url: /runbooks/PrefixUnreachable.md
           dashboard_url: /d/rackwatch-routing
+          dashboard_panel: "44667" # Routers by prefix
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
             {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
@@ -59,6 +60,7 @@ groups:
           description: "{{ $labels.prefix }} via {{ $labels.nexthop }} should be announced, but a router lacks it. Other next hops may carry the traffic. rackwatch_route_missing names the router. Compare lxc (or incus) network get NETWORK bgp.ipv4.nexthop with vtysh -c 'show bgp {{ if match `:` $labels.prefix }}ipv6{{ else }}ipv4{{ end }} unicast {{ $labels.prefix }}'."
           runbook_url: /runbooks/RouteMissing.md
           dashboard_url: /d/rackwatch-routing
+          dashboard_panel: "24079" # Missing routes
           verdict: *verdict
 
       # Aggregated over routers, because a route that all of them have is one fault, at the peer that announces it.
@@ -72,6 +74,7 @@ groups:
           description: A router has a route to {{ $labels.prefix }} via {{ $labels.nexthop }} that is not in the configuration of the cluster. It may lead traffic to a wrong destination. vtysh -c 'show bgp {{ if match `:` $labels.prefix }}ipv6{{ else }}ipv4{{ end }} unicast {{ $labels.prefix }}' shows which peer announces it.
           runbook_url: /runbooks/RouteUnexpected.md
           dashboard_url: /d/rackwatch-routing
+          dashboard_panel: "63086" # Unexpected routes
           verdict: *verdict
 
       # Power supplies, fans, bonds and links have their own alerts, which name the faulty unit. The label `component` of the metric is
@@ -86,6 +89,7 @@ groups:
           description: The component {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} has only the minimum number of working units left. Users notice nothing yet. The dashboard about redundancy shows the missing ones. Repair them before any maintenance.
           runbook_url: /runbooks/RedundancyExhausted.md
           dashboard_url: /d/rackwatch-cluster
+          dashboard_panel: "30050" # Redundancy
           verdict: *verdict
 
       # Quorums, gateways, VRRP and providers have their own alerts, which describe the effect on users. The label `component` of
@@ -100,6 +104,7 @@ groups:
           description: The component {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} has fewer working units than the cluster needs. Something does not work for users, or cannot be changed. The dashboard about redundancy shows the missing ones.
           runbook_url: /runbooks/RedundancyBelowMinimum.md
           dashboard_url: /d/rackwatch-cluster
+          dashboard_panel: "30050" # Redundancy
           verdict: *verdict
 
       # Ignores storage_recovery: if a pool has as many copies as hosts, Ceph can never restore the copies of a lost host. The
@@ -117,6 +122,7 @@ groups:
           description: "If {{ $labels.member }} failed now, the other members could not replace it: {{ $labels.resource }}{{ with $labels.name }} {{ . }}{{ end }} would not be sufficient. rackwatch_member_loss_margin_bytes and _ratio show how much is missing. Free or add capacity, or accept the risk."
           runbook_url: /runbooks/MemberLossNotSurvivable.md
           dashboard_url: /d/rackwatch-cluster
+          dashboard_panel: "33827" # Loss of a server
           verdict: *verdict
 
       # Aggregated over OSDs, to count them.
@@ -130,6 +136,7 @@ groups:
           description: If one of {{ $value }} {{ $labels.device_class }} OSDs of {{ $labels.member }} failed now, the other OSDs of this class on the host could not take its data without becoming full. Free space in this class, or add an OSD to the host.
           runbook_url: /runbooks/OsdLossNotSurvivable.md
           dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "54717" # Loss of an OSD
           verdict: *verdict
 
       # Below 1, the member of some instance or OSD is unknown, and alerts about it lack the label `member`.
@@ -143,4 +150,5 @@ groups:
           description: Only {{ $value | humanizePercentage }} of {{ $labels.join }} can be matched, because LXD or Incus, Ceph, OVN and the BMCs use different names. Add the names under members in the configuration of rackwatch.
           runbook_url: /runbooks/JoinIncomplete.md
           dashboard_url: /d/rackwatch-self
+          dashboard_panel: "61108" # Names matched between sources
           verdict: *verdict

@@ -14,6 +14,9 @@ groups:
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
       - record: lxd:rackwatch_scrapes:down
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(lxd:rackwatch_scrapes:down[4m]))
+      # Scrapes are more than a minute apart. Alerts with `for: 1m` then wait 90 s longer, so that they need a second reading.
+      - record: lxd:rackwatch_scrapes:slow
+        expr: max by (cluster) (count_over_time(up[5m30s]) and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
       - record: rackwatch_scrapes:certificate_expiry_timestamp_seconds
         expr: max without (instance, replica, job) ({__name__=~"(lxd|incus|ovn|ceph|bmc)_certificate_expiry_timestamp_seconds"}) or rackwatch_scrapes:certificate_expiry_timestamp_seconds and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:certificate_expiry_timestamp_seconds[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:filesystem_used_ratio
@@ -96,7 +99,7 @@ groups:
         expr: max without (instance, replica, job) (member_device:link_utilization:ratio5m and on (cluster, member, device) {__name__=~"(lxd|incus)_link_speed_bytes_per_second"}) or rackwatch_scrapes:link_utilization and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:link_utilization[5m]) and on (cluster) lxd:rackwatch_scrapes:down
 
       # Sends no notification, but mutes the expected alerts of a reboot. The state in LXD is not sufficient: it is "online" as
-      # soon as a restore starts, and remains "evacuated" if the member does not return.
+      # soon as a restore starts, and remains "evacuated" if the member does not return. Immediate, so that it starts before them.
       - alert: MemberInMaintenance
         expr: rackwatch_scrapes:member_maintenance == 1
         keep_firing_for: 12m # muted faults may last five minutes after the restore, and their alerts five minutes longer
@@ -105,7 +108,8 @@ groups:
           summary: "{{ $labels.member }} is in maintenance"
           description: An evacuation of {{ $labels.member }} has started, and its restore has not ended. Expected alerts are muted, all others are not.
           runbook_url: /runbooks/MemberInMaintenance.md
-          dashboard_url: /d/rackwatch-maintenance
+          dashboard_url: /d/rackwatch-cluster
+          dashboard_panel: "86611" # Members
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
             {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
@@ -117,8 +121,10 @@ groups:
             {{ if $index }}, {{ else }}State of the cluster: {{ end }}{{ .Labels.part }} {{ .Labels.state }}
             {{- end }}
 
-      - alert: MemberOffline
+      - record: rackwatch_scrapes:member_offline
         expr: max without (status) (rackwatch_scrapes:member_status{status="offline"}) == 1
+      - alert: MemberOffline
+        expr: rackwatch_scrapes:member_offline unless on (cluster) lxd:rackwatch_scrapes:slow or rackwatch_scrapes:member_offline and rackwatch_scrapes:member_offline offset 90s
         for: 1m # LXD itself waits for 20 s (cluster.offline_threshold)
         keep_firing_for: 12m # the alerts that it mutes end later, and would otherwise be sent after the recovery
         labels: { severity: critical, component: lxd, absent: "{{ $labels.member }}" }
@@ -127,9 +133,11 @@ groups:
           description: "{{ $labels.member }} has not responded to the other members for over a minute, and was not evacuated. Its instances are down or disconnected, and the cluster has less redundancy. Check ipmitool chassis status first, then the console of the server. With rackwatch's inhibition rules, this mutes 60 kinds of alert about its effects."
           runbook_url: /runbooks/MemberOffline.md
           dashboard_url: /d/rackwatch-cluster
+          dashboard_panel: "86611" # Members
           verdict: *verdict
 
       # MemberOffline ends after healing, because LXD then reports the member as evacuated. The cluster still lacks a member.
+      # Immediate, because LXD has already waited for cluster.healing_threshold.
       - alert: MemberHealedAway
         expr: rackwatch_scrapes:member_healed == 1
         keep_firing_for: 12m # like MemberOffline
@@ -139,22 +147,24 @@ groups:
           description: The cluster has started the instances of {{ $labels.member }} on other members. Until this member is repaired and restored, the cluster has less redundancy. Check through its BMC that it is off. After the repair, run lxc (or incus) cluster restore {{ $labels.member }}. With rackwatch's inhibition rules, this mutes 60 kinds of alert about its effects.
           runbook_url: /runbooks/MemberHealedAway.md
           dashboard_url: /d/rackwatch-cluster
+          dashboard_panel: "86611" # Members
           verdict: *verdict
 
       # LXD still reports an evacuated member that has failed as "evacuated", so this uses rackwatch's own connection.
       - alert: EvacuatedMemberUnreachable
         expr: rackwatch_scrapes:member_maintenance == 1 and on (cluster, member) rackwatch_scrapes:member_reachable == 0
         for: 30m # a reboot with memory test and firmware updates takes up to 20 minutes
-        keep_firing_for: 5m
+        keep_firing_for: 7m # longer than MaintenanceOverrun, which it mutes
         labels: { severity: critical, component: lxd }
         annotations:
           summary: "{{ $labels.member }} has not returned from maintenance"
           description: "{{ $labels.member }} was evacuated and has not responded for half an hour. The cluster still shows it as evacuated. Check its console through the BMC, and do not continue with the next member."
           runbook_url: /runbooks/EvacuatedMemberUnreachable.md
-          dashboard_url: /d/rackwatch-maintenance
+          dashboard_url: /d/rackwatch-cluster
+          dashboard_panel: "86611" # Members
           verdict: *verdict
 
-      # Two writers on one RBD image destroy it, so there is no `for`.
+      # Immediate, because two writers on one RBD image destroy it.
       - alert: HealedMemberStillPowered
         expr: rackwatch_scrapes:member_healed_while_powered == 1
         keep_firing_for: 14m # longer than MemberHealedAway, which it mutes
@@ -164,6 +174,7 @@ groups:
           description: The cluster has started the instances of {{ $labels.member }} on other members, but according to its BMC the server has power. Both may write to the same volumes. Switch it off now with ipmitool chassis power off, then check the data.
           runbook_url: /runbooks/HealedMemberStillPowered.md
           dashboard_url: /d/rackwatch-cluster
+          dashboard_panel: "86611" # Members
           verdict: *verdict
 
       - alert: MaintenanceOverrun
@@ -175,7 +186,8 @@ groups:
           summary: "{{ $labels.member }} has been in maintenance for over two hours"
           description: The evacuation of {{ $labels.member }} started more than two hours ago, and its restore has not ended. Until then, the next failure may cause an outage, and alerts are muted. If the work is finished, run lxc (or incus) cluster restore {{ $labels.member }}.
           runbook_url: /runbooks/MaintenanceOverrun.md
-          dashboard_url: /d/rackwatch-maintenance
+          dashboard_url: /d/rackwatch-cluster
+          dashboard_panel: "86611" # Members
           verdict: *verdict
 
       # Two of forty members in maintenance are not a problem. The alert fires if at least half of all members are in maintenance,
@@ -191,7 +203,8 @@ groups:
           summary: "{{ $value }} members are in maintenance at the same time, and redundancy is exhausted"
           description: With {{ $value }} evacuated members, a quorum, a pool or a gateway is lost, or would be after the next failure. Stop, and restore one of the members before you reboot the next one. The dashboard about redundancy shows the affected components.
           runbook_url: /runbooks/SeveralMembersInMaintenance.md
-          dashboard_url: /d/rackwatch-maintenance
+          dashboard_url: /d/rackwatch-cluster
+          dashboard_panel: "86611" # Members
           verdict: *verdict
 
       - alert: MemberBlocked
@@ -204,6 +217,7 @@ groups:
           description: "{{ $labels.member }} has waited for half an hour for other members with an older version of the server. Until they are upgraded, its API does not work. Compare snap list lxd, or incus version, on all members, and upgrade the older ones."
           runbook_url: /runbooks/MemberBlocked.md
           dashboard_url: /d/rackwatch-cluster
+          dashboard_panel: "86611" # Members
           verdict: *verdict
 
       # The ratio excludes caches. At 0.95, the kernel has already freed them and is about to kill processes.
@@ -217,6 +231,7 @@ groups:
           description: At {{ $value | humanizePercentage }}, the kernel of {{ $labels.member }} will soon kill processes, including OSDs. Move an instance to another member with lxc (or incus) move NAME --target MEMBER.
           runbook_url: /runbooks/MemberMemoryFull.md
           dashboard_url: /d/rackwatch-cluster
+          dashboard_panel: "22308" # Memory by member
           verdict: *verdict
 
       # Selected by name, because LXD's severities are not useful: a failed autostart, a wrong clock and a certificate that cannot
@@ -233,6 +248,7 @@ groups:
           description: The server has had the warning "{{ $labels.warning }}" about {{ $value }} entities for 15 minutes. lxc (or incus) warning list shows them. Acknowledge them there when you know the cause.
           runbook_url: /runbooks/ServerWarningActive.md
           dashboard_url: /d/rackwatch-maintenance
+          dashboard_panel: "40740" # Server warnings
           verdict: *verdict
 
       # Even copying a large volume takes less than 6 h. Commands and consoles are ignored: they last as long as they are used.
@@ -245,6 +261,7 @@ groups:
           description: The operation "{{ $labels.description }}" on {{ $labels.member }} has been running for {{ $value | humanizeDuration }}. It blocks other operations on the same instance or volume, such as a stop, a move or an evacuation. lxc (or incus) operation list shows it.
           runbook_url: /runbooks/OperationHangs.md
           dashboard_url: /d/rackwatch-cluster
+          dashboard_panel: "13108" # Operations in progress
           verdict: *verdict
 
       # Image servers have a new version every day, or at least every two or three weeks, so 45 days without one indicate a fault.
@@ -257,6 +274,7 @@ groups:
           description: "The server searches for new images every few hours, but has stored none for {{ $value | humanizeDuration }}. New instances start with old packages and their vulnerabilities. Check in the log whether the server reaches the image server: journalctl -u snap.lxd.daemon (or incus)."
           runbook_url: /runbooks/ImagesNotUpdated.md
           dashboard_url: /d/rackwatch-instances
+          dashboard_panel: "92477" # Newest image by project
           verdict: *verdict
 
       # An expired certificate can stop the whole cluster. LXD and Incus renew ACME certificates 18 to 30 days before they expire.
@@ -273,6 +291,7 @@ groups:
           description: When a certificate of the kind cluster expires, neither members nor clients can connect to any member. Other kinds affect only the user of the certificate. Renew it before it expires; the runbook has the commands.
           runbook_url: /runbooks/CertificateExpiring.md
           dashboard_url: /d/rackwatch-maintenance
+          dashboard_panel: "50871" # Certificates
           verdict: *verdict
 
       - alert: CertificateExpiresSoon
@@ -285,6 +304,7 @@ groups:
           description: The certificate expires within a week, or has expired. When a certificate of the kind cluster or server expires, the cluster stops working at once. With the kind own, rackwatch loses its access. Renew it today; the runbook has the commands.
           runbook_url: /runbooks/CertificateExpiresSoon.md
           dashboard_url: /d/rackwatch-maintenance
+          dashboard_panel: "50871" # Certificates
           verdict: *verdict
 
       # Compared with the median of all members, because the clock of rackwatch's host may be wrong too. The limit is 3 s,
@@ -300,6 +320,7 @@ groups:
           description: The clock of {{ $labels.member }} differs from the median of all members by {{ $value | humanizeDuration }}. At an offset of 5 s, the others treat it as offline, and its Ceph monitor leaves the quorum much earlier. chronyc tracking on the member shows whether it has a time server.
           runbook_url: /runbooks/MemberClockOff.md
           dashboard_url: /d/rackwatch-maintenance
+          dashboard_panel: "89763" # Versions and clocks
           verdict: *verdict
 
       # Only compares members with the same architecture, because others have other kernels. Uses one architecture per member,
@@ -318,6 +339,7 @@ groups:
           description: Members have had different versions of the server, the kernel or the operating system for two days. One of them was not upgraded, or not rebooted afterwards. The table of versions on the dashboard about maintenance shows which.
           runbook_url: /runbooks/MemberVersionsDiffer.md
           dashboard_url: /d/rackwatch-maintenance
+          dashboard_panel: "89763" # Versions and clocks
           verdict: *verdict
 
       - alert: InstanceDown
@@ -330,6 +352,7 @@ groups:
           description: "{{ $labels.name }} of project {{ $labels.project }} on {{ $labels.member }} should run, but has been down for five minutes. Run lxc (or incus) info --show-log {{ $labels.name }} --project {{ $labels.project }}."
           runbook_url: /runbooks/InstanceDown.md
           dashboard_url: /d/rackwatch-instance
+          dashboard_panel: "57250" # Expected
           verdict: *verdict
 
       # If an instance is expected to run, InstanceDown fires instead.
@@ -343,6 +366,7 @@ groups:
           description: "{{ $labels.name }} of project {{ $labels.project }} on {{ $labels.member }} has stopped without a request: it was shut down from inside, or its first process ended. The server does not start it again. Run lxc (or incus) start {{ $labels.name }} --project {{ $labels.project }}."
           runbook_url: /runbooks/InstanceEndedByItself.md
           dashboard_url: /d/rackwatch-instance
+          dashboard_panel: "54048" # Ended processes
           verdict: *verdict
 
       # Ignores virtual machines that never had an agent, such as those with another operating system. The recording rule
@@ -358,6 +382,7 @@ groups:
           description: The agent of the virtual machine {{ $labels.name }} in project {{ $labels.project }} responded within the last day, but not for half an hour. The virtual machine runs, but its memory, file systems and addresses are unknown, and alerts about them cannot fire. Start the agent in it with systemctl start lxd-agent (or incus-agent).
           runbook_url: /runbooks/InstanceAgentGone.md
           dashboard_url: /d/rackwatch-instance
+          dashboard_panel: "38982" # Agent of a virtual machine
           verdict: *verdict
 
       # The deadline is two intervals of the schedule after the last snapshot, so a single failed snapshot is not reported.
@@ -371,6 +396,7 @@ groups:
           description: According to the schedule, {{ with $labels.name }}instance {{ . }}{{ end }}{{ with $labels.volume }}volume {{ . }}{{ end }} of project {{ $labels.project }} has missed two snapshots. Changes since the last snapshot are not protected. The log of the server shows the reason.
           runbook_url: /runbooks/SnapshotOverdue.md
           dashboard_url: /d/rackwatch-instances
+          dashboard_panel: "95012" # Snapshots by schedule
           verdict: *verdict
 
       - alert: InstanceDisplaced
@@ -383,6 +409,7 @@ groups:
           description: "{{ $labels.name }} is still on {{ $labels.member }}, although {{ $labels.origin }}, from which it was evacuated, returned two hours ago. To move it back, run lxc (or incus) move {{ $labels.name }} --target {{ $labels.origin }} --project {{ $labels.project }}."
           runbook_url: /runbooks/InstanceDisplaced.md
           dashboard_url: /d/rackwatch-instances
+          dashboard_panel: "16763" # Displaced instances
           verdict: *verdict
 
       # 0.9 leaves time to react. Uses the file systems that the kernel of the instance reports. If the root disk has no file
@@ -403,6 +430,7 @@ groups:
           description: "{{ with $labels.mountpoint }}{{ . }}{{ else }}Disk {{ $labels.device }}{{ end }} of {{ $labels.name }} in project {{ $labels.project }} is {{ $value | humanizePercentage }} full. When it is full, programs in the instance fail at their next write. Run df there, then lxc (or incus) config device show {{ $labels.name }} --project {{ $labels.project }}."
           runbook_url: /runbooks/InstanceDiskNearlyFull.md
           dashboard_url: /d/rackwatch-instance
+          dashboard_panel: "66429" # File systems
           verdict: *verdict
 
       # Aggregated over members, because a moved instance has series on two members.
@@ -415,6 +443,7 @@ groups:
           description: The kernel has killed processes in {{ $labels.name }} of project {{ $labels.project }} within the last 15 minutes, because the instance reached its memory limit. Check which services are missing there, then lxc (or incus) config get {{ $labels.name }} limits.memory --project {{ $labels.project }}.
           runbook_url: /runbooks/InstanceOutOfMemory.md
           dashboard_url: /d/rackwatch-instance
+          dashboard_panel: "54048" # Ended processes
           verdict: *verdict
 
       # Above 0.9, LXD may reject the next instance or volume.
@@ -428,6 +457,7 @@ groups:
           description: Project {{ $labels.project }} uses {{ $value | humanizePercentage }} of its limit for {{ $labels.resource }}. The server rejects anything above the limit. lxc (or incus) project info {{ $labels.project }} shows all limits.
           runbook_url: /runbooks/ProjectQuotaNear.md
           dashboard_url: /d/rackwatch-instances
+          dashboard_panel: "66827" # Limits of the projects
           verdict: *verdict
 
       - alert: StoragePoolUnavailable
@@ -440,6 +470,7 @@ groups:
           description: The server has not been able to read pool {{ $labels.pool }} ({{ $labels.driver }}) for five minutes. Instances on it hang at their next read, or do not start. lxc (or incus) storage info {{ $labels.pool }} shows the reason.
           runbook_url: /runbooks/StoragePoolUnavailable.md
           dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "11430" # Storage pools
           verdict: *verdict
 
       # 0.85 leaves time to react. Pools on Ceph have their own alerts, which use Ceph's values and account for replication.
@@ -453,19 +484,21 @@ groups:
           description: Pool {{ $labels.pool }} ({{ $labels.driver }}) on {{ $labels.member }} uses {{ $value | humanizePercentage }} of its space or inodes. When it is full, its instances hang at their next write. Run lxc (or incus) storage info {{ $labels.pool }} --target {{ $labels.member }}.
           runbook_url: /runbooks/StoragePoolNearlyFull.md
           dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "99688" # Storage pools over time
           verdict: *verdict
 
       # 0.97, because file systems such as btrfs and ZFS reject writes before they are completely full.
       - alert: StoragePoolFull
         expr: rackwatch_scrapes:local_pool_used_ratio > 0.97 or rackwatch_scrapes:local_pool_inodes_used_ratio > 0.97
         for: 2m # short, because the remaining space can run out within minutes
-        keep_firing_for: 5m
+        keep_firing_for: 7m # longer than StoragePoolNearlyFull, which it mutes
         labels: { severity: critical, component: lxd }
         annotations:
           summary: Storage pool {{ $labels.pool }} on {{ $labels.member }} is full ({{ $value | humanizePercentage }})
           description: Pool {{ $labels.pool }} ({{ $labels.driver }}) on {{ $labels.member }} uses {{ $value | humanizePercentage }} of its space or inodes. Its instances hang, or will at their next write. Delete snapshots or move an instance now, and check lxc (or incus) storage info {{ $labels.pool }} --target {{ $labels.member }}.
           runbook_url: /runbooks/StoragePoolFull.md
           dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "99688" # Storage pools over time
           verdict: *verdict
 
       - alert: NetworkUnavailable
@@ -478,6 +511,7 @@ groups:
           description: The server has not been able to start network {{ $labels.network }} of project {{ $labels.project }} for ten minutes, or has not created it on every member. Its instances start without a network, or not at all. lxc (or incus) network show {{ $labels.network }} --project {{ $labels.project }} shows its status.
           runbook_url: /runbooks/NetworkUnavailable.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "19541" # Path to the internet
           verdict: *verdict
 
       - alert: NetworkPeerDown
@@ -490,6 +524,7 @@ groups:
           description: The peer {{ $labels.peer }} of network {{ $labels.network }} in project {{ $labels.project }} has been {{ $labels.state }} for an hour. The other network lacks the corresponding peer, so instances of the two networks cannot reach each other. Run lxc (or incus) network peer list {{ $labels.network }} --project {{ $labels.project }}.
           runbook_url: /runbooks/NetworkPeerDown.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "19541" # Path to the internet
           verdict: *verdict
 
       # Networks with at most eight addresses are ignored, because they are usually created for a fixed number of instances.
@@ -503,19 +538,21 @@ groups:
           description: "{{ $value | humanizePercentage }} of the IPv4 addresses of network {{ $labels.network }} are free. When none is left, new instances start without an address and without an error. Check for reserved ranges and for leases of deleted instances, then extend the range or the subnet."
           runbook_url: /runbooks/NetworkAddressesFew.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "61773" # Networks
           verdict: *verdict
 
       # Excludes mesh links, which are down while the member at the other end reboots. MeshLinkDown covers them.
       - alert: LinkDown
         expr: rackwatch_scrapes:link_up{role!="mesh"} == 0
         for: 2m # spanning tree and LACP take up to a minute
-        keep_firing_for: 5m
+        keep_firing_for: 7m # longer than BondLegLost, which it mutes
         labels: { severity: warning, component: network, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: "{{ $labels.device }} ({{ $labels.role }}) on {{ $labels.member }} is down"
           description: The {{ $labels.role }} link {{ $labels.device }} of {{ $labels.member }} has had no carrier for two minutes. Run ip -br link on the member, then check the port of the switch and the cable.
           runbook_url: /runbooks/LinkDown.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "40867" # Links by member
           verdict: *verdict
 
       - alert: MeshLinkDown
@@ -523,13 +560,14 @@ groups:
           (rackwatch_scrapes:link_up{role="mesh"} == 0) * on (cluster, member, device) group_left (absent) rackwatch_scrapes:lxd_absent
           or ignoring (absent) rackwatch_scrapes:link_up{role="mesh"} == 0
         for: 2m # LACP takes up to a minute
-        keep_firing_for: 5m
+        keep_firing_for: 7m # longer than MeshBondLegLost, which it mutes
         labels: { severity: warning, component: network, maintenance: expected }
         annotations:
           summary: Mesh link {{ $labels.device }} on {{ $labels.member }} is down
           description: The mesh bond {{ $labels.device }} of {{ $labels.member }} has had no carrier for two minutes. Traffic of Ceph and OVN uses a longer path, or is interrupted. Run ip -br link on both members, then check the cables.
           runbook_url: /runbooks/MeshLinkDown.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "40867" # Links by member
           verdict: *verdict
 
       - alert: BondLegLost
@@ -542,6 +580,7 @@ groups:
           description: The bond {{ $labels.device }} ({{ $labels.role }}) of {{ $labels.member }} lacks {{ $value }} of its legs, and may have no redundancy left. cat /proc/net/bonding/{{ $labels.device }} shows the port. Then check its cable.
           runbook_url: /runbooks/BondLegLost.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "40867" # Links by member
           verdict: *verdict
 
       - alert: MeshBondLegLost
@@ -556,6 +595,7 @@ groups:
           description: The mesh bond {{ $labels.device }} of {{ $labels.member }} lacks {{ $value }} of its legs, which reduces Ceph's bandwidth. cat /proc/net/bonding/{{ $labels.device }} shows the port. Then check its cable.
           runbook_url: /runbooks/MeshBondLegLost.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "40867" # Links by member
           verdict: *verdict
 
       # Above 0.8, queues and latency grow, and the average hides peaks that are already too high.
@@ -569,6 +609,7 @@ groups:
           description: The {{ $labels.role }} link {{ $labels.device }} of {{ $labels.member }} has used {{ $value | humanizePercentage }} of its speed for 15 minutes. The dashboard shows which project sends the traffic.
           runbook_url: /runbooks/LinkBusy.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "12045" # Busiest links
           verdict: *verdict
 
       # Generated from src/checks by `npm run docs`: change the check instead.
@@ -585,4 +626,5 @@ groups:
           description: "If {{ $labels.member }} fails or is evacuated, {{ $labels.name }} stays down, even if other members have enough memory. Compare its architecture, cluster group and project with lxc (or incus) cluster list."
           runbook_url: /runbooks/InstanceWithoutDestination.md
           dashboard_url: /d/rackwatch-instances
+          dashboard_panel: "59633" # Faults
           verdict: *verdict

@@ -24,6 +24,7 @@ groups:
           description: "{{ $labels.name }}{{ with $labels.member }} on {{ . }}{{ end }} runs, but NSD in it has stopped, or its process for zone transfers hangs. In the latter case it still answers with its current zones, but gets no updates. Run nsd-control status in the instance to see which."
           runbook_url: /runbooks/NsdDown.md
           dashboard_url: /d/rackwatch-dns
+          dashboard_panel: "60459" # Servers
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
             {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
@@ -37,14 +38,15 @@ groups:
 
       - alert: NsdZoneExpired
         expr: rackwatch_scrapes:nsd_zone_state{state="expired"} == 1
-        for: 1m # short, because NSD has already failed to refresh the zone for days
-        keep_firing_for: 5m
+        for: 2m # short, because NSD has already failed to refresh the zone for days
+        keep_firing_for: 7m # longer than DnsAnswerWrong, which it mutes
         labels: { severity: warning, component: services }
         annotations:
           summary: Zone {{ $labels.zone }} has expired in {{ $labels.name }}
           description: NSD in {{ $labels.name }} answers {{ $labels.zone }} with SERVFAIL, because it has not reached the primary server before the zone expired. Resolvers use the other servers until the zone expires there as well. Check the connection to the primary server.
           runbook_url: /runbooks/NsdZoneExpired.md
           dashboard_url: /d/rackwatch-dns
+          dashboard_panel: "62140" # Zones
           verdict: *verdict
 
       - alert: NsdZoneNotRefreshed
@@ -57,6 +59,7 @@ groups:
           description: The primary server of {{ $labels.zone }} has not responded to NSD in {{ $labels.name }} for an hour. NSD still answers with its current data, but only until the zone expires. Run nsd-control zonestatus in the instance, then check the connection to the primary server, and the TSIG key of the transfer.
           runbook_url: /runbooks/NsdZoneNotRefreshed.md
           dashboard_url: /d/rackwatch-dns
+          dashboard_panel: "62140" # Zones
           verdict: *verdict
 
       # Generated from src/checks by `npm run docs`: change the check instead.
@@ -73,4 +76,5 @@ groups:
           description: "The server neither adds new zones nor removes old ones until the catalog is valid. It still answers the zones that it has. nsd-control zonestatus shows the reason."
           runbook_url: /runbooks/NsdCatalogInvalid.md
           dashboard_url: /d/rackwatch-dns
+          dashboard_panel: "59633" # Faults
           verdict: *verdict

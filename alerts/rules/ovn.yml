@@ -9,6 +9,9 @@ groups:
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
       - record: ovn:rackwatch_scrapes:down
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(ovn:rackwatch_scrapes:down[4m]))
+      # Scrapes are more than a minute apart. Alerts with `for: 1m` then wait 90 s longer, so that they need a second reading.
+      - record: ovn:rackwatch_scrapes:slow
+        expr: max by (cluster) (count_over_time(up[5m30s]) and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
       - record: rackwatch_scrapes:load_balancer_backend_state
         expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_load_balancer_backend_state"}) or rackwatch_scrapes:load_balancer_backend_state and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:load_balancer_backend_state[5m]) and on (cluster) ovn:rackwatch_scrapes:down
       - record: rackwatch_scrapes:load_balancer_backends_online
@@ -84,6 +87,7 @@ groups:
           description: The gateway of {{ $labels.network }} has had no chassis for two minutes. Its instances have no external connection in either direction. Run ovn-sbctl show, then systemctl status ovn-controller on the members that can have the gateway.
           runbook_url: /runbooks/OvnGatewayUnbound.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "61773" # Networks
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
             {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
@@ -96,25 +100,30 @@ groups:
             {{- end }}
 
       # A single server that is connected to a majority proves that there is a quorum, even if rackwatch reaches no other server.
-      - alert: OvnDatabaseNoQuorum
+      - record: rackwatch_scrapes:ovn_db_no_quorum
         expr: rackwatch_scrapes:ovn_db_servers_connected == 0 and rackwatch_scrapes:ovn_db_servers > 0
+      - alert: OvnDatabaseNoQuorum
+        expr: rackwatch_scrapes:ovn_db_no_quorum unless on (cluster) ovn:rackwatch_scrapes:slow or rackwatch_scrapes:ovn_db_no_quorum and rackwatch_scrapes:ovn_db_no_quorum offset 90s
         for: 1m # an election takes one to two election timers, which are seconds
-        keep_firing_for: 10m # mutes warnings until servers and daemons have reconnected
+        keep_firing_for: 12m # mutes warnings until servers and daemons have reconnected
         labels: { severity: critical, component: ovn }
         annotations:
           summary: OVN's {{ $labels.db }} database has no quorum
-          description: No server of OVN's {{ $labels.db }} database is connected to a majority. Existing traffic continues, but no change has an effect, including new instances and failovers. Run ovs-appctl cluster/status on each member. With rackwatch's inhibition rules, this mutes 17 kinds of alert about its effects.
+          description: No server of OVN's {{ $labels.db }} database is connected to a majority. Existing traffic continues, but no change has an effect, including new instances and failovers. Run ovs-appctl cluster/status on each member. With rackwatch's inhibition rules, this mutes 14 kinds of alert about its effects.
           runbook_url: /runbooks/OvnDatabaseNoQuorum.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "72470" # Database servers
           verdict: *verdict
 
       # Aggregated over servers, because one leader is sufficient. A server that is connected to a majority has a leader, even if
       # the leader is not among the servers that rackwatch reads.
-      - alert: OvnDatabaseNoLeader
+      - record: rackwatch_scrapes:ovn_db_no_leader
         expr: >-
           max without (server) (rackwatch_scrapes:ovn_db_leader) == 0
           and rackwatch_scrapes:ovn_db_servers_connected == 0
           and rackwatch_scrapes:ovn_db_servers > 0
+      - alert: OvnDatabaseNoLeader
+        expr: rackwatch_scrapes:ovn_db_no_leader unless on (cluster) ovn:rackwatch_scrapes:slow or rackwatch_scrapes:ovn_db_no_leader and rackwatch_scrapes:ovn_db_no_leader offset 90s
         for: 1m # an election takes one to two election timers, which are seconds
         keep_firing_for: 5m
         labels: { severity: critical, component: ovn }
@@ -123,6 +132,7 @@ groups:
           description: OVN's {{ $labels.db }} database has had no leader for a minute, so nothing can be written. ovs-appctl cluster/status on each member shows which servers are missing.
           runbook_url: /runbooks/OvnDatabaseNoLeader.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "35025" # Leader
           verdict: *verdict
 
       # In a busy network, northd is always one or two changes behind. It is only stuck if it is behind and makes no progress.
@@ -136,6 +146,7 @@ groups:
           description: ovn-northd has been {{ $value }} changes behind the northbound database for five minutes. New instances have no network, and moved ones lose theirs. Run systemctl status ovn-northd on each member; one of them must be active.
           runbook_url: /runbooks/OvnNorthdStuck.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "84718" # Pending changes
           verdict: *verdict
 
       # After each crash, a new northd process takes over and responds, so no other alert detects the crashes.
@@ -149,6 +160,7 @@ groups:
           description: The ovn-northd on the host of rackwatch has started {{ $value }} times within 15 minutes. Network changes are applied late, so instances may wait for their network. journalctl -u ovn-northd there shows the reason. Possible causes are too little memory, or an invalid entry in a database, which stops all ovn-northd processes.
           runbook_url: /runbooks/OvnNorthdCrashing.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "99916" # Restarts, recomputations and flaps
           verdict: *verdict
 
       - alert: OvnPortDown
@@ -160,7 +172,8 @@ groups:
           summary: "{{ $labels.name }} ({{ $labels.project }}) has no network on {{ $labels.device }}"
           description: "{{ $labels.name }} runs, but its port {{ $labels.device }} on network {{ $labels.network }} has been down for five minutes. Run systemctl status ovn-controller and ovs-vsctl show on {{ $labels.member }}."
           runbook_url: /runbooks/OvnPortDown.md
-          dashboard_url: /d/rackwatch-network
+          dashboard_url: /d/rackwatch-instance
+          dashboard_panel: "95417" # Ports
           verdict: *verdict
 
       - alert: OvnPortMisplaced
@@ -173,6 +186,7 @@ groups:
           description: OVN has bound {{ $labels.device }} of {{ $labels.name }} on {{ $labels.member }}, but the instance runs on another member, so it gets no traffic. Search for a leftover interface on {{ $labels.member }} with ovs-vsctl find interface external_ids:iface-id!="".
           runbook_url: /runbooks/OvnPortMisplaced.md
           dashboard_url: /d/rackwatch-instance
+          dashboard_panel: "95417" # Ports
           verdict: *verdict
 
       # Without access to OVN, this uses the states that LXD or Incus report.
@@ -189,6 +203,7 @@ groups:
           description: The health checks of all backends of the load balancer at {{ $labels.vip }}/{{ $labels.protocol }} on {{ $labels.network }} have failed for three minutes, and clients cannot connect. Check the service in one of its instances, then the health check itself.
           runbook_url: /runbooks/OvnLoadBalancerDown.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "49528" # Backends up
           verdict: *verdict
 
       - alert: OvnDatabaseServerDown
@@ -203,6 +218,7 @@ groups:
           description: The server {{ $labels.server }} of OVN's {{ $labels.db }} database has not responded for five minutes. The others continue, but with three servers the next failure stops the database. Run systemctl status ovn-central there.
           runbook_url: /runbooks/OvnDatabaseServerDown.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "72470" # Database servers
           verdict: *verdict
 
       - alert: OvnDatabaseServerCutOff
@@ -217,6 +233,7 @@ groups:
           description: "{{ $labels.server }} returns old data, because it has not been connected to a majority of OVN's {{ $labels.db }} servers for five minutes. ovs-appctl cluster/status there names the missing server."
           runbook_url: /runbooks/OvnDatabaseServerCutOff.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "72470" # Database servers
           verdict: *verdict
 
       # Aggregated over servers, to count the different cluster ids of a database.
@@ -230,6 +247,7 @@ groups:
           description: The servers of the {{ $labels.db }} database have {{ $value }} different cluster ids, because one was created as a new cluster instead of joining. Chassis get different configurations. Compare ovs-appctl cluster/status on all members before you change anything.
           runbook_url: /runbooks/OvnDatabaseSplit.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "72470" # Database servers
           verdict: *verdict
 
       # A stopped ovn-controller is only detected at the next change of a network. A chassis is not stuck if it remains equally
@@ -248,6 +266,7 @@ groups:
           description: The ovn-controller on {{ $labels.member }} has not confirmed the newest configuration for five minutes. Running instances there are not affected, but new or moved ones have no network. Run systemctl status ovn-controller on {{ $labels.member }}.
           runbook_url: /runbooks/OvnChassisBehind.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "84718" # Pending changes
           verdict: *verdict
 
       # Normally, ovn-controller computes flows incrementally. A full computation takes seconds of CPU time in a large network.
@@ -261,6 +280,7 @@ groups:
           description: "ovn-controller on {{ $labels.member }} has computed all flows more than once a second for ten minutes. Changes of networks are late there. Two hosts may have the same system-id: compare ovs-vsctl get Open_vSwitch . external_ids:system-id on all members."
           runbook_url: /runbooks/OvnControllerRecomputing.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "99916" # Restarts, recomputations and flaps
           verdict: *verdict
 
       # Muted while the member at either end is offline or in maintenance.
@@ -274,6 +294,7 @@ groups:
           description: Open vSwitch on {{ $labels.member }} has not reached {{ $labels.peer }} through the tunnel for two minutes. Instances on these members cannot reach each other, and gateways may move. Test ping between the tunnel addresses, with small and with full-sized packets.
           runbook_url: /runbooks/OvnTunnelDown.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "10482" # Tunnels
           verdict: *verdict
 
       # BFD counts both the loss and the return, so a reboot counts as two.
@@ -287,6 +308,7 @@ groups:
           description: BFD on the tunnel from {{ $labels.member }} to {{ $labels.peer }} has changed its state more than six times within half an hour. Each time, gateways move and connections are interrupted. Check for packet loss between the two members.
           runbook_url: /runbooks/OvnTunnelFlapping.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "99916" # Restarts, recomputations and flaps
           verdict: *verdict
 
       - alert: OvnGatewayNotPreferred
@@ -301,6 +323,7 @@ groups:
           description: The gateway of {{ $labels.network }} has been on a chassis with a lower priority for an hour. The gateway works, but its preferred chassis does not. Compare ovn-sbctl show with ovn-nbctl list ha_chassis.
           runbook_url: /runbooks/OvnGatewayNotPreferred.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "61773" # Networks
           verdict: *verdict
 
       # A reboot moves a gateway twice: to another chassis and back.
@@ -314,6 +337,7 @@ groups:
           description: The gateway of {{ $labels.network }} has moved to another chassis more than six times within half an hour. Each time, external connections are interrupted. Possible causes are two hosts with the same system-id, or flapping tunnels.
           runbook_url: /runbooks/OvnGatewayMoving.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "24555" # Gateway moves
           verdict: *verdict
 
       # Without access to OVN, this uses the states that LXD or Incus report.
@@ -331,6 +355,7 @@ groups:
           description: The health check of the load balancer has reported {{ $labels.backend }}/{{ $labels.protocol }} on {{ $labels.network }} as {{ $labels.state }} for five minutes. The other backends take over its requests. Check the service in this instance.
           runbook_url: /runbooks/OvnBackendDown.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "32947" # Backends down
           verdict: *verdict
 
       # node_exporter reports the kernel's connection tracking table, if prometheus.yml scrapes it. Open vSwitch reports the table
@@ -345,6 +370,7 @@ groups:
           description: The connection tracking table of {{ or $labels.member $labels.instance }} is {{ $value | humanizePercentage }} full. When it is full, new connections of all instances there are dropped, first those with NAT and access rules. conntrack -S on the member counts the drops. Search for an instance that opens connections and closes none.
           runbook_url: /runbooks/ConnectionsNearlyFull.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "21820" # Tracked connections
           verdict: *verdict
 
       # Packets of new flows wait for ovs-vswitchd. If the queue is full, they are dropped.
@@ -358,6 +384,7 @@ groups:
           description: ovs-vswitchd on {{ $labels.member }} is too slow for the number of new connections, and the datapath has dropped packets for ten minutes. An instance opens very many connections, or the host has no free CPU time. ovs-appctl dpctl/show on {{ $labels.member }} counts them as lost.
           runbook_url: /runbooks/OvnPacketsLost.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "84137" # Flow misses
           verdict: *verdict
 
       # Counts dropped packets whose connection would have the same addresses and ports after NAT as another one. Two simultaneous
@@ -373,6 +400,7 @@ groups:
           description: The kernel on {{ or $labels.member $labels.instance }} drops {{ $value | humanize }} packets a second of new connections, because after NAT they would be the same as existing ones. A network whose source NAT has one address has about 64,000 ports for each destination address and port. conntrack -L on the member shows the destination with the most connections.
           runbook_url: /runbooks/NatPortsExhausted.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "10162" # Exhausted NAT ports
           verdict: *verdict
 
       # Generated from src/checks by `npm run docs`: change the check instead.
@@ -389,6 +417,7 @@ groups:
           description: "It has no connection to at least one database, is paused, hangs, or was killed. It cannot take over if the active ovn-northd fails, and if it is the active one, no change of a network has an effect. ovn-appctl -t ovn-northd status shows whether it is paused."
           runbook_url: /runbooks/OvnNorthdCutOff.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "59633" # Faults
           verdict: *verdict
 
       - alert: OvnNextHopDown
@@ -401,6 +430,7 @@ groups:
           description: "BFD between the router port and the next hop is down, and OVN does not use the routes over it. Without another next hop, the network has no external access. Check the next hop and its BFD session."
           runbook_url: /runbooks/OvnNextHopDown.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "59633" # Faults
           verdict: *verdict
 
       - alert: OvnChassisStale
@@ -413,6 +443,7 @@ groups:
           description: "Its host has registered another chassis. Other members keep a tunnel to the old one, and OVN may choose it for a gateway. ovn-sbctl chassis-del removes it."
           runbook_url: /runbooks/OvnChassisStale.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "59633" # Faults
           verdict: *verdict
 
       - alert: OvnSystemIdShared
@@ -425,6 +456,7 @@ groups:
           description: "They overwrite the same chassis in the southbound database many times a second. Instances and gateways on them lose their network, and ovn-controller uses a whole CPU. Give one of them a new system-id."
           runbook_url: /runbooks/OvnSystemIdShared.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "59633" # Faults
           verdict: *verdict
 
       - alert: OvnUplinkDown
@@ -437,6 +469,7 @@ groups:
           description: "Its gateway is on {{ $labels.member }}, and no port of the uplink bridge there has a link. OVN does not detect this, and does not move the gateway. Connect the cable, or evacuate {{ $labels.member }}."
           runbook_url: /runbooks/OvnUplinkDown.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "59633" # Faults
           verdict: *verdict
 
       - alert: OvnVswitchPortFailed
@@ -449,6 +482,7 @@ groups:
           description: "OVN does not detect this: a gateway on {{ $labels.member }} stays there, and its networks have no external access if this is the uplink. ovs-vsctl show on {{ $labels.member }} has the error."
           runbook_url: /runbooks/OvnVswitchPortFailed.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "59633" # Faults
           verdict: *verdict
 
       - alert: OvnControllerCutOff
@@ -461,4 +495,5 @@ groups:
           description: "It has no connection to the southbound database, hangs, or was killed. Traffic on {{ $labels.member }} is not affected yet. Instances that start or move there have no network, and gateways do not move to it. journalctl -u ovn-controller on {{ $labels.member }} has the reason."
           runbook_url: /runbooks/OvnControllerCutOff.md
           dashboard_url: /d/rackwatch-network
+          dashboard_panel: "59633" # Faults
           verdict: *verdict

@@ -57,7 +57,7 @@ groups:
           or avg_over_time(up[15m]) and on (cluster, job) last_over_time(rackwatch_build_info[1d])
           unless on (cluster, job, instance) (max_over_time(up[1d]) == 1 unless on (cluster, job, instance) last_over_time(rackwatch_build_info[1d]))
 
-      # Always fires. A dead man's switch outside of the cluster raises an alarm if it no longer receives this alert.
+      # Immediate and permanent. A dead man's switch outside of the cluster raises an alarm if it no longer receives this alert.
       - alert: Watchdog
         expr: vector(1)
         labels: { severity: none, component: rackwatch }
@@ -79,6 +79,7 @@ groups:
           description: For every rackwatch process, less than a quarter of the scrapes in the last three minutes have succeeded (at most {{ $value | humanizePercentage }}). Other alerts of this cluster may neither fire nor end. Start with systemctl status rackwatch, and the page of targets in Prometheus. With rackwatch's inhibition rules, this mutes 185 kinds of alert.
           runbook_url: /runbooks/RackwatchDown.md
           dashboard_url: /d/rackwatch-self
+          dashboard_panel: "10963" # Successful scrapes
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
             {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
@@ -103,6 +104,7 @@ groups:
           description: "{{ $value | humanizePercentage }} of the scrapes of rackwatch at {{ $labels.instance }} in the last 15 minutes have succeeded. Alerts are late, and those with a long `for` may not fire. The page of targets in Prometheus shows the reason, and scrape_duration_seconds shows whether scrapes are slow."
           runbook_url: /runbooks/RackwatchScrapesFailing.md
           dashboard_url: /d/rackwatch-self
+          dashboard_panel: "10963" # Successful scrapes
           verdict: *verdict
 
       # Per replica, because RackwatchDown covers the loss of all replicas.
@@ -116,6 +118,7 @@ groups:
           description: One of the rackwatch processes has not responded for ten minutes. Alerts still work as long as another one responds. Start with systemctl status rackwatch there.
           runbook_url: /runbooks/RackwatchReplicaDown.md
           dashboard_url: /d/rackwatch-self
+          dashboard_panel: "10963" # Successful scrapes
           verdict: *verdict
 
       # Per replica, because each has its own configuration file.
@@ -129,6 +132,7 @@ groups:
           description: rackwatch at {{ $labels.instance }} has rejected its file at the last reload and still uses the old configuration. It would not start after a restart. rackwatch check --config FILE shows line and column of the mistake.
           runbook_url: /runbooks/RackwatchConfigReloadFailed.md
           dashboard_url: /d/rackwatch-self
+          dashboard_panel: "62497" # Errors of the process
           verdict: *verdict
 
       - alert: RackwatchCollectorFailing
@@ -141,6 +145,7 @@ groups:
           description: The target responds, but this collector has failed for ten minutes. Its metrics are missing, and alerts that use them cannot fire. The status page of rackwatch and rackwatch_collector_errors_total show the reason.
           runbook_url: /runbooks/RackwatchCollectorFailing.md
           dashboard_url: /d/rackwatch-self
+          dashboard_panel: "96015" # Failing collectors
           verdict: *verdict
 
       - alert: RackwatchSeriesRepeated
@@ -153,6 +158,7 @@ groups:
           description: "{{ $value }} series of this collector have the same labels as others and are not exposed, so faults in them are not detected. This is a bug of rackwatch, or {{ $labels.target }} has two things with the same name."
           runbook_url: /runbooks/RackwatchSeriesRepeated.md
           dashboard_url: /d/rackwatch-self
+          dashboard_panel: "72549" # Duplicate series
           verdict: *verdict
 
       - alert: RackwatchSamplesRefused
@@ -165,6 +171,7 @@ groups:
           description: "{{ $value }} lines of the metrics of {{ $labels.member }} were dropped or lost a label. Either the server is newer than rackwatch and has new labels, or the name of a disk or network card inside an instance contains a forged series. rackwatch doctor shows which."
           runbook_url: /runbooks/RackwatchSamplesRefused.md
           dashboard_url: /d/rackwatch-self
+          dashboard_panel: "15686" # Dropped series and samples
           verdict: *verdict
 
       - alert: RackwatchSeriesLeftOut
@@ -177,6 +184,7 @@ groups:
           description: "{{ $value }} series are not exposed, and alerts that use them cannot fire. Drop families that you do not need (drop_families), or increase max_series."
           runbook_url: /runbooks/RackwatchSeriesLeftOut.md
           dashboard_url: /d/rackwatch-self
+          dashboard_panel: "15686" # Dropped series and samples
           verdict: *verdict
 
       # Per replica, because each process has its own log.
@@ -188,6 +196,7 @@ groups:
           description: An unexpected error occurred in rackwatch at {{ $labels.instance }}. The process continues, but data of a target may be missing. Its log contains the stack trace.
           runbook_url: /runbooks/RackwatchFaultCaught.md
           dashboard_url: /d/rackwatch-self
+          dashboard_panel: "62497" # Errors of the process
           verdict: *verdict
 
       # Per replica, because each process has its own log.
@@ -199,6 +208,7 @@ groups:
           description: rackwatch at {{ $labels.instance }} continues without its log. The disk of the host is full, or the process that reads its standard error has stopped.
           runbook_url: /runbooks/RackwatchLogLost.md
           dashboard_url: /d/rackwatch-self
+          dashboard_panel: "62497" # Errors of the process
           verdict: *verdict
 
       # Per replica, because each has its own state file.
@@ -212,6 +222,7 @@ groups:
           description: "rackwatch at {{ $labels.instance }} cannot write its state file (expectations.state_file). After its next restart, it does not report things that are missing by then, and reports accepted faults again. Its log shows the reason."
           runbook_url: /runbooks/RackwatchStateNotSaved.md
           dashboard_url: /d/rackwatch-self
+          dashboard_panel: "62497" # Errors of the process
           verdict: *verdict
 
       - alert: RackwatchInsightFailing
@@ -224,6 +235,7 @@ groups:
           description: rackwatch has not been able to compute {{ $labels.insight }} for ten minutes. Its metrics are missing, and alerts that use them cannot fire. This is a bug of rackwatch; its log contains the stack trace.
           runbook_url: /runbooks/RackwatchInsightFailing.md
           dashboard_url: /d/rackwatch-self
+          dashboard_panel: "62497" # Errors of the process
           verdict: *verdict
 
       # Each target is covered by one of the following *Silent alerts, which test/alerts/targets.test.ts checks. This alert fires
@@ -241,6 +253,7 @@ groups:
           description: No source has responded to rackwatch for two minutes. The cluster is down, or rackwatch has no connection to it. Try to reach a member from another host, then the switch, then the BMCs. With rackwatch's inhibition rules, this mutes 7 kinds of alert about its effects.
           runbook_url: /runbooks/AllSourcesSilent.md
           dashboard_url: /d/rackwatch-self
+          dashboard_panel: "79007" # Targets
           verdict: *verdict
 
       # Targets of all sources that none of the following alerts covers.
@@ -256,18 +269,20 @@ groups:
           description: "{{ $labels.target }} of the source {{ $labels.source }} has not responded to rackwatch for five minutes. Its metrics are missing, and alerts that use them cannot fire. The status page of rackwatch shows the reason, and rackwatch doctor tries again."
           runbook_url: /runbooks/TargetSilent.md
           dashboard_url: /d/rackwatch-self
+          dashboard_panel: "79007" # Targets
           verdict: *verdict
 
       - alert: ClusterSilent
         expr: max without (target) (rackwatch_scrapes:target_up{source=~"lxd|incus", target="cluster"}) == 0
         for: 3m # rackwatch uses any member; three minutes are longer than an election of the leader
-        keep_firing_for: 5m
+        keep_firing_for: 7m # longer than TargetSilent, which it mutes
         labels: { severity: critical, component: lxd }
         annotations:
           summary: The API of LXD or Incus responds on no member
           description: No member has responded for three minutes. Instances may still run, but cannot be managed. It is unknown whether members are in maintenance, so no alert is muted. Run lxc (or incus) cluster list on each member.
           runbook_url: /runbooks/ClusterSilent.md
           dashboard_url: /d/rackwatch-self
+          dashboard_panel: "79007" # Targets
           verdict: *verdict
 
       # Aggregated over source and target, because the label `member` has the name of the target.
@@ -282,6 +297,7 @@ groups:
           description: LXD or Incus on {{ $labels.member }} has not responded to rackwatch for five minutes. Metrics of its links, local storage and instances are missing. Run systemctl status snap.lxd.daemon, or incus, there.
           runbook_url: /runbooks/MemberSilent.md
           dashboard_url: /d/rackwatch-self
+          dashboard_panel: "79007" # Targets
           verdict: *verdict
 
       # If managers do not respond but a monitor does, CephDataStale fires instead. Aggregated over the Ceph clusters of one
@@ -289,26 +305,28 @@ groups:
       - alert: CephSilent
         expr: max without (target) (rackwatch_scrapes:target_up{source="ceph"}) == 0 unless on (cluster) rackwatch_scrapes:monitors_reachable > 0
         for: 3m # a failover of the manager takes half a minute, and the monitors respond meanwhile
-        keep_firing_for: 10m # the warnings that it mutes end later, because managers return after the monitors
+        keep_firing_for: 12m # the warnings that it mutes end later, because managers return after the monitors
         labels: { severity: critical, component: ceph }
         annotations:
           summary: Ceph does not respond
-          description: No manager and no monitor has responded for three minutes. The storage is down, or rackwatch has no connection to it. Run ceph -s on a member. With rackwatch's inhibition rules, this mutes 12 kinds of alert about its effects.
+          description: No manager and no monitor has responded for three minutes. The storage is down, or rackwatch has no connection to it. Run ceph -s on a member. With rackwatch's inhibition rules, this mutes 11 kinds of alert about its effects.
           runbook_url: /runbooks/CephSilent.md
           dashboard_url: /d/rackwatch-self
+          dashboard_panel: "79007" # Targets
           verdict: *verdict
 
       # Aggregated over target, because there is only one.
       - alert: OvnSilent
         expr: max without (target) (rackwatch_scrapes:target_up{source="ovn"}) == 0
         for: 3m # an election of the databases takes seconds
-        keep_firing_for: 10m # mutes warnings until servers and daemons have reconnected
+        keep_firing_for: 12m # mutes warnings until servers and daemons have reconnected
         labels: { severity: critical, component: ovn }
         annotations:
           summary: No OVN database responds
-          description: No server of the OVN databases has responded for three minutes. Existing traffic continues, but no change of a network has an effect. Run ovn-nbctl show on a member. With rackwatch's inhibition rules, this mutes 17 kinds of alert about its effects.
+          description: No server of the OVN databases has responded for three minutes. Existing traffic continues, but no change of a network has an effect. Run ovn-nbctl show on a member. With rackwatch's inhibition rules, this mutes 14 kinds of alert about its effects.
           runbook_url: /runbooks/OvnSilent.md
           dashboard_url: /d/rackwatch-self
+          dashboard_panel: "79007" # Targets
           verdict: *verdict
 
       # Aggregated over the routers, because the alert fires only if all of them are silent.
@@ -321,7 +339,8 @@ groups:
           summary: No router responds
           description: None of the FRR routers has responded for two minutes. If they are down, the cluster has no internet access. Run lxc (or incus) list frr, and check whether a service is reachable from outside.
           runbook_url: /runbooks/FrrAllRoutersSilent.md
-          dashboard_url: /d/rackwatch-routing
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "79007" # Targets
           verdict: *verdict
 
       - alert: FrrRouterSilent
@@ -335,7 +354,8 @@ groups:
           summary: Router {{ $labels.target }} does not respond
           description: "{{ $labels.target }} has not responded to rackwatch for five minutes. The other routers carry its traffic. Run lxc (or incus) list {{ $labels.target }}, and systemctl status frr in it."
           runbook_url: /runbooks/FrrRouterSilent.md
-          dashboard_url: /d/rackwatch-routing
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "79007" # Targets
           verdict: *verdict
 
       # A BMC has standby power, so a reboot of its server does not explain this alert. Aggregated over the protocols with which
@@ -350,6 +370,7 @@ groups:
           description: The state of power supplies, fans and temperatures of {{ $labels.member }} is unknown, and the server cannot be switched off remotely. Run ipmitool -I lanplus -H ADDRESS -U monitor mc info, or ipmitool mc reset cold on the server itself.
           runbook_url: /runbooks/BmcSilent.md
           dashboard_url: /d/rackwatch-hardware
+          dashboard_panel: "89174" # BMCs unreachable
           verdict: *verdict
 
       # Aggregated over the Prometheus servers, which have the same rule files.
@@ -362,6 +383,7 @@ groups:
           description: Rules of {{ $labels.rule_group }} fail, so their alerts cannot fire. The log of Prometheus and its page of rules show the error.
           runbook_url: /runbooks/PrometheusRulesFailing.md
           dashboard_url: /d/rackwatch-self
+          dashboard_panel: "85944" # Dropped alerts and failed rules
           verdict: *verdict
 
       # Alertmanager repeats a failed notification with the next one of its group, so only repeated failures in more than half of
@@ -380,6 +402,7 @@ groups:
           description: More than half of Alertmanager's notifications through {{ $labels.integration }}{{ with $labels.receiver_name }} ({{ . }}){{ end }} in the last 15 minutes have failed. Read the log of Alertmanager, then test the receiver yourself.
           runbook_url: /runbooks/AlertmanagerNotificationsFailing.md
           dashboard_url: /d/rackwatch-self
+          dashboard_panel: "91344" # Failed notifications
           verdict: *verdict
 
       # Per replica, because each Prometheus has its own connections to the Alertmanagers. Aggregated over the known
@@ -394,6 +417,7 @@ groups:
           description: Prometheus at {{ $labels.instance }} has dropped its alerts for five minutes, because no Alertmanager accepted them. You received this message because an Alertmanager accepts alerts again, or from another Prometheus. Check systemctl status prometheus-alertmanager, and the section alerting in prometheus.yml.
           runbook_url: /runbooks/PrometheusAlertsDropped.md
           dashboard_url: /d/rackwatch-self
+          dashboard_panel: "85944" # Dropped alerts and failed rules
           verdict: *verdict
 
       # Per replica, because each has its own configuration file.
@@ -407,6 +431,7 @@ groups:
           description: "{{ $labels.job }} at {{ $labels.instance }} has rejected its file at the last reload and still uses the old configuration. It would not start after a restart, and then no alerts would be sent. promtool check config and amtool check-config show the line of the mistake."
           runbook_url: /runbooks/AlertingReloadFailed.md
           dashboard_url: /d/rackwatch-self
+          dashboard_panel: "11738" # Configuration and mesh
           verdict: *verdict
 
       # Aggregated over the scraped Alertmanagers, each of which should know all others.
@@ -420,6 +445,7 @@ groups:
           description: An Alertmanager only knows {{ $value }} members of its mesh, including itself, but more are scraped. All notifications are sent twice, and silences only apply to one Alertmanager. Compare --cluster.peer of both, and test port 9094 with TCP and UDP.
           runbook_url: /runbooks/AlertmanagerMeshBroken.md
           dashboard_url: /d/rackwatch-self
+          dashboard_panel: "11738" # Configuration and mesh
           verdict: *verdict
 
       # Things that depend on a missing thing get no alert of their own. Discovered targets, such as DNS servers, are missing
@@ -434,4 +460,5 @@ groups:
           description: The {{ $labels.kind }} {{ $labels.name }} existed before, or is expected by the configuration, but {{ with $labels.target }}{{ . }} ({{ $labels.source }}){{ else }}{{ $labels.source }}{{ end }} has not reported it for 15 minutes. If this is intended, run rackwatch accept --config FILE --name '{{ $labels.name }}'. Otherwise check {{ or $labels.target $labels.name }}.
           runbook_url: /runbooks/ExpectedMissing.md
           dashboard_url: /d/rackwatch-self
+          dashboard_panel: "85681" # Missing things
           verdict: *verdict

@@ -55,6 +55,7 @@ groups:
           description: "{{ $labels.switch }} has not responded for two minutes. If members do not respond either, the switch has failed. Otherwise the cause is its management port, its SNMP agent or the login. Check its lights, then run rackwatch doctor."
           runbook_url: /runbooks/SwitchDown.md
           dashboard_url: /d/rackwatch-switch
+          dashboard_panel: "35084" # Switches unreachable
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
             {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
@@ -78,6 +79,7 @@ groups:
           description: The role of this port is {{ $labels.role }}. Check first whether the device at the other end is switched on, then the cable. Run show interfaces {{ $labels.ifName }} status on the switch.
           runbook_url: /runbooks/SwitchPortDown.md
           dashboard_url: /d/rackwatch-switch
+          dashboard_panel: "25936" # Ports of the switch
           verdict: *verdict
 
       # Ignores ports without a link: either the server is off, or LinkDown fires. While a server starts, its port has a link but
@@ -94,6 +96,7 @@ groups:
           description: The port has a link, but the two ends do not agree that it belongs to {{ or $labels.lag "a bundle" }}. The bundle has less bandwidth and no redundancy, which the server may not detect. Compare show lacp neighbor with /proc/net/bonding on the server.
           runbook_url: /runbooks/SwitchLagLegMissing.md
           dashboard_url: /d/rackwatch-switch
+          dashboard_panel: "84829" # Unbundled ports
           verdict: *verdict
 
       - alert: SwitchFcsErrors
@@ -106,6 +109,7 @@ groups:
           description: More than one frame a minute from {{ or $labels.ifAlias "the other end" }} has a wrong checksum and must be sent again. The cause is the cable, a connector or a transceiver. Replace the cable first.
           runbook_url: /runbooks/SwitchFcsErrors.md
           dashboard_url: /d/rackwatch-switch
+          dashboard_panel: "25334" # Lost frames
           verdict: *verdict
 
       - alert: SwitchDiscards
@@ -118,12 +122,13 @@ groups:
           description: More than ten frames a second for {{ or $labels.ifAlias "this port" }} are dropped. The port is busy, or many ports send to it at the same time. Check its traffic and the senders.
           runbook_url: /runbooks/SwitchDiscards.md
           dashboard_url: /d/rackwatch-switch
+          dashboard_panel: "25334" # Lost frames
           verdict: *verdict
 
       # The series exists while the port is disabled.
       - alert: SwitchPortErrDisabled
         expr: rackwatch_scrapes:cErrDisableIfStatusCause > 0
-        for: 1m # two readings of the switch
+        for: 2m # two readings of the switch
         keep_firing_for: 5m
         labels: { severity: warning, component: switch }
         annotations:
@@ -131,6 +136,7 @@ groups:
           description: The switch has detected a problem at {{ or $labels.ifAlias "this port" }}, such as a loop or a flapping link, and has disabled the port until someone enables it. show interfaces status err-disabled shows the reason.
           runbook_url: /runbooks/SwitchPortErrDisabled.md
           dashboard_url: /d/rackwatch-switch
+          dashboard_panel: "82737" # Error-disabled ports
           verdict: *verdict
 
       - alert: SwitchHalfDuplex
@@ -143,6 +149,7 @@ groups:
           description: Only one end of the link to {{ or $labels.ifAlias "this port" }} uses autonegotiation, so frames collide under load. Enable it at both ends.
           runbook_url: /runbooks/SwitchHalfDuplex.md
           dashboard_url: /d/rackwatch-switch
+          dashboard_panel: "25936" # Ports of the switch
           verdict: *verdict
 
       # The alerts for supplies, fans and temperature ignore the state 5 (notPresent), which is an empty bay. Switches without
@@ -152,7 +159,7 @@ groups:
           rackwatch_scrapes:ciscoEnvMonSupplyState > 1 != 5
           or rackwatch_scrapes:switch_part_healthy{kind="supply"} == 0
           unless on (cluster, switch) rackwatch_scrapes:ciscoEnvMonSupplyState > 1 != 5
-        for: 1m # two readings of the switch
+        for: 2m # two readings of the switch
         keep_firing_for: 5m
         labels: { severity: warning, component: switch }
         annotations:
@@ -160,6 +167,7 @@ groups:
           description: "{{ $labels.switch }} only has its other power supply, if there is one. Check the input power first, then replace the power supply; the switch can keep running. show env power shows both."
           runbook_url: /runbooks/SwitchSupplyFailed.md
           dashboard_url: /d/rackwatch-switch
+          dashboard_panel: "81498" # Parts
           verdict: *verdict
 
       - alert: SwitchFanFailed
@@ -167,7 +175,7 @@ groups:
           rackwatch_scrapes:ciscoEnvMonFanState > 1 != 5
           or rackwatch_scrapes:switch_part_healthy{kind="fan"} == 0
           unless on (cluster, switch) rackwatch_scrapes:ciscoEnvMonFanState > 1 != 5
-        for: 1m # two readings of the switch
+        for: 2m # two readings of the switch
         keep_firing_for: 5m
         labels: { severity: warning, component: switch }
         annotations:
@@ -175,6 +183,7 @@ groups:
           description: The other fans still cool {{ $labels.switch }}. Watch its temperature, and replace the fan module; the switch can keep running. show env fan shows all fans.
           runbook_url: /runbooks/SwitchFanFailed.md
           dashboard_url: /d/rackwatch-switch
+          dashboard_panel: "81498" # Parts
           verdict: *verdict
 
       - alert: SwitchTooWarm
@@ -190,6 +199,7 @@ groups:
           description: "{{ or $labels.ciscoEnvMonTemperatureStatusDescr $labels.part }} has exceeded its limit. If the temperature increases further, the switch switches itself off and disconnects the cluster. Check the inlet temperatures of the servers: if they are high as well, the room is too warm."
           runbook_url: /runbooks/SwitchTooWarm.md
           dashboard_url: /d/rackwatch-switch
+          dashboard_panel: "81498" # Parts
           verdict: *verdict
 
       # Fires if a neighbour that the port had during the last hour is gone, and the port now has a different one.
@@ -206,6 +216,7 @@ groups:
           description: Another device is connected instead of {{ $labels.neighbor_port }} of {{ $labels.neighbor }}. Check whether the cable was moved intentionally. show lldp neighbors names the new device.
           runbook_url: /runbooks/SwitchNeighborChanged.md
           dashboard_url: /d/rackwatch-switch
+          dashboard_panel: "50899" # Neighbours
           verdict: *verdict
 
       # The switch is read once a minute and the member at each scrape, so they can disagree briefly after a change.
@@ -225,6 +236,7 @@ groups:
             {{ $labels.device }} of {{ $labels.member }}, then replace the cable.{{ end }}
           runbook_url: /runbooks/SwitchCableWrong.md
           dashboard_url: /d/rackwatch-switch
+          dashboard_panel: "47011" # Cables to members
           verdict: *verdict
 
       # Only stacks of two or more switches have this series.
@@ -238,6 +250,7 @@ groups:
           description: The switches of the stack are connected in one direction only. The next failure of a cable or switch splits the stack, and both parts use the same address. show switch stack-ports shows the cable.
           runbook_url: /runbooks/SwitchStackRingOpen.md
           dashboard_url: /d/rackwatch-switch
+          dashboard_panel: "81498" # Parts
           verdict: *verdict
 
       # Generated from src/checks by `npm run docs`: change the check instead.
@@ -254,6 +267,7 @@ groups:
           description: "The link still works. With less light, frames are damaged, and finally the link fails. Clean both connectors, then replace the patch cable, then the transceiver at the other end."
           runbook_url: /runbooks/SwitchLightOutOfRange.md
           dashboard_url: /d/rackwatch-switch
+          dashboard_panel: "59633" # Faults
           verdict: *verdict
 
       - alert: SwitchTransceiverFailing
@@ -266,4 +280,5 @@ groups:
           description: "Its temperature or the light that it transmits is outside of the limits of the module. The link will fail. Prepare a spare transceiver, and check the temperature of the switch."
           runbook_url: /runbooks/SwitchTransceiverFailing.md
           dashboard_url: /d/rackwatch-switch
+          dashboard_panel: "59633" # Faults
           verdict: *verdict

@@ -34,6 +34,7 @@ groups:
           description: "{{ $labels.name }}{{ with $labels.member }} on {{ . }}{{ end }} runs, but unbound in it has stopped or hangs. If its control channel hangs, it does not answer DNS queries either. unbound-control status in the instance shows whether it has stopped or hangs."
           runbook_url: /runbooks/UnboundDown.md
           dashboard_url: /d/rackwatch-dns
+          dashboard_panel: "60459" # Servers
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
             {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
@@ -56,6 +57,7 @@ groups:
           description: Its request list is full, or queries exceed a limit, so some clients of {{ $labels.name }} get no response. Usually, the servers that it queries are slow or unreachable. Otherwise, its limits are too low for its load.
           runbook_url: /runbooks/UnboundQueriesDropped.md
           dashboard_url: /d/rackwatch-dns
+          dashboard_panel: "12507" # Dropped queries
           verdict: *verdict
 
       # Aggregated over response codes, for the ratio. Requires 0.2 queries per second, because with fewer, a single failure gives
@@ -71,4 +73,5 @@ groups:
           description: "{{ $labels.name }} answers with SERVFAIL, because other servers do not respond, or signatures are invalid. unbound_answers_bogus counts the latter. If it does not increase, check the external connection of the instance."
           runbook_url: /runbooks/UnboundServfail.md
           dashboard_url: /d/rackwatch-dns
+          dashboard_panel: "62408" # Failures
           verdict: *verdict

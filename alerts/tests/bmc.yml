@@ -34,6 +34,7 @@ tests:
               description: abydos only has its other power supply. ipmitool sdr type 'Power Supply' shows the states. Replace PS1; the server can keep running.
               runbook_url: '/runbooks/BmcPsuFailed.md'
               dashboard_url: '/d/rackwatch-hardware'
+              dashboard_panel: '82999'
               verdict: ''
       # recovers
       - eval_time: 25m
@@ -76,6 +77,7 @@ tests:
               description: The input voltage of PS1 of abydos is missing or out of range. If other servers report the same, the cause is a PDU, a fuse or the UPS. Check the PDU first, then the cable.
               runbook_url: '/runbooks/BmcPsuInputLost.md'
               dashboard_url: '/d/rackwatch-hardware'
+              dashboard_panel: '82999'
               verdict: ''
       # recovers
       - eval_time: 25m
@@ -119,6 +121,7 @@ tests:
               description: "PS2 of abydos was there, and is now missing: it was removed, or is so defective that the BMC does not detect it. abydos only has its other power supply. Insert one, or silence the alert if the bay is to stay empty."
               runbook_url: '/runbooks/BmcPsuRemoved.md'
               dashboard_url: '/d/rackwatch-hardware'
+              dashboard_panel: '82999'
               verdict: ''
       # recovers
       - eval_time: 530m
@@ -159,6 +162,7 @@ tests:
               description: PS1 of abydos predicts its failure, or works with a warning. Order a spare one now.
               runbook_url: '/runbooks/BmcPsuFailurePredicted.md'
               dashboard_url: '/d/rackwatch-hardware'
+              dashboard_panel: '82999'
               verdict: ''
       # recovers
       - eval_time: 38m
@@ -209,6 +213,7 @@ tests:
               description: The BMC of abydos reports CPU1 Temp as critical. A server that overheats switches itself off. ipmitool sensor get 'CPU1 Temp' shows the reading and its thresholds.
               runbook_url: '/runbooks/BmcSensorCritical.md'
               dashboard_url: '/d/rackwatch-hardware'
+              dashboard_panel: '97201'
               verdict: ''
       # recovers
       - eval_time: 25m
@@ -255,6 +260,7 @@ tests:
               description: FAN1 of abydos has exceeded its first threshold for 15 minutes. ipmitool sensor get 'FAN1' shows the reading and its thresholds. Compare it with the other servers.
               runbook_url: '/runbooks/BmcSensorWarning.md'
               dashboard_url: '/d/rackwatch-hardware'
+              dashboard_panel: '97201'
               verdict: ''
       # recovers
       - eval_time: 38m
@@ -301,6 +307,7 @@ tests:
               description: The chassis of abydos reports a fault of cooling. ipmitool chassis status shows it, and ipmitool sel elist its time and details.
               runbook_url: '/runbooks/BmcChassisFault.md'
               dashboard_url: '/d/rackwatch-hardware'
+              dashboard_panel: '54513'
               verdict: ''
           - exp_labels:
               component: 'hardware'
@@ -312,6 +319,7 @@ tests:
               description: The chassis of orilla reports a fault of intrusion. ipmitool chassis status shows it, and ipmitool sel elist its time and details.
               runbook_url: '/runbooks/BmcChassisFault.md'
               dashboard_url: '/d/rackwatch-hardware'
+              dashboard_panel: '54513'
               verdict: ''
       # recovers
       - eval_time: 28m
@@ -352,6 +360,7 @@ tests:
               description: According to its BMC, abydos has been switched off for five minutes, and it is not in maintenance. Read ipmitool sel elist before you switch it on with ipmitool chassis power on.
               runbook_url: '/runbooks/BmcPoweredOff.md'
               dashboard_url: '/d/rackwatch-hardware'
+              dashboard_panel: '49860'
               verdict: ''
       # recovers
       - eval_time: 28m
@@ -397,6 +406,7 @@ tests:
               description: The BMC of abydos reports drive Disk 3 as worn or failing. Find its OSD with ceph device ls-by-host abydos, and remove it from the cluster before it fails.
               runbook_url: '/runbooks/BmcDriveUnhealthy.md'
               dashboard_url: '/d/rackwatch-hardware'
+              dashboard_panel: '63641'
               verdict: ''
           - exp_labels:
               component: 'hardware'
@@ -409,6 +419,7 @@ tests:
               description: The BMC of abydos reports drive Disk 5 as worn or failing. Find its OSD with ceph device ls-by-host abydos, and remove it from the cluster before it fails.
               runbook_url: '/runbooks/BmcDriveUnhealthy.md'
               dashboard_url: '/d/rackwatch-hardware'
+              dashboard_panel: '63641'
               verdict: ''
       # recovers
       - eval_time: 28m
@@ -449,6 +460,7 @@ tests:
               description: The event log of abydos has 2 new memory events within an hour. Corrected errors are often followed by uncorrected ones. ipmitool sel elist names the module. Evacuate the member and replace the module.
               runbook_url: '/runbooks/BmcMemoryErrors.md'
               dashboard_url: '/d/rackwatch-hardware'
+              dashboard_panel: '45680'
               verdict: ''
       # recovers
       - eval_time: 1h23m
@@ -487,6 +499,7 @@ tests:
               description: The event log of abydos has 512B left. Save it with ipmitool sel save FILE, then clear it with ipmitool sel clear.
               runbook_url: '/runbooks/BmcEventLogNearlyFull.md'
               dashboard_url: '/d/rackwatch-hardware'
+              dashboard_panel: '26147'
               verdict: ''
       # recovers
       - eval_time: 83m
@@ -531,6 +544,7 @@ tests:
               description: The BMC of abydos reports this part as worn or failed. If several parts have the same name, the label id identifies it. The BMC's web page and ipmitool sel elist show the reason and the time. Evacuate the member before you open it.
               runbook_url: '/runbooks/BmcPartUnhealthy.md'
               dashboard_url: '/d/rackwatch-hardware'
+              dashboard_panel: '69712'
               verdict: ''
       # recovers
       - eval_time: 30m
@@ -573,6 +587,7 @@ tests:
               description: The BMC of abydos reports that the server as a whole is not healthy. Another alert of this server names the part. If there is none, see the BMC's web page and its log.
               runbook_url: '/runbooks/BmcSystemUnhealthy.md'
               dashboard_url: '/d/rackwatch-hardware'
+              dashboard_panel: '69712'
               verdict: ''
       # recovers
       - eval_time: 40m
@@ -622,6 +637,7 @@ tests:
               description: CPU1 Status of abydos has been in the state ierr for two minutes. ipmitool sel elist shows the time of the change, and other events at that time.
               runbook_url: '/runbooks/BmcSensorFault.md'
               dashboard_url: '/d/rackwatch-server'
+              dashboard_panel: '53656'
               verdict: ''
           - exp_labels:
               component: 'hardware'
@@ -635,6 +651,7 @@ tests:
               description: Pwr Unit Status of abydos has been in the state failure_detected for two minutes. ipmitool sel elist shows the time of the change, and other events at that time.
               runbook_url: '/runbooks/BmcSensorFault.md'
               dashboard_url: '/d/rackwatch-server'
+              dashboard_panel: '53656'
               verdict: ''
       # recovers
       - eval_time: 27m
@@ -682,6 +699,7 @@ tests:
               description: An event log of abydos has 1 new critical entries within an hour. The BMC's web page, or ipmitool sel elist, shows their text.
               runbook_url: '/runbooks/BmcLogCritical.md'
               dashboard_url: '/d/rackwatch-hardware'
+              dashboard_panel: '64913'
               verdict: ''
           - exp_labels:
               component: 'hardware'
@@ -692,6 +710,7 @@ tests:
               description: An event log of langara has 1 new critical entries within an hour. The BMC's web page, or ipmitool sel elist, shows their text.
               runbook_url: '/runbooks/BmcLogCritical.md'
               dashboard_url: '/d/rackwatch-hardware'
+              dashboard_panel: '64913'
               verdict: ''
       # recovers
       - eval_time: 80m

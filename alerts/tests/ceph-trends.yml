@@ -30,6 +30,7 @@ tests:
               description: nodeep_scrub has been set for a day. Only scrubs detect damaged copies. Run ceph osd unset nodeep_scrub; in commands, nodeep_scrub is written nodeep-scrub.
               runbook_url: '/runbooks/CephScrubDisabled.md'
               dashboard_url: '/d/rackwatch-storage'
+              dashboard_panel: '61038'
               verdict: ''
       # recovers
       - eval_time: 1535m
@@ -68,6 +69,7 @@ tests:
               description: Pool hdd is 85.6% full. With the growth of the last three days, it will exceed 85 % within 14 days. Find the growing images on the dashboard, or order disks.
               runbook_url: '/runbooks/CephPoolFillingUp.md'
               dashboard_url: '/d/rackwatch-storage'
+              dashboard_panel: '29635'
               verdict: ''
       # recovers
       - eval_time: 3390m

@@ -7,14 +7,14 @@ tests:
     interval: 1m
     input_series:
       - series: 'rackwatch_ceph_quorum_state{state="no"}'
-        values: '0x9 1x6 0x12 1x6 0x4'
+        values: '0x9 1x6 0x14 1x6 0x4'
       # a firewall before the monitors is no lost quorum
       - series: 'rackwatch_ceph_mons_reachable'
-        values: '0x41'
+        values: '0x43'
       - series: 'rackwatch_ceph_mons_majority'
-        values: '2x41'
+        values: '2x43'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x29 1x11'
+        values: '0x31 1x11'
     alert_rule_test:
       # silent
       - eval_time: 9m
@@ -29,18 +29,19 @@ tests:
               severity: 'critical'
             exp_annotations:
               summary: 'Ceph has no quorum'
-              description: No majority of the monitors responds, or they do not agree. Clients hang as soon as they need a monitor, and with them every instance on Ceph. Start the monitors that are down with systemctl start ceph-mon@HOST. With rackwatch's inhibition rules, this mutes 12 kinds of alert about its effects.
+              description: No majority of the monitors responds, or they do not agree. Clients hang as soon as they need a monitor, and with them every instance on Ceph. Start the monitors that are down with systemctl start ceph-mon@HOST. With rackwatch's inhibition rules, this mutes 11 kinds of alert about its effects.
               runbook_url: '/runbooks/CephQuorumLost.md'
               dashboard_url: '/d/rackwatch-storage'
+              dashboard_panel: '89539'
               verdict: ''
       # recovers
-      - eval_time: 28m
+      - eval_time: 30m
         alertname: CephQuorumLost
         exp_alerts: []
     promql_expr_test:
       # in maintenance
       - expr: 'ALERTS{alertname="CephQuorumLost", alertstate="firing"}'
-        eval_time: 32m
+        eval_time: 34m
         exp_samples:
           - labels: 'ALERTS{alertname="CephQuorumLost", alertstate="firing", component="ceph", severity="critical"}'
             value: 1
@@ -49,24 +50,24 @@ tests:
     interval: 1m
     input_series:
       - series: 'rackwatch_ceph_pool_pgs_state{pool="hdd",state="active"}'
-        values: '64x9 60x10 64x12 60x10 64x4'
+        values: '64x9 60x10 64x14 60x10 64x4'
       - series: 'rackwatch_ceph_pool_pgs{pool="hdd"}'
-        values: '64x49'
+        values: '64x51'
       - series: 'rackwatch_finding_affects_info{check="CephPgsInactive",thing="cephpool.hdd",affected="instance.default.www",name="default/www"}'
-        values: '1x49'
+        values: '1x51'
       - series: 'rackwatch_finding_affects_info{check="CephPgsInactive",thing="cephpool.hdd",affected="instance.db.data",name="db/data"}'
-        values: '1x49'
+        values: '1x51'
       - series: 'rackwatch_finding_affects_info{check="CephPgsInactive",thing="cephpool.ssd",affected="instance.default.ci",name="default/ci"}'
-        values: '1x49'
+        values: '1x51'
       # no OSD is left that has them
       - series: 'rackwatch_ceph_pool_pgs_state{pool="ssd",state="active"}'
-        values: '32x49'
+        values: '32x51'
       - series: 'rackwatch_ceph_pool_pgs_state{pool="ssd",state="stale"}'
-        values: '0x40 12x8'
+        values: '0x42 12x8'
       - series: 'rackwatch_ceph_pool_pgs{pool="ssd"}'
-        values: '32x49'
+        values: '32x51'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x33 1x15'
+        values: '0x35 1x15'
     alert_rule_test:
       # silent
       - eval_time: 14m
@@ -85,20 +86,21 @@ tests:
               description: 'Placement groups of hdd have been inactive for five minutes. Clients that read or write there hang. ceph health detail names the placement groups, and ceph osd tree down the OSDs to start. Possibly affected: db/data, default/www.'
               runbook_url: '/runbooks/CephPgsInactive.md'
               dashboard_url: '/d/rackwatch-storage'
+              dashboard_panel: '47241'
               verdict: ''
       # recovers
-      - eval_time: 28m
+      - eval_time: 30m
         alertname: CephPgsInactive
         exp_alerts: []
     promql_expr_test:
       # in maintenance
       - expr: 'ALERTS{alertname="CephPgsInactive", alertstate="firing"}'
-        eval_time: 40m
+        eval_time: 42m
         exp_samples:
           - labels: 'ALERTS{alertname="CephPgsInactive", alertstate="firing", component="ceph", pool="hdd", severity="critical"}'
             value: 1
       - expr: 'ALERTS{alertname="CephPgsInactive", alertstate="firing", pool="ssd"}'
-        eval_time: 48m
+        eval_time: 50m
         exp_samples:
           - labels: 'ALERTS{alertname="CephPgsInactive", alertstate="firing", component="ceph", pool="ssd", severity="critical"}'
             value: 1
@@ -169,9 +171,9 @@ tests:
     interval: 1m
     input_series:
       - series: 'rackwatch_ceph_filesystem_ranks{filesystem="lxd-cephfs"}'
-        values: '1x9 0x8 1x12 0x8 1x4'
+        values: '1x9 0x8 1x14 0x8 1x4'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x31 1x13'
+        values: '0x33 1x13'
     alert_rule_test:
       # silent
       - eval_time: 12m
@@ -190,15 +192,16 @@ tests:
               description: No MDS has a rank of lxd-cephfs, and all its clients hang. ceph fs status shows the state of each MDS. Start one on a member with systemctl start ceph-mds@HOST.
               runbook_url: '/runbooks/CephFilesystemDown.md'
               dashboard_url: '/d/rackwatch-ceph'
+              dashboard_panel: '66429'
               verdict: ''
       # recovers
-      - eval_time: 26m
+      - eval_time: 28m
         alertname: CephFilesystemDown
         exp_alerts: []
     promql_expr_test:
       # in maintenance
       - expr: 'ALERTS{alertname="CephFilesystemDown", alertstate="firing"}'
-        eval_time: 36m
+        eval_time: 38m
         exp_samples:
           - labels: 'ALERTS{alertname="CephFilesystemDown", alertstate="firing", component="ceph", filesystem="lxd-cephfs", severity="critical"}'
             value: 1
@@ -207,9 +210,9 @@ tests:
     interval: 1m
     input_series:
       - series: 'rackwatch_ceph_objects_unfound'
-        values: '0x9 7x10 0x12 7x10 0x4'
+        values: '0x9 7x10 0x14 7x10 0x4'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x33 1x15'
+        values: '0x35 1x15'
     alert_rule_test:
       # silent
       - eval_time: 14m
@@ -227,15 +230,16 @@ tests:
               description: No running OSD has a valid copy of 7 objects, and clients that read them hang. An OSD that is down may have copies, so start all OSDs first. ceph health detail names the placement groups.
               runbook_url: '/runbooks/CephObjectsUnfound.md'
               dashboard_url: '/d/rackwatch-storage'
+              dashboard_panel: '99343'
               verdict: ''
       # recovers
-      - eval_time: 28m
+      - eval_time: 30m
         alertname: CephObjectsUnfound
         exp_alerts: []
     promql_expr_test:
       # in maintenance
       - expr: 'ALERTS{alertname="CephObjectsUnfound", alertstate="firing"}'
-        eval_time: 40m
+        eval_time: 42m
         exp_samples:
           - labels: 'ALERTS{alertname="CephObjectsUnfound", alertstate="firing", component="ceph", severity="critical"}'
             value: 1
@@ -273,6 +277,7 @@ tests:
               description: 'Ceph has reported the error MON_DISK_CRIT for five minutes. ceph health detail names the daemons, pools or placement groups.'
               runbook_url: '/runbooks/CephHealthError.md'
               dashboard_url: '/d/rackwatch-storage'
+              dashboard_panel: '66619'
               verdict: ''
       # recovers
       - eval_time: 29m
@@ -318,6 +323,7 @@ tests:
               description: 'osd.3 has reported slow operations for five minutes (12 now), which take over 30 s. Disks of instances hang. ceph daemon osd.3 dump_ops_in_flight on langara shows what they wait for. Possibly affected: pool hdd, default/www.'
               runbook_url: '/runbooks/CephSlowOps.md'
               dashboard_url: '/d/rackwatch-storage'
+              dashboard_panel: '65009'
               verdict: ''
       # recovers
       - eval_time: 28m
@@ -363,6 +369,7 @@ tests:
               description: Ceph has reported the health check HOST_IN_MAINTENANCE for 15 minutes. ceph health detail names the daemons, pools or placement groups, and the runbook has the steps for each check.
               runbook_url: '/runbooks/CephHealthWarning.md'
               dashboard_url: '/d/rackwatch-storage'
+              dashboard_panel: '66619'
               verdict: ''
           - exp_labels:
               check: 'PG_NOT_DEEP_SCRUBBED'
@@ -373,6 +380,7 @@ tests:
               description: Ceph has reported the health check PG_NOT_DEEP_SCRUBBED for 15 minutes. ceph health detail names the daemons, pools or placement groups, and the runbook has the steps for each check.
               runbook_url: '/runbooks/CephHealthWarning.md'
               dashboard_url: '/d/rackwatch-storage'
+              dashboard_panel: '66619'
               verdict: ''
           - exp_labels:
               check: 'SOMETHING_NEW'
@@ -383,6 +391,7 @@ tests:
               description: Ceph has reported the health check SOMETHING_NEW for 15 minutes. ceph health detail names the daemons, pools or placement groups, and the runbook has the steps for each check.
               runbook_url: '/runbooks/CephHealthWarning.md'
               dashboard_url: '/d/rackwatch-storage'
+              dashboard_panel: '66619'
               verdict: ''
       # recovers
       - eval_time: 58m
@@ -426,6 +435,7 @@ tests:
               description: noout has been set for an hour, and no member is in maintenance. Ceph does not recover after the next failure. If nobody is working on it, run ceph osd unset noout.
               runbook_url: '/runbooks/CephFlagLeftSet.md'
               dashboard_url: '/d/rackwatch-storage'
+              dashboard_panel: '61038'
               verdict: ''
       # recovers
       - eval_time: 83m
@@ -463,6 +473,7 @@ tests:
               description: The data about Ceph has been out of date for five minutes, so other alerts about Ceph may be missing. Inactive placement groups can block a manager. Run ceph health detail first, and start OSDs that are down. Only restart a manager if the storage works.
               runbook_url: '/runbooks/CephDataStale.md'
               dashboard_url: '/d/rackwatch-storage'
+              dashboard_panel: '62348'
               verdict: ''
       # recovers
       - eval_time: 28m
@@ -509,7 +520,8 @@ tests:
               summary: 'OSD 3 (hdd) on abydos is down'
               description: OSD 3 on abydos has been down for five minutes. After ten minutes, Ceph copies its data to other OSDs. journalctl -u ceph-osd@3 and dmesg on abydos show whether the disk or only the process has failed.
               runbook_url: '/runbooks/CephOsdDown.md'
-              dashboard_url: '/d/rackwatch-storage'
+              dashboard_url: '/d/rackwatch-ceph'
+              dashboard_panel: '43945'
               verdict: ''
           - exp_labels:
               component: 'ceph'
@@ -520,7 +532,8 @@ tests:
               summary: 'OSD 5 is down'
               description: OSD 5 has been down for five minutes. After ten minutes, Ceph copies its data to other OSDs. journalctl -u ceph-osd@5 and dmesg on its host show whether the disk or only the process has failed.
               runbook_url: '/runbooks/CephOsdDown.md'
-              dashboard_url: '/d/rackwatch-storage'
+              dashboard_url: '/d/rackwatch-ceph'
+              dashboard_panel: '43945'
               verdict: ''
       # recovers
       - eval_time: 28m
@@ -567,6 +580,7 @@ tests:
               description: The monitor abydos has not responded to rackwatch for five minutes. With three monitors, the next failure ends the quorum. Check systemctl status ceph-mon@abydos and df -h /var/lib/ceph/mon there.
               runbook_url: '/runbooks/CephMonitorDown.md'
               dashboard_url: '/d/rackwatch-storage'
+              dashboard_panel: '74731'
               verdict: ''
       # recovers
       - eval_time: 28m
@@ -619,6 +633,7 @@ tests:
               description: 'OSD 3 (hdd) on langara takes 250ms for an operation, over five times the median of its class. Possibly affected pools: media. The disk may be failing: smartctl -a, and ceph device ls-by-host langara.'
               runbook_url: '/runbooks/CephOsdSlow.md'
               dashboard_url: '/d/rackwatch-ceph'
+              dashboard_panel: '50295'
               verdict: ''
       # recovers
       - eval_time: 42m
@@ -675,6 +690,7 @@ tests:
               description: 'OSD 0 (hdd) on a takes 26ms for an operation, over five times the median of its class. Possibly affected pools: vms. The disk may be failing: smartctl -a, and ceph device ls-by-host a.'
               runbook_url: '/runbooks/CephOsdSlow.md'
               dashboard_url: '/d/rackwatch-ceph'
+              dashboard_panel: '50295'
               verdict: ''
           - exp_labels:
               component: 'ceph'
@@ -687,6 +703,7 @@ tests:
               description: 'OSD 4 (ssd) on a takes 30ms for an operation, over five times the median of its class. Possibly affected pools: fast. The disk may be failing: smartctl -a, and ceph device ls-by-host a.'
               runbook_url: '/runbooks/CephOsdSlow.md'
               dashboard_url: '/d/rackwatch-ceph'
+              dashboard_panel: '50295'
               verdict: ''
     promql_expr_test: []
 
@@ -715,6 +732,7 @@ tests:
               description: A scrub found different copies in 2 placement groups of hdd. rados list-inconsistent-obj PG shows which disk is wrong, and ceph pg repair PG repairs the copies.
               runbook_url: '/runbooks/CephPgsInconsistent.md'
               dashboard_url: '/d/rackwatch-storage'
+              dashboard_panel: '47241'
               verdict: ''
       # recovers
       - eval_time: 38m
@@ -760,6 +778,7 @@ tests:
               description: OSD 3 (hdd) on langara is 83% full. By default, Ceph moves no data to it at 90 %, and its pools accept no writes at 95 %. ceph osd df tree shows whether only this one or all are full.
               runbook_url: '/runbooks/CephOsdNearlyFull.md'
               dashboard_url: '/d/rackwatch-storage'
+              dashboard_panel: '32467'
               verdict: ''
           - exp_labels:
               cluster: 'low'
@@ -773,6 +792,7 @@ tests:
               description: OSD 7 (ssd) on m1 is 75% full. By default, Ceph moves no data to it at 90 %, and its pools accept no writes at 95 %. ceph osd df tree shows whether only this one or all are full.
               runbook_url: '/runbooks/CephOsdNearlyFull.md'
               dashboard_url: '/d/rackwatch-storage'
+              dashboard_panel: '32467'
               verdict: ''
       # recovers
       - eval_time: 38m
@@ -792,14 +812,14 @@ tests:
     interval: 1m
     input_series:
       - series: 'rackwatch_ceph_osd_used_ratio{osd="3",member="langara",device_class="hdd"}'
-        values: '0.83x9 0.92x10 0.83x12 0.92x10 0.83x4'
+        values: '0.83x9 0.92x10 0.83x14 0.92x10 0.83x4'
       # a cluster that has lower limits
       - series: 'rackwatch_ceph_osd_used_ratio{osd="7",member="m1",device_class="ssd",cluster="low"}'
-        values: '0.5x9 0.78x10 0.5x12 0.78x10 0.5x4'
+        values: '0.5x9 0.78x10 0.5x14 0.78x10 0.5x4'
       - series: 'rackwatch_ceph_full_ratio{threshold="full",cluster="low"}'
-        values: '0.8x69'
+        values: '0.8x71'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x33 1x15'
+        values: '0x35 1x15'
     alert_rule_test:
       # silent
       - eval_time: 14m
@@ -820,6 +840,7 @@ tests:
               description: OSD 3 (hdd) on langara is 92% full. At 95 %, or a lower configured limit, all its pools stop accepting writes, and all instances on them hang. Delete or move data now.
               runbook_url: '/runbooks/CephOsdFull.md'
               dashboard_url: '/d/rackwatch-storage'
+              dashboard_panel: '32467'
               verdict: ''
           - exp_labels:
               cluster: 'low'
@@ -833,15 +854,16 @@ tests:
               description: OSD 7 (ssd) on m1 is 78% full. At 95 %, or a lower configured limit, all its pools stop accepting writes, and all instances on them hang. Delete or move data now.
               runbook_url: '/runbooks/CephOsdFull.md'
               dashboard_url: '/d/rackwatch-storage'
+              dashboard_panel: '32467'
               verdict: ''
       # recovers
-      - eval_time: 28m
+      - eval_time: 30m
         alertname: CephOsdFull
         exp_alerts: []
     promql_expr_test:
       # in maintenance
       - expr: 'ALERTS{alertname="CephOsdFull", alertstate="firing"}'
-        eval_time: 40m
+        eval_time: 42m
         exp_samples:
           - labels: 'ALERTS{alertname="CephOsdFull", alertstate="firing", component="ceph", device_class="hdd", member="langara", osd="3", severity="critical"}'
             value: 1
@@ -852,13 +874,13 @@ tests:
     interval: 1m
     input_series:
       - series: 'rackwatch_ceph_health_check_active{check="POOL_FULL",level="warn"}'
-        values: '_x10 1x20 _x29 1x30'
+        values: '_x10 1x20 _x31 1x30'
       - series: 'rackwatch_ceph_pool_quota_bytes{pool="backup"}'
-        values: '1000x90'
+        values: '1000x92'
       - series: 'rackwatch_ceph_pool_stored_bytes{pool="backup"}'
-        values: '1000x90'
+        values: '1000x92'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x59 1x31'
+        values: '0x61 1x31'
     alert_rule_test:
       # silent
       - eval_time: 9m
@@ -877,15 +899,16 @@ tests:
               description: POOL_FULL has been reported for a minute. Clients that write there hang or get an error. ceph health detail names the pool, the OSD or the MDS, and ceph df detail shows quotas and free space.
               runbook_url: '/runbooks/CephWritesRefused.md'
               dashboard_url: '/d/rackwatch-storage'
+              dashboard_panel: '66619'
               verdict: ''
       # recovers
-      - eval_time: 58m
+      - eval_time: 60m
         alertname: CephWritesRefused
         exp_alerts: []
     promql_expr_test:
       # in maintenance
       - expr: 'ALERTS{alertname="CephWritesRefused", alertstate="firing"}'
-        eval_time: 85m
+        eval_time: 87m
         exp_samples:
           - labels: 'ALERTS{alertname="CephWritesRefused", alertstate="firing", check="POOL_FULL", component="ceph", severity="critical"}'
             value: 1
@@ -941,6 +964,7 @@ tests:
               description: POOL_FULL has been reported for a minute. Clients that write there hang or get an error. ceph health detail names the pool, the OSD or the MDS, and ceph df detail shows quotas and free space.
               runbook_url: '/runbooks/CephWritesRefused.md'
               dashboard_url: '/d/rackwatch-storage'
+              dashboard_panel: '66619'
               verdict: ''
     promql_expr_test:
       - expr: 'count(ALERTS{alertname="CephPoolNearQuota"})'
@@ -978,6 +1002,7 @@ tests:
               description: Pool vms has used 90% of its quota for bytes or objects. At 100 %, clients that write there hang. ceph osd pool get-quota vms shows the limits. Increase them, or delete data.
               runbook_url: '/runbooks/CephPoolNearQuota.md'
               dashboard_url: '/d/rackwatch-storage'
+              dashboard_panel: '29635'
               verdict: ''
       # recovers
       - eval_time: 28m
@@ -1024,6 +1049,7 @@ tests:
               description: Reads, writes or both have been paused for two minutes, so every instance on Ceph hangs. Unless the cluster is being shut down, run ceph osd unpause. ceph osd dump | grep flags shows the flags.
               runbook_url: '/runbooks/CephPaused.md'
               dashboard_url: '/d/rackwatch-storage'
+              dashboard_panel: '61038'
               verdict: ''
       # recovers
       - eval_time: 58m
@@ -1067,6 +1093,7 @@ tests:
               description: OSD 4 (hdd) on langara has gone down or returned 5 times within half an hour. Possible causes are a hanging disk, a link with packet loss, or too little memory. See journalctl -u ceph-osd@4 and dmesg there. ceph osd out 4 removes it from the cluster.
               runbook_url: '/runbooks/CephOsdFlapping.md'
               dashboard_url: '/d/rackwatch-ceph'
+              dashboard_panel: '43945'
               verdict: ''
       # recovers
       - eval_time: 70m

@@ -32,6 +32,7 @@ tests:
               verdict: ""
               runbook_url: /runbooks/CephManagersConflict.md
               dashboard_url: /d/rackwatch-storage
+              dashboard_panel: "59633"
       - eval_time: 34m
         alertname: CephManagersConflict
         exp_alerts: []

@@ -32,6 +32,7 @@ tests:
               verdict: ""
               runbook_url: /runbooks/DnsSerialWentBack.md
               dashboard_url: /d/rackwatch-dns
+              dashboard_panel: "59633"
       - eval_time: 39m
         alertname: DnsSerialWentBack
         exp_alerts: []
@@ -70,6 +71,7 @@ tests:
               verdict: ""
               runbook_url: /runbooks/DnsTcpFailing.md
               dashboard_url: /d/rackwatch-dns
+              dashboard_panel: "59633"
       - eval_time: 34m
         alertname: DnsTcpFailing
         exp_alerts: []
@@ -108,6 +110,7 @@ tests:
               verdict: ""
               runbook_url: /runbooks/DnsRecursionFailing.md
               dashboard_url: /d/rackwatch-dns
+              dashboard_panel: "59633"
       - eval_time: 29m
         alertname: DnsRecursionFailing
         exp_alerts: []
@@ -146,6 +149,7 @@ tests:
               verdict: ""
               runbook_url: /runbooks/DnsSignatureExpiring.md
               dashboard_url: /d/rackwatch-dns
+              dashboard_panel: "59633"
       - eval_time: 54m
         alertname: DnsSignatureExpiring
         exp_alerts: []
@@ -184,6 +188,7 @@ tests:
               verdict: ""
               runbook_url: /runbooks/DnsDelegationBroken.md
               dashboard_url: /d/rackwatch-dns
+              dashboard_panel: "59633"
       - eval_time: 34m
         alertname: DnsDelegationBroken
         exp_alerts: []

@@ -32,6 +32,7 @@ tests:
               verdict: ""
               runbook_url: /runbooks/BgpPolicyMissing.md
               dashboard_url: /d/rackwatch-routing
+              dashboard_panel: "59633"
       - eval_time: 34m
         alertname: BgpPolicyMissing
         exp_alerts: []

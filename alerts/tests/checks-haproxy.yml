@@ -32,6 +32,7 @@ tests:
               verdict: ""
               runbook_url: /runbooks/HaproxyFrontendStopped.md
               dashboard_url: /d/rackwatch-haproxy
+              dashboard_panel: "59633"
       - eval_time: 34m
         alertname: HaproxyFrontendStopped
         exp_alerts: []
@@ -70,6 +71,7 @@ tests:
               verdict: ""
               runbook_url: /runbooks/HaproxyOldWorkers.md
               dashboard_url: /d/rackwatch-haproxy
+              dashboard_panel: "59633"
       - eval_time: 84m
         alertname: HaproxyOldWorkers
         exp_alerts: []
@@ -108,6 +110,7 @@ tests:
               verdict: ""
               runbook_url: /runbooks/HaproxyAgentSilent.md
               dashboard_url: /d/rackwatch-haproxy
+              dashboard_panel: "59633"
       - eval_time: 34m
         alertname: HaproxyAgentSilent
         exp_alerts: []

@@ -32,6 +32,7 @@ tests:
               verdict: ""
               runbook_url: /runbooks/InstanceWithoutDestination.md
               dashboard_url: /d/rackwatch-instances
+              dashboard_panel: "59633"
       - eval_time: 84m
         alertname: InstanceWithoutDestination
         exp_alerts: []

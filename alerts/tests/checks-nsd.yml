@@ -32,6 +32,7 @@ tests:
               verdict: ""
               runbook_url: /runbooks/NsdCatalogInvalid.md
               dashboard_url: /d/rackwatch-dns
+              dashboard_panel: "59633"
       - eval_time: 34m
         alertname: NsdCatalogInvalid
         exp_alerts: []

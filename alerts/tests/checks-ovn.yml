@@ -32,6 +32,7 @@ tests:
               verdict: ""
               runbook_url: /runbooks/OvnNorthdCutOff.md
               dashboard_url: /d/rackwatch-network
+              dashboard_panel: "59633"
       - eval_time: 29m
         alertname: OvnNorthdCutOff
         exp_alerts: []
@@ -70,6 +71,7 @@ tests:
               verdict: ""
               runbook_url: /runbooks/OvnNextHopDown.md
               dashboard_url: /d/rackwatch-network
+              dashboard_panel: "59633"
       - eval_time: 29m
         alertname: OvnNextHopDown
         exp_alerts: []
@@ -108,6 +110,7 @@ tests:
               verdict: ""
               runbook_url: /runbooks/OvnChassisStale.md
               dashboard_url: /d/rackwatch-network
+              dashboard_panel: "59633"
       - eval_time: 84m
         alertname: OvnChassisStale
         exp_alerts: []
@@ -146,6 +149,7 @@ tests:
               verdict: ""
               runbook_url: /runbooks/OvnSystemIdShared.md
               dashboard_url: /d/rackwatch-network
+              dashboard_panel: "59633"
       - eval_time: 26m
         alertname: OvnSystemIdShared
         exp_alerts: []
@@ -184,6 +188,7 @@ tests:
               verdict: ""
               runbook_url: /runbooks/OvnUplinkDown.md
               dashboard_url: /d/rackwatch-network
+              dashboard_panel: "59633"
       - eval_time: 26m
         alertname: OvnUplinkDown
         exp_alerts: []
@@ -222,6 +227,7 @@ tests:
               verdict: ""
               runbook_url: /runbooks/OvnVswitchPortFailed.md
               dashboard_url: /d/rackwatch-network
+              dashboard_panel: "59633"
       - eval_time: 29m
         alertname: OvnVswitchPortFailed
         exp_alerts: []
@@ -260,6 +266,7 @@ tests:
               verdict: ""
               runbook_url: /runbooks/OvnControllerCutOff.md
               dashboard_url: /d/rackwatch-network
+              dashboard_panel: "59633"
       - eval_time: 29m
         alertname: OvnControllerCutOff
         exp_alerts: []

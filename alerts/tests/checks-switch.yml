@@ -32,6 +32,7 @@ tests:
               verdict: ""
               runbook_url: /runbooks/SwitchLightOutOfRange.md
               dashboard_url: /d/rackwatch-switch
+              dashboard_panel: "59633"
       - eval_time: 39m
         alertname: SwitchLightOutOfRange
         exp_alerts: []
@@ -70,6 +71,7 @@ tests:
               verdict: ""
               runbook_url: /runbooks/SwitchTransceiverFailing.md
               dashboard_url: /d/rackwatch-switch
+              dashboard_panel: "59633"
       - eval_time: 39m
         alertname: SwitchTransceiverFailing
         exp_alerts: []

@@ -41,6 +41,7 @@ tests:
               description: Members have had different versions of the server, the kernel or the operating system for two days. One of them was not upgraded, or not rebooted afterwards. The table of versions on the dashboard about maintenance shows which.
               runbook_url: '/runbooks/MemberVersionsDiffer.md'
               dashboard_url: '/d/rackwatch-maintenance'
+              dashboard_panel: '89763'
               verdict: ''
       # recovers
       - eval_time: 53h
@@ -99,6 +100,7 @@ tests:
               description: Servers of Supermicro X12 have had 2 different firmware versions for a day. bmc_info shows the versions of the BMCs, and bmc_firmware_info those of other parts. Update the older ones.
               runbook_url: '/runbooks/BmcFirmwareDiffers.md'
               dashboard_url: '/d/rackwatch-hardware'
+              dashboard_panel: '86530'
               verdict: ''
           - exp_labels:
               component: 'hardware'
@@ -110,6 +112,7 @@ tests:
               description: Servers of Supermicro SYS have had 2 different firmware versions for a day. bmc_info shows the versions of the BMCs, and bmc_firmware_info those of other parts. Update the older ones.
               runbook_url: '/runbooks/BmcFirmwareDiffers.md'
               dashboard_url: '/d/rackwatch-hardware'
+              dashboard_panel: '86530'
               verdict: ''
       # recovers
       - eval_time: 1640m
@@ -152,6 +155,7 @@ tests:
               description: The session of frr1 with 192.0.2.1 (AS 64500) has been shut down for at least a day. If the maintenance is over, enable it with no neighbor 192.0.2.1 shutdown.
               runbook_url: '/runbooks/BgpShutDownForgotten.md'
               dashboard_url: '/d/rackwatch-routing'
+              dashboard_panel: '10667'
               verdict: ''
       # recovers
       - eval_time: 1600m

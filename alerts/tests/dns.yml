@@ -34,6 +34,7 @@ tests:
               description: No server with the role resolver responds to any query. Everything that needs names fails. Run dig @ADDRESS with the unicast address of each server, then check whether the anycast route is announced.
               runbook_url: '/runbooks/DnsServiceDown.md'
               dashboard_url: '/d/rackwatch-dns'
+              dashboard_panel: '60459'
               verdict: ''
       # recovers
       - eval_time: 24m
@@ -84,6 +85,7 @@ tests:
               description: dns1 on abydos runs, but does not respond at its own address. Clients whose anycast route leads to it have no DNS. Read the log of the server in the instance, and withdraw its route until it responds.
               runbook_url: '/runbooks/DnsOriginDown.md'
               dashboard_url: '/d/rackwatch-dns'
+              dashboard_panel: '60459'
               verdict: ''
           - exp_labels:
               component: 'services'
@@ -96,6 +98,7 @@ tests:
               description: ns.example.net does not respond at its own address. Clients whose anycast route leads to it have no DNS. Read the log of the server in the instance, and withdraw its route until it responds.
               runbook_url: '/runbooks/DnsOriginDown.md'
               dashboard_url: '/d/rackwatch-dns'
+              dashboard_panel: '60459'
               verdict: ''
       # recovers
       - eval_time: 27m
@@ -144,6 +147,7 @@ tests:
               description: dns1 responds, but the response for example.net is wrong. rackwatch expects an authoritative SOA record for a zone, a record for a name, and SERVFAIL for a name with an invalid signature. An expired zone returns SERVFAIL. dig @ADDRESS example.net shows the response.
               runbook_url: '/runbooks/DnsAnswerWrong.md'
               dashboard_url: '/d/rackwatch-dns'
+              dashboard_panel: '57435'
               verdict: ''
       # recovers
       - eval_time: 30m
@@ -191,6 +195,7 @@ tests:
               description: dns1 has returned an old version of example.net for 15 minutes, so clients get different data depending on the server. Search for the transfer in the log of the server.
               runbook_url: '/runbooks/DnsSerialLag.md'
               dashboard_url: '/d/rackwatch-dns'
+              dashboard_panel: '57435'
               verdict: ''
       # recovers
       - eval_time: 40m
@@ -229,6 +234,7 @@ tests:
               description: The server that responds at 203.0.113.53 is none of the known servers. A forgotten or foreign server announces the route. dig +nsid @203.0.113.53 shows its name, and the route tables show its location.
               runbook_url: '/runbooks/DnsOriginMismatch.md'
               dashboard_url: '/d/rackwatch-dns'
+              dashboard_panel: '93072'
               verdict: ''
       # recovers
       - eval_time: 58m

@@ -7,27 +7,27 @@ tests:
     interval: 1m
     input_series:
       - series: 'frr_bgp_peer_state{router="frr1",vrf="default",afi="ipv4",safi="unicast",local_as="64512",peer="192.0.2.1",peer_as="64500"}'
-        values: '1x9 0x6 1x12 0x6 1x4'
+        values: '1x9 0x6 1x18 0x6 1x4'
       - series: 'frr_bgp_peer_info{router="frr1",vrf="default",local_as="64512",peer="192.0.2.1",peer_as="64500",role="transit"}'
-        values: '1x41'
+        values: '1x47'
       - series: 'frr_bgp_peer_state{router="frr2",vrf="default",afi="ipv4",safi="unicast",local_as="64512",peer="192.0.2.2",peer_as="64500"}'
-        values: '0x41'
+        values: '0x47'
       - series: 'frr_bgp_peer_info{router="frr2",vrf="default",local_as="64512",peer="192.0.2.2",peer_as="64500",role="transit"}'
-        values: '1x41'
+        values: '1x47'
       - series: 'frr_bgp_peer_state{router="frr1",vrf="default",afi="ipv4",safi="unicast",local_as="64512",peer="172.17.0.11",peer_as="64500"}'
-        values: '1x41'
+        values: '1x47'
       - series: 'frr_bgp_peer_info{router="frr1",vrf="default",local_as="64512",peer="172.17.0.11",peer_as="64500",role="host"}'
-        values: '1x41'
+        values: '1x47'
       - series: 'frr_bgp_peer_state{router="frr3",vrf="default",afi="ipv4",safi="unicast",local_as="64512",peer="192.0.2.1",peer_as="64500"}'
-        values: '1x41'
+        values: '1x47'
       - series: 'frr_bgp_peer_info{router="frr3",vrf="default",local_as="64512",peer="192.0.2.1",peer_as="64500",role="transit"}'
-        values: '1x41'
+        values: '1x47'
       - series: 'rackwatch_target_up{source="frr",target="frr3"}'
-        values: '0x41'
+        values: '0x47'
       - series: 'rackwatch_target_up{source="frr",target="frr1"}'
-        values: '1x41'
+        values: '1x47'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x29 1x11'
+        values: '0x35 1x11'
     alert_rule_test:
       # silent
       - eval_time: 9m
@@ -47,15 +47,16 @@ tests:
               description: No router has an established session with any provider for ipv4. The cluster has no internet access for this address family. Run vtysh -c 'show bgp summary' on each router, check the WAN links, then call the provider.
               runbook_url: '/runbooks/BgpTransitLost.md'
               dashboard_url: '/d/rackwatch-routing'
+              dashboard_panel: '71525'
               verdict: ''
       # recovers
-      - eval_time: 24m
+      - eval_time: 30m
         alertname: BgpTransitLost
         exp_alerts: []
     promql_expr_test:
       # in maintenance
       - expr: 'ALERTS{alertname="BgpTransitLost", alertstate="firing"}'
-        eval_time: 32m
+        eval_time: 38m
         exp_samples:
           - labels: 'ALERTS{afi="ipv4", alertname="BgpTransitLost", alertstate="firing", component="frr", severity="critical", vrf="default"}'
             value: 1
@@ -90,6 +91,7 @@ tests:
               description: There were sessions with providers for ipv4 within the last day, and now no router lists any, up or down. bgpd does not run, or has lost its configuration. Run vtysh -c 'show bgp summary' and systemctl status frr on each router, then check /etc/frr/daemons and frr.conf.
               runbook_url: '/runbooks/BgpTransitGone.md'
               dashboard_url: '/d/rackwatch-routing'
+              dashboard_panel: '71525'
               verdict: ''
       # recovers
       - eval_time: 36m
@@ -133,6 +135,7 @@ tests:
               description: Virtual router 10 with the address 198.51.100.1 has 2 masters instead of one. Without a master, OVN networks have no external access; with two, half of the packets are lost. Run vtysh -c 'show vrrp' on each router, then check the uplink VLAN.
               runbook_url: '/runbooks/VrrpMasterCount.md'
               dashboard_url: '/d/rackwatch-routing'
+              dashboard_panel: '76644'
               verdict: ''
       # recovers
       - eval_time: 24m
@@ -150,25 +153,25 @@ tests:
     interval: 1m
     input_series:
       - series: 'frr_bgp_peer_state{router="frr1",vrf="default",afi="ipv4",safi="unicast",local_as="64512",peer="192.0.2.1",peer_as="64500"}'
-        values: '1x9 0x8 1x12 0x8 1x4'
+        values: '1x9 0x8 1x16 0x8 1x4'
       - series: 'frr_bgp_peer_info{router="frr1",vrf="default",local_as="64512",peer="192.0.2.1",peer_as="64500",role="transit"}'
-        values: '1x45'
+        values: '1x49'
       - series: 'frr_bgp_peer_state{router="frr2",vrf="default",afi="ipv4",safi="unicast",local_as="64512",peer="192.0.2.1",peer_as="64500"}'
-        values: '0x45'
+        values: '0x49'
       - series: 'frr_bgp_peer_info{router="frr2",vrf="default",local_as="64512",peer="192.0.2.1",peer_as="64500",role="transit"}'
-        values: '1x45'
+        values: '1x49'
       - series: 'frr_bgp_peer_state{router="frr1",vrf="default",afi="ipv4",safi="unicast",local_as="64512",peer="192.0.2.2",peer_as="64500"}'
-        values: '1x45'
+        values: '1x49'
       - series: 'frr_bgp_peer_info{router="frr1",vrf="default",local_as="64512",peer="192.0.2.2",peer_as="64500",role="transit"}'
-        values: '1x45'
+        values: '1x49'
       - series: 'frr_bgp_peer_state{router="frr3",vrf="default",afi="ipv4",safi="unicast",local_as="64512",peer="192.0.2.1",peer_as="64500"}'
-        values: '1x45'
+        values: '1x49'
       - series: 'frr_bgp_peer_info{router="frr3",vrf="default",local_as="64512",peer="192.0.2.1",peer_as="64500",role="transit"}'
-        values: '1x45'
+        values: '1x49'
       - series: 'rackwatch_target_up{source="frr",target="frr3"}'
-        values: '0x45'
+        values: '0x49'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x31 1x13'
+        values: '0x35 1x13'
     alert_rule_test:
       # silent
       - eval_time: 12m
@@ -190,15 +193,16 @@ tests:
               description: None of our routers has a session with 192.0.2.1 (AS 64500) for ipv4. The remaining provider is a single point of failure. vtysh -c 'show bgp neighbors 192.0.2.1' shows why the last session ended. Call the provider.
               runbook_url: '/runbooks/BgpTransitPeerDown.md'
               dashboard_url: '/d/rackwatch-routing'
+              dashboard_panel: '71525'
               verdict: ''
       # recovers
-      - eval_time: 26m
+      - eval_time: 30m
         alertname: BgpTransitPeerDown
         exp_alerts: []
     promql_expr_test:
       # in maintenance
       - expr: 'ALERTS{alertname="BgpTransitPeerDown", alertstate="firing"}'
-        eval_time: 36m
+        eval_time: 40m
         exp_samples:
           - labels: 'ALERTS{afi="ipv4", alertname="BgpTransitPeerDown", alertstate="firing", component="frr", peer="192.0.2.1", peer_as="64500", severity="warning", vrf="default"}'
             value: 1
@@ -207,15 +211,15 @@ tests:
     interval: 1m
     input_series:
       - series: 'frr_bgp_peer_state{router="frr1",vrf="default",afi="ipv4",safi="unicast",local_as="64512",peer="192.0.2.1",peer_as="64500"}'
-        values: '1x9 0x8 1x12 0x8 1x4'
+        values: '1x9 0x8 1x14 0x8 1x4'
       - series: 'frr_bgp_peer_info{router="frr1",vrf="default",local_as="64512",peer="192.0.2.1",peer_as="64500",role="transit"}'
-        values: '1x45'
+        values: '1x47'
       - series: 'frr_bgp_peer_state{router="frr2",vrf="default",afi="ipv4",safi="unicast",local_as="64512",peer="192.0.2.1",peer_as="64500"}'
-        values: '1x45'
+        values: '1x47'
       - series: 'frr_bgp_peer_info{router="frr2",vrf="default",local_as="64512",peer="192.0.2.1",peer_as="64500",role="transit"}'
-        values: '1x45'
+        values: '1x47'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x31 1x13'
+        values: '0x33 1x13'
     alert_rule_test:
       # silent
       - eval_time: 12m
@@ -239,15 +243,16 @@ tests:
               description: frr1 has had no ipv4 session with 192.0.2.1 (AS 64500) for three minutes. Other routers still have a session with it. Run vtysh -c 'show bgp neighbors 192.0.2.1' there, then ping the peer from there.
               runbook_url: '/runbooks/BgpTransitSessionDown.md'
               dashboard_url: '/d/rackwatch-routing'
+              dashboard_panel: '71525'
               verdict: ''
       # recovers
-      - eval_time: 26m
+      - eval_time: 28m
         alertname: BgpTransitSessionDown
         exp_alerts: []
     promql_expr_test:
       # in maintenance
       - expr: 'ALERTS{alertname="BgpTransitSessionDown", alertstate="firing"}'
-        eval_time: 36m
+        eval_time: 38m
         exp_samples:
           - labels: 'ALERTS{afi="ipv4", alertname="BgpTransitSessionDown", alertstate="firing", component="frr", local_as="64512", peer="192.0.2.1", peer_as="64500", router="frr1", severity="warning", vrf="default"}'
             value: 1
@@ -296,6 +301,7 @@ tests:
               description: frr1 has had no ipv4 session with 172.17.0.11 (AS 64500) for ten minutes. The routes of this peer are only reachable through others, or not at all. Run vtysh -c 'show bgp neighbors 172.17.0.11' there.
               runbook_url: '/runbooks/BgpSessionDown.md'
               dashboard_url: '/d/rackwatch-routing'
+              dashboard_panel: '71525'
               verdict: ''
       # recovers
       - eval_time: 33m
@@ -338,6 +344,7 @@ tests:
               description: frr1 has lost its session with 192.0.2.1 (AS 64500) 10 times within half an hour. Each time, its routes are withdrawn and announced again. vtysh -c 'show bgp neighbors 192.0.2.1' shows the last notification.
               runbook_url: '/runbooks/BgpSessionFlapping.md'
               dashboard_url: '/d/rackwatch-routing'
+              dashboard_panel: '77393'
               verdict: ''
       # recovers
       - eval_time: 61m
@@ -380,6 +387,7 @@ tests:
               description: frr1 closed the session with 192.0.2.1 (AS 64500), which sent more prefixes than allowed. The peer leaks routes, or the limit is too low. Only run clear bgp 192.0.2.1 when you know the cause.
               runbook_url: '/runbooks/BgpPrefixLimitHit.md'
               dashboard_url: '/d/rackwatch-routing'
+              dashboard_panel: '71525'
               verdict: ''
       # recovers
       - eval_time: 24m
@@ -432,6 +440,7 @@ tests:
               description: The BFD session of frr1 with 192.0.2.1 has been down for five minutes, so a failed link is only detected after the hold time of BGP. Run vtysh -c 'show bfd peer 192.0.2.1' there.
               runbook_url: '/runbooks/BfdSessionDown.md'
               dashboard_url: '/d/rackwatch-routing'
+              dashboard_panel: '62390'
               verdict: ''
       # recovers
       - eval_time: 28m
@@ -471,6 +480,7 @@ tests:
               description: 'watchfrr on frr1 has found bgpd down or hanging for two minutes. Read journalctl -u frr there, then run systemctl restart frr, which ends all its sessions.'
               runbook_url: '/runbooks/FrrDaemonDown.md'
               dashboard_url: '/d/rackwatch-routing'
+              dashboard_panel: '29945'
               verdict: ''
       # recovers
       - eval_time: 25m
@@ -514,6 +524,7 @@ tests:
               description: 'watchfrr on frr1 has found bfdd down or hanging at least 3 times within half an hour. Read journalctl -u frr there, then run systemctl restart frr, which ends all its sessions.'
               runbook_url: '/runbooks/FrrDaemonDown.md'
               dashboard_url: '/d/rackwatch-routing'
+              dashboard_panel: '29945'
               verdict: ''
           - exp_labels:
               component: 'frr'
@@ -525,6 +536,7 @@ tests:
               description: 'watchfrr on frr2 has found vrrpd down or hanging at least 3 times within half an hour. Read journalctl -u frr there, then run systemctl restart frr, which ends all its sessions.'
               runbook_url: '/runbooks/FrrDaemonDown.md'
               dashboard_url: '/d/rackwatch-routing'
+              dashboard_panel: '29945'
               verdict: ''
       - eval_time: 60m
         alertname: FrrDaemonDown
@@ -556,6 +568,7 @@ tests:
               description: bgpd on frr1 has started at least three times within half an hour. Each time, all its sessions end. journalctl -u frr there shows the reason. If an update of a peer causes the crash, it happens again with each session of this peer.
               runbook_url: '/runbooks/BgpdCrashing.md'
               dashboard_url: '/d/rackwatch-routing'
+              dashboard_panel: '56961'
               verdict: ''
       # recovers
       - eval_time: 61m
@@ -622,6 +635,7 @@ tests:
               description: "Virtual router 10 on uplink of frr1 has changed its state more than six times within half an hour. Each time, connections through its address are interrupted. Advertisements are lost: check the switch and the load of the routers."
               runbook_url: '/runbooks/VrrpFlapping.md'
               dashboard_url: '/d/rackwatch-routing'
+              dashboard_panel: '56961'
               verdict: ''
       # recovers
       - eval_time: 57m
@@ -665,6 +679,7 @@ tests:
               description: The BFD session of frr1 with 192.0.2.1 has gone down at least three times within half an hour, and with it BGP. Packets are lost, or the timers are too short for the link. Run vtysh -c 'show bfd peer 192.0.2.1 counters' there.
               runbook_url: '/runbooks/BfdSessionFlapping.md'
               dashboard_url: '/d/rackwatch-routing'
+              dashboard_panel: '56961'
               verdict: ''
       # recovers
       - eval_time: 61m
@@ -704,6 +719,7 @@ tests:
               description: bgpd on frr1 is connected to none of its RPKI caches. When their data has expired, it cannot detect hijacked prefixes. Run vtysh -c 'show rpki cache-connection' there, then check the validator.
               runbook_url: '/runbooks/RpkiCachesGone.md'
               dashboard_url: '/d/rackwatch-routing'
+              dashboard_panel: '29945'
               verdict: ''
       # recovers
       - eval_time: 60m

@@ -35,6 +35,7 @@ tests:
               description: No load balancer reaches any server of the backend www, so its users get errors. Check the servers first, then the network between them and the load balancer. show stat at the socket of HAProxy shows the result of each health check.
               runbook_url: '/runbooks/HaproxyNoServers.md'
               dashboard_url: '/d/rackwatch-haproxy'
+              dashboard_panel: '31682'
               verdict: ''
       # recovers
       - eval_time: 42m
@@ -101,6 +102,7 @@ tests:
               description: haproxy1 on abydos runs, but HAProxy in it does not respond at its socket. Clients of this load balancer get no response. Run systemctl status haproxy in the instance, and withdraw its address until it works.
               runbook_url: '/runbooks/HaproxyDown.md'
               dashboard_url: '/d/rackwatch-haproxy'
+              dashboard_panel: '87020'
               verdict: ''
       # recovers
       - eval_time: 27m
@@ -151,6 +153,7 @@ tests:
               description: Load balancers do not reach 1 of the servers of the backend www, and use the others. A load balancer that reaches none returns errors. The status page, and show stat at the socket of HAProxy, name the servers.
               runbook_url: '/runbooks/HaproxyServerDown.md'
               dashboard_url: '/d/rackwatch-haproxy'
+              dashboard_panel: '90238'
               verdict: ''
       # recovers
       - eval_time: 40m
@@ -194,6 +197,7 @@ tests:
               description: More than 5 % of the responses of the frontend www have a 5xx status. HAProxy itself returns 503 if no server is available, and 504 after a timeout. Other errors come from the servers; see their logs.
               runbook_url: '/runbooks/HaproxyErrors.md'
               dashboard_url: '/d/rackwatch-haproxy'
+              dashboard_panel: '88411'
               verdict: ''
       # recovers
       - eval_time: 58m
@@ -235,6 +239,7 @@ tests:
               description: All servers of the backend www have reached maxconn, so 40 more requests wait at the load balancer. Users notice the delay. The usual cause is slow or missing servers, not more users.
               runbook_url: '/runbooks/HaproxyQueue.md'
               dashboard_url: '/d/rackwatch-haproxy'
+              dashboard_panel: '10887'
               verdict: ''
       # recovers
       - eval_time: 45m
@@ -282,6 +287,7 @@ tests:
               description: When the frontend www reaches its limit, it accepts no more connections, and clients hang. Increase maxconn if there is enough memory, or find the clients with many sessions.
               runbook_url: '/runbooks/HaproxySessionsNearLimit.md'
               dashboard_url: '/d/rackwatch-haproxy'
+              dashboard_panel: '71525'
               verdict: ''
       # recovers
       - eval_time: 45m
@@ -313,6 +319,7 @@ tests:
               description: When HAProxy reaches its limit, it accepts no more connections, and clients hang. Increase maxconn if there is enough memory, or find the clients with many sessions.
               runbook_url: '/runbooks/HaproxySessionsNearLimit.md'
               dashboard_url: '/d/rackwatch-haproxy'
+              dashboard_panel: '71525'
               verdict: ''
     promql_expr_test: []
 
@@ -345,6 +352,7 @@ tests:
               description: The last reload of HAProxy in haproxy1 has failed. It keeps its previous configuration, and would not start after a reboot. Run haproxy -c -f /etc/haproxy/haproxy.cfg in the instance to find the mistake.
               runbook_url: '/runbooks/HaproxyReloadFailed.md'
               dashboard_url: '/d/rackwatch-haproxy'
+              dashboard_panel: '46391'
               verdict: ''
       # recovers
       - eval_time: 30m

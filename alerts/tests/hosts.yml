@@ -37,6 +37,7 @@ tests:
               description: / on abydos is 95% full. When it is full, the log, the database of LXD and upgrades stop. Ceph's monitor stops at 95 %. du -xh -d2 / shows the large directories.
               runbook_url: '/runbooks/HostDiskNearlyFull.md'
               dashboard_url: '/d/rackwatch-server'
+              dashboard_panel: '66429'
               verdict: ''
       # recovers
       - eval_time: 58m
@@ -77,6 +78,7 @@ tests:
               description: The kernel of abydos has reported for 15 minutes that its clock is not synchronised. It drifts by up to some seconds a day, and Ceph's monitors tolerate 0.05 s. chronyc sources on the member shows which time servers respond.
               runbook_url: '/runbooks/HostClockFree.md'
               dashboard_url: '/d/rackwatch-server'
+              dashboard_panel: '92003'
               verdict: ''
       # recovers
       - eval_time: 58m
@@ -124,6 +126,7 @@ tests:
               description: The array md0 on abydos lacks 1 of its disks, and may not survive the loss of another one. /proc/mdstat shows the missing disk, and whether the array is being rebuilt.
               runbook_url: '/runbooks/HostArrayDegraded.md'
               dashboard_url: '/d/rackwatch-server'
+              dashboard_panel: '58320'
               verdict: ''
       # recovers
       - eval_time: 58m

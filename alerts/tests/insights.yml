@@ -7,11 +7,11 @@ tests:
     interval: 1m
     input_series:
       - series: 'rackwatch_route_received{router="frr1",prefix="203.0.113.53/32",nexthop="172.17.0.40"}'
-        values: '1x9 0x8 1x12 0x8 1x4'
+        values: '1x9 0x8 1x14 0x8 1x4'
       - series: 'rackwatch_route_received{router="frr2",prefix="203.0.113.53/32",nexthop="172.17.0.41"}'
-        values: '0x45'
+        values: '0x47'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x31 1x13'
+        values: '0x33 1x13'
     alert_rule_test:
       # silent
       - eval_time: 12m
@@ -30,15 +30,16 @@ tests:
               description: 203.0.113.53/32 should be announced, but no responding router has a route to it. Its service is not reachable from the internet. Run vtysh -c 'show bgp ipv4 unicast 203.0.113.53/32' on a router, then check the instance or network of this prefix.
               runbook_url: '/runbooks/PrefixUnreachable.md'
               dashboard_url: '/d/rackwatch-routing'
+              dashboard_panel: '44667'
               verdict: ''
       # recovers
-      - eval_time: 26m
+      - eval_time: 28m
         alertname: PrefixUnreachable
         exp_alerts: []
     promql_expr_test:
       # in maintenance
       - expr: 'ALERTS{alertname="PrefixUnreachable", alertstate="firing"}'
-        eval_time: 36m
+        eval_time: 38m
         exp_samples:
           - labels: 'ALERTS{alertname="PrefixUnreachable", alertstate="firing", component="routes", prefix="203.0.113.53/32", severity="critical"}'
             value: 1
@@ -71,6 +72,7 @@ tests:
               description: 203.0.113.53/32 via 172.17.0.40 should be announced, but a router lacks it. Other next hops may carry the traffic. rackwatch_route_missing names the router. Compare lxc (or incus) network get NETWORK bgp.ipv4.nexthop with vtysh -c 'show bgp ipv4 unicast 203.0.113.53/32'.
               runbook_url: '/runbooks/RouteMissing.md'
               dashboard_url: '/d/rackwatch-routing'
+              dashboard_panel: '24079'
               verdict: ''
       # recovers
       - eval_time: 28m
@@ -110,6 +112,7 @@ tests:
               description: A router has a route to 2001:db8:9::/48 via fd00::40 that is not in the configuration of the cluster. It may lead traffic to a wrong destination. vtysh -c 'show bgp ipv6 unicast 2001:db8:9::/48' shows which peer announces it.
               runbook_url: '/runbooks/RouteUnexpected.md'
               dashboard_url: '/d/rackwatch-routing'
+              dashboard_panel: '63086'
               verdict: ''
       # recovers
       - eval_time: 43m
@@ -165,6 +168,7 @@ tests:
               description: The component ceph_mon has only the minimum number of working units left. Users notice nothing yet. The dashboard about redundancy shows the missing ones. Repair them before any maintenance.
               runbook_url: '/runbooks/RedundancyExhausted.md'
               dashboard_url: '/d/rackwatch-cluster'
+              dashboard_panel: '30050'
               verdict: ''
       # recovers
       - eval_time: 33m
@@ -206,6 +210,7 @@ tests:
               description: The component ceph_osd_host hdd has fewer working units than the cluster needs. Something does not work for users, or cannot be changed. The dashboard about redundancy shows the missing ones.
               runbook_url: '/runbooks/RedundancyBelowMinimum.md'
               dashboard_url: '/d/rackwatch-cluster'
+              dashboard_panel: '30050'
               verdict: ''
       # recovers
       - eval_time: 26m
@@ -261,6 +266,7 @@ tests:
               description: "If langara failed now, the other members could not replace it: memory would not be sufficient. rackwatch_member_loss_margin_bytes and _ratio show how much is missing. Free or add capacity, or accept the risk."
               runbook_url: '/runbooks/MemberLossNotSurvivable.md'
               dashboard_url: '/d/rackwatch-cluster'
+              dashboard_panel: '33827'
               verdict: ''
       # recovers
       - eval_time: 53m
@@ -303,6 +309,7 @@ tests:
               description: If one of 1 hdd OSDs of langara failed now, the other OSDs of this class on the host could not take its data without becoming full. Free space in this class, or add an OSD to the host.
               runbook_url: '/runbooks/OsdLossNotSurvivable.md'
               dashboard_url: '/d/rackwatch-storage'
+              dashboard_panel: '54717'
               verdict: ''
       # recovers
       - eval_time: 83m
@@ -342,6 +349,7 @@ tests:
               description: Only 98% of instance_port can be matched, because LXD or Incus, Ceph, OVN and the BMCs use different names. Add the names under members in the configuration of rackwatch.
               runbook_url: '/runbooks/JoinIncomplete.md'
               dashboard_url: '/d/rackwatch-self'
+              dashboard_panel: '61108'
               verdict: ''
       # recovers
       - eval_time: 83m

@@ -27,7 +27,8 @@ tests:
               summary: 'abydos is in maintenance'
               description: An evacuation of abydos has started, and its restore has not ended. Expected alerts are muted, all others are not.
               runbook_url: '/runbooks/MemberInMaintenance.md'
-              dashboard_url: '/d/rackwatch-maintenance'
+              dashboard_url: '/d/rackwatch-cluster'
+              dashboard_panel: '86611'
               verdict: ''
       # recovers
       - eval_time: 28m
@@ -69,6 +70,7 @@ tests:
               description: abydos has not responded to the other members for over a minute, and was not evacuated. Its instances are down or disconnected, and the cluster has less redundancy. Check ipmitool chassis status first, then the console of the server. With rackwatch's inhibition rules, this mutes 60 kinds of alert about its effects.
               runbook_url: '/runbooks/MemberOffline.md'
               dashboard_url: '/d/rackwatch-cluster'
+              dashboard_panel: '86611'
               verdict: ''
       # recovers
       - eval_time: 29m
@@ -113,6 +115,7 @@ tests:
               description: abydos has not responded to the other members for over a minute, and was not evacuated. Its instances are down or disconnected, and the cluster has less redundancy. Check ipmitool chassis status first, then the console of the server. With rackwatch's inhibition rules, this mutes 60 kinds of alert about its effects.
               runbook_url: '/runbooks/MemberOffline.md'
               dashboard_url: '/d/rackwatch-cluster'
+              dashboard_panel: '86611'
               verdict: 'server abydos (MemberOffline) explains 4 other faults, including those of 2 OSDs, 1 instance. State of the cluster: members broken'
     promql_expr_test: []
 
@@ -120,9 +123,9 @@ tests:
     interval: 1m
     input_series:
       - series: 'rackwatch_member_reachable{member="abydos"}'
-        values: '1x9 0x35 1x12 0x35 1x4'
+        values: '1x9 0x35 1x14 0x35 1x4'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '1x99'
+        values: '1x101'
     alert_rule_test:
       # silent
       - eval_time: 39m
@@ -140,16 +143,17 @@ tests:
               summary: abydos has not returned from maintenance
               description: abydos was evacuated and has not responded for half an hour. The cluster still shows it as evacuated. Check its console through the BMC, and do not continue with the next member.
               runbook_url: '/runbooks/EvacuatedMemberUnreachable.md'
-              dashboard_url: '/d/rackwatch-maintenance'
+              dashboard_url: '/d/rackwatch-cluster'
+              dashboard_panel: '86611'
               verdict: ''
       # recovers
-      - eval_time: 53m
+      - eval_time: 55m
         alertname: EvacuatedMemberUnreachable
         exp_alerts: []
     promql_expr_test:
       # in maintenance
       - expr: 'ALERTS{alertname="EvacuatedMemberUnreachable", alertstate="firing"}'
-        eval_time: 90m
+        eval_time: 92m
         exp_samples:
           - labels: 'ALERTS{alertname="EvacuatedMemberUnreachable", alertstate="firing", component="lxd", member="abydos", severity="critical"}'
             value: 1
@@ -179,6 +183,7 @@ tests:
               description: The cluster has started the instances of abydos on other members, but according to its BMC the server has power. Both may write to the same volumes. Switch it off now with ipmitool chassis power off, then check the data.
               runbook_url: '/runbooks/HealedMemberStillPowered.md'
               dashboard_url: '/d/rackwatch-cluster'
+              dashboard_panel: '86611'
               verdict: ''
       # recovers
       - eval_time: 33m
@@ -214,7 +219,8 @@ tests:
               summary: abydos has been in maintenance for over two hours
               description: The evacuation of abydos started more than two hours ago, and its restore has not ended. Until then, the next failure may cause an outage, and alerts are muted. If the work is finished, run lxc (or incus) cluster restore abydos.
               runbook_url: '/runbooks/MaintenanceOverrun.md'
-              dashboard_url: '/d/rackwatch-maintenance'
+              dashboard_url: '/d/rackwatch-cluster'
+              dashboard_panel: '86611'
               verdict: ''
       # recovers
       - eval_time: 143m
@@ -264,7 +270,8 @@ tests:
               summary: 2 members are in maintenance at the same time, and redundancy is exhausted
               description: With 2 evacuated members, a quorum, a pool or a gateway is lost, or would be after the next failure. Stop, and restore one of the members before you reboot the next one. The dashboard about redundancy shows the affected components.
               runbook_url: '/runbooks/SeveralMembersInMaintenance.md'
-              dashboard_url: '/d/rackwatch-maintenance'
+              dashboard_url: '/d/rackwatch-cluster'
+              dashboard_panel: '86611'
               verdict: ''
       # recovers
       - eval_time: 58m
@@ -303,6 +310,7 @@ tests:
               description: abydos has waited for half an hour for other members with an older version of the server. Until they are upgraded, its API does not work. Compare snap list lxd, or incus version, on all members, and upgrade the older ones.
               runbook_url: '/runbooks/MemberBlocked.md'
               dashboard_url: '/d/rackwatch-cluster'
+              dashboard_panel: '86611'
               verdict: ''
       # recovers
       - eval_time: 53m
@@ -343,6 +351,7 @@ tests:
               description: At 95.32%, the kernel of abydos will soon kill processes, including OSDs. Move an instance to another member with lxc (or incus) move NAME --target MEMBER.
               runbook_url: '/runbooks/MemberMemoryFull.md'
               dashboard_url: '/d/rackwatch-cluster'
+              dashboard_panel: '22308'
               verdict: ''
       # recovers
       - eval_time: 33m
@@ -387,6 +396,7 @@ tests:
               description: The server has had the warning "Instance autostart failure" about 1 entities for 15 minutes. lxc (or incus) warning list shows them. Acknowledge them there when you know the cause.
               runbook_url: '/runbooks/ServerWarningActive.md'
               dashboard_url: '/d/rackwatch-maintenance'
+              dashboard_panel: '40740'
               verdict: ''
       # recovers
       - eval_time: 43m
@@ -432,6 +442,7 @@ tests:
               description: When a certificate of the kind cluster expires, neither members nor clients can connect to any member. Other kinds affect only the user of the certificate. Renew it before it expires; the runbook has the commands.
               runbook_url: '/runbooks/CertificateExpiring.md'
               dashboard_url: '/d/rackwatch-maintenance'
+              dashboard_panel: '50871'
               verdict: ''
           - exp_labels:
               component: 'lxd'
@@ -444,6 +455,7 @@ tests:
               description: When a certificate of the kind cluster expires, neither members nor clients can connect to any member. Other kinds affect only the user of the certificate. Renew it before it expires; the runbook has the commands.
               runbook_url: '/runbooks/CertificateExpiring.md'
               dashboard_url: '/d/rackwatch-maintenance'
+              dashboard_panel: '50871'
               verdict: ''
       # recovers
       - eval_time: 230m
@@ -485,6 +497,7 @@ tests:
               description: The certificate expires within a week, or has expired. When a certificate of the kind cluster or server expires, the cluster stops working at once. With the kind own, rackwatch loses its access. Renew it today; the runbook has the commands.
               runbook_url: '/runbooks/CertificateExpiresSoon.md'
               dashboard_url: '/d/rackwatch-maintenance'
+              dashboard_panel: '50871'
               verdict: ''
       # recovers
       - eval_time: 230m
@@ -529,6 +542,7 @@ tests:
               description: The clock of abydos differs from the median of all members by 7.5s. At an offset of 5 s, the others treat it as offline, and its Ceph monitor leaves the quorum much earlier. chronyc tracking on the member shows whether it has a time server.
               runbook_url: '/runbooks/MemberClockOff.md'
               dashboard_url: '/d/rackwatch-maintenance'
+              dashboard_panel: '89763'
               verdict: ''
       # recovers
       - eval_time: 45m
@@ -571,6 +585,7 @@ tests:
               description: "minecraft of project games on abydos has stopped without a request: it was shut down from inside, or its first process ended. The server does not start it again. Run lxc (or incus) start minecraft --project games."
               runbook_url: '/runbooks/InstanceEndedByItself.md'
               dashboard_url: '/d/rackwatch-instance'
+              dashboard_panel: '54048'
               verdict: ''
       # recovers
       - eval_time: 30m
@@ -612,6 +627,7 @@ tests:
               description: According to the schedule, instance pg1 of project db has missed two snapshots. Changes since the last snapshot are not protected. The log of the server shows the reason.
               runbook_url: '/runbooks/SnapshotOverdue.md'
               dashboard_url: '/d/rackwatch-instances'
+              dashboard_panel: '95012'
               verdict: ''
       # recovers
       - eval_time: 170m
@@ -654,6 +670,7 @@ tests:
               description: dns1 of project infra on abydos should run, but has been down for five minutes. Run lxc (or incus) info --show-log dns1 --project infra.
               runbook_url: '/runbooks/InstanceDown.md'
               dashboard_url: '/d/rackwatch-instance'
+              dashboard_panel: '57250'
               verdict: ''
       # recovers
       - eval_time: 28m
@@ -697,6 +714,7 @@ tests:
               description: dns1 is still on langara, although abydos, from which it was evacuated, returned two hours ago. To move it back, run lxc (or incus) move dns1 --target abydos --project infra.
               runbook_url: '/runbooks/InstanceDisplaced.md'
               dashboard_url: '/d/rackwatch-instances'
+              dashboard_panel: '16763'
               verdict: ''
       # recovers
       - eval_time: 2h28m
@@ -753,6 +771,7 @@ tests:
               description: / of dns1 in project infra is 92% full. When it is full, programs in the instance fail at their next write. Run df there, then lxc (or incus) config device show dns1 --project infra.
               runbook_url: '/runbooks/InstanceDiskNearlyFull.md'
               dashboard_url: '/d/rackwatch-instance'
+              dashboard_panel: '66429'
               verdict: ''
           - exp_labels:
               component: 'instances'
@@ -765,6 +784,7 @@ tests:
               description: Disk root of files in project infra is 95% full. When it is full, programs in the instance fail at their next write. Run df there, then lxc (or incus) config device show files --project infra.
               runbook_url: '/runbooks/InstanceDiskNearlyFull.md'
               dashboard_url: '/d/rackwatch-instance'
+              dashboard_panel: '66429'
               verdict: ''
       # recovers
       - eval_time: 65m
@@ -805,6 +825,7 @@ tests:
               description: The kernel has killed processes in dns1 of project infra within the last 15 minutes, because the instance reached its memory limit. Check which services are missing there, then lxc (or incus) config get dns1 limits.memory --project infra.
               runbook_url: '/runbooks/InstanceOutOfMemory.md'
               dashboard_url: '/d/rackwatch-instance'
+              dashboard_panel: '54048'
               verdict: ''
       # recovers
       - eval_time: 64m
@@ -846,6 +867,7 @@ tests:
               description: Project ci uses 97.92% of its limit for cpu. The server rejects anything above the limit. lxc (or incus) project info ci shows all limits.
               runbook_url: '/runbooks/ProjectQuotaNear.md'
               dashboard_url: '/d/rackwatch-instances'
+              dashboard_panel: '66827'
               verdict: ''
       # recovers
       - eval_time: 53m
@@ -887,6 +909,7 @@ tests:
               description: The server has not been able to read pool hdd (ceph) for five minutes. Instances on it hang at their next read, or do not start. lxc (or incus) storage info hdd shows the reason.
               runbook_url: '/runbooks/StoragePoolUnavailable.md'
               dashboard_url: '/d/rackwatch-storage'
+              dashboard_panel: '11430'
               verdict: ''
       # recovers
       - eval_time: 27m
@@ -933,6 +956,7 @@ tests:
               description: Pool local (zfs) on abydos uses 90% of its space or inodes. When it is full, its instances hang at their next write. Run lxc (or incus) storage info local --target abydos.
               runbook_url: '/runbooks/StoragePoolNearlyFull.md'
               dashboard_url: '/d/rackwatch-storage'
+              dashboard_panel: '99688'
               verdict: ''
       # recovers
       - eval_time: 53m
@@ -950,11 +974,11 @@ tests:
     interval: 1m
     input_series:
       - series: 'lxd_link_up{member="abydos",device="bond-sw01.50",role="wan"}'
-        values: '1x9 0x7 1x12 0x7 1x4'
+        values: '1x9 0x7 1x14 0x7 1x4'
       - series: 'lxd_link_up{member="abydos",device="bond-mesh01",role="mesh"}'
-        values: '0x43'
+        values: '0x45'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x30 1x12'
+        values: '0x32 1x12'
     alert_rule_test:
       # silent
       - eval_time: 11m
@@ -977,15 +1001,16 @@ tests:
               description: The wan link bond-sw01.50 of abydos has had no carrier for two minutes. Run ip -br link on the member, then check the port of the switch and the cable.
               runbook_url: '/runbooks/LinkDown.md'
               dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '40867'
               verdict: ''
       # recovers
-      - eval_time: 25m
+      - eval_time: 27m
         alertname: LinkDown
         exp_alerts: []
     promql_expr_test:
       # in maintenance
       - expr: 'ALERTS{alertname="LinkDown", alertstate="firing"}'
-        eval_time: 34m
+        eval_time: 36m
         exp_samples:
           - labels: 'ALERTS{alertname="LinkDown", alertstate="firing", absent="abydos", component="network", device="bond-sw01.50", member="abydos", role="wan", scope="member", severity="warning"}'
             value: 1
@@ -994,13 +1019,13 @@ tests:
     interval: 1m
     input_series:
       - series: 'lxd_link_up{member="langara",device="bond-mesh01",role="mesh"}'
-        values: '1x9 0x7 1x12 0x7 1x4'
+        values: '1x9 0x7 1x14 0x7 1x4'
       - series: 'lxd_link_up{member="langara",device="bond-sw01.50",role="wan"}'
-        values: '0x43'
+        values: '0x45'
       - series: 'rackwatch_absence_info{absent="abydos",member="langara",device="bond-mesh01"}'
-        values: '1x44'
+        values: '1x46'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x30 1x12'
+        values: '0x32 1x12'
     alert_rule_test:
       # silent
       - eval_time: 11m
@@ -1023,15 +1048,16 @@ tests:
               description: The mesh bond bond-mesh01 of langara has had no carrier for two minutes. Traffic of Ceph and OVN uses a longer path, or is interrupted. Run ip -br link on both members, then check the cables.
               runbook_url: '/runbooks/MeshLinkDown.md'
               dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '40867'
               verdict: ''
       # recovers
-      - eval_time: 25m
+      - eval_time: 27m
         alertname: MeshLinkDown
         exp_alerts: []
     promql_expr_test:
       # in maintenance
       - expr: 'ALERTS{alertname="MeshLinkDown", alertstate="firing"}'
-        eval_time: 34m
+        eval_time: 36m
         exp_samples:
           - labels: 'ALERTS{absent="abydos", alertname="MeshLinkDown", alertstate="firing", component="network", device="bond-mesh01", maintenance="expected", member="langara", role="mesh", severity="warning"}'
             value: 1
@@ -1067,6 +1093,7 @@ tests:
               description: The bond bond-sw01 (switch) of abydos lacks 1 of its legs, and may have no redundancy left. cat /proc/net/bonding/bond-sw01 shows the port. Then check its cable.
               runbook_url: '/runbooks/BondLegLost.md'
               dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '40867'
               verdict: ''
       # recovers
       - eval_time: 25m
@@ -1113,6 +1140,7 @@ tests:
               description: The mesh bond bond-mesh01 of langara lacks 1 of its legs, which reduces Ceph's bandwidth. cat /proc/net/bonding/bond-mesh01 shows the port. Then check its cable.
               runbook_url: '/runbooks/MeshBondLegLost.md'
               dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '40867'
               verdict: ''
       # recovers
       - eval_time: 25m
@@ -1158,6 +1186,7 @@ tests:
               description: The wan link bond-sw01.50 of abydos has used 88% of its speed for 15 minutes. The dashboard shows which project sends the traffic.
               runbook_url: '/runbooks/LinkBusy.md'
               dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '12045'
               verdict: ''
       # recovers
       - eval_time: 48m
@@ -1197,6 +1226,7 @@ tests:
               description: The cluster has started the instances of abydos on other members. Until this member is repaired and restored, the cluster has less redundancy. Check through its BMC that it is off. After the repair, run lxc (or incus) cluster restore abydos. With rackwatch's inhibition rules, this mutes 60 kinds of alert about its effects.
               runbook_url: '/runbooks/MemberHealedAway.md'
               dashboard_url: '/d/rackwatch-cluster'
+              dashboard_panel: '86611'
               verdict: ''
       # recovers
       - eval_time: 58m
@@ -1214,15 +1244,15 @@ tests:
     interval: 1m
     input_series:
       - series: 'lxd_storage_pool_used_bytes{pool="local",driver="zfs",member="abydos"}'
-        values: '800x9 990x20 800x29 990x30'
+        values: '800x9 990x20 800x31 990x30'
       - series: 'lxd_storage_pool_size_bytes{pool="local",driver="zfs",member="abydos"}'
-        values: '1000x90'
+        values: '1000x92'
       - series: 'lxd_storage_pool_inodes_used{pool="local",driver="zfs",member="abydos"}'
-        values: '10x90'
+        values: '10x92'
       - series: 'lxd_storage_pool_inodes{pool="local",driver="zfs",member="abydos"}'
-        values: '1000x90'
+        values: '1000x92'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x59 1x31'
+        values: '0x61 1x31'
     alert_rule_test:
       # silent
       - eval_time: 9m
@@ -1243,15 +1273,16 @@ tests:
               description: Pool local (zfs) on abydos uses 99% of its space or inodes. Its instances hang, or will at their next write. Delete snapshots or move an instance now, and check lxc (or incus) storage info local --target abydos.
               runbook_url: '/runbooks/StoragePoolFull.md'
               dashboard_url: '/d/rackwatch-storage'
+              dashboard_panel: '99688'
               verdict: ''
       # recovers
-      - eval_time: 58m
+      - eval_time: 60m
         alertname: StoragePoolFull
         exp_alerts: []
     promql_expr_test:
       # in maintenance
       - expr: 'ALERTS{alertname="StoragePoolFull", alertstate="firing"}'
-        eval_time: 85m
+        eval_time: 87m
         exp_samples:
           - labels: 'ALERTS{alertname="StoragePoolFull", alertstate="firing", component="lxd", driver="zfs", member="abydos", pool="local", severity="critical"}'
             value: 1
@@ -1284,6 +1315,7 @@ tests:
               description: The operation "Deleting instance" on abydos has been running for 8h 34m 0s. It blocks other operations on the same instance or volume, such as a stop, a move or an evacuation. lxc (or incus) operation list shows it.
               runbook_url: '/runbooks/OperationHangs.md'
               dashboard_url: '/d/rackwatch-cluster'
+              dashboard_panel: '13108'
               verdict: ''
       # recovers
       - eval_time: 58m
@@ -1322,6 +1354,7 @@ tests:
               description: "The server searches for new images every few hours, but has stored none for 46d 7h 20m 40s. New instances start with old packages and their vulnerabilities. Check in the log whether the server reaches the image server: journalctl -u snap.lxd.daemon (or incus)."
               runbook_url: '/runbooks/ImagesNotUpdated.md'
               dashboard_url: '/d/rackwatch-instances'
+              dashboard_panel: '92477'
               verdict: ''
       # recovers
       - eval_time: 58m
@@ -1362,6 +1395,7 @@ tests:
               description: The server has not been able to start network cdn of project web for ten minutes, or has not created it on every member. Its instances start without a network, or not at all. lxc (or incus) network show cdn --project web shows its status.
               runbook_url: '/runbooks/NetworkUnavailable.md'
               dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '19541'
               verdict: ''
       # recovers
       - eval_time: 58m
@@ -1405,6 +1439,7 @@ tests:
               description: The peer chat of network home in project home has been errored for an hour. The other network lacks the corresponding peer, so instances of the two networks cannot reach each other. Run lxc (or incus) network peer list home --project home.
               runbook_url: '/runbooks/NetworkPeerDown.md'
               dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '19541'
               verdict: ''
       # recovers
       - eval_time: 115m
@@ -1451,6 +1486,7 @@ tests:
               description: 2% of the IPv4 addresses of network lxdbr0 are free. When none is left, new instances start without an address and without an error. Check for reserved ranges and for leases of deleted instances, then extend the range or the subnet.
               runbook_url: '/runbooks/NetworkAddressesFew.md'
               dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '61773'
               verdict: ''
       # recovers
       - eval_time: 58m
@@ -1492,6 +1528,7 @@ tests:
               description: The agent of the virtual machine vm1 in project lab responded within the last day, but not for half an hour. The virtual machine runs, but its memory, file systems and addresses are unknown, and alerts about them cannot fire. Start the agent in it with systemctl start lxd-agent (or incus-agent).
               runbook_url: '/runbooks/InstanceAgentGone.md'
               dashboard_url: '/d/rackwatch-instance'
+              dashboard_panel: '38982'
               verdict: ''
       # recovers
       - eval_time: 110m

@@ -34,6 +34,7 @@ tests:
               description: dns1 on abydos runs, but NSD in it has stopped, or its process for zone transfers hangs. In the latter case it still answers with its current zones, but gets no updates. Run nsd-control status in the instance to see which.
               runbook_url: '/runbooks/NsdDown.md'
               dashboard_url: '/d/rackwatch-dns'
+              dashboard_panel: '60459'
               verdict: ''
       # recovers
       - eval_time: 30m
@@ -51,13 +52,13 @@ tests:
     interval: 1m
     input_series:
       - series: 'nsd_zone_state{project="infra",name="dns1",member="abydos",zone="example.net",state="expired"}'
-        values: '_x9 1x8 _x20 1x10'
+        values: '_x9 1x8 _x22 1x10'
       - series: 'nsd_zone_state{project="infra",name="dns1",member="abydos",zone="example.net",state="ok"}'
-        values: '1x9 _x8 1x20 _x10'
+        values: '1x9 _x8 1x22 _x10'
       - series: 'nsd_zone_state{project="infra",name="dns2",member="langara",zone="example.net",state="refreshing"}'
-        values: '1x50'
+        values: '1x52'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x38 1x12'
+        values: '0x40 1x12'
     alert_rule_test:
       # silent
       - eval_time: 9m
@@ -80,15 +81,16 @@ tests:
               description: NSD in dns1 answers example.net with SERVFAIL, because it has not reached the primary server before the zone expired. Resolvers use the other servers until the zone expires there as well. Check the connection to the primary server.
               runbook_url: '/runbooks/NsdZoneExpired.md'
               dashboard_url: '/d/rackwatch-dns'
+              dashboard_panel: '62140'
               verdict: ''
       # recovers
-      - eval_time: 35m
+      - eval_time: 37m
         alertname: NsdZoneExpired
         exp_alerts: []
     promql_expr_test:
       # in maintenance
       - expr: 'ALERTS{alertname="NsdZoneExpired", alertstate="firing"}'
-        eval_time: 48m
+        eval_time: 50m
         exp_samples:
           - labels: 'ALERTS{alertname="NsdZoneExpired", alertstate="firing", component="services", zone="example.net", member="abydos", name="dns1", project="infra", severity="warning", state="expired"}'
             value: 1
@@ -126,6 +128,7 @@ tests:
               description: The primary server of example.net has not responded to NSD in dns1 for an hour. NSD still answers with its current data, but only until the zone expires. Run nsd-control zonestatus in the instance, then check the connection to the primary server, and the TSIG key of the transfer.
               runbook_url: '/runbooks/NsdZoneNotRefreshed.md'
               dashboard_url: '/d/rackwatch-dns'
+              dashboard_panel: '62140'
               verdict: ''
       # recovers
       - eval_time: 110m

@@ -28,6 +28,7 @@ tests:
               description: The gateway of lxd-net4 has had no chassis for two minutes. Its instances have no external connection in either direction. Run ovn-sbctl show, then systemctl status ovn-controller on the members that can have the gateway.
               runbook_url: '/runbooks/OvnGatewayUnbound.md'
               dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '61773'
               verdict: ''
       # recovers
       - eval_time: 25m
@@ -45,21 +46,21 @@ tests:
     interval: 1m
     input_series:
       - series: 'ovn_db_servers_connected{db="northbound"}'
-        values: '2x9 0x6 2x12 0x6 2x4'
+        values: '2x9 0x6 2x14 0x6 2x4'
       - series: 'ovn_db_servers{db="northbound"}'
-        values: '3x41'
+        values: '3x43'
       # of another cluster one server is reached, which is in contact with the others
       - series: 'ovn_db_servers_connected{cluster="far",db="northbound"}'
-        values: '1x41'
+        values: '1x43'
       - series: 'ovn_db_servers{cluster="far",db="northbound"}'
-        values: '3x41'
+        values: '3x43'
       # relays alone have no quorum to lose
       - series: 'ovn_db_servers_connected{db="southbound"}'
-        values: '0x41'
+        values: '0x43'
       - series: 'ovn_db_servers{db="southbound"}'
-        values: '0x41'
+        values: '0x43'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x29 1x11'
+        values: '0x31 1x11'
     alert_rule_test:
       # silent
       - eval_time: 9m
@@ -75,18 +76,19 @@ tests:
               severity: 'critical'
             exp_annotations:
               summary: 'OVN''s northbound database has no quorum'
-              description: No server of OVN's northbound database is connected to a majority. Existing traffic continues, but no change has an effect, including new instances and failovers. Run ovs-appctl cluster/status on each member. With rackwatch's inhibition rules, this mutes 17 kinds of alert about its effects.
+              description: No server of OVN's northbound database is connected to a majority. Existing traffic continues, but no change has an effect, including new instances and failovers. Run ovs-appctl cluster/status on each member. With rackwatch's inhibition rules, this mutes 14 kinds of alert about its effects.
               runbook_url: '/runbooks/OvnDatabaseNoQuorum.md'
               dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '72470'
               verdict: ''
       # recovers
-      - eval_time: 28m
+      - eval_time: 30m
         alertname: OvnDatabaseNoQuorum
         exp_alerts: []
     promql_expr_test:
       # in maintenance
       - expr: 'ALERTS{alertname="OvnDatabaseNoQuorum", alertstate="firing"}'
-        eval_time: 32m
+        eval_time: 34m
         exp_samples:
           - labels: 'ALERTS{alertname="OvnDatabaseNoQuorum", alertstate="firing", component="ovn", db="northbound", severity="critical"}'
             value: 1
@@ -135,6 +137,7 @@ tests:
               description: OVN's southbound database has had no leader for a minute, so nothing can be written. ovs-appctl cluster/status on each member shows which servers are missing.
               runbook_url: '/runbooks/OvnDatabaseNoLeader.md'
               dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '35025'
               verdict: ''
       # recovers
       - eval_time: 24m
@@ -179,6 +182,7 @@ tests:
               description: ovn-northd has been 3 changes behind the northbound database for five minutes. New instances have no network, and moved ones lose theirs. Run systemctl status ovn-northd on each member; one of them must be active.
               runbook_url: '/runbooks/OvnNorthdStuck.md'
               dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '84718'
               verdict: ''
       # recovers
       - eval_time: 28m
@@ -228,7 +232,8 @@ tests:
               summary: 'dns1 (infra) has no network on eth0'
               description: dns1 runs, but its port eth0 on network infra has been down for five minutes. Run systemctl status ovn-controller and ovs-vsctl show on abydos.
               runbook_url: '/runbooks/OvnPortDown.md'
-              dashboard_url: '/d/rackwatch-network'
+              dashboard_url: '/d/rackwatch-instance'
+              dashboard_panel: '95417'
               verdict: ''
       # recovers
       - eval_time: 28m
@@ -271,6 +276,7 @@ tests:
               description: OVN has bound eth0 of dns1 on abydos, but the instance runs on another member, so it gets no traffic. Search for a leftover interface on abydos with ovs-vsctl find interface external_ids:iface-id!="".
               runbook_url: '/runbooks/OvnPortMisplaced.md'
               dashboard_url: '/d/rackwatch-instance'
+              dashboard_panel: '95417'
               verdict: ''
       # recovers
       - eval_time: 28m
@@ -314,6 +320,7 @@ tests:
               description: The server 10.0.0.11:6641 of OVN's northbound database has not responded for five minutes. The others continue, but with three servers the next failure stops the database. Run systemctl status ovn-central there.
               runbook_url: '/runbooks/OvnDatabaseServerDown.md'
               dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '72470'
               verdict: ''
       # recovers
       - eval_time: 28m
@@ -359,6 +366,7 @@ tests:
               description: 10.0.0.11:6641 returns old data, because it has not been connected to a majority of OVN's northbound servers for five minutes. ovs-appctl cluster/status there names the missing server.
               runbook_url: '/runbooks/OvnDatabaseServerCutOff.md'
               dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '72470'
               verdict: ''
       # recovers
       - eval_time: 28m
@@ -399,6 +407,7 @@ tests:
               description: The servers of the northbound database have 2 different cluster ids, because one was created as a new cluster instead of joining. Chassis get different configurations. Compare ovs-appctl cluster/status on all members before you change anything.
               runbook_url: '/runbooks/OvnDatabaseSplit.md'
               dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '72470'
               verdict: ''
       # recovers
       - eval_time: 29m
@@ -448,6 +457,7 @@ tests:
               description: The ovn-controller on abydos has not confirmed the newest configuration for five minutes. Running instances there are not affected, but new or moved ones have no network. Run systemctl status ovn-controller on abydos.
               runbook_url: '/runbooks/OvnChassisBehind.md'
               dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '84718'
               verdict: ''
           - exp_labels:
               absent: 'orilla'
@@ -462,6 +472,7 @@ tests:
               description: The ovn-controller on orilla has not confirmed the newest configuration for five minutes. Running instances there are not affected, but new or moved ones have no network. Run systemctl status ovn-controller on orilla.
               runbook_url: '/runbooks/OvnChassisBehind.md'
               dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '84718'
               verdict: ''
       # recovers
       - eval_time: 28m
@@ -510,6 +521,7 @@ tests:
               description: Open vSwitch on langara has not reached abydos through the tunnel for two minutes. Instances on these members cannot reach each other, and gateways may move. Test ping between the tunnel addresses, with small and with full-sized packets.
               runbook_url: '/runbooks/OvnTunnelDown.md'
               dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '10482'
               verdict: ''
       # recovers
       - eval_time: 28m
@@ -552,6 +564,7 @@ tests:
               description: The gateway of lxd-net4 has been on a chassis with a lower priority for an hour. The gateway works, but its preferred chassis does not. Compare ovn-sbctl show with ovn-nbctl list ha_chassis.
               runbook_url: '/runbooks/OvnGatewayNotPreferred.md'
               dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '61773'
               verdict: ''
       # recovers
       - eval_time: 83m
@@ -597,6 +610,7 @@ tests:
               description: The health check of the load balancer has reported 10.103.0.13:443/tcp on lxd-net7 as offline for five minutes. The other backends take over its requests. Check the service in this instance.
               runbook_url: '/runbooks/OvnBackendDown.md'
               dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '32947'
               verdict: ''
       # recovers
       - eval_time: 28m
@@ -637,6 +651,7 @@ tests:
               description: The health checks of all backends of the load balancer at 203.0.113.81:443/tcp on lxd-net7 have failed for three minutes, and clients cannot connect. Check the service in one of its instances, then the health check itself.
               runbook_url: '/runbooks/OvnLoadBalancerDown.md'
               dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '49528'
               verdict: ''
       # recovers
       - eval_time: 58m
@@ -680,6 +695,7 @@ tests:
               description: The health check of the load balancer has reported 10.103.0.13:443/tcp on cdn as offline for five minutes. The other backends take over its requests. Check the service in this instance.
               runbook_url: '/runbooks/OvnBackendDown.md'
               dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '32947'
               verdict: ''
     promql_expr_test: []
 
@@ -710,6 +726,7 @@ tests:
               description: The health checks of all backends of the load balancer at 203.0.113.81:443/tcp on cdn have failed for three minutes, and clients cannot connect. Check the service in one of its instances, then the health check itself.
               runbook_url: '/runbooks/OvnLoadBalancerDown.md'
               dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '49528'
               verdict: ''
     promql_expr_test: []
 
@@ -744,6 +761,7 @@ tests:
               description: The connection tracking table of abydos is 95% full. When it is full, new connections of all instances there are dropped, first those with NAT and access rules. conntrack -S on the member counts the drops. Search for an instance that opens connections and closes none.
               runbook_url: '/runbooks/ConnectionsNearlyFull.md'
               dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '21820'
               verdict: ''
       # recovers
       - eval_time: 58m
@@ -785,6 +803,7 @@ tests:
               description: The kernel on abydos drops 10 packets a second of new connections, because after NAT they would be the same as existing ones. A network whose source NAT has one address has about 64,000 ports for each destination address and port. conntrack -L on the member shows the destination with the most connections.
               runbook_url: '/runbooks/NatPortsExhausted.md'
               dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '10162'
               verdict: ''
       # recovers
       - eval_time: 58m
@@ -823,6 +842,7 @@ tests:
               description: The ovn-northd on the host of rackwatch has started 7 times within 15 minutes. Network changes are applied late, so instances may wait for their network. journalctl -u ovn-northd there shows the reason. Possible causes are too little memory, or an invalid entry in a database, which stops all ovn-northd processes.
               runbook_url: '/runbooks/OvnNorthdCrashing.md'
               dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '99916'
               verdict: ''
       # recovers
       - eval_time: 65m
@@ -863,6 +883,7 @@ tests:
               description: BFD on the tunnel from langara to abydos has changed its state more than six times within half an hour. Each time, gateways move and connections are interrupted. Check for packet loss between the two members.
               runbook_url: '/runbooks/OvnTunnelFlapping.md'
               dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '99916'
               verdict: ''
       # recovers
       - eval_time: 57m
@@ -901,6 +922,7 @@ tests:
               description: The gateway of lxd-net4 has moved to another chassis more than six times within half an hour. Each time, external connections are interrupted. Possible causes are two hosts with the same system-id, or flapping tunnels.
               runbook_url: '/runbooks/OvnGatewayMoving.md'
               dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '24555'
               verdict: ''
       # recovers
       - eval_time: 57m
@@ -939,6 +961,7 @@ tests:
               description: "ovn-controller on langara has computed all flows more than once a second for ten minutes. Changes of networks are late there. Two hosts may have the same system-id: compare ovs-vsctl get Open_vSwitch . external_ids:system-id on all members."
               runbook_url: '/runbooks/OvnControllerRecomputing.md'
               dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '99916'
               verdict: ''
       # recovers
       - eval_time: 60m
@@ -978,6 +1001,7 @@ tests:
               description: ovs-vswitchd on langara is too slow for the number of new connections, and the datapath has dropped packets for ten minutes. An instance opens very many connections, or the host has no free CPU time. ovs-appctl dpctl/show on langara counts them as lost.
               runbook_url: '/runbooks/OvnPacketsLost.md'
               dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '84137'
               verdict: ''
       # recovers
       - eval_time: 60m

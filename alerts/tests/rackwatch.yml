@@ -81,6 +81,7 @@ tests:
               description: For every rackwatch process, less than a quarter of the scrapes in the last three minutes have succeeded (at most 0%). Other alerts of this cluster may neither fire nor end. Start with systemctl status rackwatch, and the page of targets in Prometheus. With rackwatch's inhibition rules, this mutes 185 kinds of alert.
               runbook_url: '/runbooks/RackwatchDown.md'
               dashboard_url: '/d/rackwatch-self'
+              dashboard_panel: '10963'
               verdict: ''
       # recovers
       - eval_time: 28m
@@ -121,6 +122,7 @@ tests:
               description: 75% of the scrapes of rackwatch at a:9947 in the last 15 minutes have succeeded. Alerts are late, and those with a long `for` may not fire. The page of targets in Prometheus shows the reason, and scrape_duration_seconds shows whether scrapes are slow.
               runbook_url: '/runbooks/RackwatchScrapesFailing.md'
               dashboard_url: '/d/rackwatch-self'
+              dashboard_panel: '10963'
               verdict: ''
       # recovers
       - eval_time: 1h27m
@@ -167,6 +169,7 @@ tests:
               description: One of the rackwatch processes has not responded for ten minutes. Alerts still work as long as another one responds. Start with systemctl status rackwatch there.
               runbook_url: '/runbooks/RackwatchReplicaDown.md'
               dashboard_url: '/d/rackwatch-self'
+              dashboard_panel: '10963'
               verdict: ''
       # recovers
       - eval_time: 39m
@@ -205,6 +208,7 @@ tests:
               description: rackwatch at a:9947 has rejected its file at the last reload and still uses the old configuration. It would not start after a restart. rackwatch check --config FILE shows line and column of the mistake.
               runbook_url: '/runbooks/RackwatchConfigReloadFailed.md'
               dashboard_url: '/d/rackwatch-self'
+              dashboard_panel: '62497'
               verdict: ''
       # recovers
       - eval_time: 28m
@@ -248,6 +252,7 @@ tests:
               description: The target responds, but this collector has failed for ten minutes. Its metrics are missing, and alerts that use them cannot fire. The status page of rackwatch and rackwatch_collector_errors_total show the reason.
               runbook_url: '/runbooks/RackwatchCollectorFailing.md'
               dashboard_url: '/d/rackwatch-self'
+              dashboard_panel: '96015'
               verdict: ''
       # recovers
       - eval_time: 33m
@@ -290,6 +295,7 @@ tests:
               description: 2 series of this collector have the same labels as others and are not exposed, so faults in them are not detected. This is a bug of rackwatch, or abydos has two things with the same name.
               runbook_url: '/runbooks/RackwatchSeriesRepeated.md'
               dashboard_url: '/d/rackwatch-self'
+              dashboard_panel: '72549'
               verdict: ''
       # recovers
       - eval_time: 46m
@@ -333,6 +339,7 @@ tests:
               description: 3 lines of the metrics of abydos were dropped or lost a label. Either the server is newer than rackwatch and has new labels, or the name of a disk or network card inside an instance contains a forged series. rackwatch doctor shows which.
               runbook_url: '/runbooks/RackwatchSamplesRefused.md'
               dashboard_url: '/d/rackwatch-self'
+              dashboard_panel: '15686'
               verdict: ''
       # recovers
       - eval_time: 45m
@@ -374,6 +381,7 @@ tests:
               description: 120 series are not exposed, and alerts that use them cannot fire. Drop families that you do not need (drop_families), or increase max_series.
               runbook_url: '/runbooks/RackwatchSeriesLeftOut.md'
               dashboard_url: '/d/rackwatch-self'
+              dashboard_panel: '15686'
               verdict: ''
       # recovers
       - eval_time: 55m
@@ -414,6 +422,7 @@ tests:
               description: An unexpected error occurred in rackwatch at a:9947. The process continues, but data of a target may be missing. Its log contains the stack trace.
               runbook_url: '/runbooks/RackwatchFaultCaught.md'
               dashboard_url: '/d/rackwatch-self'
+              dashboard_panel: '62497'
               verdict: ''
       # recovers
       - eval_time: 78m
@@ -454,6 +463,7 @@ tests:
               description: rackwatch at a:9947 continues without its log. The disk of the host is full, or the process that reads its standard error has stopped.
               runbook_url: '/runbooks/RackwatchLogLost.md'
               dashboard_url: '/d/rackwatch-self'
+              dashboard_panel: '62497'
               verdict: ''
       # recovers
       - eval_time: 58m
@@ -494,6 +504,7 @@ tests:
               description: "rackwatch at a:9947 cannot write its state file (expectations.state_file). After its next restart, it does not report things that are missing by then, and reports accepted faults again. Its log shows the reason."
               runbook_url: '/runbooks/RackwatchStateNotSaved.md'
               dashboard_url: '/d/rackwatch-self'
+              dashboard_panel: '62497'
               verdict: ''
       # recovers
       - eval_time: 33m
@@ -532,6 +543,7 @@ tests:
               description: rackwatch has not been able to compute routes for ten minutes. Its metrics are missing, and alerts that use them cannot fire. This is a bug of rackwatch; its log contains the stack trace.
               runbook_url: '/runbooks/RackwatchInsightFailing.md'
               dashboard_url: '/d/rackwatch-self'
+              dashboard_panel: '62497'
               verdict: ''
       # recovers
       - eval_time: 33m
@@ -549,11 +561,11 @@ tests:
     interval: 1m
     input_series:
       - series: 'rackwatch_target_up{source="lxd",target="cluster"}'
-        values: '1x9 0x8 1x12 0x8 1x4'
+        values: '1x9 0x8 1x14 0x8 1x4'
       - series: 'rackwatch_target_up{source="lxd",target="abydos"}'
-        values: '0x45'
+        values: '0x47'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x31 1x13'
+        values: '0x33 1x13'
     alert_rule_test:
       # silent
       - eval_time: 12m
@@ -572,15 +584,16 @@ tests:
               description: No member has responded for three minutes. Instances may still run, but cannot be managed. It is unknown whether members are in maintenance, so no alert is muted. Run lxc (or incus) cluster list on each member.
               runbook_url: '/runbooks/ClusterSilent.md'
               dashboard_url: '/d/rackwatch-self'
+              dashboard_panel: '79007'
               verdict: ''
       # recovers
-      - eval_time: 26m
+      - eval_time: 28m
         alertname: ClusterSilent
         exp_alerts: []
     promql_expr_test:
       # in maintenance
       - expr: 'ALERTS{alertname="ClusterSilent", alertstate="firing"}'
-        eval_time: 36m
+        eval_time: 38m
         exp_samples:
           - labels: 'ALERTS{alertname="ClusterSilent", alertstate="firing", component="lxd", severity="critical", source="lxd"}'
             value: 1
@@ -616,6 +629,7 @@ tests:
               description: LXD or Incus on abydos has not responded to rackwatch for five minutes. Metrics of its links, local storage and instances are missing. Run systemctl status snap.lxd.daemon, or incus, there.
               runbook_url: '/runbooks/MemberSilent.md'
               dashboard_url: '/d/rackwatch-self'
+              dashboard_panel: '79007'
               verdict: ''
       # recovers
       - eval_time: 28m
@@ -633,14 +647,14 @@ tests:
     interval: 1m
     input_series:
       - series: 'rackwatch_target_up{source="ceph",target="cluster"}'
-        values: '1x9 0x8 1x12 0x8 1x4'
+        values: '1x9 0x8 1x14 0x8 1x4'
       # managers that hang, while the monitors answer
       - series: 'rackwatch_target_up{source="ceph",target="cluster",cluster="hung"}'
-        values: '0x44'
+        values: '0x46'
       - series: 'rackwatch_ceph_mons_reachable{cluster="hung"}'
-        values: '3x44'
+        values: '3x46'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x31 1x13'
+        values: '0x33 1x13'
     alert_rule_test:
       # silent
       - eval_time: 12m
@@ -656,18 +670,19 @@ tests:
               source: 'ceph'
             exp_annotations:
               summary: Ceph does not respond
-              description: No manager and no monitor has responded for three minutes. The storage is down, or rackwatch has no connection to it. Run ceph -s on a member. With rackwatch's inhibition rules, this mutes 12 kinds of alert about its effects.
+              description: No manager and no monitor has responded for three minutes. The storage is down, or rackwatch has no connection to it. Run ceph -s on a member. With rackwatch's inhibition rules, this mutes 11 kinds of alert about its effects.
               runbook_url: '/runbooks/CephSilent.md'
               dashboard_url: '/d/rackwatch-self'
+              dashboard_panel: '79007'
               verdict: ''
       # recovers
-      - eval_time: 30m
+      - eval_time: 32m
         alertname: CephSilent
         exp_alerts: []
     promql_expr_test:
       # in maintenance
       - expr: 'ALERTS{alertname="CephSilent", alertstate="firing"}'
-        eval_time: 36m
+        eval_time: 38m
         exp_samples:
           - labels: 'ALERTS{alertname="CephSilent", alertstate="firing", component="ceph", severity="critical", source="ceph"}'
             value: 1
@@ -676,9 +691,9 @@ tests:
     interval: 1m
     input_series:
       - series: 'rackwatch_target_up{source="ovn",target="ovn"}'
-        values: '1x9 0x8 1x12 0x8 1x4'
+        values: '1x9 0x8 1x14 0x8 1x4'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
-        values: '0x31 1x13'
+        values: '0x33 1x13'
     alert_rule_test:
       # silent
       - eval_time: 12m
@@ -694,18 +709,19 @@ tests:
               source: 'ovn'
             exp_annotations:
               summary: No OVN database responds
-              description: No server of the OVN databases has responded for three minutes. Existing traffic continues, but no change of a network has an effect. Run ovn-nbctl show on a member. With rackwatch's inhibition rules, this mutes 17 kinds of alert about its effects.
+              description: No server of the OVN databases has responded for three minutes. Existing traffic continues, but no change of a network has an effect. Run ovn-nbctl show on a member. With rackwatch's inhibition rules, this mutes 14 kinds of alert about its effects.
               runbook_url: '/runbooks/OvnSilent.md'
               dashboard_url: '/d/rackwatch-self'
+              dashboard_panel: '79007'
               verdict: ''
       # recovers
-      - eval_time: 30m
+      - eval_time: 32m
         alertname: OvnSilent
         exp_alerts: []
     promql_expr_test:
       # in maintenance
       - expr: 'ALERTS{alertname="OvnSilent", alertstate="firing"}'
-        eval_time: 36m
+        eval_time: 38m
         exp_samples:
           - labels: 'ALERTS{alertname="OvnSilent", alertstate="firing", component="ovn", severity="critical", source="ovn"}'
             value: 1
@@ -736,7 +752,8 @@ tests:
               summary: No router responds
               description: None of the FRR routers has responded for two minutes. If they are down, the cluster has no internet access. Run lxc (or incus) list frr, and check whether a service is reachable from outside.
               runbook_url: '/runbooks/FrrAllRoutersSilent.md'
-              dashboard_url: '/d/rackwatch-routing'
+              dashboard_url: '/d/rackwatch-self'
+              dashboard_panel: '79007'
               verdict: ''
       # recovers
       - eval_time: 29m
@@ -780,7 +797,8 @@ tests:
               summary: Router frr1 does not respond
               description: frr1 has not responded to rackwatch for five minutes. The other routers carry its traffic. Run lxc (or incus) list frr1, and systemctl status frr in it.
               runbook_url: '/runbooks/FrrRouterSilent.md'
-              dashboard_url: '/d/rackwatch-routing'
+              dashboard_url: '/d/rackwatch-self'
+              dashboard_panel: '79007'
               verdict: ''
       # recovers
       - eval_time: 28m
@@ -819,6 +837,7 @@ tests:
               description: The state of power supplies, fans and temperatures of abydos is unknown, and the server cannot be switched off remotely. Run ipmitool -I lanplus -H ADDRESS -U monitor mc info, or ipmitool mc reset cold on the server itself.
               runbook_url: '/runbooks/BmcSilent.md'
               dashboard_url: '/d/rackwatch-hardware'
+              dashboard_panel: '89174'
               verdict: ''
       # recovers
       - eval_time: 38m
@@ -857,6 +876,7 @@ tests:
               description: Rules of ceph fail, so their alerts cannot fire. The log of Prometheus and its page of rules show the error.
               runbook_url: '/runbooks/PrometheusRulesFailing.md'
               dashboard_url: '/d/rackwatch-self'
+              dashboard_panel: '85944'
               verdict: ''
       # recovers
       - eval_time: 29m
@@ -902,6 +922,7 @@ tests:
               description: More than half of Alertmanager's notifications through email in the last 15 minutes have failed. Read the log of Alertmanager, then test the receiver yourself.
               runbook_url: '/runbooks/AlertmanagerNotificationsFailing.md'
               dashboard_url: '/d/rackwatch-self'
+              dashboard_panel: '91344'
               verdict: ''
       # recovers
       - eval_time: 58m
@@ -949,6 +970,7 @@ tests:
               description: The chassis c1 existed before, or is expected by the configuration, but ovn (ovn) has not reported it for 15 minutes. If this is intended, run rackwatch accept --config FILE --name 'c1'. Otherwise check ovn.
               runbook_url: '/runbooks/ExpectedMissing.md'
               dashboard_url: '/d/rackwatch-self'
+              dashboard_panel: '85681'
               verdict: ''
           - exp_labels:
               component: 'rackwatch'
@@ -963,6 +985,7 @@ tests:
               description: The target dns1 existed before, or is expected by the configuration, but unbound has not reported it for 15 minutes. If this is intended, run rackwatch accept --config FILE --name 'dns1'. Otherwise check dns1.
               runbook_url: '/runbooks/ExpectedMissing.md'
               dashboard_url: '/d/rackwatch-self'
+              dashboard_panel: '85681'
               verdict: ''
       # recovers
       - eval_time: 45m
@@ -1004,6 +1027,7 @@ tests:
               description: instances of the source lxd has not responded to rackwatch for five minutes. Its metrics are missing, and alerts that use them cannot fire. The status page of rackwatch shows the reason, and rackwatch doctor tries again.
               runbook_url: '/runbooks/TargetSilent.md'
               dashboard_url: '/d/rackwatch-self'
+              dashboard_panel: '79007'
               verdict: ''
       # recovers
       - eval_time: 58m
@@ -1047,6 +1071,7 @@ tests:
               description: No source has responded to rackwatch for two minutes. The cluster is down, or rackwatch has no connection to it. Try to reach a member from another host, then the switch, then the BMCs. With rackwatch's inhibition rules, this mutes 7 kinds of alert about its effects.
               runbook_url: '/runbooks/AllSourcesSilent.md'
               dashboard_url: '/d/rackwatch-self'
+              dashboard_panel: '79007'
               verdict: ''
       # recovers
       - eval_time: 58m
@@ -1086,6 +1111,7 @@ tests:
               description: Prometheus at 127.0.0.1:9090 has dropped its alerts for five minutes, because no Alertmanager accepted them. You received this message because an Alertmanager accepts alerts again, or from another Prometheus. Check systemctl status prometheus-alertmanager, and the section alerting in prometheus.yml.
               runbook_url: '/runbooks/PrometheusAlertsDropped.md'
               dashboard_url: '/d/rackwatch-self'
+              dashboard_panel: '85944'
               verdict: ''
       # recovers
       - eval_time: 58m
@@ -1127,6 +1153,7 @@ tests:
               description: prometheus at 127.0.0.1:9090 has rejected its file at the last reload and still uses the old configuration. It would not start after a restart, and then no alerts would be sent. promtool check config and amtool check-config show the line of the mistake.
               runbook_url: '/runbooks/AlertingReloadFailed.md'
               dashboard_url: '/d/rackwatch-self'
+              dashboard_panel: '11738'
               verdict: ''
       # recovers
       - eval_time: 58m
@@ -1166,6 +1193,7 @@ tests:
               description: An Alertmanager only knows 1 members of its mesh, including itself, but more are scraped. All notifications are sent twice, and silences only apply to one Alertmanager. Compare --cluster.peer of both, and test port 9094 with TCP and UDP.
               runbook_url: '/runbooks/AlertmanagerMeshBroken.md'
               dashboard_url: '/d/rackwatch-self'
+              dashboard_panel: '11738'
               verdict: ''
       # recovers
       - eval_time: 58m

@@ -30,6 +30,7 @@ tests:
               description: sw01 has not responded for two minutes. If members do not respond either, the switch has failed. Otherwise the cause is its management port, its SNMP agent or the login. Check its lights, then run rackwatch doctor.
               runbook_url: '/runbooks/SwitchDown.md'
               dashboard_url: '/d/rackwatch-switch'
+              dashboard_panel: '35084'
               verdict: ''
       # recovers
       - eval_time: 70m
@@ -81,6 +82,7 @@ tests:
               description: The role of this port is wan. Check first whether the device at the other end is switched on, then the cable. Run show interfaces Gi1/0/1 status on the switch.
               runbook_url: '/runbooks/SwitchPortDown.md'
               dashboard_url: '/d/rackwatch-switch'
+              dashboard_panel: '25936'
               verdict: ''
       # recovers
       - eval_time: 70m
@@ -131,6 +133,7 @@ tests:
               description: The port has a link, but the two ends do not agree that it belongs to Po1. The bundle has less bandwidth and no redundancy, which the server may not detect. Compare show lacp neighbor with /proc/net/bonding on the server.
               runbook_url: '/runbooks/SwitchLagLegMissing.md'
               dashboard_url: '/d/rackwatch-switch'
+              dashboard_panel: '84829'
               verdict: ''
       # recovers
       - eval_time: 83m
@@ -173,6 +176,7 @@ tests:
               description: More than one frame a minute from abydos eno1 has a wrong checksum and must be sent again. The cause is the cable, a connector or a transceiver. Replace the cable first.
               runbook_url: '/runbooks/SwitchFcsErrors.md'
               dashboard_url: '/d/rackwatch-switch'
+              dashboard_panel: '25334'
               verdict: ''
       # recovers
       - eval_time: 98m
@@ -215,6 +219,7 @@ tests:
               description: More than ten frames a second for abydos eno1 are dropped. The port is busy, or many ports send to it at the same time. Check its traffic and the senders.
               runbook_url: '/runbooks/SwitchDiscards.md'
               dashboard_url: '/d/rackwatch-switch'
+              dashboard_panel: '25334'
               verdict: ''
       # recovers
       - eval_time: 98m
@@ -256,6 +261,7 @@ tests:
               description: The switch has detected a problem at abydos eno1, such as a loop or a flapping link, and has disabled the port until someone enables it. show interfaces status err-disabled shows the reason.
               runbook_url: '/runbooks/SwitchPortErrDisabled.md'
               dashboard_url: '/d/rackwatch-switch'
+              dashboard_panel: '82737'
               verdict: ''
       # recovers
       - eval_time: 69m
@@ -302,6 +308,7 @@ tests:
               description: Only one end of the link to abydos eno1 uses autonegotiation, so frames collide under load. Enable it at both ends.
               runbook_url: '/runbooks/SwitchHalfDuplex.md'
               dashboard_url: '/d/rackwatch-switch'
+              dashboard_panel: '25936'
               verdict: ''
       # recovers
       - eval_time: 83m
@@ -343,6 +350,7 @@ tests:
               description: sw01 only has its other power supply, if there is one. Check the input power first, then replace the power supply; the switch can keep running. show env power shows both.
               runbook_url: '/runbooks/SwitchSupplyFailed.md'
               dashboard_url: '/d/rackwatch-switch'
+              dashboard_panel: '81498'
               verdict: ''
       # recovers
       - eval_time: 69m
@@ -404,6 +412,7 @@ tests:
               description: The other fans still cool sw01. Watch its temperature, and replace the fan module; the switch can keep running. show env fan shows all fans.
               runbook_url: '/runbooks/SwitchFanFailed.md'
               dashboard_url: '/d/rackwatch-switch'
+              dashboard_panel: '81498'
               verdict: ''
       # recovers
       - eval_time: 69m
@@ -443,6 +452,7 @@ tests:
               description: "SW#1, Sensor#1 has exceeded its limit. If the temperature increases further, the switch switches itself off and disconnects the cluster. Check the inlet temperatures of the servers: if they are high as well, the room is too warm."
               runbook_url: '/runbooks/SwitchTooWarm.md'
               dashboard_url: '/d/rackwatch-switch'
+              dashboard_panel: '81498'
               verdict: ''
       # recovers
       - eval_time: 73m
@@ -489,6 +499,7 @@ tests:
               description: Another device is connected instead of eno1 of abydos. Check whether the cable was moved intentionally. show lldp neighbors names the new device.
               runbook_url: '/runbooks/SwitchNeighborChanged.md'
               dashboard_url: '/d/rackwatch-switch'
+              dashboard_panel: '50899'
               verdict: ''
       # recovers
       - eval_time: 135m
@@ -533,6 +544,7 @@ tests:
               description: 'The port leads to eno2 of orilla, and its description names another destination. Correct the cable or the description.'
               runbook_url: '/runbooks/SwitchCableWrong.md'
               dashboard_url: '/d/rackwatch-switch'
+              dashboard_panel: '47011'
               verdict: ''
       # recovers
       - eval_time: 73m
@@ -571,6 +583,7 @@ tests:
               description: The switches of the stack are connected in one direction only. The next failure of a cable or switch splits the stack, and both parts use the same address. show switch stack-ports shows the cable.
               runbook_url: '/runbooks/SwitchStackRingOpen.md'
               dashboard_url: '/d/rackwatch-switch'
+              dashboard_panel: '81498'
               verdict: ''
       # recovers
       - eval_time: 73m

@@ -34,6 +34,7 @@ tests:
               description: dns1 on abydos runs, but unbound in it has stopped or hangs. If its control channel hangs, it does not answer DNS queries either. unbound-control status in the instance shows whether it has stopped or hangs.
               runbook_url: '/runbooks/UnboundDown.md'
               dashboard_url: '/d/rackwatch-dns'
+              dashboard_panel: '60459'
               verdict: ''
       # recovers
       - eval_time: 27m
@@ -82,6 +83,7 @@ tests:
               description: Its request list is full, or queries exceed a limit, so some clients of dns1 get no response. Usually, the servers that it queries are slow or unreachable. Otherwise, its limits are too low for its load.
               runbook_url: '/runbooks/UnboundQueriesDropped.md'
               dashboard_url: '/d/rackwatch-dns'
+              dashboard_panel: '12507'
               verdict: ''
       # recovers
       - eval_time: 50m
@@ -128,6 +130,7 @@ tests:
               description: dns1 answers with SERVFAIL, because other servers do not respond, or signatures are invalid. unbound_answers_bogus counts the latter. If it does not increase, check the external connection of the instance.
               runbook_url: '/runbooks/UnboundServfail.md'
               dashboard_url: '/d/rackwatch-dns'
+              dashboard_panel: '62408'
               verdict: ''
       # recovers
       - eval_time: 75m

@@ -11,6 +11,7 @@ import {
 } from './hardware/tables.ts';
 import { badAbove0, texts } from './kit/colors.ts';
 import { defineDashboard } from './kit/dashboard.ts';
+import { faultyThings } from './kit/faulty-things.ts';
 import { graph, stat, timeline } from './kit/panels.ts';
 import { highestSeries, orNone, orZero } from './kit/query.ts';
 import { isAnswering, jobsOf, memberColumn, membersOf, ofMembers } from './kit/shared.ts';
@@ -81,6 +82,22 @@ export const hardware = defineDashboard({
           },
           width: 4,
           thresholds: badAbove0,
+        }),
+        faultyThings({
+          title: 'Sensors beyond their limits',
+          description: 'Sensors that the BMC reports as warning, critical or nonrecoverable.',
+          faulty: `bmc_sensor_state{${ofMembers}, state=~"warning|critical|nonrecoverable"} == 1`,
+          known: isAnswering('bmc'),
+          columns: [{ field: 'sensor', title: 'Sensor' }, memberColumn, { field: 'state', title: 'State' }],
+          width: 12,
+        }),
+        faultyThings({
+          title: 'Faults by chassis',
+          description: 'Faults that the BMC reports for the chassis, including an open lid.',
+          faulty: `bmc_chassis_fault{${ofMembers}} == 1 or label_replace(bmc_intrusion{${ofMembers}}, "fault", "intrusion", "", "") == 1`,
+          known: isAnswering('bmc'),
+          columns: [{ field: 'fault', title: 'Fault' }, memberColumn],
+          width: 12,
         }),
       ],
     },

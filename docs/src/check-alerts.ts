@@ -1,5 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { stringify } from 'yaml';
+import { FAULTS_TITLE } from '../../dashboards/src/kit/findings.ts';
+import { panelId } from '../../dashboards/src/kit/panel-id.ts';
 import type { Check, CheckAlert } from '../../src/checks/check.ts';
 
 type AlertingCheck = Check & { readonly alert: CheckAlert };
@@ -56,6 +58,7 @@ const ruleOf = ({ alert, name }: AlertingCheck): string => `      - alert: ${nam
           description: ${quote(alert.description)}
           runbook_url: /runbooks/${name}.md
           dashboard_url: /d/${alert.dashboard}
+          dashboard_panel: "${panelId(FAULTS_TITLE)}" # ${FAULTS_TITLE}
           verdict: *verdict
 `;
 
@@ -98,6 +101,7 @@ function testsOf(file: string, checks: readonly AlertingCheck[]): string {
       verdict: '',
       runbook_url: `/runbooks/${name}.md`,
       dashboard_url: `/d/${alert.dashboard}`,
+      dashboard_panel: String(panelId(FAULTS_TITLE)),
     };
     const alertSeries = Object.entries({ alertname: name, alertstate: 'firing', ...alertLabels })
       .map(([label, value]) => `${label}="${value}"`)

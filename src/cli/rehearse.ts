@@ -56,8 +56,7 @@ function createAlert(rule: Rule, { cluster = 'rehearsal', member }: CliOptions, 
     annotations: {
       summary: `Rehearsal of ${alert}${member ? ` (${member})` : ''}`,
       description: 'This is a test by `rackwatch rehearse`. Nothing is wrong.',
-      ...(annotations['runbook_url'] && { runbook_url: annotations['runbook_url'] }),
-      ...(annotations['dashboard_url'] && { dashboard_url: annotations['dashboard_url'] }),
+      ...Object.fromEntries(Object.entries(annotations).filter(([name]) => /^(runbook|dashboard)_/.test(name))),
     },
   };
 }

@@ -114,15 +114,20 @@ const variables = [
   // In alerts of findings, which have `thing`, `name` is a display name and not a value of the dashboard variable.
   .replace('{{ with $labels.name }}', '{{ with and (not $labels.thing) $labels.name }}');
 
+/** Six hours before the evaluation, as a fixed time, because a notification may be read much later. */
+const linkStart =
+  '{{ with query "vector((time() - 21600) * 1000)" }}{{ first . | value | printf "%.0f" }}{{ else }}now-6h{{ end }}';
+
 /** Completes the links. The shipped annotations have only paths, because the Alertmanager templates add the host. */
 function completeLinks(rule: Rule, { dashboards, runbooks }: CliOptions): Rule {
   if (!rule.annotations) return rule;
   const { dashboard_url, runbook_url, ...texts } = rule.annotations;
+  const panel = texts['dashboard_panel'] ? `&viewPanel=${texts['dashboard_panel']}` : '';
   const links = {
     ...(runbook_url && { runbook_url: `${withoutTrailingSlash(runbooks)}${runbook_url}` }),
     ...(dashboard_url && {
       dashboard_url: dashboards
-        ? `${withoutTrailingSlash(dashboards)}${dashboard_url}?from=now-6h&to=now${variables}`
+        ? `${withoutTrailingSlash(dashboards)}${dashboard_url}?from=${linkStart}&to=now${panel}${variables}`
         : dashboard_url,
     }),
   };

@@ -74,7 +74,7 @@ export function testDelivery(lab: AlertLab): void {
       expect.stringMatching(/^since \d{4}-\d\d-\d\d \d\d:\d\d UTC$/),
       'runbook: https://git.example.net/rackwatch/alerts/runbooks/BmcPsuFailed.md',
       expect.stringMatching(
-        /^dashboard: https:\/\/grafana\.example\.net\/d\/rackwatch-hardware\?from=\d+&to=now&var-cluster=rack1&var-member=abydos$/,
+        /^dashboard: https:\/\/grafana\.example\.net\/d\/rackwatch-hardware\?from=\d+&to=now&viewPanel=\d+&var-cluster=rack1&var-member=abydos$/,
       ),
       expect.stringMatching(/^query: http:.*\/graph\?g0\.expr=.*bmc_psu_failed/),
       expect.stringMatching(/^Silence: http:.*\/#\/silences\/new\?filter=%7Balertname%3D%22BmcPsuFailed%22%2C.*%7D$/),

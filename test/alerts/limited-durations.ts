@@ -9,7 +9,7 @@ const MAX_RANGE_SECONDS = 60 * slowdown;
 const clamp = (value: number, min: number, max: number): number => Math.min(max, Math.max(min, value));
 
 /**
- * Limits `for` to three seconds and ranges to a minute, so that slow alerts fire during a test and the shortest range
+ * Limits `for` and `offset` to three seconds and ranges to a minute, so that slow alerts fire during a test and the shortest range
  * contains three scrapes. Expressions are otherwise unchanged.
  */
 export function limitDurations(rules: string, factor: number): string {
@@ -21,7 +21,10 @@ export function limitDurations(rules: string, factor: number): string {
     .map((line) => {
       if (/^\s*(#|summary|description)/.test(line)) return line;
       return line
-        .replace(/^(\s*(?:for|keep_firing_for): )(\w+)/, (_, key: string, duration: string) => key + limitFor(duration))
+        .replace(
+          /(^\s*(?:for|keep_firing_for): | offset )(\w+)/,
+          (_, key: string, duration: string) => key + limitFor(duration),
+        )
         .replaceAll(/\[(\w+)(:\w+)?\]/g, (_, duration: string, step?: string) =>
           step === undefined ? `[${limitRange(duration)}]` : `[${limitRange(duration)}:2000ms]`,
         );

@@ -35,6 +35,7 @@ const alertOf = (expr: string, changes: Partial<LintedRule> = {}): LintedRule =>
   name: 'Some',
   isAlert: true,
   expr,
+  for: '2m',
   keep_firing_for: '5m',
   text: `expr: ${expr}`,
   ...changes,
@@ -70,6 +71,14 @@ test('a correct alert has no findings', () => {
   expect(lint(alertOf(expr), catalogue)).toEqual([]);
   expect(lint(alertOf(expr, { keep_firing_for: undefined }), catalogue)).toEqual(['has no keep_firing_for']);
   expect(lint(alertOf(expr, { keep_firing_for: '1m' }), catalogue)).toHaveLength(1);
+});
+
+test.each([
+  [`${UP} == 0`, '1m', 'needs for: 120s'],
+  [`${UP} == 0`, undefined, 'needs for: 120s'],
+  ['max without (instance, replica, job) (rate(unbound_queries_total[10m])) > 0', '5m', 'needs for: 600s'],
+])('%s with for: %s fires after a single reading', (expr, wait, problem) => {
+  expect(lint(alertOf(expr, { for: wait }), catalogue).join()).toContain(problem);
 });
 
 test('a recording without the last values during failed scrapes is reported', () => {

@@ -2,6 +2,7 @@ import type { SyntaxNode } from '@lezer/common';
 import { parser } from '@prometheus-io/lezer-promql';
 import type { Catalogue } from '../catalogue.ts';
 import { labelsOf } from '../promql.ts';
+import { isRightOfSet, MAX_PAUSE_SECONDS, MAX_SCRAPE_SECONDS, minForSeconds } from './durations.ts';
 import { secondsOf } from './shipped.ts';
 
 /** A shipped alerting or recording rule, and its text with comments. */
@@ -21,11 +22,11 @@ const REPLICA = ['instance', 'replica', 'job'];
 
 /**
  * Reports problems of a rule with several clusters, with things that differ in one label, and with lost scrapes.
- * Comments that start with "Aggregated", "Per replica" or "Across clusters" explain exceptions.
+ * Comments that start with "Aggregated", "Per replica", "Across clusters" or "Immediate" explain exceptions.
  */
 export function lint(rule: LintedRule, catalogue: Catalogue): readonly string[] {
   const slice = (node: SyntaxNode) => rule.expr.slice(node.from, node.to);
-  const problems: string[] = [...checkKeepFiring(rule), ...checkRecording(rule)];
+  const problems: string[] = [...checkFor(rule), ...checkKeepFiring(rule), ...checkRecording(rule)];
   const checks = [aggregation(rule), matching(rule), matchers, absence, window, selector(rule, catalogue)];
   parser.parse(rule.expr).iterate({
     enter: ({ node }) => {
@@ -33,6 +34,12 @@ export function lint(rule: LintedRule, catalogue: Catalogue): readonly string[] 
     },
   });
   return problems;
+}
+
+function checkFor({ expr, for: wait = '0s', isAlert, text }: LintedRule): readonly string[] {
+  if (!isAlert || /# .*\bImmediate\b/.test(text)) return [];
+  const minSeconds = minForSeconds(expr);
+  return secondsOf(wait) < minSeconds ? [`fires after a single reading: needs for: ${minSeconds}s`] : [];
 }
 
 /**
@@ -45,9 +52,6 @@ function checkKeepFiring({ expr, isAlert, keep_firing_for, name, text }: LintedR
   const isShort = secondsOf(keep_firing_for) < MAX_PAUSE_SECONDS && !/keep_firing_for: .* # shorter than /.test(text);
   return isShort ? ['ends while rackwatch is down: keep_firing_for'] : [];
 }
-
-/** While rackwatch is down, its last values return for one evaluation at least every 300 seconds, see README.md. */
-const MAX_PAUSE_SECONDS = 300;
 
 /** Recordings of rackwatch's metrics keep the last values while scrapes fail, with the same expression everywhere. */
 function checkRecording({ expr, isAlert, name }: LintedRule): readonly string[] {
@@ -109,8 +113,7 @@ const absence: NodeCheck = (node, slice) => {
   return /by \(cluster\)/.test(slice(root)) ? [] : [`only works with one cluster: ${slice(node)}`];
 };
 
-/** Maximum supported scrape interval, and time for a response and an evaluation. */
-const MAX_SCRAPE_SECONDS = 120;
+/** Time for a response and an evaluation. */
 const DELAY_SECONDS = 30;
 
 /** A window without a sample resets `for`. Functions that compare samples need two. */
@@ -162,13 +165,6 @@ function isMerged(selected: SyntaxNode, slice: (node: SyntaxNode) => string): bo
     if (isRightOfSet(node)) return true;
   }
   return false;
-}
-
-/** The right side of `and` and `unless` only selects series. */
-function isRightOfSet(node: SyntaxNode): boolean {
-  const { parent } = node;
-  if (parent?.name !== 'BinaryExpr' || !(parent.getChild('And') ?? parent.getChild('Unless'))) return false;
-  return parent.firstChild?.from !== node.from;
 }
 
 function namesIn(node: SyntaxNode, slice: (node: SyntaxNode) => string): string[] {

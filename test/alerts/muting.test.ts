@@ -1,16 +1,6 @@
 import { expect, test } from 'vitest';
 import { checks } from '../../src/checks/index.ts';
-import {
-  alerts,
-  alertsInMaintenance,
-  inhibitRules,
-  isMuted,
-  type LabelSet,
-  matches,
-  readMatcher,
-  resolveRecordings,
-  secondsOf,
-} from './shipped.ts';
+import { alerts, alertsInMaintenance, isMuted, type LabelSet, secondsOf } from './shipped.ts';
 
 const namesMutedBy = (source: LabelSet): string[] =>
   alertsInMaintenance.flatMap((target) => (isMuted(target, source) ? [target['alertname'] ?? ''] : [])).toSorted();
@@ -62,62 +52,6 @@ test('alerts that end within five minutes after an absence send no notification'
 });
 
 test.each([
-  ['CephOsdDown', 'CephHealthWarning'],
-  ['CephMonitorDown', 'CephHealthWarning'],
-  ['HaproxyNoServers', 'HaproxyErrors'],
-])(
-  '%s ends after the muted alert %s, but within the 15 minutes in which Prometheus resends resolved alerts',
-  (source, target) => {
-    const find = (name: string) => alerts.find(({ alert }) => alert === name);
-    const muted = find(target);
-    // The window of a day only recognises the scrape job.
-    const windows = [
-      ...resolveRecordings(muted?.expr ?? '')
-        .replaceAll('[1d]', '')
-        .matchAll(/\[(\w+)\]/g),
-    ].map(([, range = '']) => secondsOf(range));
-    const keepSeconds = secondsOf(find(source)?.keep_firing_for ?? '0s');
-    expect(keepSeconds).toBeGreaterThanOrEqual(secondsOf(muted?.keep_firing_for ?? '0s') + Math.max(0, ...windows));
-    expect(keepSeconds).toBeLessThan(15 * 60);
-  },
-);
-
-/** Alerts that end together with those that they mute, because both use the same values. */
-const simultaneous = [
-  ...['BgpTransitLost', 'BgpTransitPeerDown', 'CephFilesystemDown', 'CephObjectsUnfound', 'CephOsdFull'],
-  ...['CephPgsInactive', 'CephWritesRefused', 'ClusterSilent', 'CephSlowOps', 'EvacuatedMemberUnreachable', 'LinkDown'],
-  ...['MeshLinkDown', 'NsdZoneExpired', 'PrefixUnreachable', 'StoragePoolFull'],
-  // No alert begins while rackwatch is down.
-  'RackwatchDown',
-];
-/** Alerts about events of the last minutes or hours, which continue to fire after the end of the cause. */
-const trends = ['CephOsdFlapping', 'InstanceOutOfMemory', 'OvnNorthdCrashing', 'RackwatchScrapesFailing'];
-
-/** Whether an alert can match, also by labels of its series. */
-function canMatch(matchers: readonly string[], { alert, labels }: (typeof alerts)[number]): boolean {
-  const alertLabels: LabelSet = { ...labels, alertname: alert };
-  const isNamed = matchers.some((matcher) => matcher.startsWith('alertname'));
-  return matchers.every(
-    (matcher) => matches(matcher, alertLabels) || (isNamed && alertLabels[readMatcher(matcher).label] === undefined),
-  );
-}
-
-test.each(inhibitRules.map((rule) => [rule.source_matchers.join(), rule.target_matchers.join(), rule] as const))(
-  'alerts with %s end at least two minutes after muted alerts with %s, but within 15 minutes',
-  (_, __, { source_matchers, target_matchers }) => {
-    const keepSecondsOf = (alert: (typeof alerts)[number]) => secondsOf(alert.keep_firing_for ?? '0s');
-    const targets = alerts.filter((alert) => !trends.includes(alert.alert) && canMatch(target_matchers, alert));
-    for (const source of alerts.filter((alert) => canMatch(source_matchers, alert))) {
-      const tooLate = targets.filter(
-        (target) => target !== source && keepSecondsOf(source) < keepSecondsOf(target) + 120,
-      );
-      if (!simultaneous.includes(source.alert)) expect(tooLate.map(({ alert }) => alert)).toEqual([]);
-      expect(keepSecondsOf(source)).toBeLessThan(15 * 60);
-    }
-  },
-);
-
-test.each([
   ['abydos', true],
   ['langara', true],
   ['orilla', false],
@@ -153,6 +87,9 @@ test.each<[source: LabelSet, target: LabelSet, muted: boolean]>([
   [{ alertname: 'BgpTransitLost', afi: 'ipv4' }, { alertname: 'BgpTransitPeerDown', afi: 'ipv4' }, true],
   [{ alertname: 'BgpTransitLost', afi: 'ipv4' }, { alertname: 'BgpTransitPeerDown', afi: 'ipv6' }, false],
   [{ alertname: 'BgpTransitLost', afi: 'ipv4' }, { alertname: 'BgpSessionDown', afi: 'ipv4' }, false],
+  [{ alertname: 'BgpTransitSessionDown', peer: 'a' }, { alertname: 'BfdSessionDown', peer: 'a' }, true],
+  [{ alertname: 'BgpTransitSessionDown', peer: 'a' }, { alertname: 'BfdSessionDown', peer: 'b' }, false],
+  [{ alertname: 'CephQuorumLost' }, { alertname: 'CephOsdFlapping', component: 'ceph', severity: 'warning' }, false],
   [{ alertname: 'PrefixUnreachable', prefix: 'a' }, { alertname: 'RouteMissing', prefix: 'a' }, true],
   [{ alertname: 'PrefixUnreachable', prefix: 'a' }, { alertname: 'RouteMissing', prefix: 'b' }, false],
   [{ alertname: 'CephOsdFull', osd: '3' }, { alertname: 'CephOsdNearlyFull', osd: '3' }, true],

@@ -9,6 +9,7 @@ import {
   alertsFolder,
   inhibitRules,
   listShipped,
+  matches,
   readMatcher,
   readShipped,
   ruleTests,
@@ -82,7 +83,11 @@ describe.each(alerts)('$alert', (alert) => {
     expect(summary.length).toBeGreaterThan(10);
     // If the text has alternatives, the first one counts.
     expect(description.length).toBeGreaterThan((summary.split('{{- else')[0] ?? '').length);
-    expect(links).toEqual({ runbook_url: `/runbooks/${alert.alert}.md`, dashboard_url: expect.any(String) });
+    expect(links).toEqual({
+      runbook_url: `/runbooks/${alert.alert}.md`,
+      dashboard_url: expect.any(String),
+      dashboard_panel: alert.alert === WATCHDOG ? undefined : expect.stringMatching(/^\d+$/),
+    });
     expect(dashboards).toContain(/^\/d\/([a-z-]+)/.exec(links['dashboard_url'] ?? '')?.[1]);
     expect(existsSync(`${alertsFolder}runbooks/${alert.alert}.md`)).toBe(true);
     expect(verdict).toBe(alert.alert === WATCHDOG ? undefined : alerts[0]?.annotations['verdict']);
@@ -188,7 +193,5 @@ const alertsOf = (matchers: readonly string[]): readonly Alert[] =>
   alerts.filter((alert) => {
     const labels: Readonly<Record<string, string>> = { ...alert.labels, alertname: alert.alert };
     const seriesLabels = labelsOf(alert.expr, catalogue).labels;
-    return matchers
-      .map(readMatcher)
-      .every(({ label, value }) => seriesLabels.has(label) || new RegExp(`^(?:${value})$`).test(labels[label] ?? ''));
+    return matchers.every((matcher) => seriesLabels.has(readMatcher(matcher).label) || matches(matcher, labels));
   });

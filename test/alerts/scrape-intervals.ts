@@ -18,6 +18,12 @@ const STEP_SECONDS = 15;
  */
 const DURATION_FACTOR = 3;
 
+/** Adds the series from which the rules detect the scrape interval. */
+const withOwnSeries = (inputs: RuleTest['input_series']) =>
+  inputs.some(({ series }) => /^up\b/.test(series))
+    ? inputs
+    : [...inputs, ...['up', 'rackwatch_build_info'].map((series) => ({ series, values: '1x1000' }))];
+
 const critical = new Set(alerts.filter(({ labels }) => labels['severity'] === 'critical').map(({ alert }) => alert));
 
 /** Tests of the critical alerts in a file of `alerts/tests` at each interval; undefined if there are none. */
@@ -42,7 +48,7 @@ function resample({ alert_rule_test, input_series, interval, name }: RuleTest): 
   return scrapes.map(({ everySeconds, offsetSeconds }) => ({
     name: `${name}, scraped every ${everySeconds} s, ${offsetSeconds} s after the minute`,
     interval: `${STEP_SECONDS}s`,
-    input_series: input_series.map(({ series, values }) => ({
+    input_series: withOwnSeries(input_series).map(({ series, values }) => ({
       series,
       values: Array.from({ length: endSeconds / STEP_SECONDS + 1 }, (_, step) => {
         const seconds = step * STEP_SECONDS;

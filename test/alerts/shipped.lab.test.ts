@@ -8,7 +8,7 @@ import { describeLab, run } from '../labs/lab.ts';
 import { alertLabs, programOf } from '../labs/needs.ts';
 import { runPromtool } from '../labs/prometheus.ts';
 import { temporaryFile, temporaryFolder } from '../temporary.ts';
-import { endedSeries } from './ended-series.ts';
+import { endedSeries, singleReading } from './ended-series.ts';
 import { firing, upgradeOfForty } from './forty-members.ts';
 import { changes, installations } from './installations.ts';
 import { isolateTests } from './isolated-tests.ts';
@@ -32,6 +32,7 @@ const ofOsd = {
   description: 'Its data is copied.',
   runbook_url: '/runbooks/CephOsdDown.md',
   dashboard_url: '/d/rackwatch-storage',
+  dashboard_panel: '4711',
   verdict: 'State of the cluster: storage degraded',
 };
 const osd = { alertname: 'CephOsdDown', member: 'abydos', severity: 'warning' };
@@ -131,8 +132,13 @@ for (const lab of alertLabs) {
       },
     );
 
-    const continuing = ['bmc', 'ceph', 'dns', 'frr', 'haproxy', 'insights', 'lxd', 'nsd', 'ovn', 'switch', 'unbound'];
-    once?.each(continuing.flatMap((name) => [[`${name}.yml`, false] as const, [`${name}.yml`, true] as const]))(
+    once?.each(ruleNames)('no alert of %s fires for a single reading if scraped every two minutes', async (file) => {
+      const path = temporaryFile(file);
+      writeFileSync(path, singleReading(file));
+      await testRules(path);
+    });
+
+    once?.each(ruleNames.flatMap((file) => [[file, false] as const, [file, true] as const]))(
       'alerts of %s fire while rackwatch is down, and end if their cluster is renamed: %s',
       async (file, isRenamed) => {
         const path = temporaryFile(file);
@@ -204,7 +210,7 @@ for (const lab of alertLabs) {
         'Its data is copied.',
         'since 2026-12-18 10:00 UTC',
         'runbook: https://git.example.net/rackwatch/alerts/runbooks/CephOsdDown.md',
-        `dashboard: https://grafana.example.net/d/rackwatch-storage?from=${Date.UTC(2026, 11, 18, 9)}&to=now&var-cluster=rack+1&var-member=abydos`,
+        `dashboard: https://grafana.example.net/d/rackwatch-storage?from=${Date.UTC(2026, 11, 18, 9)}&to=now&viewPanel=4711&var-cluster=rack+1&var-member=abydos`,
         'query: http://prometheus/graph?g0.expr=a+%3D%3D+1',
         'Also: OSD 4 of abydos is down, since 10:00 UTC',
         '',

@@ -69,6 +69,16 @@ export const ruleTests: readonly RuleTest[] = listShipped('tests', '.yml').flatM
   (file) => (parse(readShipped(`tests/${file}`)) as { tests: RuleTest[] }).tests,
 );
 
+/** First expectation of a test in which its alert fires, and the input of that cluster without the label `cluster`. */
+export function firstFiringOf({ alert_rule_test = [], input_series }: RuleTest) {
+  const fires = alert_rule_test.find(({ exp_alerts }) => exp_alerts.length > 0);
+  const cluster = fires?.exp_alerts[0]?.exp_labels['cluster'];
+  const inputs = input_series
+    .filter(({ series }) => /\bcluster="([^"]*)"/.exec(series)?.[1] === cluster)
+    .map(({ series, values }) => ({ series: series.replace(/,cluster="[^"]*"|\bcluster="[^"]*",?/, ''), values }));
+  return fires && { seconds: secondsOf(fires.eval_time), inputs };
+}
+
 /** Uncomments settings: `#key` and `#    key`. Comments in words have a single space after `#`, and remain. */
 export const uncomment = (text: string): string => text.replaceAll(/^( *)#(?! [^ ])/gm, '$1');
 
@@ -132,7 +142,7 @@ export function isMuted(target: LabelSet, source: LabelSet, rules = inhibitRules
 }
 
 export function readMatcher(matcher: string): { label: string; operator: string; value: string } {
-  const [, label = '', operator = '', value = ''] = /^(\w+)(=~|=)"(.*)"$/.exec(matcher) ?? [];
+  const [, label = '', operator = '', value = ''] = /^(\w+)(=~|!~|!=|=)"(.*)"$/.exec(matcher) ?? [];
   if (label === '') throw new Error(`unsupported matcher: ${matcher}`);
   return { label, operator, value };
 }
@@ -140,5 +150,6 @@ export function readMatcher(matcher: string): { label: string; operator: string;
 export function matches(matcher: string, labels: LabelSet): boolean {
   const { label, operator, value } = readMatcher(matcher);
   const actual = labels[label] ?? '';
-  return operator === '=' ? actual === value : new RegExp(`^(?:${value})$`).test(actual);
+  const isEqual = operator.endsWith('~') ? new RegExp(`^(?:${value})$`).test(actual) : actual === value;
+  return isEqual !== operator.startsWith('!');
 }

@@ -1,10 +1,13 @@
 import { parser } from '@prometheus-io/lezer-promql';
 import { expect, test } from 'vitest';
+import { FAULTS_TITLE } from '../../dashboards/src/kit/findings.ts';
+import { panelId } from '../../dashboards/src/kit/panel-id.ts';
+import { checks } from '../../src/checks/index.ts';
 import { readShippedRules } from '../../src/cli/alerts/shipped-rules.ts';
 import { alerts, readShipped } from '../alerts/shipped.ts';
 import { buildCatalogue } from '../catalogue.ts';
 import { labelsOf, seriesOf } from '../promql.ts';
-import { type BuiltDashboard, built, contentPanels } from './built.ts';
+import { type BuiltDashboard, type BuiltPanel, built, contentPanels } from './built.ts';
 
 const catalogue = buildCatalogue();
 const recordings = new Map(
@@ -66,20 +69,40 @@ function variablesFor({ templating }: BuiltDashboard, labels: ReadonlySet<string
   );
 }
 
+/** Whether a panel shows the series of an alert, and restricts them to the thing that the link selects. */
+function shows(panel: BuiltPanel, families: ReadonlySet<string>, variables: readonly string[]): boolean {
+  const selectors = (panel.targets ?? [])
+    .flatMap((target) => listSelections(target.expr))
+    .filter(({ family }) => families.has(family))
+    .map(({ selector }) => selector);
+  // A network or a volume is identified without its member.
+  const required = variables.length > 1 ? variables.filter((name) => name !== 'member') : variables;
+  const isUsed = (name: string) => selectors.some((selector) => new RegExp(`\\$${name}\\b`).test(selector));
+  return selectors.length > 0 && required.every(isUsed);
+}
+
 // The dead man's switch has no series.
 test.each(alerts.filter(({ alert }) => alert !== 'Watchdog'))(
   'the link of $alert opens a panel that shows its series, filtered by its labels',
-  ({ annotations, expr, labels }) => {
+  ({ alert, annotations, expr, file, labels }) => {
     const [, dashboard] = built.find(([, { uid }]) => annotations['dashboard_url'] === `/d/${uid}`) ?? [];
     if (!dashboard) throw new Error(`no such dashboard: ${annotations['dashboard_url']}`);
     const families = familiesOf(expr);
-    const selectors = contentPanels(dashboard)
-      .flatMap(({ targets = [] }) => targets.flatMap((target) => listSelections(target.expr)))
-      .filter(({ family }) => families.has(family))
-      .map(({ selector }) => selector);
-    expect(selectors, [...families].join()).not.toEqual([]);
     const variables = variablesFor(dashboard, new Set([...labelsOf(expr, catalogue).labels, ...Object.keys(labels)]));
-    const usesVariable = (selector: string) => variables.some((name) => new RegExp(`\\$${name}\\b`).test(selector));
-    if (variables.length > 0) expect(selectors.filter(usesVariable), variables.join()).not.toEqual([]);
+    const suitableLines = contentPanels(dashboard)
+      .filter((panel) => shows(panel, families, variables))
+      .map(({ id, title }) => `dashboard_panel: "${id}" # ${title}`);
+    const [, rule = ''] = readShipped(`rules/${file}`).split(`- alert: ${alert}\n`);
+    const [line] = /dashboard_panel: .*/.exec(rule.split('\n\n', 1)[0] ?? '') ?? [];
+    expect(suitableLines, `use one of these lines:\n${suitableLines.join('\n')}\n`).toContain(line);
+  },
+);
+
+test.each(checks.filter(({ alert }) => alert))(
+  'the panel of $name lists the findings of its part',
+  ({ alert, part }) => {
+    const [, dashboard] = built.find(([, { uid }]) => uid === alert?.dashboard) ?? [];
+    const panel = dashboard?.panels.find(({ id }) => id === panelId(FAULTS_TITLE));
+    expect(panel?.targets?.[0]?.expr).toContain(`part="${part}"`);
   },
 );

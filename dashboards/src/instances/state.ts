@@ -1,5 +1,6 @@
 import { badAbove0, steps, warningAbove0 } from '../kit/colors.ts';
 import type { Row } from '../kit/dashboard.ts';
+import { faultyThings } from '../kit/faulty-things.ts';
 import { stat } from '../kit/panels.ts';
 import { orNoRow, orZero } from '../kit/query.ts';
 import { instanceColumn, isAnswering, lxdOrIncus, memberColumn, projectColumn, runningTexts } from '../kit/shared.ts';
@@ -139,6 +140,19 @@ export const lists: Row = {
       sortBy: { title: 'Processors', descending: true },
       width: 17,
       height: 10,
+    }),
+    faultyThings({
+      title: 'Displaced instances',
+      description: 'Evacuated instances that have not returned to their original member, although it is back.',
+      faulty: `rackwatch_instance_displaced{${selected}} == 1`,
+      known: isAnswering('lxd|incus'),
+      columns: [
+        { field: 'name', title: 'Name' },
+        { field: 'project', title: 'Project' },
+        memberColumn,
+        { field: 'origin', title: 'Original member' },
+      ],
+      width: 24,
     }),
   ],
 };

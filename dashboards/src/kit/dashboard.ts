@@ -13,6 +13,7 @@ import {
   VariableSort,
 } from '@grafana/grafana-foundation-sdk/dashboard';
 import { type DashboardName, withLinks } from './links.ts';
+import { panelId } from './panel-id.ts';
 import type { SizedPanel } from './panels.ts';
 import { datasource, firingAlerts, ofCluster } from './query.ts';
 
@@ -85,10 +86,9 @@ export function defineDashboard(options: DashboardOptions): Dashboard {
 }
 
 function addRows(builder: DashboardBuilder, { next: defaultNext, rows, uid }: DashboardOptions): void {
-  let id = 1;
   let y = 0;
-  for (const { panels, title } of rows) {
-    builder.withRow(new RowBuilder(title).id(id++).gridPos({ x: 0, y, w: COLUMNS, h: 1 }));
+  for (const [index, { panels, title }] of rows.entries()) {
+    builder.withRow(new RowBuilder(title).id(index + 1).gridPos({ x: 0, y, w: COLUMNS, h: 1 }));
     y++;
     let x = 0;
     let lineHeight = 0;
@@ -100,7 +100,8 @@ function addRows(builder: DashboardBuilder, { next: defaultNext, rows, uid }: Da
         x = 0;
         lineHeight = 0;
       }
-      const positioned = { ...withLinks(panel.build(), next), id: id++, gridPos: { x, y, w: width, h: height } };
+      const linked = withLinks(panel.build(), next);
+      const positioned = { ...linked, id: panelId(linked.title ?? ''), gridPos: { x, y, w: width, h: height } };
       builder.withPanel({ build: () => positioned });
       x += width;
       lineHeight = Math.max(lineHeight, height);

@@ -44,8 +44,10 @@ export function findings({ causesOnly, description, ofMember, part, title }: Fin
   });
 }
 
+export const FAULTS_TITLE = 'Faults';
+
 /** A row with the findings of one part of the cluster. */
 export const findingsOf = (part: string, subjects: string, ofMember = false) => ({
-  title: 'Faults',
-  panels: [findings({ title: 'Faults', description: `Current faults of ${subjects}.`, part, ofMember })],
+  title: FAULTS_TITLE,
+  panels: [findings({ title: FAULTS_TITLE, description: `Current faults of ${subjects}.`, part, ofMember })],
 });

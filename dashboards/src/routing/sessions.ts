@@ -1,5 +1,6 @@
 import { badAbove0, steps, upOrDown } from '../kit/colors.ts';
 import type { Row } from '../kit/dashboard.ts';
+import { faultyThings } from '../kit/faulty-things.ts';
 import { bars, graph, timeline } from '../kit/panels.ts';
 import { orNone } from '../kit/query.ts';
 import { isAnswering, routerColumn } from '../kit/shared.ts';
@@ -89,6 +90,18 @@ export const sessions: Row = {
       max: 1,
       thresholds: steps([0, 'good'], [0.75, 'warning'], [0.9, 'bad']),
       width: 8,
+    }),
+    faultyThings({
+      title: 'Sessions shut down',
+      description: 'BGP sessions that an operator has disabled with `neighbor PEER shutdown`.',
+      faulty: `frr_bgp_peer_admin_down{${selected}} == 1`,
+      known: `frr_bgp_peer_admin_down{${selected}}`,
+      columns: [
+        { field: 'peer', title: 'Peer' },
+        { field: 'router', title: 'Router' },
+        { field: 'vrf', title: 'VRF' },
+      ],
+      width: 24,
     }),
   ],
 };

@@ -1,6 +1,7 @@
 import { badAbove0, texts, upOrDown, warningAbove0, yesIsGood } from '../kit/colors.ts';
 import { cephHealth } from '../kit/common-panels.ts';
 import type { Row } from '../kit/dashboard.ts';
+import { faultyThings } from '../kit/faulty-things.ts';
 import { stat } from '../kit/panels.ts';
 import { orNoRow, orZero } from '../kit/query.ts';
 import { hasCephData, job, memberColumn, toleranceSteps } from '../kit/shared.ts';
@@ -117,6 +118,14 @@ export const details: Row = {
       ],
       sortBy: { title: 'Remaining' },
       width: 8,
+    }),
+    faultyThings({
+      title: 'Daemons with slow operations',
+      description: 'OSDs and monitors with operations that exceed `osd_op_complaint_time`.',
+      faulty: `rackwatch_ceph_daemon_slow_ops{${job}} > 0`,
+      known: hasCephData,
+      columns: [{ field: 'daemon', title: 'Daemon' }, memberColumn, { field: 'Value', title: 'Operations' }],
+      width: 24,
     }),
   ],
 };

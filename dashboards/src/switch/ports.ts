@@ -1,9 +1,10 @@
 import { texts, upOrDown, yesIsBad } from '../kit/colors.ts';
 import type { Row } from '../kit/dashboard.ts';
+import { faultyThings } from '../kit/faulty-things.ts';
 import { graph } from '../kit/panels.ts';
 import { memberColumn } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
-import { describedPort, port, portsByRole, selected } from './selectors.ts';
+import { describedPort, hasSwitch, port, portsByRole, selected } from './selectors.ts';
 
 const portStateTexts = texts(
   { value: 1, text: '✓ up', color: 'good' },
@@ -19,6 +20,11 @@ const duplexTexts = texts(
 /** Ports with a description; the others are unused or unimportant. */
 const withAlias = `${selected}, ifAlias!=""`;
 const rate = (family: string, matchers = selected): string => `rate(${family}{${matchers}}[$__rate_interval])`;
+
+const portColumns = [
+  { field: 'ifName', title: 'Port' },
+  { field: 'switch', title: 'Switch' },
+] as const;
 
 const cable = `${port}, member, device`;
 const cableEndUp = (end: string): string => `max by (${cable}) (rackwatch_cable_end_up{${selected}, end="${end}"})`;
@@ -112,6 +118,22 @@ export const ports: Row = {
       },
       unit: 'pps',
       width: 8,
+    }),
+    faultyThings({
+      title: 'Unbundled ports',
+      description: 'Ports that have a link but have left their bond.',
+      faulty: `switch_lag_member_in_sync{${selected}} == 0 and on(${port}) ifOperStatus{${selected}} == 1`,
+      known: hasSwitch,
+      columns: [...portColumns, { field: 'lag', title: 'Bond' }],
+      width: 12,
+    }),
+    faultyThings({
+      title: 'Error-disabled ports',
+      description: 'Ports that the switch has disabled because of an error.',
+      faulty: `cErrDisableIfStatusCause{${selected}}`,
+      known: hasSwitch,
+      columns: [...portColumns, { field: 'ifAlias', title: 'Description' }],
+      width: 12,
     }),
   ],
 };

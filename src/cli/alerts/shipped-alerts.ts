@@ -9,8 +9,8 @@ export interface ShippedAlert {
   readonly roles: readonly string[];
 }
 
-/** Recording rules that only show whether scrapes fail. */
-const scrapeFailures = /rackwatch_scrapes:(lost|down)$/;
+/** Recording rules that only show whether scrapes fail or are rare. */
+const scrapeFailures = /rackwatch_scrapes:(lost|down|slow)$/;
 
 /** Empty if the program was installed without `alerts/rules`. */
 export function readShippedAlerts(folder?: string): readonly ShippedAlert[] {

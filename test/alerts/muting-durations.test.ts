@@ -1,0 +1,52 @@
+import { describe, expect, test } from 'vitest';
+import { buildCatalogue } from '../catalogue.ts';
+import { labelsOf } from '../promql.ts';
+import { endSecondsOf, keepSecondsOf, MAX_SCRAPE_SECONDS, RESEND_SECONDS } from './durations.ts';
+import { type Alert, alerts, inhibitRules, type LabelSet, matches, readMatcher } from './shipped.ts';
+
+const catalogue = buildCatalogue();
+const seriesLabels = new Map(alerts.map((alert) => [alert, labelsOf(alert.expr, catalogue).labels]));
+
+const hasLabel = (alert: Alert, label: string): boolean =>
+  label in alert.labels || seriesLabels.get(alert)?.has(label) === true;
+
+/** A label of the alert's series may have any value. */
+function canMatch(matchers: readonly string[], alert: Alert): boolean {
+  const fixed: LabelSet = { ...alert.labels, alertname: alert.alert };
+  return matchers.every(
+    (matcher) => matches(matcher, fixed) || seriesLabels.get(alert)?.has(readMatcher(matcher).label),
+  );
+}
+
+const mutedBy = (source: Alert): readonly Alert[] =>
+  inhibitRules
+    .filter(({ source_matchers }) => canMatch(source_matchers, source))
+    .flatMap(({ equal, target_matchers }) =>
+      alerts.filter(
+        (target) =>
+          target !== source &&
+          canMatch(target_matchers, target) &&
+          equal.every((label) => label === 'cluster' || hasLabel(target, label)),
+      ),
+    );
+
+/** No alert begins while rackwatch is down, so the end of RackwatchDown reveals no new one. */
+const sources = alerts.filter((alert) => alert.alert !== 'RackwatchDown' && mutedBy(alert).length > 0);
+
+test('the alerts that mute others are found', () => {
+  expect(sources.length).toBeGreaterThan(25);
+});
+
+describe.each(sources)('$alert', (source) => {
+  const targets = mutedBy(source);
+
+  test('ends at least one scrape after the alerts that it mutes, so that a repair raises no new alarm', () => {
+    const minKeepSeconds = Math.max(...targets.map(endSecondsOf)) + MAX_SCRAPE_SECONDS;
+    const last = targets.filter((target) => endSecondsOf(target) + MAX_SCRAPE_SECONDS === minKeepSeconds);
+    expect(keepSecondsOf(source), last.map(({ alert }) => alert).join()).toBeGreaterThanOrEqual(minKeepSeconds);
+  });
+
+  test('ends while Prometheus still resends the end of the alerts that it mutes', () => {
+    expect(endSecondsOf(source) - Math.min(...targets.map(keepSecondsOf))).toBeLessThan(RESEND_SECONDS);
+  });
+});
