@@ -15,7 +15,7 @@ const installed = '**/node_modules/**';
 const labs = 'test/**/*.lab.test.ts';
 /** These tests play scenarios with shortened intervals, which must not be delayed by other tests. */
 const scenarios = [
-  'test/alerts/{delivery,every-alert,newest-delivery,real-faults,rolling-reboot}.lab.test.ts',
+  'test/alerts/{dead-member,delivery,every-alert,newest-delivery,real-faults,rolling-reboot}.lab.test.ts',
   'test/bundle/bundle.lab.test.ts',
   'test/dashboards/live.lab.test.ts',
 ];

@@ -6,6 +6,7 @@ import type { Inbox } from '../labs/inbox.ts';
 import { until } from '../labs/lab.ts';
 import type { AlertLab } from '../labs/needs.ts';
 import { type Prometheus, startPrometheus } from '../labs/prometheus.ts';
+import { slowdown } from '../labs/slowdown.ts';
 import { copyShipped, type Replacements } from './copies.ts';
 import { openReceivers } from './receivers.ts';
 
@@ -48,7 +49,9 @@ export async function startMessengers(options: Options): Promise<Messengers> {
   };
   const copies = copyShipped(speed, prometheusReplacements, receivers.replacements, scrapeMs);
   const prometheusFile = join(copies.folder, 'prometheus.yml');
-  const prometheus = await startPrometheus(prometheusFile, prometheusPort, lab, options.prometheusFlags);
+  // The Alertmanagers start later, and would otherwise wait a minute for the alerts that already fire.
+  const flags = options.prometheusFlags ?? [`--rules.alert.resend-delay=${8 * slowdown}s`];
+  const prometheus = await startPrometheus(prometheusFile, prometheusPort, lab, flags);
   await waitForTargets(prometheus, targets, silent).catch(async (error) => {
     await prometheus.stop();
     throw error;
