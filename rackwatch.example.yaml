@@ -117,11 +117,11 @@ sources:
         role: mesh
     # Maximum size of a response.
     # max_body_bytes: 67108864
-    # Minimum age of values before a scrape reads the target again.
+    # A scrape reads the target again only if its last cycle is older than this.
     # min_age: 5s
-    # Timeout of one collection.
+    # Timeout of one cycle, which reads the whole target.
     # timeout: 9s
-    # Values older than this are no longer exposed.
+    # The metrics of a target are no longer exposed if they are older than this.
     # stale_after: 3m
     # Maximum number of series per target. Further series are dropped and counted, and an alert fires.
     # max_series: …
@@ -200,11 +200,11 @@ sources:
     # links: []
     # Maximum size of a response.
     # max_body_bytes: 67108864
-    # Minimum age of values before a scrape reads the target again.
+    # A scrape reads the target again only if its last cycle is older than this.
     # min_age: 5s
-    # Timeout of one collection.
+    # Timeout of one cycle, which reads the whole target.
     # timeout: 9s
-    # Values older than this are no longer exposed.
+    # The metrics of a target are no longer exposed if they are older than this.
     # stale_after: 3m
     # Maximum number of series per target. Further series are dropped and counted, and an alert fires.
     # max_series: …
@@ -327,11 +327,11 @@ sources:
     # Time without progress after which the data of the managers and monitors count as outdated. rackwatch waits
     # for at least three times the `scrape_interval` of the prometheus module.
     # frozen_after: 60s
-    # Minimum age of values before a scrape reads the target again.
+    # A scrape reads the target again only if its last cycle is older than this.
     # min_age: 5s
-    # Timeout of one collection.
+    # Timeout of one cycle, which reads the whole target.
     # timeout: 9s
-    # Values older than this are no longer exposed.
+    # The metrics of a target are no longer exposed if they are older than this.
     # stale_after: 3m
     # Maximum number of series per target. Further series are dropped and counted, and an alert fires.
     # max_series: …
@@ -406,11 +406,11 @@ sources:
       # northd: …
     # Maximum size of a message. The first message contains all monitored data of a database.
     # max_message_bytes: 268435456
-    # Minimum age of values before a scrape reads the target again.
+    # A scrape reads the target again only if its last cycle is older than this.
     # min_age: 5s
-    # Timeout of one collection.
+    # Timeout of one cycle, which reads the whole target.
     # timeout: 9s
-    # Values older than this are no longer exposed.
+    # The metrics of a target are no longer exposed if they are older than this.
     # stale_after: 3m
     # Maximum number of series per target. Further series are dropped and counted, and an alert fires.
     # max_series: …
@@ -496,11 +496,11 @@ sources:
     # prefixes: []
     # Maximum number of peers whose details are read in a cycle. If there are more, they are read in turns.
     # neighbors_per_cycle: 32
-    # Minimum age of values before a scrape reads the target again.
+    # A scrape reads the target again only if its last cycle is older than this.
     # min_age: 5s
-    # Timeout of one collection.
+    # Timeout of one cycle, which reads the whole target.
     # timeout: 9s
-    # Values older than this are no longer exposed.
+    # The metrics of a target are no longer exposed if they are older than this.
     # stale_after: 3m
     # Maximum number of series per target. Further series are dropped and counted, and an alert fires.
     # max_series: …
@@ -599,11 +599,11 @@ sources:
       # allow: []
       # BMCs that `/service-discovery/bmc` returns to Prometheus.
       # members: []
-    # Minimum age of values before a scrape reads the target again.
+    # A scrape reads the target again only if its last cycle is older than this.
     # min_age: 30s
-    # Timeout of one collection.
+    # Timeout of one cycle, which reads the whole target.
     # timeout: 25s
-    # Values older than this are no longer exposed.
+    # The metrics of a target are no longer exposed if they are older than this.
     # stale_after: 3m
     # Maximum number of series per target. Further series are dropped and counted, and an alert fires.
     # max_series: …
@@ -685,11 +685,11 @@ sources:
       # servers: []
       # Anycast addresses. They are monitored, but do not identify a server.
       # anycast: []
-    # Minimum age of values before a scrape reads the target again.
+    # A scrape reads the target again only if its last cycle is older than this.
     # min_age: 15s
-    # Timeout of one collection.
+    # Timeout of one cycle, which reads the whole target.
     # timeout: 9s
-    # Values older than this are no longer exposed.
+    # The metrics of a target are no longer exposed if they are older than this.
     # stale_after: 3m
     # Maximum number of series per target. Further series are dropped and counted, and an alert fires.
     # max_series: …
@@ -718,11 +718,11 @@ sources:
     #   wan: ^wan\b
     #   uplink: ^uplink\b
     #   bmc: \bbmc\b
-    # Minimum age of values before a scrape reads the target again.
+    # A scrape reads the target again only if its last cycle is older than this.
     # min_age: 60s
-    # Timeout of one collection.
+    # Timeout of one cycle, which reads the whole target.
     # timeout: 50s
-    # Values older than this are no longer exposed.
+    # The metrics of a target are no longer exposed if they are older than this.
     # stale_after: 5m
     # Maximum number of series per target. Further series are dropped and counted, and an alert fires.
     # max_series: …
@@ -781,11 +781,11 @@ sources:
         name: dns*
     # Services that do not run in an instance, or whose instance no rule matches.
     # servers: []
-    # Minimum age of values before a scrape reads the target again.
+    # A scrape reads the target again only if its last cycle is older than this.
     # min_age: 15s
-    # Timeout of one collection.
+    # Timeout of one cycle, which reads the whole target.
     # timeout: 9s
-    # Values older than this are no longer exposed.
+    # The metrics of a target are no longer exposed if they are older than this.
     # stale_after: 3m
     # Maximum number of series per target. Further series are dropped and counted, and an alert fires.
     # max_series: …
@@ -830,11 +830,11 @@ sources:
         name: dns*
     # Services that do not run in an instance, or whose instance no rule matches.
     # servers: []
-    # Minimum age of values before a scrape reads the target again.
+    # A scrape reads the target again only if its last cycle is older than this.
     # min_age: 60s
-    # Timeout of one collection.
+    # Timeout of one cycle, which reads the whole target.
     # timeout: 9s
-    # Values older than this are no longer exposed.
+    # The metrics of a target are no longer exposed if they are older than this.
     # stale_after: 3m
     # Maximum number of series per target. Further series are dropped and counted, and an alert fires.
     # max_series: …
@@ -883,11 +883,11 @@ sources:
     # master_socket: /run/haproxy-master.sock
     # Load balancers that are not discovered.
     # servers: []
-    # Minimum age of values before a scrape reads the target again.
+    # A scrape reads the target again only if its last cycle is older than this.
     # min_age: 15s
-    # Timeout of one collection.
+    # Timeout of one cycle, which reads the whole target.
     # timeout: 9s
-    # Values older than this are no longer exposed.
+    # The metrics of a target are no longer exposed if they are older than this.
     # stale_after: 3m
     # Maximum number of series per target. Further series are dropped and counted, and an alert fires.
     # max_series: …
@@ -909,11 +909,11 @@ sources:
       - name: www1
         project: web
         url: http://10.0.0.8/stub_status
-    # Minimum age of values before a scrape reads the target again.
+    # A scrape reads the target again only if its last cycle is older than this.
     # min_age: 15s
-    # Timeout of one collection.
+    # Timeout of one cycle, which reads the whole target.
     # timeout: 9s
-    # Values older than this are no longer exposed.
+    # The metrics of a target are no longer exposed if they are older than this.
     # stale_after: 3m
     # Maximum number of series per target. Further series are dropped and counted, and an alert fires.
     # max_series: …
@@ -986,7 +986,7 @@ sources:
   # Members in maintenance: their phase, and whether they can be reached.
   # maintenance: true
 
-  # Members that the cluster has healed away, and whether they are still powered on.
+  # Members that cluster healing has evacuated, and whether they are still powered on.
   # healed: true
 
   # Instances that should run and do not, and instances that did not return after an evacuation.

@@ -7,15 +7,15 @@ import { configuredInsights, configuredSources, loadConfig, settingsDigests } fr
 import type { Config } from './config/schema.ts';
 import { type Clock, systemClock } from './engine/clock.ts';
 import { describeError } from './engine/errors.ts';
-import { yieldNow } from './engine/event-loop.ts';
+import { yieldIfNeeded } from './engine/event-loop.ts';
 import { type AnyInsight, type FactsView, factsView } from './engine/insight.ts';
 import type { Emit } from './engine/metric.ts';
-import type { AnySource, Discovered } from './engine/source.ts';
+import type { AnySource, DiscoveredAddress } from './engine/source.ts';
 import type { TargetView } from './engine/target.ts';
-import { type DescribedTarget, everything, type TargetFilter, TargetPool } from './engine/target-pool.ts';
+import { allTargets, type DescribedTarget, type TargetFilter, TargetPool } from './engine/target-pool.ts';
 import { expose } from './engine/text/exposition.ts';
 import { SampleBuffer } from './engine/text/sample-buffer.ts';
-import type { Outlook } from './insights/next-failure/next-failure.ts';
+import type { FailureImpact } from './insights/next-failure/next-failure.ts';
 import type { InsightResult } from './insights/run-insight.ts';
 import type { ServerMembers } from './insights/survival/server-members.ts';
 import { createProcessRegistry } from './telemetry/process-metrics.ts';
@@ -25,14 +25,14 @@ export interface AppOptions {
   readonly config: Config;
   /** File that `reload` reads. Without it, a reload fails. */
   readonly configFile?: string;
-  /** Selects the part of the configuration for this process; all of it by default. */
+  /** Applied to each reloaded configuration. `serve --source` uses it to select its sources and its state file. */
   readonly pick?: (config: Config) => Config;
   readonly sources: readonly AnySource[];
   readonly insights: readonly AnyInsight[];
   readonly log: Logger;
   readonly clock?: Clock;
-  /** Whether to write the state file. Only `serve` does; other commands just read it. */
-  readonly keepsState?: boolean;
+  /** Only `serve` writes the state file. Other commands just read it. */
+  readonly writesStateFile?: boolean;
   readonly processErrors?: () => ProcessErrors;
   /** Marks the status page as simulated and adds controls to it. */
   readonly demo?: DemoControls;
@@ -40,12 +40,12 @@ export interface AppOptions {
 
 /** Controls of the simulated cluster on the status page. */
 export interface DemoControls {
-  readonly chapters: readonly {
+  readonly scenarioGroups: readonly {
     readonly title: string;
     readonly scenarios: readonly { readonly name: string; readonly help: string }[];
   }[];
-  /** The current or last scenario. */
-  readonly playing:
+  /** The running or most recent scenario, with its log. Undefined after a reset. */
+  readonly latestRun:
     | {
         readonly scenario: { readonly name: string };
         readonly log: readonly { readonly at: number; readonly text: string }[];
@@ -58,13 +58,13 @@ export interface DemoControls {
 }
 
 /** Value of `?source=` for rackwatch's own metrics and the insights. */
-const SELF = 'rackwatch';
+const SELF_SOURCE = 'rackwatch';
 
 /** Time reserved within the scrape timeout for rendering and sending the response. */
-const RESPONSE_MS = 500;
+const RESPONSE_RESERVE_MS = 500;
 
 /** Maximum length of the error message for an invalid configuration, which has one line per problem. */
-export const MAX_PROBLEMS_TEXT = 20_000;
+export const MAX_CONFIG_ERROR_LENGTH = 20_000;
 
 /** The application without HTTP and CLI: configuration, targets, insights and checks. */
 export class App {
@@ -73,14 +73,13 @@ export class App {
   readonly registry = createProcessRegistry();
   readonly #options: AppOptions;
   readonly #clock: Clock;
-  readonly #reload: ReloadState;
+  readonly #reloadState: ReloadState;
   #config: Config;
   #pool: TargetPool;
-  /** Resolves when the pools of earlier configurations are closed. */
-  #retired: Promise<unknown> = Promise.resolve();
-  /** Resolves when the last reload has finished. */
-  #reloading: Promise<void> = Promise.resolve();
-  #nextReload: Promise<void> | undefined;
+  #oldPoolsClosed: Promise<unknown> = Promise.resolve();
+  /** Resolves when the most recently started reload has finished, even if it failed. */
+  #reloadFinished: Promise<void> = Promise.resolve();
+  #queuedReload: Promise<void> | undefined;
   readonly #assessment: Assessment;
 
   constructor(options: AppOptions) {
@@ -89,10 +88,10 @@ export class App {
     this.#config = options.config;
     this.demo = options.demo;
     this.log = options.log;
-    this.#reload = { successful: true, lastSuccessAt: this.#clock.now() };
+    this.#reloadState = { successful: true, lastSuccessAt: this.#clock.now() };
     this.#pool = this.#openPool(options.config);
-    const { keepsState = false, log } = options;
-    this.#assessment = new Assessment(this.#settingsOf(options.config), { log, keepsState, clock: this.#clock });
+    const { writesStateFile = false, log } = options;
+    this.#assessment = new Assessment(this.#settingsOf(options.config), { log, writesStateFile, clock: this.#clock });
   }
 
   get config(): Config {
@@ -101,17 +100,17 @@ export class App {
 
   /** Time at which a scrape with this timeout stops waiting for targets, in milliseconds of the monotonic clock. */
   deadline(timeoutMs = this.#config.scrape_timeout): number {
-    return this.#clock.monotonic() + Math.max(timeoutMs - RESPONSE_MS, timeoutMs / 2);
+    return this.#clock.monotonic() + Math.max(timeoutMs - RESPONSE_RESERVE_MS, timeoutMs / 2);
   }
 
   /** Reads the targets and returns the metrics text as a list of buffers. */
-  async scrape(deadline: number, filter: TargetFilter = everything): Promise<Buffer[]> {
-    const isSelfOnly = filter.sources.length > 0 && filter.sources.every((name) => name === SELF);
+  async scrape(deadline: number, filter: TargetFilter = allTargets): Promise<Buffer[]> {
+    const isSelfOnly = filter.sources.length > 0 && filter.sources.every((name) => name === SELF_SOURCE);
     const views = isSelfOnly ? [] : await this.#pool.read(deadline, filter);
     return this.#render(views, filter);
   }
 
-  /** Reads an address that is not a configured target. @throws SourceError if it must not be probed */
+  /** Reads an address that is not a configured target. @throws SourceError if probing it is not allowed */
   async probe(source: string, address: string, module: string, deadline: number): Promise<Buffer[]> {
     const view = await this.#pool.probe(source, address, module, deadline);
     const buffer = new SampleBuffer();
@@ -120,21 +119,21 @@ export class App {
   }
 
   /** Addresses for the service discovery of Prometheus. */
-  discover(source: string): readonly Discovered[] {
+  discover(source: string): readonly DiscoveredAddress[] {
     return this.#pool.discover(source);
   }
 
   /** Allowed values of `?source=`. */
   get sourceNames(): readonly string[] {
-    return [...this.#pool.sources, SELF];
+    return [...this.#pool.sources, SELF_SOURCE];
   }
 
-  /** The last results of all targets. Does not read them. */
+  /** Returns the latest result of each target without starting a new read. */
   views(): readonly TargetView[] {
     return this.#pool.views();
   }
 
-  /** Reads version, clock and advice of each reachable target, with one or two requests. */
+  /** For `doctor`: reads the version, clock offset and recommended fixes of each reachable target (1 or 2 requests). */
   describe(): Promise<readonly DescribedTarget[]> {
     return this.#pool.describe();
   }
@@ -147,7 +146,7 @@ export class App {
     return this.#assessment.verdict(this.#pool.views(), this.#clock.now());
   }
 
-  /** Whether a member can be rebooted now, from the last results. @throws SourceError if there is no such member */
+  /** Whether the latest results allow a reboot of the member. @throws SourceError if there is no such member */
   preflight(member: string): Preflight {
     return this.#assessment.preflight(this.#pool.views(), this.#clock.now(), member);
   }
@@ -160,7 +159,7 @@ export class App {
     );
   }
 
-  /** The verdicts of the last day. */
+  /** The state changes of the last 24 hours. */
   get history(): VerdictHistory {
     return this.#assessment.history;
   }
@@ -170,32 +169,32 @@ export class App {
     return this.#assessment.serverMembers;
   }
 
-  outlook(): Outlook {
-    return this.#assessment.outlook({ facts: this.facts(), nowMs: this.#clock.now() });
+  failureImpact(): FailureImpact {
+    return this.#assessment.failureImpact({ facts: this.facts(), nowMs: this.#clock.now() });
   }
 
   deriveInsights(): Promise<readonly InsightResult[]> {
-    return this.#assessment.derive({ facts: this.facts(), nowMs: this.#clock.now() });
+    return this.#assessment.deriveInsights({ facts: this.facts(), nowMs: this.#clock.now() });
   }
 
-  /** Whether every configured target has been read at least once. Reads them if not. */
+  /** Whether every configured target has been read at least once. If not, reads the targets and checks again. */
   async ready(): Promise<boolean> {
     const views = this.#pool.views();
-    if (views.length > 0 && views.every((view) => view.newest)) return true;
-    const read = await this.#pool.read(this.deadline());
-    return read.every((view) => view.newest);
+    if (views.length > 0 && views.every((view) => view.lastCycle)) return true;
+    const refreshedViews = await this.#pool.read(this.deadline());
+    return refreshedViews.every((view) => view.lastCycle);
   }
 
-  /** Applies the changed file, or throws and keeps the old configuration. */
+  /** Reloads the configuration file. If that fails, throws and keeps the old configuration. */
   reload(): Promise<void> {
-    // All calls during a running reload share one further reload, so the file is read after the last of these calls.
-    this.#nextReload ??= this.#reloading.then(() => {
-      this.#nextReload = undefined;
+    // Calls that arrive during a reload are merged into one queued reload, which reads the file again afterwards.
+    this.#queuedReload ??= this.#reloadFinished.then(() => {
+      this.#queuedReload = undefined;
       const reloading = this.#reloadNow();
-      this.#reloading = reloading.catch(() => undefined);
+      this.#reloadFinished = reloading.catch(() => undefined);
       return reloading;
     });
-    return this.#nextReload;
+    return this.#queuedReload;
   }
 
   async #reloadNow(): Promise<void> {
@@ -213,15 +212,15 @@ export class App {
       this.#config = config;
       this.#assessment.configure(this.#settingsOf(config));
       this.log.level = config.log.level;
-      this.#reload.successful = true;
-      this.#reload.lastSuccessAt = this.#clock.now();
+      this.#reloadState.successful = true;
+      this.#reloadState.lastSuccessAt = this.#clock.now();
       this.log.info('configuration reloaded');
-      this.#retired = Promise.all([this.#retired, oldPool.retire(newPool)]);
-      await this.#retired;
+      this.#oldPoolsClosed = Promise.all([this.#oldPoolsClosed, oldPool.retire(newPool)]);
+      await this.#oldPoolsClosed;
     } catch (error) {
-      this.#reload.successful = false;
+      this.#reloadState.successful = false;
       this.log.error(
-        { reason: describeError(error, MAX_PROBLEMS_TEXT) },
+        { reason: describeError(error, MAX_CONFIG_ERROR_LENGTH) },
         'configuration not reloaded; keeping the old one',
       );
       throw error;
@@ -229,7 +228,7 @@ export class App {
   }
 
   async close(): Promise<void> {
-    await Promise.all([this.#pool.close(), this.#retired, this.#assessment.close()]);
+    await Promise.all([this.#pool.close(), this.#oldPoolsClosed, this.#assessment.close()]);
   }
 
   #settingsOf(config: Config): AssessmentSettings {
@@ -253,25 +252,26 @@ export class App {
    * only a part of the cluster.
    */
   async #render(views: readonly TargetView[], filter: TargetFilter): Promise<Buffer[]> {
-    const hasSelf = filter.targets.length === 0 && (filter.sources.length === 0 || filter.sources.includes(SELF));
-    // All calls below get the same list of views, so that the facts are joined only once.
+    const includesSelf =
+      filter.targets.length === 0 && (filter.sources.length === 0 || filter.sources.includes(SELF_SOURCE));
+    // All calls below get the same list of views, because the facts and the verdict are cached per list.
     const [allViews, nowMs] = [this.#pool.views(), this.#clock.now()];
-    const conclusions = hasSelf
+    const conclusions = includesSelf
       ? {
           verdict: this.#assessment.verdict(allViews, nowMs),
-          readiness: await this.#assessment.readiness(allViews, nowMs),
+          rebootReadiness: await this.#assessment.rebootReadiness(allViews, nowMs),
           emitExpectations: (emit: Emit) => this.#assessment.emitExpectations(emit),
         }
       : undefined;
-    const insights = hasSelf ? await this.#assessment.derive({ facts: factsView(allViews), nowMs }) : [];
-    await yieldNow();
+    const insights = includesSelf ? await this.#assessment.deriveInsights({ facts: factsView(allViews), nowMs }) : [];
+    await yieldIfNeeded();
     const processErrors = this.#options.processErrors?.();
     const isDemo = this.demo !== undefined;
     const chunks = expose([
-      renderSelfMetrics({ views, insights, reload: this.#reload, isDemo, processErrors, conclusions }),
+      renderSelfMetrics({ views, insights, reload: this.#reloadState, isDemo, processErrors, conclusions }),
       ...views.flatMap((view) => view.snapshot?.texts ?? []),
       ...insights.flatMap((insight) => insight.text ?? []),
     ]);
-    return hasSelf ? [...chunks, Buffer.from(await this.registry.metrics())] : chunks;
+    return includesSelf ? [...chunks, Buffer.from(await this.registry.metrics())] : chunks;
   }
 }

@@ -53,14 +53,14 @@ export function describeInvalidHost(host: string): string | undefined {
   if (isIP(host) !== 0) return undefined;
   if (/^\d+(\.\d+){3,}$/.test(host)) return 'not an IPv4 address: use four numbers up to 255, without leading zeros';
   if (!/[\s:/@[\]]/.test(host)) return undefined;
-  const url = /^(?:[a-z][a-z0-9+.-]*:\/\/)?(?:[^@/]*@)?(?:\[([^\]]+)\]|([^\s:/@[\]]+))(?::(\d+))?(?:\/.*)?$/i;
-  const [, ipv6, name = ipv6, port] = url.exec(host) ?? [];
+  const urlPattern = /^(?:[a-z][a-z0-9+.-]*:\/\/)?(?:[^@/]*@)?(?:\[([^\]]+)\]|([^\s:/@[\]]+))(?::(\d+))?(?:\/.*)?$/i;
+  const [, ipv6, name = ipv6, port] = urlPattern.exec(host) ?? [];
   if (name === undefined) return 'not an address or host name';
   return `not an address: write ${name}${port === undefined ? '' : ` and port: ${port}`}`;
 }
 
 /** Adds an explanation to an error message: `connect ECONNREFUSED 192.0.2.1:8443 (nothing listens on this port)`. */
-export function withReason(error: Error): string {
+export function messageWithReason(error: Error): string {
   const code = 'code' in error ? String(error.code) : '';
   const host = 'hostname' in error ? String(error.hostname) : '';
   const reason = describeInvalidHost(host) ?? (code === '' ? undefined : reasonOf(code));
@@ -70,7 +70,7 @@ export function withReason(error: Error): string {
   return message === '' ? `${reason} (${code})` : `${message} (${reason})`;
 }
 
-/** Returns only the reason of an OpenSSL error. The full message also contains the names of source files. */
+/** Returns only the reason string of an OpenSSL error. The full message also names C source files of OpenSSL. */
 function describeOpensslError(error: Error, code: string): string {
   if ('reason' in error) return String(error.reason);
   const [, reason] = /:error:[^:]*:[^:]*:[^:]*:([^:]+)/.exec(error.message) ?? [];

@@ -1,11 +1,11 @@
 #!/usr/bin/env node
-// No static imports and no new syntax: an old Node must still print the message below.
+// No static imports and no new syntax: an old Node version must still be able to print the message below.
 const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
 if (major > 20 || (major === 20 && minor >= 19)) {
   // Node exits with this code if the event loop is empty before the command has ended.
   process.exitCode = 1;
-  const sighupHandler = process.argv[2] === 'serve' ? import('./cli/sighup.ts') : Promise.resolve();
-  void sighupHandler
+  const sighupSetup = process.argv[2] === 'serve' ? import('./cli/sighup.ts') : Promise.resolve();
+  void sighupSetup
     .then(() => import('./cli/run.ts'))
     .then(({ runCli }) => runCli(process.argv.slice(2)))
     .then((code) => process.exit(code));

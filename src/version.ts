@@ -4,7 +4,7 @@ const manifest = JSON.parse(readFileSync(new URL('../package.json', import.meta.
 
 export const version: string = manifest.version;
 
-/** The commit, which `npm run build` writes to a file next to this one. */
+/** The Git commit. `npm run build` writes it to the file `revision` next to this module. */
 export const revision: string = readRevision();
 
 function readRevision(): string {

@@ -1,5 +1,5 @@
 import { commands } from '../../src/cli/commands.ts';
-import { exitCodes, nameOption, sentence, synopsisOf } from '../../src/cli/help.ts';
+import { exitCodes, formatOption, synopsisOf, toSentence } from '../../src/cli/help.ts';
 import { optionOf } from '../../src/cli/options.ts';
 
 const escapeCell = (text: string): string => text.replaceAll('|', '\\|');
@@ -7,13 +7,15 @@ const escapeCell = (text: string): string => text.replaceAll('|', '\\|');
 /** Generates the reference of all commands and options from the texts of `rackwatch help COMMAND`. */
 export function describeCommands(): string {
   const sections = Object.entries(commands).flatMap(([name, command]) => {
-    const { fails, help, more, takes = [] } = command;
-    const rows = takes.map(
-      (option) => `| \`${escapeCell(nameOption(option))}\` | ${escapeCell(optionOf(option).help)} |`,
+    const { failureCondition, help, extraHelp, optionNames = [] } = command;
+    const rows = optionNames.map(
+      (option) => `| \`${escapeCell(formatOption(option))}\` | ${escapeCell(optionOf(option).help)} |`,
     );
     return [
       ...['', `## ${name}`, '', '```', `rackwatch ${synopsisOf(name, command)}`, '```', ''],
-      [sentence(help), more, fails && `It exits with 1 if ${fails}.`].filter(Boolean).join(' '),
+      [toSentence(help), extraHelp, failureCondition && `It exits with 1 if ${failureCondition}.`]
+        .filter(Boolean)
+        .join(' '),
       ...(rows.length > 0 ? ['', '| option | meaning |', '|---|---|', ...rows] : []),
     ];
   });

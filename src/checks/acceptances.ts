@@ -14,7 +14,7 @@ const acceptanceSchema = z.strictObject({
   state: z.enum(findingStates).optional(),
 });
 
-/** A known fault that counts as ok until a date, until it is over, or until it gets worse. */
+/** An operator's decision to ignore a known fault. It ends at `untilMs`, or when the fault clears or gets worse. */
 export type Acceptance = z.output<typeof acceptanceSchema>;
 
 /** Acceptances by the key of their finding. */
@@ -53,7 +53,7 @@ export class Acceptances {
   #acceptances: AcceptanceList = new Map();
   /** Modification time of the file when it was last read. */
   #modifiedAtMs = 0;
-  /** When the finding of each acceptance was last present, since the start of the process. */
+  /** When each accepted finding was last seen, by finding key. Not kept across restarts. */
   readonly #seenAtMs = new Map<string, number>();
 
   constructor(log: Logger) {
@@ -75,8 +75,8 @@ export class Acceptances {
   }
 
   /**
-   * Stores the state of newly accepted findings, and removes acceptances that have ended. An acceptance without a
-   * finding is kept if data went missing after the fault was last seen, because the fault may still exist.
+   * Stores the state of newly accepted findings, and removes acceptances that have ended. If a finding has disappeared
+   * but data has gone missing since it was last seen, its acceptance is kept, because the fault may still exist.
    */
   update(stateFile: string | undefined, findings: readonly DatedFinding[], nowMs: number): void {
     if (stateFile === undefined || this.#acceptances.size === 0) return;
@@ -87,8 +87,8 @@ export class Acceptances {
     const updated = [...this.#acceptances].flatMap(([key, acceptance]): [string, Acceptance][] => {
       const finding = findingsByKey.get(key);
       if (!finding) {
-        const mayExist = dataMissingSinceMs >= (this.#seenAtMs.get(key) ?? 0);
-        return mayExist && nowMs < acceptance.untilMs ? [[key, acceptance]] : [];
+        const mayStillExist = dataMissingSinceMs >= (this.#seenAtMs.get(key) ?? 0);
+        return mayStillExist && nowMs < acceptance.untilMs ? [[key, acceptance]] : [];
       }
       this.#seenAtMs.set(key, nowMs);
       if (!covers(acceptance, finding, nowMs)) return [];

@@ -3,14 +3,14 @@ import type { Limits } from '../config/limits.ts';
 import type { ConfiguredInsight } from '../config/load.ts';
 import type { SourceProfile } from '../engine/cluster-part.ts';
 import { SourceError } from '../engine/errors.ts';
-import { yieldNow } from '../engine/event-loop.ts';
+import { yieldIfNeeded } from '../engine/event-loop.ts';
 import { type FactsView, factsView, type Insight, type InsightInput } from '../engine/insight.ts';
 import type { Emit } from '../engine/metric.ts';
 import type { TargetView } from '../engine/target.ts';
 import type { ExpectationsConfig } from '../insights/expectations/config.ts';
 import { Expectations, type ExpectationsOptions } from '../insights/expectations/expectations.ts';
 import { membersByName } from '../insights/index-of-members.ts';
-import type { Outlook } from '../insights/next-failure/next-failure.ts';
+import type { FailureImpact } from '../insights/next-failure/next-failure.ts';
 import type { RedundancyRow } from '../insights/redundancy/row.ts';
 import { redundancy, redundancyRows } from '../insights/redundancy.ts';
 import { routeFaults, routes } from '../insights/routes.ts';
@@ -22,32 +22,32 @@ import { Acceptances } from './acceptances.ts';
 import type { CheckInput } from './check.ts';
 import { VerdictHistory } from './history.ts';
 import { LastVerdict } from './last-verdict.ts';
-import { watchTarget } from './monitoring.ts';
+import { toWatchedTarget } from './monitoring.ts';
 import { type Preflight, preflight } from './preflight/preflight.ts';
-import { findingsOf, judge, type Verdict } from './verdict.ts';
+import { computeVerdict, findingsOf, type Verdict } from './verdict.ts';
 
 export interface AssessmentSettings {
   readonly insights: readonly ConfiguredInsight[];
   readonly expectations: ExpectationsConfig;
   readonly limits: Limits;
   /**
-   * Digest of the settings of each configured source. If it changes, absent targets count as removed by the
-   * configuration, not as missing.
+   * Digest of the settings of each configured source. Targets that disappear when the digest changes were removed
+   * from the configuration, so they are not reported as missing.
    */
   readonly digests: Readonly<Record<string, string>>;
   /** The profiles of all sources, by source name. */
   readonly profiles: ReadonlyMap<string, SourceProfile>;
 }
 
-interface AssessmentOptions extends Pick<ExpectationsOptions, 'log' | 'keepsState' | 'clock'> {}
+interface AssessmentOptions extends Pick<ExpectationsOptions, 'log' | 'writesStateFile' | 'clock'> {}
 
 type InsightFacts = Pick<InsightInput, 'facts' | 'nowMs'>;
 
 /** Whether each member can be rebooted now. */
 type ReadinessByMember = ReadonlyMap<string, Preflight['answer']>;
 
-/** The facts at one time, and the verdict on them. */
-interface Judgement {
+/** The input and the result of one run of the checks. */
+interface Evaluation {
   readonly input: CheckInput;
   readonly verdict: Verdict;
 }
@@ -56,27 +56,27 @@ interface Judgement {
 const MAX_READINESS_AGE_MS = 60_000;
 
 /**
- * Everything that is derived from the facts of all targets: the samples of the insights, which combine several sources,
- * missing things, and the verdict.
+ * Combines the facts of all targets. It runs the insights, tracks which expected things are missing, and computes the
+ * verdict.
  */
 export class Assessment {
-  /** The verdicts of the last day. */
+  /** The state changes of the last 24 hours. */
   readonly history = new VerdictHistory();
   readonly #expectations: Expectations;
   readonly #acceptances: Acceptances;
-  readonly #lastVerdict: LastVerdict;
-  #readiness: { readonly answers: Promise<ReadinessByMember>; readonly atMs: number } | undefined;
-  readonly #keepsState: boolean;
+  readonly #verdictFile: LastVerdict;
+  #readinessCache: { readonly answers: Promise<ReadinessByMember>; readonly atMs: number } | undefined;
+  readonly #writesStateFile: boolean;
   #settings: AssessmentSettings;
-  #verdict: Verdict | undefined;
+  #previousVerdict: Verdict | undefined;
   /** Weakly keyed by the views of a scrape, so that its facts are garbage-collected with them. */
-  readonly #judgements = new WeakMap<readonly TargetView[], Judgement>();
+  readonly #evaluations = new WeakMap<readonly TargetView[], Evaluation>();
 
   constructor(settings: AssessmentSettings, options: AssessmentOptions) {
     this.#settings = settings;
-    this.#keepsState = options.keepsState;
+    this.#writesStateFile = options.writesStateFile;
     this.#acceptances = new Acceptances(options.log);
-    this.#lastVerdict = new LastVerdict(options.log);
+    this.#verdictFile = new LastVerdict(options.log);
     this.#expectations = new Expectations({ config: settings.expectations, ...options });
   }
 
@@ -87,31 +87,31 @@ export class Assessment {
 
   /** Runs the checks, and updates the expectations with the things that exist now. */
   verdict(views: readonly TargetView[], nowMs: number): Verdict {
-    return this.#judge(views, nowMs).verdict;
+    return this.#evaluateCached(views, nowMs).verdict;
   }
 
   /** Caches the result, because a scrape needs it twice: for the verdict and for the readiness of the members. */
-  #judge(views: readonly TargetView[], nowMs: number): Judgement {
-    const cached = this.#judgements.get(views);
+  #evaluateCached(views: readonly TargetView[], nowMs: number): Evaluation {
+    const cached = this.#evaluations.get(views);
     if (cached?.input.nowMs === nowMs) return cached;
-    const judgement = this.#judgeNow(views, nowMs);
-    this.#judgements.set(views, judgement);
-    return judgement;
+    const evaluation = this.#evaluate(views, nowMs);
+    this.#evaluations.set(views, evaluation);
+    return evaluation;
   }
 
-  #judgeNow(views: readonly TargetView[], nowMs: number): Judgement {
+  #evaluate(views: readonly TargetView[], nowMs: number): Evaluation {
     const facts = factsView(views);
     this.#expectations.observe({ facts, targets: views, sources: this.#settings.digests, nowMs });
     const input = this.#createInput(views, facts, nowMs);
     const { state_file } = this.#settings.expectations;
-    const previous = this.#verdict ?? this.#lastVerdict.read(state_file, nowMs);
-    const verdict = judge(input, previous, this.#acceptances.read(state_file));
-    // After a restart, the verdict in the state file remains the previous one until all targets have been read.
-    const isRestarting = previous !== this.#verdict && input.targets.some(({ isPending }) => isPending);
-    if (!isRestarting) this.#verdict = verdict;
-    if (this.#keepsState) {
+    const previous = this.#previousVerdict ?? this.#verdictFile.read(state_file, nowMs);
+    const verdict = computeVerdict(input, previous, this.#acceptances.read(state_file));
+    // After a restart, keep using the verdict from the file as `previous` until all targets have been read.
+    const isRestarting = previous !== this.#previousVerdict && input.targets.some(({ isPending }) => isPending);
+    if (!isRestarting) this.#previousVerdict = verdict;
+    if (this.#writesStateFile) {
       this.#acceptances.update(state_file, findingsOf(verdict), nowMs);
-      if (!isRestarting) this.#lastVerdict.write(state_file, verdict, nowMs);
+      if (!isRestarting) this.#verdictFile.write(state_file, verdict, nowMs);
     }
     this.history.add(verdict, nowMs);
     return { input, verdict };
@@ -124,16 +124,16 @@ export class Assessment {
       limits: this.#settings.limits,
       hasSeen: this.#expectations.hasSeen,
       missing: this.#expectations.missing(),
-      targets: views.map(watchTarget(this.#settings.profiles)),
+      targets: views.map(toWatchedTarget(this.#settings.profiles)),
       rows: this.#redundancyRows(facts, nowMs),
       servers: this.serverMembers,
-      ...(this.#useConfig(routes, (config) => routeFaults(facts, config)) ?? { missingRoutes: [] }),
+      ...(this.#withConfig(routes, (config) => routeFaults(facts, config)) ?? { missingRoutes: [] }),
     };
   }
 
   #redundancyRows(facts: FactsView, nowMs: number): readonly RedundancyRow[] {
     const { hasSeen } = this.#expectations;
-    return this.#useConfig(redundancy, (config) => redundancyRows(facts, { nowMs, hasSeen }, config)) ?? [];
+    return this.#withConfig(redundancy, (config) => redundancyRows(facts, { nowMs, hasSeen }, config)) ?? [];
   }
 
   /**
@@ -141,55 +141,60 @@ export class Assessment {
    * @throws SourceError if there is no such member
    */
   preflight(views: readonly TargetView[], nowMs: number, name: string): Preflight {
-    const judgement = this.#judge(views, nowMs);
-    const members = [...membersByName(judgement.input.facts).keys()];
+    const evaluation = this.#evaluateCached(views, nowMs);
+    const members = [...membersByName(evaluation.input.facts).keys()];
     const member =
       members.find((known) => known === name) ?? members.find((known) => known.toLowerCase() === name.toLowerCase());
     if (member === undefined && members.length > 0)
       throw new SourceError('not_found', `there is no member ${name}; there are: ${members.join(', ')}`);
-    return this.#preflight(judgement, member ?? name);
+    return this.#preflight(evaluation, member ?? name);
   }
 
-  #preflight({ input, verdict }: Judgement, member: string): Preflight {
-    return preflight({ member, verdict, input, rowsOf: (facts) => this.#redundancyRows(facts, input.nowMs) });
+  #preflight({ input, verdict }: Evaluation, member: string): Preflight {
+    return preflight({
+      member,
+      verdict,
+      input,
+      computeRedundancyRows: (facts) => this.#redundancyRows(facts, input.nowMs),
+    });
   }
 
   /** Whether each member can be rebooted now. The answers are at most a minute old. */
-  readiness(views: readonly TargetView[], nowMs: number): Promise<ReadinessByMember> {
-    if (!this.#readiness || nowMs - this.#readiness.atMs >= MAX_READINESS_AGE_MS)
-      this.#readiness = { answers: this.#answerAll(this.#judge(views, nowMs)), atMs: nowMs };
-    return this.#readiness.answers;
+  rebootReadiness(views: readonly TargetView[], nowMs: number): Promise<ReadinessByMember> {
+    if (!this.#readinessCache || nowMs - this.#readinessCache.atMs >= MAX_READINESS_AGE_MS)
+      this.#readinessCache = { answers: this.#preflightAllMembers(this.#evaluateCached(views, nowMs)), atMs: nowMs };
+    return this.#readinessCache.answers;
   }
 
-  async #answerAll(judgement: Judgement): Promise<ReadinessByMember> {
+  async #preflightAllMembers(evaluation: Evaluation): Promise<ReadinessByMember> {
     const answers = new Map<string, Preflight['answer']>();
-    for (const member of membersByName(judgement.input.facts).keys()) {
-      answers.set(member, this.#preflight(judgement, member).answer);
-      await yieldNow();
+    for (const member of membersByName(evaluation.input.facts).keys()) {
+      answers.set(member, this.#preflight(evaluation, member).answer);
+      await yieldIfNeeded();
     }
     return answers;
   }
 
   /** The configured member of each OVN database server, by address. */
   get serverMembers(): ServerMembers {
-    return this.#useConfig(survival, ({ servers }) => servers) ?? {};
+    return this.#withConfig(survival, ({ servers }) => servers) ?? {};
   }
 
   /** The redundancy of the cluster, and the effects of losing each member and each OSD. */
-  outlook({ facts, nowMs }: InsightFacts): Outlook {
-    const losses = this.#useConfig(survival, (config) => ({
+  failureImpact({ facts, nowMs }: InsightFacts): FailureImpact {
+    const impact = this.#withConfig(survival, (config) => ({
       losses: listLosses({ facts, nowMs }, config),
       osds: osdLosses(facts, config.usable_ratio),
     }));
-    return { rows: this.#redundancyRows(facts, nowMs), ...(losses ?? { losses: [], osds: [] }) };
+    return { rows: this.#redundancyRows(facts, nowMs), ...(impact ?? { losses: [], osds: [] }) };
   }
 
   /** Runs the insights. Yields after each one, so that a large cluster does not block the event loop. */
-  async derive(input: InsightFacts): Promise<InsightResult[]> {
+  async deriveInsights(input: InsightFacts): Promise<InsightResult[]> {
     const results: InsightResult[] = [];
     for (const { config, insight } of this.#settings.insights) {
       results.push(runInsight(insight, { ...input, hasSeen: this.#expectations.hasSeen, config }));
-      await yieldNow();
+      await yieldIfNeeded();
     }
     return results;
   }
@@ -202,8 +207,8 @@ export class Assessment {
     return this.#expectations.close();
   }
 
-  /** Calls a function with the configuration of an insight; undefined if the insight is disabled. */
-  #useConfig<S extends z.ZodObject, T>(insight: Insight<S>, use: (config: z.output<S>) => T): T | undefined {
+  /** Calls `use` with the configuration of an insight. Returns undefined if the insight is disabled. */
+  #withConfig<S extends z.ZodObject, T>(insight: Insight<S>, use: (config: z.output<S>) => T): T | undefined {
     const configured = this.#settings.insights.find((candidate) => (candidate.insight as unknown) === insight);
     return configured && use(configured.config as z.output<S>);
   }

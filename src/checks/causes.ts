@@ -34,7 +34,7 @@ const canExplain = (cause: Finding, finding: Finding): boolean =>
   cause.state !== 'info' &&
   (cause.state !== 'unknown' || finding.state === 'unknown' || finding.part === 'watching');
 
-/** A finding that indirectly depends on itself is its own root. */
+/** Follows the chain of causes to its end. Returns the finding itself if the chain leads back to it. */
 function findRoot<F>(finding: F, directCauses: ReadonlyMap<F, F>): F {
   const visited = new Set<F>();
   let root = finding;

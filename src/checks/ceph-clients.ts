@@ -10,7 +10,7 @@ type Affected = Required<Pick<Fault, 'affects' | 'details'>>;
 
 const MAX_LISTED = 50;
 
-/** Lists the given Ceph pools, which serve data slowly or not at all, and their clients, which may hang. */
+/** For Ceph pools that are slow or unavailable, lists the pools and their clients, which may hang. */
 export function listAffectedPools(facts: FactsView, pools: readonly string[]): Affected {
   const clients = pools.map((pool) => listAffectedClients(facts, pool));
   const things = pools.map((pool) => ({ thing: thingId('cephpool', pool), name: `pool ${pool}` }));
@@ -23,7 +23,7 @@ export function listAffectedPools(facts: FactsView, pools: readonly string[]): A
   };
 }
 
-/** Lists all clients of a pool. They are only possibly affected, because not all of them use each placement group. */
+/** Lists all clients of a pool. A client may be unaffected, because it may have no data in the faulty PGs. */
 export function listAffectedClients(facts: FactsView, pool: string): Affected {
   const clients = clientsOf(facts, pool);
   const names = clients.map(({ name }) => name);
@@ -33,14 +33,14 @@ export function listAffectedClients(facts: FactsView, pool: string): Affected {
   };
 }
 
-/** Instances and custom volumes with data on a pool of Ceph, sorted by name. */
+/** Instances and custom volumes with data in a Ceph pool, sorted by name. */
 function clientsOf(facts: FactsView, cephPool: string): readonly AffectedThing[] {
   const clients = facts.of(lxdFacts).flatMap(({ facts: { instances = [], pools = [] } }) => {
-    const cephPools = pools.filter((pool) => pool.cephPool === cephPool);
-    const names = new Set(cephPools.map(({ name }) => name));
+    const lxdPools = pools.filter((pool) => pool.cephPool === cephPool);
+    const names = new Set(lxdPools.map(({ name }) => name));
     return [
       ...instances.filter((instance) => instance.pools.some((pool) => names.has(pool))).map(toInstance),
-      ...cephPools.flatMap(({ volumes = [] }) => volumes.map(toVolume)),
+      ...lxdPools.flatMap(({ volumes = [] }) => volumes.map(toVolume)),
     ];
   });
   const images = knownList(facts, cephFacts, 'images') ?? [];

@@ -3,7 +3,7 @@ import type { CephCheckFacts, CephFacts, CephOsdFacts } from '../sources/ceph/fa
 import type { TargetInput } from './check.ts';
 import { enumerate, type Fault } from './finding.ts';
 import { findWrongClocks } from './lxd-limits.ts';
-import { missingId } from './monitoring.ts';
+import { missingThingId } from './monitoring.ts';
 import { thingId } from './things.ts';
 
 type Ceph = Partial<CephFacts>;
@@ -16,7 +16,7 @@ type HealthAlert = 'CephHealthError' | 'CephHealthWarning' | 'CephWritesRefused'
 const oldKeyChecks = /^AUTH_(EMERGENCY_CIPHERS|INSECURE_.*(KEY|TICKETS))/;
 const refusedWriteChecks = /^(POOL_FULL|OSD_FULL|MDS_READ_ONLY)$/;
 
-/** One finding for each health check of Ceph that belongs to the alert. */
+/** Returns one finding for each Ceph health check that the given alert covers. */
 export const findHealthFaults =
   (alert: HealthAlert) =>
   (ceph: Ceph, input: TargetInput): readonly Fault[] => {
@@ -29,21 +29,21 @@ export const findHealthFaults =
       return alert === 'CephHealthError' ? [{ state: 'unknown', thing, name: 'Ceph', text }] : [];
     }
     if (checks.length === 0 && alert === alertsByStatus[status]) {
-      if (status === 'error') return [{ ...describe(alert, 'HEALTH_ERR'), thing }];
+      if (status === 'error') return [{ ...describeHealthFault(alert, 'HEALTH_ERR'), thing }];
       // Any known fault or flag can be the reason for the warning.
       const lost = relatedThings.flatMap(([, listThings]) => listThings(ceph, target));
-      return [{ ...describe(alert, 'HEALTH_WARN'), thing, lost }];
+      return [{ ...describeHealthFault(alert, 'HEALTH_WARN'), thing, lost }];
     }
     return checks
       .filter((check) => alertsOf(check, ceph).includes(alert))
       .map((check) => {
         const checkThing = thingId('ceph', target, check.name);
         return {
-          ...describe(alert, check.name),
+          ...describeHealthFault(alert, check.name),
           thing: checkThing,
-          ...(oldKeyChecks.test(check.name) ? { text: describeKeys(check) } : {}),
+          ...(oldKeyChecks.test(check.name) ? { text: describeOldKeys(check) } : {}),
           ...(check.name === 'POOL_FULL' ? describeQuotas(ceph) : {}),
-          // CephHealthError lists its own thing, so that CephWritesRefused for that health check becomes its cause.
+          // If CephWritesRefused reports the same health check, it becomes the cause of the CephHealthError finding.
           lost: [
             ...listRelatedThings(check, ceph, target),
             ...listIndependentCauses(check, input),
@@ -58,19 +58,19 @@ export const findHealthFaults =
 /** Things whose faults raise the health check, and which rackwatch detects independently of Ceph's current data. */
 function listIndependentCauses({ name }: CephCheckFacts, input: TargetInput): readonly string[] {
   if (name === 'MON_CLOCK_SKEW') return findWrongClocks(input).map(({ thing }) => thing);
-  const isRaisedByMds = /^(FS_DEGRADED|FS_WITH_FAILED_MDS|MDS_INSUFFICIENT_STANDBY|MDS_UP_LESS_THAN_MAX)$/.test(name);
-  return isRaisedByMds ? input.missing.filter(({ kind }) => kind === 'mds').map(missingId) : [];
+  const isCausedByMds = /^(FS_DEGRADED|FS_WITH_FAILED_MDS|MDS_INSUFFICIENT_STANDBY|MDS_UP_LESS_THAN_MAX)$/.test(name);
+  return isCausedByMds ? input.missing.filter(({ kind }) => kind === 'mds').map(missingThingId) : [];
 }
 
 /** Managers before 16.2.8 report that there is a warning or an error, but not the names of the checks. */
 const alertsByStatus = { ok: undefined, warn: 'CephHealthWarning', error: 'CephHealthError' } as const;
 
-const describe = (alert: HealthAlert, name: string) => ({
+const describeHealthFault = (alert: HealthAlert, name: string) => ({
   state: alert === 'CephHealthWarning' ? ('degraded' as const) : ('broken' as const),
   name,
   ...(alert === 'CephWritesRefused'
     ? { text: `Ceph refuses writes: ${name}` }
-    : { text: `Ceph reports ${name}`, many: 'health checks of Ceph are raised' }),
+    : { text: `Ceph reports ${name}`, many: 'Ceph health checks are failing' }),
 });
 
 function alertsOf({ level, name }: CephCheckFacts, { health, pools = [] }: Ceph): readonly HealthAlert[] {
@@ -87,7 +87,7 @@ function alertsOf({ level, name }: CephCheckFacts, { health, pools = [] }: Ceph)
 }
 
 /** Ceph's summary only has the number of clients. The details have a line for each client. */
-function describeKeys({ details = [], name }: CephCheckFacts): string {
+function describeOldKeys({ details = [], name }: CephCheckFacts): string {
   const clients = details.flatMap((line) => /entity (\S+) using insecure key type/.exec(line)?.[1] ?? []);
   return clients.length > 0
     ? `old keys of Ceph are still used by ${enumerate(clients)}`
@@ -100,7 +100,7 @@ function describeQuotas({ pools = [] }: Ceph): { readonly text?: string } {
   return names.length > 0 ? { text: `Ceph refuses writes: the quota of ${enumerate(names)} is reached` } : {};
 }
 
-/** Health checks that the absence of a member explains, as in the alert CephHealthWarning. */
+/** Whether an absent member can cause the health check. The alert CephHealthWarning makes the same distinction. */
 const isCausedByAbsence = ({ name }: CephCheckFacts): boolean =>
   /^(MON_DOWN|MON_NETSPLIT|MGR_DOWN|OSD_([A-Z_]+_)?DOWN|OSD_SLOW_PING_TIME_.*|PG_AVAILABILITY|PG_DEGRADED|OBJECT_MISPLACED|TOO_FEW_OSDS|FS_DEGRADED|FS_WITH_FAILED_MDS|MDS_INSUFFICIENT_STANDBY|MDS_UP_LESS_THAN_MAX|HOST_IN_MAINTENANCE|CEPHADM_.*|(DEGRADED|RECOVERING)_STRETCH_MODE)$/.test(
     name,
@@ -115,7 +115,7 @@ const hostsOf = ({ mdss = [], mgrs = [], mons, osds = [] }: Ceph): readonly stri
 export const usedRatio = ({ sizeBytes, usedBytes }: CephOsdFacts): number =>
   sizeBytes && usedBytes !== undefined ? usedBytes / sizeBytes : 0;
 
-/** Same thresholds as CephOsdNearlyFull and CephOsdFull. Low nearfull and full ratios in Ceph lower them. */
+/** Same thresholds as CephOsdNearlyFull and CephOsdFull. They are lower if Ceph's own ratios are low. */
 export const osdLimits = ({ fullRatios: { full = 1, nearfull = 1 } = {} }: Ceph) => ({
   nearlyFull: Math.min(0.8, nearfull),
   full: Math.min(0.9, full - 0.05),
@@ -149,7 +149,7 @@ const relatedThings: readonly (readonly [
     ({ pools = [] }) => pools.filter(({ usedQuota }) => usedQuota).map(({ name }) => thingId('cephpool', name)),
   ],
   [/^POOL_FULL$/, (ceph) => listOsdsAbove(ceph, osdLimits(ceph).full)],
-  // If the usage of the OSDs is unknown, the health checks of the OSDs are the cause.
+  // Fallback if the OSD usage is unknown: Ceph's OSD_*FULL health checks are the cause.
   [
     /^(POOL_(NEARFULL|BACKFILLFULL)|PG_(BACKFILL|RECOVERY)_FULL)$/,
     (_, target) =>

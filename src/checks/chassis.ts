@@ -6,7 +6,7 @@ import { currentVswitches, uplinkOf } from '../insights/uplinks.ts';
 import { ovnFacts, type VswitchFacts } from '../sources/ovn/facts.ts';
 import { type Check, checkTargetsOf, defineCheck } from './check.ts';
 import { enumerate, type Fault, ofMember } from './finding.ts';
-import { listLostServers } from './network.ts';
+import { listServersWithoutQuorum } from './network.ts';
 import { chassisLeftBehind, controllerCutOff, systemIdShared, uplinkDown, vswitchPortFailed } from './ovn-alerts.ts';
 import { thingId } from './things.ts';
 
@@ -27,7 +27,7 @@ export const chassisChecks: readonly Check[] = [
           const name = member === '' ? id : member;
           const text = `ovn-controller of ${name} does not apply the newest configuration`;
           const thing = thingId('controller', name);
-          // `lost`: if OvnControllerCutOff reports the same ovn-controller, that finding is the cause.
+          // If OvnControllerCutOff reports the same ovn-controller, that finding is the cause.
           return { state: 'degraded', thing, name, text, lost: [thing], ...ofMember(member) };
         });
     },
@@ -73,15 +73,15 @@ export const chassisChecks: readonly Check[] = [
     ({ vswitch: { controller = 'connected', member } = noVswitch }, { facts }) => {
       if (controller === 'connected') return [];
       const southbound = currentList(facts, ovnFacts, 'databases').filter(({ db }) => db === 'southbound');
-      const predicate = controller === 'silent' ? 'does not answer' : 'has no connection to the southbound database';
+      const problem = controller === 'silent' ? 'does not answer' : 'has no connection to the southbound database';
       return [
         {
           state: 'degraded',
           thing: thingId('controller', member),
           name: member,
           ...ofMember(member),
-          lost: controller === 'disconnected' ? listLostServers(southbound) : [],
-          text: `ovn-controller of ${member} ${predicate}`,
+          lost: controller === 'disconnected' ? listServersWithoutQuorum(southbound) : [],
+          text: `ovn-controller of ${member} ${problem}`,
           many: 'ovn-controllers do not receive changes',
         },
       ];
@@ -97,8 +97,8 @@ export const chassisChecks: readonly Check[] = [
 const noVswitch: VswitchFacts = { member: '', failedInterfaces: [], uplinks: [] };
 
 /**
- * Hosts by system-id. Several hosts share an id if their Open vSwitch settings have the same one, or if they overwrite
- * each other's row in the southbound database.
+ * Hosts by system-id. A shared id is detected in two ways: from the Open vSwitch settings of the hosts, and from hosts
+ * that overwrite each other's row in the southbound database.
  */
 function hostsBySystemId(facts: FactsView): ReadonlyMap<string, readonly string[]> {
   const membersById = new Map<string, string[]>();

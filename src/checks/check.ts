@@ -15,9 +15,9 @@ export interface WatchedTarget {
   /** True until the first read has ended or timed out. */
   readonly isPending: boolean;
   readonly up: boolean;
-  /** True if a daemon, such as a Ceph monitor, answered even if `up` is false. Then a check reports the fault. */
+  /** Whether any daemon, such as a Ceph monitor, responded. If so, a down target is left to the source's checks. */
   readonly hasAnswered?: boolean;
-  /** Collectors that returned nothing in the newest cycle. */
+  /** Collectors that failed completely in the last cycle. */
   readonly failed: readonly string[];
   /** Collectors that could not read some of their items. */
   readonly partial: readonly string[];
@@ -29,7 +29,7 @@ export interface CheckInput {
   readonly targets: readonly WatchedTarget[];
   /** Working, expected and required units of each redundant component. */
   readonly rows: readonly RedundancyRow[];
-  /** Expected routes that routers lack. */
+  /** Expected routes that are missing on a router. */
   readonly missingRoutes: readonly { readonly router: string; readonly prefix: string }[];
   /** Expected prefixes that no router has. */
   readonly unreachablePrefixes?: readonly string[];
@@ -37,12 +37,12 @@ export interface CheckInput {
   readonly strayRoutes?: readonly { readonly prefix: string; readonly nexthop: string }[];
   /** The configured member of each OVN database server, by address. */
   readonly servers?: ServerMembers;
-  /** Missing things, which existed earlier or are configured. */
+  /** Expected things (learned or configured) that are missing now. */
   readonly missing: readonly KnownThing[];
   readonly limits: Limits;
   /** Whether rackwatch has ever seen the thing. */
   readonly hasSeen: HasSeen;
-  /** Findings of the previous verdict. Faults are kept while a source has no new data. */
+  /** Findings of the previous verdict. Checks use them to keep reporting a fault while a source has no new data. */
   readonly previousFindings?: readonly DatedFinding[];
 }
 
@@ -54,14 +54,14 @@ interface RequiredCollectors {
   readonly subject: string;
 }
 
-/** An alert on the findings of a check. `npm run docs` writes its rule, its test and its runbook. */
+/** An alert that fires for the findings of a check. `npm run docs` generates its rule, its test and its runbook. */
 export interface CheckAlert {
   /** An existing rule file, without `.yml`. Users list the files in their configuration, so do not add new ones. */
   readonly file: string;
   readonly severity: 'critical' | 'warning' | 'info';
   /** Value of the label `component`, by which alerts are grouped: `ceph`. */
   readonly component: string;
-  /** How long the fault must last, and why. */
+  /** How long the fault must last before the alert fires, and the reason for this delay. */
   readonly for: readonly [duration: `${number}m`, reason: string];
   /** May use `{{ $labels.name }}` and `{{ $labels.member }}`, as in `{{ $labels.name }} is read-only`. */
   readonly summary: string;
@@ -79,7 +79,7 @@ export interface Check {
   readonly name: string;
   readonly part: ClusterPart;
   readonly needs?: RequiredCollectors;
-  /** Generates an alert from the check. Only set if no released alert reports the fault. */
+  /** Generates an alert from the check. Only set if no hand-written alert rule reports the fault. */
   readonly alert?: CheckAlert;
   find(input: CheckInput): readonly Fault[];
 }
@@ -100,8 +100,8 @@ export interface TargetCheckOptions extends Pick<Check, 'name' | 'alert'> {
 }
 
 /**
- * Returns a function that defines checks of the targets of one source.
- * @param isChecked selects the targets to check; by default those that answer
+ * Returns a variant of `defineCheck` whose `find` runs once for each target of the source.
+ * @param isChecked selects the targets to check; by default all targets that are up
  */
 export const checkTargetsOf =
   <F extends object>(
@@ -130,7 +130,7 @@ export const runChecks = (checks: readonly Check[], input: CheckInput): Finding[
     })),
   );
 
-/** One finding for each required collector that has failed on a target that answers. */
+/** One finding for each required collector that has failed on a target that is up. */
 function findFailedCollectors({ needs }: Check, targets: readonly WatchedTarget[]): Fault[] {
   if (!needs) return [];
   const sources = [needs.source.source, needs.source.alternativeSource];

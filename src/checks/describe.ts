@@ -1,11 +1,11 @@
 import { groupBy } from '../engine/list-at.ts';
 import {
+  affectsState,
   type DatedFinding,
   enumerate,
   type Finding,
   type FindingState,
   findingKey,
-  isActive,
   plural,
   stateOf,
   type VerdictState,
@@ -21,8 +21,8 @@ export const stateNames: Readonly<Record<VerdictState | FindingState, string>> =
   ok: 'OK',
 };
 
-/** Maximum number of groups that a sentence describes, see `groupAlike`. The others are only counted. */
-const MAX_DESCRIBED = 3;
+/** Maximum number of groups that a sentence describes, see `groupByFault`. The others are only counted. */
+const MAX_DESCRIBED_GROUPS = 3;
 
 /**
  * Describes the state and the worst findings, causes first: `Broken: langara is powered off. This explains 23 findings:
@@ -31,23 +31,23 @@ const MAX_DESCRIBED = 3;
  * @param all the findings of the whole cluster, used to count the effects of the described ones
  */
 export function describeFindings(sorted: readonly DatedFinding[], all: readonly DatedFinding[]): string {
-  const findings = sorted.filter(isActive);
+  const findings = sorted.filter(affectsState);
   const state = stateOf(findings);
   const keys = new Set(findings.map(({ key }) => key));
-  const groups = groupAlike(findings.filter(({ cause }) => !cause || !keys.has(findingKey(cause))));
-  // A cause can be less severe than the findings that it explains, so that no group has the worst state.
-  const worst = groups.filter((group) => group.some((finding) => finding.state === state));
-  const described = (worst.length > 0 ? worst : groups).slice(0, MAX_DESCRIBED);
-  const omitted = groups.flat().length - described.flat().length;
+  const groups = groupByFault(findings.filter(({ cause }) => !cause || !keys.has(findingKey(cause))));
+  // This can be empty, because a cause can be less severe than the findings that it explains.
+  const worstGroups = groups.filter((group) => group.some((finding) => finding.state === state));
+  const described = (worstGroups.length > 0 ? worstGroups : groups).slice(0, MAX_DESCRIBED_GROUPS);
+  const omittedCount = groups.flat().length - described.flat().length;
   return [
     `${stateNames[state]}: ${described.map(describeGroup).join('; ')}.`,
     ...described.flatMap((group) => describeEffects(group, all, described.length === 1)),
-    ...(omitted > 0 ? [`${plural(omitted, 'more finding')}.`] : []),
+    ...(omittedCount > 0 ? [`${plural(omittedCount, 'more finding')}.`] : []),
   ].join(' ');
 }
 
 /** Groups findings that report the same fault of several things. One clause describes each group. */
-const groupAlike = <F extends Finding>(findings: readonly F[]): readonly (readonly F[])[] => [
+const groupByFault = <F extends Finding>(findings: readonly F[]): readonly (readonly F[])[] => [
   ...groupBy(findings, ({ check, many, state, text }) =>
     many === undefined ? text : `${check} ${state} ${many}`,
   ).values(),
@@ -73,6 +73,6 @@ function describeEffects(
   return [`${subject} ${verb} ${plural(explained.length, 'finding')}: ${kinds}.`];
 }
 
-/** The findings about other things whose cause is this one. */
+/** Returns the findings that this finding causes, except those about the same thing. */
 export const explainedBy = ({ check, thing }: Finding, all: readonly DatedFinding[]): readonly DatedFinding[] =>
   all.filter((finding) => finding.cause?.check === check && finding.cause.thing === thing && finding.thing !== thing);

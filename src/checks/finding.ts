@@ -5,7 +5,7 @@ import { thingId } from './things.ts';
 export const verdictStates = ['broken', 'degraded', 'unknown', 'ok'] as const;
 export type VerdictState = (typeof verdictStates)[number];
 
-/** `info` is only shown, and does not affect the state of a part. */
+/** An `info` finding is displayed, but does not affect the state of its part. */
 export const findingStates = ['broken', 'degraded', 'unknown', 'info'] as const;
 export type FindingState = (typeof findingStates)[number];
 
@@ -18,13 +18,13 @@ export interface AffectedThing {
 /** One fault of one thing, as a check reports it. */
 export interface Fault {
   readonly state: FindingState;
-  /** Id of the faulty thing, the same as in the picture of the rack: `osd.5`. See things.ts. */
+  /** Id of the faulty thing, such as `osd.5`. The rack diagram on the status page uses the same ids (things.ts). */
   readonly thing: string;
   /** Display name of the thing: `osd.5 of langara`. */
   readonly name: string;
   /** A clause without a full stop, subject first: `osd.5 of langara is down`. */
   readonly text: string;
-  /** Text for several things with this fault: `instances are down`. Without it, each is listed by its own `text`. */
+  /** Plural form of `text`, shown after a count: `instances are down`. If unset, each fault is listed separately. */
   readonly many?: string;
   /** The cluster member that the thing belongs to. */
   readonly member?: string;
@@ -32,17 +32,17 @@ export interface Fault {
   readonly details?: readonly string[];
   /** Things that the fault may affect, such as the instances on a pool. */
   readonly affects?: readonly AffectedThing[];
-  /** Things whose absence would explain this fault. */
+  /** Ids of things that explain this fault if they are absent (see `isAbsent`). */
   readonly dependsOn?: readonly string[];
-  /** Things whose faults explain this one, such as the fans of a cooling group. Any fault counts, not only absence. */
+  /** Possible causes: ids of things that explain this fault if they have any fault, such as a cooling group's fans. */
   readonly lost?: readonly string[];
   /** The thing is gone or out of service, which explains the faults of everything that depends on it. */
   readonly isAbsent?: boolean;
-  /** Not a fault: the target has not been read yet. */
+  /** True if the finding only means that the target has not been read yet. */
   readonly isPending?: boolean;
   /** Start of the fault as the system reports it, in milliseconds since the epoch. */
   readonly sinceMs?: number;
-  /** Only set if it differs from the part of the check. */
+  /** Overrides the check's `part`. */
   readonly part?: ClusterPart;
 }
 
@@ -58,14 +58,14 @@ export interface FindingId {
   readonly thing: string;
 }
 
-/** A finding with its start, and the finding that explains it. */
+/** A finding with its start time and its root cause. */
 export interface DatedFinding extends Finding {
   /** See `findingKey`. Unique among the findings, and the same for as long as the fault lasts. */
   readonly key: string;
   /** Start of the fault in milliseconds since the epoch: as the system reports it, or when rackwatch first saw it. */
   readonly sinceMs: number;
   readonly cause?: FindingId;
-  /** Set if an operator has accepted the fault. Until then (milliseconds since the epoch), its part is not affected. */
+  /** When an operator's acceptance expires, in milliseconds since the epoch. Accepted faults affect no part's state. */
   readonly acceptedUntilMs?: number;
 }
 
@@ -81,7 +81,7 @@ export const dependingOn = <F extends Pick<Fault, 'dependsOn'>>(fault: F, things
   dependsOn: [...(fault.dependsOn ?? []), ...things],
 });
 
-export const onMember = (member: string | undefined): string => (member ? ` on ${member}` : '');
+export const memberSuffix = (member: string | undefined): string => (member ? ` on ${member}` : '');
 
 /** Returns the worst state. `info` counts as `ok`. */
 export const worst = (states: Iterable<VerdictState | FindingState>): VerdictState => {
@@ -90,11 +90,11 @@ export const worst = (states: Iterable<VerdictState | FindingState>): VerdictSta
 };
 
 /** Whether the finding affects the state of its part: it is neither `info` nor accepted. */
-export const isActive = ({ acceptedUntilMs, state }: DatedFinding): boolean =>
+export const affectsState = ({ acceptedUntilMs, state }: DatedFinding): boolean =>
   state !== 'info' && acceptedUntilMs === undefined;
 
 export const stateOf = (findings: readonly DatedFinding[]): VerdictState =>
-  worst(findings.filter(isActive).map(({ state }) => state));
+  worst(findings.filter(affectsState).map(({ state }) => state));
 
 const worstFirst: readonly (FindingState | VerdictState)[] = [...findingStates, 'ok'];
 

@@ -13,7 +13,7 @@ type Component = BmcFacts['components'][number];
 interface Server {
   readonly bmc: Partial<BmcFacts>;
   readonly target: string;
-  /** Name of the cluster member, or of the target if the server is not a member. */
+  /** Name of the server in ids and messages: its member name, or the target name if it is not a cluster member. */
   readonly owner: string;
 }
 
@@ -43,11 +43,11 @@ function checkServers(
   );
 }
 
-/** Reports power supplies whose `supplyState` is a key of `severities`. */
+/** Reports power supplies whose `supplyStateText` is a key of `severities`. */
 const checkSupplies = (options: ServerCheckOptions, severities: Readonly<Record<string, Fault['state']>>): Check =>
   checkServers(options, ({ bmc: { powerOn, powerSupplies = [] }, owner }) =>
     powerSupplies.flatMap((supply) => {
-      const stateText = supplyState(supply);
+      const stateText = supplyStateText(supply);
       const state = severities[stateText];
       // Many BMCs do not report the state of power supplies while the server is off.
       if (state === undefined || (state === 'unknown' && powerOn === false)) return [];
@@ -63,7 +63,7 @@ const describeSupply = ({ id, name }: Supply, owner: string, state: Fault['state
 });
 
 /** The worst state of a power supply, as the end of a sentence about it. */
-export function supplyState(supply: Supply): string {
+export function supplyStateText(supply: Supply): string {
   if (!isInstalled(supply)) return 'not installed';
   if (supply.hasFailed) return 'has failed';
   if (supply.isInputLost) return 'has no input power';
@@ -80,17 +80,17 @@ const supplyIds = ({ bmc: { powerSupplies = [] }, owner }: Server): readonly str
 const fanIds = ({ bmc: { fans = [] }, owner }: Server): readonly string[] =>
   fans.map(({ name }) => thingId('fan', owner, name));
 
-/** Ids of the fans or power supplies. Their faults explain a fault of the cooling or power group. */
-const unitIds = (server: Server, isCooling: boolean): readonly string[] =>
+/** Ids of the fans or power supplies, as possible causes of a cooling or power fault. */
+const fanOrSupplyIds = (server: Server, isCooling: boolean): readonly string[] =>
   isCooling ? fanIds(server) : supplyIds(server);
 
 /** Power supplies and fans whose faults also make the component unhealthy. */
 function listCausesOf({ id, kind }: Component, server: Server): readonly string[] {
-  if (kind === 'redundancy') return unitIds(server, id.includes('.cooling.'));
+  if (kind === 'redundancy') return fanOrSupplyIds(server, id.includes('.cooling.'));
   return isWholeSystem({ kind }) ? [...supplyIds(server), ...fanIds(server)] : [];
 }
 
-/** Reports unhealthy components. `isReported` also gets all unhealthy components of the server. */
+/** Reports the unhealthy components that `isReported` selects. */
 const checkComponents = (
   options: ServerCheckOptions,
   isReported: (component: Component, unhealthy: readonly Component[]) => boolean,
@@ -117,7 +117,7 @@ const checkComponents = (
 export const componentId = (owner: string, { id, kind }: Pick<Component, 'id' | 'kind'>): string =>
   thingId('part', owner, kind, id);
 
-/** Remaining ratio of the rated write endurance. Same threshold as BmcDriveUnhealthy. */
+/** Remaining fraction of a drive's rated write endurance. Same threshold as BmcDriveUnhealthy. */
 const MIN_LIFE_LEFT_RATIO = 0.1;
 
 /** Reports drives that are worn, but have no other fault. */
@@ -139,16 +139,16 @@ const HOUR_MS = 3_600_000;
  * Reports a new event log entry for one hour. A hardware fault explains the entry, unless the fault began more than an
  * hour before it.
  */
-const checkLog = (
+const checkEventLog = (
   options: ServerCheckOptions,
   hasEntry: (bmc: Partial<BmcFacts>) => boolean | undefined,
-  entry: string,
+  entryText: string,
 ): Check =>
   checkServers(options, (server, { nowMs, previousFindings = [] }) => {
     const { bmc, owner } = server;
     if (!hasEntry(bmc)) return [];
     const thing = thingId('sensors', owner);
-    const text = `the BMC of ${owner} logged ${entry} within the last hour`;
+    const text = `the BMC of ${owner} logged ${entryText} within the last hour`;
     const previous = previousFindings.find((finding) => finding.check === options.name && finding.thing === thing);
     const loggedMs = previous?.sinceMs ?? nowMs;
     const olderFaults = new Set(
@@ -159,8 +159,8 @@ const checkLog = (
     const componentIds = (bmc.components ?? [])
       .filter(({ kind }) => !isIpmi || kind === 'memory' || kind === 'processor')
       .map((component) => componentId(owner, component));
-    const others = isIpmi ? [] : [...supplyIds(server), ...fanIds(server), thing];
-    const lost = [...others, ...componentIds].filter((id) => !olderFaults.has(id));
+    const redfishCauses = isIpmi ? [] : [...supplyIds(server), ...fanIds(server), thing];
+    const lost = [...redfishCauses, ...componentIds].filter((id) => !olderFaults.has(id));
     return [{ state: 'degraded', thing, name: owner, text, lost }];
   });
 
@@ -198,7 +198,7 @@ export const hardwareChecks: readonly Check[] = [
       thing: thingId('chassis', server.owner, fault),
       name: server.owner,
       text: `${server.owner} reports a ${fault.replaceAll('_', ' ')} fault`,
-      lost: /^(power|cooling)$/.test(fault) ? unitIds(server, fault === 'cooling') : [],
+      lost: /^(power|cooling)$/.test(fault) ? fanOrSupplyIds(server, fault === 'cooling') : [],
     })),
   ),
   checkServers({ name: 'BmcChassisFault' }, ({ bmc: { hasIntrusionSensor, isIntruded }, owner }) => {
@@ -212,33 +212,34 @@ export const hardwareChecks: readonly Check[] = [
   checkServers({ name: 'BmcSensorWarning' }, (server) => findSensorFaults(server, 'degraded')),
   checkServers({ name: 'BmcSensorFault' }, (server) => {
     const { bmc, owner } = server;
-    return (bmc.sensorStates ?? []).flatMap(({ hasPresence, number, sensor, states }) => {
-      const faultState = states.find((state) => isFaultState(state, hasPresence));
+    return (bmc.sensorStates ?? []).flatMap(({ reportsPresence, number, sensor, states }) => {
+      const faultState = states.find((state) => isFaultState(state, reportsPresence));
       if (faultState === undefined) return [];
       const name = `${sensor} of ${owner}`;
       const text = `${name} reports ${faultState.replaceAll('_', ' ')}`;
-      // A redundancy sensor can also be about memory, whose faults no fan or power supply explains.
+      // A redundancy sensor can also monitor memory. Fans and power supplies are not possible causes in that case.
       const { kind = '' } = bmc.redundancies?.find((redundancy) => redundancy.sensor === sensor) ?? {};
       const isCooling = kind === 'fan' || kind === 'cooling_device';
-      const lost = isCooling || kind.startsWith('power_') ? unitIds(server, isCooling) : [];
+      const lost = isCooling || kind.startsWith('power_') ? fanOrSupplyIds(server, isCooling) : [];
       return [{ state: 'degraded', thing: thingId('sensors', owner, number), name, text, lost }];
     });
   }),
-  checkLog({ name: 'BmcLogCritical' }, ({ hasNewCriticalEvent }) => hasNewCriticalEvent, 'a critical event'),
+  checkEventLog({ name: 'BmcLogCritical' }, ({ hasNewCriticalEvent }) => hasNewCriticalEvent, 'a critical event'),
   // IPMI reports memory errors only in the event log.
-  checkLog({ name: 'BmcMemoryErrors' }, ({ hasNewMemoryEvent }) => hasNewMemoryEvent, 'memory errors'),
+  checkEventLog({ name: 'BmcMemoryErrors' }, ({ hasNewMemoryEvent }) => hasNewMemoryEvent, 'memory errors'),
   checkServers({ name: 'BmcPoweredOff', needs: ['chassis'] }, ({ bmc: { member = '', powerOn }, owner }, { facts }) => {
-    const about = { thing: thingId('server', owner), name: owner };
-    if (powerOn === undefined) return [{ ...about, state: 'unknown', text: `whether ${owner} has power is unknown` }];
+    const fields = { thing: thingId('server', owner), name: owner };
+    if (powerOn === undefined) return [{ ...fields, state: 'unknown', text: `whether ${owner} has power is unknown` }];
     // A cluster member that is powered off is reported by the member checks instead.
     const isMember = viewCluster(facts).members?.some(({ name }) => name === member);
-    return powerOn || isMember ? [] : [{ ...about, state: 'broken', text: `${owner} is powered off`, isAbsent: true }];
+    if (powerOn || isMember) return [];
+    return [{ ...fields, state: 'broken', text: `${owner} is powered off`, isAbsent: true }];
   }),
 ];
 
 /**
- * Reports each fan in this state. If there is none, reports the server if its worst sensor is in this state. Ignores
- * servers that are off, because their fans and voltages are out of range.
+ * Reports each fan that has the given state. If no fan has it but the worst sensor does, reports one fault for the
+ * server. Ignores servers that are off, because their fans and voltages are out of range.
  */
 function findSensorFaults(
   { bmc: { fans = [], powerOn, worstSensorState }, owner }: Server,

@@ -9,15 +9,15 @@ export interface Span {
   readonly fromMs: number;
 }
 
-export type Subject = ClusterPart | 'cluster';
+export type HistoryScope = ClusterPart | 'cluster';
 
 export const HISTORY_MS = 24 * 60 * 60_000;
 
-/** Maximum number of spans for each part. */
+/** Maximum number of spans for each part, and for the cluster. */
 const MAX_SPANS = 500;
 
 /** The start or the end of a fault. */
-export interface Change {
+export interface FindingChange {
   readonly atMs: number;
   readonly isOver: boolean;
   readonly finding: DatedFinding;
@@ -25,14 +25,14 @@ export interface Change {
 
 const MAX_CHANGES = 100;
 
-/** States of the last 24 hours, and the newest starts and ends of faults. Empty after a restart. */
+/** Records the states of the last 24 hours, and when recent faults started and ended. Empty after a restart. */
 export class VerdictHistory {
-  readonly #spans = new Map<Subject, Span[]>();
+  readonly #spans = new Map<HistoryScope, Span[]>();
   #findings: ReadonlyMap<string, DatedFinding> = new Map();
-  #changes: readonly Change[] = [];
+  #changes: readonly FindingChange[] = [];
 
   /** Sorted by time, newest first. */
-  get changes(): readonly Change[] {
+  get changes(): readonly FindingChange[] {
     return this.#changes;
   }
 
@@ -41,11 +41,11 @@ export class VerdictHistory {
     this.#addState('cluster', verdict.state, nowMs);
     for (const { part, state } of verdict.parts) this.#addState(part, state, nowMs);
     // A part that no source monitors is in `parts` only while it has a finding. Afterwards, its state is unknown.
-    for (const part of verdict.unwatched) if (this.#spans.has(part)) this.#addState(part, 'unknown', nowMs);
+    for (const part of verdict.unmonitoredParts) if (this.#spans.has(part)) this.#addState(part, 'unknown', nowMs);
   }
 
   /** Sorted by time, oldest first. The last span lasts until now. */
-  of(subject: Subject): readonly Span[] {
+  of(subject: HistoryScope): readonly Span[] {
     return this.#spans.get(subject) ?? [];
   }
 
@@ -65,7 +65,7 @@ export class VerdictHistory {
       this.#changes = [...changes, ...this.#changes].toSorted((a, b) => b.atMs - a.atMs).slice(0, MAX_CHANGES);
   }
 
-  #addState(subject: Subject, state: VerdictState, nowMs: number): void {
+  #addState(subject: HistoryScope, state: VerdictState, nowMs: number): void {
     const spans = listAt(this.#spans, subject);
     if (spans.at(-1)?.state !== state) spans.push({ state, fromMs: nowMs });
     // Removes spans that ended more than 24 hours ago. A span ends when the next one starts.

@@ -33,7 +33,7 @@ export const checks: readonly Check[] = [
   ...expectationChecks,
 ];
 
-/** Names of all checks, except the `silenceAlert` names that the profiles of the sources define. */
+/** Names of all checks, except the source-specific ones for unreachable targets (`SourceProfile.unreachableAlert`). */
 export const checkNames: readonly string[] = [
   ...new Set(checks.map(({ name }) => name)),
   ...['RedundancyBelowMinimum', 'RedundancyExhausted', 'TargetSilent', 'RackwatchCollectorFailing'],

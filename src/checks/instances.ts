@@ -3,7 +3,7 @@ import { hasKnownState, isRunning, viewCluster } from '../insights/cluster-view.
 import { instanceName } from '../insights/index-of-instances.ts';
 import { powerByMember } from '../insights/index-of-members.ts';
 import { displacedInstances, expectsRunning } from '../insights/instances.ts';
-import { instancesWithoutDestination, isBound } from '../insights/survival/destinations.ts';
+import { instancesWithoutDestination, isPinnedToMember } from '../insights/survival/destinations.ts';
 import { type InstanceFacts, lxdFacts } from '../sources/lxd/facts.ts';
 import { instanceWithoutDestination } from './alerts.ts';
 import { type Check, defineCheck } from './check.ts';
@@ -21,7 +21,7 @@ export const instanceChecks: readonly Check[] = [
   ),
   defineCheck({ name: 'InstanceDisplaced', part: 'instances' }, ({ facts }) =>
     displacedInstances(viewCluster(facts)).map((instance) => ({
-      ...aboutInstance(instance),
+      ...instanceFields(instance),
       state: 'info',
       many: 'instances did not return after a maintenance',
       text: `${instanceName(instance)} did not return after a maintenance`,
@@ -31,9 +31,9 @@ export const instanceChecks: readonly Check[] = [
     { name: 'InstanceWithoutDestination', part: 'instances', alert: instanceWithoutDestination },
     ({ facts }) =>
       instancesWithoutDestination(facts)
-        .filter((destination) => !isBound(destination))
+        .filter((destination) => !isPinnedToMember(destination))
         .map(({ instance }) => ({
-          ...aboutInstance(instance),
+          ...instanceFields(instance),
           state: 'info',
           many: 'instances may run on no other member',
           text: `${instanceName(instance)} can only run on ${instance.member}`,
@@ -44,20 +44,20 @@ export const instanceChecks: readonly Check[] = [
 export const instanceId = ({ name, project }: Pick<InstanceFacts, 'name' | 'project'>): string =>
   thingId('instance', project, name);
 
-const aboutInstance = (instance: InstanceFacts) => ({
+const instanceFields = (instance: InstanceFacts) => ({
   thing: instanceId(instance),
   name: instanceName(instance),
   member: instance.member,
   dependsOn: [
     thingId('server', instance.member),
-    // The id of a local pool contains the member, and that of a shared pool does not.
+    // Lists both forms of the pool id: with the member for a local pool, and without it for a shared pool.
     ...instance.pools.flatMap((pool) => [thingId('pool', instance.member, pool), thingId('pool', pool)]),
   ],
 });
 
 /**
- * Instances that should run and do not, and those whose state is unknown. An instance on a member without power is
- * down. If its member has power but does not answer, the instance may still run.
+ * Reports instances that should be running but are not, or whose state is unknown. An instance on a powered-off member
+ * is down. If its member has power but does not answer, the instance may still run.
  */
 function findDownInstances(facts: FactsView): readonly Fault[] {
   const view = viewCluster(facts);
@@ -65,10 +65,11 @@ function findDownInstances(facts: FactsView): readonly Fault[] {
     const hasPower = powerByMember(facts).get(instance.member) !== false;
     const isKnown = hasKnownState(instance, view);
     if (isKnown && ((hasPower && isRunning(instance)) || !expectsRunning(instance))) return [];
-    const about = aboutInstance(instance);
+    const fields = instanceFields(instance);
+    const { name } = fields;
     if (isKnown || !hasPower)
-      return [{ ...about, state: 'broken', text: `${about.name} is down`, many: 'instances are down', isAbsent: true }];
-    const text = `the state of ${about.name} is unknown`;
-    return [{ ...about, state: 'unknown', text, many: 'instances have an unknown state' }];
+      return [{ ...fields, state: 'broken', text: `${name} is down`, many: 'instances are down', isAbsent: true }];
+    const text = `the state of ${name} is unknown`;
+    return [{ ...fields, state: 'unknown', text, many: 'instances have an unknown state' }];
   });
 }

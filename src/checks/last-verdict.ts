@@ -29,7 +29,7 @@ const fileSchema = z.object({
   verdict: z.looseObject({ state: z.enum(verdictStates), sinceMs: z.number(), parts: z.array(partSchema) }),
 });
 
-/** Older verdicts are ignored after a restart. */
+/** A stored verdict that is older than this is ignored after a restart. */
 const MAX_AGE_MS = 3_600_000;
 const WRITE_INTERVAL_MS = 600_000;
 
@@ -37,8 +37,8 @@ const WRITE_INTERVAL_MS = 600_000;
 const verdictFile = (stateFile: string): string => `${stateFile}.verdict`;
 
 /**
- * Keeps the last verdict across restarts, so that faults keep their start time. Faults without new data are still
- * reported, for example while an outage blocks the Ceph managers.
+ * Keeps the last verdict across restarts, so that faults keep their start time. Known faults are then still
+ * reported if no new data arrives, for example while an outage blocks the Ceph managers.
  */
 export class LastVerdict {
   readonly #log: Logger;

@@ -8,7 +8,7 @@ import { thingId } from './things.ts';
 
 const checkLxd = checkTargetsOf(lxdFacts, 'network');
 
-/** Checks the host links of members that answer. */
+/** Defines a check of the network links of all reachable members. */
 const checkLinks = (
   options: TargetCheckOptions,
   isFaulty: (link: LinkFacts) => boolean,
@@ -18,27 +18,27 @@ const checkLinks = (
     links.filter(isFaulty).map((link) => {
       const { device, member } = link;
       const thing = linkId(link);
-      // A mesh link is also down if its peer is off. rackwatch forgets that peer after some minutes, so the causes of
-      // the previous finding are kept.
+      // A mesh link also goes down when the member at its other end (`absent`) is off. The facts about that member
+      // expire after some minutes, so `dependsOn` of the previous finding is kept.
       const peers = meshLinks(facts).filter((other) => other.member === member && other.device === device);
       const servers = [member, ...peers.map(({ absent }) => absent)].map((name) => thingId('server', name));
       const previousCauses = previousFindings.find((finding) => finding.thing === thing)?.dependsOn ?? [];
-      const dependsOn = [...new Set([...servers, ...findLowerLink(link, links), ...previousCauses])];
+      const dependsOn = [...new Set([...servers, ...findUnderlyingLink(link, links), ...previousCauses])];
       // Both ends of a mesh link report the same fault, so the end on the member that sorts first is the cause.
       const farEnds = meshLinks(facts).filter(
         (other) =>
           other.absent === member && other.member < member && peers.some(({ absent }) => absent === other.member),
       );
-      const lost = [...listLostLegs(link), ...listDisabledPorts(facts, link), ...farEnds.map(linkId)];
+      const lost = [...listFailedLegs(link), ...listDisabledPorts(facts, link), ...farEnds.map(linkId)];
       return { thing, name: `${device} of ${member}`, member, dependsOn, lost, ...describe(link) };
     }),
   );
 
 /**
- * If all ports of a link are down, so are the other links that use them, such as the VLANs of a bond. Returns the lowest
- * of these links: the bond, a port, or the first VLAN.
+ * If all ports of a link are down, so are the other links that use them, such as the VLANs of a bond. Returns the id of
+ * the link that counts as their cause: the bond, or else a port, or else the first VLAN by name.
  */
-function findLowerLink({ device, ports }: LinkFacts, links: readonly LinkFacts[]): readonly string[] {
+function findUnderlyingLink({ device, ports }: LinkFacts, links: readonly LinkFacts[]): readonly string[] {
   if (ports.some(({ up }) => up)) return [];
   const names = ports.map((port) => port.device);
   const layerOf = (link: LinkFacts) => (link.bondLegs ? 0 : names.includes(link.device) ? 1 : 2);
@@ -48,11 +48,11 @@ function findLowerLink({ device, ports }: LinkFacts, links: readonly LinkFacts[]
   return lowest && lowest.device !== device ? [linkId(lowest)] : [];
 }
 
-/** Ids of the failed legs of a working bond. They have their own findings if they are configured as links. */
-const listLostLegs = ({ member, ports, up }: LinkFacts): readonly string[] =>
+/** Ids of the failed legs (ports) of a bond that is up. A leg has its own finding if it is configured as a link. */
+const listFailedLegs = ({ member, ports, up }: LinkFacts): readonly string[] =>
   up ? ports.filter((port) => !port.up).map(({ device }) => linkId({ device, member })) : [];
 
-/** Ports of switches at the other end of the link, if it is down because the switches have disabled them. */
+/** Ids of the switch ports behind the link's down ports. Empty unless all of these switch ports are err-disabled. */
 function listDisabledPorts(facts: FactsView, { member, ports }: LinkFacts): readonly string[] {
   const down = ports.filter(({ up }) => !up).map(({ device }) => device);
   const disabled = findCables(facts).filter(
@@ -66,7 +66,7 @@ export const linkId = ({ device, member }: Pick<LinkFacts, 'device' | 'member'>)
 
 const isMesh = ({ role }: LinkFacts): boolean => role === 'mesh';
 
-const countLostLegs = ({ bondLegs = 0, bondLegsUp = bondLegs, up }: LinkFacts): number =>
+const countFailedLegs = ({ bondLegs = 0, bondLegsUp = bondLegs, up }: LinkFacts): number =>
   up ? bondLegs - bondLegsUp : 0;
 
 const describeDown = ({ device, member, role }: LinkFacts) => ({
@@ -74,9 +74,9 @@ const describeDown = ({ device, member, role }: LinkFacts) => ({
   text: `the ${role === '' ? '' : `${role} `}link ${device} of ${member} is down`,
 });
 
-const describeLostLegs = (link: LinkFacts) => ({
+const describeFailedLegs = (link: LinkFacts) => ({
   state: 'degraded' as const,
-  text: `the bond ${link.device} of ${link.member} has lost ${countLostLegs(link)} of its ${link.bondLegs} legs`,
+  text: `the bond ${link.device} of ${link.member} has lost ${countFailedLegs(link)} of its ${link.bondLegs} legs`,
 });
 
 export const linkChecks: readonly Check[] = [
@@ -86,8 +86,8 @@ export const linkChecks: readonly Check[] = [
     describeDown,
   ),
   checkLinks({ name: 'MeshLinkDown' }, (link) => !link.up && isMesh(link), describeDown),
-  checkLinks({ name: 'BondLegLost' }, (link) => countLostLegs(link) > 0 && !isMesh(link), describeLostLegs),
-  checkLinks({ name: 'MeshBondLegLost' }, (link) => countLostLegs(link) > 0 && isMesh(link), describeLostLegs),
+  checkLinks({ name: 'BondLegLost' }, (link) => countFailedLegs(link) > 0 && !isMesh(link), describeFailedLegs),
+  checkLinks({ name: 'MeshBondLegLost' }, (link) => countFailedLegs(link) > 0 && isMesh(link), describeFailedLegs),
   checkLxd({ name: 'NetworkPeerDown' }, ({ networkPeers = [] }) =>
     networkPeers
       .filter(({ state }) => state === 'pending' || state === 'errored')
@@ -95,7 +95,7 @@ export const linkChecks: readonly Check[] = [
         state: 'degraded',
         thing: thingId('network', project, network, name),
         name: `${project}/${network} ${name}`,
-        text: `the peer ${name} of network ${project}/${network} leads to no other network`,
+        text: `the peer ${name} of network ${project}/${network} is not connected to another network`,
       })),
   ),
 ];

@@ -8,7 +8,7 @@ import { type BackendFacts, type OvnFacts, ovnFacts, type VirtualServiceFacts } 
 import { agentSilent, frontendStopped, oldWorkersAlert } from './alerts.ts';
 import { type Check, type CheckInput, checkTargetsOf, defineCheck } from './check.ts';
 import { enumerate, type Fault, plural } from './finding.ts';
-import { checkProgram, hostsOf, placeOf, programId } from './programs.ts';
+import { checkControlChannel, dependenciesOf, memberAndDependenciesOf, programId } from './programs.ts';
 import { thingId } from './things.ts';
 
 /** Facts of a load balancer that answers. */
@@ -41,12 +41,12 @@ function findInstance(
 }
 
 export const loadBalancerChecks: readonly Check[] = [
-  checkProgram('HaproxyDown', 'HAProxy', haproxyFacts),
+  checkControlChannel('HaproxyDown', 'HAProxy', haproxyFacts),
   defineCheck({ name: 'HaproxyNoServers', part: 'services' }, (input) => {
     const backends = backendsOf(input.facts);
     return [
-      ...backends.flatMap(findOutage),
-      ...balancersOf(input).flatMap((balancer) => findUnreachable(balancer, backends)),
+      ...backends.flatMap(findBackendOutage),
+      ...balancersOf(input).flatMap((balancer) => findUnreachableBackends(balancer, backends)),
     ];
   }),
   defineCheck({ name: 'HaproxyServerDown', part: 'services' }, ({ facts }) =>
@@ -62,7 +62,7 @@ export const loadBalancerChecks: readonly Check[] = [
             name: `${name} of ${backend}`,
             text: `the server ${name} of the backend ${backend} is down`,
             many: 'servers of backends are down',
-            ...(instance && placeOf(instance)),
+            ...(instance && memberAndDependenciesOf(instance)),
           })),
       ),
   ),
@@ -85,7 +85,7 @@ export const loadBalancerChecks: readonly Check[] = [
   }),
   checkBalancers({ name: 'HaproxyAgentSilent', alert: agentSilent }, ({ servers = [], service }) => {
     const silent = servers
-      .filter(({ isAgentSilent }) => isAgentSilent)
+      .filter(({ isAgentCheckFailing }) => isAgentCheckFailing)
       .map(({ backend, name }) => `${backend}/${name}`);
     const agents = silent.length === 1 ? 'agent of the server' : 'agents of the servers';
     const text = `HAProxy on ${service.name} does not reach the ${agents} ${enumerate(silent)}`;
@@ -104,7 +104,7 @@ export const loadBalancerChecks: readonly Check[] = [
           name: `${vip}/${protocol}`,
           text: `no backend of ${vip}/${protocol} answers its health check`,
           // Stopped instances explain the outage only if the instances of all backends are stopped.
-          dependsOn: stopped.length < backends.length ? [] : stopped.flatMap(hostsOf),
+          dependsOn: stopped.length < backends.length ? [] : stopped.flatMap(dependenciesOf),
         };
       }),
   ),
@@ -119,7 +119,7 @@ export const loadBalancerChecks: readonly Check[] = [
         name: backend,
         text: `the backend ${backend} on ${network} is ${state}`,
         many: 'backends of load balancers are down',
-        dependsOn: hostsOf(instance),
+        dependsOn: dependenciesOf(instance),
         lost: (ovn.virtualServices ?? []).filter(hasNoOnlineBackend).filter(usesBackend).map(virtualServiceId),
       };
     }),
@@ -136,7 +136,7 @@ const isNearlyFull = ({ limit, sessions = 0 }: Frontend): boolean =>
 /** A few old workers remain while clients keep their connections, such as WebSockets. */
 const MAX_OLD_WORKERS = 5;
 
-/** A fault of one load balancer. `subject` names a proxy or an aspect such as `reload`; empty for the whole process. */
+/** A fault of one load balancer. `subject` is a proxy name, a topic such as `reload`, or empty for the process. */
 const createFault = (
   service: HaproxyFacts['service'],
   subject: string,
@@ -145,20 +145,20 @@ const createFault = (
   state: 'degraded' as const,
   name: subject === '' ? service.name : `${subject} on ${service.name}`,
   thing: [programId('HAProxy', service), ...(subject === '' ? [] : [subject])].join('.'),
-  ...placeOf(service),
+  ...memberAndDependenciesOf(service),
   ...fault,
 });
 
 const hasServerUp = ({ servers }: Backend): boolean => servers.some(({ isUp }) => isUp);
 
-/** Backends without a usable server. Clients get errors, whether the servers have failed or are in maintenance. */
-function findOutage(backend: Backend): readonly Fault[] {
+/** Reports a backend without a usable server. Clients get errors even if the servers are only in maintenance. */
+function findBackendOutage(backend: Backend): readonly Fault[] {
   if (hasServerUp(backend)) return [];
   const { name, servers } = backend;
   const subject = servers.length === 1 ? 'the only server' : 'all servers';
   const state = servers.every(({ isAdminDown }) => isAdminDown) ? 'in maintenance or drained' : 'down';
   // Host failures explain the outage only if every server is on a host that is down, or is in maintenance.
-  const isExplained = servers.every(({ isHostDown, isAdminDown }) => isHostDown || isAdminDown);
+  const isExplained = servers.every(({ isInstanceDown, isAdminDown }) => isInstanceDown || isAdminDown);
   return [
     {
       state: 'broken',
@@ -166,16 +166,16 @@ function findOutage(backend: Backend): readonly Fault[] {
       name,
       isAbsent: true,
       text: `${subject} of the backend ${name} ${servers.length === 1 ? 'is' : 'are'} ${state}`,
-      dependsOn: isExplained ? servers.flatMap(({ instance }) => hostsOf(instance)) : [],
+      dependsOn: isExplained ? servers.flatMap(({ instance }) => dependenciesOf(instance)) : [],
     },
   ];
 }
 
 /**
- * Backends whose servers this load balancer does not reach, although another one does. Clients of this load balancer
- * get errors.
+ * Reports backends that this load balancer cannot reach, although another load balancer can. Clients of this load
+ * balancer get errors.
  */
-function findUnreachable({ servers = [], service }: Balancer, backends: readonly Backend[]): readonly Fault[] {
+function findUnreachableBackends({ servers = [], service }: Balancer, backends: readonly Backend[]): readonly Fault[] {
   const unreachable = new Set(servers.map(({ backend }) => backend));
   for (const { backend, isUp } of servers) if (isUp) unreachable.delete(backend);
   return backends
@@ -185,7 +185,7 @@ function findUnreachable({ servers = [], service }: Balancer, backends: readonly
     );
 }
 
-/** `degraded` if the frontend is open on another load balancer of the project, because clients may use that one. */
+/** A stopped frontend is only `degraded` if clients can still use it on another load balancer of the project. */
 function findStoppedFrontends({ frontends = [], service }: Balancer, all: readonly Balancer[]): readonly Fault[] {
   const openFrontends = new Set(
     all

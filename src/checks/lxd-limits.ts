@@ -4,9 +4,9 @@ import { selfStoppedInstances } from '../insights/instances.ts';
 import { currentList } from '../insights/known-list.ts';
 import { type LxdFacts, lxdFacts } from '../sources/lxd/facts.ts';
 import { type Check, type CheckInput, checkTargetsOf, defineCheck, type FindOnTarget } from './check.ts';
-import { type Fault, ofMember, onMember, plural } from './finding.ts';
+import { type Fault, memberSuffix, ofMember, plural } from './finding.ts';
 import { instanceId } from './instances.ts';
-import { aboutPool } from './members.ts';
+import { poolFields } from './members.ts';
 import { thingId } from './things.ts';
 
 const HOUR_MS = 3_600_000;
@@ -40,8 +40,8 @@ export const lxdLimitChecks: readonly Check[] = [
   checkMembers({ name: 'StoragePoolFull' }, findFullPools('StoragePoolFull')),
   checkMembers({ name: 'CertificateExpiring' }, (lxd, input) =>
     describeCertificates(lxd, input)
-      .filter(({ days, isAutoRenewed }) => days < input.limits.CertificateExpiring && !isAutoRenewed)
-      // CertificateExpiresSoon reports urgent ones as well. `lost` makes that finding the cause of this one.
+      .filter(({ daysLeft, isAutoRenewed }) => daysLeft < input.limits.CertificateExpiring && !isAutoRenewed)
+      // CertificateExpiresSoon also reports urgent certificates. Make that finding the cause of this one.
       .map(({ fault, isUrgent }) => (isUrgent ? { ...fault, lost: [fault.thing] } : fault)),
   ),
   checkMembers({ name: 'CertificateExpiresSoon' }, (lxd, input) =>
@@ -58,20 +58,20 @@ export const lxdLimitChecks: readonly Check[] = [
           name: description,
           ...ofMember(member),
           sinceMs: startedAt * 1000,
-          text: `the operation "${description}"${onMember(member)} has run for ${Math.floor(hours)} hours`,
+          text: `the operation "${description}"${memberSuffix(member)} has run for ${Math.floor(hours)} hours`,
         },
       ];
     }),
   ),
   checkMembers({ name: 'ServerWarningActive' }, ({ warnings = [] }, input) =>
     warnings
-      .filter(({ type }) => !expectedWarnings.test(type))
+      .filter(({ type }) => !ignoredWarnings.test(type))
       .map(({ member, type }) => ({
         state: 'degraded',
         thing: thingId('warning', member, type),
         name: type,
         ...ofMember(member),
-        text: `the server reports a warning${onMember(member)}: ${type}`,
+        text: `the server reports a warning${memberSuffix(member)}: ${type}`,
         lost: findWarningCauses(type, member, input),
       })),
   ),
@@ -122,13 +122,13 @@ export const lxdLimitChecks: readonly Check[] = [
   defineCheck({ name: 'InstanceDiskNearlyFull', part: 'instances' }, findFullDisks),
 ];
 
-/** Ids of the things whose own findings report the same fault as a warning of LXD or Incus about the member. */
+/** Returns the ids of the things whose faults may have caused an LXD or Incus warning on the member. */
 function findWarningCauses(type: string, member: string, input: CheckInput): readonly string[] {
   const { facts } = input;
   if (type === 'Storage pool unavailable')
     return currentList(facts, lxdFacts, 'failedPools')
       .filter((pool) => (pool.member ?? member) === member)
-      .map((pool) => aboutPool(pool).thing);
+      .map((pool) => poolFields(pool).thing);
   if (type === 'Network unavailable')
     return currentList(facts, lxdFacts, 'networks')
       .filter(({ up }) => up === false)
@@ -146,10 +146,10 @@ function findWarningCauses(type: string, member: string, input: CheckInput): rea
 const isInteractive = (description: string): boolean => ['Executing command', 'Showing console'].includes(description);
 
 /**
- * Warnings about features that the kernel, the host or dnsmasq lacks, and about offline members, which MemberOffline
- * reports.
+ * Warnings about missing features of the kernel, the host or dnsmasq. Offline members are also ignored here, because
+ * MemberOffline reports them.
  */
-const expectedWarnings =
+const ignoredWarnings =
   /CGroup|AppArmor|^SELinux|netfilter|^Missing virtiofsd$|^IPv6 networks|^Instance type not operational$|^Offline cluster member$/;
 
 /** Compares each clock with the median of all members, because rackwatch's own clock can be wrong as well. */
@@ -172,14 +172,14 @@ function findFullPools(alert: 'StoragePoolNearlyFull' | 'StoragePoolFull'): Find
       .filter(({ driver, usedRatio }) => !driver.startsWith('ceph') && usedRatio > limits[alert])
       .map((pool) => {
         // Drops `dependsOn`, because a member that is down or in maintenance is not the cause of a full pool.
-        const { dependsOn: _, ...about } = aboutPool(pool);
-        // StoragePoolFull also reports pools above its limit. `lost` makes that finding the cause of this one.
-        const isExplained = alert === 'StoragePoolNearlyFull' && pool.usedRatio > limits.StoragePoolFull;
+        const { dependsOn: _, ...fields } = poolFields(pool);
+        // If StoragePoolFull reports the same pool, make that finding the cause of this one.
+        const isAlsoFull = alert === 'StoragePoolNearlyFull' && pool.usedRatio > limits.StoragePoolFull;
         return {
-          ...about,
+          ...fields,
           state: alert === 'StoragePoolFull' ? 'broken' : 'degraded',
-          text: `the storage pool ${about.name} is ${percent(pool.usedRatio)} full`,
-          ...(isExplained ? { lost: [about.thing] } : {}),
+          text: `the storage pool ${fields.name} is ${percent(pool.usedRatio)} full`,
+          ...(isAlsoFull ? { lost: [fields.thing] } : {}),
         };
       });
 }
@@ -187,21 +187,22 @@ function findFullPools(alert: 'StoragePoolNearlyFull' | 'StoragePoolFull'): Find
 /** Without these certificates, members cannot connect to each other, or rackwatch cannot connect to them. */
 const criticalCertificateKinds: readonly string[] = ['cluster', 'own', 'server'];
 
-/** A finding for each certificate, whether or not it expires soon. */
+/** Prepares a fault for every certificate. The callers select the certificates that expire soon. */
 const describeCertificates = ({ certificates = [] }: Partial<LxdFacts>, { limits, nowMs }: CheckInput) =>
   certificates.map(({ expiresAt, fingerprint, kind, name }) => {
-    const days = (expiresAt * 1000 - nowMs) / DAY_MS;
-    const isUrgent = criticalCertificateKinds.includes(kind) && days < limits.CertificateExpiresSoon;
+    const daysLeft = (expiresAt * 1000 - nowMs) / DAY_MS;
+    const isUrgent = criticalCertificateKinds.includes(kind) && daysLeft < limits.CertificateExpiresSoon;
     // The server renews ACME certificates at least 18 days before they expire, so at 14 days the renewal has failed.
-    const isAutoRenewed = kind === 'cluster' && name === 'acme' && days > 14;
+    const isAutoRenewed = kind === 'cluster' && name === 'acme' && daysLeft > 14;
     const title = name ? `${kind} ${name}` : kind;
+    const expiry = daysLeft < 0 ? 'has expired' : `expires in ${plural(Math.floor(daysLeft), 'day')}`;
     const fault: Fault = {
       state: isUrgent ? 'broken' : 'degraded',
       thing: thingId('certificate', kind, name, fingerprint),
       name: title,
-      text: `the certificate ${title} ${days < 0 ? 'has expired' : `expires in ${plural(Math.floor(days), 'day')}`}`,
+      text: `the certificate ${title} ${expiry}`,
     };
-    return { days, isAutoRenewed, isUrgent, fault };
+    return { daysLeft, isAutoRenewed, isUrgent, fault };
   });
 
 /**
@@ -210,8 +211,8 @@ const describeCertificates = ({ certificates = [] }: Partial<LxdFacts>, { limits
  */
 function findFullDisks({ facts, limits }: CheckInput): readonly Fault[] {
   const filesystems = currentList(facts, lxdFacts, 'filesystems').filter(({ hasPoolSize }) => !hasPoolSize);
-  const withRoot = new Set(filesystems.filter(({ mountOrDevice }) => mountOrDevice === '/').map(instanceName));
-  const disks = currentList(facts, lxdFacts, 'disks').filter((disk) => !withRoot.has(instanceName(disk)));
+  const withRootSize = new Set(filesystems.filter(({ mountOrDevice }) => mountOrDevice === '/').map(instanceName));
+  const disks = currentList(facts, lxdFacts, 'disks').filter((disk) => !withRootSize.has(instanceName(disk)));
   const full = [...filesystems, ...disks].filter(({ usedRatio }) => usedRatio > limits.InstanceDiskNearlyFull);
   const fullest = new Map(full.toSorted((a, b) => a.usedRatio - b.usedRatio).map((disk) => [instanceName(disk), disk]));
   return [...fullest].map(([name, disk]) => ({

@@ -5,7 +5,7 @@ import { powerByMember } from '../insights/index-of-members.ts';
 import { knownList } from '../insights/known-list.ts';
 import { reportedPhase } from '../insights/maintenance.ts';
 import { oncePerView } from '../insights/once-per-view.ts';
-import { type Component, tolerated } from '../insights/redundancy/row.ts';
+import { type Component, toleratedFailures } from '../insights/redundancy/row.ts';
 import { cephFacts } from '../sources/ceph/facts.ts';
 import { lxdFacts, type MemberFacts } from '../sources/lxd/facts.ts';
 import { type Check, type CheckInput, checkTargetsOf, defineCheck } from './check.ts';
@@ -44,17 +44,17 @@ export const memberChecks: readonly Check[] = [
     },
     ({ failedPools = [] }, { facts }) =>
       failedPools.map((pool) => {
-        const about = aboutPool(pool);
+        const fields = poolFields(pool);
         const isOnCeph = knownList(facts, lxdFacts, 'pools')?.some(
           ({ driver, name }) => name === pool.name && driver.startsWith('ceph'),
         );
         return {
           ...dependingOn(
-            about,
+            fields,
             (isOnCeph ? facts.of(cephFacts) : []).map(({ target }) => thingId('ceph', target)),
           ),
           state: 'broken',
-          text: `the storage pool ${about.name} cannot be used`,
+          text: `the storage pool ${fields.name} cannot be used`,
           isAbsent: true,
         };
       }),
@@ -62,15 +62,15 @@ export const memberChecks: readonly Check[] = [
 ];
 
 /** The fields of a fault that identify a storage pool. Shared pools have no member. */
-export const aboutPool = ({ member, name }: { readonly name: string; readonly member?: string }) => ({
+export const poolFields = ({ member, name }: { readonly name: string; readonly member?: string }) => ({
   thing: thingId('pool', ...(member === undefined ? [] : [member]), name),
   name: member === undefined ? name : `${name} of ${member}`,
   ...ofMember(member),
 });
 
 /**
- * Reports two or more members in maintenance if they are at least half of the cluster, or if a component of the cluster
- * lacks several units and has no redundancy left.
+ * Reports two or more members in maintenance if they are at least half of the cluster, or if a cluster-wide component
+ * is missing more than one unit and has no redundancy left.
  */
 function findSeveralInMaintenance({ facts, rows }: CheckInput): readonly Fault[] {
   const view = viewCluster(facts);
@@ -79,7 +79,8 @@ function findSeveralInMaintenance({ facts, rows }: CheckInput): readonly Fault[]
     .filter((member) => !isHealed(member, view) && reportedPhase(member, view))
     .map(({ name }) => name);
   const isRedundancyLost = rows.some(
-    (row) => !perServerComponents.includes(row.component) && row.expected - row.current > 1 && tolerated(row) < 1,
+    (row) =>
+      !perServerComponents.includes(row.component) && row.expected - row.current > 1 && toleratedFailures(row) < 1,
   );
   if (names.length < 2 || (names.length < members.length / 2 && !isRedundancyLost)) return [];
   const text = `${names.length} members are in maintenance at once: ${enumerate(names)}`;
@@ -95,8 +96,8 @@ const memberFaults = oncePerView((facts: FactsView): readonly (Fault & MemberFau
     const { name } = member;
     const fault = findWorstFault(member, view, powerByMember(facts).get(name));
     if (!fault) return [];
-    const silentSince = view.currentOutages?.get(name);
-    const start = silentSince === undefined ? {} : { sinceMs: silentSince * 1000 };
+    const outageStartSeconds = view.currentOutages?.get(name);
+    const start = outageStartSeconds === undefined ? {} : { sinceMs: outageStartSeconds * 1000 };
     const dependsOn = ['lxd', 'incus'].map((source) => thingId('target', source, 'cluster'));
     return [{ thing: thingId('server', name), name, member: name, dependsOn, ...fault, ...start }];
   });
@@ -143,13 +144,13 @@ function describeHealed(member: MemberFacts, view: ClusterView, isPowered: boole
   const { name } = member;
   if (!mayRunTwice(member, view)) {
     // The member has rebooted since the healing, and LXD starts no instances on evacuated members.
-    const text = `${name} died, is back, and waits to be restored: its instances run elsewhere`;
+    const text = `${name} is back after a failure and must be restored: its instances run on other members`;
     return { check: 'MemberHealedAway', state: 'degraded', text, isAbsent: true };
   }
   if (isPowered) {
-    const text = `${name} was healed away and still has power: its instances may run twice`;
+    const text = `${name} was evacuated by cluster healing but is still powered on: its instances may run twice`;
     return { check: 'HealedMemberStillPowered', state: 'broken', text, isAbsent: true };
   }
-  const text = `${name} died, and its instances were started elsewhere`;
+  const text = `${name} failed, and its instances were started on other members`;
   return { check: 'MemberHealedAway', state: 'broken', text, isAbsent: true };
 }

@@ -3,7 +3,7 @@ import type { FactsView } from '../engine/insight.ts';
 import type { TargetView } from '../engine/target.ts';
 import { findCables } from '../insights/cables.ts';
 import type { KnownThing } from '../insights/expectations/memory.ts';
-import { homeOf } from '../insights/index-of-instances.ts';
+import { homeMemberOf } from '../insights/index-of-instances.ts';
 import { currentList } from '../insights/known-list.ts';
 import { instancesOfRouters } from '../insights/survival/absences.ts';
 import { bmcFacts } from '../sources/bmc/facts.ts';
@@ -16,77 +16,79 @@ import { thingId } from './things.ts';
 
 const unknownSource: SourceProfile = {
   title: 'unknown',
-  healthy: {},
-  silenceAlert: () => 'TargetSilent',
+  healthyTexts: {},
+  unreachableAlert: () => 'TargetSilent',
   dashboards: {},
 };
 
 /** @param profiles the profiles of all sources, by source name */
-export const watchTarget =
+export const toWatchedTarget =
   (profiles: ReadonlyMap<string, SourceProfile>) =>
-  ({ newest, snapshot, source, target, up }: TargetView): WatchedTarget => {
-    const failures = newest?.outcomes.filter(({ failure }) => failure) ?? [];
-    const collectorsOf = (isPartial: boolean) =>
+  ({ lastCycle, snapshot, source, target, up }: TargetView): WatchedTarget => {
+    const failures = lastCycle?.outcomes.filter(({ failure }) => failure) ?? [];
+    const failedCollectors = (isPartial: boolean) =>
       failures.filter(({ partial = false }) => partial === isPartial).map(({ collector }) => collector);
     const profile = profiles.get(source) ?? unknownSource;
     return {
       source,
       target,
       profile,
-      isPending: newest === undefined,
+      isPending: lastCycle === undefined,
       hasAnswered: snapshot !== undefined && profile.hasAnswered?.(snapshot.facts) === true,
       up: up && snapshot !== undefined,
-      failed: collectorsOf(false),
-      partial: collectorsOf(true),
+      failed: failedCollectors(false),
+      partial: failedCollectors(true),
     };
   };
 
 /** Parts of the cluster that the source covers. */
-export const partsOfSource = ({ healthy }: SourceProfile): readonly ClusterPart[] =>
-  Object.keys(healthy) as ClusterPart[];
+export const partsOfSource = ({ healthyTexts }: SourceProfile): readonly ClusterPart[] =>
+  Object.keys(healthyTexts) as ClusterPart[];
 
 /** Parts of the cluster that the target covers. */
 export const partsOf = ({ profile, target }: WatchedTarget): readonly ClusterPart[] =>
   profile.partsOf?.(target) ?? partsOfSource(profile);
 
 /**
- * Findings for targets that do not answer, whose parts of the cluster are then unknown, and for failed collectors.
- * Checks that need these collectors also report `unknown`.
+ * Reports unreachable targets and failed collectors. The parts that an unreachable target covers become `unknown`.
+ * A check that needs a failed collector reports `unknown` itself.
  */
 export const findTargetFailures = ({ facts, targets }: CheckInput): readonly Finding[] =>
   targets.flatMap((target) => {
     if (target.up) return describeFailedCollectors(target);
-    return target.hasAnswered ? [] : describeSilence(target, listCauses(target, facts));
+    return target.hasAnswered ? [] : describeUnreachable(target, listCauses(target, facts));
   });
 
 type Causes = Required<Pick<Fault, 'dependsOn' | 'lost'>>;
 
-/** Possible causes of a target's failure: the member or instance with its name, and the switch port of a BMC. */
+/** Possible causes of an unreachable target: the server or instance that hosts it, or the switch port of a BMC. */
 function listCauses({ source, target }: WatchedTarget, facts: FactsView): Causes {
   const instance = source === frrFacts.source ? instancesOfRouters(facts).get(target) : undefined;
   const cables = source === bmcFacts.source ? findCables(facts) : [];
   return {
-    dependsOn: instance ? [thingId('server', homeOf(instance)), instanceId(instance)] : [thingId('server', target)],
+    dependsOn: instance
+      ? [thingId('server', homeMemberOf(instance)), instanceId(instance)]
+      : [thingId('server', target)],
     lost: cables
       .filter(({ device, isUpAtSwitch, member }) => device === 'bmc' && member === target && !isUpAtSwitch)
       .map((cable) => thingId('port', cable.switch, cable.ifName)),
   };
 }
 
-function describeSilence(watched: WatchedTarget, { dependsOn, lost }: Causes): readonly Finding[] {
+function describeUnreachable(watched: WatchedTarget, { dependsOn, lost }: Causes): readonly Finding[] {
   const { isPending, profile, source, target } = watched;
   const name = target === 'cluster' || target === source ? profile.title : `${profile.title} ${target}`;
   const text = isPending ? `${name} has not been read yet` : `${name} does not answer`;
   const common = { name, text, isPending, lost };
   const thing = thingId('target', source, target);
-  // If LXD's target `cluster` does not answer, that explains why its other targets do not.
-  const cluster = thingId('target', source, 'cluster');
-  const check = profile.silenceAlert(target);
+  // If the LXD target `cluster` is unreachable, it counts as the cause for the other unreachable LXD targets.
+  const clusterTargetId = thingId('target', source, 'cluster');
+  const check = profile.unreachableAlert(target);
   return [
     ...partsOf(watched).map((part, index): Finding => {
       const unknownPart = { ...common, check, part, state: 'unknown' } as const;
       return index === 0
-        ? { ...unknownPart, thing, dependsOn: [cluster, ...dependsOn], isAbsent: true }
+        ? { ...unknownPart, thing, dependsOn: [clusterTargetId, ...dependsOn], isAbsent: true }
         : { ...unknownPart, thing: `${thing}.${part}`, dependsOn: [thing] };
     }),
     {
@@ -95,7 +97,7 @@ function describeSilence(watched: WatchedTarget, { dependsOn, lost }: Causes): r
       part: 'watching',
       state: 'degraded',
       thing,
-      dependsOn: [cluster, thing, ...dependsOn],
+      dependsOn: [clusterTargetId, thing, ...dependsOn],
     },
   ];
 }
@@ -115,25 +117,25 @@ export const expectationChecks: readonly Check[] = [
   defineCheck({ name: 'ExpectedMissing', part: 'watching' }, ({ facts, missing, targets }) =>
     missing.map((thing) => {
       const profile = targets.find(({ source }) => source === thing.source)?.profile;
-      return { ...describeMissing(thing, profile && partsOfSource(profile)[0]), ...findReason(thing, facts) };
+      return { ...describeMissing(thing, profile && partsOfSource(profile)[0]), ...findCausesOfMissing(thing, facts) };
     }),
   ),
 ];
 
-/** Things whose faults explain that another thing is missing. */
-function findReason({ kind, member = '', name }: KnownThing, facts: FactsView): Pick<Fault, 'dependsOn' | 'lost'> {
+/** Returns the things whose faults can explain why this thing is missing. */
+function findCausesOfMissing({ kind, member = '', name }: KnownThing, facts: FactsView): Partial<Causes> {
   if (kind === 'mds')
     return {
       lost: currentList(facts, cephFacts, 'filesystems').map((filesystem) => thingId('filesystem', filesystem)),
     };
   // ovn-controller removes its chassis when it stops.
   if (kind === 'chassis') return { lost: [thingId('controller', member)] };
-  // A service is no longer a target when its instance stops. Targets are named `infra/dns1` or `resolver infra/dns1`.
+  // The target of a service disappears when its instance stops. Its name is like `infra/dns1` or `resolver infra/dns1`.
   const [, project = '', instance = ''] = (kind === 'target' && /([^ /]+)\/([^ /]+)/.exec(name)) || [];
   return instance === '' ? {} : { dependsOn: [thingId('instance', project, instance)] };
 }
 
-export const missingId = ({ kind, name, source, target }: KnownThing): string =>
+export const missingThingId = ({ kind, name, source, target }: KnownThing): string =>
   thingId('missing', source, target, kind, name);
 
 function describeMissing(missing: KnownThing, part: ClusterPart | undefined): Fault {
@@ -142,7 +144,7 @@ function describeMissing(missing: KnownThing, part: ClusterPart | undefined): Fa
   const noun = nounOf(kind);
   return {
     state: 'degraded',
-    thing: missingId(missing),
+    thing: missingThingId(missing),
     name: fullName,
     text: `the ${noun} ${fullName} is gone`,
     many: `${pluralOf(noun)} are gone`,

@@ -2,7 +2,7 @@ import { listBridgePools } from '../insights/bridges.ts';
 import { isRunning } from '../insights/cluster-view.ts';
 import { instanceName, instancesByUuid } from '../insights/index-of-instances.ts';
 import { currentList } from '../insights/known-list.ts';
-import { createLocator } from '../insights/survival/server-members.ts';
+import { createMemberLookup } from '../insights/survival/server-members.ts';
 import { lxdFacts } from '../sources/lxd/facts.ts';
 import {
   type DatabaseServerFacts,
@@ -13,14 +13,14 @@ import {
 } from '../sources/ovn/facts.ts';
 import { type Check, type CheckInput, checkTargetsOf, defineCheck } from './check.ts';
 import { enumerate, type Fault, ofMember } from './finding.ts';
-import { missingId } from './monitoring.ts';
+import { missingThingId } from './monitoring.ts';
 import { nextHopDown, northdCutOff } from './ovn-alerts.ts';
-import { hostsOf } from './programs.ts';
+import { dependenciesOf } from './programs.ts';
 import { thingId } from './things.ts';
 
 const checkOvn = checkTargetsOf(ovnFacts, 'network');
 
-/** ovn-northd only needs seconds, even for a large change. */
+/** ovn-northd processes even a large change within seconds. */
 const MAX_NORTHD_DELAY_MS = 60_000;
 
 export const networkChecks: readonly Check[] = [
@@ -35,7 +35,7 @@ export const networkChecks: readonly Check[] = [
         many: 'networks are not started',
       })),
   ),
-  defineCheck({ name: 'NetworkAddressesFew', part: 'network' }, findExhaustedPools),
+  defineCheck({ name: 'NetworkAddressesFew', part: 'network' }, findNearlyExhaustedPools),
   checkOvn(
     { name: 'OvnGatewayUnbound', needs: ['gateways'], subject: 'the state of the gateways' },
     ({ gateways = [] }) =>
@@ -51,16 +51,16 @@ export const networkChecks: readonly Check[] = [
   ),
   checkOvn({ name: 'OvnPortMisplaced' }, ({ ports = [] }, input) =>
     describePorts(ports.filter(isMisplaced), input, {
-      predicate: 'bound to another member than its instance',
-      many: 'ports are bound to another member than their instance',
+      status: 'bound to another member than its instance',
+      pluralText: 'ports are bound to another member than their instance',
     }),
   ),
   checkOvn({ name: 'OvnPortDown', needs: ['ports'], subject: 'the state of the ports' }, ({ ports = [] }, input) => {
     const unbound = ports.filter(({ chassis }) => chassis === undefined);
     const down = ports.filter(({ chassis, state }) => chassis !== undefined && state === 'down');
     return [
-      ...describePorts(unbound, input, { predicate: 'bound to no chassis', many: 'ports are bound to no chassis' }),
-      ...describePorts(down, input, { predicate: 'down', many: 'ports are down' }),
+      ...describePorts(unbound, input, { status: 'bound to no chassis', pluralText: 'ports are bound to no chassis' }),
+      ...describePorts(down, input, { status: 'down', pluralText: 'ports are down' }),
     ];
   }),
   checkOvn(
@@ -69,14 +69,14 @@ export const networkChecks: readonly Check[] = [
       findServerFaults(ovn, input, {
         isFaulty: ({ up }) => !up,
         describe: () => 'does not answer',
-        many: 'database servers do not answer',
+        pluralText: 'database servers do not answer',
       }),
   ),
   checkOvn({ name: 'OvnDatabaseServerCutOff' }, (ovn, input) =>
     findServerFaults(ovn, input, {
       isFaulty: ({ connected, up }) => up && connected === false,
       describe: (server, db) => raftStatusTexts[raftStatusOf(ovn, server, db)] ?? 'has no contact with the majority',
-      many: 'database servers have no contact with the majority',
+      pluralText: 'database servers have no contact with the majority',
     }),
   ),
   checkOvn({ name: 'OvnDatabaseSplit' }, ({ databases = [] }) =>
@@ -90,12 +90,12 @@ export const networkChecks: readonly Check[] = [
       return [{ state: 'broken', thing: thingId('database', db), name: `${db} database`, text }];
     }),
   ),
-  checkOvn({ name: 'OvnNorthdStuck' }, ({ northdWaitsSinceMs: sinceMs }, { nowMs }) => {
+  checkOvn({ name: 'OvnNorthdStuck' }, ({ northdStalledSinceMs: sinceMs }, { nowMs }) => {
     if (sinceMs === undefined || nowMs - sinceMs <= MAX_NORTHD_DELAY_MS) return [];
     const text = 'ovn-northd does not process network changes';
-    // A fault of the local ovn-northd explains this one, because it may be the active ovn-northd.
-    const lost = [thingId('northd', 'local')];
-    return [{ state: 'broken', thing: thingId('northd', 'active'), name: 'ovn-northd', sinceMs, text, lost }];
+    // The local ovn-northd may be the active one, so a fault there counts as the cause.
+    const causes = [thingId('northd', 'local')];
+    return [{ state: 'broken', thing: thingId('northd', 'active'), name: 'ovn-northd', sinceMs, text, lost: causes }];
   }),
   checkOvn({ name: 'OvnNorthdCutOff', alert: northdCutOff }, ({ databases = [], northd }) =>
     northd && (!northd.connected || northd.status === 'paused')
@@ -104,8 +104,8 @@ export const networkChecks: readonly Check[] = [
             state: 'degraded',
             thing: thingId('northd', 'local'),
             name: 'ovn-northd',
-            text: `the ovn-northd on the host of rackwatch ${northdFaults[northd.status] ?? 'is not connected to both databases'}`,
-            dependsOn: listLostServers(databases),
+            text: `the ovn-northd on the host of rackwatch ${northdStatusTexts[northd.status] ?? 'is not connected to both databases'}`,
+            dependsOn: listServersWithoutQuorum(databases),
           },
         ]
       : [],
@@ -139,19 +139,19 @@ export const networkChecks: readonly Check[] = [
 ];
 
 /** Ids of all servers of each database that has lost its majority. No client can use such a database. */
-export const listLostServers = (databases: OvnFacts['databases']): readonly string[] =>
+export const listServersWithoutQuorum = (databases: OvnFacts['databases']): readonly string[] =>
   databases
     .filter(({ servers }) => !servers.some(({ connected }) => connected))
     .flatMap(({ db, servers }) => servers.map(({ server }) => thingId(db, server)));
 
-/** End of the message, by the status of ovn-northd. */
-const northdFaults: Readonly<Record<string, string>> = { paused: 'is paused', silent: 'does not answer' };
+/** The end of the finding's text for each status of ovn-northd. */
+const northdStatusTexts: Readonly<Record<string, string>> = { paused: 'is paused', silent: 'does not answer' };
 
 /** Same thresholds as the alert NetworkAddressesFew. Networks with at most eight addresses are meant to be full. */
 const isNearlyExhausted = ({ free, size }: { readonly size: number; readonly free: number }): boolean =>
   size > 8 && free / size < 0.05;
 
-function findExhaustedPools({ facts }: CheckInput): readonly Fault[] {
+function findNearlyExhaustedPools({ facts }: CheckInput): readonly Fault[] {
   const ovnPools = currentList(facts, ovnFacts, 'addressPools').map((pool) => ({
     pool,
     thing: thingId('network', pool.network),
@@ -164,15 +164,15 @@ function findExhaustedPools({ facts }: CheckInput): readonly Fault[] {
   });
   return [...ovnPools, ...bridgePools]
     .filter(({ pool }) => isNearlyExhausted(pool))
-    .map(({ pool: { free, size }, ...about }) => ({
-      ...about,
+    .map(({ pool: { free, size }, ...identity }) => ({
+      ...identity,
       state: 'degraded',
       many: 'networks have few addresses left',
-      text: `${about.name} has ${free} of ${size} addresses left`,
+      text: `${identity.name} has ${free} of ${size} addresses left`,
     }));
 }
 
-/** States from the control socket of a server that explain why it is not connected to the majority. */
+/** Texts for the RAFT statuses that explain why a server is disconnected. Its control socket reports the status. */
 const raftStatusTexts: Readonly<Record<string, string>> = {
   joining: 'has not joined its cluster yet',
   leaving: 'is leaving its cluster',
@@ -183,30 +183,30 @@ const raftStatusTexts: Readonly<Record<string, string>> = {
 const raftStatusOf = ({ raftServers = [] }: Partial<OvnFacts>, server: string, db: string): string =>
   raftServers.find((candidate) => candidate.server === server && candidate.db === db)?.status ?? '';
 
-interface ServerFault {
+interface ServerFaultRule {
   isFaulty(server: DatabaseServerFacts): boolean;
   /** Returns the end of the message, such as `does not answer`. */
   describe(server: string, db: string): string;
-  readonly many: string;
+  readonly pluralText: string;
 }
 
 function findServerFaults(
   { databases = [] }: Partial<OvnFacts>,
-  { facts, servers: configured = {} }: CheckInput,
-  { describe, isFaulty, many }: ServerFault,
+  { facts, servers: serverMembers = {} }: CheckInput,
+  rule: ServerFaultRule,
 ): readonly Fault[] {
-  const memberOf = createLocator(facts, configured);
+  const memberOf = createMemberLookup(facts, serverMembers);
   return databases.flatMap(({ db, servers }) => {
-    // If too few servers are left for a majority, the others are cut off because of those that have stopped.
+    // If the database has no majority, the stopped servers count as the cause for the running, disconnected ones.
     const stopped = servers.some(({ connected }) => connected) ? [] : servers.filter(({ up }) => !up);
-    return servers.filter(isFaulty).map(({ server, up }) => ({
+    return servers.filter(rule.isFaulty).map(({ server, up }) => ({
       state: 'degraded',
       thing: thingId(db, server),
       name: `${server} (${db})`,
-      many,
+      many: rule.pluralText,
       isAbsent: true,
       ...ofMember(memberOf(server)),
-      text: `the ${db} database server ${server} ${describe(server, db)}`,
+      text: `the ${db} database server ${server} ${rule.describe(server, db)}`,
       lost: up ? stopped.map((other) => thingId(db, other.server)) : [],
     }));
   });
@@ -216,7 +216,7 @@ function findServerFaults(
 function describePorts(
   ports: readonly PortFacts[],
   { facts, missing }: CheckInput,
-  { many, predicate }: { readonly predicate: string; readonly many: string },
+  wording: { readonly status: string; readonly pluralText: string },
 ): readonly Fault[] {
   return ports.flatMap(({ device, instanceUuid, location, state }) => {
     const instance = instancesByUuid(facts).get(instanceUuid);
@@ -229,13 +229,13 @@ function describePorts(
         thing: thingId('nic', instance.project, instance.name, device),
         name,
         member,
-        many,
-        text: `the port ${name} is ${predicate}`,
-        dependsOn: hostsOf(instance),
+        many: wording.pluralText,
+        text: `the port ${name} is ${wording.status}`,
+        dependsOn: dependenciesOf(instance),
         // Without a working ovn-controller, the ports of the member are not bound.
         lost: [
           thingId('controller', member),
-          ...missing.filter((thing) => thing.kind === 'chassis' && thing.member === member).map(missingId),
+          ...missing.filter((thing) => thing.kind === 'chassis' && thing.member === member).map(missingThingId),
         ],
       },
     ];

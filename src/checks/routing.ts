@@ -1,6 +1,6 @@
 import type { FactsView } from '../engine/insight.ts';
-import { createPeerLocator, findRouterOf, instancesOfRouters } from '../insights/survival/absences.ts';
-import { createLocator } from '../insights/survival/server-members.ts';
+import { createPeerMemberLookup, findRouterOf, instancesOfRouters } from '../insights/survival/absences.ts';
+import { createMemberLookup } from '../insights/survival/server-members.ts';
 import { countMasters, isLinkLocal } from '../insights/vrrp.ts';
 import { type FrrBfdSession, type FrrPeer, frrFacts } from '../sources/frr/facts.ts';
 import { policyMissing } from './alerts.ts';
@@ -15,36 +15,36 @@ const checkRouters = checkTargetsOf(frrFacts, 'routing');
 const checkSessions = (options: TargetCheckOptions, isChecked: (peer: FrrPeer) => boolean): Check =>
   checkRouters(options, ({ peers = [] }, { facts, servers = {}, target: router }) => {
     const failed = peers.filter(
-      (peer) => !peer.adminDown && isChecked(peer) && (!peer.established || lostFamilies(peer).length > 0),
+      (peer) => !peer.adminDown && isChecked(peer) && (!peer.established || inactiveFamilies(peer).length > 0),
     );
     if (failed.length === 0) return [];
-    const memberOf = createPeerLocator(facts, createLocator(facts, servers));
+    const memberOf = createPeerMemberLookup(facts, createMemberLookup(facts, servers));
     return failed.map((peer) => {
       if (peer.role === 'transit') return describeSession(peer, router);
-      const { dependsOn, lost } = findOtherEnd(facts, router, peer);
+      const { dependsOn, lost } = findPeerCauses(facts, router, peer);
       return { ...dependingOn(describeSession(peer, router, memberOf(peer)), dependsOn), lost };
     });
   });
 
-/** Things of the router at the other end whose faults explain the loss of a session. */
-function findOtherEnd(facts: FactsView, router: string, peer: FrrPeer): Required<Pick<Fault, 'dependsOn' | 'lost'>> {
+/** Possible causes of a failed session on the peer's router: its bgpd, its instance and its end of the session. */
+function findPeerCauses(facts: FactsView, router: string, peer: FrrPeer): Required<Pick<Fault, 'dependsOn' | 'lost'>> {
   const routerOf = findRouterOf(facts);
-  const other = routerOf(peer);
-  if (other === undefined || other === router) return { dependsOn: [], lost: [] };
-  const instance = instancesOfRouters(facts).get(other);
+  const otherRouter = routerOf(peer);
+  if (otherRouter === undefined || otherRouter === router) return { dependsOn: [], lost: [] };
+  const instance = instancesOfRouters(facts).get(otherRouter);
   const sessions = facts
     .of(frrFacts)
-    .filter(({ target, up }) => up && target === other)
+    .filter(({ target, up }) => up && target === otherRouter)
     .flatMap(({ facts: { peers = [] } }) => peers.filter((remote) => routerOf(remote) === router))
-    .map((remote) => sessionId(other, remote));
+    .map((remote) => sessionId(otherRouter, remote));
   return {
-    dependsOn: [thingId('daemon', other, 'bgpd'), ...(instance ? [instanceId(instance)] : []), ...sessions],
+    dependsOn: [thingId('daemon', otherRouter, 'bgpd'), ...(instance ? [instanceId(instance)] : []), ...sessions],
     // Both routers report the same fault. The finding of the router whose name sorts first counts as the cause.
-    lost: other < router ? sessions : [],
+    lost: otherRouter < router ? sessions : [],
   };
 }
 
-const lostFamilies = ({ families, otherFamilies }: FrrPeer): readonly string[] => [
+const inactiveFamilies = ({ families, otherFamilies }: FrrPeer): readonly string[] => [
   ...Object.entries(families).flatMap(([afi, isUp]) => (isUp ? [] : [`${afi}/unicast`])),
   ...Object.entries(otherFamilies).flatMap(([family, isUp]) => (isUp ? [] : [family])),
 ];
@@ -74,7 +74,7 @@ export const routingChecks: readonly Check[] = [
       .filter(({ withoutPolicy = [] }) => withoutPolicy.length > 0)
       .map((peer) => ({
         state: 'degraded',
-        ...aboutSession(peer, router),
+        ...identifySession(peer, router),
         isAbsent: true,
         text: `the session of ${router} with ${titleOf(peer)} has no routing policy, and exchanges no route`,
       })),
@@ -84,13 +84,13 @@ export const routingChecks: readonly Check[] = [
       .filter(({ limitHit }) => limitHit)
       .map((peer) => ({
         state: 'degraded',
-        ...aboutSession(peer, router),
+        ...identifySession(peer, router),
         isAbsent: true,
         text: `${router} ended the session with ${titleOf(peer)}, which sent more prefixes than allowed`,
       })),
   ),
   checkRouters({ name: 'BfdSessionDown' }, ({ bfdSessions = [] }, { facts, servers = {}, target: router }) => {
-    const memberOf = createLocator(facts, servers);
+    const memberOf = createMemberLookup(facts, servers);
     return bfdSessions
       .filter(({ shutdown, up }) => !up && !shutdown)
       .map((session) => describeBfdSession(session, router, memberOf(session.peer)));
@@ -150,20 +150,20 @@ export const sessionId = (router: string, { name, vrf }: Pick<FrrPeer, 'name' | 
 
 const titleOf = ({ description, name }: FrrPeer): string => description ?? name;
 
-const aboutSession = (peer: FrrPeer, router: string) => ({
+const identifySession = (peer: FrrPeer, router: string) => ({
   thing: sessionId(router, peer),
   name: `${router} with ${titleOf(peer)}`,
 });
 
 function describeSession(peer: FrrPeer, router: string, member?: string): Fault {
-  const predicate = peer.established ? `no longer exchanges ${enumerate(lostFamilies(peer))}` : 'has no session';
-  const session = aboutSession(peer, router);
+  const problem = peer.established ? `no longer exchanges ${enumerate(inactiveFamilies(peer))}` : 'has no session';
+  const session = identifySession(peer, router);
   return {
     ...session,
     state: 'degraded',
     many: 'sessions are down',
-    text: `${router} ${predicate} with ${titleOf(peer)}`,
-    // `session.thing`: an exceeded prefix limit or a missing policy of the same session explains this fault.
+    text: `${router} ${problem} with ${titleOf(peer)}`,
+    // Includes the session itself, so that BgpPrefixLimitHit or BgpPolicyMissing can be the cause.
     dependsOn: [thingId('daemon', router, 'bgpd'), ...(ofMember(member).dependsOn ?? []), session.thing],
   };
 }

@@ -1,6 +1,6 @@
 /**
- * Asserted states of discrete sensors that are faults (IPMI 2.0 tables 42-2 and 42-3). Power supplies, drives, memory
- * and processors have their own checks, so only states that always mean a fault are listed for them.
+ * States of discrete sensors that indicate a fault when asserted (IPMI 2.0 tables 42-2 and 42-3). Power supplies,
+ * drives, memory and processors have their own checks, so only their unambiguous fault states are listed.
  */
 const faultStates = new Set([
   ...['ierr', 'thermal_trip', 'frb1_bist_failure', 'frb2_hang_in_post', 'frb3_startup_failure'],
@@ -16,7 +16,10 @@ const faultStates = new Set([
   ...['post_error', 'post_hang'],
 ]);
 
-/** Faults unless the sensor reports presence, as those of power supplies and processors do: other checks cover them. */
+/**
+ * These states are faults only on sensors that do not report presence. Other checks cover the sensors that do, such
+ * as those of power supplies and processors.
+ */
 const faultStatesWithoutPresence = new Set(['failure_detected', 'configuration_error']);
 
 export const isFaultState = (state: string, hasPresence: boolean): boolean =>

@@ -1,6 +1,6 @@
-import { isDead, onlineMembers } from '../insights/index-of-members.ts';
+import { isMemberDown, onlineMembers } from '../insights/index-of-members.ts';
 import { monitorsOf } from '../insights/redundancy/ceph.ts';
-import { isFresh, mayHold } from '../insights/redundancy/ceph-pools.ts';
+import { isFresh, mayHoldData } from '../insights/redundancy/ceph-pools.ts';
 import { majorityOf } from '../insights/redundancy/row.ts';
 import { type CephFacts, type CephOsdFacts, type CephPoolFacts, cephFacts } from '../sources/ceph/facts.ts';
 import { managersConflict } from './alerts.ts';
@@ -17,17 +17,17 @@ import {
 import { type DatedFinding, dependingOn, enumerate, type Fault, ofMember, plural } from './finding.ts';
 import { thingId } from './things.ts';
 
-/** Defines checks of facts that are current even while the managers' data are outdated. */
-const checkAlways = checkTargetsOf(cephFacts, 'storage', () => true);
+/** Defines a check that also runs while the data from the Ceph managers is stale. */
+const checkEvenIfStale = checkTargetsOf(cephFacts, 'storage', () => true);
 
 /**
- * If Ceph's data become outdated, known faults are kept until there are new data, because an outage can block the
- * managers.
+ * Defines a check that needs fresh data. While the data is stale, the check repeats its previous faults, because the
+ * outage itself can block the managers.
  */
-const checkCeph = (options: TargetCheckOptions, find: FindOnTarget<CephFacts>): Check =>
-  checkAlways(options, (ceph, input) => (isFresh(ceph) ? find(ceph, input) : keepFaults(options.name, input)));
+const checkIfFresh = (options: TargetCheckOptions, find: FindOnTarget<CephFacts>): Check =>
+  checkEvenIfStale(options, (ceph, input) => (isFresh(ceph) ? find(ceph, input) : previousFaults(options.name, input)));
 
-const keepFaults = (name: string, { previousFindings = [] }: CheckInput): readonly Fault[] =>
+const previousFaults = (name: string, { previousFindings = [] }: CheckInput): readonly Fault[] =>
   previousFindings.filter(({ check, state }) => check === name && state !== 'unknown').map(toFault);
 
 const toFault = ({ acceptedUntilMs: _, cause: __, key: ___, ...fault }: DatedFinding): Fault => fault;
@@ -36,7 +36,7 @@ const checkPools = (
   options: TargetCheckOptions,
   findFault: (pool: CephPoolFacts, target: string) => PoolFault | undefined,
 ): Check =>
-  checkCeph(options, ({ pools = [] }, { target }) =>
+  checkIfFresh(options, ({ pools = [] }, { target }) =>
     pools.flatMap((pool) => {
       const fault = findFault(pool, target);
       return fault ? [{ ...fault, thing: thingId('cephpool', pool.name), name: pool.name }] : [];
@@ -49,12 +49,12 @@ const checkOsds = (
   options: TargetCheckOptions,
   findFault: (osd: CephOsdFacts, ceph: Partial<CephFacts>) => OsdFault | undefined,
 ): Check =>
-  checkCeph(options, (ceph) =>
+  checkIfFresh(options, (ceph) =>
     (ceph.osds ?? []).flatMap((osd) => {
       const fault = findFault(osd, ceph);
       if (!fault) return [];
-      const about = aboutOsd(osd);
-      return [{ ...about, ...fault, text: `${about.name} ${fault.text}` }];
+      const identity = identifyOsd(osd);
+      return [{ ...identity, ...fault, text: `${identity.name} ${fault.text}` }];
     }),
   );
 
@@ -65,20 +65,20 @@ type OsdFault = Pick<Fault, 'state' | 'text' | 'many' | 'isAbsent' | 'lost'>;
 const MAX_QUOTA_RATIO = 0.9;
 
 export const storageChecks: readonly Check[] = [
-  checkAlways({ name: 'CephQuorumLost' }, findLostQuorum),
-  checkAlways(
-    { name: 'CephDataStale', needs: ['freshness'], subject: 'whether the data of Ceph are current' },
-    findStale,
+  checkEvenIfStale({ name: 'CephQuorumLost' }, findLostQuorum),
+  checkEvenIfStale(
+    { name: 'CephDataStale', needs: ['freshness'], subject: 'the freshness of the Ceph data' },
+    findStaleData,
   ),
-  checkCeph(
+  checkIfFresh(
     { name: 'CephHealthError', needs: ['health'], subject: 'the health of Ceph' },
     findHealthFaults('CephHealthError'),
   ),
-  checkCeph({ name: 'CephHealthWarning' }, findHealthFaults('CephHealthWarning')),
-  checkCeph({ name: 'CephWritesRefused' }, findHealthFaults('CephWritesRefused')),
-  checkCeph({ name: 'CephPaused' }, findPausingFlags),
-  checkCeph({ name: 'CephFlagLeftSet' }, findOtherFlags),
-  checkCeph({ name: 'CephObjectsUnfound' }, ({ health }, { target }) =>
+  checkIfFresh({ name: 'CephHealthWarning' }, findHealthFaults('CephHealthWarning')),
+  checkIfFresh({ name: 'CephWritesRefused' }, findHealthFaults('CephWritesRefused')),
+  checkIfFresh({ name: 'CephPaused' }, findPausingFlags),
+  checkIfFresh({ name: 'CephFlagLeftSet' }, findOtherFlags),
+  checkIfFresh({ name: 'CephObjectsUnfound' }, ({ health }, { target }) =>
     health?.unfoundObjects
       ? [
           {
@@ -90,18 +90,23 @@ export const storageChecks: readonly Check[] = [
         ]
       : [],
   ),
-  checkCeph({ name: 'CephSlowOps' }, findSlowOps),
-  checkOsds({ name: 'CephOsdDown', needs: ['osds'], subject: 'the state of the OSDs' }, describeState),
-  checkOsds({ name: 'CephOsdFull' }, (osd, ceph) => describeUsage(osd, osdLimits(ceph).full, 'broken')),
-  checkOsds({ name: 'CephOsdNearlyFull' }, (osd, ceph) => describeUsage(osd, osdLimits(ceph).nearlyFull, 'degraded')),
-  // Monitors answer rackwatch directly, even while the managers' data are outdated.
-  checkAlways({ name: 'CephMonitorDown', needs: ['monitors'], subject: 'the state of the monitors' }, findDownMonitors),
-  checkCeph({ name: 'CephPgsInactive', needs: ['pools'], subject: 'the state of the pools' }, findInactivePgs),
+  checkIfFresh({ name: 'CephSlowOps' }, findSlowOps),
+  checkOsds({ name: 'CephOsdDown', needs: ['osds'], subject: 'the state of the OSDs' }, describeOsdState),
+  checkOsds({ name: 'CephOsdFull' }, (osd, ceph) => describeOsdUsage(osd, osdLimits(ceph).full, 'broken')),
+  checkOsds({ name: 'CephOsdNearlyFull' }, (osd, ceph) =>
+    describeOsdUsage(osd, osdLimits(ceph).nearlyFull, 'degraded'),
+  ),
+  // Monitors answer rackwatch directly, even while the data from the managers is stale.
+  checkEvenIfStale(
+    { name: 'CephMonitorDown', needs: ['monitors'], subject: 'the state of the monitors' },
+    findDownMonitors,
+  ),
+  checkIfFresh({ name: 'CephPgsInactive', needs: ['pools'], subject: 'the state of the pools' }, findInactivePgs),
   checkPools({ name: 'CephPgsInconsistent' }, ({ inconsistentPgs = 0, name }) =>
     inconsistentPgs > 0
       ? {
           state: 'degraded',
-          many: 'pools have copies that differ',
+          many: 'pools have inconsistent copies',
           text: `copies differ in ${plural(inconsistentPgs, 'placement group')} of ${name}`,
         }
       : undefined,
@@ -116,8 +121,11 @@ export const storageChecks: readonly Check[] = [
         }
       : undefined,
   ),
-  checkCeph({ name: 'CephFilesystemDown', needs: ['daemons'], subject: 'the state of the file systems' }, findUnserved),
-  checkCeph({ name: 'CephManagersConflict', alert: managersConflict }, ({ conflicts = [] }, { target }) =>
+  checkIfFresh(
+    { name: 'CephFilesystemDown', needs: ['daemons'], subject: 'the state of the file systems' },
+    findUnservedFilesystems,
+  ),
+  checkIfFresh({ name: 'CephManagersConflict', alert: managersConflict }, ({ conflicts = [] }, { target }) =>
     conflicts.map((conflict) => ({
       state: 'degraded',
       thing: thingId('ceph', target, conflict),
@@ -128,8 +136,8 @@ export const storageChecks: readonly Check[] = [
 ];
 
 const conflictTexts: Readonly<Record<string, string>> = {
-  several_active: 'several managers of Ceph claim to be active: one of them is cut off and repeats an old answer',
-  monitors_unreachable: 'rackwatch cannot reach the monitors of Ceph',
+  several_active: 'several Ceph managers claim to be active: one of them is cut off and serves stale metrics',
+  monitors_unreachable: 'rackwatch cannot reach the Ceph monitors',
   other_active: 'the monitors of Ceph report another active manager than the one that responds',
 };
 
@@ -137,10 +145,10 @@ const staleTexts: Readonly<Record<string, string>> = {
   no_quorum: 'the monitors have no quorum',
   quorum_unclear: 'too few monitors are reachable to know whether they have a quorum',
   no_manager: 'no manager answers',
-  frozen: 'the manager repeats an old answer',
+  frozen: 'the manager serves stale metrics',
 };
 
-function findStale({ staleReasons = [] }: Partial<CephFacts>, { target }: TargetInput): readonly Fault[] {
+function findStaleData({ staleReasons = [] }: Partial<CephFacts>, { target }: TargetInput): readonly Fault[] {
   if (staleReasons.length === 0) return [];
   const thing = thingId('target', 'ceph', target);
   const reasons = enumerate(staleReasons.map((reason) => staleTexts[reason] ?? reason));
@@ -148,15 +156,20 @@ function findStale({ staleReasons = [] }: Partial<CephFacts>, { target }: Target
   return [{ state: 'unknown', thing, name: 'Ceph', text, dependsOn: [thingId('ceph', target)] }];
 }
 
-/** Pools with inactive placement groups. The monitors report the total before the number for each pool is known. */
+/**
+ * Reports pools with inactive placement groups. If only the cluster-wide total is known, it reports Ceph as a whole:
+ * the monitors report the total before the counts per pool are available.
+ */
 function findInactivePgs(
   { health, osds = [], pools = [] }: Partial<CephFacts>,
   { facts, target }: TargetInput,
 ): readonly Fault[] {
-  const hosts = [...new Set(osds.flatMap(({ member, up }) => (up === false && member !== '' ? member : [])))];
-  const working = new Set(onlineMembers(facts).map(({ name }) => name));
-  // If an OSD of a working server is down as well, an absent server alone does not explain the outage.
-  const dependsOn = hosts.some((host) => working.has(host)) ? [] : hosts.map((host) => thingId('server', host));
+  const downOsdHosts = [...new Set(osds.flatMap(({ member, up }) => (up === false && member !== '' ? member : [])))];
+  const onlineHosts = new Set(onlineMembers(facts).map(({ name }) => name));
+  // Offline servers only count as the cause if no OSD is down on an online server.
+  const dependsOn = downOsdHosts.some((host) => onlineHosts.has(host))
+    ? []
+    : downOsdHosts.map((host) => thingId('server', host));
   const faults = pools
     .filter(({ inactivePgs = 0 }) => inactivePgs > 0)
     .map(
@@ -173,14 +186,14 @@ function findInactivePgs(
   if (faults.length > 0 || !health?.inactivePgs) return faults;
   const verb = health.inactivePgs === 1 ? 'does' : 'do';
   const text = `${plural(health.inactivePgs, 'placement group')} of Ceph ${verb} not serve data`;
-  const possiblePools = namesOf(pools.filter(({ inactivePgs }) => inactivePgs === undefined));
+  const poolsWithoutCounts = namesOf(pools.filter(({ inactivePgs }) => inactivePgs === undefined));
   return [
     {
       state: 'broken',
       thing: thingId('ceph', target, 'pgs'),
       name: 'Ceph',
       text,
-      ...listAffectedPools(facts, possiblePools),
+      ...listAffectedPools(facts, poolsWithoutCounts),
     },
   ];
 }
@@ -192,18 +205,18 @@ function findSlowOps({ health, osds = [], pools = [] }: Partial<CephFacts>, { fa
     .filter(([, count]) => count > 0)
     .map(([daemon, count]): Fault => {
       const osd = osds.find(({ id }) => daemon === `osd.${id}`);
-      const about = osd ? aboutOsd(osd) : { thing: daemon, name: daemon };
+      const identity = osd ? identifyOsd(osd) : { thing: daemon, name: daemon };
       return {
-        ...about,
+        ...identity,
         state: 'degraded',
-        many: 'daemons of Ceph have slow operations',
-        text: `${about.name} has ${plural(count, 'slow operation')}`,
-        ...(osd ? listAffectedPools(facts, namesOf(pools.filter((pool) => mayHold(pool, osd)))) : {}),
+        many: 'Ceph daemons have slow operations',
+        text: `${identity.name} has ${plural(count, 'slow operation')}`,
+        ...(osd ? listAffectedPools(facts, namesOf(pools.filter((pool) => mayHoldData(pool, osd)))) : {}),
       };
     });
 }
 
-function findUnserved({ filesystems = [], mdss = [] }: Partial<CephFacts>): readonly Fault[] {
+function findUnservedFilesystems({ filesystems = [], mdss = [] }: Partial<CephFacts>): readonly Fault[] {
   return filesystems
     .filter((name) => !mdss.some(({ filesystem, rank }) => filesystem === name && rank !== undefined))
     .map((name) => ({ state: 'broken', thing: thingId('filesystem', name), name, text: `no MDS serves ${name}` }));
@@ -213,7 +226,7 @@ function findUnserved({ filesystems = [], mdss = [] }: Partial<CephFacts>): read
 function findLostQuorum(ceph: Partial<CephFacts>, { facts, target }: TargetInput): readonly Fault[] {
   if (!ceph.staleReasons?.includes('no_quorum')) return [];
   const monitors = monitorsOf(ceph);
-  const offline = monitors.filter(({ member }) => isDead(facts, member));
+  const offline = monitors.filter(({ member }) => isMemberDown(facts, member));
   const isExplained = monitors.length - offline.length < (ceph.mons?.majority ?? majorityOf(monitors.length));
   const dependsOn = isExplained ? offline.map(({ member }) => thingId('server', member)) : [];
   const text = 'Ceph has no quorum';
@@ -235,22 +248,22 @@ function findDownMonitors(ceph: Partial<CephFacts>, { target }: TargetInput): re
     }));
 }
 
-const aboutOsd = ({ id, member }: CephOsdFacts) => ({
+const identifyOsd = ({ id, member }: CephOsdFacts) => ({
   thing: thingId('osd', id),
   name: member === '' ? `osd.${id}` : `osd.${id} of ${member}`,
   ...ofMember(member),
 });
 
-function describeState({ up }: CephOsdFacts): OsdFault | undefined {
+function describeOsdState({ up }: CephOsdFacts): OsdFault | undefined {
   if (up === undefined) return { state: 'unknown', text: 'has an unknown state', many: 'OSDs have an unknown state' };
   return up ? undefined : { state: 'degraded', text: 'is down', many: 'OSDs are down', isAbsent: true };
 }
 
-function describeUsage(osd: CephOsdFacts, limit: number, state: 'broken' | 'degraded'): OsdFault | undefined {
+function describeOsdUsage(osd: CephOsdFacts, limit: number, state: 'broken' | 'degraded'): OsdFault | undefined {
   const ratio = usedRatio(osd);
   if (ratio <= limit) return undefined;
   const text = `is ${Math.floor(ratio * 100)} % full`;
-  // A full OSD has both findings. `lost` makes CephOsdFull the cause of CephOsdNearlyFull.
+  // A full OSD has both findings. Listing the OSD itself makes CephOsdFull the cause of CephOsdNearlyFull.
   return state === 'broken'
     ? { state, text, many: 'OSDs are full' }
     : { state, text, many: 'OSDs are nearly full', lost: [thingId('osd', osd.id)] };

@@ -10,17 +10,17 @@ import { thingId } from './things.ts';
 
 const checkSwitches = checkTargetsOf(switchFacts, 'network');
 
-const nouns = { supply: 'power supply', fan: 'fan', temperature: 'sensor' } as const;
+const componentNouns = { supply: 'power supply', fan: 'fan', temperature: 'sensor' } as const;
 
 function describeHealth({ health, kind, name }: SwitchPartFacts, target: string): Pick<Fault, 'state' | 'text'>[] {
-  const subject = `${nouns[kind]} ${name} of ${target}`;
+  const subject = `${componentNouns[kind]} ${name} of ${target}`;
   if (health === 'unknown') return [{ state: 'unknown', text: `the state of ${subject} is unknown` }];
   if (health !== 'failed' && health !== 'warning') return [];
-  const predicate = kind === 'temperature' ? 'is too warm' : health === 'failed' ? 'has failed' : 'has a warning';
-  return [{ state: health === 'failed' ? 'broken' : 'degraded', text: `${subject} ${predicate}` }];
+  const problem = kind === 'temperature' ? 'is too warm' : health === 'failed' ? 'has failed' : 'has a warning';
+  return [{ state: health === 'failed' ? 'broken' : 'degraded', text: `${subject} ${problem}` }];
 }
 
-const checkParts = (options: TargetCheckOptions, kind: SwitchPartFacts['kind']): Check =>
+const checkComponents = (options: TargetCheckOptions, kind: SwitchPartFacts['kind']): Check =>
   checkSwitches(options, ({ parts = [] }, { target }) =>
     parts
       .filter((part) => part.kind === kind)
@@ -38,13 +38,13 @@ export const switchPartId = (target: string, { kind, name }: Pick<SwitchPartFact
 
 export const portId = (target: string, ifName: string): string => thingId('port', target, ifName);
 
-export const aboutPort = (target: string, ifName: string) => ({
+export const identifyPort = (target: string, ifName: string) => ({
   thing: portId(target, ifName),
   name: `${ifName} of ${target}`,
 });
 
 export const switchChecks: readonly Check[] = [
-  checkParts(
+  checkComponents(
     { name: 'SwitchSupplyFailed', needs: ['environment'], subject: 'the state of power supplies and fans' },
     'supply',
   ),
@@ -53,8 +53,8 @@ export const switchChecks: readonly Check[] = [
     const text = `${target} does not report the state of its power supplies`;
     return [{ state: 'unknown', thing: thingId('switch', target), name: target, text }];
   }),
-  checkParts({ name: 'SwitchFanFailed' }, 'fan'),
-  checkParts({ name: 'SwitchTooWarm' }, 'temperature'),
+  checkComponents({ name: 'SwitchFanFailed' }, 'fan'),
+  checkComponents({ name: 'SwitchTooWarm' }, 'temperature'),
   checkSwitches(
     { name: 'SwitchPortDown', needs: ['interfaces'], subject: 'the state of the ports' },
     ({ ports = [] }, { facts, target }) =>
@@ -62,8 +62,8 @@ export const switchChecks: readonly Check[] = [
         .filter(({ isEnabled, isUp, role }) => role !== undefined && isEnabled && !isUp)
         .map(({ ifAlias, ifName }) => ({
           state: 'degraded',
-          ...aboutPort(target, ifName),
-          ...causesOf(facts, target, ifName),
+          ...identifyPort(target, ifName),
+          ...causesOfPortFault(facts, target, ifName),
           text: `port ${ifName} of ${target} (${ifAlias}) has no link`,
         })),
   ),
@@ -72,7 +72,7 @@ export const switchChecks: readonly Check[] = [
       .filter(({ isHalfDuplex, isUp }) => isUp && isHalfDuplex)
       .map(({ ifName }) => ({
         state: 'degraded',
-        ...aboutPort(target, ifName),
+        ...identifyPort(target, ifName),
         text: `port ${ifName} of ${target} runs at half duplex`,
       })),
   ),
@@ -81,7 +81,7 @@ export const switchChecks: readonly Check[] = [
       .filter(({ isErrDisabled }) => isErrDisabled)
       .map(({ ifAlias, ifName }) => ({
         state: 'degraded',
-        ...aboutPort(target, ifName),
+        ...identifyPort(target, ifName),
         text: `${target} has disabled its port ${ifName}${ifAlias && ` (${ifAlias})`} by itself`,
       })),
   ),
@@ -91,8 +91,8 @@ export const switchChecks: readonly Check[] = [
       .filter(({ ifName, isInSync }) => linked.has(ifName) && !isInSync)
       .map(({ bundle, ifName }) => ({
         state: 'degraded',
-        ...aboutPort(target, ifName),
-        ...causesOf(facts, target, ifName),
+        ...identifyPort(target, ifName),
+        ...causesOfPortFault(facts, target, ifName),
         text: `port ${ifName} of ${target} is not active in ${bundle || 'a bundle'}`,
       }));
   }),
@@ -110,10 +110,10 @@ export const cablesByPort = oncePerView(
 );
 
 /**
- * A port has no link if the server at its other end is off, the link there is down, or the port has another fault: the
- * switch has disabled it, or its cable is wrong.
+ * Possible causes: the server at the other end is off, the server's link is down, or the same port has another
+ * finding (the switch has disabled it, or it is cabled incorrectly).
  */
-function causesOf(facts: FactsView, target: string, ifName: string): Pick<Fault, 'dependsOn' | 'lost'> {
+function causesOfPortFault(facts: FactsView, target: string, ifName: string): Pick<Fault, 'dependsOn' | 'lost'> {
   const port = portId(target, ifName);
   const cable = cablesByPort(facts).get(port);
   if (!cable) return { lost: [port] };
@@ -121,13 +121,13 @@ function causesOf(facts: FactsView, target: string, ifName: string): Pick<Fault,
   return { dependsOn: [thingId('server', member)], lost: [port, linkId({ member, device: bond ?? device })] };
 }
 
-/** If only the member's end is down, LinkDown or BondLegLost reports it. */
+/** Ignores a cable that is down only at the member's end, because LinkDown or BondLegLost reports that. */
 function findCableFault({ device, faults, ifAlias, ifName, isUpAtMember, member, switch: target }: Cable): Fault[] {
   const port = `port ${ifName} of ${target}`;
-  const end = device === '' ? member : `${device} of ${member}`;
+  const memberEnd = device === '' ? member : `${device} of ${member}`;
   const text =
-    (faults.wrong_port && `${port} leads to ${end}, but is described as "${ifAlias}"`) ||
+    (faults.wrong_port && `${port} leads to ${memberEnd}, but is described as "${ifAlias}"`) ||
     (faults.wrong_bundle && `${port} is not bundled with the other legs of its bond on ${member}`) ||
-    (faults.one_end_down && isUpAtMember && `${port} has no link, but ${end} at its other end has one`);
-  return text ? [{ state: 'degraded', ...aboutPort(target, ifName), text }] : [];
+    (faults.one_end_down && isUpAtMember && `${port} has no link, but ${memberEnd} at its other end has one`);
+  return text ? [{ state: 'degraded', ...identifyPort(target, ifName), text }] : [];
 }

@@ -1,10 +1,10 @@
 /**
- * Returns the id of a thing in findings, metrics and the status page: its kind, then its names in the monitored system,
- * as in `osd.5` and `instance.default.www1`. An id stays the same for as long as the thing exists.
+ * Returns the id that identifies a thing in findings, in metrics and on the status page. The id consists of the kind
+ * and the thing's names in the monitored system, as in `osd.5` and `instance.default.www1`. It never changes.
  */
-export const thingId = (kind: Kind, ...keys: readonly string[]): string => [kind, ...keys].join('.');
+export const thingId = (kind: ThingKind, ...keys: readonly string[]): string => [kind, ...keys].join('.');
 
-/** Kinds of things, with the nouns for one and for several. */
+/** The singular and plural noun for each kind of thing. */
 const nouns = {
   /** A member of the cluster, or another machine with a BMC. */
   server: ['server', 'servers'],
@@ -26,10 +26,10 @@ const nouns = {
   /** An OVN chassis, or a chassis fault that a BMC reports. */
   chassis: ['chassis', 'chassis'],
   sensors: ['set of sensors', 'sets of sensors'],
-  /** Another component that a BMC reports, such as a drive. Not a part of the cluster (`ClusterPart`). */
+  /** Any other hardware component that a BMC reports, such as a drive. Unrelated to `ClusterPart`. */
   part: ['part', 'parts'],
   /** A Ceph cluster, or one of its flags and health checks. */
-  ceph: ['report of Ceph', 'reports of Ceph'],
+  ceph: ['Ceph problem', 'Ceph problems'],
   osd: ['OSD', 'OSDs'],
   mon: ['monitor', 'monitors'],
   mgr: ['manager', 'managers'],
@@ -66,9 +66,9 @@ const nouns = {
   /** A thing that existed earlier or is configured, and is gone. */
   missing: ['missing thing', 'missing things'],
 } as const;
-export type Kind = keyof typeof nouns;
+export type ThingKind = keyof typeof nouns;
 
-/** Returns `19 instances`, `4 OSDs` and `1 session`, the most frequent kind first. */
+/** Returns one text per kind, the most frequent first: `['19 instances', '4 OSDs', '1 session']`. */
 export function countByKind(ids: readonly string[]): readonly string[] {
   const counts = new Map<string, number>();
   for (const id of ids) {
@@ -79,7 +79,7 @@ export function countByKind(ids: readonly string[]): readonly string[] {
   return [...counts]
     .toSorted(([, a], [, b]) => b - a)
     .map(([kind, count]) => {
-      const [singular, plural] = nouns[kind as Kind] ?? ['thing', 'things'];
+      const [singular, plural] = nouns[kind as ThingKind] ?? ['thing', 'things'];
       return `${count} ${count === 1 ? singular : plural}`;
     });
 }

@@ -3,53 +3,54 @@ import { type SwitchFacts, switchFacts, type TransceiverFacts } from '../sources
 import { lightOutOfRange, transceiverFailing } from './alerts.ts';
 import { type Check, checkTargetsOf, type TargetCheckOptions, type TargetInput } from './check.ts';
 import type { Fault } from './finding.ts';
-import { aboutPort, cablesByPort } from './switches.ts';
+import { cablesByPort, identifyPort } from './switches.ts';
 
 /** A switch port with a fibre, and the device at the other end. */
-interface FibreEnd {
+interface Fibre {
   readonly port: string;
   readonly farEnd: string;
   readonly member?: string;
-  /** Ports at both ends that receive damaged frames. */
+  /** The ports, at either end of the fibre, that receive damaged frames. */
   readonly portsWithErrors: readonly string[];
 }
 
 const checkSwitches = checkTargetsOf(switchFacts, 'network');
 
 /**
- * Reports a port once, by the first of its readings that is outside of the limits.
+ * Reports at most one fault per port, for its first reading that is out of range.
  * @param describe returns undefined for readings that another check reports
  */
 const checkReadings = (
   options: TargetCheckOptions,
-  describe: (reading: TransceiverFacts, end: FibreEnd) => string | undefined,
+  describe: (reading: TransceiverFacts, fibre: Fibre) => string | undefined,
 ): Check =>
   checkSwitches(options, (facts, input) => {
     const faults = new Map<string, Fault>();
     for (const reading of readingsOutOfRange(facts)) {
-      const about = aboutPort(input.target, reading.ifName);
-      const end = findEnd(facts, input, reading.ifName);
-      const text = describe(reading, end);
-      if (text === undefined || faults.has(about.thing)) continue;
-      faults.set(about.thing, { ...about, state: 'degraded', text, ...(end.member && { member: end.member }) });
+      const port = identifyPort(input.target, reading.ifName);
+      const fibre = findFibre(facts, input, reading.ifName);
+      const text = describe(reading, fibre);
+      if (text === undefined || faults.has(port.thing)) continue;
+      faults.set(port.thing, { ...port, state: 'degraded', text, ...(fibre.member && { member: fibre.member }) });
     }
     return [...faults.values()];
   });
 
 /** -40 dBm. On a port with a link, a reading at or below this means that the module does not measure the light. */
-const MIN_WATTS = 1e-7;
+const MIN_MEASURABLE_WATTS = 1e-7;
 
 function readingsOutOfRange({ ports = [], transceivers = [] }: Partial<SwitchFacts>): readonly TransceiverFacts[] {
   // A port without a link receives no light, so only its temperature is checked.
   const linked = linkedPorts(ports);
   return transceivers.filter(
     ({ ifName, kind, maximum = Number.POSITIVE_INFINITY, minimum = Number.NEGATIVE_INFINITY, value }) =>
-      (value < minimum || value > maximum) && (kind === 'temperature' || (value > MIN_WATTS && linked.has(ifName))),
+      (value < minimum || value > maximum) &&
+      (kind === 'temperature' || (value > MIN_MEASURABLE_WATTS && linked.has(ifName))),
   );
 }
 
-function findEnd({ neighbors = [], ports = [] }: Partial<SwitchFacts>, input: TargetInput, ifName: string): FibreEnd {
-  const { name: port, thing } = aboutPort(input.target, ifName);
+function findFibre({ neighbors = [], ports = [] }: Partial<SwitchFacts>, input: TargetInput, ifName: string): Fibre {
+  const { name: port, thing } = identifyPort(input.target, ifName);
   const member = cablesByPort(input.facts).get(thing)?.member;
   const neighbor = neighbors.find((candidate) => candidate.ifName === ifName);
   const [neighborName = ''] = neighbor?.name.split('.') ?? [];
@@ -74,22 +75,22 @@ function findEnd({ neighbors = [], ports = [] }: Partial<SwitchFacts>, input: Ta
 /** Data sheets use dBm. */
 const toDbm = (watts: number): string => `${(10 * Math.log10(watts * 1000)).toFixed(1)} dBm`;
 
-function describeReceived(
+function describeReceivedLight(
   { kind, maximum = 0, minimum = 0, value }: TransceiverFacts,
-  { farEnd, port, portsWithErrors }: FibreEnd,
+  { farEnd, port, portsWithErrors }: Fibre,
 ): string | undefined {
   if (kind !== 'received') return undefined;
-  const [fault, limit] =
+  const [problem, limitText] =
     value < minimum
       ? ['is losing light', `needs ${toDbm(minimum)}`]
       : ['carries too much light', `tolerates ${toDbm(maximum)}`];
   const errors = portsWithErrors.length === 0 ? '' : `, and damaged frames arrive at ${portsWithErrors.join(' and ')}`;
-  return `the fibre to ${farEnd} ${fault}: ${port} receives ${toDbm(value)} and ${limit}${errors}`;
+  return `the fibre to ${farEnd} ${problem}: ${port} receives ${toDbm(value)} and ${limitText}${errors}`;
 }
 
-function describeModule(
+function describeTransceiverFault(
   { kind, maximum = 0, minimum = 0, value }: TransceiverFacts,
-  { port }: FibreEnd,
+  { port }: Fibre,
 ): string | undefined {
   if (kind === 'received') return undefined;
   const format = kind === 'temperature' ? (celsius: number) => `${celsius} °C` : toDbm;
@@ -99,6 +100,6 @@ function describeModule(
 }
 
 export const transceiverChecks: readonly Check[] = [
-  checkReadings({ name: 'SwitchLightOutOfRange', alert: lightOutOfRange }, describeReceived),
-  checkReadings({ name: 'SwitchTransceiverFailing', alert: transceiverFailing }, describeModule),
+  checkReadings({ name: 'SwitchLightOutOfRange', alert: lightOutOfRange }, describeReceivedLight),
+  checkReadings({ name: 'SwitchTransceiverFailing', alert: transceiverFailing }, describeTransceiverFault),
 ];

@@ -35,56 +35,60 @@ export interface Verdict {
   /** The parts that a configured source covers or that have a finding, in the order of `clusterParts`. */
   readonly parts: readonly PartVerdict[];
   /** The parts that no configured source covers. */
-  readonly unwatched: readonly ClusterPart[];
+  readonly unmonitoredParts: readonly ClusterPart[];
 }
 
 export const findingsOf = ({ parts }: Pick<Verdict, 'parts'>): readonly DatedFinding[] =>
   parts.flatMap(({ findings }) => findings);
 
-/** Pure: the same input, previous verdict and acceptances give the same verdict. */
-export function judge(input: CheckInput, previous?: Verdict, acceptances: AcceptanceList = new Map()): Verdict {
+/** Runs all checks and derives the verdict. This is a pure function: the time comes from `input.nowMs`. */
+export function computeVerdict(
+  input: CheckInput,
+  previous?: Verdict,
+  acceptances: AcceptanceList = new Map(),
+): Verdict {
   const { nowMs, targets } = input;
   const previousFindings = previous ? findingsOf(previous) : [];
   const faults = findFaults({ ...input, previousFindings });
-  const findings = addCauses(addStartTimes(faults, previousFindings, nowMs), acceptances, nowMs);
-  const watched = new Set<ClusterPart>([
+  const findings = addCausesAndAcceptances(addStartTimes(faults, previousFindings, nowMs), acceptances, nowMs);
+  const monitoredParts = new Set<ClusterPart>([
     'watching',
     // The parts that the sources cover, healthy or not.
     ...targets.flatMap(({ profile }) => partsOfSource(profile)),
     ...findings.map(({ part }) => part),
   ]);
   const parts = clusterParts
-    .filter((part) => watched.has(part))
-    .map((part) => judgePart(part, findings, input, previous));
+    .filter((part) => monitoredParts.has(part))
+    .map((part) => computePartVerdict(part, findings, input, previous));
   const state = targets.length === 0 ? 'unknown' : stateOfCluster(parts);
   return {
     state,
     sentence: targets.length === 0 ? 'Nothing is watched.' : describeCluster(state, findings),
     sinceMs: previous?.state === state ? previous.sinceMs : nowMs,
     parts,
-    unwatched: clusterParts.filter((part) => !watched.has(part)),
+    unmonitoredParts: clusterParts.filter((part) => !monitoredParts.has(part)),
   };
 }
 
-/** Keeps the worst finding of each check and thing. A fault that gets worse keeps its start. */
+/** Keeps only the worst finding per check and thing. A fault that gets worse keeps its start time. */
 function addStartTimes(
   faults: readonly Finding[],
   previousFindings: readonly DatedFinding[],
   nowMs: number,
 ): readonly DatedFinding[] {
-  const starts = new Map(previousFindings.map(({ key, sinceMs }) => [key, sinceMs]));
-  const unique = new Map<string, DatedFinding>();
+  const startTimes = new Map(previousFindings.map(({ key, sinceMs }) => [key, sinceMs]));
+  const worstByKey = new Map<string, DatedFinding>();
   for (const fault of faults) {
     const key = findingKey(fault);
-    const other = unique.get(key);
-    if (other && !isWorse(fault.state, other.state)) continue;
-    unique.set(key, { ...fault, key, sinceMs: fault.sinceMs ?? starts.get(key) ?? nowMs });
+    const existing = worstByKey.get(key);
+    if (existing && !isWorse(fault.state, existing.state)) continue;
+    worstByKey.set(key, { ...fault, key, sinceMs: fault.sinceMs ?? startTimes.get(key) ?? nowMs });
   }
-  return [...unique.values()];
+  return [...worstByKey.values()];
 }
 
-/** Adds causes and acceptances. A finding also counts as accepted if only accepted findings explain it. */
-function addCauses(
+/** A finding also counts as accepted if all findings that explain it are accepted. */
+function addCausesAndAcceptances(
   findings: readonly DatedFinding[],
   acceptances: AcceptanceList,
   nowMs: number,
@@ -107,25 +111,25 @@ function addCauses(
   });
 }
 
-/** The part `watching` is about rackwatch itself: it counts only if everything else is ok. */
+/** The part `watching` is about rackwatch itself: it only affects the result if all other parts are ok. */
 function stateOfCluster(parts: readonly PartVerdict[]): VerdictState {
   const state = worst(parts.filter(({ part }) => part !== 'watching').map((part) => part.state));
   return state === 'ok' ? worst(parts.map((part) => part.state)) : state;
 }
 
-function judgePart(
+function computePartVerdict(
   part: ClusterPart,
-  all: readonly DatedFinding[],
+  allFindings: readonly DatedFinding[],
   { nowMs, targets }: CheckInput,
   previous: Verdict | undefined,
 ): PartVerdict {
-  const findings = all.filter((finding) => finding.part === part).toSorted(causesFirst);
+  const findings = allFindings.filter((finding) => finding.part === part).toSorted(causesFirst);
   const state = stateOf(findings);
   const previousPart = previous?.parts.find((candidate) => candidate.part === part);
   return {
     part,
     state,
-    sentence: state === 'ok' ? describeHealthy(part, targets, findings) : describeFindings(findings, all),
+    sentence: state === 'ok' ? describeHealthy(part, targets, findings) : describeFindings(findings, allFindings),
     sinceMs: previousPart?.state === state ? previousPart.sinceMs : nowMs,
     findings,
   };
@@ -146,13 +150,13 @@ function describeHealthy(
   const accepted = findings.filter(({ acceptedUntilMs }) => acceptedUntilMs !== undefined);
   if (accepted.length > 0) return `No fault except ${plural(accepted.length, 'accepted finding')}.`;
   if (part === 'watching') return 'All targets answer.';
-  const sentences = new Set(targets.flatMap(({ profile }) => profile.healthy[part] ?? []));
+  const sentences = new Set(targets.flatMap(({ profile }) => profile.healthyTexts[part] ?? []));
   return [...sentences].join(' ');
 }
 
 function describeCluster(state: VerdictState, findings: readonly DatedFinding[]): string {
   if (state === 'ok') return 'All is well.';
   const clusterFindings = findings.filter(({ part }) => part !== 'watching');
-  const described = stateOf(clusterFindings) === 'ok' ? findings : clusterFindings;
-  return describeFindings(described.toSorted(causesFirst), findings);
+  const relevantFindings = stateOf(clusterFindings) === 'ok' ? findings : clusterFindings;
+  return describeFindings(relevantFindings.toSorted(causesFirst), findings);
 }

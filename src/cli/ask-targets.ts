@@ -2,15 +2,15 @@ import { loadConfig } from '../config/load.ts';
 import { insights } from '../insights/index.ts';
 import { sources } from '../sources/index.ts';
 import { createLogger } from '../telemetry/logger.ts';
-import { fullReadMs, openApp } from './open-app.ts';
+import { fullReadTimeoutMs, openApp } from './open-app.ts';
 
 /** For `preflight --config`: reads the monitored systems directly, without a running rackwatch. */
-export function askTargets(file: string, member: string) {
+export function createDirectClient(file: string, member: string) {
   const app = openApp(file, { config: loadConfig(file, sources, insights), log: createLogger('silent') });
   return {
     async ask() {
-      // Some targets are discovered, and some routes are requested, only after the first cycle.
-      for (let round = 0; round < 2; round++) await app.scrape(app.deadline(fullReadMs(app.config)));
+      // Two scrapes are needed, because some targets are discovered and some routes are queried only after the first.
+      for (let round = 0; round < 2; round++) await app.scrape(app.deadline(fullReadTimeoutMs(app.config)));
       return app.preflight(member);
     },
     close: () => app.close(),

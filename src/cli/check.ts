@@ -3,13 +3,13 @@ import { checkWebConfig } from '../http/web-config.ts';
 import { insights } from '../insights/index.ts';
 import { sources } from '../sources/index.ts';
 import { readShippedAlerts } from './alerts/shipped-alerts.ts';
-import { listSwitchedOff } from './alerts/switched-off.ts';
+import { listDisabledFeatures } from './alerts/switched-off.ts';
 import { findMissingAddress } from './listen-address.ts';
 import type { CliOptions } from './options.ts';
 
-/** Validates a configuration with its files and environment variables. Does not access the network. */
+/** Validates a configuration, and the files and environment variables that it refers to. Uses no network. */
 export async function check({ config: file = '', strict = false }: CliOptions): Promise<number> {
-  const { config, problems, warnings: configWarnings } = checkAll(file);
+  const { config, problems, warnings: configWarnings } = checkConfigFiles(file);
   const warnings = [...configWarnings];
   const missingAddress = findMissingAddress(config.listen);
   if (missingAddress)
@@ -17,7 +17,7 @@ export async function check({ config: file = '', strict = false }: CliOptions): 
   for (const line of problems) process.stderr.write(`${line}\n`);
   for (const line of warnings) process.stderr.write(`${line} (warning)\n`);
   if (problems.length > 0 || (strict && warnings.length > 0)) return 1;
-  const notes = listSwitchedOff(config, sources, insights, readShippedAlerts).map(
+  const notes = listDisabledFeatures(config, sources, insights, readShippedAlerts).map(
     ({ alerts, name, source }) => `${source}: ${name} is off; it disables ${alerts.join(', ')}\n`,
   );
   process.stdout.write(`${notes.join('')}${file}: OK\n`);
@@ -25,7 +25,7 @@ export async function check({ config: file = '', strict = false }: CliOptions): 
 }
 
 /** Checks the configuration and its `web_config_file`. */
-export function checkAll(file: string) {
+export function checkConfigFiles(file: string) {
   const checkedConfig = checkConfig(file, sources, insights);
   const { config, problems, warnings } = checkedConfig;
   // checkConfig has already reported a web_config_file that cannot be read.

@@ -1,27 +1,27 @@
 import { commands } from './commands.ts';
 import { type CliOptions, type OptionName, optionOf } from './options.ts';
 
-export async function completion(_values: CliOptions, shell: string): Promise<number> {
+export async function completion(_options: CliOptions, shell: string): Promise<number> {
   const renderScript = shell === 'zsh' ? renderZsh : shell === 'fish' ? renderFish : renderBash;
   process.stdout.write(`${renderScript().join('\n')}\n`);
   return 0;
 }
 
-const commandList = Object.entries(commands).map(([name, { argument, help, takes = [] }]) => ({
+const commandList = Object.entries(commands).map(([name, { argument, help, optionNames = [] }]) => ({
   name,
   help,
-  takes: [...takes, 'help'] as readonly OptionName[],
+  optionNames: [...optionNames, 'help'] as readonly OptionName[],
   choices: argument?.choices?.() ?? [],
 }));
 
-const usedOptions = [...new Set(commandList.flatMap(({ takes }) => takes))];
+const usedOptions = [...new Set(commandList.flatMap(({ optionNames }) => optionNames))];
 
 function renderBash(): string[] {
   const valueCases = usedOptions.flatMap((option) => {
     const { choices, value } = optionOf(option);
     if (value === undefined) return [];
-    const words = value === 'FILE' ? '-f' : `-W '${choices?.join(' ') ?? ''}'`;
-    return [`    --${option}) COMPREPLY=($(compgen ${words} -- "$word")); return ;;`];
+    const compgenFlags = value === 'FILE' ? '-f' : `-W '${choices?.join(' ') ?? ''}'`;
+    return [`    --${option}) COMPREPLY=($(compgen ${compgenFlags} -- "$word")); return ;;`];
   });
   return [
     '# bash completion of rackwatch',
@@ -35,8 +35,8 @@ function renderBash(): string[] {
     // biome-ignore lint/suspicious/noTemplateCurlyInString: this is bash
     '  case ${COMP_WORDS[1]} in',
     ...commandList.map(
-      ({ choices, name, takes }) =>
-        `    ${name}) words='${[...choices, ...takes.map((option) => `--${option}`)].join(' ')}' ;;`,
+      ({ choices, name, optionNames }) =>
+        `    ${name}) words='${[...choices, ...optionNames.map((option) => `--${option}`)].join(' ')}' ;;`,
     ),
     '  esac',
     `  [ "$COMP_CWORD" -eq 1 ] && words='${commandList.map(({ name }) => name).join(' ')}'`,
@@ -55,9 +55,9 @@ function renderZsh(): string[] {
     const { choices, help, value } = optionOf(option);
     // If the action is a space, zsh expects a value but offers no completions.
     const action = value === 'FILE' ? '_files' : choices ? `(${choices.join(' ')})` : ' ';
-    const repeated = 'multiple' in optionOf(option) ? '*' : '';
+    const repeatPrefix = 'multiple' in optionOf(option) ? '*' : '';
     return shellQuote(
-      `${repeated}--${option}[${escapeForZsh(help)}]${value === undefined ? '' : `:${value}:${action}`}`,
+      `${repeatPrefix}--${option}[${escapeForZsh(help)}]${value === undefined ? '' : `:${value}:${action}`}`,
     );
   };
   return [
@@ -73,9 +73,9 @@ function renderZsh(): string[] {
     '  local command=$words[2]',
     '  shift words; (( CURRENT-- ))',
     '  case $command in',
-    ...commandList.map(({ choices, name, takes }) => {
+    ...commandList.map(({ choices, name, optionNames }) => {
       const firstArgument = choices.length > 0 ? [shellQuote(`1:what:(${choices.join(' ')})`)] : [];
-      return `    ${name}) _arguments ${[...firstArgument, ...takes.map(optionSpecOf)].join(' ')} ;;`;
+      return `    ${name}) _arguments ${[...firstArgument, ...optionNames.map(optionSpecOf)].join(' ')} ;;`;
     }),
     '  esac',
     '}',
@@ -91,14 +91,14 @@ function renderFish(): string[] {
     // `-f` disables the completion of file names; `-F` enables it again for one option.
     line('-f'),
     ...commandList.map(({ help, name }) => line('-n __fish_use_subcommand', `-a ${name}`, `-d ${shellQuote(help)}`)),
-    ...commandList.flatMap(({ choices, name, takes }) => {
+    ...commandList.flatMap(({ choices, name, optionNames }) => {
       const condition = `-n '__fish_seen_subcommand_from ${name}'`;
       return [
         ...(choices.length > 0 ? [line(condition, `-a ${shellQuote(choices.join(' '))}`)] : []),
-        ...takes.map((option) => {
-          const { choices: words, help, value } = optionOf(option);
+        ...optionNames.map((option) => {
+          const { choices: optionChoices, help, value } = optionOf(option);
           const valueFlags = value === undefined ? [] : value === 'FILE' ? ['-r -F'] : ['-x'];
-          if (words) valueFlags.push(`-a ${shellQuote(words.join(' '))}`);
+          if (optionChoices) valueFlags.push(`-a ${shellQuote(optionChoices.join(' '))}`);
           return line(condition, `-l ${option}`, ...valueFlags, `-d ${shellQuote(help)}`);
         }),
       ];

@@ -2,34 +2,35 @@ import { stringify } from 'yaml';
 import { App } from '../app.ts';
 import { parseConfig } from '../config/problems.ts';
 import { configSchema } from '../config/schema.ts';
-import type { Chapter } from '../demo/scenario.ts';
+import type { ScenarioGroup } from '../demo/scenario.ts';
 import { chooseRackSize, type RackSize } from '../demo/size.ts';
 import { systemClock } from '../engine/clock.ts';
 import { insights } from '../insights/index.ts';
 import { sources } from '../sources/index.ts';
 import { createLogger } from '../telemetry/logger.ts';
 import type { CliOptions } from './options.ts';
-import { listenOn, parseListen, serverUrl, stop, stopSignal } from './serve.ts';
+import { listenOn, parseListen, serverUrl, stop, waitForStopSignal } from './serve.ts';
 
 export async function demo(options: CliOptions): Promise<number> {
   const { listen, scenario, server: serverName = 'lxd', speed = '1' } = options;
   chooseRackSize(parseSize(options));
-  const { ScenarioRunner, chapters, findScenario, instances, members, projects, startDemoRack } = await loadDemo();
+  const { ScenarioRunner, scenarioGroups, findScenario, instances, members, projects, startDemoRack } =
+    await loadDemo();
   if (scenario !== undefined) findScenario(scenario);
   const rack = await startDemoRack(systemClock, parseSpeed(speed), parseServer(serverName));
   const runner = new ScenarioRunner(rack.state, (line) =>
     process.stdout.write(`${new Date().toISOString()} ${line}\n`),
   );
   try {
-    const text = stringify({ log: { level: 'warn' }, sources: rack.sources, insights: rack.insights });
-    const config = parseConfig(configSchema(sources, insights), text, 'demo');
+    const configYaml = stringify({ log: { level: 'warn' }, sources: rack.sources, insights: rack.insights });
+    const config = parseConfig(configSchema(sources, insights), configYaml, 'demo');
     const app = new App({ config, sources, insights, log: createLogger(config.log.level), demo: runner });
     const server = await listenOn(app, listen === undefined ? config.listen : parseListen(listen), config);
-    const memberNames = members.length > 3 ? `${members.length} members` : 'abydos, langara and orilla';
-    const inventory = `${memberNames}, ${instances.length} instances in ${projects.length} projects`;
+    const membersText = members.length > 3 ? `${members.length} members` : 'abydos, langara and orilla';
+    const inventory = `${membersText}, ${instances.length} instances in ${projects.length} projects`;
     // Install the signal handlers first: a script may send SIGTERM as soon as it reads the printed address.
-    const stopped = stopSignal();
-    process.stdout.write(describeDemo(serverUrl(server), serverName, inventory, chapters));
+    const stopped = waitForStopSignal();
+    process.stdout.write(describeDemo(serverUrl(server), serverName, inventory, scenarioGroups));
     if (scenario !== undefined) runner.play(scenario);
     await stopped;
     await stop(server, app);
@@ -40,7 +41,7 @@ export async function demo(options: CliOptions): Promise<number> {
   return 0;
 }
 
-/** Call this after `chooseRackSize`: these modules build the rack when they are imported. */
+/** Call this after `chooseRackSize`: these modules build the simulated cluster when they are imported. */
 const loadDemo = async () => ({
   ...(await import('../demo/rack.ts')),
   ...(await import('../demo/index.ts')),
@@ -66,10 +67,10 @@ function parseServer(name: string): 'lxd' | 'incus' {
   throw new Error(`--server ${name}: not lxd or incus`);
 }
 
-const describeChapter = ({ scenarios, title }: Chapter): string =>
+const describeScenarioGroup = ({ scenarios, title }: ScenarioGroup): string =>
   [`  ${title}`, ...scenarios.map(({ help, name }) => `    ${name.padEnd(22)} ${help}`)].join('\n');
 
-const describeDemo = (url: string, server: string, inventory: string, chapters: readonly Chapter[]): string => `
+const describeDemo = (url: string, server: string, inventory: string, groups: readonly ScenarioGroup[]): string => `
 rackwatch monitors a simulated cluster: ${inventory}.
 Everything runs in this process and listens on loopback only.
 
@@ -79,7 +80,7 @@ Everything runs in this process and listens on loopback only.
   Readiness       ${url}/-/ready
 
 Scenarios (start them on the status page or with --scenario NAME):
-${chapters.map(describeChapter).join('\n')}
+${groups.map(describeScenarioGroup).join('\n')}
 
 Press Ctrl+C to stop.
 `;

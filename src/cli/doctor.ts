@@ -1,21 +1,21 @@
 import { insights } from '../insights/index.ts';
 import { sources } from '../sources/index.ts';
 import { createLogger } from '../telemetry/logger.ts';
-import { checkAll } from './check.ts';
+import { checkConfigFiles } from './check.ts';
 import { examine } from './doctor/examination.ts';
 import { showProgress } from './doctor/progress.ts';
 import { isOk } from './doctor/report.ts';
-import { renderReport, wantsColour } from './doctor/text.ts';
+import { renderReport, shouldUseColour } from './doctor/text.ts';
 import { openApp, pickSources } from './open-app.ts';
 import type { CliOptions } from './options.ts';
 
-/** Reads every target once and prints a report; returns 1 if something cannot be read or matches nothing. */
+/** Reads every target once and prints a report. Returns 1 if a read fails or a configured name matches nothing. */
 export async function doctor({
   config: file = '',
   json = false,
   source: sourceNames = [],
 }: CliOptions): Promise<number> {
-  const { config, problems, warnings } = checkAll(file);
+  const { config, problems, warnings } = checkConfigFiles(file);
   const app = openApp(file, { config: pickSources(config, sourceNames, file), log: createLogger('silent') });
   for (const line of problems) process.stderr.write(`${line}\n`);
   for (const line of warnings) process.stderr.write(`${line} (warning)\n`);
@@ -26,7 +26,7 @@ export async function doctor({
     const report = sourceNames.length > 0 ? { ...fullReport, not_configured: [] } : fullReport;
     const text = json
       ? `${JSON.stringify(report, null, 2)}\n`
-      : renderReport(report, { colour: wantsColour(process.stdout, process.env) });
+      : renderReport(report, { colour: shouldUseColour(process.stdout, process.env) });
     await new Promise((resolve) => process.stdout.write(text, resolve));
     return isOk(report) && problems.length === 0 ? 0 : 1;
   } finally {

@@ -3,7 +3,7 @@ import { loadConfig } from '../config/load.ts';
 import { insights } from '../insights/index.ts';
 import { sources } from '../sources/index.ts';
 import { createLogger } from '../telemetry/logger.ts';
-import { fullReadMs, openApp, pickSources } from './open-app.ts';
+import { fullReadTimeoutMs, openApp, pickSources } from './open-app.ts';
 import type { CliOptions } from './options.ts';
 
 /** Reads every target once and prints the metrics; returns 1 if a collector failed, with the reason on stderr. */
@@ -11,7 +11,7 @@ export async function dump({ config: file = '', source: sourceNames = [] }: CliO
   const config = loadConfig(file, sources, insights);
   const app = openApp(file, { config: pickSources(config, sourceNames, file), log: createLogger('silent') });
   try {
-    const chunks = await app.scrape(app.deadline(fullReadMs(app.config)), { sources: sourceNames, targets: [] });
+    const chunks = await app.scrape(app.deadline(fullReadTimeoutMs(app.config)), { sources: sourceNames, targets: [] });
     await new Promise((resolve) => process.stdout.write(Buffer.concat(chunks), resolve));
     return reportFailures(app);
   } finally {
@@ -20,17 +20,17 @@ export async function dump({ config: file = '', source: sourceNames = [] }: CliO
 }
 
 function reportFailures(app: App): number {
-  let failed = 0;
-  for (const { newest, source, target } of app.views()) {
-    if (!newest) {
-      failed++;
+  let failureCount = 0;
+  for (const { lastCycle, source, target } of app.views()) {
+    if (!lastCycle) {
+      failureCount++;
       process.stderr.write(`${source} ${target}: no response (timeout)\n`);
     }
-    for (const { collector, failure } of newest?.outcomes ?? []) {
+    for (const { collector, failure } of lastCycle?.outcomes ?? []) {
       if (!failure) continue;
-      failed++;
+      failureCount++;
       process.stderr.write(`${source} ${target} ${collector}: ${failure.message} (${failure.code})\n`);
     }
   }
-  return failed > 0 ? 1 : 0;
+  return failureCount > 0 ? 1 : 0;
 }

@@ -2,7 +2,7 @@ import { version } from '../version.ts';
 import { type Command, type CommandName, commands, isCommand } from './commands.ts';
 import { type CliOptions, type OptionName, optionOf } from './options.ts';
 
-export const about = 'Prometheus exporter for a cluster of LXD or Incus, Ceph, OVN, FRR and BMCs';
+export const programDescription = 'Prometheus exporter for a cluster of LXD or Incus, Ceph, OVN, FRR and BMCs';
 
 export const exitCodes = [
   [0, 'success'],
@@ -12,18 +12,20 @@ export const exitCodes = [
 ] as const;
 
 /** Formats an option with its placeholder: `--config FILE`. */
-export function nameOption(name: OptionName): string {
+export function formatOption(name: OptionName): string {
   const { choices, value } = optionOf(name);
   return value === undefined ? `--${name}` : `--${name} ${choices?.join('|') ?? value}`;
 }
 
-/** `check --config FILE [--strict]` */
-export function synopsisOf(name: string, { argument, needs = [], takes = [] }: Command): string {
+/** For example `check --config FILE [--strict]` */
+export function synopsisOf(name: string, { argument, requiredOptions = [], optionNames = [] }: Command): string {
   const placeholder = argument?.choices && name !== 'help' ? argument.choices().join('|') : argument?.name;
   return [
     name,
     ...(placeholder === undefined ? [] : [argument?.optional ? `[${placeholder}]` : placeholder]),
-    ...takes.map((option) => (needs.includes(option) ? nameOption(option) : `[${nameOption(option)}]`)),
+    ...optionNames.map((option) =>
+      requiredOptions.includes(option) ? formatOption(option) : `[${formatOption(option)}]`,
+    ),
   ].join(' ');
 }
 
@@ -31,7 +33,7 @@ export function synopsisOf(name: string, { argument, needs = [], takes = [] }: C
 export function overview(): string {
   const lines = Object.entries(commands).map(([name, command]) => `  ${name.padEnd(15)}${command.help}`);
   return [
-    `rackwatch ${version}: ${about}`,
+    `rackwatch ${version}: ${programDescription}`,
     '',
     'Usage: rackwatch COMMAND [OPTION …]',
     '',
@@ -42,9 +44,9 @@ export function overview(): string {
   ].join('\n');
 }
 
-export function explain(name: CommandName): string {
-  const { fails, help: summary, more, takes = [] } = commands[name];
-  const options = takes.map((option) => ({ usage: nameOption(option), help: optionOf(option).help }));
+export function commandHelp(name: CommandName): string {
+  const { failureCondition, help: summary, extraHelp, optionNames = [] } = commands[name];
+  const options = optionNames.map((option) => ({ usage: formatOption(option), help: optionOf(option).help }));
   const width = Math.min(30, Math.max(0, ...options.map(({ usage }) => usage.length)) + 2);
   const optionLines = options.map(({ help, usage }) =>
     usage.length < width ? `  ${usage.padEnd(width)}${help}` : `  ${usage}\n  ${' '.repeat(width)}${help}`,
@@ -52,17 +54,17 @@ export function explain(name: CommandName): string {
   return [
     `Usage: rackwatch ${synopsisOf(name, commands[name])}`,
     '',
-    `${sentence(summary)}${more === undefined ? '' : ` ${more}`}`,
+    `${toSentence(summary)}${extraHelp === undefined ? '' : ` ${extraHelp}`}`,
     ...(optionLines.length > 0 ? ['', ...optionLines] : []),
-    ...(fails === undefined ? [] : ['', `Exits with 1 if ${fails}.`]),
+    ...(failureCondition === undefined ? [] : ['', `Exits with 1 if ${failureCondition}.`]),
     '',
   ].join('\n');
 }
 
-export const sentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+export const toSentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
 
-export async function help(_values: CliOptions, name = ''): Promise<number> {
-  process.stdout.write(isCommand(name) ? explain(name) : overview());
+export async function help(_options: CliOptions, name = ''): Promise<number> {
+  process.stdout.write(isCommand(name) ? commandHelp(name) : overview());
   return 0;
 }
 

@@ -8,7 +8,7 @@ import { insights } from '../insights/index.ts';
 import { readText } from '../protocols/text-file.ts';
 import { sources } from '../sources/index.ts';
 import { chooseAccess } from './init/access.ts';
-import { discoverBmcs, listAddresses } from './init/discover-bmc.ts';
+import { discoverBmcs, expandAddressRange } from './init/discover-bmc.ts';
 import { discoverCeph } from './init/discover-ceph.ts';
 import { discoverLxd } from './init/discover-lxd.ts';
 import { discoverOvn } from './init/discover-ovn.ts';
@@ -17,7 +17,7 @@ import { acceptDefaults, askUser, type Prompt } from './init/prompt.ts';
 import { proposeLinks } from './init/propose-links.ts';
 import { readRoles } from './init/read-roles.ts';
 import { type Discovery, describeDiscovery, frrSettings, renderConfig } from './init/render.ts';
-import { bareHost } from './listen-address.ts';
+import { stripBrackets } from './listen-address.ts';
 import type { CliOptions } from './options.ts';
 
 const DISCOVERY_TIMEOUT_MS = 60_000;
@@ -26,20 +26,20 @@ const DISCOVERY_TIMEOUT_MS = 60_000;
 export async function init(options: CliOptions): Promise<number> {
   const file = options.config ?? 'rackwatch.yaml';
   checkWritable(file);
-  const existing = existsSync(file) ? readText(file) : undefined;
-  if (existing !== undefined) validateText(existing, file);
-  const addresses = options.bmc === undefined ? [] : listAddresses(options.bmc);
+  const oldText = existsSync(file) ? readText(file) : undefined;
+  if (oldText !== undefined) validateText(oldText, file);
+  const bmcAddresses = options.bmc === undefined ? [] : expandAddressRange(options.bmc);
   const prompt = options.yes ? acceptDefaults(process.stdout) : askUser(process.stdin, process.stdout);
   try {
-    const discovery = await proposeRoles(await discover(await chooseAccess(options, prompt), addresses), prompt);
-    const discovered = renderConfig(copyKeys(discovery, dirname(resolve(file))));
-    const { added, text } = existing === undefined ? { added: [], text: discovered } : addSources(existing, discovered);
+    const discovery = await proposeRoles(await discover(await chooseAccess(options, prompt), bmcAddresses), prompt);
+    const newText = renderConfig(copyKeys(discovery, dirname(resolve(file))));
+    const { added, text } = oldText === undefined ? { added: [], text: newText } : addSources(oldText, newText);
     validateText(text, file);
-    if (text !== existing) replaceFile(file, text);
-    const result =
-      existing === undefined ? `Written: ${[file, ...createFolders(file)].join(', ')}` : describeMerge(file, added);
+    if (text !== oldText) replaceFile(file, text);
+    const summary =
+      oldText === undefined ? `Written: ${[file, ...createFolders(file)].join(', ')}` : describeMerge(file, added);
     process.stdout.write(
-      `${describeDiscovery(discovery)}\n${result}. Next: ${programName()} doctor --config ${file}\n`,
+      `${describeDiscovery(discovery)}\n${summary}. Next: ${programName()} doctor --config ${file}\n`,
     );
   } finally {
     prompt.close();
@@ -47,26 +47,26 @@ export async function init(options: CliOptions): Promise<number> {
   return 0;
 }
 
-/** Also accepts the keys of earlier releases. @throws ConfigError */
+/** Validates a configuration, which may use the keys of earlier releases. @throws ConfigError */
 function validateText(text: string, file: string): void {
   const yaml = readYaml(text, file);
   validate(configSchema(sources, insights), yaml, migrateKeys(yaml.value).value);
 }
 
-/** The command that started this process, for hints. `rackwatch` exists only after an installation. */
+/** Program name for suggested commands: `rackwatch` if it is installed, otherwise `node …/main.js`. */
 const programName = ([, program = ''] = process.argv): string =>
   basename(program) === 'main.js' ? `node ${relative('.', program)}` : 'rackwatch';
 
 /** Adds missing sources to a configuration. Existing text, including comments, is kept. */
-function addSources(existing: string, discovered: string): { text: string; added: readonly string[] } {
-  const document = parseDocument(existing);
-  const sources = document.get('sources');
-  const discoveredSources = parseDocument(discovered).get('sources') as YAMLMap;
-  const added = discoveredSources.items.filter(({ key }) => !isMap(sources) || !sources.has(String(key)));
-  if (isMap(sources)) sources.items.push(...added);
+function addSources(oldText: string, newText: string): { text: string; added: readonly string[] } {
+  const document = parseDocument(oldText);
+  const oldSources = document.get('sources');
+  const discoveredSources = parseDocument(newText).get('sources') as YAMLMap;
+  const added = discoveredSources.items.filter(({ key }) => !isMap(oldSources) || !oldSources.has(String(key)));
+  if (isMap(oldSources)) oldSources.items.push(...added);
   else document.set('sources', discoveredSources);
   return {
-    text: added.length > 0 ? document.toString({ lineWidth: 0 }) : existing,
+    text: added.length > 0 ? document.toString({ lineWidth: 0 }) : oldText,
     added: added.map(({ key }) => String(key)),
   };
 }
@@ -89,12 +89,12 @@ async function discover(access: Discovery['access'], bmcAddresses: readonly stri
   const signal = AbortSignal.timeout(DISCOVERY_TIMEOUT_MS);
   const lxd = await discoverLxd(access, signal, bmcAddresses.length > 0);
   const members = lxd.members.flatMap(({ name, url }) =>
-    url.startsWith('https:') ? [{ name, host: bareHost(new URL(url).hostname) }] : [],
+    url.startsWith('https:') ? [{ name, host: stripBrackets(new URL(url).hostname) }] : [],
   );
   const [ceph, ovn, bmcs] = await Promise.all([
     discoverCeph(members, signal),
     discoverOvn(lxd.northbound),
-    discoverBmcs(bmcAddresses, lxd.boards, signal),
+    discoverBmcs(bmcAddresses, lxd.membersByBoardUuid, signal),
   ]);
   const links = proposeLinks({ ...lxd, storage: ceph.addresses, bmcs: bmcs.map(({ address }) => address) });
   return { access, lxd, ceph, ovn, bmcs, links };

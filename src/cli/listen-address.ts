@@ -9,14 +9,14 @@ localAddresses.addAddress('::1', 'ipv6');
 localAddresses.addSubnet('127.0.0.0', 8);
 
 /** Removes the brackets around an IPv6 address. Other hosts are returned unchanged. */
-export const bareHost = (host: string): string => host.replace(/^\[|\]$/g, '');
+export const stripBrackets = (host: string): string => host.replace(/^\[|\]$/g, '');
 
 export function splitAddress(address: string): { host: string; port: number } {
   const colon = address.lastIndexOf(':');
-  return { host: bareHost(address.slice(0, colon)), port: Number(address.slice(colon + 1)) };
+  return { host: stripBrackets(address.slice(0, colon)), port: Number(address.slice(colon + 1)) };
 }
 
-/** Returns the IP address if no interface has it now; a virtual IP may be added later. Ignores host names. */
+/** Returns the IP address in `listen` if no interface has it yet, as with a virtual IP. Ignores host names. */
 export function findMissingAddress(listen: string): string | undefined {
   const [address = ''] = splitAddress(listen).host.split('%');
   if (isIP(address) === 0) return undefined;

@@ -1,18 +1,18 @@
 import { version } from '../version.ts';
 import { commands } from './commands.ts';
-import { about, exitCodes, nameOption, sentence, synopsisOf } from './help.ts';
+import { exitCodes, formatOption, programDescription, synopsisOf, toSentence } from './help.ts';
 import { optionOf } from './options.ts';
 
 export async function manual(): Promise<number> {
-  process.stdout.write(`${page().join('\n')}\n`);
+  process.stdout.write(`${manualLines().join('\n')}\n`);
   return 0;
 }
 
-function page(): string[] {
+function manualLines(): string[] {
   return [
     `.TH RACKWATCH 1 "" "rackwatch ${version}" "User Commands"`,
     '.SH NAME',
-    `rackwatch \\- ${roff(about)}`,
+    `rackwatch \\- ${escapeRoff(programDescription)}`,
     '.SH SYNOPSIS',
     '.B rackwatch',
     '.I COMMAND',
@@ -20,18 +20,18 @@ function page(): string[] {
     '.SH COMMANDS',
     ...Object.entries(commands).flatMap(([name, command]) => [
       '.TP',
-      `.B ${roff(synopsisOf(name, command))}`,
-      roff([sentence(command.help), command.more].filter(Boolean).join(' ')),
-      ...(command.takes ?? []).flatMap((option) => [
+      `.B ${escapeRoff(synopsisOf(name, command))}`,
+      escapeRoff([toSentence(command.help), command.extraHelp].filter(Boolean).join(' ')),
+      ...(command.optionNames ?? []).flatMap((option) => [
         '.RS',
         '.TP',
-        `.B ${roff(nameOption(option))}`,
-        roff(sentence(optionOf(option).help)),
+        `.B ${escapeRoff(formatOption(option))}`,
+        escapeRoff(toSentence(optionOf(option).help)),
         '.RE',
       ]),
     ]),
     '.SH EXIT STATUS',
-    ...exitCodes.flatMap(([code, meaning]) => ['.TP', `.B ${code}`, roff(sentence(meaning))]),
+    ...exitCodes.flatMap(([code, meaning]) => ['.TP', `.B ${code}`, escapeRoff(toSentence(meaning))]),
     '.SH FILES',
     '.TP',
     '.I /etc/rackwatch/rackwatch.yaml',
@@ -43,7 +43,7 @@ function page(): string[] {
 }
 
 /** Escapes hyphens, which roff prints as dashes, and a leading dot or quote, which starts a macro. */
-const roff = (text: string): string =>
+const escapeRoff = (text: string): string =>
   text
     .replaceAll('\\', '\\e')
     .replaceAll('-', '\\-')

@@ -2,17 +2,17 @@ import { App, type AppOptions } from '../app.ts';
 import { ConfigError } from '../config/problems.ts';
 import type { Config } from '../config/schema.ts';
 import type { SourceSettings } from '../engine/source.ts';
-import { partFile } from '../insights/expectations/state-file.ts';
+import { partialStateFile } from '../insights/expectations/state-file.ts';
 import { insights } from '../insights/index.ts';
 import { sources } from '../sources/index.ts';
-import { checkAll } from './check.ts';
+import { checkConfigFiles } from './check.ts';
 
 /** Creates the application. If that fails, the ConfigError lists every problem with its key and line. */
 export function openApp(file: string, options: Omit<AppOptions, 'sources' | 'insights'>): App {
   try {
     return new App({ ...options, sources, insights });
   } catch (error) {
-    const { problems } = checkAll(file);
+    const { problems } = checkConfigFiles(file);
     throw problems.length > 0 ? new ConfigError(problems) : error;
   }
 }
@@ -22,10 +22,13 @@ export function pickSourcesAndStateFile(config: Config, names: readonly string[]
   const pickedConfig = pickSources(config, names, file);
   const { expectations } = config;
   if (names.length === 0 || expectations.state_file === undefined) return pickedConfig;
-  return { ...pickedConfig, expectations: { ...expectations, state_file: partFile(expectations.state_file, names) } };
+  return {
+    ...pickedConfig,
+    expectations: { ...expectations, state_file: partialStateFile(expectations.state_file, names) },
+  };
 }
 
-/** The configuration with only the named sources, or with all if `names` is empty. */
+/** Returns the configuration with only the named sources, or unchanged if `names` is empty. */
 export function pickSources(config: Config, names: readonly string[], file: string): Config {
   const unknown = names.filter((name) => !config.sources[name]);
   if (unknown.length > 0) throw new Error(`source ${unknown.join(', ')} is not configured in ${file}`);
@@ -34,7 +37,7 @@ export function pickSources(config: Config, names: readonly string[], file: stri
 }
 
 /** Maximum time to read all targets. It allows two cycles: one discovers the LXD members, and the next reads them. */
-export function fullReadMs({ sources }: Config): number {
+export function fullReadTimeoutMs({ sources }: Config): number {
   const timeouts = Object.values(sources).map((settings) => (settings as SourceSettings | undefined)?.timeout ?? 0);
   return 2 * Math.max(0, ...timeouts) + 1500;
 }

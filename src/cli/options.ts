@@ -6,7 +6,7 @@ interface Option {
   readonly short?: string;
   readonly multiple?: boolean;
   readonly help: string;
-  /** Placeholder of the value; absent for a flag. */
+  /** Placeholder for the value in help texts, such as `FILE`. Absent for a boolean option. */
   readonly value?: string;
   readonly choices?: readonly string[];
 }

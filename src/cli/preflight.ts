@@ -4,14 +4,14 @@ import { duration } from '../config/duration.ts';
 import { codeOf, describeError } from '../engine/errors.ts';
 import { JsonApi } from '../protocols/prometheus/api.ts';
 import type { CliOptions } from './options.ts';
-import { splitUrl } from './server-url.ts';
+import { splitUrlCredentials } from './server-url.ts';
 
 const exitCodes = { yes: 0, no: 1, unknown: 3 } as const;
 
 const RETRY_MS = 5000;
 const REQUEST_TIMEOUT_MS = 60_000;
 
-/** Gets the result from a running rackwatch, or from the monitored systems directly. */
+/** Gets the preflight result from a running rackwatch, or from the monitored systems directly. */
 interface Client {
   ask(): Promise<Preflight>;
   close(): Promise<void>;
@@ -21,7 +21,7 @@ interface Client {
 export async function preflight(options: CliOptions, member: string): Promise<number> {
   const { config, json = false, url = 'http://127.0.0.1:9947', wait = '0s' } = options;
   const waitMs = parseWait(wait);
-  const client = config === undefined ? connectTo(url, member) : await askTargets(config, member);
+  const client = config === undefined ? connectToRackwatch(url, member) : await connectToTargets(config, member);
   try {
     const result = await waitForYes(client, member, waitMs, json);
     process.stdout.write(json ? `${JSON.stringify(result, null, 2)}\n` : render(result));
@@ -52,7 +52,7 @@ async function waitForYes(client: Client, member: string, waitMs: number, isQuie
   }
 }
 
-/** @throws the error again if the member does not exist, because waiting cannot help */
+/** Rethrows the error if the member does not exist, because waiting cannot help. */
 function unknownResult(member: string, error: unknown): Preflight {
   if (codeOf(error) === 'not_found') throw error;
   const text = `rackwatch does not answer: ${describeError(error)}`;
@@ -60,8 +60,8 @@ function unknownResult(member: string, error: unknown): Preflight {
   return { member, answer: 'unknown', reasons: [reason], moves: [], stops: [] };
 }
 
-function connectTo(address: string, member: string): Client {
-  const { authorization, url } = splitUrl(address);
+function connectToRackwatch(address: string, member: string): Client {
+  const { authorization, url } = splitUrlCredentials(address);
   if (!URL.canParse(url) || !/^https?:/.test(url))
     throw new Error(`--url ${url}: not an address like http://HOST:PORT`);
   const api = new JsonApi({ url, authorization: authorization === undefined ? undefined : () => authorization });
@@ -72,9 +72,9 @@ function connectTo(address: string, member: string): Client {
   };
 }
 
-/** The code that reads the systems is only loaded if it is needed. */
-const askTargets = async (file: string, member: string): Promise<Client> =>
-  (await import('./ask-targets.ts')).askTargets(file, member);
+/** Uses a dynamic import, so that the sources are only loaded with `--config`. */
+const connectToTargets = async (file: string, member: string): Promise<Client> =>
+  (await import('./ask-targets.ts')).createDirectClient(file, member);
 
 function render({ answer, member, moves, reasons, stops }: Preflight): string {
   const headline = {
@@ -82,9 +82,9 @@ function render({ answer, member, moves, reasons, stops }: Preflight): string {
     no: `no: ${member} cannot be rebooted now`,
     unknown: `unknown: not enough information to reboot ${member}`,
   }[answer];
-  const plan = `${plural(moves.length, 'instance')} can move, ${stops.length} would stop until it is back`;
-  const lines = [headline, ...reasons.map(describe), ...(moves.length + stops.length > 0 ? [plan] : [])];
+  const impact = `${plural(moves.length, 'instance')} can move, ${stops.length} would stop until it is back`;
+  const lines = [headline, ...reasons.map(describeReason), ...(moves.length + stops.length > 0 ? [impact] : [])];
   return lines.map((line) => `${line}\n`).join('');
 }
 
-const describe = ({ text, when }: Reason): string => `  ${when === 'now' ? 'already' : 'without it'}: ${text}`;
+const describeReason = ({ text, when }: Reason): string => `  ${when === 'now' ? 'already' : 'without it'}: ${text}`;

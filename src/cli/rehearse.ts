@@ -5,10 +5,10 @@ import { suggest } from '../config/messages.ts';
 import { describeError } from '../engine/errors.ts';
 import { type Rule, readShippedRules } from './alerts/shipped-rules.ts';
 import type { CliOptions } from './options.ts';
-import { splitUrl } from './server-url.ts';
+import { splitUrlCredentials } from './server-url.ts';
 
 /** Longer than the shipped `group_interval`, after which Alertmanager sends the recovery. */
-const TIMEOUT_MS = 6 * 60_000;
+const DELIVERY_TIMEOUT_MS = 6 * 60_000;
 const POLL_MS = 500;
 
 /** Sends an alert and its recovery through Alertmanager; returns 1 if a receiver did not accept both. */
@@ -20,23 +20,26 @@ export async function rehearse(options: CliOptions, name: string): Promise<numbe
   const integrations = await alertmanager.integrations();
   const countsBefore = await countRequests(alertmanager, integrations);
   // If this command is interrupted, the alert still expires.
-  await alertmanager.send({ ...alert, endsAt: expiryIn(2 * TIMEOUT_MS) });
+  await alertmanager.send({ ...alert, endsAt: expiryIn(2 * DELIVERY_TIMEOUT_MS) });
   const activeAlert = await alertmanager.find('rehearsal', id);
   const receivers = activeAlert?.receivers.map((receiver) => receiver.name) ?? [];
-  const notified = integrations.filter(({ receiver }) => receivers.includes(receiver));
+  const routedIntegrations = integrations.filter(({ receiver }) => receivers.includes(receiver));
   print(`${name}, marked as a rehearsal, is routed to ${receivers.join(', ')}`);
   const isSuppressed = activeAlert?.status.state === 'suppressed';
   if (isSuppressed) print('✗ silenced or inhibited: Alertmanager sends no notification');
-  else if (notified.length === 0) print('✗ these receivers have no integration: Alertmanager sends no notification');
+  else if (routedIntegrations.length === 0)
+    print('✗ these receivers have no integration: Alertmanager sends no notification');
   const isAccepted =
-    !isSuppressed && notified.length > 0 && (await waitUntilAccepted(alertmanager, notified, countsBefore));
-  const countsAfter = await countRequests(alertmanager, integrations);
+    !isSuppressed &&
+    routedIntegrations.length > 0 &&
+    (await waitUntilAccepted(alertmanager, routedIntegrations, countsBefore));
+  const countsBeforeRecovery = await countRequests(alertmanager, integrations);
   await alertmanager.send({ ...alert, endsAt: expiryIn(0) });
   if (!isAccepted) return 1;
-  const withSendResolved = notified.filter((integration) => integration.sendsResolved);
-  if (withSendResolved.length === 0) return 0;
+  const recoveryIntegrations = routedIntegrations.filter((integration) => integration.sendsResolved);
+  if (recoveryIntegrations.length === 0) return 0;
   print('Waiting for the recovery, which Alertmanager sends after group_interval (five minutes as shipped)');
-  return (await waitUntilAccepted(alertmanager, withSendResolved, countsAfter)) ? 0 : 1;
+  return (await waitUntilAccepted(alertmanager, recoveryIntegrations, countsBeforeRecovery)) ? 0 : 1;
 }
 
 function findRule(name: string): Rule {
@@ -47,12 +50,15 @@ function findRule(name: string): Rule {
   throw new Error(`there is no alert ${name}${suggest(name, names)}`);
 }
 
-/** Copies the rule's static labels for routing. The default `cluster` avoids inhibiting or joining real alerts. */
+/**
+ * Copies the rule's static labels for routing. With the default `cluster`, the test alert neither inhibits real
+ * alerts nor is grouped with them.
+ */
 function createAlert(rule: Rule, { cluster = 'rehearsal', member }: CliOptions, id: string): Omit<Alert, 'endsAt'> {
   const { alert = '', annotations = {}, labels = {} } = rule;
-  const fixedLabels = Object.entries(labels).filter(([, value]) => !value.includes('{{'));
+  const ruleLabels = Object.entries(labels).filter(([, value]) => !value.includes('{{'));
   return {
-    labels: { ...Object.fromEntries(fixedLabels), alertname: alert, cluster, rehearsal: id, ...(member && { member }) },
+    labels: { ...Object.fromEntries(ruleLabels), alertname: alert, cluster, rehearsal: id, ...(member && { member }) },
     annotations: {
       summary: `Rehearsal of ${alert}${member ? ` (${member})` : ''}`,
       description: 'This is a test by `rackwatch rehearse`. Nothing is wrong.',
@@ -61,47 +67,47 @@ function createAlert(rule: Rule, { cluster = 'rehearsal', member }: CliOptions, 
   };
 }
 
-type Counts = ReadonlyMap<string, RequestCounts>;
+type CountsByType = ReadonlyMap<string, RequestCounts>;
 
-async function countRequests(alertmanager: Alertmanager, integrations: readonly Integration[]): Promise<Counts> {
+async function countRequests(alertmanager: Alertmanager, integrations: readonly Integration[]): Promise<CountsByType> {
   const types = [...new Set(integrations.map(({ type }) => type))];
   return new Map(await Promise.all(types.map(async (type) => [type, await alertmanager.requests(type)] as const)));
 }
 
 const noRequests: RequestCounts = { accepted: 0, failed: 0 };
 
-/** Waits until all integrations have accepted a notification. Alertmanager counts by type, not by receiver. */
+/** Waits until all integrations have accepted a notification. Alertmanager only counts per integration type. */
 async function waitUntilAccepted(
   alertmanager: Alertmanager,
   integrations: readonly Integration[],
-  countsBefore: Counts,
+  countsBefore: CountsByType,
 ): Promise<boolean> {
   const start = performance.now();
-  const pending = new Set(integrations.map(({ type }) => type));
-  const failing = new Set<string>();
+  const pendingTypes = new Set(integrations.map(({ type }) => type));
+  const failingTypes = new Set<string>();
   const receiversOf = (type: string) =>
     integrations.filter((integration) => integration.type === type).map(({ receiver }) => receiver);
   const report = (mark: string, type: string, result: string) => {
     const seconds = Math.round((performance.now() - start) / 1000);
     print(`${mark} ${receiversOf(type).join(', ')}: ${type} ${result} after ${seconds} s`);
   };
-  while (pending.size > 0 && performance.now() - start < TIMEOUT_MS) {
+  while (pendingTypes.size > 0 && performance.now() - start < DELIVERY_TIMEOUT_MS) {
     const counts = await countRequests(alertmanager, integrations);
-    for (const type of pending) {
+    for (const type of pendingTypes) {
       const { accepted, failed } = counts.get(type) ?? noRequests;
-      const earlier = countsBefore.get(type) ?? noRequests;
-      if (accepted >= earlier.accepted + receiversOf(type).length) {
-        pending.delete(type);
+      const baseline = countsBefore.get(type) ?? noRequests;
+      if (accepted >= baseline.accepted + receiversOf(type).length) {
+        pendingTypes.delete(type);
         report('✓', type, 'accepted');
-      } else if (failed > earlier.failed && !failing.has(type)) {
-        failing.add(type);
+      } else if (failed > baseline.failed && !failingTypes.has(type)) {
+        failingTypes.add(type);
         report('–', type, 'failed (Alertmanager logs the reason and retries)');
       }
     }
     await sleep(POLL_MS);
   }
-  for (const type of pending) report('✗', type, 'not accepted');
-  return pending.size === 0;
+  for (const type of pendingTypes) report('✗', type, 'not accepted');
+  return pendingTypes.size === 0;
 }
 
 const print = (line: string) => process.stdout.write(`${line}\n`);
@@ -113,7 +119,7 @@ interface Integration {
   readonly sendsResolved: boolean;
 }
 
-/** Notifications of one type of integration for all receivers, since Alertmanager started. */
+/** Notification requests of one integration type since Alertmanager started, summed over all receivers. */
 interface RequestCounts {
   readonly accepted: number;
   readonly failed: number;
@@ -141,7 +147,7 @@ class Alertmanager {
   readonly #headers: Readonly<Record<string, string>>;
 
   constructor(address: string) {
-    const { authorization, url } = splitUrl(address);
+    const { authorization, url } = splitUrlCredentials(address);
     this.#url = url.replace(/\/+$/, '');
     this.#headers = authorization ? { authorization } : {};
   }

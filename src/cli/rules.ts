@@ -1,6 +1,6 @@
 import { stringify } from 'yaml';
 import { sourcesOfAlerts } from './alerts/alert-sources.ts';
-import { limitChanger } from './alerts/limits.ts';
+import { createLimitOverrider } from './alerts/limits.ts';
 import { type Rule, type RuleFile, readShippedRuleFiles } from './alerts/shipped-rules.ts';
 import type { CliOptions } from './options.ts';
 
@@ -47,7 +47,7 @@ export async function rules(options: CliOptions): Promise<number> {
   if (files.length === 0) throw new Error('alerts/rules is missing from this installation');
   const { isUsed, limits } = options.config === undefined ? withoutConfig : await readConfig(options.config);
   const shippedRules = groupsOf(files).flatMap(({ rules }) => rules);
-  const changeLimit = limitChanger(shippedRules, [...limits, ...(options.set ?? [])]);
+  const changeLimit = createLimitOverrider(shippedRules, [...limits, ...(options.set ?? [])]);
   const change = (rule: Rule) => renameCluster(completeLinks(changeLimit(rule), options), options['cluster-label']);
   const changedFiles = files
     .filter(({ file }) => isUsed(file.replace('.yml', '')))

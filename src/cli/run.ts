@@ -1,14 +1,14 @@
 import { describeError } from '../engine/errors.ts';
 import { type Command, type CommandName, commands, isCommand } from './commands.ts';
-import { explain, help, overview, showVersion } from './help.ts';
+import { commandHelp, help, overview, showVersion } from './help.ts';
 import { type CliOptions, type OptionName, parseCommandLine } from './options.ts';
 
 const USAGE_ERROR = 2;
 
-type Run = (values: CliOptions, ...words: string[]) => Promise<number>;
+type CommandHandler = (values: CliOptions, ...words: string[]) => Promise<number>;
 
 /** Each command is imported when it is called, which keeps the start fast. */
-const loaders: Readonly<Record<CommandName, () => Promise<Run>>> = {
+const loaders: Readonly<Record<CommandName, () => Promise<CommandHandler>>> = {
   serve: async () => (await import('./serve.ts')).serve,
   accept: async () => (await import('./accept.ts')).accept,
   check: async () => (await import('./check.ts')).check,
@@ -39,12 +39,17 @@ export async function runCli(args: readonly string[]): Promise<number> {
   if (values.help) return help(values, name);
   if (values.version) return showVersion();
   if (!isCommand(name)) return usageError(name === '' ? 'no command given' : `unknown command: ${name}`);
-  const problem = findProblem(name, commands[name], words, values);
+  const problem = findUsageError(name, commands[name], words, values);
   return problem === undefined ? runCommand(name, values, words) : usageError(problem, name);
 }
 
-function findProblem(name: string, command: Command, words: readonly string[], values: CliOptions): string | undefined {
-  const { argument, needs = [], takes = [] } = command;
+function findUsageError(
+  name: string,
+  command: Command,
+  words: readonly string[],
+  values: CliOptions,
+): string | undefined {
+  const { argument, requiredOptions = [], optionNames = [] } = command;
   const [word] = words;
   const unexpected = words.slice(argument ? (argument.words ?? 1) : 0);
   if (unexpected.length > 0) return `unexpected argument: ${unexpected.join(' ')}`;
@@ -53,9 +58,9 @@ function findProblem(name: string, command: Command, words: readonly string[], v
   if (word !== undefined && choices?.includes(word) === false)
     return `${name}: ${word} is not one of ${choices.join(', ')}`;
   const usedOptions = Object.keys(values) as OptionName[];
-  const unknownOption = usedOptions.find((option) => !takes.includes(option));
+  const unknownOption = usedOptions.find((option) => !optionNames.includes(option));
   if (unknownOption) return `${name} has no option --${unknownOption}`;
-  const missingOption = needs.find((option) => !usedOptions.includes(option));
+  const missingOption = requiredOptions.find((option) => !usedOptions.includes(option));
   return missingOption && `${name} needs --${missingOption}`;
 }
 
@@ -71,11 +76,11 @@ async function runCommand(name: CommandName, values: CliOptions, words: readonly
   }
 }
 
-/** Compares the name because importing the class would load the YAML library for every command. */
+/** Checks `name` instead of `instanceof`: importing the class would load `yaml` for every command. */
 const isConfigError = (error: unknown): error is Error => error instanceof Error && error.name === 'ConfigError';
 
 /** @param name the command whose usage is printed; without it, all commands are listed */
 function usageError(reason: string, name?: CommandName): number {
-  process.stderr.write(`rackwatch: ${reason}\n\n${name ? explain(name) : overview()}`);
+  process.stderr.write(`rackwatch: ${reason}\n\n${name ? commandHelp(name) : overview()}`);
   return USAGE_ERROR;
 }

@@ -32,20 +32,20 @@ export async function serve({ config: file = '', listen, source: sourceNames = [
   errorHandler.install(log);
   for (const line of warnings) log.warn(line);
   const processErrors = () => ({ faults: errorHandler.count, droppedLines: logDestination.dropped });
-  const app = openApp(file, { config, configFile: file, pick, log, processErrors, keepsState: true });
+  const app = openApp(file, { config, configFile: file, pick, log, processErrors, writesStateFile: true });
   const address = listen === undefined ? config.listen : parseListen(listen);
   const server = await listenOn(app, address, config);
   log.info({ url: serverUrl(server) }, 'listening');
-  publishAddress(server, log);
+  writeAddressFile(server, log);
   onSighup(() => void app.reload().catch(() => undefined));
-  await stopSignal();
+  await waitForStopSignal();
   log.info('stopping');
   await stop(server, app);
   return 0;
 }
 
-/** Writes the listen address to a file for the health check. systemd manages the folder (`RuntimeDirectory=`). */
-function publishAddress(server: FastifyInstance, log: Logger): void {
+/** Writes the listen address to `$RUNTIME_DIRECTORY/address` for the health check. systemd creates that folder. */
+function writeAddressFile(server: FastifyInstance, log: Logger): void {
   const folder = process.env['RUNTIME_DIRECTORY'];
   if (folder === undefined) return;
   try {
@@ -75,9 +75,9 @@ export function serverUrl(server: FastifyInstance): string {
   return `${scheme}://${family === 'IPv6' ? `[${address}]` : address}:${port}`;
 }
 
-export function stopSignal(): Promise<void> {
+export function waitForStopSignal(): Promise<void> {
   return new Promise((resolve) => {
-    // Not `once`: without a handler, a second signal would end the process during the graceful shutdown.
+    // `on` instead of `once`, so that a second signal does not end the process during the graceful shutdown.
     for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => resolve());
   });
 }

@@ -3,15 +3,15 @@ import { basic } from '../protocols/http/authorization.ts';
 export interface ServerUrl {
   /** Without credentials, for requests and messages. */
   readonly url: string;
-  /** Value of the header Authorization. */
+  /** Value of the Authorization header. */
   readonly authorization: string | undefined;
 }
 
 /**
- * Splits an address that can contain a user and a password, as for curl: `http://USER:PASSWORD@HOST:9090`.
- * @throws an error that does not quote the address, because the address can contain a password
+ * Separates the optional user and password from a URL in the format of curl: `http://USER:PASSWORD@HOST:9090`.
+ * @throws an error that does not quote the URL, because the URL can contain a password
  */
-export function splitUrl(text: string): ServerUrl {
+export function splitUrlCredentials(text: string): ServerUrl {
   if (!text.includes('@')) return { url: text, authorization: undefined };
   try {
     const { password, username } = new URL(text);

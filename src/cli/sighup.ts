@@ -8,7 +8,7 @@ process.on('SIGHUP', () => {
   else isPending = true;
 });
 
-/** Calls the listener at each SIGHUP, and immediately if one was received before. */
+/** Calls the listener on each SIGHUP, and immediately if a SIGHUP has already been received. */
 export function onSighup(newListener: () => void): void {
   listener = newListener;
   if (isPending) newListener();

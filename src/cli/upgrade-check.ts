@@ -2,7 +2,7 @@ import { parse } from 'yaml';
 import { describeError } from '../engine/errors.ts';
 import { readShippedRuleFiles } from './alerts/shipped-rules.ts';
 import type { CliOptions } from './options.ts';
-import { splitUrl } from './server-url.ts';
+import { splitUrlCredentials } from './server-url.ts';
 import {
   type AlertmanagerConfig,
   type Change,
@@ -16,32 +16,32 @@ const TIMEOUT_MS = 10_000;
 /** Prints the changes that this release needs in Prometheus and Alertmanager; returns 1 if there are any. */
 export async function upgradeCheck(options: CliOptions): Promise<number> {
   const { alertmanager = 'http://127.0.0.1:9093', prometheus = 'http://127.0.0.1:9090' } = options;
-  const shipped = readShippedRuleFiles();
-  if (shipped.length === 0) throw new Error('alerts/rules is missing from this installation');
+  const shippedFiles = readShippedRuleFiles();
+  if (shippedFiles.length === 0) throw new Error('alerts/rules is missing from this installation');
   const [{ groups }, { activeTargets }, { yaml }, status, silences] = await Promise.all([
     readPrometheus<{ groups: readonly LoadedGroup[] }>(prometheus, 'rules'),
     readPrometheus<{ activeTargets: readonly ScrapeTarget[] }>(prometheus, 'targets?state=active'),
     readPrometheus<{ yaml: string }>(prometheus, 'status/config'),
-    read<{ config: { original: string } }>(alertmanager, '/api/v2/status'),
-    read<readonly Silence[]>(alertmanager, '/api/v2/silences'),
+    getJson<{ config: { original: string } }>(alertmanager, '/api/v2/status'),
+    getJson<readonly Silence[]>(alertmanager, '/api/v2/silences'),
   ]);
   const { rule_files: patterns = [] } = parse(yaml) as { rule_files?: readonly string[] };
   const changes = [
-    ...checkPrometheus({ groups, targets: activeTargets, patterns }, shipped),
+    ...checkPrometheus({ groups, targets: activeTargets, patterns }, shippedFiles),
     ...checkAlertmanager(parse(status.config.original) as AlertmanagerConfig, silences),
   ];
-  process.stdout.write(changes.length === 0 ? 'Nothing to change for this release.\n' : changes.map(describe).join(''));
+  process.stdout.write(changes.map(formatChange).join('') || 'Nothing to change for this release.\n');
   return changes.length === 0 ? 0 : 1;
 }
 
-const describe = ({ location, reason, write }: Change): string =>
-  `${location}\n  ${reason}\n${write.length === 0 ? '' : `  write: ${write.join('\n         ')}\n`}`;
+const formatChange = ({ location, reason, suggestedLines: lines }: Change): string =>
+  `${location}\n  ${reason}\n${lines.length === 0 ? '' : `  write: ${lines.join('\n         ')}\n`}`;
 
 const readPrometheus = async <T>(url: string, path: string): Promise<T> =>
-  (await read<{ data: T }>(url, `/api/v1/${path}`)).data;
+  (await getJson<{ data: T }>(url, `/api/v1/${path}`)).data;
 
-async function read<T>(address: string, path: string): Promise<T> {
-  const { authorization, url } = splitUrl(address);
+async function getJson<T>(address: string, path: string): Promise<T> {
+  const { authorization, url } = splitUrlCredentials(address);
   const base = url.replace(/\/+$/, '');
   const options = { signal: AbortSignal.timeout(TIMEOUT_MS), headers: authorization ? { authorization } : {} };
   const response = await fetch(`${base}${path}`, options).catch((error: Error) => {

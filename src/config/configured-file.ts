@@ -17,8 +17,8 @@ export function describeFileError(error: unknown): string {
   const messages: Readonly<Record<string, string>> = {
     ENOENT: 'does not exist',
     ENOTDIR: 'does not exist: a part of its path is not a folder',
-    EACCES: `cannot be read by ${userName()}`,
-    EPERM: `cannot be read by ${userName()}`,
+    EACCES: `cannot be read by ${describeUser()}`,
+    EPERM: `cannot be read by ${describeUser()}`,
     EISDIR: 'is a folder, not a file',
     ELOOP: 'is a loop of symbolic links',
   };
@@ -31,7 +31,7 @@ export function checkWorldReadable(file: string): string | undefined {
   return (mode & 0o004) === 0 ? undefined : 'can be read by every user of this host: chmod 640 or 600';
 }
 
-function userName(): string {
+function describeUser(): string {
   try {
     return `the user ${userInfo().username}`;
   } catch {

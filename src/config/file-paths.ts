@@ -2,16 +2,16 @@ import { existsSync } from 'node:fs';
 import { basename, isAbsolute, join, resolve } from 'node:path';
 import type { Problem } from './problems.ts';
 
-export type FileKind = 'certificate' | 'authority' | 'pin' | 'key' | 'secret' | 'keyring' | 'conf' | 'text' | 'state';
+export type FileKind = 'certificate' | 'ca' | 'pinned' | 'key' | 'secret' | 'keyring' | 'cephConf' | 'text' | 'state';
 
 /** Configuration keys whose value is a path, with the kind of file. A key has the same meaning in every source. */
 const kinds: Readonly<Record<string, FileKind>> = {
   certificate: 'certificate',
   cert_file: 'certificate',
-  ca_file: 'authority',
-  client_ca_file: 'authority',
-  authority: 'authority',
-  server_certificate: 'pin',
+  ca_file: 'ca',
+  client_ca_file: 'ca',
+  authority: 'ca',
+  server_certificate: 'pinned',
   key_file: 'key',
   password_file: 'secret',
   token_file: 'secret',
@@ -19,18 +19,18 @@ const kinds: Readonly<Record<string, FileKind>> = {
   community_file: 'secret',
   privacy_password_file: 'secret',
   monitor_keyring: 'keyring',
-  conf: 'conf',
+  conf: 'cephConf',
   web_config_file: 'text',
   state_file: 'state',
 };
 
-/** Undefined if the value of the key is not the path of a file. */
+/** Returns undefined if the value of the key is not the path of a file. */
 export const fileKindOf = (key: string): FileKind | undefined => (Object.hasOwn(kinds, key) ? kinds[key] : undefined);
 
 /** The value of this key is a folder. Its path is resolved, but its content is not checked. */
 const FOLDER_KEY = 'admin_sockets';
 
-/** Resolves paths against `folder`. A file in the working directory wins: earlier releases looked only there. */
+/** Resolves paths against `folder`, unless the file is in the working directory, where earlier releases looked. */
 export function resolvePaths(value: unknown, folder: string) {
   const warnings: Problem[] = [];
   const resolveAt = (node: unknown, path: readonly string[]): unknown => {

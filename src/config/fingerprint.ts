@@ -15,7 +15,7 @@ export function fingerprintOf(values: Readonly<Record<string, unknown>>): string
   return createHash('sha256').update(text).digest('base64');
 }
 
-/** Ignores an unreadable secret: the error is reported where it is used. */
+/** Ignores an unreadable secret: the code that uses the secret reports the error. */
 function tryReveal(secret: Secret): string | undefined {
   try {
     return secret.reveal();

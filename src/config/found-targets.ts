@@ -1,13 +1,13 @@
 import type { TargetSpec } from '../engine/source.ts';
 
-/** Discovered targets of a source. A target that is found again with the same properties is kept. */
+/** Discovered targets of a source. A target is reused if it is found again with the same properties. */
 export class FoundTargets<Found extends object, Client> {
-  readonly #open: (found: Found) => TargetSpec<Client>;
+  readonly #createTarget: (found: Found) => TargetSpec<Client>;
   #specs = new Map<string, TargetSpec<Client>>();
 
-  /** @param open creates a target; it must not hold resources, because targets are dropped without being closed */
-  constructor(open: (found: Found) => TargetSpec<Client>) {
-    this.#open = open;
+  /** @param createTarget must not allocate resources, because targets are dropped without being closed */
+  constructor(createTarget: (found: Found) => TargetSpec<Client>) {
+    this.#createTarget = createTarget;
   }
 
   get specs(): readonly TargetSpec<Client>[] {
@@ -18,7 +18,7 @@ export class FoundTargets<Found extends object, Client> {
   replace(found: readonly Found[]): void {
     const entries = found.map((properties) => {
       const key = JSON.stringify(properties);
-      return [key, this.#specs.get(key) ?? this.#open(properties)] as const;
+      return [key, this.#specs.get(key) ?? this.#createTarget(properties)] as const;
     });
     this.#specs = new Map(entries);
   }

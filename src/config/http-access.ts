@@ -6,12 +6,14 @@ import { fingerprintOfFile } from '../protocols/tls/fingerprint.ts';
 import { readIdentity } from '../protocols/tls/identity.ts';
 import { secretEnv, secretFile } from './secret.ts';
 
-const file = (help: string) => z.string().min(1).optional().describe(help);
+const optionalPath = (help: string) => z.string().min(1).optional().describe(help);
 
 /** Configuration keys for the verification of a TLS server, the same in every source. */
-export const serverKeys = {
-  ca_file: file('CA certificates (PEM) to verify the server with, instead of the public ones.'),
-  server_certificate: file('Pinned certificate (PEM) of the server. CA, name and validity period are not checked.'),
+export const serverTrustKeys = {
+  ca_file: optionalPath('CA certificates (PEM) to verify the server with, instead of the public ones.'),
+  server_certificate: optionalPath(
+    'Pinned certificate (PEM) of the server. CA, name and validity period are not checked.',
+  ),
   server_fingerprint: z
     .string()
     .regex(/^([0-9a-fA-F]{2}:?){31}[0-9a-fA-F]{2}$/, 'not a SHA-256 fingerprint')
@@ -20,8 +22,8 @@ export const serverKeys = {
 };
 
 export const identityKeys = {
-  certificate: file('Client certificate (PEM).'),
-  key_file: file('Private key (PEM) of the client certificate.'),
+  certificate: optionalPath('Client certificate (PEM).'),
+  key_file: optionalPath('Private key (PEM) of the client certificate.'),
 };
 
 export const passwordKeys = {
@@ -35,7 +37,7 @@ export const tokenKeys = {
   token: secretEnv().optional().describe('The bearer token from the environment: `{ env: NAME }`.'),
 };
 
-const accessSchema = z.object({ ...serverKeys, ...identityKeys, ...passwordKeys, ...tokenKeys });
+const accessSchema = z.object({ ...serverTrustKeys, ...identityKeys, ...passwordKeys, ...tokenKeys });
 export type AccessConfig = Readonly<z.output<typeof accessSchema>>;
 
 type Key = keyof AccessConfig;
@@ -46,7 +48,7 @@ const exclusiveKeys: readonly (readonly Key[])[] = [
   ['token_file', 'token'],
 ];
 
-/** For `superRefine`: checks that involve several keys. */
+/** Validates combinations of TLS and authentication keys. Pass it to Zod's `superRefine`. */
 export function checkAccess(config: AccessConfig, context: z.core.$RefinementCtx): void {
   const report = (key: Key, message: string) => context.addIssue({ code: 'custom', path: [key], message });
   if ((config.certificate === undefined) !== (config.key_file === undefined))

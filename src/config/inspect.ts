@@ -10,28 +10,28 @@ import { faultOfCertificates, faultOfKey, faultOfPair, splitCertificates } from 
 import { checkWorldReadable, describeFileError, tryReadText } from './configured-file.ts';
 import { type FileKind, fileKindOf } from './file-paths.ts';
 import type { Problem } from './problems.ts';
-import { hasInvalidUtf8, invalidUtf8 } from './secret.ts';
+import { hasInvalidUtf8, invalidUtf8Message } from './secret.ts';
 
 export interface Inspection {
   readonly problems: readonly Problem[];
   readonly warnings: readonly Problem[];
 }
 
-type Report = (kind: keyof Inspection, key: string, message: string) => void;
+type Report = (severity: keyof Inspection, key: string, message: string) => void;
 type Mapping = Readonly<Record<string, unknown>>;
 
-/** Checks every file and variable that a valid configuration refers to. @param folder base of relative paths */
+/** Checks the files and environment variables that the configuration names. @param folder base of relative paths */
 export function inspectFiles(value: unknown, nowMs: number, folder = '.'): Inspection {
   const inspection = { problems: [] as Problem[], warnings: [] as Problem[] };
-  visit(value, [], (path, mapping) => {
-    const report: Report = (kind, key, message) => inspection[kind].push({ path: [...path, key], message });
+  forEachMapping(value, [], (path, mapping) => {
+    const report: Report = (severity, key, message) => inspection[severity].push({ path: [...path, key], message });
     for (const [key, text] of Object.entries(mapping)) {
       if (typeof text !== 'string') continue;
       if (fileKindOf(key)) inspectFile(key, resolve(folder, text), nowMs, report);
       if (key === 'env') inspectVariable(text, report);
-      if (hasInvalidUtf8(text)) report('warnings', key, invalidUtf8);
+      if (hasInvalidUtf8(text)) report('warnings', key, invalidUtf8Message);
     }
-    inspectPair(mapping, folder, report);
+    inspectKeyPair(mapping, folder, report);
     inspectKeyring(mapping, folder, report);
   });
   return inspection;
@@ -40,21 +40,21 @@ export function inspectFiles(value: unknown, nowMs: number, folder = '.'): Inspe
 /** Finds values of `address` that are not a host, such as a URL. */
 export function inspectHosts(value: unknown): readonly Problem[] {
   const problems: Problem[] = [];
-  visit(value, [], (path, { address }) => {
+  forEachMapping(value, [], (path, { address }) => {
     const message = typeof address === 'string' ? describeInvalidHost(address) : undefined;
     if (message !== undefined) problems.push({ path: [...path, 'address'], message });
   });
   return problems;
 }
 
-function visit(
+function forEachMapping(
   value: unknown,
   path: readonly string[],
   check: (path: readonly string[], mapping: Mapping) => void,
 ): void {
   if (typeof value !== 'object' || value === null) return;
   if (!Array.isArray(value)) check(path, value as Mapping);
-  for (const [key, child] of Object.entries(value)) visit(child, [...path, key], check);
+  for (const [key, child] of Object.entries(value)) forEachMapping(child, [...path, key], check);
 }
 
 function inspectVariable(name: string, report: Report): void {
@@ -71,7 +71,7 @@ function inspectFile(key: string, file: string, nowMs: number, report: Report): 
     report('problems', key, `${file} ${problem}`);
     return;
   }
-  if (kind === 'certificate' || kind === 'authority') inspectDates(key, file, text, nowMs, report);
+  if (kind === 'certificate' || kind === 'ca') inspectValidity(key, file, text, nowMs, report);
   if (kind !== 'key' && kind !== 'secret' && kind !== 'keyring') return;
   for (const warning of [checkWorldReadable(file), kind === 'secret' ? findSecretWarning(text) : undefined])
     if (warning !== undefined) report('warnings', key, `${file} ${warning}`);
@@ -85,20 +85,20 @@ function findSecretWarning(text: string): string | undefined {
 }
 
 function findTextProblem(kind: FileKind | undefined, text: string): string | undefined {
-  if (kind === 'certificate' || kind === 'authority' || kind === 'pin') return faultOfCertificates(text);
+  if (kind === 'certificate' || kind === 'ca' || kind === 'pinned') return faultOfCertificates(text);
   if (kind === 'key') return faultOfKey(text);
   if (text.trim() === '') return 'is empty';
-  if (kind === 'conf') return findCephConfProblem(text);
-  return kind === 'secret' && hasInvalidUtf8(text) ? invalidUtf8 : undefined;
+  if (kind === 'cephConf') return findCephConfProblem(text);
+  return kind === 'secret' && hasInvalidUtf8(text) ? invalidUtf8Message : undefined;
 }
 
 function findCephConfProblem(text: string): string | undefined {
   const monitors = splitMonitors(readMonHost(text) ?? '');
   if (monitors.length === 0) return 'has no mon_host in [global]: list the monitors under monitors:';
-  return errorMessageOf(() => monitors.map(parseMonitor));
+  return describeFailure(() => monitors.map(parseMonitor));
 }
 
-function errorMessageOf(attempt: () => unknown): string | undefined {
+function describeFailure(attempt: () => unknown): string | undefined {
   try {
     attempt();
     return undefined;
@@ -107,33 +107,33 @@ function errorMessageOf(attempt: () => unknown): string | undefined {
   }
 }
 
-function inspectDates(key: string, file: string, text: string, nowMs: number, report: Report): void {
-  const dates = splitCertificates(text).map((pem) => checkValidity(pem, nowMs));
-  // In our own chain, the first certificate must be valid. In a CA file, any valid certificate is enough.
+function inspectValidity(key: string, file: string, text: string, nowMs: number, report: Report): void {
+  const validities = splitCertificates(text).map((pem) => checkValidity(pem, nowMs));
+  // In rackwatch's own chain, the first certificate must be valid. In a CA file, one valid certificate is enough.
   const isUnusable =
-    fileKindOf(key) === 'certificate' ? dates[0]?.isInvalid : dates.every(({ isInvalid }) => isInvalid);
-  const message = dates.find(({ text: warning }) => warning !== undefined)?.text;
+    fileKindOf(key) === 'certificate' ? validities[0]?.isInvalid : validities.every(({ isInvalid }) => isInvalid);
+  const message = validities.find((validity) => validity.message !== undefined)?.message;
   if (message !== undefined) report(isUnusable ? 'problems' : 'warnings', key, `${file} ${message}`);
 }
 
 const DAY_MS = 86_400_000;
 const EXPIRY_WARNING_DAYS = 14;
 
-/** Checks the validity period of a certificate. `text` is absent if there is nothing to report. */
-function checkValidity(pem: string, nowMs: number): { readonly isInvalid: boolean; readonly text?: string } {
+/** Checks the validity period of a certificate. `message` is absent if there is nothing to report. */
+function checkValidity(pem: string, nowMs: number): { readonly isInvalid: boolean; readonly message?: string } {
   const { validFrom, validTo } = new X509Certificate(pem);
   const [fromMs, toMs] = [Date.parse(validFrom), Date.parse(validTo)];
-  if (nowMs > toMs) return { isInvalid: true, text: `expired on ${formatDay(toMs)}` };
-  if (nowMs < fromMs) return { isInvalid: true, text: `is not valid before ${formatDay(fromMs)}: check the clocks` };
+  if (nowMs > toMs) return { isInvalid: true, message: `expired on ${formatDay(toMs)}` };
+  if (nowMs < fromMs) return { isInvalid: true, message: `is not valid before ${formatDay(fromMs)}: check the clocks` };
   const days = Math.floor((toMs - nowMs) / DAY_MS);
   if (days >= EXPIRY_WARNING_DAYS) return { isInvalid: false };
-  return { isInvalid: false, text: `expires on ${formatDay(toMs)}, in ${days} ${days === 1 ? 'day' : 'days'}` };
+  return { isInvalid: false, message: `expires on ${formatDay(toMs)}, in ${days} ${days === 1 ? 'day' : 'days'}` };
 }
 
 const formatDay = (ms: number): string => new Date(ms).toISOString().slice(0, 10);
 
-/** Checks that the key belongs to the certificate in the same mapping. */
-function inspectPair(mapping: Mapping, folder: string, report: Report): void {
+/** Checks that the private key matches the certificate in the same mapping. */
+function inspectKeyPair(mapping: Mapping, folder: string, report: Report): void {
   const certificateFile = mapping['certificate'] ?? mapping['cert_file'];
   const keyFile = mapping['key_file'];
   if (typeof certificateFile !== 'string' || typeof keyFile !== 'string') return;
@@ -153,13 +153,13 @@ function inspectKeyring(
   if (typeof keyring !== 'string' || typeof user !== 'string') return;
   const file = resolve(folder, keyring);
   const { text = '' } = tryReadText(file);
-  const fault = text.trim() === '' ? undefined : errorMessageOf(() => readKeyring(text, user));
+  const fault = text.trim() === '' ? undefined : describeFailure(() => readKeyring(text, user));
   if (fault !== undefined) report('problems', 'monitor_keyring', `${file} ${fault}`);
 }
 
 const DEFAULT_CEPH_USER = 'client.rackwatch';
 
-/** A file that rackwatch writes may be missing, but its folder must be writable. */
+/** The state file may be missing, but its folder must be writable. The returned `text` is only a placeholder. */
 function checkStateFolder(file: string): FileText {
   try {
     accessSync(dirname(file), constants.W_OK | constants.X_OK);

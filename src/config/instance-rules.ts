@@ -2,15 +2,15 @@ import { z } from 'zod';
 import { checkAccess } from './http-access.ts';
 import { hasCredentials, lxdAccessKeys } from './lxd-access.ts';
 
-const pattern = (subject: string) => z.string().min(1).optional().describe(`${subject}; \`*\` matches any text.`);
+const globKey = (subject: string) => z.string().min(1).optional().describe(`${subject}; \`*\` matches any text.`);
 
 export const instanceRules = z
   .array(
     z
       .strictObject({
-        project: pattern('Project'),
-        name: pattern('Name of the instance'),
-        profile: pattern('Profile of the instance'),
+        project: globKey('Project'),
+        name: globKey('Name of the instance'),
+        profile: globKey('Profile of the instance'),
         config: z
           .record(z.string().min(1), z.string())
           .optional()
@@ -24,11 +24,12 @@ export const instanceRules = z
   .default([])
   .describe('Rules that select LXD or Incus instances. New instances are found within a minute.');
 
-export const instanceAccess = (rights: string) =>
+/** Schema of the key `lxd`. @param rightsHelp a sentence about the rights that the certificate needs */
+export const lxdAccessSchema = (rightsHelp: string) =>
   z
     .strictObject({
       ...lxdAccessKeys,
-      certificate: lxdAccessKeys.certificate.describe(`Client certificate (PEM). ${rights}`),
+      certificate: lxdAccessKeys.certificate.describe(`Client certificate (PEM). ${rightsHelp}`),
     })
     .superRefine(checkAccess)
     .refine(hasCredentials, { message: 'an https endpoint needs certificate and key_file', path: ['endpoints'] })

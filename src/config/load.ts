@@ -14,7 +14,7 @@ import { migrateKeys } from './old-keys.ts';
 import { ConfigError, formatProblems, type Problem, readYaml, validate } from './problems.ts';
 import { type Config, configSchema } from './schema.ts';
 
-/** Reads and validates a file. @param warn called with each warning about it. @throws ConfigError */
+/** Reads and validates a configuration file. @param warn called for each warning. @throws ConfigError */
 export function loadConfig(
   file: string,
   sources: readonly AnySource[],
@@ -36,7 +36,7 @@ function readConfigFile(file: string, sources: readonly AnySource[], insights: r
   return { config, value, warnings: [...migrated.warnings, ...warnings], yaml };
 }
 
-/** Like `loadConfig`, but also checks the referenced files, variables and hosts. @throws ConfigError */
+/** Like `loadConfig`, but also checks the referenced files, environment variables and hosts. @throws ConfigError */
 export function checkConfig(
   file: string,
   sources: readonly AnySource[],
@@ -57,7 +57,7 @@ export function checkConfig(
   };
 }
 
-/** Opens each source like `serve`, and closes it before it connects. */
+/** Opens each source as `rackwatch serve` does, and closes it before it connects. */
 function inspectSources(configured: readonly ConfiguredSource[]): readonly Problem[] {
   const io = { log: pino({ level: 'silent' }), clock: systemClock };
   return configured.flatMap(({ members = new Map<string, string>(), settings, source }) => {
@@ -74,14 +74,14 @@ export function configuredSources(config: Config, sources: readonly AnySource[])
   return sources.flatMap((source) => {
     const settings = config.sources[source.name] as SourceSettings | undefined;
     if (!settings) return [];
-    const members = membersByName(config, source);
+    const members = membersByHostName(config, source);
     const fingerprint = fingerprintOf({ source: source.name, settings, members, log: config.log });
     return [{ source, settings, members, fingerprint }];
   });
 }
 
-/** Maps the host names of a source to member names, as configured under `members:`. */
-function membersByName({ members }: Config, { memberKey }: AnySource): ReadonlyMap<string, string> {
+/** Maps the host names that a source uses to member names, as configured under `members:`. */
+function membersByHostName({ members }: Config, { memberKey }: AnySource): ReadonlyMap<string, string> {
   const byName = new Map<string, string>();
   for (const [member, names] of Object.entries(members)) {
     const name = memberKey && names[memberKey.key];

@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import { LxdCluster } from '../protocols/lxd/cluster.ts';
-import { type AccessConfig, identityKeys, loadHttpOptions, serverKeys, tokenKeys } from './http-access.ts';
-import { hasValidPort, invalidPort } from './port.ts';
+import { type AccessConfig, identityKeys, loadHttpOptions, serverTrustKeys, tokenKeys } from './http-access.ts';
+import { hasValidPort, invalidPortMessage } from './port.ts';
 
 const endpoint = z
   .string()
   .regex(/^(https:\/\/[^\s/]+\/?|unix:\/\/\/\S+)$/, 'not an endpoint: https://HOST:PORT or unix:///PATH/unix.socket')
-  .refine(hasValidPort, invalidPort)
+  .refine(hasValidPort, invalidPortMessage)
   .transform((url) => url.replace(/\/$/, ''))
   .describe('https://HOST:PORT, or unix:///PATH for the socket of a member on this host.');
 
@@ -22,24 +22,24 @@ export const lxdAccessKeys = {
   ),
   key_file: identityKeys.key_file,
   ...tokenKeys,
-  ca_file: serverKeys.ca_file,
-  server_certificate: serverKeys.server_certificate.describe(
+  ca_file: serverTrustKeys.ca_file,
+  server_certificate: serverTrustKeys.server_certificate.describe(
     'Pinned certificate (PEM) of the cluster: cluster.crt of any member.',
   ),
-  server_fingerprint: serverKeys.server_fingerprint.describe(
+  server_fingerprint: serverTrustKeys.server_fingerprint.describe(
     "SHA-256 fingerprint of the cluster's certificate, instead of the file.",
   ),
 };
 
 type LxdAccess = AccessConfig & { readonly endpoints?: readonly string[] | undefined };
 
-/** Whether the endpoints have credentials. LXD returns almost nothing to an unknown client. */
+/** Whether LXD can authenticate us by certificate, token or unix socket. Otherwise it returns almost nothing. */
 export const hasCredentials = ({ certificate, endpoints = [], token, token_file }: LxdAccess): boolean =>
   (certificate ?? token ?? token_file) !== undefined || endpoints.every((url) => url.startsWith('unix:'));
 
 /** Maximum size of one response: a list of members or instances, or the output of a program. */
 const MAX_BODY_BYTES = 16 * 2 ** 20;
 
-/** For sources that only find instances or run commands in them. @throws if a certificate cannot be read */
+/** Creates a client that finds instances or runs commands in them. @throws if a certificate cannot be read */
 export const openCluster = (access: LxdAccess): LxdCluster =>
   new LxdCluster({ ...loadHttpOptions(access), endpoints: access.endpoints ?? [], maxBodyBytes: MAX_BODY_BYTES });

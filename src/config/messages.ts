@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 
-/** The message for an invalid value. A message in the schema has precedence. */
+/** Returns the default message for a Zod issue. A message that the schema defines takes precedence. */
 export function describeIssue(issue: z.core.$ZodRawIssue): string | undefined {
   switch (issue.code) {
     case 'invalid_type':
@@ -48,30 +48,29 @@ function describeType(value: unknown): string {
   return typeNames[typeof value] ?? typeof value;
 }
 
-/** The most similar entry of a list, for "did you mean"; undefined if none is similar. */
-export function nearest(word: string, known: readonly string[]): string | undefined {
+/** Returns the most similar known word, for "did you mean", or undefined if none is similar. */
+export function closestMatch(word: string, known: readonly string[]): string | undefined {
   const maxDistance = Math.max(1, Math.floor((word.length + 1) / 3));
-  const entries = known.map((entry) => ({ entry, distance: distanceOf(word.toLowerCase(), entry.toLowerCase()) }));
+  const entries = known.map((entry) => ({ entry, distance: levenshtein(word.toLowerCase(), entry.toLowerCase()) }));
   const similar = entries.filter(({ distance }) => distance <= maxDistance);
   return similar.sort((a, b) => a.distance - b.distance)[0]?.entry;
 }
 
-/** `: did you mean ceph?`, or an empty text if no entry is similar. */
+/** Returns a suffix such as `: did you mean ceph?`, or an empty string if no known word is similar. */
 export function suggest(word: string, known: readonly string[]): string {
-  const suggestion = nearest(word, known);
+  const suggestion = closestMatch(word, known);
   return suggestion === undefined ? '' : `: did you mean ${suggestion}?`;
 }
 
-/** Levenshtein distance. */
-function distanceOf(a: string, b: string): number {
+function levenshtein(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, index) => index);
   for (const [i, letter] of [...a].entries()) {
-    const next = [i + 1];
+    const nextRow = [i + 1];
     for (let j = 1; j <= b.length; j++) {
-      const replaced = (row[j - 1] ?? 0) + (letter === b[j - 1] ? 0 : 1);
-      next.push(Math.min(replaced, (row[j] ?? 0) + 1, (next[j - 1] ?? 0) + 1));
+      const substitutionCost = (row[j - 1] ?? 0) + (letter === b[j - 1] ? 0 : 1);
+      nextRow.push(Math.min(substitutionCost, (row[j] ?? 0) + 1, (nextRow[j - 1] ?? 0) + 1));
     }
-    row = next;
+    row = nextRow;
   }
   return row[b.length] ?? 0;
 }

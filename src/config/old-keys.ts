@@ -2,7 +2,7 @@ import type { Problem } from './problems.ts';
 
 type Mapping = Readonly<Record<string, unknown>>;
 
-/** Mappings in which release 0.1.0 had `socket: PATH` instead of `endpoints`. */
+/** Paths of the mappings in which release 0.1.0 had `socket: PATH` instead of `endpoints`. */
 const socketParents = /^sources\.frr\.(routers\.\d+\.)?lxd$/;
 
 /** Replaces keys of earlier releases, with a warning for each. */

@@ -4,4 +4,4 @@ export const hasValidPort = (address: string): boolean => {
   return port === undefined || Number(port) <= 65_535;
 };
 
-export const invalidPort = 'the port is out of range: use 1 to 65535';
+export const invalidPortMessage = 'the port is out of range: use 1 to 65535';

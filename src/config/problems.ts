@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import { describeIssue, nearest } from './messages.ts';
+import { closestMatch, describeIssue } from './messages.ts';
 import { firstLine, parseYaml, type YamlFile } from './yaml-file.ts';
 
 /** An invalid configuration. The message has one line per problem: `FILE:line:column: path: message`. */
@@ -30,19 +30,21 @@ export const parseConfig = <S extends z.ZodType>(schema: S, text: string, file: 
 export function readYaml(text: string, file: string): YamlFile {
   const yaml = parseYaml(text, file);
   if (/^\s*-----BEGIN /.test(text))
-    throw new ConfigError([`${yaml.at(0)}: this is a certificate or key in PEM, not a configuration`]);
+    throw new ConfigError([`${yaml.formatPosition(0)}: this is a certificate or key in PEM, not a configuration`]);
   if (/^\s*```/.test(text))
-    throw new ConfigError([`${yaml.at(text.indexOf('`'))}: remove the lines with \`\`\` of the Markdown page`]);
+    throw new ConfigError([
+      `${yaml.formatPosition(text.indexOf('`'))}: remove the lines with \`\`\` of the Markdown page`,
+    ]);
   if (yaml.errors.length > 0)
-    throw new ConfigError(yaml.errors.map(({ message, offset }) => `${yaml.at(offset)}: ${message}`));
+    throw new ConfigError(yaml.errors.map(({ message, offset }) => `${yaml.formatPosition(offset)}: ${message}`));
   return yaml;
 }
 
-/** @param value content of the file, if it was changed after parsing. @throws ConfigError with every problem */
+/** @param value validated instead of `yaml.value`, such as after a migration. @throws ConfigError with every problem */
 export function validate<S extends z.ZodType>(schema: S, yaml: YamlFile, value = yaml.value): z.output<S> {
   const parsed = schema.safeParse(value ?? {}, { error: describeIssue });
   if (parsed.success) return parsed.data;
-  const problems = parsed.error.issues.flatMap((issue) => explain(issue, schema));
+  const problems = parsed.error.issues.flatMap((issue) => problemsOfIssue(issue, schema));
   throw new ConfigError(formatProblems(yaml, withoutFollowUpErrors(problems)));
 }
 
@@ -52,15 +54,15 @@ export const formatProblems = (yaml: YamlFile, problems: readonly Problem[]): re
     .map(({ atKey, message, path }) => ({ message, path, offset: yaml.offsetOf(path, atKey) }))
     .sort((a, b) => a.offset - b.offset)
     .map(({ message, offset, path }) =>
-      [yaml.at(offset), ...(path.length > 0 ? [path.join('.')] : []), message].join(': '),
+      [yaml.formatPosition(offset), ...(path.length > 0 ? [path.join('.')] : []), message].join(': '),
     );
 
-/** Zod reports unknown keys as one issue of the mapping, and a union's failures as one issue of the value. */
-function explain(issue: z.core.$ZodIssue, schema: z.ZodType): Problem[] {
+/** Zod combines all unknown keys, or all errors of a union, in one issue. Returns the specific problems instead. */
+function problemsOfIssue(issue: z.core.$ZodIssue, schema: z.ZodType): Problem[] {
   const path = issue.path.map(String);
   if (issue.code === 'unrecognized_keys') {
     const known = keysAt(schema, path);
-    return issue.keys.map((key) => explainKey(path, key, known));
+    return issue.keys.map((key) => unknownKeyProblem(path, key, known));
   }
   if (issue.code === 'invalid_union') {
     const isSpecific = ({ code }: z.core.$ZodIssue) => code === 'unrecognized_keys' || code === 'custom';
@@ -68,13 +70,13 @@ function explain(issue: z.core.$ZodIssue, schema: z.ZodType): Problem[] {
       .flat()
       .sort((a, b) => b.path.length - a.path.length || Number(isSpecific(b)) - Number(isSpecific(a)));
     if (deepestIssue && (deepestIssue.path.length > 0 || isSpecific(deepestIssue)))
-      return explain({ ...deepestIssue, path: [...path, ...deepestIssue.path] }, schema);
+      return problemsOfIssue({ ...deepestIssue, path: [...path, ...deepestIssue.path] }, schema);
   }
   return [{ path, message: firstLine(issue.message) }];
 }
 
-function explainKey(path: readonly string[], key: string, known: readonly string[]): Problem {
-  const suggestion = nearest(key, known);
+function unknownKeyProblem(path: readonly string[], key: string, known: readonly string[]): Problem {
+  const suggestion = closestMatch(key, known);
   const message = suggestion === undefined ? 'unknown key' : `unknown key: did you mean ${suggestion}?`;
   return { path: [...path, key], message, atKey: true, suggestion };
 }
@@ -105,9 +107,9 @@ function stepInto(schema: z.core.$ZodTypes, step: string): readonly z.core.$ZodT
 
 /** If a key is misspelt, removes the errors that this causes, such as "missing" for the correct key. */
 function withoutFollowUpErrors(problems: readonly Problem[]): readonly Problem[] {
-  const explainedPaths = problems.flatMap(({ suggestion, path }) =>
+  const followUpPaths = problems.flatMap(({ suggestion, path }) =>
     suggestion === undefined ? [] : [path.slice(0, -1), [...path.slice(0, -1), suggestion]],
   );
-  const explained = new Set(explainedPaths.map((path) => path.join('.')));
-  return problems.filter(({ path }) => !explained.has(path.join('.')));
+  const ignoredPaths = new Set(followUpPaths.map((path) => path.join('.')));
+  return problems.filter(({ path }) => !ignoredPaths.has(path.join('.')));
 }

@@ -3,9 +3,9 @@ import type { AnyInsight } from '../engine/insight.ts';
 import type { AnySource } from '../engine/source.ts';
 import { expectationsConfig } from '../insights/expectations/config.ts';
 import { duration } from './duration.ts';
-import { checkAccess, identityKeys, passwordKeys, serverKeys, tokenKeys } from './http-access.ts';
+import { checkAccess, identityKeys, passwordKeys, serverTrustKeys, tokenKeys } from './http-access.ts';
 import { limitsConfig } from './limits.ts';
-import { hasValidPort, invalidPort } from './port.ts';
+import { hasValidPort, invalidPortMessage } from './port.ts';
 import { targetSettings } from './settings.ts';
 import { webUrl } from './web-url.ts';
 
@@ -16,7 +16,7 @@ export const listenAddress = z
     /^(\[[0-9a-fA-F:.%]+\]|[^\s:[\]]*):\d{1,5}$/,
     'not an address: use HOST:PORT, with an IPv6 address in brackets',
   )
-  .refine(hasValidPort, invalidPort);
+  .refine(hasValidPort, invalidPortMessage);
 
 export function configSchema(sources: readonly AnySource[], insights: readonly AnyInsight[] = []) {
   return z.strictObject({
@@ -55,7 +55,7 @@ export function configSchema(sources: readonly AnySource[], insights: readonly A
           .min(1)
           .optional()
           .describe('Value of the label `cluster` for this cluster, if Prometheus monitors several.'),
-        ...serverKeys,
+        ...serverTrustKeys,
         ...identityKeys,
         ...passwordKeys,
         ...tokenKeys,
@@ -78,7 +78,7 @@ export function configSchema(sources: readonly AnySource[], insights: readonly A
       .strictObject(Object.fromEntries(sources.map((source) => [source.name, sourceSchema(source).optional()])))
       .prefault({})
       .refine((settings) => Object.values(settings).some((source) => source !== undefined), 'no source is configured')
-      .superRefine((settings, context) => rejectAlternativeSources(sources, settings, context))
+      .superRefine((settings, context) => rejectConflictingSources(sources, settings, context))
       .describe('Systems to monitor. At least one is required.'),
     members: membersSchema(sources),
     expectations: expectationsConfig,
@@ -93,7 +93,7 @@ export function configSchema(sources: readonly AnySource[], insights: readonly A
 export type Config = z.output<ReturnType<typeof configSchema>>;
 
 /** Rejects LXD and Incus together: facts of two clusters would be mixed. */
-function rejectAlternativeSources(sources: readonly AnySource[], settings: object, context: z.RefinementCtx): void {
+function rejectConflictingSources(sources: readonly AnySource[], settings: object, context: z.RefinementCtx): void {
   const isConfigured = (name: string) => (settings as Readonly<Record<string, unknown>>)[name] !== undefined;
   for (const { name, conflictsWith } of sources) {
     if (conflictsWith === undefined || !isConfigured(name) || !isConfigured(conflictsWith)) continue;
@@ -105,9 +105,9 @@ function rejectAlternativeSources(sources: readonly AnySource[], settings: objec
 /** Schema of `members:`. A member has one key, such as `ceph_host`, for each source that has its own host names. */
 function membersSchema(sources: readonly AnySource[]) {
   const keys = sources.flatMap(({ memberKey }) => (memberKey ? [memberKey] : []));
-  const names = keys.map(({ help, key }) => [key, z.string().min(1).optional().describe(help)] as const);
+  const keySchemas = keys.map(({ help, key }) => [key, z.string().min(1).optional().describe(help)] as const);
   return z
-    .record(z.string().min(1), z.strictObject(Object.fromEntries(names)))
+    .record(z.string().min(1), z.strictObject(Object.fromEntries(keySchemas)))
     .superRefine((members, context) => {
       for (const { key } of keys) rejectDuplicateNames(members, key, context);
     })
@@ -133,7 +133,7 @@ function sourceSchema(source: AnySource) {
   const sourceKeys = source.configSchema as z.ZodObject;
   const schema = sourceKeys
     .safeExtend(targetSettings(source.collectors, source.defaults))
-    // An invalid duration becomes NaN and passes this check, because it is already reported as invalid.
+    // The negated comparison lets an invalid duration (NaN) pass, so that it is not reported twice.
     .refine(({ min_age, stale_after }) => !(Number(min_age) > Number(stale_after)), {
       message: 'longer than stale_after: values would disappear before the next read',
       path: ['min_age'],
@@ -143,7 +143,7 @@ function sourceSchema(source: AnySource) {
   return meta ? schema.meta(meta) : schema;
 }
 
-/** Enabled by default. Accepts a boolean, or the keys of the insight if it has any. */
+/** An insight is enabled by default. Its value is a boolean, or a mapping if the insight has settings. */
 function insightSchema({ configSchema: keys, help }: AnyInsight) {
   const schema = keys
     ? z.union([z.boolean(), keys], { error: 'expected true, false or a mapping of keys' })

@@ -1,6 +1,7 @@
 import type { Metric, MetricType } from '../engine/metric.ts';
 import { serviceLabels } from './services.ts';
 
+/** Maps statistics of a monitored program, such as unbound, to one metric family. */
 export interface StatisticFamily {
   readonly metric: Metric<string>;
   readonly statistic: RegExp;
@@ -31,7 +32,7 @@ interface StatisticValue {
 }
 
 /** Converts statistics to samples of the first matching family. Statistics without a family are ignored. */
-export const valuesOf = (
+export const statisticsToSamples = (
   families: readonly StatisticFamily[],
   statistics: ReadonlyMap<string, number>,
 ): readonly StatisticValue[] =>

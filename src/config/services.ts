@@ -2,7 +2,7 @@ import { isIPv4 } from 'node:net';
 import { z } from 'zod';
 import { SourceError } from '../engine/errors.ts';
 import { gauge } from '../engine/metric.ts';
-import type { Collector, Discovered, OpenSource, TargetSpec } from '../engine/source.ts';
+import type { Collector, DiscoveredAddress, OpenSource, TargetSpec } from '../engine/source.ts';
 import type { ControlAddress, ControlChannel } from '../protocols/control/channel.ts';
 import { ControlProgram } from '../protocols/control/program.ts';
 import { ControlSocket } from '../protocols/control/socket.ts';
@@ -13,7 +13,7 @@ import { readText } from '../protocols/text-file.ts';
 import { readIdentity } from '../protocols/tls/identity.ts';
 import { FoundTargets } from './found-targets.ts';
 import { identityKeys } from './http-access.ts';
-import { instanceAccess, instanceRules } from './instance-rules.ts';
+import { instanceRules, lxdAccessSchema } from './instance-rules.ts';
 import { openCluster } from './lxd-access.ts';
 
 export interface Service {
@@ -25,7 +25,8 @@ export interface Service {
 export const serviceLabels = ['project', 'name', 'member'] as const;
 
 /** Facts of the target `discovery`. */
-export interface SearchFacts {
+export interface DiscoveryFacts {
+  /** Number of instances that match a rule. */
   readonly found: number;
   /** Indexes of the rules under `instances` that match no instance. */
   readonly unmatchedRules?: readonly number[];
@@ -36,15 +37,15 @@ export interface ServiceClient {
   readonly channel: ControlChannel;
 }
 
-/** Keys of a source whose services can run in instances. */
+/** Configuration keys of a source whose services can run in instances. */
 export const instanceKeys = {
-  lxd: instanceAccess('It needs the right to exec in the instances.'),
+  lxd: lxdAccessSchema('It needs the right to exec in the instances.'),
   instances: instanceRules,
 };
 
 const absolutePath = z.string().regex(/^\//, 'not an absolute path');
 
-/** Keys of a service that is listed under `servers`. */
+/** Configuration keys of a service that is listed under `servers`. */
 export const serviceKeys = {
   name: z.string().min(1).describe('Value of the label `name`.'),
   project: z.string().min(1).optional().describe('Value of the label `project`, if the service runs in an instance.'),
@@ -102,7 +103,7 @@ export function checkServices({ instances, lxd, servers }: ServicesConfig, conte
   if (instances.length > 0 && !lxd) report('lxd', 'missing: needed to find instances');
 }
 
-export const accessExample = {
+export const lxdAccessExample = {
   endpoints: ['https://10.0.0.11:8443', 'https://10.0.0.12:8443'],
   certificate: '/etc/rackwatch/services.crt',
   key_file: '/etc/rackwatch/services.key',
@@ -114,18 +115,21 @@ export const remoteControlConfig = (port: number, description: string) =>
   z
     .strictObject({ ...instanceKeys, servers: controlServers(port) })
     .superRefine(checkServices)
-    .meta({ description, example: { lxd: accessExample, instances: [{ project: 'infra', name: 'dns*' }] } });
+    .meta({ description, example: { lxd: lxdAccessExample, instances: [{ project: 'infra', name: 'dns*' }] } });
 
 type ControlServer = z.output<ReturnType<typeof controlServers>>[number];
 
-/** Commands for the control channel, and the name in the server's certificate. */
+/** The commands to send over the control channel, and the name that the server's TLS certificate must have. */
 export interface ControlCommands {
   readonly commands: readonly string[];
   readonly servername: string;
 }
 
-/** @throws if a certificate cannot be read */
-export const listedService = (server: ControlServer, { commands, servername }: ControlCommands): ServiceClient => ({
+/** Creates the client for an entry of `servers`. @throws if a certificate cannot be read */
+export const createServiceClient = (
+  server: ControlServer,
+  { commands, servername }: ControlCommands,
+): ServiceClient => ({
   service: serviceOf(server),
   channel: new ControlSocket(addressOf(server, servername), commands),
 });
@@ -146,20 +150,20 @@ function addressOf(server: ControlServer, servername: string): ControlAddress {
 /** Finds the instances of a service and keeps a client for each. */
 export class ServiceDiscovery {
   readonly #finder: InstanceFinder;
-  readonly #found: FoundTargets<Service, ServiceClient>;
+  readonly #targets: FoundTargets<Service, ServiceClient>;
   #instances: readonly FoundInstance[] | undefined;
 
-  /** @param argv command that reads the service inside the instance */
+  /** @param argv command that prints the service's statistics inside the instance */
   constructor(cluster: LxdCluster, rules: z.output<typeof instanceRules>, argv: readonly string[]) {
     this.#finder = new InstanceFinder(cluster, rules);
-    this.#found = new FoundTargets((service) => {
+    this.#targets = new FoundTargets((service) => {
       const { name: instance, project } = service;
       return specOf({ service, channel: new ControlProgram(new LxdExec(cluster, { project, instance }), argv) });
     });
   }
 
   get specs(): readonly TargetSpec<ServiceClient>[] {
-    return this.#found.specs;
+    return this.#targets.specs;
   }
 
   get unmatchedRules(): readonly number[] {
@@ -167,7 +171,7 @@ export class ServiceDiscovery {
   }
 
   /** Addresses for the service discovery of Prometheus. @throws SourceError `unavailable` before the first search */
-  discover(): readonly Discovered[] {
+  discover(): readonly DiscoveredAddress[] {
     if (!this.#instances) throw new SourceError('unavailable', 'instances have not been read yet');
     return this.#instances.flatMap(({ addresses, member, name, project }) => {
       const address = addresses.find(isIPv4) ?? addresses[0];
@@ -176,10 +180,10 @@ export class ServiceDiscovery {
     });
   }
 
-  /** @returns the number of instances. @throws SourceError */
+  /** Searches for matching instances, updates the targets and returns their number. @throws SourceError */
   async find(signal: AbortSignal): Promise<number> {
     this.#instances = await this.#finder.find(signal);
-    this.#found.replace(this.#instances.map(({ member, name, project }) => ({ project, name, member })));
+    this.#targets.replace(this.#instances.map(({ member, name, project }) => ({ project, name, member })));
     return this.#instances.length;
   }
 }
@@ -196,22 +200,22 @@ export function disambiguateNames<Client>(
 ): readonly TargetSpec<Client>[] {
   return specs.map((spec) => {
     const member = memberOf(spec.client);
-    const isShared = specs.some((other) => other !== spec && other.name === spec.name);
-    return isShared && member !== '' ? { ...spec, name: `${spec.name} on ${member}` } : spec;
+    const isDuplicate = specs.some((other) => other !== spec && other.name === spec.name);
+    return isDuplicate && member !== '' ? { ...spec, name: `${spec.name} on ${member}` } : spec;
   });
 }
 
 /**
  * Opens the services under `servers`. Services in instances are added after the first read of the target `discovery`.
- * @param argv command that reads a service inside an instance
+ * @param argv command that prints a service's statistics inside an instance
  * @throws if a certificate cannot be read
  */
 export function openServices(
   { instances, lxd }: ServicesConfig,
-  listed: readonly ServiceClient[],
+  listedClients: readonly ServiceClient[],
   argv: readonly string[],
 ): OpenSource<ServiceClient | ServiceDiscovery> {
-  const listedSpecs = disambiguateNames(listed.map(specOf), ({ service }) => service.member);
+  const listedSpecs = disambiguateNames(listedClients.map(specOf), ({ service }) => service.member);
   if (!lxd || instances.length === 0) return { targets: () => listedSpecs, close: async () => undefined };
   const cluster = openCluster(lxd);
   const discovery = new ServiceDiscovery(cluster, instances, argv);
@@ -224,7 +228,7 @@ export function openServices(
 }
 
 /** The collector that finds instances, for sources that use `openServices`. */
-export function instancesCollector<Facts extends SearchFacts>(source: string): Collector<ServiceDiscovery, Facts> {
+export function instancesCollector<Facts extends DiscoveryFacts>(source: string): Collector<ServiceDiscovery, Facts> {
   const foundInstances = gauge(`${source}_instances`, {
     help: 'Instances that match a rule under `instances` in the configuration and are not stopped.',
   });
@@ -236,7 +240,7 @@ export function instancesCollector<Facts extends SearchFacts>(source: string): C
     async collect({ client, emit, signal }) {
       const count = await client.find(signal);
       emit(foundInstances, {}, count);
-      // The cast is safe: each target provides only a part of the facts of its source.
+      // The cast is safe: each target provides only a subset of the facts of its source.
       return { found: count, unmatchedRules: client.unmatchedRules } as Facts;
     },
   };

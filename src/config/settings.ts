@@ -10,9 +10,13 @@ export const targetSettings = (
   collectors: readonly { name: string; help: string }[],
   { min_age = '5s', timeout = '9s', stale_after = '3m' }: SettingDefaults = {},
 ) => ({
-  min_age: duration().prefault(min_age).describe('Minimum age of values before a scrape reads the target again.'),
-  timeout: duration().prefault(timeout).describe('Timeout of one collection.'),
-  stale_after: duration().prefault(stale_after).describe('Values older than this are no longer exposed.'),
+  min_age: duration()
+    .prefault(min_age)
+    .describe('A scrape reads the target again only if its last cycle is older than this.'),
+  timeout: duration().prefault(timeout).describe('Timeout of one cycle, which reads the whole target.'),
+  stale_after: duration()
+    .prefault(stale_after)
+    .describe('The metrics of a target are no longer exposed if they are older than this.'),
   max_series: z
     .int()
     .min(1)

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** Adds `http://` to `HOST:PORT`, because a URL parser would take HOST for the scheme. */
+/** Adds `http://` to `HOST:PORT`, because a URL parser would interpret HOST as the scheme. */
 const addScheme = (text: string): string =>
   /^([\w.-]+|\[[\da-f:.]+\]):\d+(\/|$)/i.test(text) ? `http://${text}` : text;
 

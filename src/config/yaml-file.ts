@@ -16,47 +16,47 @@ export interface YamlFile {
   readonly value: unknown;
   /** Syntax errors; if there are any, ignore `value`. */
   readonly errors: readonly { readonly offset: number; readonly message: string }[];
-  /** Start of the node at a path, or of its nearest ancestor if the key is missing. */
+  /** Offset of the node at a path, or of its nearest ancestor if the node is missing. `atKey` selects its key. */
   offsetOf(path: readonly string[], atKey?: boolean): number;
-  /** `FILE:line:column`. */
-  at(offset: number): string;
+  /** Formats an offset as `FILE:line:column`. */
+  formatPosition(offset: number): string;
 }
 
 /** Text that is copied from web pages and word processors can contain these spaces. YAML treats them as letters. */
-const copiedSpaces = /[\u00a0\u2000-\u200a\u202f\u3000]/g;
+const unicodeSpaces = /[\u00a0\u2000-\u200a\u202f\u3000]/g;
 
-/** Web pages also contain these characters, which have no width. */
-const invisible = /[\u200b\u2060\ufeff]/g;
+/** Text that is copied from web pages can also contain these characters. */
+const zeroWidthCharacters = /[\u200b\u2060\ufeff]/g;
 
 export function parseYaml(fileText: string, file: string): YamlFile {
-  const text = fileText.replaceAll(invisible, '').replaceAll(copiedSpaces, ' ');
+  const text = fileText.replaceAll(zeroWidthCharacters, '').replaceAll(unicodeSpaces, ' ');
   const lines = new LineCounter();
   const document = parseDocument(text, { lineCounter: lines, prettyErrors: false });
   const errors = withoutFollowUpErrors(document.errors).map(({ code, message, pos }) => {
     const lineOffset = text.lastIndexOf('\n', pos[0] - 1) + 1;
-    const mistake = messages[code] === undefined ? findMistake(firstLine(text.slice(lineOffset))) : undefined;
+    const mistake = messagesByCode[code] === undefined ? findMistake(firstLine(text.slice(lineOffset))) : undefined;
     if (mistake) return { offset: lineOffset + mistake.column, message: mistake.message };
-    return { offset: pos[0], message: messages[code] ?? firstLine(message) };
+    return { offset: pos[0], message: messagesByCode[code] ?? firstLine(message) };
   });
   let value: unknown;
   try {
     if (errors.length === 0) value = document.toJS();
   } catch (error) {
     // Missing anchors and excessive aliases are only detected by `toJS`.
-    errors.push({ offset: offsetOfAlias(document), message: describeAlias((error as Error).message) });
+    errors.push({ offset: offsetOfAlias(document), message: describeAliasError((error as Error).message) });
   }
   return {
     value,
     errors,
     offsetOf: (path, atKey = false) => offsetOf(document.contents, path, atKey),
-    at: (offset) => {
+    formatPosition: (offset) => {
       const { line, col } = lines.linePos(offset);
       return `${file}:${line}:${col}`;
     },
   };
 }
 
-const messages: Readonly<Partial<Record<YAMLError['code'], string>>> = {
+const messagesByCode: Readonly<Partial<Record<YAMLError['code'], string>>> = {
   TAB_AS_INDENT: 'this line is indented with a tab; YAML allows only spaces',
   DUPLICATE_KEY: 'duplicate key',
   MULTIPLE_DOCS: 'a second document begins here; a configuration has only one',
@@ -71,7 +71,7 @@ const missingSpace = /^(\s*)(?:(-)[^\s-]|(?:- +(?!unix:|\S+:\d+(?:\s|$)))?([a-z_
 /** Finds a common mistake in a line with a syntax error. */
 function findMistake(line: string): { readonly column: number; readonly message: string } | undefined {
   const [, before = '', address] = unquotedAddress.exec(line) ?? [];
-  // Outside of lists and mappings in brackets, only a value that begins with a bracket needs quotes.
+  // Outside of `[...]` and `{...}`, a value needs quotes only if it begins with a bracket.
   if (address !== undefined && (address.startsWith('[') || /[[{]/.test(before)))
     return { column: before.length, message: `put ${address} in quotes: otherwise YAML reads the brackets as a list` };
   const [, indent = '', dash, key = dash] = missingSpace.exec(line) ?? [];
@@ -86,12 +86,12 @@ function withoutFollowUpErrors(errors: readonly YAMLError[]): readonly YAMLError
   return errors.filter((error) => error === first || error.code === 'DUPLICATE_KEY');
 }
 
-const describeAlias = (message: string): string => {
+const describeAliasError = (message: string): string => {
   const [, name] = /^Unresolved alias .*: (.+)$/m.exec(message) ?? [];
   return name === undefined ? firstLine(message) : `put *${name} in quotes: otherwise it refers to an anchor &${name}`;
 };
 
-/** Position of the first alias without an anchor, or else of the first alias. */
+/** Offset of the first alias without an anchor. Falls back to the first alias. */
 function offsetOfAlias(document: Document): number {
   const aliases: { readonly offset: number; readonly isUnresolved: boolean }[] = [];
   visit(document, {
@@ -122,7 +122,7 @@ function stepInto(node: unknown, step: string): { readonly key?: unknown; readon
   return isMap(node) ? (node.items.find(({ key }) => String(key) === step) ?? {}) : {};
 }
 
-/** Position of the value if it is a scalar. With `atKey`, or for a mapping or list, the position of its key. */
+/** Returns the offset of the value, or of the key if `atKey` is set or the value is not a scalar. */
 function offsetOfEntry(key: unknown, value: unknown, atKey: boolean): number | undefined {
   const node = atKey || !isScalar(value) ? key : value;
   return isNode(node) ? node.range?.[0] : undefined;

@@ -9,7 +9,7 @@ export interface Identity {
   readonly fingerprint: string;
 }
 
-interface Subject {
+interface Options {
   readonly commonName: string;
   readonly usage: 'server' | 'client';
   /** Days until the certificate expires; ten years by default, as in LXD. */
@@ -22,10 +22,10 @@ interface Subject {
 const DAY_MS = 86_400_000;
 
 /**
- * Creates a self-signed certificate (RFC 5280) with a P-384 key, like LXD. Node has no function for this. The validity
- * period is in real time, not simulated time, because TLS clients check it.
+ * Creates a self-signed certificate (RFC 5280) with a P-384 key, as LXD does. Node has no API to create one.
+ * The validity period uses real time, not simulated time, because TLS clients check it.
  */
-export function createIdentity({ commonName, usage, ageDays = 1, hosts = [], validDays = 3650 }: Subject): Identity {
+export function createIdentity({ commonName, usage, ageDays = 1, hosts = [], validDays = 3650 }: Options): Identity {
   const { publicKey, privateKey } = generateKeyPairSync('ec', {
     namedCurve: 'secp384r1',
     publicKeyEncoding: { type: 'spki', format: 'der' },
@@ -47,8 +47,8 @@ export function createIdentity({ commonName, usage, ageDays = 1, hosts = [], val
     der(0xa3, sequence(...extensions(usage, hosts))),
   );
   const signature = sign('sha384', toBeSigned, createPrivateKey(privateKey));
-  const raw = sequence(toBeSigned, sequence(oid.ecdsaWithSha384), der(0x03, Buffer.from([0]), signature));
-  const certificate = new X509Certificate(raw);
+  const encoded = sequence(toBeSigned, sequence(oid.ecdsaWithSha384), der(0x03, Buffer.from([0]), signature));
+  const certificate = new X509Certificate(encoded);
   return {
     certificate: certificate.toString(),
     key: privateKey,
@@ -56,7 +56,7 @@ export function createIdentity({ commonName, usage, ageDays = 1, hosts = [], val
   };
 }
 
-/** Encodes tag, length and value (ITU-T X.690 section 8.1). */
+/** Encodes a DER element: tag, length and value (ITU-T X.690 section 8.1). */
 function der(tag: number, ...parts: readonly Uint8Array[]): Buffer {
   const value = Buffer.concat(parts);
   if (value.length < 0x80) return Buffer.concat([Buffer.from([tag, value.length]), value]);
@@ -65,18 +65,18 @@ function der(tag: number, ...parts: readonly Uint8Array[]): Buffer {
 }
 
 const sequence = (...parts: readonly Uint8Array[]): Buffer => der(0x30, ...parts);
-const object = (hex: string): Buffer => der(0x06, Buffer.from(hex, 'hex'));
+const objectId = (hex: string): Buffer => der(0x06, Buffer.from(hex, 'hex'));
 
 const oid = {
-  ecdsaWithSha384: object('2a8648ce3d040303'),
-  organization: object('55040a'),
-  commonName: object('550403'),
-  keyUsage: object('551d0f'),
-  extendedKeyUsage: object('551d25'),
-  basicConstraints: object('551d13'),
-  subjectAltName: object('551d11'),
-  server: object('2b06010505070301'),
-  client: object('2b06010505070302'),
+  ecdsaWithSha384: objectId('2a8648ce3d040303'),
+  organization: objectId('55040a'),
+  commonName: objectId('550403'),
+  keyUsage: objectId('551d0f'),
+  extendedKeyUsage: objectId('551d25'),
+  basicConstraints: objectId('551d13'),
+  subjectAltName: objectId('551d11'),
+  server: objectId('2b06010505070301'),
+  client: objectId('2b06010505070302'),
 };
 
 const attribute = (type: Buffer, text: string): Buffer =>
@@ -89,7 +89,7 @@ const utcTime = (ms: number): Buffer =>
 const extension = (type: Buffer, critical: boolean, value: Buffer): Buffer =>
   sequence(type, ...(critical ? [der(0x01, Buffer.from([0xff]))] : []), der(0x04, value));
 
-function extensions(usage: Subject['usage'], hosts: readonly string[]): Buffer[] {
+function extensions(usage: Options['usage'], hosts: readonly string[]): Buffer[] {
   // The key is for digital signatures and key encipherment (RFC 5280 section 4.2.1.3). The certificate is not a CA.
   return [
     extension(oid.keyUsage, true, der(0x03, Buffer.from([5, 0xa0]))),

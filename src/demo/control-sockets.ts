@@ -8,13 +8,13 @@ import type { RackState } from './state.ts';
 import type { SimulatedSystem } from './system.ts';
 
 interface Service {
-  /** Names of the instances in which the service runs. */
+  /** Matches the names of the instances in which the service runs. */
   readonly instanceNames: RegExp;
-  /** Returns the response to a command; undefined if the service does not run. */
+  /** Returns the response to a command; undefined if the service is not running. */
   readonly answer: (instance: DemoInstance, command: string) => string | undefined;
 }
 
-/** Listens on a unix socket per instance. It accepts one command per connection, like unbound, NSD and HAProxy. */
+/** Opens one unix socket per instance. Each accepts one command per connection, as unbound, NSD and HAProxy do. */
 export async function startControlSockets(
   state: RackState,
   { answer, instanceNames }: Service,
@@ -44,7 +44,7 @@ export async function startControlSockets(
   };
 }
 
-/** One `name=value` per line, as unbound and NSD write statistics. */
+/** Formats statistics as unbound and NSD do: one `name=value` per line. */
 export const formatStatistics = (values: Readonly<Record<string, number>>): string =>
   Object.entries(values)
     .map(([name, value]) => `${name}=${value}\n`)

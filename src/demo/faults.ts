@@ -1,4 +1,4 @@
-/** States of a power supply other than working and failed. */
+/** Abnormal states of a power supply, except for a failure, which is recorded in `failedSupplies`. */
 export type SupplyState = 'removed' | 'input_lost' | 'failure_predicted';
 
 export type SwitchPortFault =
@@ -8,8 +8,8 @@ export type SwitchPortFault =
   | 'bad_frames'
   | 'dim' // weak optical signal
   | 'full' // overloaded, so that the switch drops frames
-  | 'unbundled'
-  | 'misbundled'
+  | 'unbundled' // has a link, but has left its LACP bundle
+  | 'misbundled' // in the LACP bundle of another member
   | 'replugged'; // cabled to another member
 
 /** Growth of a Ceph pool that is filling up. */
@@ -29,13 +29,13 @@ export const noFaults = () => ({
   silentSwitches: new Set<string>(),
   /** Faults by port: `Gi1/0/23`. */
   switchPorts: new Map<string, SwitchPortFault>(),
-  /** `supply`, `fan`, `temperature`, or the `ring` of a stack. */
+  /** Possible values: `supply`, `fan`, `temperature`, and `ring` (the cabling of a switch stack). */
   faultySwitchParts: new Set<string>(),
 
   // Hardware
-  /** Keys are member and power supply: `abydos/PS1`. */
+  /** Each entry names a member and a power supply: `abydos/PS1`. */
   failedSupplies: new Set<string>(),
-  /** Other abnormal states, by member and power supply. */
+  /** Abnormal states other than a failure, by member and power supply. */
   supplyStates: new Map<string, SupplyState>(),
   /** Abnormal readings by member and sensor: `abydos/CPU1 Temp`. */
   readings: new Map<string, number>(),
@@ -63,7 +63,7 @@ export const noFaults = () => ({
   downMonitors: new Set<string>(),
   /** Members whose MDS is down. */
   downMds: new Set<string>(),
-  /** Number of objects without a copy, by pool. */
+  /** Number of objects of which Ceph cannot find a current copy, by pool. */
   unfoundObjects: new Map<string, number>(),
   /** Number of inconsistent placement groups, by pool. */
   inconsistentPgs: new Map<string, number>(),
@@ -78,13 +78,13 @@ export const noFaults = () => ({
   /** Time at which a flag that blocks client IO was set, by flag: `pausewr`. */
   pauseFlags: new Map<string, number>(),
   fillingPools: new Map<string, PoolGrowth>(),
-  /** Used ratio of the quota, by pool. */
+  /** Fraction of the quota that is used, by pool. */
   quotaRatios: new Map<string, number>(),
 
   // Routing
   /** Addresses of peers whose sessions are down on every router: `192.0.2.1`. */
   downPeers: new Set<string>(),
-  /** Peers that are shut down on every router. */
+  /** Peers that are administratively shut down on every router. */
   shutdownPeers: new Set<string>(),
   /** Peers that exceeded their prefix limit. */
   peersOverLimit: new Set<string>(),
@@ -102,7 +102,7 @@ export const noFaults = () => ({
   // OVN
   /** Database servers that are down: `OVN_Northbound/abydos`. */
   downDatabases: new Set<string>(),
-  /** Database servers that have formed their own cluster: `OVN_Northbound/abydos`. */
+  /** Database servers that have formed a separate Raft cluster: `OVN_Northbound/abydos`. */
   splitDatabases: new Set<string>(),
   /** Members whose ovn-northd hangs while it holds the lock. */
   stuckNorthds: new Set<string>(),
@@ -118,7 +118,7 @@ export const noFaults = () => ({
   exhaustedNetworks: new Set<string>(),
   /** Members whose datapath is close to its limit of tracked connections. */
   fullConntrackTables: new Set<string>(),
-  /** Instances whose port is bound but not up: `infra/mail`. */
+  /** Instances whose logical switch port is bound but not up: `infra/mail`. */
   downPorts: new Set<string>(),
   /** Instances whose port is not bound. */
   unboundPorts: new Set<string>(),
@@ -126,7 +126,7 @@ export const noFaults = () => ({
   misplacedPorts: new Map<string, string>(),
 
   // LXD
-  /** Members that wait for the others to be upgraded. */
+  /** Members that are blocked until the other members are upgraded. */
   blockedMembers: new Set<string>(),
   /** Ratio of used memory, by member. */
   hostMemoryRatios: new Map<string, number>(),
@@ -134,8 +134,8 @@ export const noFaults = () => ({
   oomKills: new Map<string, number>(),
   /** Ratio of used disk space, by instance: `infra/mail`. */
   fullDisks: new Map<string, number>(),
-  /** Instances with a NIC whose name forges a series: `ci/runner1`. */
-  forgingInstances: new Set<string>(),
+  /** Instances with a malicious NIC name that injects a sample into LXD's metrics: `ci/runner1`. */
+  labelInjections: new Set<string>(),
   /** How far the clock of a member is ahead, in milliseconds. */
   clockOffsets: new Map<string, number>(),
   /** Members that were not rebooted after an upgrade. */
@@ -152,33 +152,33 @@ export const noFaults = () => ({
   silentAgents: new Set<string>(),
   /** Networks that LXD could not start: `web/cdn`. */
   failedNetworks: new Set<string>(),
-  /** Networks whose peer was deleted at the other end: `home/home`. */
+  /** Networks whose peering was deleted by the peer network: `home/home`. */
   deletedPeers: new Set<string>(),
   /** Start time of deletions that hang, by instance. */
   stuckDeletions: new Map<string, number>(),
-  /** Days since the last update of images, by project. */
+  /** Days since the images of a project were last updated, by project. */
   imageAges: new Map<string, number>(),
   /** Members whose local storage pool cannot be read. */
   failedPools: new Set<string>(),
 
   // Services
-  /** Instances whose DNS server does not run: `infra/dns1`. */
+  /** Instances whose DNS server is not running: `infra/dns1`. */
   deadDnsServers: new Set<string>(),
-  /** Time of the last zone transfer of DNS servers with old zones, in milliseconds since the epoch. */
+  /** Time of the last successful zone transfer in milliseconds since the epoch, by instance. */
   staleZones: new Map<string, number>(),
   /** DNS servers whose zones have expired. */
   expiredZones: new Set<string>(),
   /** NSIDs of unknown servers that answer at the anycast address. */
   foreignDnsServers: new Set<string>(),
-  /** Time since which a resolver cannot reach other servers. */
+  /** Time at which a resolver lost its connection to upstream servers, by instance. */
   cutOffResolvers: new Map<string, number>(),
-  /** Load balancers that do not run, by the name of their instance. */
+  /** Names of the instances in which HAProxy is not running. */
   deadBalancers: new Set<string>(),
-  /** Number of failed reloads, by load balancer. */
+  /** Number of failed HAProxy reloads, by instance name. */
   failedReloads: new Map<string, number>(),
-  /** Web servers that do not answer their load balancers. */
+  /** Web servers that do not respond to HAProxy. */
   deadWebServers: new Set<string>(),
-  /** Time since which a backend has no server. */
-  lostBackends: new Map<string, number>(),
+  /** Time at which the last server of an HAProxy backend went down, by backend. */
+  backendsDownSince: new Map<string, number>(),
   busyBackends: new Set<string>(),
 });

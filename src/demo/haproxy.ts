@@ -3,11 +3,11 @@ import { type DemoInstance, instances } from './rack.ts';
 import type { RackState } from './state.ts';
 import type { SimulatedSystem } from './system.ts';
 
-/** Per frontend of each load balancer. */
+/** Request rate of each frontend. */
 const REQUESTS_PER_SECOND = 25;
 const DAY_SECONDS = 86_400;
-/** Pattern for the names of the server instances, by backend. */
-const backends: Readonly<Record<string, RegExp>> = { www: /^www\d$/, blog: /^blog$/ };
+/** For each backend, a pattern that matches the names of the instances that serve it. */
+const serverPatterns: Readonly<Record<string, RegExp>> = { www: /^www\d$/, blog: /^blog$/ };
 const SESSION_LIMIT = 1000;
 
 /** Simulates HAProxy in the instances haproxy1 to haproxy3, which all have the same backends. */
@@ -17,8 +17,8 @@ export async function startHaproxy(state: RackState): Promise<SimulatedSystem> {
     answer: ({ name }, command) => {
       if (state.faults.deadBalancers.has(name)) return undefined;
       if (command.startsWith('show info;show stat;')) return `${describeProcess(state)}\n${describeProxies(state)}\n`;
-      const failed = state.faults.failedReloads.get(name) ?? 0;
-      return `#<PID> <type> <reloads> <uptime> <version>\n7 master 3 [failed: ${failed}] 0d01h00m00s 2.6.12\n`;
+      const failedReloads = state.faults.failedReloads.get(name) ?? 0;
+      return `#<PID> <type> <reloads> <uptime> <version>\n7 master 3 [failed: ${failedReloads}] 0d01h00m00s 2.6.12\n`;
     },
   });
   // One socket serves as both stats socket and master socket. The command determines the response.
@@ -34,7 +34,7 @@ function describeProcess({ clock }: RackState): string {
   return `Name: HAProxy\nVersion: 2.6.12\nStart_time_sec: ${startedAt}\n`;
 }
 
-/** A line of `show stat` by column. */
+/** One CSV line of `show stat`: its values by column name. */
 type Line = Readonly<Record<string, string | number>>;
 
 const columns = [
@@ -43,22 +43,22 @@ const columns = [
 ];
 
 function describeProxies(state: RackState): string {
-  const lines = Object.entries(backends).flatMap(([proxy, names]) => proxyLines(state, proxy, names));
+  const lines = Object.entries(serverPatterns).flatMap(([proxy, pattern]) => proxyLines(state, proxy, pattern));
   const rows = lines.map((line) => `${columns.map((column) => line[column] ?? '').join()},\n`);
   return `# ${columns.join()},\n${rows.join('')}`;
 }
 
-function proxyLines(state: RackState, proxy: string, names: RegExp): readonly Line[] {
-  const servers = instances.filter(({ name, project }) => project === 'web' && names.test(name));
+function proxyLines(state: RackState, proxy: string, serverPattern: RegExp): readonly Line[] {
+  const servers = instances.filter(({ name, project }) => project === 'web' && serverPattern.test(name));
   const isUp = (server: DemoInstance) => state.isRunning(server) && !state.faults.deadWebServers.has(server.name);
   const serversUp = servers.filter(isUp).length;
   const requests = requestsAt(state.clock.now());
-  const lostAt = state.faults.lostBackends.get(proxy);
-  // Only requests after `lostAt` count as failed, so that the 2xx counter (requests minus failures) never decreases.
-  const failed = lostAt === undefined ? 0 : Math.max(0, requests - requestsAt(lostAt));
+  const downSince = state.faults.backendsDownSince.get(proxy);
+  // Only requests after `downSince` fail, so that the 2xx counter (requests minus failures) never decreases.
+  const failures = downSince === undefined ? 0 : Math.max(0, requests - requestsAt(downSince));
   const isBusy = state.faults.busyBackends.has(proxy);
   const traffic = { stot: requests, bin: requests * 700, bout: requests * 21_000, req_tot: requests };
-  const responses = { hrsp_2xx: requests - failed, hrsp_4xx: Math.floor(requests / 50), hrsp_5xx: failed };
+  const responses = { hrsp_2xx: requests - failures, hrsp_4xx: Math.floor(requests / 50), hrsp_5xx: failures };
   return [
     {
       pxname: proxy,
@@ -86,7 +86,7 @@ function proxyLines(state: RackState, proxy: string, names: RegExp): readonly Li
       qcur: isBusy ? 140 : 0,
       qtime: isBusy ? 2100 : 0,
       rtime: 35,
-      econ: failed,
+      econ: failures,
       eresp: 0,
     },
   ];

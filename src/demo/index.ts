@@ -29,9 +29,9 @@ const startFunctions: Readonly<Record<string, (state: RackState) => Promise<Simu
 };
 
 export interface DemoRack {
-  /** Values of the key `sources:` of the configuration. */
+  /** The `sources:` section of a rackwatch configuration that monitors this simulated cluster. */
   readonly sources: Readonly<Record<string, SimulatedSystem['config']>>;
-  /** Values of the key `insights:` of the configuration. */
+  /** The `insights:` section of the same configuration. */
   readonly insights: Readonly<Record<string, object>>;
   readonly state: RackState;
   /** Stops all servers and removes their files. */

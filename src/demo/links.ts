@@ -9,7 +9,7 @@ export interface HostLink {
   readonly name: string;
   readonly kind: 'physical' | 'bond' | 'vlan' | 'bridge';
   readonly mtu: number;
-  /** Names of the lower devices: the legs of a bond, the parent of a VLAN, the ports of a bridge. */
+  /** Names of the lower devices: the ports of a bond, the parent of a VLAN, the ports of a bridge. */
   readonly lower: readonly string[];
   readonly vlan?: number;
   /** Speed of a physical port in Mbit/s. */
@@ -17,9 +17,9 @@ export interface HostLink {
 }
 
 /**
- * Six ports on three cards: two of 1 Gbit/s to the switch, and two of 10 Gbit/s directly to each of the two
- * neighbouring servers, on different cards. VLAN 50 is the WAN, 51 the uplink of the OVN networks, 52 the hosts, 53 the
- * BMCs.
+ * Each server has six ports on three cards. Two 1 Gbit/s ports connect to the switch. Four 10 Gbit/s ports form the
+ * mesh: two ports on different cards connect directly to each of the two neighbouring servers.
+ * The VLANs are 50 (WAN), 51 (uplink of the OVN networks), 52 (hosts) and 53 (BMCs).
  */
 export const hostLinks: readonly HostLink[] = [
   { name: 'eno1', kind: 'physical', mtu: 1500, lower: [], speed: 1000 },
@@ -40,7 +40,7 @@ export const hostLinks: readonly HostLink[] = [
 
 type Direction = 'receive' | 'send';
 
-/** Bytes per second. The traffic of the switch bond is that of its VLANs. */
+/** Mean bytes per second, by device. bond-sw01 is not listed, because its traffic is the sum of its VLANs. */
 const traffic: Readonly<Record<string, Readonly<Record<Direction, number>>>> = {
   'bond-sw01.50': { receive: 7.5e6, send: 3.1e6 },
   'bond-sw01.51': { receive: 3.3e6, send: 7.9e6 },
@@ -74,32 +74,32 @@ export function linkStateOf(member: string, link: HostLink, state: RackState): L
   };
 }
 
-/** Counters start at boot and do not rise without a carrier. */
+/** The byte counter of a device. It starts at boot, and does not increase while the device has no carrier. */
 function bytesOf(member: string, link: HostLink, direction: Direction, state: RackState): number {
-  if (link.kind === 'bond') return sumOf(link.lower, (leg) => bytesOf(member, findLink(leg), direction, state));
+  if (link.kind === 'bond') return sumOf(link.lower, (port) => bytesOf(member, findLink(port), direction, state));
   const outages = outagesOf(member, link, state);
   const bootedAt = state.bootedAt(member);
   const now = state.clock.now();
   const bytes = sumOf(flowsOf(member, link, direction), (flow) => {
-    const lostBytes = sumOf(outages, ({ from, to = now }) => totalOver(flow, Math.max(from, bootedAt), to));
-    return totalOver(flow, bootedAt, now) - lostBytes;
+    const bytesDuringOutages = sumOf(outages, ({ from, to = now }) => totalOver(flow, Math.max(from, bootedAt), to));
+    return totalOver(flow, bootedAt, now) - bytesDuringOutages;
   });
   return Math.floor(bytes) + surgeBytes(member, link, state);
 }
 
-/** Ratio of the port speed that remains after the Ethernet overhead. */
+/** Fraction of the port speed that is usable after Ethernet overhead. */
 const USABLE_RATIO = 0.94;
 
-/** Additional bytes in each direction from the periods in which the port was saturated. */
+/** Extra bytes that the port transferred in each direction while it was saturated. */
 function surgeBytes(member: string, { name, speed = 0 }: HostLink, state: RackState): number {
   const now = state.clock.now();
-  const surgeMs = sumOf(state.surges.spansOf(`${member}/${name}`), ({ from, to = now }) =>
+  const surgeMs = sumOf(state.saturatedPeriods.spansOf(`${member}/${name}`), ({ from, to = now }) =>
     Math.max(0, to - Math.max(from, state.bootedAt(member))),
   );
   return Math.floor((surgeMs / 1000) * ((speed * 1e6) / 8) * USABLE_RATIO);
 }
 
-/** Traffic of a device. The legs of a bond share its traffic. */
+/** The traffic flows through a device. The traffic of a bond is split between its two ports. */
 function flowsOf(member: string, link: HostLink, direction: Direction): readonly Wave[] {
   const bond = hostLinks.find(({ kind, lower }) => kind === 'bond' && lower.includes(link.name));
   const share = bond ? (bond.lower[0] === link.name ? 0.55 : 0.45) : 1;
@@ -121,16 +121,16 @@ function outagesOf(member: string, link: HostLink, state: RackState): readonly S
     return lowerOutages.reduce((common, outages) => common.flatMap((a) => outages.flatMap((b) => overlap(a, b))));
   }
   const peer = peerOf(member, link.name);
-  return merge([...state.linkOutagesOf(member, link.name), ...(peer ? state.outagesOf(peer) : [])]);
+  return mergeSpans([...state.linkOutagesOf(member, link.name), ...(peer ? state.outagesOf(peer) : [])]);
 }
 
-/** The server at the other end of a mesh port. If it is off, the port has no carrier. */
+/** The server at the other end of a mesh port. The port has no carrier while that server is down. */
 function peerOf(member: string, device: string): string | undefined {
-  const isNext = findLink('bond-mesh01').lower.includes(device);
-  if (!isNext && !findLink('bond-mesh02').lower.includes(device)) return undefined;
+  const leadsToNext = findLink('bond-mesh01').lower.includes(device);
+  if (!leadsToNext && !findLink('bond-mesh02').lower.includes(device)) return undefined;
   // The servers form a ring: the first bond leads to the next server, the second to the previous one.
   const index = members.findIndex(({ name }) => name === member);
-  return members[(index + (isNext ? 1 : members.length - 1)) % members.length]?.name;
+  return members[(index + (leadsToNext ? 1 : members.length - 1)) % members.length]?.name;
 }
 
 const overlap = (a: Span, b: Span): readonly Span[] => {
@@ -140,7 +140,7 @@ const overlap = (a: Span, b: Span): readonly Span[] => {
   return [to === Number.POSITIVE_INFINITY ? { from } : { from, to }];
 };
 
-function merge(spans: readonly Span[]): readonly Span[] {
+function mergeSpans(spans: readonly Span[]): readonly Span[] {
   const merged: Span[] = [];
   for (const span of [...spans].sort((a, b) => a.from - b.from)) {
     const last = merged.at(-1);

@@ -6,7 +6,7 @@ const GIB = 2 ** 30;
 const MIB = 2 ** 20;
 const DAY_MS = 86_400_000;
 
-/** Two E5-2650 v4 and sixteen DIMMs of 16 GiB in each server. */
+/** Each server has two Xeon E5-2650 v4 CPUs and sixteen 16 GiB DIMMs. */
 export const hostCpu = { sockets: 2, coresPerSocket: 12, threadsPerCore: 2, threads: 48 } as const;
 export const hostMemoryBytes = 256 * GIB;
 
@@ -27,13 +27,13 @@ export interface InstanceLoad {
   readonly diskSizeBytes: number;
 }
 
-interface Profile {
+interface LoadProfile {
   readonly cpu: Wave;
   readonly receive: Wave;
   readonly send: Wave;
   readonly read: Wave;
   readonly write: Wave;
-  /** Used ratio of the memory limit. */
+  /** Fraction of the memory limit that the instance uses. */
   readonly memoryShare: number;
   readonly processes: number;
   readonly diskSizeBytes: number;
@@ -43,22 +43,22 @@ interface Profile {
 
 const profiles = new Map(instances.map((instance) => [instance, createProfile(instance)] as const));
 
-function createProfile(instance: DemoInstance): Profile {
-  /** A constant pseudo-random number for each property. */
+function createProfile(instance: DemoInstance): LoadProfile {
+  /** Returns a pseudo-random number that is always the same for the same instance and property. */
   const valueBetween = (property: string, low: number, high: number) =>
     low + (high - low) * fractionOf(`${instance.key}/${property}`);
-  // The square makes most instances idle and a few busy.
-  const wave = (property: string, low: number, high: number) => ({
+  // Squaring the random number makes most instances idle and a few busy.
+  const createWave = (property: string, low: number, high: number) => ({
     mean: low + (high - low) * valueBetween(property, 0, 1) ** 2,
     phase: valueBetween(`${property} phase`, 0, 1),
   });
   const diskSizeBytes = Math.round(valueBetween('disk', 1, 5)) * 10 * GIB;
   return {
-    cpu: wave('cpu', 0.02 * instance.cpus, 0.45 * instance.cpus),
-    receive: wave('receive', 2e3, 2e6),
-    send: wave('send', 2e3, 2e6),
-    read: wave('read', 1e3, 1e6),
-    write: wave('write', 5e3, 8e5),
+    cpu: createWave('cpu', 0.02 * instance.cpus, 0.45 * instance.cpus),
+    receive: createWave('receive', 2e3, 2e6),
+    send: createWave('send', 2e3, 2e6),
+    read: createWave('read', 1e3, 1e6),
+    write: createWave('write', 5e3, 8e5),
     memoryShare: valueBetween('memory', 0.2, 0.75),
     processes: Math.round(valueBetween('processes', 12, 140)),
     diskSizeBytes,
@@ -69,7 +69,7 @@ function createProfile(instance: DemoInstance): Profile {
 
 /** The load of a running instance. */
 export function loadOf(instance: DemoInstance, state: RackState): InstanceLoad {
-  const profile = profiles.get(instance) as Profile;
+  const profile = profiles.get(instance) as LoadProfile;
   const now = state.clock.now();
   const { since } = state.placementOf(instance);
   const countSinceStart = (wave: Wave) => Math.floor(totalOver(wave, since, now));
@@ -88,18 +88,18 @@ export function loadOf(instance: DemoInstance, state: RackState): InstanceLoad {
     sentPackets: Math.floor(sentBytes / 640),
     readBytes: countSinceStart(profile.read),
     writtenBytes: countSinceStart(profile.write),
-    diskUsedBytes: usedDiskOf(instance, state),
+    diskUsedBytes: usedDiskBytesOf(instance, state),
     diskSizeBytes: profile.diskSizeBytes,
   };
 }
 
-/** Used disk space, which grows to at most 90 %. */
-export function usedDiskOf(instance: DemoInstance, state: RackState): number {
-  const { diskGrowthPerDay, diskSizeBytes, diskUsedBytes } = profiles.get(instance) as Profile;
+/** Used disk space in bytes. It grows over time up to 90 % of the disk, unless the fault `fullDisks` overrides it. */
+export function usedDiskBytesOf(instance: DemoInstance, state: RackState): number {
+  const { diskGrowthPerDay, diskSizeBytes, diskUsedBytes } = profiles.get(instance) as LoadProfile;
   const usedRatio = state.faults.fullDisks.get(instance.key);
   if (usedRatio !== undefined) return roundToPages(usedRatio * diskSizeBytes);
-  const ageDays = Math.max(0, state.clock.now() - state.bootedAt(instance.home)) / DAY_MS;
-  return roundToPages(Math.min(diskUsedBytes + diskGrowthPerDay * ageDays, 0.9 * diskSizeBytes));
+  const uptimeDays = Math.max(0, state.clock.now() - state.bootedAt(instance.home)) / DAY_MS;
+  return roundToPages(Math.min(diskUsedBytes + diskGrowthPerDay * uptimeDays, 0.9 * diskSizeBytes));
 }
 
 export interface HostLoad {
@@ -108,7 +108,7 @@ export interface HostLoad {
   readonly processes: number;
 }
 
-/** Resource usage of the instances, OSDs and daemons of a member. */
+/** Total resource usage of a member, including its instances, OSDs and daemons. */
 export function hostLoadOf(member: string, state: RackState): HostLoad {
   const now = state.clock.now();
   const osdCount = osds.filter((osd) => osd.member === member).length;
@@ -118,7 +118,7 @@ export function hostLoadOf(member: string, state: RackState): HostLoad {
     const { memoryBytes, processes } = loadOf(instance, state);
     total.memoryUsedBytes += memoryBytes;
     total.processes += processes;
-    total.load += rateAt((profiles.get(instance) as Profile).cpu, now);
+    total.load += rateAt((profiles.get(instance) as LoadProfile).cpu, now);
   }
   const usedRatio = state.faults.hostMemoryRatios.get(member);
   const memoryUsedBytes = usedRatio === undefined ? total.memoryUsedBytes : usedRatio * hostMemoryBytes;

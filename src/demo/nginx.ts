@@ -8,14 +8,14 @@ const DAY_SECONDS = 86_400;
 
 /** Simulates nginx in the instance www1. Its counters start at midnight. */
 export async function startNginx({ clock }: RackState): Promise<SimulatedSystem> {
-  const status = createServer((_request, response) => {
+  const server = createServer((_request, response) => {
     const requests = Math.floor(((clock.now() / 1000) % DAY_SECONDS) * REQUESTS_PER_SECOND);
     const accepted = Math.ceil(requests / 4);
     response.end(
       `Active connections: 9 \nserver accepts handled requests\n ${accepted} ${accepted} ${requests} \nReading: 0 Writing: 2 Waiting: 7 \n`,
     );
   });
-  const { close, port } = await listen(status);
+  const { close, port } = await listen(server);
   const url = `http://127.0.0.1:${port}/stub_status`;
   return { config: { servers: [{ name: 'www1', project: 'web', url }] }, close };
 }

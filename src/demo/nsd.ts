@@ -4,10 +4,9 @@ import type { RackState } from './state.ts';
 import type { SimulatedSystem } from './system.ts';
 
 const QUERIES_PER_SECOND = 40;
-/** The simulated servers restart at midnight. */
 const DAY_SECONDS = 86_400;
 
-/** Simulates NSD in the instances dns1 to dns3. */
+/** Simulates NSD in the instances dns1 to dns3. Their counters restart at midnight. */
 export const startNsd = (state: RackState): Promise<SimulatedSystem> =>
   startControlSockets(state, {
     instanceNames: /^dns\d$/,

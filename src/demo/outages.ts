@@ -1,10 +1,10 @@
-/** A period in milliseconds since the epoch; without `to` it has not ended. */
+/** A period of time. Both ends are in milliseconds since the epoch, and `to` is absent until the period ends. */
 export interface Span {
   readonly from: number;
   readonly to?: number;
 }
 
-/** Outages by name, oldest first. */
+/** Records the outages of named objects, such as members or links, oldest first. */
 export class Outages {
   readonly #spans = new Map<string, readonly Span[]>();
 

@@ -6,7 +6,7 @@ export interface Placement {
   readonly location: string;
   readonly running: boolean;
   readonly since: number;
-  /** The member that it was evacuated from. */
+  /** The member from which the instance was evacuated. */
   readonly origin?: string;
 }
 
@@ -26,7 +26,7 @@ export class Placements {
     return placements.findLast(({ since }) => since <= now) ?? (placements[0] as Placement);
   }
 
-  /** Adds a placement and removes planned ones. */
+  /** Adds a placement, which replaces any future placements of the instance. */
   append(instance: DemoInstance, placement: Placement): void {
     this.#placements.set(instance, [...this.#pastAndCurrentPlacements(instance), placement]);
   }

@@ -5,7 +5,7 @@ import { formatUuid } from './uuid.ts';
 /**
  * Inventory of the simulated cluster. All simulated systems use it, so that they are consistent. The reference cluster
  * has three servers, nine projects, 63 instances on twelve OVN networks, twelve OSDs and three routers. A larger one
- * has more members, OSDs and tenants.
+ * (see size.ts) has more members, OSDs, projects and instances.
  */
 export interface DemoMember {
   readonly name: string;
@@ -17,12 +17,12 @@ export interface DemoMember {
 export interface DemoNetwork {
   /** Name in LXD. */
   readonly name: string;
-  /** Id in the database of LXD, and in names of OVN objects: `lxd-net<id>-…`. */
+  /** ID in the LXD database, also used in the names of OVN objects: `lxd-net<id>-…`. */
   readonly id: number;
   readonly project: string;
   readonly ipv4: string;
   readonly ipv6: string;
-  /** True if the IPv4 subnet is announced, false if it uses NAT. */
+  /** True if the IPv4 subnet is announced by BGP, false if it uses NAT. */
   readonly routed: boolean;
   /** Address of the network's router on the uplink. */
   readonly uplinkIpv4: string;
@@ -30,7 +30,7 @@ export interface DemoNetwork {
 }
 
 export interface DemoInstance {
-  /** `infra/mail` */
+  /** Project and name, such as `infra/mail`. */
   readonly key: string;
   readonly project: string;
   readonly name: string;
@@ -45,7 +45,7 @@ export interface DemoInstance {
   readonly cpus: number;
   readonly memoryBytes: number;
   readonly stopped: boolean;
-  /** True for services with one instance per member, which are stopped and not moved by an evacuation. */
+  /** True if an evacuation stops the instance instead of moving it. Set for services with an instance per member. */
   readonly pinned: boolean;
   /** Announced /32 route of an anycast service or public address. */
   readonly externalRoute?: string;
@@ -84,7 +84,7 @@ export const voters: readonly DemoMember[] = members.slice(0, members.length < 5
 const memberName = (index: number): string => (members[index % members.length] as DemoMember).name;
 
 /** Names of instances by project. A name with `*` stands for one instance on each of the first three members. */
-const referenceNames: Readonly<Record<string, readonly string[]>> = {
+const referenceInstanceNames: Readonly<Record<string, readonly string[]>> = {
   infra: ['frr*', 'dns*', 'ntp*', 'ldap1', 'ldap2', 'vault', 'mirror', 'mail', 'bastion', 'netbox', 'backup'],
   web: ['haproxy*', 'www1', 'www2', 'blog', 'wiki', 'cdn1', 'cdn2'],
   db: ['pg*', 'redis1', 'redis2', 'mariadb'],
@@ -97,17 +97,17 @@ const referenceNames: Readonly<Record<string, readonly string[]>> = {
 };
 
 const INSTANCES_PER_TENANT = 100;
-const tenantInstances = size.instances - 63;
+const tenantInstanceCount = size.instances - 63;
 
-/** Additional projects of a larger cluster, each with a network. */
-const tenantNames: Readonly<Record<string, readonly string[]>> = Object.fromEntries(
-  createList(Math.ceil(tenantInstances / INSTANCES_PER_TENANT), (tenant) => {
-    const count = Math.min(INSTANCES_PER_TENANT, tenantInstances - tenant * INSTANCES_PER_TENANT);
+/** Names of instances by tenant. A tenant is an additional project of a larger cluster, with its own network. */
+const tenantInstanceNames: Readonly<Record<string, readonly string[]>> = Object.fromEntries(
+  createList(Math.ceil(tenantInstanceCount / INSTANCES_PER_TENANT), (tenant) => {
+    const count = Math.min(INSTANCES_PER_TENANT, tenantInstanceCount - tenant * INSTANCES_PER_TENANT);
     return [`tenant${tenant + 1}`, createList(count, (index) => `t${tenant + 1}-app${index + 1}`)];
   }),
 );
 
-const instanceNames = { ...referenceNames, ...tenantNames };
+const instanceNames = { ...referenceInstanceNames, ...tenantInstanceNames };
 
 export const projects: readonly string[] = Object.keys(instanceNames);
 
@@ -124,7 +124,7 @@ const networkNames: readonly (readonly [project: string, name: string])[] = [
   ['home', 'home'],
   ['lab', 'lab'],
   ['lab', 'k8s'],
-  ...Object.keys(tenantNames).map((tenant) => [tenant, tenant] as const),
+  ...Object.keys(tenantInstanceNames).map((tenant) => [tenant, tenant] as const),
 ];
 
 /** Public addresses are documentation prefixes (RFC 5737, RFC 3849). The uplink is 172.17.0.0/24. */
@@ -167,7 +167,7 @@ export const loadBalancers: readonly DemoListener[] = [
   { network: 'cdn', listenAddress: '203.0.113.81', port: 443, backends: ['www1', 'cdn1'] },
 ];
 
-/** OSDs are distributed evenly over the members. Half of the OSDs of a member are hdd. */
+/** OSDs are distributed evenly over the members. Half of each member's OSDs have the device class hdd. */
 export const osds: readonly DemoOsd[] = members.flatMap(({ name: member }, index) => {
   const firstId = Math.floor((index * size.osds) / members.length);
   const count = Math.floor(((index + 1) * size.osds) / members.length) - firstId;

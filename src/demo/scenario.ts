@@ -9,8 +9,8 @@ export interface Scenario {
   readonly steps: readonly Step[];
 }
 
-/** Scenarios of one part of the cluster. */
-export interface Chapter {
+/** Related scenarios, which the demo lists under one title. */
+export interface ScenarioGroup {
   readonly title: string;
   readonly scenarios: readonly Scenario[];
 }
@@ -23,27 +23,27 @@ export interface Step {
   act(state: RackState): void;
 }
 
-export interface Play {
+export interface ScenarioRun {
   readonly scenario: Scenario;
   /** Messages of the finished steps. */
   readonly log: readonly { readonly at: number; readonly text: string }[];
-  /** Resolves after the last step or `stop`. */
+  /** Resolves after the last step, or when `stop` is called. */
   readonly ended: Promise<void>;
   /** Cancels the remaining steps, but does not reset the cluster. */
   stop(): void;
 }
 
-/** Plays a scenario `state.speed` times faster than written. @param onStep called with the message of each step */
-export function play(state: RackState, scenario: Scenario, onStep: (message: string) => void = () => {}): Play {
+/** Plays a scenario, with its delays divided by `state.speed`. Calls `onStep` with the message of each step. */
+export function play(state: RackState, scenario: Scenario, onStep: (message: string) => void = () => {}): ScenarioRun {
   const log: { at: number; text: string }[] = [];
-  let end = () => {};
+  let resolveEnded = () => {};
   const ended = new Promise<void>((resolve) => {
-    end = resolve;
+    resolveEnded = resolve;
   });
   let timer: NodeJS.Timeout | undefined;
   const scheduleStep = (index: number) => {
     const step = scenario.steps[index];
-    if (!step) return end();
+    if (!step) return resolveEnded();
     timer = setTimeout(
       () => {
         step.act(state);
@@ -61,7 +61,7 @@ export function play(state: RackState, scenario: Scenario, onStep: (message: str
     ended,
     stop: () => {
       clearTimeout(timer);
-      end();
+      resolveEnded();
     },
   };
 }

@@ -19,9 +19,9 @@ export async function listen(server: Server, address: number | string = 0): Prom
   });
   server.listen(typeof address === 'string' ? { path: address } : { host: '127.0.0.1', port: address });
   await once(server, 'listening');
-  const bound = server.address();
+  const boundAddress = server.address();
   return {
-    port: typeof bound === 'object' && bound ? bound.port : 0,
+    port: typeof boundAddress === 'object' && boundAddress ? boundAddress.port : 0,
     close: async () => {
       const closed = once(server, 'close');
       server.close();

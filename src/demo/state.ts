@@ -5,7 +5,7 @@ import { type Placement, Placements } from './placements.ts';
 import { type DemoInstance, type DemoNetwork, instances, members } from './rack.ts';
 import { fractionOf } from './wave.ts';
 
-/** An evacuation, healing or restore. The status of the member changes at the start, and instances move until `to`. */
+/** An evacuation, healing or restore. The member's status changes at `from`, and its instances move until `to`. */
 export interface Maintenance extends Required<Span> {
   readonly kind: 'evacuate' | 'heal' | 'restore';
   readonly member: string;
@@ -32,11 +32,11 @@ const MOVE_MS_PER_INSTANCE = 2000;
 
 /**
  * State of the simulated cluster, shared by all simulated systems, so that a failed member is down in every layer.
- * Getters depend on the clock, and changes apply from its current time on.
+ * Queries return the state at the current time of `clock`, and changes take effect at that time.
  */
 export class RackState {
   readonly clock: WallClock;
-  /** Speed factor of moves and failovers. */
+  /** Speeds up instance moves and failovers: 2 halves their duration. */
   readonly speed: number;
   readonly server: LxdFlavor;
   readonly faults = noFaults();
@@ -47,8 +47,8 @@ export class RackState {
   readonly #placements: Placements;
   /** Outages of routing sessions, by the address of the peer. */
   readonly sessionOutages = new Outages();
-  /** Periods in which a port was saturated, by member and port: `abydos/enp3s0f0`. */
-  readonly surges = new Outages();
+  /** Periods in which a network port was saturated. Keys have the form `abydos/enp3s0f0` (member/port). */
+  readonly saturatedPeriods = new Outages();
   /** Unresolved warnings of LXD. */
   readonly warnings = new Set<DemoWarning & { readonly at: number }>();
   readonly #linkOutages = new Outages();
@@ -75,7 +75,7 @@ export class RackState {
     return !this.#outages.isActive(this.#checkName(member));
   }
 
-  /** Whether the power of a member is on, even if the member does not answer. */
+  /** A member can be powered on and still be unreachable. */
   isPowered(member: string): boolean {
     return this.#member(member).powered;
   }
@@ -84,7 +84,7 @@ export class RackState {
     return this.#member(member).evacuated;
   }
 
-  /** Outages of a member. The last span has no end while it is down. */
+  /** Outages of a member. The last span has no end while the member is down. */
   outagesOf(member: string): readonly Span[] {
     return this.#outages.spansOf(this.#checkName(member));
   }
@@ -123,7 +123,7 @@ export class RackState {
   }
 
   /**
-   * Moves the instances of a member away one by one, and stops the pinned ones.
+   * Moves the instances of a member away one by one, and stops those that cannot be moved (`pinned`).
    * @throws if no other member is available
    */
   evacuate(member: string): void {
@@ -131,30 +131,30 @@ export class RackState {
   }
 
   #moveAway(kind: 'evacuate' | 'heal', member: string): void {
-    const targets = members.map(({ name }) => name).filter((name) => name !== member && this.#canHost(name));
-    if (targets.length === 0) throw new Error(`no other member is available for the instances of ${member}`);
-    this.#update(member, { evacuated: true });
+    const destinations = members.map(({ name }) => name).filter((name) => name !== member && this.#canHost(name));
+    if (destinations.length === 0) throw new Error(`no other member is available for the instances of ${member}`);
+    this.#updateMember(member, { evacuated: true });
     this.#placements.cancelPlannedMoves(member);
-    const affected = instances.filter((instance) => {
+    const affectedInstances = instances.filter((instance) => {
       const { location, running } = this.placementOf(instance);
       return location === member && (running || !instance.pinned);
     });
-    this.#scheduleMoves(kind, member, affected, (instance, index) =>
+    this.#scheduleMoves(kind, member, affectedInstances, (instance, index) =>
       instance.pinned
         ? { location: member, running: false }
-        : { location: targets[index % targets.length] as string, origin: member },
+        : { location: destinations[index % destinations.length] as string, origin: member },
     );
   }
 
   /** Moves evacuated instances back and starts pinned ones. */
   restore(member: string): void {
-    this.#update(member, { evacuated: false });
+    this.#updateMember(member, { evacuated: false });
     this.#placements.cancelPlannedMoves(member);
-    const affected = instances.filter((instance) => {
+    const affectedInstances = instances.filter((instance) => {
       const { location, origin, running } = this.placementOf(instance);
       return origin === member || (location === member && instance.pinned && !running);
     });
-    this.#scheduleMoves('restore', member, affected, (instance) => ({
+    this.#scheduleMoves('restore', member, affectedInstances, (instance) => ({
       location: member,
       running: instance.pinned || this.placementOf(instance).running,
     }));
@@ -163,7 +163,7 @@ export class RackState {
   /** Turns the power of a member off. */
   kill(member: string): void {
     this.hang(member);
-    this.#update(member, { powered: false });
+    this.#updateMember(member, { powered: false });
   }
 
   /** Makes a member unreachable with its power on, as during a boot. */
@@ -176,15 +176,15 @@ export class RackState {
     if (!this.isReachable(member)) this.#moveAway('heal', member);
   }
 
-  /** Removes all faults and moves every instance home immediately. */
+  /** Removes all faults and immediately moves every instance back to its original member (`home`). */
   resetAll(): void {
     for (const fault of Object.values(this.faults)) fault.clear();
     this.warnings.clear();
-    for (const outages of [this.#linkOutages, this.sessionOutages, this.surges])
+    for (const outages of [this.#linkOutages, this.sessionOutages, this.saturatedPeriods])
       for (const name of outages.names) outages.end(name, this.clock.now());
     for (const { name } of members) {
       this.revive(name);
-      this.#update(name, { evacuated: false });
+      this.#updateMember(name, { evacuated: false });
       this.#placements.cancelPlannedMoves(name);
     }
     this.#maintenance = [];
@@ -201,13 +201,14 @@ export class RackState {
     if (this.isReachable(member)) return;
     const now = this.clock.now();
     this.#outages.end(member, now);
-    this.#update(member, { bootedAt: now, powered: true });
-    for (const instance of instances) if (this.placementOf(instance).location === member) this.#place(instance, {});
+    this.#updateMember(member, { bootedAt: now, powered: true });
+    for (const instance of instances)
+      if (this.placementOf(instance).location === member) this.#updatePlacement(instance, {});
   }
 
-  /** Leaves an instance on another member after an evacuation. */
+  /** Moves an instance to `location`, as if it had been evacuated and never moved back. */
   strand(instance: DemoInstance, location: string): void {
-    this.#place(instance, { location, origin: instance.home });
+    this.#updatePlacement(instance, { location, origin: instance.home });
   }
 
   bringHome(instance: DemoInstance): void {
@@ -216,15 +217,14 @@ export class RackState {
   }
 
   stop(instance: DemoInstance): void {
-    this.#place(instance, { running: false });
+    this.#updatePlacement(instance, { running: false });
   }
 
   start(instance: DemoInstance): void {
-    this.#place(instance, { running: true });
+    this.#updatePlacement(instance, { running: true });
   }
 
-  /** Changes the placement of an instance from now on. */
-  #place(instance: DemoInstance, change: Partial<Placement>): void {
+  #updatePlacement(instance: DemoInstance, change: Partial<Placement>): void {
     this.#placements.append(instance, { ...this.placementOf(instance), ...change, since: this.clock.now() });
   }
 
@@ -244,26 +244,27 @@ export class RackState {
     return this.isReachable(member) && !this.isEvacuated(member);
   }
 
-  /** Moves instances one by one, and ends other maintenance of the member. */
+  /** Moves instances one by one, and ends any evacuation, healing or restore of this member that is in progress. */
   #scheduleMoves(
     kind: Maintenance['kind'],
     member: string,
-    affected: readonly DemoInstance[],
-    targetOf: (instance: DemoInstance, index: number) => Partial<Placement> & { location: string },
+    affectedInstances: readonly DemoInstance[],
+    newPlacementOf: (instance: DemoInstance, index: number) => Partial<Placement> & { location: string },
   ): void {
     const from = this.clock.now();
     const moveMs = MOVE_MS_PER_INSTANCE / this.speed;
-    for (const [index, instance] of affected.entries()) {
+    for (const [index, instance] of affectedInstances.entries()) {
       const { running } = this.placementOf(instance);
-      this.#placements.append(instance, { running, ...targetOf(instance, index), since: from + (index + 1) * moveMs });
+      const since = from + (index + 1) * moveMs;
+      this.#placements.append(instance, { running, ...newPlacementOf(instance, index), since });
     }
-    const earlier = this.#maintenance
+    const earlierMaintenance = this.#maintenance
       .filter(({ to }) => to > from)
       .map((maintenance) => (maintenance.member === member ? { ...maintenance, to: from } : maintenance));
-    this.#maintenance = [...earlier, { kind, member, from, to: from + affected.length * moveMs }];
+    this.#maintenance = [...earlierMaintenance, { kind, member, from, to: from + affectedInstances.length * moveMs }];
   }
 
-  #update(member: string, change: Partial<MemberState>): void {
+  #updateMember(member: string, change: Partial<MemberState>): void {
     this.#members.set(member, { ...this.#member(member), ...change });
   }
 

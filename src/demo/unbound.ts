@@ -3,7 +3,7 @@ import type { RackState } from './state.ts';
 import type { SimulatedSystem } from './system.ts';
 
 const QUERIES_PER_SECOND = 120;
-/** Ratio of queries that need recursion. */
+/** Fraction of queries that miss the cache and need recursion. */
 const MISS_RATIO = 0.15;
 /** The simulated resolvers restart at midnight. */
 const DAY_SECONDS = 86_400;
@@ -17,12 +17,12 @@ export const startUnbound = (state: RackState): Promise<SimulatedSystem> =>
       if (command !== 'UBCT1 stats_noreset') return `error unknown command '${command}'\n`;
       const now = state.clock.now();
       const cutOffAt = state.faults.cutOffResolvers.get(key) ?? now;
-      return describeQueries((now / 1000) % DAY_SECONDS, (now - cutOffAt) / 1000);
+      return renderStatistics((now / 1000) % DAY_SECONDS, (now - cutOffAt) / 1000);
     },
   });
 
 /** @param cutOffSeconds time since the upstream servers stopped answering */
-function describeQueries(uptimeSeconds: number, cutOffSeconds: number): string {
+function renderStatistics(uptimeSeconds: number, cutOffSeconds: number): string {
   const queries = Math.floor(uptimeSeconds * QUERIES_PER_SECOND);
   const misses = Math.floor(queries * MISS_RATIO);
   const failures = Math.floor(cutOffSeconds * QUERIES_PER_SECOND * MISS_RATIO);

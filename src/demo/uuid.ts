@@ -1,13 +1,13 @@
 import { createHash } from 'node:crypto';
 
-/** Cache: a large cluster needs the same ten thousand UUIDs twice a second. */
-const uuids = new Map<string, string>();
+/** A large simulated cluster needs the same ten thousand UUIDs twice a second. */
+const uuidCache = new Map<string, string>();
 
 /** A UUID that is derived from `parts`, so that it is the same at every start. */
 export function uuidOf(...parts: readonly (string | number)[]): string {
   const name = parts.join('\0');
-  const uuid = uuids.get(name) ?? formatUuid(createHash('sha256').update(name).digest());
-  uuids.set(name, uuid);
+  const uuid = uuidCache.get(name) ?? formatUuid(createHash('sha256').update(name).digest());
+  uuidCache.set(name, uuid);
   return uuid;
 }
 

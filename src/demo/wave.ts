@@ -16,24 +16,25 @@ export interface Wave {
 /** The rate at a moment, in units per second. */
 export function rateAt({ mean, phase }: Wave, atMs: number): number {
   const seconds = atMs / 1000;
-  const day = DAY_AMPLITUDE * Math.sin(FULL_CIRCLE * (seconds / DAY_SECONDS - 0.375));
-  return mean * (1 + day + RIPPLE_AMPLITUDE * Math.sin(FULL_CIRCLE * (seconds / RIPPLE_SECONDS + phase)));
+  const dailyTerm = DAY_AMPLITUDE * Math.sin(FULL_CIRCLE * (seconds / DAY_SECONDS - 0.375));
+  return mean * (1 + dailyTerm + RIPPLE_AMPLITUDE * Math.sin(FULL_CIRCLE * (seconds / RIPPLE_SECONDS + phase)));
 }
 
 /** Integral of the rate: the value at `toMs` of a counter that started at `fromMs`. */
 export function totalOver({ mean, phase }: Wave, fromMs: number, toMs: number): number {
   if (toMs <= fromMs) return 0;
-  const integral = (ms: number) => {
+  const antiderivative = (ms: number) => {
     const seconds = ms / 1000;
-    const day = DAY_AMPLITUDE * (DAY_SECONDS / FULL_CIRCLE) * Math.cos(FULL_CIRCLE * (seconds / DAY_SECONDS - 0.375));
-    const ripple =
+    const dailyTerm =
+      DAY_AMPLITUDE * (DAY_SECONDS / FULL_CIRCLE) * Math.cos(FULL_CIRCLE * (seconds / DAY_SECONDS - 0.375));
+    const rippleTerm =
       RIPPLE_AMPLITUDE * (RIPPLE_SECONDS / FULL_CIRCLE) * Math.cos(FULL_CIRCLE * (seconds / RIPPLE_SECONDS + phase));
-    return seconds - day - ripple;
+    return seconds - dailyTerm - rippleTerm;
   };
-  return mean * (integral(toMs) - integral(fromMs));
+  return mean * (antiderivative(toMs) - antiderivative(fromMs));
 }
 
-/** A constant pseudo-random number from 0 to 1 for each name (FNV-1a). */
+/** Hashes a name (FNV-1a) to a number from 0 to 1, for values that look random but never change. */
 export function fractionOf(name: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < name.length; i++) hash = Math.imul(hash ^ name.charCodeAt(i), 0x01000193);

@@ -1,4 +1,4 @@
-/** Rejects as soon as the signal aborts, by default with its reason. This does not stop the work itself. */
+/** Waits for `work`, but rejects with `reason()` or `signal.reason` if the signal aborts. Does not stop the work. */
 export function raceAbort<T>(work: Promise<T>, signal: AbortSignal, reason?: () => unknown): Promise<T> {
   return new Promise((resolve, reject) => {
     // Rejects one microtask later, because work that handles the same abort may reject with a more specific error.

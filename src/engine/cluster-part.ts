@@ -14,14 +14,14 @@ export type ClusterPart = (typeof clusterParts)[number];
 export interface SourceProfile {
   /** Display name: `Ceph`. */
   readonly title: string;
-  /** Parts of the cluster that this source covers, each with the sentence that is shown while the part is healthy. */
-  readonly healthy: Readonly<Partial<Record<ClusterPart, string>>>;
-  /** Parts that a target covers; all keys of `healthy` by default. */
+  /** For each part of the cluster that this source covers, the sentence that is shown while the part is healthy. */
+  readonly healthyTexts: Readonly<Partial<Record<ClusterPart, string>>>;
+  /** Parts that a target covers; all keys of `healthyTexts` by default. */
   partsOf?(target: string): readonly ClusterPart[];
-  /** Name of the alert for an unreachable target. */
-  silenceAlert(target: string): string;
-  /** Whether a target that is not up has partly answered. Then a check of the source replaces `silenceAlert`. */
+  /** Name of the alert that fires if the target does not answer. */
+  unreachableAlert(target: string): string;
+  /** Whether a daemon answers although its target is down. Then a check of the source replaces `unreachableAlert`. */
   hasAnswered?(facts: object): boolean;
-  /** Dashboard UIDs by kind of thing: `osd`, `session`. */
+  /** Maps a kind of monitored object, such as `osd` or `session`, to the UID of its dashboard. */
   readonly dashboards: Readonly<Record<string, string>>;
 }

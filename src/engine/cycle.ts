@@ -6,13 +6,13 @@ import type { CollectorOutcome, Snapshot } from './snapshot.ts';
 import type { Collector, Io, TargetSettings } from './source.ts';
 import type { Families } from './text/family-text.ts';
 import { SampleBuffer } from './text/sample-buffer.ts';
-import { type SeriesBounds, SeriesLimit } from './text/series-limit.ts';
+import { SeriesLimit, type SeriesLimitSettings } from './text/series-limit.ts';
 
-/** The part of `TargetInput` that a cycle needs. */
+/** The subset of `TargetInput` that a cycle needs. */
 export interface CycleInput<Client> extends Io {
   readonly source: { readonly name: string; readonly collectors: readonly Collector<Client, object>[] };
   readonly spec: { readonly name: string; readonly client: Client };
-  readonly settings: Pick<TargetSettings, 'timeout'> & SeriesBounds & Record<string, unknown>;
+  readonly settings: Pick<TargetSettings, 'timeout'> & SeriesLimitSettings & Record<string, unknown>;
 }
 
 /** Runs the collectors of a target concurrently. If one fails, only its samples and facts are missing. */
@@ -21,23 +21,23 @@ export async function runCycle<Client>(
   collectors = input.source.collectors,
 ): Promise<Snapshot> {
   const { clock, settings, source, spec } = input;
-  const started = clock.monotonic();
+  const startedAt = clock.monotonic();
   const deadline = startDeadline(settings.timeout);
   const limit = new SeriesLimit(settings);
   const results = await Promise.all(
     collectors.map((collector) => runCollector(collector, input, limit, deadline.signal)),
   );
-  // Requests of a failed collector may still be running: the deadline ends them.
-  if (results.every(({ text }) => text)) deadline.clear();
+  // If a collector failed, keep the timer, so that it aborts any requests that the collector left running.
+  if (results.every(({ families }) => families)) deadline.clear();
   const takenAt = clock.monotonic();
   return {
     source: source.name,
     target: spec.name,
     takenAt,
-    durationSeconds: (takenAt - started) / 1000,
+    durationSeconds: (takenAt - startedAt) / 1000,
     outcomes: results.map(({ outcome }) => outcome),
-    leftOut: limit.leftOut,
-    texts: results.flatMap(({ text }) => text ?? []),
+    droppedSeries: limit.droppedSeries,
+    texts: results.flatMap(({ families }) => families ?? []),
     facts: Object.assign({}, ...results.map(({ facts }) => facts)),
   };
 }
@@ -53,7 +53,8 @@ function startDeadline(timeoutMs: number): { readonly signal: AbortSignal; clear
 
 interface CollectorResult {
   readonly outcome: CollectorOutcome;
-  readonly text?: Families;
+  /** Absent if the collector threw. */
+  readonly families?: Families;
   readonly facts?: object | undefined;
 }
 
@@ -68,10 +69,10 @@ async function runCollector<Client>(
   const { clock, log, settings, spec } = input;
   const buffer = new SampleBuffer(limit);
   const failedItems: FailedItem[] = [];
-  const started = clock.monotonic();
-  const outcome = () => ({
+  const startedAt = clock.monotonic();
+  const baseOutcome = () => ({
     collector: collector.name,
-    durationSeconds: (clock.monotonic() - started) / 1000,
+    durationSeconds: (clock.monotonic() - startedAt) / 1000,
     duplicates: buffer.duplicates,
     provesReachable: collector.provesReachable ?? true,
   });
@@ -93,10 +94,10 @@ async function runCollector<Client>(
     const facts = await withinDeadline(work, signal, settings.timeout);
     for (const name of buffer.nonNumericMetrics)
       reportItemError(name, new SourceError('protocol', 'the value is not a number'));
-    return { outcome: { ...outcome(), ...describeFailedItems(failedItems) }, text: buffer.seal(), facts };
+    return { outcome: { ...baseOutcome(), ...describeFailedItems(failedItems) }, families: buffer.seal(), facts };
   } catch (thrown) {
     const error = asProtocolError(thrown);
-    return { outcome: { ...outcome(), failure: { code: codeOf(error), message: describeError(error) } } };
+    return { outcome: { ...baseOutcome(), failure: { code: codeOf(error), message: describeError(error) } } };
   }
 }
 
@@ -107,14 +108,13 @@ function asProtocolError(error: unknown): unknown {
   return isMissingField ? new SourceError('protocol', 'the response lacks a field', { cause: error }) : error;
 }
 
-/** Maximum number of items in an error message. */
-const MAX_ITEMS = 5;
+const MAX_ITEMS_IN_MESSAGE = 5;
 
 function describeFailedItems(items: readonly FailedItem[]): Pick<CollectorOutcome, 'failure' | 'partial'> {
   const [first] = items;
   if (!first) return {};
-  const messages = items.slice(0, MAX_ITEMS).map(({ error, item }) => `${item}: ${describeError(error)}`);
-  if (items.length > MAX_ITEMS) messages.push(`and ${items.length - MAX_ITEMS} more`);
+  const messages = items.slice(0, MAX_ITEMS_IN_MESSAGE).map(({ error, item }) => `${item}: ${describeError(error)}`);
+  if (items.length > MAX_ITEMS_IN_MESSAGE) messages.push(`and ${items.length - MAX_ITEMS_IN_MESSAGE} more`);
   return { partial: true, failure: { code: codeOf(first.error), message: messages.join('; ') } };
 }
 

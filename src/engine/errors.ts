@@ -1,5 +1,5 @@
-import { withReason } from '../foreign-errors.ts';
-import { MAX_TEXT, plainText } from './plain-text.ts';
+import { messageWithReason } from '../foreign-errors.ts';
+import { MAX_TEXT_LENGTH, plainText } from './plain-text.ts';
 
 /** Error codes in the log, in the label `code` of `rackwatch_collector_errors_total` and on the status page. */
 export const errorCodes = {
@@ -20,8 +20,8 @@ export const errorCodes = {
 export type ErrorCode = keyof typeof errorCodes;
 
 /**
- * The message must not contain a secret. It may quote a server, so it is shortened and control characters are removed.
- * `cause` keeps the original error.
+ * An error with one of the `errorCodes`. The message must not contain a secret. It may quote a server, so it is
+ * shortened and control characters are removed. `cause` keeps the original error.
  */
 export class SourceError extends Error {
   override readonly name = 'SourceError';
@@ -57,7 +57,7 @@ export function codeOf(error: unknown): ErrorCode {
 }
 
 /** Joins the messages of an error and its causes in one line of limited length without control characters. */
-export function describeError(error: unknown, maxLength = MAX_TEXT): string {
+export function describeError(error: unknown, maxLength = MAX_TEXT_LENGTH): string {
   const parts: string[] = [];
   for (let e: unknown = error, depth = 0; e !== undefined && e !== null && depth < 4; depth++) {
     const message = plainText(messageOf(e), maxLength);
@@ -67,10 +67,10 @@ export function describeError(error: unknown, maxLength = MAX_TEXT): string {
   return plainText(parts.join(': '), maxLength);
 }
 
-/** Anything can be thrown, including an object whose toString throws. */
+/** Never throws, even if the `toString` method of the thrown value does. */
 function messageOf(thrown: unknown): string {
   try {
-    return thrown instanceof Error ? withReason(thrown) : String(thrown);
+    return thrown instanceof Error ? messageWithReason(thrown) : String(thrown);
   } catch {
     return 'unknown error';
   }

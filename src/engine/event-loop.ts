@@ -1,23 +1,23 @@
-/** Length of a slice: the time for which all long loops together may block one turn of the event loop. */
+/** Length of a time slice. All long-running loops share one slice per iteration of the event loop. */
 const SLICE_MS = 5;
 
-/** Loops that wait for a slice. Only one continues per turn of the event loop, which limits the length of a turn. */
-const waiting: (() => void)[] = [];
+/** Only one of these loops is resumed per iteration of the event loop, which keeps each iteration short. */
+const waitingLoops: (() => void)[] = [];
 let sliceStart = 0;
 
 function startSlice(): void {
   sliceStart = performance.now();
-  waiting.shift()?.();
-  if (waiting.length > 0) setImmediate(startSlice);
+  waitingLoops.shift()?.();
+  if (waitingLoops.length > 0) setImmediate(startSlice);
 }
 
-/** Call `await yieldNow()` in long loops. It only waits if the current slice is used up. */
-export function yieldNow(): Promise<void> | undefined {
+/** Await this in long-running loops. It yields to the event loop only if the current time slice is used up. */
+export function yieldIfNeeded(): Promise<void> | undefined {
   const now = performance.now();
   // A fake clock in tests can move the time backwards.
   sliceStart = Math.min(sliceStart, now);
   if (now - sliceStart < SLICE_MS) return undefined;
   return new Promise<void>((resolve) => {
-    if (waiting.push(resolve) === 1) setImmediate(startSlice);
+    if (waitingLoops.push(resolve) === 1) setImmediate(startSlice);
   });
 }

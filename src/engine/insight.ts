@@ -3,7 +3,7 @@ import { listAt } from './list-at.ts';
 import type { Emit, Metric } from './metric.ts';
 import type { TargetView } from './target.ts';
 
-/** A typed key for the facts of a source, exported by its `facts.ts`. */
+/** A typed key for the facts of a source, exported by the source's `facts.ts`. */
 export interface FactsOf<F extends object> {
   readonly source: string;
   /** Another source with facts of the same type. Only one of the two can be configured. */
@@ -21,7 +21,7 @@ export interface TargetFacts<F extends object> {
   /** Source of the target. If absent, it is `FactsOf.source`. */
   readonly source?: string;
   readonly target: string;
-  /** Whether the target answered in its newest cycle. The facts may be older. */
+  /** Whether the target answered in its last cycle. The facts may be older. */
   readonly up: boolean;
   readonly ageSeconds: number;
   /** A field is absent if its collector is disabled or failed. */
@@ -30,7 +30,7 @@ export interface TargetFacts<F extends object> {
 
 export interface TargetReachability {
   readonly target: string;
-  /** Whether the target answered in its newest cycle. */
+  /** Whether the target answered in its last cycle. */
   readonly up: boolean;
 }
 
@@ -47,9 +47,9 @@ export interface InsightInput<Config = unknown> {
   readonly facts: FactsView;
   readonly emit: Emit;
   readonly nowMs: number;
-  /** Whether a thing has ever existed; absent without a state file. */
+  /** Whether rackwatch has ever seen an object, such as a power supply. Absent if there is no state file. */
   readonly hasSeen?: HasSeen | undefined;
-  /** Configuration of the insight; empty if it has no keys. */
+  /** Configuration of the insight. Empty if the insight has no `configSchema`. */
   readonly config: Config;
 }
 
@@ -58,7 +58,7 @@ export interface Insight<Schema extends z.ZodObject = z.ZodObject> {
   readonly name: string;
   readonly help: string;
   readonly metrics: readonly Metric<string>[];
-  /** Keys under `insights: <name>:`, each with a default. */
+  /** Configuration keys under `insights.<name>`. Each must have a default. */
   readonly configSchema?: Schema;
   derive(input: InsightInput<z.output<Schema>>): void;
 }
@@ -80,9 +80,9 @@ export function factsView(views: readonly TargetView[]): FactsView {
 function createFactsView(views: readonly TargetView[]): FactsView {
   const factsBySource = new Map<string, TargetFacts<object>[]>();
   const reachabilityBySource = new Map<string, TargetReachability[]>();
-  for (const { ageSeconds = 0, newest, snapshot, source, target, up } of views) {
+  for (const { ageSeconds = 0, lastCycle, snapshot, source, target, up } of views) {
     if (snapshot) listAt(factsBySource, source).push({ source, target, up, ageSeconds, facts: snapshot.facts });
-    if (newest) listAt(reachabilityBySource, source).push({ target, up });
+    if (lastCycle) listAt(reachabilityBySource, source).push({ target, up });
   }
   return {
     of: <F extends object>({ alternativeSource = '', source }: FactsOf<F>) =>

@@ -1,4 +1,4 @@
-/** Returns the list at a key, and creates it if necessary. */
+/** Returns the list for `key`. Inserts an empty list first if there is none. */
 export function listAt<K, T>(lists: Map<K, T[]>, key: K): T[] {
   const list = lists.get(key) ?? [];
   lists.set(key, list);

@@ -9,7 +9,7 @@ export interface Metric<L extends string = string> {
 export type MetricType = 'gauge' | 'counter' | 'histogram' | 'summary' | 'untyped';
 
 interface MetricOptions<L extends string> {
-  /** One sentence of at most 120 characters: meaning and unit. Conditions belong in the README of the source. */
+  /** One sentence of at most 120 characters: meaning and unit. Details belong in the README of the source. */
   readonly help: string;
   readonly labels?: readonly L[];
 }
@@ -28,29 +28,30 @@ export const info = <const L extends string>(name: string, options: MetricOption
   return createMetric('gauge', name, options);
 };
 
-/** A value for every label. Unlike `{}`, the impossible property ' ' rejects excess labels if a metric has none. */
+/** A value for every label. The dummy property ' ' makes TypeScript reject labels for a metric that has none. */
 type LabelValues<L extends string> = Readonly<Record<L, string>> & { readonly ' '?: never };
 
-/** Writes a sample. Missing and unknown labels do not compile. `labels` can be reused after the call. */
+/** Writes a sample. A missing or unknown label is a type error. `labels` can be reused after the call. */
 export type Emit = <L extends string>(metric: Metric<L>, labels: LabelValues<L>, value: number) => void;
 
 // https://prometheus.io/docs/concepts/data_model/#metric-names-and-labels
-const metricName = /^[a-zA-Z_:][a-zA-Z0-9_:]*$/;
-const labelName = /^(?!__)[a-zA-Z_][a-zA-Z0-9_]*$/;
+const metricNamePattern = /^[a-zA-Z_:][a-zA-Z0-9_:]*$/;
+const labelNamePattern = /^(?!__)[a-zA-Z_][a-zA-Z0-9_]*$/;
 
 function createMetric<L extends string>(
   type: MetricType,
   name: string,
   { help, labels = [] }: MetricOptions<L>,
 ): Metric<L> {
-  if (!metricName.test(name)) throw new TypeError(`${name}: not a metric name`);
+  if (!metricNamePattern.test(name)) throw new TypeError(`${name}: not a metric name`);
   if ((type === 'counter') !== name.endsWith('_total'))
     throw new TypeError(`${name}: counters end in _total, gauges do not`);
-  for (const label of labels) if (!labelName.test(label)) throw new TypeError(`${name}: ${label} is not a label name`);
+  for (const label of labels)
+    if (!labelNamePattern.test(label)) throw new TypeError(`${name}: ${label} is not a label name`);
   return { name, type, help, labels };
 }
 
-/** Emits no sample for undefined, or for null, which some servers send despite the declared type. */
+/** Emits a sample unless the value is undefined or null. Some servers send null although the type excludes it. */
 export function emitKnown<L extends string>(
   emit: Emit,
   metric: Metric<L>,

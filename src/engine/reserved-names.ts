@@ -6,12 +6,12 @@ const reservedNames = /^(rackwatch_|scrape_|go_|process_|promhttp_|prometheus_|n
 
 type WithMetrics = Pick<Collector<never, object>, 'metrics'>;
 
-/** Wraps `open` to reject reserved names and those of `collectors`, so that a target cannot forge these metrics. */
+/** Wraps `open` to reject reserved names and the metrics that `collectors` declare, so a target cannot forge them. */
 export const protectReservedNames =
-  (collectors: readonly WithMetrics[], { metrics }: WithMetrics, open: OpenFamily): OpenFamily =>
+  (collectors: readonly WithMetrics[], runningCollector: WithMetrics, open: OpenFamily): OpenFamily =>
   (header) =>
     // The running collector may open the metrics that it has declared.
-    metrics.some((metric: FamilyHeader) => metric === header) || !isReserved(collectors, header.name)
+    runningCollector.metrics.some((metric: FamilyHeader) => metric === header) || !isReserved(collectors, header.name)
       ? open(header)
       : undefined;
 

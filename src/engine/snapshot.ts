@@ -5,7 +5,7 @@ import type { Families } from './text/family-text.ts';
 export interface CollectorOutcome {
   readonly collector: string;
   readonly durationSeconds: number;
-  /** Number of duplicate series that were dropped. Anything but 0 is a bug. */
+  /** Number of duplicate series that were dropped. A value above 0 indicates a bug in the collector. */
   readonly duplicates: number;
   readonly failure?: Failure;
   /** True if the collector failed only for some items. Samples of the other items are exposed. */
@@ -32,7 +32,7 @@ export interface Snapshot {
   readonly durationSeconds: number;
   readonly outcomes: readonly CollectorOutcome[];
   /** Number of series that were dropped because of `max_series`. */
-  readonly leftOut?: number;
+  readonly droppedSeries?: number;
   /** The samples of every successful collector. */
   readonly texts: readonly Families[];
   readonly facts: object;

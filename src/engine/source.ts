@@ -20,22 +20,22 @@ export interface CollectInput<Client, Config = unknown> {
   readonly emit: Emit;
   /** Reports that one item could not be read. Other samples are exposed, and the collector counts as failed. */
   readonly reportItemError: (item: string, error: unknown) => void;
-  /** For native metrics in text format; see `regroupText`. */
+  /** Opens a metric family, to pass through a target's own Prometheus metrics. See `regroupText`. */
   readonly family: OpenFamily;
   readonly log: Logger;
   readonly clock: Clock;
 }
 
-/** Reads one kind of data from a client, emits samples and returns its part of the facts. */
+/** Reads one kind of data from a client, emits samples and returns some fields of the facts. */
 export interface Collector<Client, Facts extends object, Config = unknown> {
   /** A plural noun; the key under `collectors:` in the configuration. */
   readonly name: string;
   /** One sentence for the generated documentation. */
   readonly help: string;
-  /** Kind of target that it runs on, if the source has several. */
+  /** The kind of target on which the collector runs, such as `cluster`. Only set if the source has several kinds. */
   readonly scope?: string;
   readonly metrics: readonly Metric<string>[];
-  /** False if the collector also succeeds when the target is down, for example to report that. True by default. */
+  /** False if the collector succeeds even when the target is down, for example to report the outage. Default: true. */
   readonly provesReachable?: boolean;
   /** Returns false if there is nothing to read. The collector is then skipped, and cannot mark a dead target as up. */
   isNeeded?(config: Config): boolean;
@@ -49,14 +49,14 @@ export interface TargetSpec<Client> {
   readonly client: Client;
   /** Only collectors of this scope run. */
   readonly scope?: string;
-  /** True if scrapes wait only for the first cycle of the target, and then return its last snapshot at once. */
+  /** If true, scrapes wait only for the first cycle of the target. Later scrapes return its last snapshot at once. */
   readonly background?: boolean;
   /** Limits concurrent cycles. Resolves to a function that must be called at the end of the cycle. Never rejects. */
-  admit?(): Promise<() => void>;
+  acquireSlot?(): Promise<() => void>;
 }
 
 export interface OpenSource<Client> {
-  /** The list can change after a cycle of a discovery target. A target is identified by its spec object. */
+  /** The list can change when a cycle discovers targets. Return the same spec object for an unchanged target. */
   targets(): readonly TargetSpec<Client>[];
   /**
    * Returns the target for `/probe`. Repeated calls return the same spec, unless it was unused for some time.
@@ -64,7 +64,7 @@ export interface OpenSource<Client> {
    */
   probe?(address: string, module: string): TargetSpec<Client>;
   /** @throws SourceError `unavailable` before the first discovery: Prometheus then keeps its old list */
-  discover?(): readonly Discovered[];
+  discover?(): readonly DiscoveredAddress[];
   /** Closes all connections and timers. */
   close(): Promise<void>;
 }
@@ -72,9 +72,9 @@ export interface OpenSource<Client> {
 /** Description of a target for `doctor`. Fields that its protocol does not provide are absent. */
 export interface TargetDescription {
   readonly version?: string | undefined;
-  /** How far its clock is ahead of ours. Most protocols have a resolution of one second. */
+  /** How far the target's clock is ahead of the local one. Most protocols have a resolution of one second. */
   readonly clockOffsetSeconds?: number | undefined;
-  /** Configured addresses that do not answer while another address of the target does. */
+  /** Configured addresses that do not answer, although another address of the target does. */
   readonly unreached?: readonly UnreachedAddress[];
   /** Recommended corrections, one sentence each. */
   readonly advice?: readonly string[];
@@ -94,7 +94,8 @@ export interface DescribeInput<Client> {
   readonly signal: AbortSignal;
 }
 
-export interface Discovered {
+/** An entry for the HTTP service discovery of Prometheus. */
+export interface DiscoveredAddress {
   /** A host, or a host and its port; IPv6 in brackets. */
   readonly address: string;
   /** Module for `/probe`, if the source supports it. */
@@ -114,13 +115,13 @@ export interface TargetSettings {
   readonly members: ReadonlyMap<string, string>;
 }
 
-/** The common settings and the keys of the source itself. */
+/** The common settings and the source's own configuration keys. */
 export type SourceSettings = Omit<TargetSettings, 'members'> & Record<string, unknown>;
 
 /** Defaults of a source that differ from the common ones: `{ min_age: '60s' }`. */
 export type SettingDefaults = Partial<Record<Exclude<keyof TargetSettings, 'collectors' | 'members'>, string>>;
 
-/** The configuration key under `members: <member>:` that sets the name of the host in this source. */
+/** The configuration key under `members.<member>` that sets the name under which this source reports the member. */
 export interface MemberKey {
   readonly key: string;
   readonly help: string;

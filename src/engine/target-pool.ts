@@ -1,6 +1,14 @@
 import type { Clock } from './clock.ts';
 import { SourceError } from './errors.ts';
-import type { AnySource, Discovered, Io, OpenSource, SourceSettings, TargetDescription, TargetSpec } from './source.ts';
+import type {
+  AnySource,
+  DiscoveredAddress,
+  Io,
+  OpenSource,
+  SourceSettings,
+  TargetDescription,
+  TargetSpec,
+} from './source.ts';
 import { Target, type TargetInput, type TargetView } from './target.ts';
 
 /** A configured source before it is opened. */
@@ -9,7 +17,7 @@ export interface ConfiguredSource {
   readonly settings: SourceSettings;
   /** Maps the name of a host in this source to the name of the configured member. */
   readonly members?: ReadonlyMap<string, string>;
-  /** Changes with any setting or file of the source. Without it, the source is always reopened by a reload. */
+  /** Changes whenever a setting or file of the source changes. If absent, every reload reopens the source. */
   readonly fingerprint?: string;
 }
 
@@ -19,7 +27,7 @@ export interface TargetFilter {
   readonly targets: readonly string[];
 }
 
-export const everything: TargetFilter = { sources: [], targets: [] };
+export const allTargets: TargetFilter = { sources: [], targets: [] };
 
 export interface DescribedTarget extends TargetDescription {
   readonly source: string;
@@ -32,55 +40,56 @@ class SourceRuntime {
   readonly fingerprint: string | undefined;
   readonly #settings: TargetInput['settings'];
   readonly #io: Io;
-  readonly #open: OpenSource<unknown>;
+  readonly #openSource: OpenSource<unknown>;
   #targets = new Map<TargetSpec<unknown>, Target>();
-  readonly #probed = new WeakMap<TargetSpec<unknown>, Target>();
+  readonly #probeTargets = new WeakMap<TargetSpec<unknown>, Target>();
 
   constructor(source: AnySource, settings: TargetInput['settings'], io: Io, fingerprint?: string) {
     this.source = source;
     this.fingerprint = fingerprint;
     this.#settings = settings;
     this.#io = { ...io, log: io.log.child({ source: source.name }) };
-    this.#open = source.open(settings, this.#io);
+    this.#openSource = source.open(settings, this.#io);
   }
 
   targets(): readonly Target[] {
-    const specs = this.#open.targets();
+    const specs = this.#openSource.targets();
     if (specs.length !== this.#targets.size || !specs.every((spec) => this.#targets.has(spec)))
-      this.#targets = new Map(specs.map((spec) => [spec, this.#targets.get(spec) ?? this.#create(spec)]));
+      this.#targets = new Map(specs.map((spec) => [spec, this.#targets.get(spec) ?? this.#createTarget(spec)]));
     return [...this.#targets.values()];
   }
 
   probe(address: string, module: string): Target {
-    if (!this.#open.probe) throw new SourceError('not_found', `source ${this.source.name} does not support probes`);
-    const spec = this.#open.probe(address, module);
-    const target = this.#probed.get(spec) ?? this.#create(spec);
-    this.#probed.set(spec, target);
+    if (!this.#openSource.probe)
+      throw new SourceError('not_found', `source ${this.source.name} does not support probes`);
+    const spec = this.#openSource.probe(address, module);
+    const target = this.#probeTargets.get(spec) ?? this.#createTarget(spec);
+    this.#probeTargets.set(spec, target);
     return target;
   }
 
-  discover(): readonly Discovered[] {
-    if (!this.#open.discover)
+  discover(): readonly DiscoveredAddress[] {
+    if (!this.#openSource.discover)
       throw new SourceError('not_found', `source ${this.source.name} does not support service discovery`);
-    return this.#open.discover();
+    return this.#openSource.discover();
   }
 
   async describe(): Promise<readonly DescribedTarget[]> {
     this.targets();
     const descriptions = [...this.#targets].map(async ([{ client, name, scope }, target]) => {
       const signal = AbortSignal.timeout(this.#settings.timeout);
-      const pending = target.view().up ? this.source.describe?.({ client, scope, signal }) : undefined;
-      const description = await pending?.catch(() => undefined);
+      const request = target.view().up ? this.source.describe?.({ client, scope, signal }) : undefined;
+      const description = await request?.catch(() => undefined);
       return description ? [{ ...description, source: this.source.name, target: name }] : [];
     });
     return (await Promise.all(descriptions)).flat();
   }
 
   close(): Promise<void> {
-    return this.#open.close();
+    return this.#openSource.close();
   }
 
-  #create(spec: TargetSpec<unknown>): Target {
+  #createTarget(spec: TargetSpec<unknown>): Target {
     return new Target({ ...this.#io, source: this.source, spec, settings: this.#settings });
   }
 }
@@ -89,16 +98,16 @@ class SourceRuntime {
 export class TargetPool {
   readonly #runtimes: SourceRuntime[] = [];
   readonly #clock: Clock;
-  readonly #reads = new Set<Promise<unknown>>();
+  readonly #pendingReads = new Set<Promise<unknown>>();
 
-  /** @param previous pool from which sources with the same fingerprint are taken over */
+  /** @param previous the pool before a reload; its open sources are reused if their fingerprint is unchanged */
   constructor(configured: readonly ConfiguredSource[], io: Io, previous?: TargetPool) {
     this.#clock = io.clock;
     const oldRuntimes = previous ? previous.#runtimes : [];
     try {
       for (const { source, settings, members = new Map<string, string>(), fingerprint } of configured) {
-        const unchanged = oldRuntimes.find((old) => fingerprint !== undefined && old.fingerprint === fingerprint);
-        this.#runtimes.push(unchanged ?? new SourceRuntime(source, { ...settings, members }, io, fingerprint));
+        const reusable = oldRuntimes.find((old) => fingerprint !== undefined && old.fingerprint === fingerprint);
+        this.#runtimes.push(reusable ?? new SourceRuntime(source, { ...settings, members }, io, fingerprint));
       }
     } catch (error) {
       void this.#closeExcept(oldRuntimes);
@@ -106,13 +115,13 @@ export class TargetPool {
     }
   }
 
-  /** Reads the selected targets, also those discovered meanwhile. @param deadline monotonic time in milliseconds */
-  read(deadline: number, filter: TargetFilter = everything): Promise<readonly TargetView[]> {
+  /** Reads the selected targets, including newly discovered ones. @param deadline monotonic time in milliseconds */
+  read(deadline: number, filter: TargetFilter = allTargets): Promise<readonly TargetView[]> {
     return this.#track(this.#readAll(deadline, filter));
   }
 
   /** The last results. Does not read the targets. */
-  views(filter: TargetFilter = everything): readonly TargetView[] {
+  views(filter: TargetFilter = allTargets): readonly TargetView[] {
     return this.#targets(filter).map((target) => target.view());
   }
 
@@ -127,7 +136,7 @@ export class TargetPool {
   }
 
   /** Addresses for the service discovery of Prometheus. @throws SourceError `not_found`, like `probe` */
-  discover(source: string): readonly Discovered[] {
+  discover(source: string): readonly DiscoveredAddress[] {
     return this.#runtime(source).discover();
   }
 
@@ -135,9 +144,9 @@ export class TargetPool {
     return this.#runtimes.map((runtime) => runtime.source.name);
   }
 
-  /** Waits for running reads and closes the sources that the next pool has not taken over. */
+  /** Waits for running reads and closes the sources that the next pool does not reuse. */
   async retire(next: TargetPool): Promise<void> {
-    await Promise.allSettled(this.#reads);
+    await Promise.allSettled(this.#pendingReads);
     await this.#closeExcept(next.#runtimes);
   }
 
@@ -145,22 +154,22 @@ export class TargetPool {
     return this.#closeExcept([]);
   }
 
-  async #closeExcept(retained: readonly SourceRuntime[]): Promise<void> {
-    const retired = this.#runtimes.filter((runtime) => !retained.includes(runtime));
-    await Promise.allSettled(retired.map((runtime) => runtime.close()));
+  async #closeExcept(runtimesToKeep: readonly SourceRuntime[]): Promise<void> {
+    const unusedRuntimes = this.#runtimes.filter((runtime) => !runtimesToKeep.includes(runtime));
+    await Promise.allSettled(unusedRuntimes.map((runtime) => runtime.close()));
   }
 
   async #readAll(deadline: number, filter: TargetFilter): Promise<readonly TargetView[]> {
-    const started = new Set<Target>();
-    let nextCheck: Promise<void> | undefined;
+    const startedTargets = new Set<Target>();
+    let pendingRead: Promise<void> | undefined;
     // A cycle can discover new targets. If many cycles end at the same time, look for new targets only once.
-    const checkAgain = () => (nextCheck ??= Promise.resolve().then(readNewTargets));
+    const scheduleRead = () => (pendingRead ??= Promise.resolve().then(readNewTargets));
     const readNewTargets = async (): Promise<void> => {
-      nextCheck = undefined;
+      pendingRead = undefined;
       if (this.#clock.monotonic() >= deadline) return;
-      const newTargets = this.#targets(filter).filter((target) => !started.has(target));
-      for (const target of newTargets) started.add(target);
-      await Promise.all(newTargets.map((target) => target.read(deadline).then(checkAgain)));
+      const newTargets = this.#targets(filter).filter((target) => !startedTargets.has(target));
+      for (const target of newTargets) startedTargets.add(target);
+      await Promise.all(newTargets.map((target) => target.read(deadline).then(scheduleRead)));
     };
     await readNewTargets();
     return this.views(filter);
@@ -173,8 +182,8 @@ export class TargetPool {
   }
 
   #track<T>(read: Promise<T>): Promise<T> {
-    const tracked = read.finally(() => this.#reads.delete(tracked));
-    this.#reads.add(tracked);
+    const tracked = read.finally(() => this.#pendingReads.delete(tracked));
+    this.#pendingReads.add(tracked);
     return tracked;
   }
 

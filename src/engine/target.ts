@@ -7,17 +7,18 @@ import type { AnySource, Collector, Io, TargetSettings, TargetSpec } from './sou
 export interface TargetInput extends Io {
   readonly source: Pick<AnySource, 'name' | 'collectors'>;
   readonly spec: TargetSpec<unknown>;
-  /** Common settings and the keys of the source. */
+  /** The common settings and the source's own configuration keys. */
   readonly settings: TargetSettings & Record<string, unknown>;
 }
 
+/** The state of a target at one moment, such as a scrape. */
 export interface TargetView {
   readonly source: string;
   readonly target: string;
-  /** The newest successful snapshot, unless it is older than `stale_after`. */
+  /** The last snapshot in which a collector succeeded. Absent if it is older than `stale_after`. */
   readonly snapshot?: Snapshot;
-  /** The newest cycle, successful or not. */
-  readonly newest?: Snapshot;
+  /** The result of the last cycle, successful or not. */
+  readonly lastCycle?: Snapshot;
   readonly up: boolean;
   readonly ageSeconds?: number;
   readonly errorCounts: ReadonlyMap<string, ReadonlyMap<ErrorCode, number>>;
@@ -32,9 +33,9 @@ export class Target {
   readonly #input: TargetInput;
   readonly #collectors: readonly Collector<unknown, object>[];
   readonly #errorCounts = new Map<string, Map<ErrorCode, number>>();
-  #exposed: Snapshot | undefined;
-  #newest: Snapshot | undefined;
-  #running: Promise<void> | undefined;
+  #exposedSnapshot: Snapshot | undefined;
+  #lastCycle: Snapshot | undefined;
+  #runningCycle: Promise<void> | undefined;
 
   constructor(input: TargetInput) {
     this.name = input.spec.name;
@@ -43,34 +44,34 @@ export class Target {
   }
 
   /**
-   * Joins or starts a cycle if the last one is older than `min_age`. Never rejects.
-   * @param deadline limit for waiting, in milliseconds of the monotonic clock
+   * Starts a cycle or waits for the running one, unless the last one is younger than `min_age`. Never rejects.
+   * @param deadline when to stop waiting, in milliseconds of the monotonic clock
    */
   async read(deadline: number): Promise<void> {
     const { clock, settings } = this.#input;
-    if (this.#newest && clock.monotonic() - this.#newest.takenAt < settings.min_age) return;
-    this.#running ??= this.#refresh();
-    const waitMs = this.#longestWaitMs(deadline);
-    if (waitMs > 0) await raceDelay(this.#running, waitMs);
+    if (this.#lastCycle && clock.monotonic() - this.#lastCycle.takenAt < settings.min_age) return;
+    this.#runningCycle ??= this.#refresh();
+    const waitMs = this.#maxWaitMs(deadline);
+    if (waitMs > 0) await waitAtMost(this.#runningCycle, waitMs);
   }
 
   view(): TargetView {
     const { clock, settings, source } = this.#input;
-    const view = {
+    const view: TargetView = {
       source: source.name,
       target: this.name,
       errorCounts: this.#errorCounts,
-      ...(this.#newest ? { newest: this.#newest } : {}),
-      up: this.#newest ? hasAnswered(this.#newest) : false,
+      ...(this.#lastCycle ? { lastCycle: this.#lastCycle } : {}),
+      up: this.#lastCycle ? hasAnswered(this.#lastCycle) : false,
     };
-    const ageMs = clock.monotonic() - (this.#exposed?.takenAt ?? Number.NEGATIVE_INFINITY);
-    if (!this.#exposed || ageMs >= settings.stale_after) return view;
-    return { ...view, snapshot: this.#exposed, ageSeconds: ageMs / 1000 };
+    const ageMs = clock.monotonic() - (this.#exposedSnapshot?.takenAt ?? Number.NEGATIVE_INFINITY);
+    if (!this.#exposedSnapshot || ageMs >= settings.stale_after) return view;
+    return { ...view, snapshot: this.#exposedSnapshot, ageSeconds: ageMs / 1000 };
   }
 
-  #longestWaitMs(deadline: number): number {
-    if (this.#input.spec.background && this.#newest) return 0;
-    const timedOut = this.#newest?.outcomes.some((outcome) => outcome.failure?.code === 'timeout') ?? false;
+  #maxWaitMs(deadline: number): number {
+    if (this.#input.spec.background && this.#lastCycle) return 0;
+    const timedOut = this.#lastCycle?.outcomes.some((outcome) => outcome.failure?.code === 'timeout') ?? false;
     const remainingMs = deadline - this.#input.clock.monotonic();
     return timedOut ? Math.min(remainingMs, GRACE_AFTER_TIMEOUT_MS) : remainingMs;
   }
@@ -79,20 +80,20 @@ export class Target {
   async #refresh(): Promise<void> {
     let snapshot: Snapshot;
     try {
-      snapshot = await this.#runAdmitted();
+      snapshot = await this.#runWithinConcurrencyLimit();
     } catch (error) {
-      snapshot = this.#fail(error);
+      snapshot = this.#createFailedSnapshot(error);
     }
-    this.#newest = snapshot;
-    for (const { collector, failure } of snapshot.outcomes) if (failure) this.#count(collector, failure.code);
+    this.#lastCycle = snapshot;
+    for (const { collector, failure } of snapshot.outcomes) if (failure) this.#countError(collector, failure.code);
     // After a failed cycle, the old values stay exposed until `stale_after`.
-    if (snapshot.outcomes.some(isExposed)) this.#exposed = snapshot;
-    this.#running = undefined;
+    if (snapshot.outcomes.some(isExposed)) this.#exposedSnapshot = snapshot;
+    this.#runningCycle = undefined;
     this.#logFailures(snapshot);
   }
 
-  async #runAdmitted(): Promise<Snapshot> {
-    const release = await this.#input.spec.admit?.();
+  async #runWithinConcurrencyLimit(): Promise<Snapshot> {
+    const release = await this.#input.spec.acquireSlot?.();
     try {
       return await runCycle(this.#input, this.#collectors);
     } finally {
@@ -100,7 +101,7 @@ export class Target {
     }
   }
 
-  #fail(error: unknown): Snapshot {
+  #createFailedSnapshot(error: unknown): Snapshot {
     const failure = { code: codeOf(error), message: describeError(error) };
     const outcomes = this.#collectors.map(({ name, provesReachable = true }) => ({
       collector: name,
@@ -115,7 +116,7 @@ export class Target {
     return { source: source.name, target: this.name, takenAt, durationSeconds: 0, outcomes, texts: [], facts: {} };
   }
 
-  #count(collector: string, code: ErrorCode): void {
+  #countError(collector: string, code: ErrorCode): void {
     const counts = this.#errorCounts.get(collector) ?? new Map<ErrorCode, number>();
     counts.set(code, (counts.get(code) ?? 0) + 1);
     this.#errorCounts.set(collector, counts);
@@ -126,10 +127,10 @@ export class Target {
     const { log } = this.#input;
     const failures = outcomes.flatMap(({ collector, failure }) => (failure ? [{ collector, ...failure }] : []));
     if (failures.length > 0) log.warn({ failures }, 'collection failed');
-    const repeated = outcomes.flatMap(({ collector, duplicates }) =>
+    const duplicateCounts = outcomes.flatMap(({ collector, duplicates }) =>
       duplicates > 0 ? [{ collector, duplicates }] : [],
     );
-    if (repeated.length > 0) log.debug({ repeated }, 'dropped duplicate series');
+    if (duplicateCounts.length > 0) log.debug({ repeated: duplicateCounts }, 'dropped duplicate series');
   }
 }
 
@@ -144,11 +145,11 @@ const collectorsOf = ({ settings, source, spec }: TargetInput): readonly Collect
 
 /** Whether at least one collector that requires a response from the target has succeeded. */
 function hasAnswered({ outcomes }: Snapshot): boolean {
-  const proofs = outcomes.filter((outcome) => outcome.provesReachable);
-  return (proofs.length > 0 ? proofs : outcomes).some(isExposed);
+  const relevantOutcomes = outcomes.filter((outcome) => outcome.provesReachable);
+  return (relevantOutcomes.length > 0 ? relevantOutcomes : outcomes).some(isExposed);
 }
 
-async function raceDelay(work: Promise<void>, ms: number): Promise<void> {
+async function waitAtMost(work: Promise<void>, ms: number): Promise<void> {
   const done = new AbortController();
   await Promise.race([work, delay(ms, done.signal)]);
   done.abort();

@@ -21,11 +21,11 @@ const anyHostRoutes: ReadonlySet<string | undefined> = new Set([
   '/-/ready',
 ]);
 
-/** Checks `Host` and `Origin` of every request. @param hosts a function, because a reload changes the list */
-export function controlAccess(server: FastifyInstance, hosts: () => readonly string[]): void {
+/** Checks `Host` and `Origin` of every request. `getHosts` is a function because a reload can change the list. */
+export function controlAccess(server: FastifyInstance, getHosts: () => readonly string[]): void {
   server.addHook('onRequest', async (request, reply) => {
     reply.headers(securityHeaders);
-    const refusal = findRefusal(request, hosts());
+    const refusal = findRefusal(request, getHosts());
     if (refusal) await reply.code(refusal.status).send(`${refusal.reason}\n`);
   });
 }
@@ -43,7 +43,7 @@ function findRefusal(request: FastifyRequest, hosts: readonly string[]): Refusal
   const host = headers.host ?? '';
   const acceptsAnyHost = hosts.length === 0 && anyHostRoutes.has(request.routeOptions.url);
   if (host !== '' && !acceptsAnyHost && !isKnownHost(host, hosts))
-    return { status: 403, reason: unknownHost(host, hosts) };
+    return { status: 403, reason: describeUnknownHost(host, hosts) };
   const isWrite = method !== 'GET' && method !== 'HEAD' && method !== 'OPTIONS';
   if (isWrite && !isSameOrigin(headers, host))
     return { status: 403, reason: 'Another web site sent this request: Origin and Host differ.' };
@@ -51,29 +51,29 @@ function findRefusal(request: FastifyRequest, hosts: readonly string[]): Refusal
 }
 
 /** Explains how to allow the host in the configuration. */
-function unknownHost(host: string, hosts: readonly string[]): string {
-  const name = nameOf(host);
+function describeUnknownHost(host: string, hosts: readonly string[]): string {
+  const name = hostnameOf(host);
   if (!/^[a-z0-9_.-]+$/.test(name)) return 'The Host header is not a host name, so "hosts" cannot allow it.';
   return `Host ${name} is not allowed. Add it to "hosts" in the configuration: hosts: [${[...hosts, name].join(', ')}]`;
 }
 
 /**
- * Protects from DNS rebinding: a web site points its own name to our address and reads our responses in the browser of a
- * visitor. The attack does not work with an IP address, a name without a dot or a name of this machine.
+ * Protects against DNS rebinding: a web site points its own name to our address and reads our responses in a visitor's
+ * browser. The attack does not work with an IP address, a name without a dot or a name of this machine.
  */
 export function isKnownHost(host: string, hosts: readonly string[]): boolean {
-  const name = nameOf(host);
+  const name = hostnameOf(host);
   if (isIP(name) !== 0 || /^[a-z0-9_-]+$/.test(name) || name.endsWith('.localhost')) return true;
   return hosts.some((known) => known.toLowerCase() === name) || isMachineName(name);
 }
 
 /** The host without port and brackets, in lower case. */
-function nameOf(host: string): string {
+function hostnameOf(host: string): string {
   const name = host.toLowerCase().replace(/:\d{1,5}$/, '');
   return name.startsWith('[') && name.endsWith(']') ? name.slice(1, -1) : name;
 }
 
-/** Clients other than browsers send neither of these headers. */
+/** Also returns true for clients other than browsers, which send neither of these headers. */
 function isSameOrigin({ origin, 'sec-fetch-site': site }: FastifyRequest['headers'], host: string): boolean {
   if (site !== undefined && site !== 'same-origin' && site !== 'none') return false;
   return origin === undefined || /^https?:\/\/(.*)$/.exec(origin)?.[1]?.toLowerCase() === host.toLowerCase();

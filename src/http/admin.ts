@@ -1,6 +1,6 @@
 import type { FastifyInstance } from 'fastify';
 import { stringify } from 'yaml';
-import { type App, MAX_PROBLEMS_TEXT } from '../app.ts';
+import { type App, MAX_CONFIG_ERROR_LENGTH } from '../app.ts';
 import { describeError } from '../engine/errors.ts';
 
 export function adminRoutes(server: FastifyInstance, app: App): void {
@@ -17,7 +17,7 @@ export function adminRoutes(server: FastifyInstance, app: App): void {
       await app.reload();
       return 'Configuration reloaded.\n';
     } catch (error) {
-      return reply.code(422).send(`Configuration not reloaded: ${describeError(error, MAX_PROBLEMS_TEXT)}\n`);
+      return reply.code(422).send(`Configuration not reloaded: ${describeError(error, MAX_CONFIG_ERROR_LENGTH)}\n`);
     }
   });
 

@@ -11,7 +11,7 @@ interface ProbeQuery {
 
 /**
  * `GET /probe?source=NAME&target=ADDRESS&module=NAME`: metrics of one target that is not in the configuration, for
- * fleets that are sharded by Prometheus. An unreachable target has `rackwatch_target_up 0`.
+ * setups in which Prometheus selects the targets. An unreachable target has `rackwatch_target_up 0`.
  */
 export function probeRoute(server: FastifyInstance, app: App): void {
   server.get<{ Querystring: ProbeQuery }>('/probe', async (request, reply) => {
@@ -34,8 +34,8 @@ interface DiscoveryRequest {
 }
 
 /**
- * `GET /service-discovery/SOURCE[?port=NUMBER]`: addresses in the format of http_sd. The port is appended:
- * `lxd?port=9100` lists node_exporter on every member, `haproxy?port=8404` the native endpoint of every load balancer.
+ * `GET /service-discovery/SOURCE[?port=NUMBER]`: addresses in http_sd format, each with the given port. For example,
+ * `lxd?port=9100` lists node_exporter on every member, and `haproxy?port=8404` lists HAProxy's built-in exporters.
  * https://prometheus.io/docs/prometheus/latest/http_sd/
  */
 export function serviceDiscoveryRoute(server: FastifyInstance, app: App): void {
@@ -58,14 +58,14 @@ export function serviceDiscoveryRoute(server: FastifyInstance, app: App): void {
   });
 }
 
-/** @param text an array if the parameter is repeated */
+/** `text` is an array if the query parameter is repeated. */
 const isPort = (text: unknown): boolean => typeof text === 'string' && /^\d{1,5}$/.test(text) && Number(text) < 65_536;
 
 interface PreflightQuery {
   readonly member?: string | readonly string[];
 }
 
-/** `GET /api/preflight?member=NAME`: whether a member can be rebooted now. Scrapes first. */
+/** `GET /api/preflight?member=NAME`: runs a scrape, then reports whether the member can be rebooted now. */
 export function preflightRoute(server: FastifyInstance, app: App): void {
   server.get<{ Querystring: PreflightQuery }>('/api/preflight', async ({ query: { member = '' } }, reply) => {
     if (typeof member !== 'string' || member === '')

@@ -2,7 +2,7 @@ import type { FastifyInstance } from 'fastify';
 import type { DemoControls } from '../app.ts';
 import { escapeHtml } from './html.ts';
 
-type Chapter = DemoControls['chapters'][number];
+type ScenarioGroup = DemoControls['scenarioGroups'][number];
 
 /** `POST /demo/play/NAME` and `POST /demo/reset`, for the buttons on the status page of the demo. */
 export function demoRoutes(server: FastifyInstance, demo: DemoControls): void {
@@ -25,31 +25,31 @@ export function demoRoutes(server: FastifyInstance, demo: DemoControls): void {
   });
 }
 
-const listScenarios = ({ chapters }: DemoControls) => chapters.flatMap(({ scenarios }) => scenarios);
+const listScenarios = ({ scenarioGroups }: DemoControls) => scenarioGroups.flatMap(({ scenarios }) => scenarios);
 
 export function renderDemo(demo: DemoControls): string {
-  const { chapters, playing } = demo;
-  const current = playing?.scenario.name;
+  const { scenarioGroups, latestRun } = demo;
+  const current = latestRun?.scenario.name;
   return `<section><h2>Scenarios</h2>
-${chapters.map((chapter, index) => renderChapter(chapter, current, index === 0)).join('')}
+${scenarioGroups.map((group, index) => renderGroup(group, current, index === 0)).join('')}
 <div class="buttons"><form method="post" action="/demo/reset"><button>Reset</button></form></div></section>`;
 }
 
-/** Expands the chapter of the current scenario, or the first chapter if no scenario is playing. */
-function renderChapter({ scenarios, title }: Chapter, current: string | undefined, isFirst: boolean): string {
+/** Expands the group of the current scenario, or the first group if no scenario has been started. */
+function renderGroup({ scenarios, title }: ScenarioGroup, current: string | undefined, isFirst: boolean): string {
   const isOpen = current === undefined ? isFirst : scenarios.some(({ name }) => name === current);
   const buttons = scenarios.map(({ help, name }) => {
-    const mark = name === current ? ' aria-current="true"' : '';
-    return `<form method="post" action="/demo/play/${name}"><button${mark} title="${escapeHtml(help)}">${name}</button></form>`;
+    const ariaCurrent = name === current ? ' aria-current="true"' : '';
+    return `<form method="post" action="/demo/play/${name}"><button${ariaCurrent} title="${escapeHtml(help)}">${name}</button></form>`;
   });
   return `<details${isOpen ? ' open' : ''}><summary>${title} <span class="dim">${scenarios.length}</span></summary>
 <div class="buttons">${buttons.join('')}</div></details>`;
 }
 
 /** The events of the current scenario; empty if no scenario has been started. */
-export function renderProgress(demo: DemoControls): string {
-  if (!demo.playing) return '';
-  const { log, scenario } = demo.playing;
+export function renderScenarioLog(demo: DemoControls): string {
+  if (!demo.latestRun) return '';
+  const { log, scenario } = demo.latestRun;
   const help = listScenarios(demo).find(({ name }) => name === scenario.name)?.help ?? '';
   const lines = log.map(
     ({ at, text }) => `<li><time>${new Date(at).toISOString().slice(11, 19)}</time> ${escapeHtml(text)}</li>`,

@@ -6,7 +6,7 @@ export interface NameFiles {
   /** Text of /etc/hosts. */
   readonly hosts: string;
   /** Text of /etc/resolv.conf. */
-  readonly resolver: string;
+  readonly resolvConf: string;
 }
 
 /** Whether `name` is a name of this machine according to local files, without a DNS lookup. */
@@ -15,19 +15,19 @@ export function isMachineName(name: string, files: NameFiles = readNameFiles()):
 }
 
 /** The host name, its aliases in /etc/hosts, and the short host name followed by each search domain. */
-export function machineNames({ hostname, hosts, resolver }: NameFiles): readonly string[] {
+export function machineNames({ hostname, hosts, resolvConf }: NameFiles): readonly string[] {
   const host = hostname.toLowerCase();
-  const [short = ''] = host.split('.');
-  const aliases = fieldsOf(hosts).flatMap(([, ...names]) =>
-    names.includes(host) || names.includes(short) ? names : [],
+  const [shortName = ''] = host.split('.');
+  const aliases = fieldsByLine(hosts).flatMap(([, ...names]) =>
+    names.includes(host) || names.includes(shortName) ? names : [],
   );
-  const domains = fieldsOf(resolver).flatMap(([key = '', ...values]) =>
+  const domains = fieldsByLine(resolvConf).flatMap(([key = '', ...values]) =>
     ['search', 'domain'].includes(key) ? values : [],
   );
-  return [host, ...aliases, ...domains.map((domain) => `${short}.${domain.replace(/\.$/, '')}`)];
+  return [host, ...aliases, ...domains.map((domain) => `${shortName}.${domain.replace(/\.$/, '')}`)];
 }
 
-const fieldsOf = (text: string): string[][] =>
+const fieldsByLine = (text: string): string[][] =>
   text.split('\n').map((line) =>
     line
       .replace(/[#;].*/, '')
@@ -39,7 +39,7 @@ const fieldsOf = (text: string): string[][] =>
 const readNameFiles = (): NameFiles => ({
   hostname: os.hostname(),
   hosts: readIfPresent('/etc/hosts'),
-  resolver: readIfPresent('/etc/resolv.conf'),
+  resolvConf: readIfPresent('/etc/resolv.conf'),
 });
 
 function readIfPresent(file: string): string {

@@ -12,11 +12,11 @@ interface Query {
 export function metricsRoute(server: FastifyInstance, app: App): void {
   server.get<{ Querystring: Query }>('/metrics', async (request, reply) => {
     const filter = readFilter(request.query);
-    const known = app.sourceNames;
-    const unknown = filter.sources.filter((name) => !known.includes(name));
+    const configured = app.sourceNames;
+    const unknown = filter.sources.filter((name) => !configured.includes(name));
     if (unknown.length > 0) {
       const names = unknown.join(', ');
-      return reply.code(400).send(`source ${names} is not configured; configured are: ${known.join(', ')}\n`);
+      return reply.code(400).send(`source ${names} is not configured; configured are: ${configured.join(', ')}\n`);
     }
     const chunks = await app.scrape(app.deadline(scrapeTimeoutMs(request)), filter);
     return sendMetrics(request, reply, chunks);
@@ -24,6 +24,6 @@ export function metricsRoute(server: FastifyInstance, app: App): void {
 }
 
 function readFilter({ source, target }: Query): TargetFilter {
-  const list = (value: string | string[] | undefined) => (value === undefined ? [] : [value].flat());
-  return { sources: list(source), targets: list(target) };
+  const toList = (value: string | string[] | undefined) => (value === undefined ? [] : [value].flat());
+  return { sources: toList(source), targets: toList(target) };
 }

@@ -1,29 +1,29 @@
 import {
+  type FailureImpact,
   listRedundancy,
   type NextFailure,
-  type Outlook,
-  predict,
+  predictNextFailure,
   type Redundancy,
 } from '../insights/next-failure/next-failure.ts';
 import { describeMemberLoss, describeOsdLoss } from '../insights/next-failure/next-failure-text.ts';
 import { escapeHtml } from './html.ts';
 
 /** Lists how many failures each component tolerates, and the impact of losing a server or an OSD. */
-export function renderRedundancy(outlook: Outlook): string {
+export function renderRedundancy(outlook: FailureImpact): string {
   const rows = listRedundancy(outlook.rows);
-  const next = predict(outlook);
-  if (!next.known) return '';
-  const exhausted = rows.filter(({ faults_tolerated: tolerated }) => tolerated <= 0).length;
+  const prediction = predictNextFailure(outlook);
+  if (!prediction.known) return '';
+  const atRiskCount = rows.filter(({ faults_tolerated: tolerated }) => tolerated <= 0).length;
   return `<section><h2>Redundancy</h2>
-<p>${summarize(exhausted, rows.length)}</p>
+<p>${summarize(atRiskCount, rows.length)}</p>
 <div class="scrollable"><table class="redundancy"><thead><tr><th>Failures tolerated</th><th>Component</th><th>Member</th><th>Name</th><th>Working</th>
 <th>Expected</th><th>Needed</th></tr></thead><tbody>${rows.map(renderRow).join('')}</tbody></table></div>
-${renderLosses(next)}</section>`;
+${renderLosses(prediction)}</section>`;
 }
 
-function summarize(exhausted: number, total: number): string {
-  if (exhausted === 0) return `<span class="good">✓</span> Each of ${total} components tolerates a failure.`;
-  return `<span class="bad">△ Of ${total} components, ${exhausted} ${exhausted === 1 ? 'tolerates' : 'tolerate'} no further failure.</span>`;
+function summarize(atRiskCount: number, total: number): string {
+  if (atRiskCount === 0) return `<span class="good">✓</span> Each of ${total} components tolerates a failure.`;
+  return `<span class="bad">△ Of ${total} components, ${atRiskCount} ${atRiskCount === 1 ? 'tolerates' : 'tolerate'} no further failure.</span>`;
 }
 
 function renderRow({
@@ -35,11 +35,11 @@ function renderRow({
   minimum,
   name,
 }: Redundancy): string {
-  const verdict = tolerated < 0 ? '✗ outage' : tolerated === 0 ? '△ none' : `✓ ${tolerated}`;
+  const toleratedText = tolerated < 0 ? '✗ outage' : tolerated === 0 ? '△ none' : `✓ ${tolerated}`;
   const cells = [component, member, name, current, expected, minimum].map(
     (cell) => `<td>${escapeHtml(String(cell ?? ''))}</td>`,
   );
-  return `<tr><td class="nowrap ${tolerated > 0 ? 'good' : 'bad'}">${verdict}</td>${cells.join('')}</tr>`;
+  return `<tr><td class="nowrap ${tolerated > 0 ? 'good' : 'bad'}">${toleratedText}</td>${cells.join('')}</tr>`;
 }
 
 function renderLosses({ member_loss: members, osd_loss: osds }: NextFailure): string {

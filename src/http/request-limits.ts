@@ -1,13 +1,13 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 
-/** Further concurrent requests get 503. node_exporter has the same default. */
+/** Concurrent requests beyond this number get 503. node_exporter has the same default. */
 const MAX_IN_FLIGHT = 40;
 
-/** If more responses are being sent at once, the connection of the oldest is closed. */
+/** Maximum number of responses being sent at once. Beyond it, the connection of the oldest response is closed. */
 const MAX_SENDING = 64;
 
 /** Connections are closed after this time without progress. A slow client that keeps reading is not affected. */
-const IDLE_MS = 30_000;
+const IDLE_TIMEOUT_MS = 30_000;
 
 export const requestLimits = {
   bodyLimit: 16 * 1024,
@@ -19,7 +19,7 @@ export const requestLimits = {
 /** A refused health check could make a service manager restart rackwatch, and `/live` has its own limit. */
 const unlimitedRoutes: ReadonlySet<string | undefined> = new Set(['/-/healthy', '/live']);
 
-export function limitRequests(server: FastifyInstance, idleMs = IDLE_MS): void {
+export function limitRequests(server: FastifyInstance, idleMs = IDLE_TIMEOUT_MS): void {
   limitInFlight(server);
   limitSending(server, idleMs);
 }

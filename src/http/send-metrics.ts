@@ -2,7 +2,7 @@ import { Readable } from 'node:stream';
 import { promisify } from 'node:util';
 import { constants, createGzip, gzip, gzipSync } from 'node:zlib';
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import { yieldNow } from '../engine/event-loop.ts';
+import { yieldIfNeeded } from '../engine/event-loop.ts';
 import { TEXT_FORMAT } from '../engine/text/exposition.ts';
 
 const gzipAsync = promisify(gzip);
@@ -10,25 +10,25 @@ const gzipAsync = promisify(gzip);
 /** A higher level would only save a tenth of the size, and cost much more CPU time. */
 const gzipOptions = { level: constants.Z_BEST_SPEED };
 
-/** Larger responses are streamed in pieces. */
+/** Responses larger than this are streamed. */
 const MAX_UNSTREAMED_BYTES = 1024 * 1024;
 
 /**
- * Pieces are large, because each waits for a turn of the event loop, which is slow while a large cluster is read. With
- * pieces of 64 kB, a response took more than half a minute.
+ * Size of one write of a streamed response. It is large because each write waits for a turn of the event loop, which is
+ * slow while a large cluster is being read. With 64 kB, a response took more than half a minute.
  */
-const PIECE_BYTES = 512 * 1024;
+const WRITE_BYTES = 512 * 1024;
 
 /** Up to this size, synchronous compression (0.1 ms) is faster than a call to the thread pool. */
 const MAX_SYNC_GZIP_BYTES = 128 * 1024;
 
 /** Upper limit of the scrape timeout that a client can request. */
-const MAX_SCRAPE_SECONDS = 120;
+const MAX_SCRAPE_TIMEOUT_SECONDS = 120;
 
 /** The timeout that Prometheus sends. https://prometheus.io/docs/instrumenting/writing_exporters/#scheduling */
 export function scrapeTimeoutMs(request: FastifyRequest): number | undefined {
   const seconds = Number(request.headers['x-prometheus-scrape-timeout-seconds']);
-  return Number.isFinite(seconds) && seconds > 0 ? Math.min(seconds, MAX_SCRAPE_SECONDS) * 1000 : undefined;
+  return Number.isFinite(seconds) && seconds > 0 ? Math.min(seconds, MAX_SCRAPE_TIMEOUT_SECONDS) * 1000 : undefined;
 }
 
 export async function sendMetrics(
@@ -38,17 +38,17 @@ export async function sendMetrics(
 ): Promise<FastifyReply> {
   reply.header('content-type', TEXT_FORMAT).header('vary', 'accept-encoding');
   const bytes = chunks.reduce((sum, chunk) => sum + chunk.length, 0);
-  const compress = acceptsGzip(request.headers['accept-encoding']);
-  if (compress) reply.header('content-encoding', 'gzip');
+  const useGzip = acceptsGzip(request.headers['accept-encoding']);
+  if (useGzip) reply.header('content-encoding', 'gzip');
   if (bytes <= MAX_UNSTREAMED_BYTES) {
     const body = Buffer.concat(chunks, bytes);
-    return reply.send(compress ? await compressBody(body) : body);
+    return reply.send(useGzip ? await compressBody(body) : body);
   }
-  const pieces = Readable.from(coalesce(chunks), { objectMode: false });
-  if (!compress) return reply.header('content-length', bytes).send(pieces);
-  const gzipStream = createGzip({ ...gzipOptions, chunkSize: PIECE_BYTES / 8 });
-  pieces.on('error', (error) => gzipStream.destroy(error));
-  return reply.send(pieces.pipe(gzipStream));
+  const bodyStream = Readable.from(coalesce(chunks), { objectMode: false });
+  if (!useGzip) return reply.header('content-length', bytes).send(bodyStream);
+  const gzipStream = createGzip({ ...gzipOptions, chunkSize: WRITE_BYTES / 8 });
+  bodyStream.on('error', (error) => gzipStream.destroy(error));
+  return reply.send(bodyStream.pipe(gzipStream));
 }
 
 const compressBody = (body: Buffer): Buffer | Promise<Buffer> =>
@@ -56,13 +56,13 @@ const compressBody = (body: Buffer): Buffer | Promise<Buffer> =>
 
 /** Joins small buffers: each write to the socket or the compressor has a fixed cost. */
 async function* coalesce(chunks: readonly Buffer[]): AsyncGenerator<Buffer> {
-  // Yields after each piece: otherwise a fast client would get the whole response in one turn of the event loop.
+  // Yields to the event loop after each write. Otherwise a fast client would get the whole response in a single turn.
   let pending: Buffer[] = [];
   let bytes = 0;
   for (const chunk of chunks) {
-    if (bytes > 0 && bytes + chunk.length > PIECE_BYTES) {
+    if (bytes > 0 && bytes + chunk.length > WRITE_BYTES) {
       yield pending.length === 1 ? (pending[0] as Buffer) : Buffer.concat(pending, bytes);
-      await yieldNow();
+      await yieldIfNeeded();
       pending = [];
       bytes = 0;
     }

@@ -7,11 +7,11 @@ import { adminRoutes } from './admin.ts';
 import { preflightRoute, probeRoute, serviceDiscoveryRoute } from './api.ts';
 import { demoRoutes } from './demo-controls.ts';
 import { metricsRoute } from './metrics.ts';
-import { rackPage } from './rack/page.ts';
+import { statusPageRoutes } from './rack/page.ts';
 import { logRefusals } from './refusal-log.ts';
 import { limitRequests, requestLimits } from './request-limits.ts';
 import type { WebConfig } from './web-config.ts';
-import { protect } from './web-protection.ts';
+import { applyWebConfig } from './web-protection.ts';
 
 export function buildServer(app: App, web?: WebConfig): FastifyInstance {
   const server = (web?.tls
@@ -21,13 +21,13 @@ export function buildServer(app: App, web?: WebConfig): FastifyInstance {
   logRefusals(server, app.log);
   controlAccess(server, () => app.config.hosts);
   limitRequests(server);
-  if (web) protect(server, web, app.log);
+  if (web) applyWebConfig(server, web, app.log);
   metricsRoute(server, app);
   adminRoutes(server, app);
   preflightRoute(server, app);
   probeRoute(server, app);
   serviceDiscoveryRoute(server, app);
-  rackPage(server, app);
+  statusPageRoutes(server, app);
   if (app.demo) demoRoutes(server, app.demo);
   server.setNotFoundHandler((_request, reply) => reply.code(404).type('text/plain').send('Not found.\n'));
   server.setErrorHandler((error: Error & { statusCode?: number }, _request, reply) => {

@@ -6,31 +6,31 @@ import { listUnreported } from '../insights/unreported.ts';
 import { escapeHtml } from './html.ts';
 
 export const renderTargets = (views: readonly TargetView[]): string =>
-  `<p class="summary">${summarize(views.length, views.filter((view) => view.newest && !view.up).length)}</p>
+  `<p class="summary">${summarize(views.length, views.filter((view) => view.lastCycle && !view.up).length)}</p>
 <div class="scrollable"><table class="targets"><thead><tr><th>Source</th><th>Target</th><th>State</th><th>Age</th><th>Errors</th>
 <th>Duration</th><th>Series</th></tr></thead><tbody>${views.map(renderRow).join('')}</tbody></table></div>`;
 
-function summarize(count: number, down: number): string {
+function summarize(count: number, downCount: number): string {
   if (count === 0) return 'No source is configured.';
   const noun = count === 1 ? 'target' : 'targets';
-  if (down > 0)
-    return `<span class="bad">✗ ${down} of ${count} ${noun} ${down === 1 ? 'does' : 'do'} not answer.</span>`;
+  if (downCount > 0)
+    return `<span class="bad">✗ ${downCount} of ${count} ${noun} ${downCount === 1 ? 'does' : 'do'} not answer.</span>`;
   return `${count} ${noun}, none down.`;
 }
 
 function renderRow(view: TargetView): string {
-  const { ageSeconds, newest, snapshot, source, target, up } = view;
+  const { ageSeconds, lastCycle, snapshot, source, target, up } = view;
   const age = ageSeconds === undefined ? '<span class="dim">no data</span>' : formatSeconds(ageSeconds);
-  return `<tr><td>${escapeHtml(source)}</td><td>${escapeHtml(target)}</td><td class="nowrap">${renderState(newest, up)}</td>
-<td class="nowrap">${age}</td><td>${renderFailures(newest?.outcomes ?? []) || '<span class="dim">none</span>'}</td>
-<td class="nowrap">${newest ? formatSeconds(newest.durationSeconds) : '–'}</td>
+  return `<tr><td>${escapeHtml(source)}</td><td>${escapeHtml(target)}</td><td class="nowrap">${renderState(lastCycle, up)}</td>
+<td class="nowrap">${age}</td><td>${renderFailures(lastCycle?.outcomes ?? []) || '<span class="dim">none</span>'}</td>
+<td class="nowrap">${lastCycle ? formatSeconds(lastCycle.durationSeconds) : '–'}</td>
 <td class="nowrap">${snapshot ? countSeries(snapshot) : '–'}</td></tr>`;
 }
 
-function renderState(newest: TargetView['newest'], up: boolean): string {
-  if (!newest) return '<span class="dim">not read yet</span>';
+function renderState(lastCycle: TargetView['lastCycle'], up: boolean): string {
+  if (!lastCycle) return '<span class="dim">not read yet</span>';
   if (!up) return '<span class="bad">✗ down</span>';
-  const hasFailure = newest.outcomes.some((outcome) => outcome.failure);
+  const hasFailure = lastCycle.outcomes.some((outcome) => outcome.failure);
   return hasFailure ? '<span class="bad">△ partly read</span>' : '<span class="good">✓ up</span>';
 }
 
@@ -39,18 +39,18 @@ function formatSeconds(seconds: number): string {
   return seconds < 120 ? `${seconds.toFixed(1)} s` : `${Math.round(seconds / 60)} min`;
 }
 
-/** Lists failed collectors by reason, which is often the same for all. */
+/** Groups the failed collectors by error, because they often all fail with the same one. */
 export function renderFailures(outcomes: readonly Pick<CollectorOutcome, 'collector' | 'failure'>[]): string {
-  const collectors = new Map<string, string[]>();
+  const collectorsByReason = new Map<string, string[]>();
   for (const { collector, failure } of outcomes) {
     if (!failure) continue;
     const reason = `${escapeHtml(failure.message)} <code>${failure.code}</code>`;
-    listAt(collectors, reason).push(escapeHtml(collector));
+    listAt(collectorsByReason, reason).push(escapeHtml(collector));
   }
-  return [...collectors].map(([reason, names]) => `<b>${names.join(', ')}</b> ${reason}`).join('<br>');
+  return [...collectorsByReason].map(([reason, names]) => `<b>${names.join(', ')}</b> ${reason}`).join('<br>');
 }
 
-/** Lists values that a target would expose with other settings. */
+/** Lists values that a target does not report because of its own configuration, and how to enable them. */
 export function renderUnreported(facts: FactsView): string {
   const items = listUnreported(facts).map(
     ({ remedy, source, target, what }) =>

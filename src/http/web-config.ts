@@ -7,7 +7,7 @@ import { inspectFiles } from '../config/inspect.ts';
 import { ConfigError, formatProblems, parseConfig, readYaml, validate } from '../config/problems.ts';
 import { describeError } from '../engine/errors.ts';
 import { readText } from '../protocols/text-file.ts';
-import { isEnabled, type TlsConfig, tlsOptions, tlsSchema } from './web-tls.ts';
+import { isTlsEnabled, type TlsConfig, tlsOptions, tlsSchema } from './web-tls.ts';
 
 /**
  * The web configuration of the Prometheus exporter toolkit, with the same format and behaviour.
@@ -15,10 +15,10 @@ import { isEnabled, type TlsConfig, tlsOptions, tlsSchema } from './web-tls.ts';
  */
 
 /** With a higher bcrypt cost, one comparison takes a minute and blocks other logins. */
-const MAX_COST = 18;
+const MAX_BCRYPT_COST = 18;
 
 /** Headers that the toolkit allows, with their allowed values if it restricts them. */
-const headerValues: Readonly<Record<string, readonly string[] | undefined>> = {
+const allowedHeaders: Readonly<Record<string, readonly string[] | undefined>> = {
   'Content-Security-Policy': undefined,
   'Strict-Transport-Security': undefined,
   'X-Content-Type-Options': ['nosniff', ''],
@@ -26,12 +26,12 @@ const headerValues: Readonly<Record<string, readonly string[] | undefined>> = {
   'X-XSS-Protection': undefined,
 };
 
-const headers = z.record(z.string(), z.string()).superRefine((configured, context) => {
+const headersSchema = z.record(z.string(), z.string()).superRefine((configured, context) => {
   for (const [name, value] of Object.entries(configured)) {
     const report = (message: string) => context.addIssue({ code: 'custom', path: [name], message });
-    const allowed = headerValues[name];
-    if (!Object.hasOwn(headerValues, name))
-      report(`cannot be set; allowed are: ${Object.keys(headerValues).join(', ')}`);
+    const allowed = allowedHeaders[name];
+    if (!Object.hasOwn(allowedHeaders, name))
+      report(`cannot be set; allowed are: ${Object.keys(allowedHeaders).join(', ')}`);
     else if (allowed && !allowed.includes(value)) report(`not one of: ${allowed.filter(Boolean).join(', ')}`);
     else if (!/^[\t\x20-\x7e]*$/.test(value)) report('has characters that are not allowed in a header');
   }
@@ -40,7 +40,7 @@ const headers = z.record(z.string(), z.string()).superRefine((configured, contex
 const bcryptHash = z
   .string()
   .regex(/^\$2[aby]\$\d\d\$[./A-Za-z0-9]{53}$/, 'not a bcrypt hash')
-  .refine((hash) => costOf(hash) >= 4 && costOf(hash) <= MAX_COST, `the cost must be 4 to ${MAX_COST}`);
+  .refine((hash) => costOf(hash) >= 4 && costOf(hash) <= MAX_BCRYPT_COST, `the cost must be 4 to ${MAX_BCRYPT_COST}`);
 
 const costOf = (hash: string): number => Number(hash.slice(4, 6));
 
@@ -65,11 +65,11 @@ const unitMs: Readonly<Record<string, number>> = {
   h: 3_600_000,
 };
 
-/** YAML parses a section as null if it is empty, for example if all its lines are comments. */
+/** Sections can be null, because YAML parses an empty section (or one with only comments) as null. */
 const webSchema = z.strictObject({
   tls_server_config: tlsSchema.nullish(),
   // http2 is accepted but has no effect: the server only supports HTTP/1.1.
-  http_server_config: z.strictObject({ http2: z.boolean().default(true), headers: headers.nullish() }).nullish(),
+  http_server_config: z.strictObject({ http2: z.boolean().default(true), headers: headersSchema.nullish() }).nullish(),
   basic_auth_users: z.record(z.string(), bcryptHash).nullable().default({}),
   rate_limit: z.strictObject({ interval: goDuration.default(0), burst: z.int().min(0).default(0) }).nullish(),
 });
@@ -77,7 +77,8 @@ const webSchema = z.strictObject({
 export interface WebConfig {
   readonly file: string;
   readonly tls?: ServerOptions;
-  readonly policy?: TlsConfig | undefined;
+  /** The parsed `tls_server_config`. `tls` has the same settings as Node options. */
+  readonly tlsConfig?: TlsConfig | undefined;
   readonly headers: Readonly<Record<string, string>>;
   /** User names and bcrypt hashes. */
   readonly users: ReadonlyMap<string, string>;
@@ -88,10 +89,10 @@ export interface WebConfig {
   readonly stamp: string;
 }
 
-/** Reads the file. Paths are relative to it, as in the toolkit. @throws ConfigError */
+/** Paths in the file are relative to its directory, as in the toolkit. @throws ConfigError */
 export function loadWebConfig(file: string): WebConfig {
   const parsed = parseConfig(webSchema, readWebFile(file), file);
-  const tls = parsed.tls_server_config && isEnabled(parsed.tls_server_config) ? parsed.tls_server_config : undefined;
+  const tls = parsed.tls_server_config && isTlsEnabled(parsed.tls_server_config) ? parsed.tls_server_config : undefined;
   const files = [file, ...tlsFiles(tls, file)];
   // Take the stamp before the certificates are read, so that a change during the read is detected later.
   const stamp = stampOf(files);
@@ -105,7 +106,7 @@ export function loadWebConfig(file: string): WebConfig {
       Object.entries(parsed.http_server_config?.headers ?? {}).filter(([, value]) => value !== ''),
     ),
     rateLimit: rate && rate.interval > 0 ? { intervalMs: rate.interval, burst: rate.burst } : undefined,
-    ...(tls ? { policy: tls, tls: openTls(tls, file) } : {}),
+    ...(tls ? { tlsConfig: tls, tls: loadTlsOptions(tls, file) } : {}),
   };
 }
 
@@ -119,7 +120,7 @@ function readWebFile(file: string): string {
 export function checkWebConfig(file: string, nowMs = Date.now()) {
   const yaml = readYaml(readWebFile(file), file);
   validate(webSchema, yaml);
-  // Only this section refers to files. A user under basic_auth_users with a name such as `conf` must not count as one.
+  // Inspect only this section: under basic_auth_users, a user name such as `conf` would be mistaken for a file setting.
   const { tls_server_config } = (yaml.value ?? {}) as { readonly tls_server_config?: unknown };
   const { problems, warnings } = inspectFiles({ tls_server_config }, nowMs, dirname(file));
   // Loading also checks inline certificates and keys, which inspectFiles ignores.
@@ -127,7 +128,7 @@ export function checkWebConfig(file: string, nowMs = Date.now()) {
   return { problems: formatProblems(yaml, problems), warnings: formatProblems(yaml, warnings) };
 }
 
-function openTls(tls: TlsConfig, file: string): ServerOptions {
+function loadTlsOptions(tls: TlsConfig, file: string): ServerOptions {
   try {
     return tlsOptions(tls, (path) => readTlsFile(resolve(dirname(file), path), file));
   } catch (error) {

@@ -4,10 +4,10 @@ import type { TLSSocket } from 'node:tls';
 import type { FastifyInstance, FastifyReply } from 'fastify';
 import type { Logger } from 'pino';
 import { describeError } from '../engine/errors.ts';
-import { type Login, Passwords } from './passwords.ts';
+import { type Login, PasswordVerifier } from './passwords.ts';
 import { TokenBucket } from './token-bucket.ts';
 import { loadWebConfig, stampOf, type WebConfig } from './web-config.ts';
-import { isAdmitted } from './web-tls.ts';
+import { isClientAllowed } from './web-tls.ts';
 
 /** How often the files are checked for changes. */
 const CHECK_INTERVAL_MS = 1000;
@@ -34,14 +34,14 @@ class WebConfigReader {
     this.#checkedAt = performance.now();
     const { file, files, stamp } = this.current;
     const newStamp = stampOf(files);
-    // A failed reload keeps the old stamp and is retried at each check, as it may depend on files outside the stamp.
+    // A failed reload keeps the old stamp, so each check retries it: the cause may be a file that the stamp omits.
     if (newStamp === stamp) return this.current;
     try {
-      // An empty file disables all protection, and may be the result of a full disk.
+      // Reject an empty file: it would disable all protection, and may be the result of a full disk.
       if (statSync(file).size === 0) throw new Error(`${file} is empty`);
-      const changed = loadWebConfig(file);
-      for (const change of describeChanges(this.current, changed)) this.#log.warn({ file }, change);
-      this.current = keepTls(this.current, changed);
+      const reloaded = loadWebConfig(file);
+      for (const change of describeChanges(this.current, reloaded)) this.#log.warn({ file }, change);
+      this.current = keepTls(this.current, reloaded);
       this.#onChange(this.current);
     } catch (error) {
       const reason = describeError(error);
@@ -54,10 +54,10 @@ class WebConfigReader {
   }
 }
 
-/** Returns the new configuration, with the old TLS settings if it turns TLS on or off: that needs a restart. */
-function keepTls(before: WebConfig, { policy, tls, ...changed }: WebConfig): WebConfig {
-  if (!before.tls) return changed;
-  return tls ? { ...changed, policy, tls } : { ...changed, policy: before.policy, tls: before.tls };
+/** Returns the new configuration. Keeps the old TLS settings if it would turn TLS on or off, which needs a restart. */
+function keepTls(before: WebConfig, { tlsConfig, tls, ...rest }: WebConfig): WebConfig {
+  if (!before.tls) return rest;
+  return tls ? { ...rest, tlsConfig, tls } : { ...rest, tlsConfig: before.tlsConfig, tls: before.tls };
 }
 
 /** Warnings about protection that a changed file removes, and settings that need a restart. */
@@ -78,23 +78,24 @@ function describeChanges(before: WebConfig, now: WebConfig): readonly string[] {
   return changes.filter(([applies]) => applies).map(([, text]) => text);
 }
 
-const requiresCertificate = ({ policy }: WebConfig): boolean => policy?.client_auth_type.startsWith('Require') ?? false;
+const requiresCertificate = ({ tlsConfig }: WebConfig): boolean =>
+  tlsConfig?.client_auth_type.startsWith('Require') ?? false;
 
 /** Applies client certificates, rate limit, headers and basic authentication (RFC 7617) to every route. */
-export function protect(server: FastifyInstance, web: WebConfig, log: WebLog): void {
-  const reader = new WebConfigReader(web, log, (changed) => useTls(server, web, changed));
-  const passwords = new Passwords();
+export function applyWebConfig(server: FastifyInstance, web: WebConfig, log: WebLog): void {
+  const reader = new WebConfigReader(web, log, (reloaded) => updateTls(server, web, reloaded));
+  const passwords = new PasswordVerifier();
   const bucket = new TokenBucket();
   server.addHook('onClose', () => passwords.close());
-  guardHandshakes(server, reader);
+  checkClientCertificates(server, reader);
   server.addHook('onRequest', async (request, reply) => {
     const { headers, rateLimit, users } = reader.refresh();
     if (rateLimit && !bucket.take(rateLimit)) return refuse(reply, 429, 'Too many requests.');
     reply.headers(headers);
     if (users.size === 0) return;
-    const isKnown = await passwords.isKnown(users, readCredentials(request.headers.authorization), request.ip);
-    if (isKnown === undefined) return refuse(reply, 429, 'Too many concurrent logins.');
-    if (!isKnown) await refuse(reply.header('www-authenticate', 'Basic'), 401, 'Unauthorized.');
+    const isValid = await passwords.verify(users, readCredentials(request.headers.authorization), request.ip);
+    if (isValid === undefined) return refuse(reply, 429, 'Too many concurrent logins.');
+    if (!isValid) await refuse(reply.header('www-authenticate', 'Basic'), 401, 'Unauthorized.');
   });
 }
 
@@ -102,7 +103,7 @@ async function refuse(reply: FastifyReply, status: number, reason: string): Prom
   await reply.code(status).send(`${reason}\n`);
 }
 
-function useTls(server: FastifyInstance, { tls: initialTls }: WebConfig, { tls }: WebConfig): void {
+function updateTls(server: FastifyInstance, { tls: initialTls }: WebConfig, { tls }: WebConfig): void {
   if (!initialTls || !tls) return;
   const https = server.server as unknown as Server & { requestCert?: unknown; rejectUnauthorized?: unknown };
   https.setSecureContext(tls);
@@ -110,14 +111,14 @@ function useTls(server: FastifyInstance, { tls: initialTls }: WebConfig, { tls }
   https.rejectUnauthorized = tls.rejectUnauthorized;
 }
 
-function guardHandshakes(server: FastifyInstance, reader: WebConfigReader): void {
+function checkClientCertificates(server: FastifyInstance, reader: WebConfigReader): void {
   if (!reader.current.tls) return;
   const https = server.server as unknown as Server;
-  // Reloads a changed file before the handshake, so that the new policy applies to this connection.
+  // Reloads a changed file before the handshake, so that the new TLS settings apply to this connection.
   https.on('connection', () => void reader.refresh());
   https.prependListener('secureConnection', (socket: TLSSocket) => {
-    const { policy } = reader.current;
-    if (!policy || !isAdmitted(socket, policy)) socket.destroy();
+    const { tlsConfig } = reader.current;
+    if (!tlsConfig || !isClientAllowed(socket, tlsConfig)) socket.destroy();
   });
 }
 

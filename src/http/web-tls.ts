@@ -44,7 +44,7 @@ const authTypes = [
 ] as const;
 
 const version = z.enum(['TLS10', 'TLS11', 'TLS12', 'TLS13']);
-const oneOf = (names: readonly string[], noun: string) =>
+const listOf = (names: readonly string[], noun: string) =>
   z.array(z.string().refine((name) => names.includes(name), `not a ${noun} that Go supports`)).default([]);
 const optionalText = z.string().min(1).optional();
 
@@ -60,9 +60,9 @@ export const tlsSchema = z
     client_allowed_sans: z.array(z.string()).optional(),
     min_version: version.default('TLS12'),
     max_version: version.default('TLS13'),
-    cipher_suites: oneOf([...tls13Suites, ...Object.keys(suites)], 'cipher suite'),
+    cipher_suites: listOf([...tls13Suites, ...Object.keys(suites)], 'cipher suite'),
     prefer_server_cipher_suites: z.boolean().default(true),
-    curve_preferences: oneOf(Object.keys(curves), 'curve'),
+    curve_preferences: listOf(Object.keys(curves), 'curve'),
   })
   .superRefine((tls, context) => {
     const report = (key: keyof typeof tls, message: string) =>
@@ -71,7 +71,7 @@ export const tlsSchema = z
       const file = `${key}_file` as const;
       if (tls[key] !== undefined && tls[file] !== undefined) report(key, `${key} and ${file} are mutually exclusive`);
     }
-    for (const key of isEnabled(tls) ? (['cert', 'key'] as const) : [])
+    for (const key of isTlsEnabled(tls) ? (['cert', 'key'] as const) : [])
       if (tls[key] === undefined && tls[`${key}_file`] === undefined) report(`${key}_file`, 'missing');
     if (hasClientCa(tls) && tls.client_auth_type === 'NoClientCert')
       report('client_auth_type', 'a client CA is set, but client certificates are not requested');
@@ -86,7 +86,7 @@ type AuthType = TlsConfig['client_auth_type'];
 const credentialKeys = ['cert', 'key', 'client_ca', 'cert_file', 'key_file', 'client_ca_file'] as const;
 
 /** Whether the settings enable TLS. Versions or cipher suites alone do not. */
-export const isEnabled = (tls: TlsConfig): boolean =>
+export const isTlsEnabled = (tls: TlsConfig): boolean =>
   credentialKeys.some((key) => tls[key] !== undefined) || tls.client_auth_type !== 'NoClientCert';
 
 const hasClientCa = (tls: TlsConfig): boolean => (tls.client_ca ?? tls.client_ca_file) !== undefined;
@@ -94,12 +94,12 @@ const verifiesClientCert = (type: AuthType): boolean =>
   type === 'VerifyClientCertIfGiven' || type === 'RequireAndVerifyClientCert';
 const requiresClientCert = (type: AuthType): boolean => type.startsWith('Require');
 
-/** Converts the settings to options of Node. @param read reads a file @throws if certificate and key are invalid */
-export function tlsOptions(tls: TlsConfig, read: (file: string) => string): ServerOptions {
-  const pem = (inline: string | undefined, file: string | undefined) => inline ?? (file && read(file));
+/** Converts the settings to Node's server options. @throws if the certificate or key is invalid */
+export function tlsOptions(tls: TlsConfig, readFile: (file: string) => string): ServerOptions {
+  const pem = (inline: string | undefined, file: string | undefined) => inline ?? (file && readFile(file));
   const ca = pem(tls.client_ca, tls.client_ca_file);
-  const configured = tls.cipher_suites.flatMap((name) => suites[name] ?? []);
-  const ciphers = configured.length > 0 ? [...tls13Suites, ...configured] : [];
+  const configuredSuites = tls.cipher_suites.flatMap((name) => suites[name] ?? []);
+  const ciphers = configuredSuites.length > 0 ? [...tls13Suites, ...configuredSuites] : [];
   // OpenSSL only allows TLS 1.0 and 1.1 at security level 0.
   if (tls.min_version === 'TLS10' || tls.min_version === 'TLS11')
     ciphers.push(...(ciphers.length === 0 ? ['DEFAULT'] : []), '@SECLEVEL=0');
@@ -121,27 +121,27 @@ export function tlsOptions(tls: TlsConfig, read: (file: string) => string): Serv
   return options;
 }
 
-/** Checks the client certificate after the handshake, because Node supports fewer policies than Go. */
-export function isAdmitted(socket: TLSSocket, tls: TlsConfig): boolean {
+/** Checks the client certificate after the handshake, because Node supports fewer client auth types than Go. */
+export function isClientAllowed(socket: TLSSocket, tls: TlsConfig): boolean {
   const certificate = socket.getPeerCertificate();
   // Without a certificate, Node returns an empty object, although its type declarations do not allow one.
   const hasCertificate = Object.keys(certificate ?? {}).length > 0;
   if (requiresClientCert(tls.client_auth_type) && !hasCertificate) return false;
   if (hasCertificate && verifiesClientCert(tls.client_auth_type) && !socket.authorized) return false;
-  return tls.client_allowed_sans === undefined || hasName(certificate, tls.client_allowed_sans);
+  return tls.client_allowed_sans === undefined || hasAllowedName(certificate, tls.client_allowed_sans);
 }
 
-function hasName({ subjectaltname = '' }: PeerCertificate, allowed: readonly string[]): boolean {
-  const allowedNames = new Set(allowed.map(canonical));
-  return namesIn(subjectaltname).some((name) => allowedNames.has(canonical(name)));
+function hasAllowedName({ subjectaltname = '' }: PeerCertificate, allowed: readonly string[]): boolean {
+  const allowedNames = new Set(allowed.map(normalizeName));
+  return parseSubjectAltNames(subjectaltname).some((name) => allowedNames.has(normalizeName(name)));
 }
 
 /** Node formats addresses as FD00:0:0:0:0:0:0:1, Go as fd00::1. */
-const canonical = (name: string): string => (isIP(name) === 0 ? name : normalizeHost(name));
+const normalizeName = (name: string): string => (isIP(name) === 0 ? name : normalizeHost(name));
 
 /** Parses `DNS:a, IP Address:192.0.2.1, URI:"with, comma"`. Node quotes ambiguous values. */
-export function namesIn(alternatives: string): readonly string[] {
-  return [...alternatives.matchAll(/(?:^|, )(DNS|IP Address|email|URI):("(?:[^"\\]|\\.)*"|[^,"]*)/g)].map(
+export function parseSubjectAltNames(subjectAltName: string): readonly string[] {
+  return [...subjectAltName.matchAll(/(?:^|, )(DNS|IP Address|email|URI):("(?:[^"\\]|\\.)*"|[^,"]*)/g)].map(
     ([, , name = '']) => (name.startsWith('"') ? (JSON.parse(name) as string) : name),
   );
 }

@@ -5,42 +5,43 @@ import { groupBy, listAt } from '../engine/list-at.ts';
 import { type BackendServer, haproxyFacts } from '../sources/haproxy/facts.ts';
 import type { InstanceFacts } from '../sources/lxd/facts.ts';
 import { isRunning } from './cluster-view.ts';
-import { homeOf, instanceName, instancesOf } from './index-of-instances.ts';
-import { isDead } from './index-of-members.ts';
+import { homeMemberOf, instanceName, knownInstances } from './index-of-instances.ts';
+import { isMemberDown } from './index-of-members.ts';
 import { oncePerView } from './once-per-view.ts';
 import type { RedundancyRow } from './redundancy/row.ts';
 import type { Loss } from './survival/loss.ts';
 
 /** A backend of one load balancer, or of several that share its servers. */
 export interface Backend {
-  /** Unique. Starts with the project if the load balancers are instances. */
+  /** Unique among all backends. Starts with `PROJECT/` if the load balancers run in LXD or Incus instances. */
   readonly name: string;
   readonly project: string;
-  /** Name in HAProxy. */
+  /** Name of the backend in the HAProxy configuration. */
   readonly proxy: string;
   readonly balancers: readonly Service[];
-  readonly servers: readonly LocatedServer[];
+  readonly servers: readonly CombinedServer[];
 }
 
-interface LocatedServer {
+/** A backend server, with its state combined from all load balancers. */
+interface CombinedServer {
   /** Unique within the backend. */
   readonly name: string;
   /** Whether at least one load balancer reports the server as up. */
   readonly isUp: boolean;
-  /** Whether all load balancers have it in maintenance or drain it. */
+  /** Whether the server is in MAINT or DRAIN state on all load balancers. */
   readonly isAdminDown: boolean;
   /** Whether its health check fails on at least one load balancer. */
   readonly isFailing: boolean;
-  /** Undefined if unknown. */
+  /** The instance that runs the server, if known. */
   readonly instance: Service | undefined;
   readonly member: string | undefined;
   /** Member to which its instance returns after an evacuation. */
-  readonly home: string | undefined;
-  /** Whether its instance does not run, or its member does not answer. */
-  readonly isHostDown: boolean;
+  readonly homeMember: string | undefined;
+  /** Whether its instance is not running or is on a member that does not answer. */
+  readonly isInstanceDown: boolean;
 }
 
-/** Load balancers that share servers of one backend, and all servers that they have in this backend. */
+/** Load balancers whose backends of the same name share a server, and all servers of these backends. */
 interface Group {
   readonly balancers: readonly Service[];
   readonly servers: readonly BackendServer[];
@@ -49,9 +50,9 @@ interface Group {
 export const backendsOf = oncePerView((facts): readonly Backend[] => {
   const groupsByName = new Map<string, Group[]>();
   for (const { facts: balancer, up } of facts.of(haproxyFacts)) {
-    const { servers: all = [], service } = balancer;
+    const { servers: allServers = [], service } = balancer;
     if (!up || !service) continue;
-    for (const [proxy, servers] of groupBy(all, ({ backend }) => backend)) {
+    for (const [proxy, servers] of groupBy(allServers, ({ backend }) => backend)) {
       const name = service.project === '' ? proxy : `${service.project}/${proxy}`;
       groupsByName.set(name, mergeGroups(groupsByName.get(name) ?? [], { balancers: [service], servers }));
     }
@@ -64,7 +65,7 @@ export const backendsOf = oncePerView((facts): readonly Backend[] => {
         project,
         proxy: servers[0]?.backend ?? '',
         balancers,
-        servers: [...groupServers(servers)].map(([key, same]) => ({ name: key, ...combine(facts, project, same) })),
+        servers: [...groupServers(servers)].map(([key, states]) => ({ name: key, ...combine(facts, project, states) })),
       };
     }),
   );
@@ -89,13 +90,13 @@ const isSameServer = (a: BackendServer, b: BackendServer): boolean =>
 const isLocal = (address: string): boolean => /^(127\.|::1$|unix$|abns$)/.test(address);
 
 /**
- * Groups the states that the load balancers report by server name. Uses the address instead if names and addresses are
- * paired differently: each load balancer fills the slots of a `server-template` in the order of its DNS responses.
+ * Groups the servers of all load balancers by name, or by address if the load balancers map names to addresses
+ * differently. That happens with `server-template`: each load balancer fills the slots in the order of its DNS answers.
  */
 function groupServers(servers: readonly BackendServer[]): ReadonlyMap<string, readonly BackendServer[]> {
-  const located = servers.filter(({ address }) => address !== '' && !isLocal(address));
-  const isReordered = hasConflicts(located, nameOf, addressOf) && hasConflicts(located, addressOf, nameOf);
-  return groupBy(servers, (server) => (isReordered && located.includes(server) ? addressOf : nameOf)(server));
+  const remoteServers = servers.filter(({ address }) => address !== '' && !isLocal(address));
+  const isReordered = hasConflicts(remoteServers, nameOf, addressOf) && hasConflicts(remoteServers, addressOf, nameOf);
+  return groupBy(servers, (server) => (isReordered && remoteServers.includes(server) ? addressOf : nameOf)(server));
 }
 
 const nameOf = ({ name }: BackendServer): string => name;
@@ -107,16 +108,16 @@ const hasConflicts = (
   servers: readonly BackendServer[],
   keyOf: (server: BackendServer) => string,
   propertyOf: (server: BackendServer) => string,
-): boolean => [...groupBy(servers, keyOf).values()].some((same) => new Set(same.map(propertyOf)).size > 1);
+): boolean => [...groupBy(servers, keyOf).values()].some((group) => new Set(group.map(propertyOf)).size > 1);
 
 /** Combines the states of one server on several load balancers, and finds its instance. */
-function combine(facts: FactsView, project: string, states: readonly BackendServer[]): Omit<LocatedServer, 'name'> {
+function combine(facts: FactsView, project: string, states: readonly BackendServer[]): Omit<CombinedServer, 'name'> {
   const instance = states.map((server) => findInstance(facts, project, server)).findLast(Boolean);
   return {
     instance,
     member: instance?.member,
-    home: instance && homeOf(instance),
-    isHostDown: instance !== undefined && (!isRunning(instance) || isDead(facts, instance.member)),
+    homeMember: instance && homeMemberOf(instance),
+    isInstanceDown: instance !== undefined && (!isRunning(instance) || isMemberDown(facts, instance.member)),
     isUp: states.some(({ isUp }) => isUp),
     isAdminDown: states.every(({ isAdminDown }) => isAdminDown),
     isFailing: states.some(({ isAdminDown, isUp }) => !isUp && !isAdminDown),
@@ -137,18 +138,18 @@ function findInstance(facts: FactsView, project: string, { address, name }: Back
 
 const instancesByName = oncePerView(
   (facts): ReadonlyMap<string, InstanceFacts> =>
-    new Map((instancesOf(facts) ?? []).map((instance) => [instanceName(instance), instance])),
+    new Map((knownInstances(facts) ?? []).map((instance) => [instanceName(instance), instance])),
 );
 
 const instancesByAddress = oncePerView((facts): ReadonlyMap<string, readonly InstanceFacts[]> => {
   const byAddress = new Map<string, InstanceFacts[]>();
-  for (const instance of instancesOf(facts) ?? [])
+  for (const instance of knownInstances(facts) ?? [])
     for (const address of instance.nics.flatMap(({ addresses }) => addresses))
       listAt(byAddress, address).push(instance);
   return byAddress;
 });
 
-/** Backends with several servers. Others have no redundancy. */
+/** Backends with more than one server. */
 export const redundantBackends = (facts: FactsView): readonly Backend[] =>
   backendsOf(facts).filter(({ servers }) => servers.length > 1);
 
@@ -169,12 +170,12 @@ export const backendRows = (facts: FactsView): readonly RedundancyRow[] =>
 export const backendLosses = (facts: FactsView): readonly Loss[] =>
   redundantBackends(facts).flatMap(({ name, servers }) => {
     const members = servers.filter(({ isUp }) => isUp).map(({ member }) => member);
-    return [...new Set(members)].flatMap((lost): Loss[] => {
-      if (lost === undefined) return [];
-      const remaining = members.filter((member) => member !== lost);
+    return [...new Set(members)].flatMap((lostMember): Loss[] => {
+      if (lostMember === undefined) return [];
+      const remaining = members.filter((member) => member !== lostMember);
       const survives = remaining.some((member) => member !== undefined);
       // No result if all remaining servers are on unknown members, because they may be on the lost one.
-      return survives || remaining.length === 0 ? [{ member: lost, resource: 'backend', name, survives }] : [];
+      return survives || remaining.length === 0 ? [{ member: lostMember, resource: 'backend', name, survives }] : [];
     });
   });
 
@@ -186,11 +187,11 @@ interface ServersDown {
   readonly count: number;
 }
 
-/** Number of servers with a failing health check for each backend, by home member. */
+/** Number of servers with a failing health check for each backend, grouped by `homeMember`. */
 export function countServersDown(facts: FactsView): readonly ServersDown[] {
   const counts = new Map<string, ServersDown>();
   for (const { project, proxy, servers } of backendsOf(facts))
-    for (const { home: member = '', isFailing } of servers) {
+    for (const { homeMember: member = '', isFailing } of servers) {
       const key = JSON.stringify([project, proxy, member]);
       const previousCount = counts.get(key)?.count ?? 0;
       counts.set(key, { project, proxy, member, count: previousCount + (isFailing ? 1 : 0) });

@@ -2,7 +2,7 @@ import { defineInsight, type FactsView } from '../engine/insight.ts';
 import { gauge } from '../engine/metric.ts';
 import { lxdFacts, type NetworkFacts } from '../sources/lxd/facts.ts';
 import { type ClusterView, isRunning, viewCluster } from './cluster-view.ts';
-import { networkProjects } from './index-of-networks.ts';
+import { networkProjectLookup } from './index-of-networks.ts';
 import { knownList } from './known-list.ts';
 import { parsePrefix } from './routes/prefix.ts';
 
@@ -29,7 +29,7 @@ export const bridges = defineInsight({
   },
 });
 
-interface BridgePool {
+interface PoolUsage {
   readonly project: string;
   readonly network: string;
   readonly member: string;
@@ -37,13 +37,13 @@ interface BridgePool {
   readonly free: number;
 }
 
-/** The address pools of all bridges. Each member has its own DHCP server. */
-export function listBridgePools(facts: FactsView): readonly BridgePool[] {
+/** The DHCP pool usage of each bridge on each online member. Each member runs its own DHCP server. */
+export function listBridgePools(facts: FactsView): readonly PoolUsage[] {
   const view = viewCluster(facts);
   const members = (view.members ?? []).filter(({ status }) => status === 'online').map(({ name }) => name);
   const pools = (knownList(facts, lxdFacts, 'networks') ?? []).flatMap(findPool);
   if (!view.instances || pools.length === 0) return [];
-  const used = usedAddresses(view, networkProjects(facts), new Set(pools.map(({ key }) => key)));
+  const used = usedAddresses(view, networkProjectLookup(facts), new Set(pools.map(({ key }) => key)));
   return pools.flatMap(({ key, network, project, ranges, size }) =>
     members.map((member) => {
       const taken = [...(used.get(`${key} ${member}`) ?? [])].filter((address) =>
@@ -54,8 +54,7 @@ export function listBridgePools(facts: FactsView): readonly BridgePool[] {
   );
 }
 
-/** Address pool of a bridge's DHCP server. */
-interface Pool {
+interface DhcpPool {
   readonly key: string;
   readonly project: string;
   readonly network: string;
@@ -63,34 +62,34 @@ interface Pool {
   readonly size: number;
 }
 
-const keyOf = (project: string, network: string): string => JSON.stringify([project, network]);
+const networkKey = (project: string, network: string): string => JSON.stringify([project, network]);
 
-function findPool(network: NetworkFacts): Pool[] {
+function findPool(network: NetworkFacts): DhcpPool[] {
   const { name, project } = network;
-  const ranges = rangesOf(network);
+  const ranges = dhcpRangesOf(network);
   const size = ranges.reduce((sum, [first, last]) => sum + Math.max(0, last - first + 1), 0);
-  return size === 0 ? [] : [{ key: keyOf(project, name), project, network: name, ranges, size }];
+  return size === 0 ? [] : [{ key: networkKey(project, name), project, network: name, ranges, size }];
 }
 
-/** Addresses as numbers. */
+/** Inclusive range of IPv4 addresses, as integers. */
 type AddressRange = readonly [first: number, last: number];
 
-const toNumber = (address: string): number => {
+const ipv4ToNumber = (address: string): number => {
   const prefix = parsePrefix(address);
   return prefix?.family === 'ipv4' ? Number(prefix.network) : Number.NaN;
 };
 
-/** By default, dnsmasq uses all addresses except the first host, which is the bridge, and the broadcast address. */
-function rangesOf({ dhcpRanges, ipv4, kind }: NetworkFacts): readonly AddressRange[] {
+/** By default, dnsmasq uses all addresses except the network, bridge (first host) and broadcast addresses. */
+function dhcpRangesOf({ dhcpRanges, ipv4, kind }: NetworkFacts): readonly AddressRange[] {
   if (kind !== 'bridge' || dhcpRanges === undefined) return [];
   const subnet = parsePrefix(ipv4.address ?? '');
   if (subnet?.family !== 'ipv4') return [];
-  if (dhcpRanges.length > 0) return dhcpRanges.map(([first, last]) => [toNumber(first), toNumber(last)]);
+  if (dhcpRanges.length > 0) return dhcpRanges.map(([first, last]) => [ipv4ToNumber(first), ipv4ToNumber(last)]);
   const start = Number(subnet.network);
   return [[start + 2, start + 2 ** (32 - subnet.length) - 2]];
 }
 
-/** Addresses of running instances by network key and member. Skips other networks, because parsing is slow. */
+/** Addresses of running instances by network key and member. Limited to `networkKeys`, as parsing is slow. */
 function usedAddresses(
   { instances = [] }: ClusterView,
   projectOf: (project: string) => string,
@@ -99,11 +98,11 @@ function usedAddresses(
   const used = new Map<string, Set<number>>();
   for (const { member, nics, project } of instances.filter(isRunning)) {
     for (const { addresses, network = '' } of nics) {
-      const key = keyOf(projectOf(project), network);
+      const key = networkKey(projectOf(project), network);
       if (!networkKeys.has(key)) continue;
       const numbers = used.get(`${key} ${member}`) ?? new Set();
       used.set(`${key} ${member}`, numbers);
-      for (const address of addresses.map(toNumber)) if (!Number.isNaN(address)) numbers.add(address);
+      for (const address of addresses.map(ipv4ToNumber)) if (!Number.isNaN(address)) numbers.add(address);
     }
   }
   return used;

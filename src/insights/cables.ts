@@ -2,17 +2,17 @@ import { defineInsight, type FactsView } from '../engine/insight.ts';
 import { listAt } from '../engine/list-at.ts';
 import { gauge } from '../engine/metric.ts';
 import { type SwitchFacts, switchFacts } from '../sources/switch/facts.ts';
-import { createEndFinder, type End } from './cables/ends.ts';
+import { type CableEnd, createEndFinder } from './cables/ends.ts';
 import { oncePerView } from './once-per-view.ts';
 
 const cableLabels = ['switch', 'ifName', 'member', 'device'] as const;
 
 const endUp = gauge('rackwatch_cable_end_up', {
-  help: '1 if the end of a cable between a switch and a member has a link.',
+  help: '1 if this end of the cable between a switch and a member has a link.',
   labels: [...cableLabels, 'end'],
 });
 const cableFault = gauge('rackwatch_cable_fault', {
-  help: '1 if the switch and the member disagree about a cable in the way that the label fault names.',
+  help: '1 if the cable between a switch and a member has the fault given in the fault label.',
   labels: [...cableLabels, 'fault'],
 });
 
@@ -39,9 +39,9 @@ export interface Cable {
   readonly ifName: string;
   readonly ifAlias: string;
   readonly member: string;
-  /** Empty if only the member is known, `bmc` for its BMC. */
+  /** The member's network interface, or `bmc` for its BMC. Empty if only the member is known. */
   readonly device: string;
-  /** Bond of the device. */
+  /** The bond that `device` belongs to. */
   readonly bond: string | undefined;
   readonly isUpAtSwitch: boolean;
   /** Whether the switch has disabled its port because of an error. */
@@ -53,8 +53,8 @@ export interface Cable {
 }
 
 /**
- * `wrong_port`: the description of the switch port names another device. `wrong_bundle`: the bundle on the switch and
- * the bond on the member do not contain the same cables.
+ * `wrong_port`: the description of the switch port names a device other than the connected one.
+ * `wrong_bundle`: the bundle (LAG) on the switch and the bond on the member do not contain the same cables.
  */
 type CableFault = 'wrong_port' | 'wrong_bundle' | 'one_end_down';
 
@@ -68,7 +68,7 @@ export const findCables = oncePerView((facts: FactsView): readonly Cable[] => {
 
 interface ConnectedPort {
   readonly port: SwitchFacts['ports'][number];
-  readonly end: End;
+  readonly end: CableEnd;
   /** Whether the port description contradicts the neighbour that the switch sees; undefined if either is unknown. */
   readonly isWrongPort: boolean | undefined;
   readonly bundle: string | undefined;
@@ -80,15 +80,15 @@ function cablesOf(
   { byDescription, byNeighbors }: ReturnType<typeof createEndFinder>,
 ): readonly Cable[] {
   const bundles = new Map(lagPorts.map(({ bundle, ifName }) => [ifName, bundle || undefined]));
-  const connected = ports.flatMap((port): ConnectedPort[] => {
-    const reported = byNeighbors(neighbors.filter(({ ifName }) => ifName === port.ifName));
-    const described = byDescription(port);
-    const isWrongPort = reported && described && !isSameEnd(reported, described);
-    const end = reported?.device || isWrongPort ? reported : (described ?? reported);
+  const connectedPorts = ports.flatMap((port): ConnectedPort[] => {
+    const neighborEnd = byNeighbors(neighbors.filter(({ ifName }) => ifName === port.ifName));
+    const describedEnd = byDescription(port);
+    const isWrongPort = neighborEnd && describedEnd && !isSameEnd(neighborEnd, describedEnd);
+    const end = neighborEnd?.device || isWrongPort ? neighborEnd : (describedEnd ?? neighborEnd);
     return end ? [{ port, end, isWrongPort, bundle: bundles.get(port.ifName) }] : [];
   });
-  const isMiswired = createMiswiringTest(connected.filter(({ isWrongPort }) => !isWrongPort));
-  return connected.map((connectedPort): Cable => {
+  const isMiswired = createMiswiredPredicate(connectedPorts.filter(({ isWrongPort }) => !isWrongPort));
+  return connectedPorts.map((connectedPort): Cable => {
     const { bundle, end, isWrongPort, port } = connectedPort;
     const { bond, device, isUp: isUpAtMember, member } = end;
     const { ifAlias, ifName, isErrDisabled = false, isUp: isUpAtSwitch } = port;
@@ -103,24 +103,24 @@ function cablesOf(
 }
 
 /** An unknown device matches any device. */
-const isSameEnd = (a: End, b: End): boolean =>
+const isSameEnd = (a: CableEnd, b: CableEnd): boolean =>
   a.member === b.member && (a.device === b.device || a.device === '' || b.device === '');
 
 /**
- * Returns a test for miswired ports. A bundle belongs to the bond of most of its ports, so only the odd port out is
- * reported. If several bundles belong to one bond, all their ports are reported.
+ * Returns a predicate for miswired ports. A bundle belongs to the bond that most of its ports are connected to, so only
+ * its other ports are reported. If several bundles belong to one bond, all their ports are reported.
  */
-function createMiswiringTest(ports: readonly ConnectedPort[]): (port: ConnectedPort) => boolean {
+function createMiswiredPredicate(ports: readonly ConnectedPort[]): (port: ConnectedPort) => boolean {
   const bondsByBundle = new Map<string, string[]>();
   for (const { bundle, end } of ports)
-    if (bundle !== undefined && end.bond !== undefined) listAt(bondsByBundle, bundle).push(bondOf(end));
-  const owners = new Map([...bondsByBundle].map(([bundle, bonds]) => [bundle, findMajority(bonds)]));
-  const isSplit = (bond: string) => [...owners.values()].filter((owner) => owner === bond).length > 1;
-  return ({ bundle = '', end }) => owners.get(bundle) !== bondOf(end) || isSplit(bondOf(end));
+    if (bundle !== undefined && end.bond !== undefined) listAt(bondsByBundle, bundle).push(bondKey(end));
+  const ownerByBundle = new Map([...bondsByBundle].map(([bundle, bonds]) => [bundle, findMajority(bonds)]));
+  const isSplit = (bond: string) => [...ownerByBundle.values()].filter((owner) => owner === bond).length > 1;
+  return ({ bundle = '', end }) => ownerByBundle.get(bundle) !== bondKey(end) || isSplit(bondKey(end));
 }
 
-/** Returns the name that makes up more than half of the list. */
+/** Returns the name that occurs in more than half of the entries, if any. */
 const findMajority = (names: readonly string[]): string | undefined =>
   names.find((name) => 2 * names.filter((other) => other === name).length > names.length);
 
-const bondOf = ({ bond = '', member }: End): string => JSON.stringify([member, bond]);
+const bondKey = ({ bond = '', member }: CableEnd): string => JSON.stringify([member, bond]);

@@ -12,7 +12,7 @@ export function changeTargets<F extends object>(facts: FactsView, source: FactsO
   };
 }
 
-/** Replaces some facts of a target. */
+/** Returns a copy of the target, with the result of `change` merged into its facts. */
 export const changeFacts = <F extends object>(
   target: TargetFacts<F>,
   change: (facts: Partial<F>) => Partial<F>,

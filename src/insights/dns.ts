@@ -6,7 +6,7 @@ import { oncePerView } from './once-per-view.ts';
 
 const zoneLabels = ['project', 'name', 'member', 'role', 'zone'] as const;
 
-const serialLag = gauge('dns_zone_serial_lag', {
+const serialLagGauge = gauge('dns_zone_serial_lag', {
   help: 'Difference between the serial of the zone and the newest serial of any server.',
   labels: zoneLabels,
 });
@@ -19,11 +19,11 @@ const dsMatches = gauge('dns_zone_ds_matches', {
   labels: zoneLabels,
 });
 
-/** Compares all servers, because each server only reports its own version. */
+/** Compares all servers, because each server only reports its own version of a zone. */
 export const dns = defineInsight({
   name: 'dns',
   help: 'Versions of the zones on all DNS servers, and the servers behind the anycast addresses.',
-  metrics: [serialLag, anycastKnown, dsMatches],
+  metrics: [serialLagGauge, anycastKnown, dsMatches],
   derive({ emit, facts }) {
     const labelsOf = ({ member, name, project, role }: ServerFacts, zone: string) => ({
       project,
@@ -32,7 +32,8 @@ export const dns = defineInsight({
       role,
       zone,
     });
-    for (const { behind, server, zone } of servedSerials(facts)) emit(serialLag, labelsOf(server, zone), behind);
+    for (const { serialLag, server, zone } of servedSerials(facts))
+      emit(serialLagGauge, labelsOf(server, zone), serialLag);
     for (const { isTrusted, server, zone } of signedZones(facts))
       emit(dsMatches, labelsOf(server, zone), isTrusted ? 1 : 0);
     for (const { isKnown, server } of anycastAnswers(facts)) emit(anycastKnown, { name: server.name }, isKnown ? 1 : 0);
@@ -43,11 +44,11 @@ export const dns = defineInsight({
 export interface ServedSerial {
   readonly server: ServerFacts;
   readonly zone: string;
-  /** Difference to the latest serial. 0 if this serial is the latest one, or if it has decreased. */
-  readonly behind: number;
+  /** Difference to the latest serial. 0 if this serial is the latest one, or if `decreasedFrom` is set. */
+  readonly serialLag: number;
   /** When another server first had a newer version, in milliseconds since the epoch. */
   readonly newerSinceMs: number;
-  /** Serial before a decrease, if other servers still have a higher one. They will not transfer the current version. */
+  /** The serial before it decreased. Only set while other servers have a higher serial and so will not update. */
   readonly decreasedFrom?: number;
   readonly serial: number;
   readonly sinceMs: number;
@@ -61,35 +62,35 @@ export const dnsServers = oncePerView((facts): readonly DnsServerFacts[] =>
 );
 
 export const servedSerials = oncePerView((facts): readonly ServedSerial[] => {
-  const all = dnsServers(facts)
+  const allSerials = dnsServers(facts)
     .filter(({ server }) => server.role === 'authoritative')
     .flatMap(({ serials = [], server }) =>
       [...serials].map(([zone, serial]): RawSerial => ({ ...serial, server, zone })),
     );
-  const byZone = groupBy(all, ({ server, zone }) => `${server.group} ${zone}`);
+  const byZone = groupBy(allSerials, ({ server, zone }) => `${server.group} ${zone}`);
   return [...byZone.values()].flatMap((serials) =>
-    hasOnePrimary(serials) ? serials.map((serial) => compareSerial(serial, serials)) : [],
+    areComparable(serials) ? serials.map((serial) => compareSerial(serial, serials)) : [],
   );
 });
 
 /**
- * Whether the serials are comparable. Each server of Active Directory or FreeIPA is a primary with its own serials, and
- * names itself in the zone.
+ * Whether the serials are comparable. They are not with Active Directory or FreeIPA, where each server keeps its own
+ * serials and names itself as the primary in the SOA record.
  */
-const hasOnePrimary = (serials: readonly RawSerial[]): boolean =>
+const areComparable = (serials: readonly RawSerial[]): boolean =>
   serials.length === 1 || new Set(serials.map(({ primary }) => primary)).size < serials.length;
 
 type RawSerial = ZoneSerial & Pick<ServedSerial, 'server' | 'zone'>;
 
-/** A version is outdated since the first newer version appeared, not the latest: a zone can change every minute. */
+/** `newerSinceMs` refers to the first newer version, not the latest one, because a zone can change every minute. */
 function compareSerial({ earlier: _, decreasedFrom, ...served }: RawSerial, all: readonly RawSerial[]): ServedSerial {
   const behind = Math.max(0, ...all.map(({ serial }) => newerBy(serial, served.serial)));
   if (decreasedFrom !== undefined && behind > 0)
-    return { ...served, decreasedFrom, behind: 0, newerSinceMs: Number.POSITIVE_INFINITY };
+    return { ...served, decreasedFrom, serialLag: 0, newerSinceMs: Number.POSITIVE_INFINITY };
   const newerVersions = all
     .flatMap(({ earlier = [], serial, sinceMs }) => [...earlier, { serial, sinceMs }])
     .filter(({ serial }) => newerBy(serial, served.serial) > 0);
-  return { ...served, behind, newerSinceMs: Math.min(...newerVersions.map(({ sinceMs }) => sinceMs)) };
+  return { ...served, serialLag: behind, newerSinceMs: Math.min(...newerVersions.map(({ sinceMs }) => sinceMs)) };
 }
 
 interface SignedZone {
@@ -99,7 +100,7 @@ interface SignedZone {
   readonly isTrusted: boolean;
 }
 
-/** Signed zones with DS records in the parent, as resolvers see them. */
+/** Signed zones for which a monitored resolver returns DS records from the parent zone. */
 export const signedZones = oncePerView((facts): readonly SignedZone[] => {
   const delegations = dnsServers(facts).flatMap(({ delegations = [], server }) =>
     [...delegations].map(([zone, records]) => ({ server, zone, records })),
@@ -110,8 +111,9 @@ export const signedZones = oncePerView((facts): readonly SignedZone[] => {
   return delegations
     .filter(({ records, server }) => server.role !== 'resolver' && records.length > 0)
     .flatMap(({ records, server, zone }) => {
-      const parent = parentRecords.get(zone) ?? [];
-      return parent.length > 0 ? [{ server, zone, isTrusted: records.some((record) => parent.includes(record)) }] : [];
+      const dsRecords = parentRecords.get(zone) ?? [];
+      const isTrusted = records.some((record) => dsRecords.includes(record));
+      return dsRecords.length > 0 ? [{ server, zone, isTrusted }] : [];
     });
 });
 
@@ -122,27 +124,27 @@ export function anycastAnswers(
   const servers = dnsServers(facts).map(({ server }) => server);
   return servers.flatMap((server) => {
     if (server.role !== 'anycast' || server.nsid === undefined) return [];
-    const names = servers
+    const nsids = servers
       .filter(({ group, role }) => role !== 'anycast' && group === server.group)
       .map(({ nsid }) => nsid);
-    return names.length === 0 || names.includes(undefined) ? [] : [{ server, isKnown: names.includes(server.nsid) }];
+    return nsids.length === 0 || nsids.includes(undefined) ? [] : [{ server, isKnown: nsids.includes(server.nsid) }];
   });
 }
 
-/** Maximum time for the transfer of a new zone to all servers. */
+/** Time allowed for the transfer of a new zone version to all servers. */
 const MAX_TRANSFER_MS = 5 * 60_000;
 
 /** Whether the server still has an old version, although it has had enough time to transfer a newer one. */
-export const isOutdated = ({ behind, newerSinceMs }: ServedSerial, nowMs: number): boolean =>
-  behind > 0 && nowMs - newerSinceMs > MAX_TRANSFER_MS;
+export const isOutdated = ({ serialLag, newerSinceMs }: ServedSerial, nowMs: number): boolean =>
+  serialLag > 0 && nowMs - newerSinceMs > MAX_TRANSFER_MS;
 
-/** Whether a serial has decreased permanently, not only until the next transfer. */
+/** Whether the serial has decreased, and no zone transfer has corrected it within `MAX_TRANSFER_MS`. */
 export const hasSerialDecreased = ({ decreasedFrom, sinceMs }: ServedSerial, nowMs: number): boolean =>
   decreasedFrom !== undefined && nowMs - sinceMs > MAX_TRANSFER_MS;
 
 /**
- * Whether an instance returns correct DNS responses: it answers, has no outdated zone, and answers everything that
- * another server answers. Undefined for instances that are not monitored.
+ * Whether an instance serves DNS correctly: it responds, has no outdated zone, and correctly answers every query that
+ * another server of its group answers correctly. Undefined for instances that are not monitored.
  */
 export function servesDns(
   facts: FactsView,
@@ -156,9 +158,12 @@ export function servesDns(
   if (servedSerials(facts).some((served) => isOfInstance(served) && isOutdated(served, nowMs))) return false;
   const groups = new Set(servers.map(({ server }) => server.group));
   const isCorrectElsewhere = (domain: string) =>
-    dnsServers(facts).some(({ correct, server }) => groups.has(server.group) && correct?.get(domain) === true);
+    dnsServers(facts).some(
+      ({ isCorrectByDomain, server }) => groups.has(server.group) && isCorrectByDomain?.get(domain) === true,
+    );
   return servers.every(
-    ({ correct = [], server }) =>
-      server.answers && [...correct].every(([domain, isCorrect]) => isCorrect || !isCorrectElsewhere(domain)),
+    ({ isCorrectByDomain = [], server }) =>
+      server.hasAnswered &&
+      [...isCorrectByDomain].every(([domain, isCorrect]) => isCorrect || !isCorrectElsewhere(domain)),
   );
 }

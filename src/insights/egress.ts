@@ -4,7 +4,7 @@ import { frrFacts } from '../sources/frr/facts.ts';
 import type { NetworkFacts } from '../sources/lxd/facts.ts';
 import { type GatewayFacts, ovnFacts } from '../sources/ovn/facts.ts';
 import { findCables } from './cables.ts';
-import { isDead } from './index-of-members.ts';
+import { isMemberDown } from './index-of-members.ts';
 import { networkNames, networksByName } from './index-of-networks.ts';
 import { currentList } from './known-list.ts';
 import { oncePerView } from './once-per-view.ts';
@@ -17,14 +17,14 @@ type PathSegment = 'gateway' | 'member' | 'uplink_port' | 'switch_port' | 'route
 
 /** Path of an OVN network to the internet, as far as known. */
 export interface Egress {
-  /** Name in OVN. */
+  /** Name of the network in OVN. */
   readonly network: string;
   /** Name and project in LXD or Incus. Only known for networks with instances. */
   readonly name: string;
   readonly project: string;
   /** Member, uplink ports, switch ports and providers: `langara → enp3s0f1 → sw01 Gi1/0/5 → 192.0.2.1`. */
   readonly path: string;
-  /** First segment that does not work. */
+  /** The first segment that is down, if any. */
   readonly cutAt?: PathSegment;
 }
 
@@ -65,7 +65,7 @@ function followToSwitch(
 ): { readonly path: readonly string[]; readonly cutAt?: PathSegment } {
   if (!active) return { path: [], cutAt: 'gateway' };
   const { member } = active;
-  if (isDead(facts, member)) return { path: [member], cutAt: 'member' };
+  if (isMemberDown(facts, member)) return { path: [member], cutAt: 'member' };
   const uplink = uplinkOf(facts, network, member);
   if (!uplink) return { path: [member] };
   const ports = uplink.ports.map(({ name }) => name);
@@ -77,7 +77,7 @@ function followToSwitch(
   return cables.some(({ isUpAtSwitch }) => isUpAtSwitch) ? { path } : { path, cutAt: 'switch_port' };
 }
 
-/** Next hops of those network prefixes to which no reachable router has a route. */
+/** Next hops of the network prefixes that are missing on all reachable routers. */
 function findLostNexthops(facts: FactsView): ReadonlySet<string> {
   const { missingRoutes, unreachablePrefixes } = routeFaults(facts, { ignore: [], expect: [], origins: ['network'] });
   return new Set(
@@ -88,10 +88,10 @@ function findLostNexthops(facts: FactsView): ReadonlySet<string> {
 const hasLostRoute = (network: NetworkFacts | undefined, lostNexthops: ReadonlySet<string>): boolean =>
   [network?.ipv4.nexthop, network?.ipv6.nexthop].some((nexthop) => nexthop !== undefined && lostNexthops.has(nexthop));
 
-/** Providers with a session that exchanges routes. Undefined if no reachable router has a transit peer. */
+/** Upstream providers whose BGP session exchanges routes. Undefined if no reachable router has a transit peer. */
 function findProviders(facts: FactsView): readonly string[] | undefined {
   const peers = currentList(facts, frrFacts, 'peers').filter(({ role }) => role === 'transit');
   if (peers.length === 0) return undefined;
-  const working = peers.filter((peer) => exchangedFamilies(peer).length > 0);
-  return [...new Set(working.map(({ description, name }) => description ?? name))];
+  const workingPeers = peers.filter((peer) => exchangedFamilies(peer).length > 0);
+  return [...new Set(workingPeers.map(({ description, name }) => description ?? name))];
 }

@@ -2,11 +2,11 @@ import type { FactsView } from '../engine/insight.ts';
 import { type CephPoolFacts, cephFacts } from '../sources/ceph/facts.ts';
 import { changeFacts, changeTargets } from './changed-facts.ts';
 import { oncePerView } from './once-per-view.ts';
-import { copiesOf, mayHold } from './redundancy/ceph-pools.ts';
+import { copiesOf, mayHoldData } from './redundancy/ceph-pools.ts';
 
 /**
- * Without a monitor key, the failure domain of a pool can be unknown. Then there are two versions of the facts: one
- * assumes hosts as the domain, the other OSDs. With larger domains, the loss of a host never affects more copies.
+ * Without a key for Ceph's monitors, the failure domain of a pool can be unknown. This then returns two variants of the
+ * facts, for `host` and `osd`. Larger domains need no variant, because a host failure never affects more copies there.
  */
 const possibleFacts = oncePerView((facts): readonly FactsView[] => {
   const isKnown = facts.of(cephFacts).every(({ facts: { pools = [] } }) => !pools.some(hasUnknownDomain));
@@ -14,21 +14,21 @@ const possibleFacts = oncePerView((facts): readonly FactsView[] => {
 });
 
 /**
- * Returns results that are equal for every possible failure domain.
- * @param keyOf the part of a result that must be equal; the rest is taken from the result for hosts, which is less
- * favourable
+ * Calls `derive` for each possible failure domain, and returns only the results on which all calls agree.
+ * @param keyOf returns the values that must agree. The other values come from the result for `host`, which is the more
+ * pessimistic one.
  */
 export function deriveForDomains<T>(
   facts: FactsView,
   derive: (facts: FactsView) => readonly T[],
   keyOf: (result: T) => string,
 ): readonly T[] {
-  const [first = [], ...others] = possibleFacts(facts).map(derive);
-  const keySets = others.map((results) => new Set(results.map(keyOf)));
-  return first.filter((result) => keySets.every((keys) => keys.has(keyOf(result))));
+  const [firstResults = [], ...otherResults] = possibleFacts(facts).map(derive);
+  const keySets = otherResults.map((results) => new Set(results.map(keyOf)));
+  return firstResults.filter((result) => keySets.every((keys) => keys.has(keyOf(result))));
 }
 
-/** If the CRUSH rule is known but has no failure domain, it has an unusual form, and no domain is assumed. */
+/** False for a known CRUSH rule without a failure domain: such a rule is unusual, so no domain is assumed. */
 const hasUnknownDomain = ({ failureDomain, rule }: CephPoolFacts): boolean =>
   failureDomain === undefined && rule === undefined;
 
@@ -37,7 +37,7 @@ const withDomain = (facts: FactsView, failureDomain: string): FactsView =>
     changeFacts(target, ({ osds = [], pools }) => {
       // With fewer hosts than copies, the impact of losing a host is unknown.
       const hasEnoughHosts = (pool: CephPoolFacts) => {
-        const hosts = new Set(osds.filter((osd) => mayHold(pool, osd)).map(({ member }) => member));
+        const hosts = new Set(osds.filter((osd) => mayHoldData(pool, osd)).map(({ member }) => member));
         hosts.delete('');
         return hosts.size >= (copiesOf(pool)?.size ?? 0);
       };

@@ -7,24 +7,24 @@ import { oncePerView } from './once-per-view.ts';
 /** A member in LXD's list, and whether it answers. */
 export interface KnownMember extends MemberFacts {
   /**
-   * Whether LXD reports it as online and rackwatch reaches it. LXD needs 20 s to detect a failed member, and never
-   * reports evacuated members as offline.
+   * Whether rackwatch reaches the member and LXD does not report it as offline. LXD's status alone is not enough: LXD
+   * needs 20 s to detect a failed member, and never reports evacuated members as offline.
    */
   readonly answers: boolean;
 }
 
 /** Members by name. Empty while LXD's list is unknown. */
 export const membersByName = oncePerView((facts): ReadonlyMap<string, KnownMember> => {
-  const isReached = new Map(facts.reachability(lxdFacts).map(({ target, up }) => [target, up]));
+  const reachable = new Map(facts.reachability(lxdFacts).map(({ target, up }) => [target, up]));
   return new Map(
     (knownList(facts, lxdFacts, 'members') ?? []).map((member) => {
-      const answers = member.status !== 'offline' && (isReached.get(member.name) ?? member.status !== 'evacuated');
+      const answers = member.status !== 'offline' && (reachable.get(member.name) ?? member.status !== 'evacuated');
       return [member.name, { ...member, answers }];
     }),
   );
 });
 
-/** Members that can take instances. */
+/** Members that answer and are not evacuated, so that instances can move to them. */
 export const onlineMembers = (facts: FactsView): readonly KnownMember[] =>
   [...membersByName(facts).values()].filter(({ answers, status }) => answers && status === 'online');
 
@@ -36,7 +36,7 @@ export const apiHostOf = ({ url }: MemberFacts): string =>
 export const hostsByMember = (facts: FactsView): ReadonlyMap<string, HostFacts> =>
   new Map(facts.of(lxdFacts).flatMap(({ facts: { host }, target }) => (host ? [[target, host] as const] : [])));
 
-/** Whether each member has power, according to the BMCs that answer. */
+/** Whether each member is powered on, according to the BMCs that answer. */
 export const powerByMember = oncePerView(
   (facts): ReadonlyMap<string, boolean> =>
     new Map(
@@ -48,5 +48,5 @@ export const powerByMember = oncePerView(
 );
 
 /** Whether a known member is offline or does not answer rackwatch. False while no LXD target answers. */
-export const isDead = (facts: FactsView, member: string): boolean =>
+export const isMemberDown = (facts: FactsView, member: string): boolean =>
   facts.of(lxdFacts).some(({ up }) => up) && membersByName(facts).get(member)?.answers === false;

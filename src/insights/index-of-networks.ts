@@ -18,7 +18,7 @@ interface KnownPort {
 }
 
 /** Instance ports of all OVN targets. */
-export const portsOf = oncePerView((facts): readonly KnownPort[] => {
+export const knownInstancePorts = oncePerView((facts): readonly KnownPort[] => {
   const instances = instancesByUuid(facts);
   const ports = knownList(facts, ovnFacts, 'ports') ?? [];
   return ports.map((port) => ({ port, instance: instances.get(port.instanceUuid) }));
@@ -26,7 +26,7 @@ export const portsOf = oncePerView((facts): readonly KnownPort[] => {
 
 /** Ports by network name in OVN. */
 export const portsByNetwork = oncePerView(
-  (facts): ReadonlyMap<string, readonly KnownPort[]> => groupBy(portsOf(facts), ({ port }) => port.network),
+  (facts): ReadonlyMap<string, readonly KnownPort[]> => groupBy(knownInstancePorts(facts), ({ port }) => port.network),
 );
 
 /** Networks of LXD by `PROJECT/NAME`, such as `default/web`. */
@@ -37,16 +37,16 @@ export const networksByName = oncePerView(
     ),
 );
 
-/** Returns the project whose networks the instances of a project use: the same project or `default`. */
-export const networkProjects = oncePerView((facts): ((project: string) => string) => {
+/** Returns a function that maps an instance's project to the project of its networks: the same one or `default`. */
+export const networkProjectLookup = oncePerView((facts): ((project: string) => string) => {
   const projects = knownList(facts, lxdFacts, 'projects') ?? [];
   const withoutNetworks = new Set(projects.filter(({ ownNetworks }) => !ownNetworks).map(({ name }) => name));
   return (project) => (withoutNetworks.has(project) ? 'default' : project);
 });
 
-/** Names in LXD by network name in OVN, from the first instance with a port on the network. */
+/** Maps each OVN network to its name and project in LXD, using the first instance with a port on the network. */
 export const networkNames = oncePerView((facts): ReadonlyMap<string, NetworkNames> => {
-  const projectOf = networkProjects(facts);
+  const projectOf = networkProjectLookup(facts);
   const names = new Map<string, NetworkNames>();
   for (const [network, ports] of portsByNetwork(facts)) {
     for (const { instance, port } of ports) {

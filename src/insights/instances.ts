@@ -11,7 +11,7 @@ const expectedRunning = gauge('rackwatch_instance_expected_running', {
   labels,
 });
 const down = gauge('rackwatch_instance_down', {
-  help: '1 if the instance is expected to run and does not.',
+  help: '1 if the instance is expected to be running but is not.',
   labels,
 });
 const displaced = gauge('rackwatch_instance_displaced', {
@@ -53,33 +53,34 @@ export const expectsRunning = (instance: InstanceFacts): boolean =>
 
 /** Instances that have not returned after an evacuation, although their member is online and not in maintenance. */
 export function displacedInstances(view: ClusterView): readonly InstanceFacts[] {
-  const settled = settledMembers(view);
+  const inService = membersInService(view);
   return (view.instances ?? []).filter(
     ({ configUnknown, evacuateOrigin: origin, member, state }) =>
-      !configUnknown && state !== 'error' && origin !== undefined && origin !== member && settled.has(origin),
+      !configUnknown && state !== 'error' && origin !== undefined && origin !== member && inService.has(origin),
   );
 }
 
 /** Members that are online and not in maintenance, so their instances should have returned. */
-function settledMembers({ maintenance, members }: ClusterView): ReadonlySet<string> {
+function membersInService({ maintenance, members }: ClusterView): ReadonlySet<string> {
   if (!maintenance || !members) return new Set();
-  const busy = new Set(maintenance.map(({ member }) => member));
-  return new Set(members.filter(({ name, status }) => status === 'online' && !busy.has(name)).map(({ name }) => name));
+  const inMaintenance = new Set(maintenance.map(({ member }) => member));
+  const onlineNames = members.filter(({ status }) => status === 'online').map(({ name }) => name);
+  return new Set(onlineNames.filter((name) => !inMaintenance.has(name)));
 }
 
 /**
- * Instances that stopped without a request. A host shutdown and an evacuation also stop instances without a request,
- * but leave `lastPowerRunning` true. Excludes instances on evacuated members.
+ * Instances that stopped without a stop request. Excludes instances on evacuated members, and instances stopped by a
+ * host shutdown or an evacuation, which leave `lastPowerRunning` true.
  */
 export function selfStoppedInstances(view: ClusterView): readonly InstanceFacts[] {
-  const settled = settledMembers(view);
-  const ended = new Set(view.endedInstances.map(instanceName));
+  const inService = membersInService(view);
+  const endedNames = new Set(view.endedInstances.map(instanceName));
   return (view.instances ?? []).filter(
     (instance) =>
       instance.state === 'stopped' &&
-      settled.has(instance.member) &&
+      inService.has(instance.member) &&
       !instance.lastPowerRunning &&
       !expectsRunning(instance) &&
-      ended.has(instanceName(instance)),
+      endedNames.has(instanceName(instance)),
   );
 }

@@ -5,27 +5,27 @@ type ListKey<F> = { [K in keyof F]: F[K] extends readonly unknown[] ? K : never 
 type Item<L> = L extends readonly (infer T)[] ? T : never;
 
 /**
- * Concatenates a list from the facts of all targets of a source, including the last facts of unreachable targets.
- * Undefined if no target reports it, which differs from an empty list.
+ * Concatenates the lists `facts[key]` of all targets of a source, including the last known ones of unreachable targets.
+ * Returns undefined, not an empty list, if no target has reported the list.
  */
 export const knownList = <F extends object, K extends ListKey<F>>(
   facts: FactsView,
   source: FactsOf<F>,
   key: K,
-): readonly Item<F[K]>[] | undefined => joinLists(facts.of(source), key);
+): readonly Item<F[K]>[] | undefined => concatLists(facts.of(source), key);
 
-/** Concatenates a list from the facts of the targets that answer. */
+/** Concatenates the lists `facts[key]` of the reachable targets of a source. */
 export const currentList = <F extends object, K extends ListKey<F>>(
   facts: FactsView,
   source: FactsOf<F>,
   key: K,
 ): readonly Item<F[K]>[] =>
-  joinLists(
+  concatLists(
     facts.of(source).filter(({ up }) => up),
     key,
   ) ?? [];
 
-function joinLists<F extends object, K extends ListKey<F>>(
+function concatLists<F extends object, K extends ListKey<F>>(
   targets: readonly TargetFacts<F>[],
   key: K,
 ): readonly Item<F[K]>[] | undefined {

@@ -15,7 +15,7 @@ const maintenancePhase = gauge('rackwatch_member_maintenance_phase', {
   help: 'Phase of the maintenance of the member: 1 for the current phase, 0 for the others.',
   labels: ['member', 'phase'],
 });
-const start = gauge('rackwatch_member_maintenance_start_timestamp_seconds', {
+const maintenanceStart = gauge('rackwatch_member_maintenance_start_timestamp_seconds', {
   help: 'Start of the maintenance, in seconds since the epoch.',
   labels: ['member'],
 });
@@ -27,7 +27,7 @@ const reachable = gauge('rackwatch_member_reachable', {
 export const maintenance = defineInsight({
   name: 'maintenance',
   help: 'Members in maintenance: their phase, and whether they can be reached.',
-  metrics: [inMaintenance, maintenancePhase, start, reachable],
+  metrics: [inMaintenance, maintenancePhase, maintenanceStart, reachable],
   derive({ facts, emit }) {
     const view = viewCluster(facts);
     for (const member of view.members ?? []) {
@@ -42,43 +42,43 @@ export const maintenance = defineInsight({
 function emitPhase(emit: Emit, member: string, phase: Phase | 'none', view: ClusterView): void {
   emit(inMaintenance, { member }, phase === 'none' ? 0 : 1);
   if (view.maintenance) emitState(emit, maintenancePhase, { member }, 'phase', phases, phase);
-  const startedAt = phase === 'none' ? undefined : startOf(member, view);
-  if (startedAt !== undefined) emit(start, { member }, startedAt);
+  const startedAt = phase === 'none' ? undefined : startTimeOf(member, view);
+  if (startedAt !== undefined) emit(maintenanceStart, { member }, startedAt);
 }
 
 /**
  * The phase according to LXD, which also reports healed members as evacuated. LXD shows a member as evacuated from the
- * start of the evacuation, and as online from the start of the restore. So the phase comes from its operations, or from
- * the member states `evacuating` and `restoring` if the server has them.
+ * start of the evacuation, and as online from the start of the restore. So the phase comes from LXD's operations, or
+ * from the member states `evacuating` and `restoring` if the server has them.
  */
 export function reportedPhase({ name, status }: MemberFacts, { maintenance }: ClusterView): Phase | undefined {
   const operation = maintenance?.find(({ member }) => member === name);
   return operation?.kind ?? phases.find((phase) => phase === status);
 }
 
-/** If operations are unreadable and LXD lacks the state `restoring`, the phase of an online member is undefined. */
+/** Returns undefined for an online member if LXD's operations are unreadable and LXD lacks the state `restoring`. */
 function phaseOf(member: MemberFacts, view: ClusterView): Phase | 'none' | undefined {
   const phase = reportedPhase(member, view);
   if (phase === 'evacuated') return phaseOfEvacuated(member, view);
   return phase ?? (view.maintenance ? 'none' : undefined);
 }
 
-/** Undefined if it is unknown whether the cluster has healed the member away: a failure must not mute alerts. */
+/** Undefined if cluster healing may have evacuated the member: a failure must not mute alerts as maintenance does. */
 function phaseOfEvacuated(member: MemberFacts, view: ClusterView): Phase | 'none' | undefined {
   const healed = isHealed(member, view);
   if (healed === undefined && view.healingAfterSeconds) return undefined;
   return healed ? 'none' : 'evacuated';
 }
 
-function startOf(member: string, view: ClusterView): number | undefined {
+function startTimeOf(member: string, view: ClusterView): number | undefined {
   const operation = view.maintenance?.find((candidate) => candidate.member === member);
   if (operation?.kind === 'evacuating') return operation.startedAt;
   const { seenAt, startedAt } = view.histories.get(member) ?? {};
   if (startedAt !== undefined) return startedAt;
-  // Containers are restarted when they move. Virtual machines can move live, so their start time is not used.
-  const moves = runningElsewhere(member, view).flatMap(({ kind, lastUsedAt }) =>
+  // A container restarts when it moves, so its start time is the time of the move. Virtual machines can move live.
+  const moveTimes = runningElsewhere(member, view).flatMap(({ kind, lastUsedAt }) =>
     kind === 'container' && lastUsedAt !== undefined ? [lastUsedAt] : [],
   );
-  const times = [seenAt, operation?.startedAt, ...moves].filter((time) => time !== undefined);
+  const times = [seenAt, operation?.startedAt, ...moveTimes].filter((time) => time !== undefined);
   return times.length > 0 ? Math.min(...times) : undefined;
 }

@@ -2,7 +2,7 @@ import { defineInsight, type FactsView } from '../engine/insight.ts';
 import { gauge, info } from '../engine/metric.ts';
 import type { InstanceFacts } from '../sources/lxd/facts.ts';
 import { ovnFacts, type PortFacts } from '../sources/ovn/facts.ts';
-import { networkNames, portsByNetwork, portsOf } from './index-of-networks.ts';
+import { knownInstancePorts, networkNames, portsByNetwork } from './index-of-networks.ts';
 import { knownList } from './known-list.ts';
 
 const networkInfo = info('ovn_network_info', {
@@ -17,7 +17,7 @@ const portUp = gauge('ovn_port_up', {
   labels: portLabels,
 });
 const portMismatch = gauge('ovn_port_location_mismatch', {
-  help: '1 if OVN has bound the port to a member on which the instance is not located according to LXD or Incus.',
+  help: '1 if OVN has bound the port to a different member than LXD or Incus reports for the instance.',
   labels: portLabels,
 });
 
@@ -51,17 +51,17 @@ export const ports = defineInsight({
   metrics: [portUp, portMismatch],
   derive({ facts, emit }) {
     const names = networkNames(facts);
-    for (const { instance, port } of portsOf(facts)) {
+    for (const { instance, port } of knownInstancePorts(facts)) {
       const labels = labelsOf(port, instance, names.get(port.network)?.lxdNetwork);
       if (port.state !== undefined) emit(portUp, labels, port.state === 'up' ? 1 : 0);
       if (instance && port.member !== undefined)
-        // A standalone server is the only member, and can have another name in Open vSwitch.
+        // The location `none` means a standalone server. It is the only member, whatever its name in Open vSwitch.
         emit(portMismatch, labels, port.location === 'none' || port.member === instance.member ? 0 : 1);
     }
   },
 });
 
-/** Without LXD, the labels have the instance UUID and the network name from the OVN database. */
+/** Falls back to the instance UUID and the network name from OVN if the names in LXD are unknown. */
 const labelsOf = (port: PortFacts, instance: InstanceFacts | undefined, network = port.network) => ({
   project: instance?.project ?? '',
   name: instance?.name ?? port.instanceUuid,

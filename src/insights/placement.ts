@@ -1,8 +1,8 @@
 import { defineInsight, type FactsView } from '../engine/insight.ts';
 import { info } from '../engine/metric.ts';
 import { ovnFacts } from '../sources/ovn/facts.ts';
-import { instancesOf } from './index-of-instances.ts';
-import { networkNames, networkProjects } from './index-of-networks.ts';
+import { knownInstances } from './index-of-instances.ts';
+import { networkNames, networkProjectLookup } from './index-of-networks.ts';
 import { knownList } from './known-list.ts';
 
 const placementInfo = info('rackwatch_instance_placement_info', {
@@ -16,18 +16,18 @@ export const placement = defineInsight({
   help: 'The member, network, gateway and storage pool of each instance.',
   metrics: [placementInfo],
   derive({ facts, emit }) {
-    const gatewayOf = gatewayMembers(facts);
-    for (const { member, name, nics, pools, project } of instancesOf(facts) ?? []) {
+    const gatewayMemberOf = gatewayMemberLookup(facts);
+    for (const { member, name, nics, pools, project } of knownInstances(facts) ?? []) {
       const network = nics[0]?.network ?? '';
-      const gatewayMember = gatewayOf(project, network);
+      const gatewayMember = gatewayMemberOf(project, network);
       emit(placementInfo, { project, name, member, network, gateway_member: gatewayMember, pool: pools[0] ?? '' }, 1);
     }
   },
 });
 
-/** Finds the member with the gateway of a network, by the project of an instance and the network's name in LXD. */
-function gatewayMembers(facts: FactsView): (project: string, network: string) => string {
-  const projectOf = networkProjects(facts);
+/** Returns a function that maps an instance's project and an LXD network name to the network's active gateway. */
+function gatewayMemberLookup(facts: FactsView): (project: string, network: string) => string {
+  const projectOf = networkProjectLookup(facts);
   const names = networkNames(facts);
   const members = new Map(
     (knownList(facts, ovnFacts, 'gateways') ?? []).flatMap(({ active, network }) => {

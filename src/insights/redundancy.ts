@@ -7,7 +7,7 @@ import { hardwareRows } from './redundancy/hardware.ts';
 import { linkRows, voterRows } from './redundancy/lxd.ts';
 import { ovnRows } from './redundancy/ovn.ts';
 import { routingRows } from './redundancy/routing.ts';
-import { components, type RedundancyRow, tolerated } from './redundancy/row.ts';
+import { components, type RedundancyRow, toleratedFailures } from './redundancy/row.ts';
 import { switchRows } from './redundancy/switches.ts';
 
 const labels = ['component', 'member', 'name'] as const;
@@ -17,7 +17,7 @@ const current = gauge('rackwatch_redundancy_current', {
   labels,
 });
 const expected = gauge('rackwatch_redundancy_expected', {
-  help: 'Expected units of a component, according to the monitored system or the configuration of this insight.',
+  help: 'Expected number of units of a component, as reported by the monitored system or as configured.',
   labels,
 });
 const minimum = gauge('rackwatch_redundancy_minimum', {
@@ -29,17 +29,17 @@ const faultsTolerated = gauge('rackwatch_redundancy_faults_tolerated', {
   labels,
 });
 
-const count = z.int().min(0);
+const unitCount = z.int().min(0);
 
 const overrideSchema = z
   .strictObject({
     component: z.enum(components).describe('Value of the label `component`.'),
     member: z.string().min(1).optional().describe('Value of the label `member`; omit it to match all members.'),
     name: z.string().min(1).optional().describe('Value of the label `name`; omit it to match all names.'),
-    expected: count.optional().describe('Expected units.'),
-    minimum: count.optional().describe('Units that are required for operation.'),
+    expected: unitCount.optional().describe('Expected units.'),
+    minimum: unitCount.optional().describe('Units that are required for operation.'),
   })
-  .refine(({ expected: units, minimum: least }) => units !== undefined || least !== undefined, {
+  .refine((override) => override.expected !== undefined || override.minimum !== undefined, {
     message: 'expected or minimum is needed',
   });
 
@@ -64,7 +64,7 @@ export const redundancy = defineInsight({
       emit(current, rowLabels, row.current);
       emit(expected, rowLabels, row.expected);
       emit(minimum, rowLabels, row.minimum);
-      emit(faultsTolerated, rowLabels, tolerated(row));
+      emit(faultsTolerated, rowLabels, toleratedFailures(row));
     }
   },
 });
@@ -74,14 +74,14 @@ interface RowOptions {
   readonly hasSeen?: HasSeen | undefined;
 }
 
-/** All known components, with the overrides of the configuration. */
+/** One row for each known redundant component, with the configured overrides applied. */
 export function redundancyRows(
   facts: FactsView,
   { hasSeen = () => false, nowMs }: RowOptions,
   config: z.output<typeof configSchema>,
 ): readonly RedundancyRow[] {
-  const latest = latestRows.get(facts);
-  if (latest?.nowMs === nowMs && latest.config === config) return latest.rows;
+  const cached = rowCache.get(facts);
+  if (cached?.nowMs === nowMs && cached.config === config) return cached.rows;
   const rows = [
     ...hardwareRows(facts, hasSeen),
     ...linkRows(facts),
@@ -92,12 +92,12 @@ export function redundancyRows(
     ...routingRows(facts, nowMs),
     ...backendRows(facts),
   ].map((row) => applyOverride(row, config.expected));
-  latestRows.set(facts, { nowMs, config, rows });
+  rowCache.set(facts, { nowMs, config, rows });
   return rows;
 }
 
-/** Cache, because the checks and the insight need the same rows during a scrape. */
-const latestRows = new WeakMap<FactsView, { nowMs: number; config: object; rows: readonly RedundancyRow[] }>();
+/** The checks and the insight need the same rows during a scrape. */
+const rowCache = new WeakMap<FactsView, { nowMs: number; config: object; rows: readonly RedundancyRow[] }>();
 
 function applyOverride(row: RedundancyRow, overrides: readonly Override[]): RedundancyRow {
   const override = overrides.find(

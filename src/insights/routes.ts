@@ -65,7 +65,8 @@ const configSchema = z.strictObject({
 });
 
 /**
- * Has one side effect: if a router's table is too large to read, it requests the expected prefixes for the next cycle.
+ * Side effect: if a router's table is too large to read in full, this insight asks the FRR source to look up the
+ * expected prefixes in its next cycle.
  */
 export const routes = defineInsight({
   name: 'routes',
@@ -84,7 +85,7 @@ export const routes = defineInsight({
       }
       for (const route of audit.unexpected) emit(unexpected, { router: audit.router, ...route }, 1);
     }
-    emitOrigins(plan, audits, emit);
+    emitNexthopCounts(plan, audits, emit);
     for (const route of routesOfInstances(facts)) emit(instanceRoute, route, 1);
   },
 });
@@ -93,12 +94,12 @@ export const routes = defineInsight({
 export function routeFaults(facts: FactsView, config: z.output<typeof configSchema>) {
   const audits = auditRouters(planRoutes(facts, config), facts);
   const expectedRoutes = audits.flatMap(routesOf);
-  const prefixes = new Set(expectedRoutes.map(({ labels }) => labels.prefix));
-  for (const route of expectedRoutes) if (route.received) prefixes.delete(route.labels.prefix);
+  const absentPrefixes = new Set(expectedRoutes.map(({ labels }) => labels.prefix));
+  for (const route of expectedRoutes) if (route.received) absentPrefixes.delete(route.labels.prefix);
   const strayRoutes = audits.flatMap((audit) => audit.unexpected);
   return {
     missingRoutes: expectedRoutes.filter((route) => route.missing).map(({ labels }) => labels),
-    unreachablePrefixes: [...prefixes],
+    unreachablePrefixes: [...absentPrefixes],
     strayRoutes: [...new Map(strayRoutes.map((route) => [`${route.prefix} ${route.nexthop}`, route])).values()],
   };
 }
@@ -119,15 +120,15 @@ const routesOf = ({ destinations }: Audit): readonly RouteAudit[] =>
   destinations.flatMap((destination) => destination?.routes ?? []);
 
 function requestPrefixes({ prefixes, prefixesByFamily }: Plan, { complete, request }: FrrRoutes): void {
-  const [family, ...others] = families.filter((candidate) => !complete.includes(candidate));
-  if (family) request(others.length > 0 ? prefixes : prefixesByFamily[family]);
+  const [incompleteFamily, ...others] = families.filter((candidate) => !complete.includes(candidate));
+  if (incompleteFamily) request(others.length > 0 ? prefixes : prefixesByFamily[incompleteFamily]);
 }
 
-/** Emits the number of next hops of each expected prefix, as the maximum of all routers. */
-function emitOrigins({ destinations }: Plan, audits: readonly Audit[], emit: Emit): void {
+/** Emits the number of next hops of each expected prefix. If the routers differ, the highest number is used. */
+function emitNexthopCounts({ destinations }: Plan, audits: readonly Audit[], emit: Emit): void {
   for (const [index, destination] of destinations.entries()) {
     if (destination.expected.length === 0) continue;
-    const count = Math.max(-1, ...audits.map((audit) => audit.destinations[index]?.origins ?? -1));
+    const count = Math.max(-1, ...audits.map((audit) => audit.destinations[index]?.nexthopCount ?? -1));
     if (count >= 0) emit(originCount, { prefix: destination.prefix.text }, count);
   }
 }

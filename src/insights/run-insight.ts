@@ -9,24 +9,24 @@ export interface InsightResult {
   readonly durationSeconds: number;
   /** Number of dropped duplicate series. */
   readonly duplicates: number;
-  /** Absent after an error. */
+  /** The samples in the exposition format, by metric family. Absent after an error. */
   readonly text?: Families;
   readonly failure?: Failure;
 }
 
-/** Runs an insight. An error only affects its own samples. */
+/** Runs an insight. If it throws, only the samples of this insight are lost. */
 export function runInsight(insight: AnyInsight, input: Omit<InsightInput, 'emit'>): InsightResult {
   const buffer = new SampleBuffer();
   const startedAt = performance.now();
-  const outcome = () => ({
+  const commonFields = () => ({
     insight: insight.name,
     durationSeconds: (performance.now() - startedAt) / 1000,
     duplicates: buffer.duplicates,
   });
   try {
     insight.derive({ ...input, config: input.config as Record<string, unknown>, emit: buffer.emit });
-    return { ...outcome(), text: buffer.seal() };
+    return { ...commonFields(), text: buffer.seal() };
   } catch (error) {
-    return { ...outcome(), failure: { code: codeOf(error), message: describeError(error) } };
+    return { ...commonFields(), failure: { code: codeOf(error), message: describeError(error) } };
   }
 }

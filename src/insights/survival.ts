@@ -10,32 +10,32 @@ import { memoryLosses } from './survival/memory.ts';
 import { gatewayLosses, quorumLosses } from './survival/quorum.ts';
 import { osdLosses, storageLosses } from './survival/storage.ts';
 
-const perMember = ['member', 'resource', 'name'] as const;
-const perOsd = ['osd', 'member', 'device_class'] as const;
+const memberLabels = ['member', 'resource', 'name'] as const;
+const osdLabels = ['osd', 'member', 'device_class'] as const;
 
 const survivesMember = gauge('rackwatch_survives_member_loss', {
   help: '1 if the resource survives the loss of this member.',
-  labels: perMember,
+  labels: memberLabels,
 });
-const byDesign = info('rackwatch_member_loss_by_design_info', {
+const lossByDesign = info('rackwatch_member_loss_by_design_info', {
   help: 'Resources that would not survive the loss of the member even if everything worked.',
-  labels: perMember,
+  labels: memberLabels,
 });
 const memberMarginBytes = gauge('rackwatch_member_loss_margin_bytes', {
   help: 'Free memory or raw storage after the loss of the member.',
-  labels: perMember,
+  labels: memberLabels,
 });
 const memberMarginRatio = gauge('rackwatch_member_loss_margin_ratio', {
   help: 'Free memory or raw storage after the loss of the member, relative to the remaining usable capacity.',
-  labels: perMember,
+  labels: memberLabels,
 });
 const survivesOsd = gauge('rackwatch_survives_osd_loss', {
   help: '1 if all data on the OSD can be restored elsewhere after its loss.',
-  labels: perOsd,
+  labels: osdLabels,
 });
 const osdMarginBytes = gauge('rackwatch_osd_loss_margin_bytes', {
   help: 'Free raw storage after the loss of the OSD.',
-  labels: perOsd,
+  labels: osdLabels,
 });
 const survivesSwitch = gauge('rackwatch_survives_switch_loss', {
   help: '1 if links of this role remain after the loss of the switch.',
@@ -76,7 +76,7 @@ export const survival = defineInsight({
   help: 'Effects of the loss of a member, an OSD or a switch.',
   metrics: [
     survivesMember,
-    byDesign,
+    lossByDesign,
     memberMarginBytes,
     memberMarginRatio,
     survivesOsd,
@@ -121,7 +121,7 @@ export const listLosses = (
 function emitLoss(emit: Emit, { failsByDesign, margin, member, name = '', resource, survives }: Loss): void {
   const labels = { member, resource, name };
   emit(survivesMember, labels, survives ? 1 : 0);
-  if (failsByDesign && !survives) emit(byDesign, labels, 1);
+  if (failsByDesign && !survives) emit(lossByDesign, labels, 1);
   if (margin) emit(memberMarginBytes, labels, margin.bytes);
   if (margin?.ratio !== undefined) emit(memberMarginRatio, labels, margin.ratio);
 }

@@ -25,7 +25,7 @@ export const unreported = defineInsight({
   },
 });
 
-/** Values that systems do not report because of their settings. */
+/** Data that a target could report, but does not with its current settings. */
 export const listUnreported = (facts: FactsView): readonly UnreportedOfTarget[] => [
   ...facts
     .of(cephFacts)
@@ -35,21 +35,21 @@ export const listUnreported = (facts: FactsView): readonly UnreportedOfTarget[] 
   ...facts
     .of(switchFacts)
     .filter((target) => !reportsSupplies(target.facts))
-    .map(({ target }) => ({ source: 'switch', target, ...describeSupplies(target) })),
+    .map(({ target }) => ({ source: 'switch', target, ...unreportedSupplies(target) })),
   ...facts
     .of(haproxyFacts)
     .filter(({ facts: { frontends = [] } }) => frontends.some(({ isOpen }) => isOpen === undefined))
-    .map(({ target }) => ({ source: 'haproxy', target, ...stoppedFrontends })),
+    .map(({ target }) => ({ source: 'haproxy', target, ...unreportedFrontends })),
 ];
 
-const describeSupplies = (target: string): UnreportedValue => ({
+const unreportedSupplies = (target: string): UnreportedValue => ({
   subject: 'power_supplies',
   what: 'the state of its power supplies',
   metrics: ['ciscoEnvMonSupplyState', 'switch_part_healthy'],
   remedy: `allow its SNMP user to read all tables that the README of the source \`switch\` lists. If the switch has none of these tables, accept the finding: rackwatch accept SwitchSupplyFailed switch.${target}`,
 });
 
-const stoppedFrontends: UnreportedValue = {
+const unreportedFrontends: UnreportedValue = {
   subject: 'stopped_frontends',
   what: 'disabled frontends, failed reloads, old workers and silent agents',
   metrics: ['haproxy_frontend_status', 'haproxy_failed_reloads', 'haproxy_old_workers'],

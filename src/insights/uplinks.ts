@@ -3,7 +3,7 @@ import { ovnFacts, type UplinkFacts, type VswitchFacts } from '../sources/ovn/fa
 import { networkNames, networksByName } from './index-of-networks.ts';
 import { oncePerView } from './once-per-view.ts';
 
-/** Connection between a network on a member and the physical network. */
+/** The bridge that connects an OVN network on one member to the physical network. */
 interface Uplink extends UplinkFacts {
   /** Whether at least one of its physical ports has a link. */
   readonly works: boolean;
@@ -13,7 +13,7 @@ interface Uplink extends UplinkFacts {
 export const currentVswitches = (facts: FactsView): readonly VswitchFacts[] =>
   facts.of(ovnFacts).flatMap((target) => (target.up && target.facts.vswitch) || []);
 
-/** By member: the uplink bridges that have a physical port. */
+/** The uplink bridges of each member. Bridges without a physical port are omitted. */
 const uplinksByMember = oncePerView(
   (facts): ReadonlyMap<string, readonly UplinkFacts[]> =>
     new Map(
@@ -22,18 +22,19 @@ const uplinksByMember = oncePerView(
 );
 
 /**
- * The bridge that connects an OVN network on a member to the physical network. It has no ports if only other members
- * have physical ports for the same uplink. Undefined if the bridge is unknown. Also undefined if no member has such
- * ports, because the hosts may then route the traffic.
+ * Returns the uplink of an OVN network on a member. Its `ports` are empty if only other members have physical ports for
+ * this uplink. Returns undefined if the bridge is unknown. Also returns undefined if no member has physical ports,
+ * because the hosts may route the traffic instead.
  */
 export function uplinkOf(facts: FactsView, network: string, member: string): Uplink | undefined {
   const uplinks = uplinksByMember(facts).get(member);
   if (!uplinks) return undefined;
-  const allNames = new Set([...uplinksByMember(facts).values()].flat().map(({ physicalNetwork }) => physicalNetwork));
+  const allUplinks = [...uplinksByMember(facts).values()].flat();
+  const physicalNetworks = new Set(allUplinks.map(({ physicalNetwork }) => physicalNetwork));
   const { lxdNetwork = '', project = '' } = networkNames(facts).get(network) ?? {};
-  const name = networksByName(facts).get(`${project}/${lxdNetwork}`)?.uplink ?? '';
-  const candidates = uplinks.length > 0 ? uplinks.map((uplink) => uplink.physicalNetwork) : [...allNames];
-  const [physicalNetwork, ...others] = allNames.has(name) ? [name] : candidates;
+  const uplinkName = networksByName(facts).get(`${project}/${lxdNetwork}`)?.uplink ?? '';
+  const candidates = uplinks.length > 0 ? uplinks.map((uplink) => uplink.physicalNetwork) : [...physicalNetworks];
+  const [physicalNetwork, ...others] = physicalNetworks.has(uplinkName) ? [uplinkName] : candidates;
   if (physicalNetwork === undefined || others.length > 0) return undefined;
   const { bridge = '', ports = [] } = uplinks.find((uplink) => uplink.physicalNetwork === physicalNetwork) ?? {};
   return { physicalNetwork, bridge, ports, works: ports.some(({ works }) => works) };

@@ -24,14 +24,14 @@ interface MasterCount extends Pick<VirtualAddress, 'vrid' | 'afi' | 'address'> {
   readonly count: number;
 }
 
-/** Masters of each virtual address. 0 is only reported if no unreachable router can be the master. */
+/** Counts the masters of each virtual address. Omits a count of 0 if a master may exist that rackwatch cannot see. */
 export function countMasters(facts: FactsView): readonly MasterCount[] {
-  const routers = new Set(facts.of(frrFacts).flatMap((target) => (target.facts.vrrp ? [target.target] : [])));
-  const isAnyUnknown = facts.reachability(frrFacts).some(({ target }) => !routers.has(target));
+  const knownRouters = new Set(facts.of(frrFacts).flatMap((target) => (target.facts.vrrp ? [target.target] : [])));
+  const hasUnknownRouter = facts.reachability(frrFacts).some(({ target }) => !knownRouters.has(target));
   return virtualAddresses(facts).flatMap(({ address, afi, holders, vrid }) => {
     const count = holders.filter(({ master, up }) => up && master).length;
     // A backup that receives no advertisements would take over, so a backup proves that there is a master.
-    const mayHaveMaster = isAnyUnknown || holders.some(({ state, up }) => !up || state === 'Backup');
+    const mayHaveMaster = hasUnknownRouter || holders.some(({ state, up }) => !up || state === 'Backup');
     return count > 0 || !mayHaveMaster ? [{ vrid, afi, address, count }] : [];
   });
 }
@@ -41,24 +41,25 @@ interface VirtualAddress {
   readonly vrid: number;
   readonly afi: string;
   /**
-   * If several LANs use the same address, it has their subnet or, without one, the interface as a suffix:
-   * `fe80::1%192.0.2.0/24`, `fe80::1%vlan10`.
+   * Has a suffix if several LANs use the same address. The suffix is the subnet of the LAN, or the interface name if no
+   * subnet is known: `fe80::1%192.0.2.0/24`, `fe80::1%vlan10`.
    */
   readonly address: string;
   readonly holders: readonly Holder[];
 }
 
+/** A router on which the virtual address is configured, whether it is master or not. */
 interface Holder extends Pick<FrrVirtualRouter, 'master' | 'shutdown' | 'state'> {
   readonly router: string;
   /** Whether the router answers. If not, the other values are from its last answer. */
   readonly up: boolean;
 }
 
-/** A virtual router as one physical router runs it. */
+/** The state of one virtual router on one physical router. */
 interface VrrpInstance extends Holder {
   readonly virtual: FrrVirtualRouter;
   /** Subnets of its interface, which identify its LAN. */
-  readonly networks: readonly string[];
+  readonly subnets: readonly string[];
 }
 
 interface AddressInstance extends VrrpInstance {
@@ -75,14 +76,14 @@ export function virtualAddresses(facts: FactsView): readonly VirtualAddress[] {
   const vrrpInstances = facts.of(frrFacts).flatMap(({ facts: { vrrp = [] }, target: router, up }) =>
     vrrp.map((virtual): VrrpInstance => {
       const { master, shutdown, state } = virtual;
-      return { router, up, master, shutdown, state, virtual, networks: networksOf(virtual) };
+      return { router, up, master, shutdown, state, virtual, subnets: subnetsOf(virtual) };
     }),
   );
   const addressInstances = vrrpInstances.flatMap((instance) =>
     identifyingAddresses(instance, vrrpInstances).map((address): AddressInstance => {
       // Only a link-local address needs the subnets: any other address identifies its LAN by itself.
-      const networks = isLinkLocal(address) ? instance.networks : [];
-      return { ...instance, networks, address };
+      const subnets = isLinkLocal(address) ? instance.subnets : [];
+      return { ...instance, subnets, address };
     }),
   );
   const byAddress = groupBy(addressInstances, ({ address, virtual: { afi, vrid } }) => `${vrid} ${afi} ${address}`);
@@ -93,7 +94,7 @@ export function virtualAddresses(facts: FactsView): readonly VirtualAddress[] {
 
 export const isLinkLocal = (address: string): boolean => /^fe[89ab]/i.test(address);
 
-const networksOf = ({ interfaceAddresses = [] }: FrrVirtualRouter): readonly string[] =>
+const subnetsOf = ({ interfaceAddresses = [] }: FrrVirtualRouter): readonly string[] =>
   interfaceAddresses
     .filter((address) => !isLinkLocal(address) && !/\/(32|128)$/.test(address))
     .flatMap((address) => parsePrefix(address)?.text ?? []);
@@ -103,20 +104,20 @@ const globalAddressesOf = ({ virtual }: VrrpInstance): readonly string[] =>
 
 /**
  * An IPv6 virtual router has a link-local address, usually in addition to global ones (RFC 9568 section 5.2.9). If a
- * router only has the link-local one, the global ones of the others identify it.
+ * router only has the link-local address, this returns the global addresses that the other routers on its LAN have.
  */
 function identifyingAddresses(instance: VrrpInstance, all: readonly VrrpInstance[]): readonly string[] {
-  const own = globalAddressesOf(instance);
-  if (own.length > 0) return own;
+  const ownAddresses = globalAddressesOf(instance);
+  if (ownAddresses.length > 0) return ownAddresses;
   const { addresses, vrid } = instance.virtual;
-  const same = all.filter(
+  const matching = all.filter(
     ({ virtual }) => virtual.vrid === vrid && virtual.addresses.some((address) => addresses.includes(address)),
   );
-  const global = isOneLan(same) ? same.flatMap(globalAddressesOf) : [];
-  return global.length > 0 ? [...new Set(global)] : addresses;
+  const globalAddresses = isOneLan(matching) ? matching.flatMap(globalAddressesOf) : [];
+  return globalAddresses.length > 0 ? [...new Set(globalAddresses)] : addresses;
 }
 
-/** Whether the same VRID and address belong to one virtual router, as far as the networks of the interfaces show. */
+/** Whether instances with the same VRID and address are on one LAN, judging by the subnets of their interfaces. */
 const isOneLan = (holders: readonly VrrpInstance[]): boolean =>
   new Set(holders.map(({ router }) => router)).size === holders.length && groupByLan(holders).length < 2;
 
@@ -124,21 +125,21 @@ const isOneLan = (holders: readonly VrrpInstance[]): boolean =>
 function toAddresses(holders: readonly AddressInstance[]): VirtualAddress[] {
   if (isOneLan(holders)) return [toAddress(holders)];
   const lans = groupByLan(holders);
-  const withoutNetworks = holders.filter(({ networks }) => networks.length === 0);
-  const byInterface = groupBy(withoutNetworks, ({ virtual }) => virtual.interface);
+  const withoutSubnets = holders.filter(({ subnets }) => subnets.length === 0);
+  const byInterface = groupBy(withoutSubnets, ({ virtual }) => virtual.interface);
   return [
-    ...lans.map((lan) => toAddress(lan, lan[0]?.networks[0])),
+    ...lans.map((lan) => toAddress(lan, lan[0]?.subnets[0])),
     ...[...byInterface].map(([device, interfaceHolders]) => toAddress(interfaceHolders, device)),
   ];
 }
 
-/** Routers of one LAN have a network in common. Omits those without a known network. */
+/** Groups routers that have a subnet in common. Omits routers without a known subnet. */
 function groupByLan<H extends VrrpInstance>(holders: readonly H[]): readonly (readonly H[])[] {
   let lans: H[][] = [];
-  for (const holder of holders.filter(({ networks }) => networks.length > 0)) {
-    const sharesNetwork = (lan: H[]) =>
-      lan.some(({ networks }) => networks.some((network) => holder.networks.includes(network)));
-    lans = [...lans.filter((lan) => !sharesNetwork(lan)), [...lans.filter(sharesNetwork).flat(), holder]];
+  for (const holder of holders.filter(({ subnets }) => subnets.length > 0)) {
+    const sharesSubnet = (lan: H[]) =>
+      lan.some(({ subnets }) => subnets.some((subnet) => holder.subnets.includes(subnet)));
+    lans = [...lans.filter((lan) => !sharesSubnet(lan)), [...lans.filter(sharesSubnet).flat(), holder]];
   }
   return lans;
 }

@@ -8,9 +8,9 @@ export function normalizeHost(text: string): string {
   const unbracketed = text.startsWith('[') && text.endsWith(']') ? text.slice(1, -1) : text;
   const [address = '', ...zone] = unbracketed.split('%');
   if (!isIPv6(address)) return text.toLowerCase();
-  const short = new URL(`http://[${address}]`).hostname.slice(1, -1);
-  const mapped = /^::ffff:([0-9a-f]{1,4}):([0-9a-f]{1,4})$/.exec(short);
-  if (!mapped || zone.length > 0) return [short, ...zone].join('%');
+  const canonical = new URL(`http://[${address}]`).hostname.slice(1, -1);
+  const mapped = /^::ffff:([0-9a-f]{1,4}):([0-9a-f]{1,4})$/.exec(canonical);
+  if (!mapped || zone.length > 0) return [canonical, ...zone].join('%');
   const groups = mapped.slice(1).map((group) => Number.parseInt(group, 16));
   return groups.flatMap((group) => [group >> 8, group & 255]).join('.');
 }

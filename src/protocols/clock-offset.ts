@@ -1,6 +1,6 @@
 /**
- * Returns how far a remote clock is ahead. That clock truncates to whole seconds, so the result is accurate to half
- * a second plus half the response time.
+ * Returns how far a remote clock is ahead of the local one. The reported time is truncated to whole seconds, so the
+ * result is accurate to half a second plus half the response time.
  * @param reportedMs reported time in milliseconds since the epoch; NaN gives undefined
  */
 export function clockOffsetSeconds(

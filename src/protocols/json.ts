@@ -8,7 +8,7 @@ const MIN_CHECKED_LENGTH = 64 * 1024;
 
 /**
  * Like JSON.parse, but rejects responses with so many brackets that they would block the event loop for seconds.
- * @throws SourceError too_large; SyntaxError, which quotes the text
+ * @throws SourceError `too_large`, or a SyntaxError whose message quotes part of `text`
  */
 export function parseJson(text: string): unknown {
   if (text.length > MIN_CHECKED_LENGTH && hasTooManyBrackets(text))
@@ -29,7 +29,7 @@ function hasTooManyBrackets(text: string): boolean {
 /** The responses of supported servers are nested at most a dozen levels deep. */
 const MAX_DEPTH = 100;
 
-/** Returns the nesting depth inside the next list or object. @throws SourceError protocol if it exceeds the limit */
+/** Call on entering a list or object. @throws SourceError `protocol` if the new depth exceeds `MAX_DEPTH` */
 export function incrementDepth(depth: number): number {
   if (depth >= MAX_DEPTH) throw new SourceError('protocol', `the response has more than ${MAX_DEPTH} nested levels`);
   return depth + 1;

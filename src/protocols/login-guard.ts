@@ -1,8 +1,8 @@
 import type { Clock } from '../engine/clock.ts';
 import { SourceError } from '../engine/errors.ts';
 
-/** Rejected logins in a row before the pause. Accounts are often locked after five. */
-const MAX_REFUSALS = 3;
+/** Logins are paused after this many consecutive rejections. Accounts are often locked after five. */
+const MAX_REJECTIONS = 3;
 const PAUSE_MS = 600_000;
 
 /**
@@ -11,28 +11,29 @@ const PAUSE_MS = 600_000;
  */
 export class LoginGuard {
   readonly #clock: Clock;
-  #refusals = 0;
+  #rejections = 0;
   #pausedUntil = Number.NEGATIVE_INFINITY;
-  #reason = '';
+  #lastErrorMessage = '';
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
   /** Call before each login. @throws SourceError `auth` during the pause */
-  enter(): void {
+  throwIfPaused(): void {
     const remainingMs = this.#pausedUntil - this.#clock.monotonic();
     if (remainingMs <= 0) return;
-    const pause = `after ${MAX_REFUSALS} rejected logins the next attempt is in ${Math.ceil(remainingMs / 1000)} s, or after a reload`;
-    throw new SourceError('auth', `${this.#reason}; ${pause}`);
+    const seconds = Math.ceil(remainingMs / 1000);
+    const hint = `after ${MAX_REJECTIONS} rejected logins the next attempt is in ${seconds} s, or after a reload`;
+    throw new SourceError('auth', `${this.#lastErrorMessage}; ${hint}`);
   }
 
-  accepted(): void {
-    this.#refusals = 0;
+  recordSuccess(): void {
+    this.#rejections = 0;
   }
 
-  refused({ message }: Error): void {
-    this.#reason = message;
-    if (++this.#refusals >= MAX_REFUSALS) this.#pausedUntil = this.#clock.monotonic() + PAUSE_MS;
+  recordRejection({ message }: Error): void {
+    this.#lastErrorMessage = message;
+    if (++this.#rejections >= MAX_REJECTIONS) this.#pausedUntil = this.#clock.monotonic() + PAUSE_MS;
   }
 }

@@ -1,7 +1,7 @@
 interface Entry {
   readonly requestedAt: number;
-  /** How long an error is cached. Infinite for pending and successful requests. */
-  readonly maxAgeMs: number;
+  /** Infinite for pending and successful requests. */
+  readonly errorTtlMs: number;
   readonly response: Promise<unknown>;
 }
 
@@ -12,21 +12,21 @@ export type ErrorTtl = (error: unknown) => number;
 export class Memo {
   readonly #entries = new Map<string, Entry>();
   readonly #cycleValues = new Map<string, unknown>();
-  #cycle: AbortSignal | undefined;
+  #cycleSignal: AbortSignal | undefined;
 
   /** Returns a response that is at most `maxAgeMs` old. By default, errors are not cached. */
   read<T>(key: string, maxAgeMs: number, request: () => Promise<T>, errorTtl: ErrorTtl = () => 0): Promise<T> {
     const cached = this.#entries.get(key);
-    if (cached && performance.now() - cached.requestedAt <= Math.min(maxAgeMs, cached.maxAgeMs))
+    if (cached && performance.now() - cached.requestedAt <= Math.min(maxAgeMs, cached.errorTtlMs))
       return cached.response as Promise<T>;
     const response = request();
-    const entry = { requestedAt: performance.now(), maxAgeMs: Number.POSITIVE_INFINITY, response };
+    const entry = { requestedAt: performance.now(), errorTtlMs: Number.POSITIVE_INFINITY, response };
     this.#entries.set(key, entry);
     response.catch((error: unknown) => {
       if (this.#entries.get(key) !== entry) return;
-      const keepMs = errorTtl(error);
-      if (keepMs === 0) this.#entries.delete(key);
-      else this.#entries.set(key, { ...entry, maxAgeMs: keepMs });
+      const errorTtlMs = errorTtl(error);
+      if (errorTtlMs === 0) this.#entries.delete(key);
+      else this.#entries.set(key, { ...entry, errorTtlMs });
     });
     return response;
   }
@@ -40,8 +40,8 @@ export class Memo {
    * a new signal drops the old values. A WeakMap keyed by signal would keep them until the signal times out.
    */
   perCycle<T>(cycle: AbortSignal, key: string, create: () => T): T {
-    if (this.#cycle !== cycle) {
-      this.#cycle = cycle;
+    if (this.#cycleSignal !== cycle) {
+      this.#cycleSignal = cycle;
       this.#cycleValues.clear();
     }
     if (!this.#cycleValues.has(key)) this.#cycleValues.set(key, create());

@@ -8,7 +8,7 @@ export class Secret {
     this.#read = read;
   }
 
-  /** Only for use in requests. A secret file is read again at each call, so that it can be rotated. */
+  /** Only use the value to authenticate. A secret in a file is read again on each call, so that it can be rotated. */
   reveal(): string {
     return this.#read();
   }

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 
-/** Content of a file, or a fault to print after the file name, such as `is not a text file`. */
+/** Content of a file, or an error message (`fault`) to print after the file name, such as `is not a text file`. */
 export type FileText =
   | { readonly text: string; readonly fault?: never }
   | { readonly text?: never; readonly fault: string };

@@ -4,8 +4,8 @@ import { once } from 'node:events';
 import { SourceError } from '../engine/errors.ts';
 
 /**
- * Opens a connected UDP socket: the kernel drops datagrams of other hosts and reports closed ports at once.
- * @param host address or name, resolved for each socket
+ * Opens a connected UDP socket: the kernel drops datagrams from other hosts and reports closed ports immediately.
+ * @param host IP address or host name, which is resolved on every call
  */
 export async function connectUdp(host: string, port: number): Promise<Socket> {
   const { address, family } = await lookup(host).catch((error) => {

@@ -5,7 +5,7 @@ import pino, { type DestinationStream, type Logger } from 'pino';
 /** Keys whose values are redacted in log entries. */
 const secretKeys = ['password', 'passphrase', 'token', 'authorization', 'cookie', 'key', 'secret'];
 
-/** Logs JSON lines to standard error. Standard output is for the output of commands. */
+/** Logs JSON lines to standard error. Standard output is reserved for the results of CLI commands. */
 export function createLogger(level: string, destination: DestinationStream = new LogDestination()): Logger {
   return pino(
     {
@@ -23,7 +23,7 @@ export function createLogger(level: string, destination: DestinationStream = new
 /** Maximum amount of log text that is buffered for a slow reader. Further lines are dropped. */
 const MAX_PENDING_BYTES = 1024 * 1024;
 
-/** Never blocks or ends the process: lines that cannot be written (full disk, closed pipe) are dropped and counted. */
+/** Drops and counts lines that cannot be written (full disk, closed pipe), instead of blocking or crashing. */
 export class LogDestination {
   dropped = 0;
   readonly #descriptor: number;
@@ -42,7 +42,7 @@ export class LogDestination {
     }
   }
 
-  /** Writes files and terminals synchronously. Buffers for pipes and sockets (journald), where a write could block. */
+  /** Writes to files and terminals synchronously. Buffers writes to pipes and sockets (journald), which can block. */
   #open(): (line: string) => void {
     const stats = fstatSync(this.#descriptor);
     if (stats.isFIFO() || stats.isSocket()) return this.#openPipe();

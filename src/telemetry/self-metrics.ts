@@ -18,23 +18,23 @@ const metrics = {
     labels: ['version', 'revision', 'node_version', 'demo'],
   }),
   targetUp: gauge('rackwatch_target_up', {
-    help: '1 if the target answered in the newest collection, 0 if not.',
+    help: '1 if the target answered in the last collection cycle, 0 if not.',
     labels: targetLabels,
   }),
   collectorSuccess: gauge('rackwatch_collector_success', {
-    help: '1 if the collector succeeded in the newest collection, 0 if not.',
+    help: '1 if the collector succeeded in the last collection cycle, 0 if not.',
     labels: collectorLabels,
   }),
   collectorDuration: gauge('rackwatch_collector_duration_seconds', {
-    help: 'Duration of the collector in the newest collection.',
+    help: 'Duration of the collector in the last collection cycle.',
     labels: collectorLabels,
   }),
   collectorErrors: counter('rackwatch_collector_errors_total', {
     help: 'Failed collections by error code.',
     labels: [...collectorLabels, 'code'],
   }),
-  collectorRepeats: gauge('rackwatch_collector_repeated_series', {
-    help: 'Duplicate series that were dropped in the newest collection.',
+  duplicateSeries: gauge('rackwatch_collector_repeated_series', {
+    help: 'Duplicate series that were dropped in the last collection cycle.',
     labels: collectorLabels,
   }),
   snapshotAge: gauge('rackwatch_snapshot_age_seconds', {
@@ -45,7 +45,7 @@ const metrics = {
     help: 'Number of exposed series of the target.',
     labels: targetLabels,
   }),
-  seriesLeftOut: gauge('rackwatch_series_left_out', {
+  droppedSeries: gauge('rackwatch_series_left_out', {
     help: 'Samples of the target that were dropped because of max_series.',
     labels: targetLabels,
   }),
@@ -63,7 +63,7 @@ const metrics = {
   reloadTime: gauge('rackwatch_config_last_reload_success_timestamp_seconds', {
     help: 'Time of the last successful reload of the configuration, in seconds since the epoch.',
   }),
-  faults: counter('rackwatch_faults_total', {
+  uncaughtErrors: counter('rackwatch_faults_total', {
     help: 'Uncaught errors, which are bugs in rackwatch.',
   }),
   droppedLines: counter('rackwatch_log_lines_dropped_total', {
@@ -77,7 +77,7 @@ const metrics = {
     help: '1 for each finding, with its state: broken, degraded, unknown, info or accepted.',
     labels: ['check', 'part', 'member', 'thing', 'name', 'state'],
   }),
-  findingSince: gauge('rackwatch_finding_since_timestamp_seconds', {
+  findingStartTime: gauge('rackwatch_finding_since_timestamp_seconds', {
     help: 'Start of the finding, in seconds since the epoch.',
     labels: ['check', 'thing'],
   }),
@@ -86,7 +86,7 @@ const metrics = {
     labels: ['check', 'thing', 'cause_check', 'cause_thing'],
   }),
   findingAffects: info('rackwatch_finding_affects_info', {
-    help: 'Pools, instances and volumes that a finding possibly affects, at most 50 per finding.',
+    help: 'Pools, instances and volumes that a finding may affect, at most 50 per finding.',
     labels: ['check', 'thing', 'affected', 'name'],
   }),
   preflightReady: gauge('rackwatch_preflight_ready', {
@@ -95,7 +95,7 @@ const metrics = {
   }),
 };
 
-/** For the generated reference. */
+/** Used to generate METRICS.md. */
 export const selfMetrics: readonly Metric[] = Object.values(metrics);
 
 interface SelfMetricsInput {
@@ -111,7 +111,7 @@ interface SelfMetricsInput {
 interface Conclusions {
   readonly verdict: Verdict;
   /** Whether each member can be rebooted now. */
-  readonly readiness: ReadonlyMap<string, Preflight['answer']>;
+  readonly rebootReadiness: ReadonlyMap<string, Preflight['answer']>;
   readonly emitExpectations: (emit: Emit) => void;
 }
 
@@ -121,13 +121,13 @@ export interface ReloadState {
   lastSuccessAt: number;
 }
 
-/** Errors of the process itself. */
+/** Counts of uncaught errors (`faults`) and dropped log lines since the process started. */
 export interface ProcessErrors {
   readonly faults: number;
   readonly droppedLines: number;
 }
 
-/** The metrics of rackwatch about itself, its targets and the cluster. */
+/** Renders the metrics about rackwatch itself, its targets and the state of the cluster. */
 export function renderSelfMetrics(input: SelfMetricsInput): Families {
   const { conclusions, insights, isDemo, processErrors, reload, views } = input;
   const buffer = new SampleBuffer();
@@ -140,7 +140,7 @@ export function renderSelfMetrics(input: SelfMetricsInput): Families {
     emit(metrics.insightDuration, { insight }, durationSeconds);
   }
   if (processErrors) {
-    emit(metrics.faults, {}, processErrors.faults);
+    emit(metrics.uncaughtErrors, {}, processErrors.faults);
     emit(metrics.droppedLines, {}, processErrors.droppedLines);
   }
   for (const view of views) emitTarget(emit, view);
@@ -148,10 +148,10 @@ export function renderSelfMetrics(input: SelfMetricsInput): Families {
   return buffer.seal();
 }
 
-function emitCluster(emit: Emit, { emitExpectations, readiness, verdict }: Conclusions): void {
+function emitCluster(emit: Emit, { emitExpectations, rebootReadiness, verdict }: Conclusions): void {
   emitVerdict(emit, verdict);
   emitExpectations(emit);
-  for (const [member, answer] of readiness)
+  for (const [member, answer] of rebootReadiness)
     if (answer !== 'unknown') emit(metrics.preflightReady, { member }, answer === 'yes' ? 1 : 0);
 }
 
@@ -163,7 +163,7 @@ function emitVerdict(emit: Emit, { parts, state: clusterState }: Verdict): void 
     const { acceptedUntilMs, affects = [], cause, check, member = '', name, part, sinceMs, thing } = finding;
     const state = acceptedUntilMs === undefined ? finding.state : 'accepted';
     emit(metrics.finding, { check, part, member, thing, name, state }, 1);
-    emit(metrics.findingSince, { check, thing }, Math.round(sinceMs / 1000));
+    emit(metrics.findingStartTime, { check, thing }, Math.round(sinceMs / 1000));
     if (cause) emit(metrics.findingCause, { check, thing, cause_check: cause.check, cause_thing: cause.thing }, 1);
     for (const affected of affects)
       emit(metrics.findingAffects, { check, thing, affected: affected.thing, name: affected.name }, 1);
@@ -177,13 +177,13 @@ export function emitTarget(emit: Emit, view: TargetView): void {
   if (view.snapshot && view.ageSeconds !== undefined) {
     emit(metrics.snapshotAge, labels, view.ageSeconds);
     emit(metrics.snapshotSeries, labels, countSeries(view.snapshot));
-    emit(metrics.seriesLeftOut, labels, view.snapshot.leftOut ?? 0);
+    emit(metrics.droppedSeries, labels, view.snapshot.droppedSeries ?? 0);
   }
-  for (const { collector, durationSeconds, failure, duplicates } of view.newest?.outcomes ?? []) {
-    const collectorLabels = { ...labels, collector };
-    emit(metrics.collectorSuccess, collectorLabels, failure ? 0 : 1);
-    emit(metrics.collectorDuration, collectorLabels, durationSeconds);
-    emit(metrics.collectorRepeats, collectorLabels, duplicates);
+  for (const { collector, durationSeconds, failure, duplicates } of view.lastCycle?.outcomes ?? []) {
+    const outcomeLabels = { ...labels, collector };
+    emit(metrics.collectorSuccess, outcomeLabels, failure ? 0 : 1);
+    emit(metrics.collectorDuration, outcomeLabels, durationSeconds);
+    emit(metrics.duplicateSeries, outcomeLabels, duplicates);
   }
   for (const [collector, counts] of view.errorCounts)
     for (const [code, count] of counts) emit(metrics.collectorErrors, { ...labels, collector, code }, count);

@@ -8,12 +8,12 @@ export class UncaughtErrorHandler {
 
   /** @returns a function that removes the handler */
   install(log: Logger): () => void {
-    const handle = (kind: string) => (error: unknown) => {
+    const createHandler = (kind: string) => (error: unknown) => {
       this.count++;
       const stack = error instanceof Error ? String(error.stack).slice(0, 4000) : undefined;
       log.error({ kind, reason: describeError(error), stack }, 'unexpected error in rackwatch; please report it');
     };
-    const handlers = { uncaughtException: handle('exception'), unhandledRejection: handle('rejection') };
+    const handlers = { uncaughtException: createHandler('exception'), unhandledRejection: createHandler('rejection') };
     for (const [event, handler] of Object.entries(handlers)) process.on(event, handler);
     return () => {
       for (const [event, handler] of Object.entries(handlers)) process.off(event, handler);

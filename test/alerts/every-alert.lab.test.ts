@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { type Play, play } from '../../src/demo/scenario.ts';
+import { play, type ScenarioRun } from '../../src/demo/scenario.ts';
 import { findScenario, scenarios } from '../../src/demo/scenarios/index.ts';
 import { reportedAs, slowChecks, withoutCheck } from '../checks/agreement.ts';
 import { describeLab, until } from '../labs/lab.ts';
@@ -122,7 +122,7 @@ describeLab('alertmanager', () => {
   }
 
   /** Starts all faults of a scene at once. */
-  async function begin(scene: readonly string[]): Promise<readonly Play[]> {
+  async function begin(scene: readonly string[]): Promise<readonly ScenarioRun[]> {
     const { rack } = stack;
     const plays = scene.filter((name) => !isMonitoringFault(name)).map((name) => play(rack.state, findScenario(name)));
     for (const name of scene) if (isMonitoringFault(name)) await causeFault[name]();

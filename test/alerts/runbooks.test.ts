@@ -60,9 +60,9 @@ test('runbooks use existing commands and options of rackwatch', () => {
     const { positionals, values } = parseCommandLine(call.split(' ').slice(1));
     const [name = ''] = positionals;
     if (!isCommand(name)) throw new Error(`there is no ${call}`);
-    expect(commands[name].takes).toEqual(expect.arrayContaining(Object.keys(values)));
-    const { needs = [] }: Command = commands[name];
-    expect(Object.keys(values), call).toEqual(expect.arrayContaining([...needs]));
+    expect(commands[name].optionNames).toEqual(expect.arrayContaining(Object.keys(values)));
+    const { requiredOptions = [] }: Command = commands[name];
+    expect(Object.keys(values), call).toEqual(expect.arrayContaining([...requiredOptions]));
   }
 });
 

@@ -76,9 +76,9 @@ export async function run(report) {
   const app = new App({ config, sources: [bmc], insights: [], log: pino({ level: 'silent' }) });
   try {
     const cycle = async () => {
-      const before = app.views()[0]?.newest;
+      const before = app.views()[0]?.lastCycle;
       await app.scrape(performance.now() + 120_000);
-      while (app.views()[0]?.newest === before || app.views()[0]?.newest === undefined)
+      while (app.views()[0]?.lastCycle === before || app.views()[0]?.lastCycle === undefined)
         await new Promise((resolve) => setTimeout(resolve, 50));
     };
     const [startedAt, note] = [performance.now(), `${Object.keys(tree).length} resources of ${DELAY_MS} ms`];

@@ -37,7 +37,7 @@ function open(settings) {
 export async function sweep(app) {
   const until = performance.now() + 1_200_000;
   await app.scrape(until);
-  while (app.views().some(({ newest }) => newest === undefined))
+  while (app.views().some(({ lastCycle }) => lastCycle === undefined))
     await new Promise((resolve) => setTimeout(resolve, 50));
 }
 
@@ -46,17 +46,17 @@ export async function sweep(app) {
  * references to old snapshots.
  */
 export async function refresh(app) {
-  const before = new Map(app.views().map(({ newest, target }) => [target, new WeakRef(newest)]));
+  const before = new Map(app.views().map(({ lastCycle, target }) => [target, new WeakRef(lastCycle)]));
   await app.scrape(performance.now() + 1_200_000);
-  while (app.views().some(({ newest, target }) => newest === before.get(target).deref()))
+  while (app.views().some(({ lastCycle, target }) => lastCycle === before.get(target).deref()))
     await new Promise((resolve) => setTimeout(resolve, 50));
 }
 
 function assertHealthy(app) {
   const failed = app
     .views()
-    .flatMap(({ newest, target }) =>
-      (newest?.outcomes ?? []).flatMap(({ collector, failure }) =>
+    .flatMap(({ lastCycle, target }) =>
+      (lastCycle?.outcomes ?? []).flatMap(({ collector, failure }) =>
         failure ? [`${target} ${collector} ${failure.message}`] : [],
       ),
     );

@@ -83,7 +83,7 @@ function openClient(keyring) {
   return new MonitorClient({
     endpoints: [0, 1, 2].map((i) => ({ host: '127.0.0.1', port: 10_100 + i })),
     credentials: () => ({ entity: USER, key: readKeyring(readFileSync(keyring, 'utf8'), USER) }),
-    ...{ modes: ['secure'], loginMs: 10_000, hedgeMs: 10_000, maxFrameBytes: 2 ** 26 },
+    ...{ modes: ['secure'], loginTimeoutMs: 10_000, hedgeMs: 10_000, maxFrameBytes: 2 ** 26 },
     ...{ keepaliveMs: 10_000, silenceMs: 30_000, now: () => performance.now() },
   });
 }

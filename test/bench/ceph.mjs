@@ -43,7 +43,7 @@ async function measure(body, rounds) {
   try {
     const costs = [];
     for (let i = 0; i < 2 * rounds; i++) costs.push(await cpuMsFor(cycle));
-    const failed = app.views().flatMap(({ newest }) => newest?.outcomes.filter(({ failure }) => failure) ?? []);
+    const failed = app.views().flatMap(({ lastCycle }) => lastCycle?.outcomes.filter(({ failure }) => failure) ?? []);
     if (failed.length > 0) throw new Error(JSON.stringify(failed));
     return { ms: median(costs.slice(rounds)), body };
   } finally {

@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { App } from '../../dist/app.js';
 import { parseConfig } from '../../dist/config/problems.js';
 import { configSchema } from '../../dist/config/schema.js';
-import { yieldNow } from '../../dist/engine/event-loop.js';
+import { yieldIfNeeded } from '../../dist/engine/event-loop.js';
 import { gauge } from '../../dist/engine/metric.js';
 import { defineSource } from '../../dist/engine/source.js';
 import { regroupText } from '../../dist/engine/text/regroup-text.js';
@@ -67,7 +67,7 @@ async function emitSeries({ emit }, count) {
   for (const metric of emitted) {
     for (let i = 0; i < count / familyCount; i++) {
       emit(metric, { ...labelsOf(i), member: 'm1' }, sampleOf(i));
-      if (i % 64 === 0) await yieldNow();
+      if (i % 64 === 0) await yieldIfNeeded();
     }
   }
 }

@@ -103,5 +103,5 @@ function scrape(rack, selectedInsights) {
 
 const viewOf = (source) => (snapshot) => ({
   ...{ source, target: snapshot.target, up: true, ageSeconds: 1 },
-  ...{ snapshot, newest: snapshot },
+  ...{ snapshot, lastCycle: snapshot },
 });

@@ -33,7 +33,7 @@ export async function run(report) {
       if (scrape >= WARM_UP) costs.push(cpuMsSince(before));
       bytes = page.reduce((sum, chunk) => sum + chunk.length, 0);
     }
-    const failed = app.views().flatMap(({ newest }) => newest?.outcomes.filter(({ failure }) => failure) ?? []);
+    const failed = app.views().flatMap(({ lastCycle }) => lastCycle?.outcomes.filter(({ failure }) => failure) ?? []);
     if (failed.length > 0) throw new Error(`collectors failed: ${JSON.stringify(failed)}`);
     const cost = median(costs);
     const note = `${cost.toFixed(1)} ms CPU for ${bytes} bytes`;

@@ -38,8 +38,8 @@ const readBoth = () => {
 const [, replica] = await readBoth();
 const readyMs = performance.now() - started;
 // Reading stops after five seconds, like in a scrape, and continues with the next call.
-const readLearned = () => client.readLearned(AbortSignal.timeout(60_000)).catch(readLearned);
-const learned = await readLearned();
+const readLearnedAddresses = () => client.readLearnedAddresses(AbortSignal.timeout(60_000)).catch(readLearnedAddresses);
+const learned = await readLearnedAddresses();
 const longestTurnMs = endWatch();
 print({
   longestTurnMs,

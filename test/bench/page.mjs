@@ -1,5 +1,5 @@
 import { factsView } from '../../dist/engine/insight.js';
-import { drawRack } from '../../dist/http/rack/model.js';
+import { buildRack } from '../../dist/http/rack/model.js';
 import { renderRack } from '../../dist/http/rack/rack-picture.js';
 import { cpuMsSince, median } from './cost.mjs';
 import { createRack } from './insights-rack.mjs';
@@ -35,7 +35,7 @@ function measure(size) {
     // Collects earlier garbage first.
     globalThis.gc?.({ type: 'minor' });
     const beforeRender = process.cpuUsage();
-    bytes = renderRack(drawRack(factsView(viewsOf(sources)), { parts: [] }, {})).length;
+    bytes = renderRack(buildRack(factsView(viewsOf(sources)), { parts: [] }, {})).length;
     renderCosts.push(cpuMsSince(beforeRender));
     const beforeJson = process.cpuUsage();
     JSON.stringify(sources);
@@ -48,6 +48,6 @@ const viewsOf = (sources) =>
   Object.entries(sources).flatMap(([source, targets]) =>
     targets.map((snapshot) => ({
       ...{ source, target: snapshot.target, up: true, ageSeconds: 1 },
-      ...{ snapshot, newest: snapshot },
+      ...{ snapshot, lastCycle: snapshot },
     })),
   );

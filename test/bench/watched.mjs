@@ -174,16 +174,17 @@ function openApp(name, settings) {
     async read() {
       // The interval of Prometheus does not depend on the duration of a scrape.
       clockOffsetMs += INTERVAL_MS - (performance.now() % INTERVAL_MS);
-      const isDue = ({ newest }) => newest && performance.now() - newest.takenAt >= minAgeMs;
+      const isDue = ({ lastCycle }) => lastCycle && performance.now() - lastCycle.takenAt >= minAgeMs;
       const due = new Map(
         app
           .views()
           .filter(isDue)
-          .map(({ newest, target }) => [target, newest.takenAt]),
+          .map(({ lastCycle, target }) => [target, lastCycle.takenAt]),
       );
       await app.scrape(performance.now() + 1_200_000);
       // Scrapes do not wait for targets that are read in the background.
-      while (app.views().some(({ newest, target }) => newest && due.get(target) === newest.takenAt)) await delay(20);
+      while (app.views().some(({ lastCycle, target }) => lastCycle && due.get(target) === lastCycle.takenAt))
+        await delay(20);
     },
     close: () => app.close(),
   };

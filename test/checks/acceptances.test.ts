@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { Acceptances, appendAcceptance, readAcceptances } from '../../src/checks/acceptances.ts';
 import type { CheckInput } from '../../src/checks/check.ts';
-import { judge, type Verdict } from '../../src/checks/verdict.ts';
+import { computeVerdict, type Verdict } from '../../src/checks/verdict.ts';
 import { redundancyRows } from '../../src/insights/redundancy.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
@@ -34,7 +34,7 @@ const blocked = { check: 'MemberBlocked', thing: 'server.a' };
 function watch(file: string, acceptances = new Acceptances(createLogger('silent'))) {
   let previous: Verdict | undefined;
   return (observed: ObservedCluster, nowMs = 0, more: Partial<CheckInput> = {}) => {
-    const verdict = judge(inputOf(observed, { nowMs, ...more }), previous, acceptances.read(file));
+    const verdict = computeVerdict(inputOf(observed, { nowMs, ...more }), previous, acceptances.read(file));
     acceptances.update(
       file,
       verdict.parts.flatMap(({ findings }) => findings),

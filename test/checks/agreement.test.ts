@@ -7,7 +7,7 @@ import { withoutCheck } from './agreement.ts';
 const targets = ['cluster', 'instances', 'a member'];
 const known = new Set([
   ...checkNames,
-  ...sources.flatMap(({ profile }) => targets.map((target) => profile.silenceAlert(target))),
+  ...sources.flatMap(({ profile }) => targets.map((target) => profile.unreachableAlert(target))),
 ]);
 const urgent = alerts.filter(({ labels }) => labels['severity'] === 'critical' || labels['severity'] === 'warning');
 

@@ -126,7 +126,7 @@ test('a session between two routers is one fault, and so is a router that has st
 
 const dns = (role: string, name: string, answers: boolean, server: object = {}, facts: object = {}) => {
   const group = role === 'resolver' ? 'resolvers' : 'authoritative';
-  const standard = { project: 'p', name, member: 'a', role, group, answers };
+  const standard = { project: 'p', name, member: 'a', role, group, hasAnswered: answers };
   return { target: `${role} ${name}`, facts: { server: { ...standard, ...server }, ...facts } };
 };
 const program = (name: string, answers: boolean, more: object = {}) => [
@@ -158,7 +158,7 @@ test('an anycast address is silent because all its servers are', () => {
 });
 
 test('wrong answers are explained by an expired zone or by failing recursion', () => {
-  const wrong = { correct: new Map([['z', false]]) };
+  const wrong = { isCorrectByDomain: new Map([['z', false]]) };
   const nsd = program('dns1', true, { expired: ['z'] });
   const servers = [dns('authoritative', 'dns1', true, {}, wrong)];
   expect(causesOf({ dns: servers, nsd })).toEqual(['NsdZoneExpired program.NSD.p.dns1.z']);
@@ -219,7 +219,7 @@ test('a database of OVN without a majority is one fault with its clients', () =>
 });
 
 test('a daemon of OVN that hangs is one fault', () => {
-  const northd = { northd: { status: 'silent', connected: false }, northdWaitsSinceMs: 0 };
+  const northd = { northd: { status: 'silent', connected: false }, northdStalledSinceMs: 0 };
   expect(causesOf({ ovn: [{ facts: northd }] }, { nowMs: 100_000 })).toEqual(['OvnNorthdCutOff northd.local']);
   const chassis = [{ chassis: 'c1', member: 'a', encapAddresses: [], configLag: 1, confirmedAtSeconds: 5 }];
   const vswitch = { member: 'a', failedInterfaces: [], uplinks: [], controller: 'silent' };

@@ -16,8 +16,8 @@ const found = (facts: object) =>
 
 test('a discrete sensor reports a fault', () => {
   const sensor = { sensor: 'VRM', number: '7', states: ['presence_detected', 'failure_detected'] };
-  expect(found({ sensorStates: [{ ...sensor, hasPresence: true }] })).toEqual([]);
-  expect(found({ sensorStates: [{ ...sensor, hasPresence: false }] })).toEqual([
+  expect(found({ sensorStates: [{ ...sensor, reportsPresence: true }] })).toEqual([]);
+  expect(found({ sensorStates: [{ ...sensor, reportsPresence: false }] })).toEqual([
     'BmcSensorFault: VRM of abydos reports failure detected',
   ]);
 });
@@ -67,7 +67,7 @@ test('a worn drive is reported like by the alert', () => {
 test('an open chassis is reported once', () => {
   expect(found({ isIntruded: true })).toEqual(['BmcChassisFault: the chassis of abydos is or was open']);
   const states = ['general_chassis_intrusion'];
-  const sensorStates = [{ sensor: 'Chassis Intru', number: '170', states, hasPresence: false }];
+  const sensorStates = [{ sensor: 'Chassis Intru', number: '170', states, reportsPresence: false }];
   expect(found({ isIntruded: true, hasIntrusionSensor: true, sensorStates })).toEqual([
     'BmcSensorFault: Chassis Intru of abydos reports general chassis intrusion',
   ]);
@@ -84,7 +84,7 @@ const supplies = [
   { id: '2', name: 'PS2', isPresent: true, hasFailed: true },
 ];
 const unhealthy = (kind: string, id: string) => ({ kind, id, name: kind, health: 'critical' });
-const redundancyLost = { sensor: 'PS Redundancy', number: '77', states: ['redundancy_lost'], hasPresence: false };
+const redundancyLost = { sensor: 'PS Redundancy', number: '77', states: ['redundancy_lost'], reportsPresence: false };
 
 test.each([
   ['the server', { components: [unhealthy('system', '1'), unhealthy('chassis', '1')] }, 'BmcSystemUnhealthy'],

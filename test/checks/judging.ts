@@ -1,14 +1,14 @@
 import type { CheckInput, WatchedTarget } from '../../src/checks/check.ts';
 import type { Finding } from '../../src/checks/finding.ts';
 import { findFaults } from '../../src/checks/index.ts';
-import { watchTarget } from '../../src/checks/monitoring.ts';
-import { judge, type Verdict } from '../../src/checks/verdict.ts';
+import { toWatchedTarget } from '../../src/checks/monitoring.ts';
+import { computeVerdict, type Verdict } from '../../src/checks/verdict.ts';
 import { limitsConfig } from '../../src/config/limits.ts';
 import { sources } from '../../src/sources/index.ts';
 import { type ObservedCluster, viewOf } from '../insights/targets.ts';
 
 const profiles = new Map(sources.map(({ name, profile }) => [name, profile]));
-const silent = watchTarget(profiles);
+const silent = toWatchedTarget(profiles);
 
 /** Target views with these facts and the profile of their source. */
 export const targetsOf = (observed: ObservedCluster): WatchedTarget[] =>
@@ -35,7 +35,7 @@ export const inputOf = (observed: ObservedCluster, given: Partial<CheckInput> = 
 export const verdictOf = (
   observed: ObservedCluster,
   { previous, ...given }: Partial<CheckInput> & { readonly previous?: Verdict } = {},
-): Verdict => judge(inputOf(observed, given), previous);
+): Verdict => computeVerdict(inputOf(observed, given), previous);
 
 export const findingsOf = (observed: ObservedCluster, given: Partial<CheckInput> = {}): readonly Finding[] =>
   findFaults(inputOf(observed, given));

@@ -49,7 +49,7 @@ test('a network whose gateway is on a member without an uplink', () => {
 });
 
 test('ovn-northd is stuck after a minute without progress', () => {
-  const ovn = [{ facts: { northdWaitsSinceMs: 1000 } }];
+  const ovn = [{ facts: { northdStalledSinceMs: 1000 } }];
   expect(found({ ovn }, 30_000)).toEqual([]);
   expect(found({ ovn }, 62_000)).toEqual(['OvnNorthdStuck northd.active']);
 });

@@ -16,7 +16,7 @@ function ask(cluster: Cluster, member: string): Preflight {
   const observed = observe(cluster);
   const rowsOf = (facts: FactsView) => redundancyRows(facts, { nowMs }, { expected: [] });
   const input = inputOf(observed, { nowMs, rows: rowsOf(viewOf(observed)) });
-  return preflight({ member, verdict: assess(observed), input, rowsOf });
+  return preflight({ member, verdict: assess(observed), input, computeRedundancyRows: rowsOf });
 }
 
 /** Any cluster of at least two members. One is in this state, and its instances have moved or stopped. */

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Preflight, preflight } from '../../src/checks/preflight/preflight.ts';
-import { judge } from '../../src/checks/verdict.ts';
+import { computeVerdict } from '../../src/checks/verdict.ts';
 import { redundancyRows } from '../../src/insights/redundancy.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
 import { inputOf, targetsOf } from './judging.ts';
@@ -12,7 +12,7 @@ const ask = (observed: ObservedCluster, name = 'a', failed: readonly string[] = 
     targets: targetsOf(observed).map((item) => (item.target === 'cluster' ? { ...item, failed } : item)),
   });
   const input = { ...plain, rows: rowsOf(plain.facts) };
-  return preflight({ member: name, verdict: judge(input), input, rowsOf });
+  return preflight({ member: name, verdict: computeVerdict(input), input, computeRedundancyRows: rowsOf });
 };
 
 const names = ['a', 'b', 'c'];
@@ -96,7 +96,9 @@ test('yes: information about other members is no reason against it', () => {
   const [cluster, ...hosts] = lxd();
   const projectUse = [{ project: 'ci', resource: 'instances', usedRatio: 1 }];
   const observed = { lxd: [{ ...cluster, facts: { ...cluster?.facts, projectUse } }, ...hosts], ceph: ceph() };
-  expect(judge(inputOf(observed)).parts.flatMap(({ findings }) => findings)).toMatchObject([{ state: 'info' }]);
+  expect(computeVerdict(inputOf(observed)).parts.flatMap(({ findings }) => findings)).toMatchObject([
+    { state: 'info' },
+  ]);
   expect(ask(observed).answer).toBe('yes');
 });
 

@@ -46,7 +46,7 @@ const origins: RedundancyRow = {
   current: 1,
   expected: 2,
   minimum: 1,
-  lost: [{ project: 'dns', name: 'ns1' }],
+  failedInstances: [{ project: 'dns', name: 'ns1' }],
 };
 
 test.each<[what: string, row: RedundancyRow, finding: Finding, isReported: boolean]>([

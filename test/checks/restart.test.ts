@@ -29,14 +29,14 @@ const start = (stateFile?: string): Assessment =>
       digests: {},
       profiles: new Map(sources.map(({ name, profile }) => [name, profile])),
     } as AssessmentSettings,
-    { log, keepsState: true },
+    { log, writesStateFile: true },
   );
 
 /** Targets as the program has them after a cycle. Before the first one they are pending. */
 const viewsOf = (observed: ObservedCluster, isPending = false): TargetView[] =>
   Object.entries(observed).flatMap(([source, all]) =>
     all.map(({ facts, target = source, up = true }) => {
-      const read = { newest: { outcomes: [] }, ageSeconds: 0, ...(up ? { snapshot: { facts } } : {}) };
+      const read = { lastCycle: { outcomes: [] }, ageSeconds: 0, ...(up ? { snapshot: { facts } } : {}) };
       const view = { source, target, up: up && !isPending, errorCounts: new Map(), ...(isPending ? {} : read) };
       return view as unknown as TargetView;
     }),

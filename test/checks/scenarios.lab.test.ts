@@ -6,7 +6,7 @@ import { configSchema } from '../../src/config/schema.ts';
 import { type DemoRack, startDemoRack } from '../../src/demo/index.ts';
 import { scenarios } from '../../src/demo/scenarios/index.ts';
 import { allItems } from '../../src/http/rack/item.ts';
-import { drawRack } from '../../src/http/rack/model.ts';
+import { buildRack } from '../../src/http/rack/model.ts';
 import { insights } from '../../src/insights/index.ts';
 import { sources } from '../../src/sources/index.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
@@ -49,7 +49,7 @@ async function look(): Promise<Bad> {
 
 /** Number of things in the picture of the rack that are not ok. */
 function countMarks(): number {
-  const rack = drawRack(app.facts(), app.verdict(), app.serverMembers);
+  const rack = buildRack(app.facts(), app.verdict(), app.serverMembers);
   return [...rack.servers, ...allItems(rack)].filter(({ state }) => state !== 'ok').length;
 }
 

@@ -8,9 +8,9 @@ const serviceFindings = (observed: ObservedCluster, nowMs = 0) =>
 const server = (name: string, role: string, answers: boolean, correct: object = {}, serial = 1) => ({
   target: `${role} ${name}`,
   facts: {
-    server: { project: 'infra', name, member: 'm1', role, answers },
+    server: { project: 'infra', name, member: 'm1', role, hasAnswered: answers },
     serials: new Map([['z', { serial, sinceMs: 0 }]]),
-    correct: new Map(Object.entries(correct)),
+    isCorrectByDomain: new Map(Object.entries(correct)),
   },
 });
 
@@ -65,7 +65,7 @@ test('a service without a running instance', () => {
       {
         up,
         facts: {
-          found: new Map([
+          instanceCounts: new Map([
             ['resolver', 0],
             ['authoritative', 0],
             ['anycast', 2],
@@ -223,7 +223,7 @@ test('faults of HAProxy itself', () => {
         frontends: [frontend('', true, 91), frontend('shop', false), frontend('www', false), frontend('api', true, 90)],
         failedReloads: 1,
         oldWorkers: 6,
-        servers: [{ ...backendServer('a', '10.0.0.1', 'up'), isAgentSilent: true }],
+        servers: [{ ...backendServer('a', '10.0.0.1', 'up'), isAgentCheckFailing: true }],
       }),
       balancer('lb2', { frontends: [frontend('www', true)], oldWorkers: 5 }),
     ),
@@ -240,7 +240,7 @@ test('faults of HAProxy itself', () => {
 const dnsTexts = (nowMs: number, ...servers: readonly object[]) => find(servers, nowMs);
 const nameServer = (name: string, facts: object, server: object = {}) => ({
   target: name,
-  facts: { server: { project: '', name, member: '', role: 'authoritative', answers: true, ...server }, ...facts },
+  facts: { server: { project: '', name, member: '', role: 'authoritative', hasAnswered: true, ...server }, ...facts },
 });
 const zone = (serial: number, more: object = {}) => ({ serials: new Map([['z', { serial, sinceMs: 0, ...more }]]) });
 const MINUTE = 60_000;

@@ -24,7 +24,7 @@ test.each(names)('the help of %s lists all of its options', async (name) => {
   const { code, stdout } = await runCommand('help', name);
   expect(code).toBe(0);
   expect(stdout).toMatch(new RegExp(`^Usage: rackwatch ${name}`));
-  for (const option of commands[name].takes ?? []) expect(stdout).toMatch(new RegExp(`^  --${option}\\b`, 'm'));
+  for (const option of commands[name].optionNames ?? []) expect(stdout).toMatch(new RegExp(`^  --${option}\\b`, 'm'));
   expect((await runCommand(name, '--help')).stdout).toBe(stdout);
 });
 

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { chooseAccess, readEndpoint } from '../../src/cli/init/access.ts';
+import { chooseAccess, parseEndpoint } from '../../src/cli/init/access.ts';
 import { discoverOvn, findCredentials } from '../../src/cli/init/discover-ovn.ts';
 import { askUser } from '../../src/cli/init/prompt.ts';
 import { readRoles } from '../../src/cli/init/read-roles.ts';
@@ -159,7 +159,7 @@ test.each([
   ['https://[2001:db8::1]:9443/', 'https://[2001:db8::1]:9443'],
   ['unix:///run/incus/unix.socket', 'unix:///run/incus/unix.socket'],
 ])('%s is interpreted as %s', (text, endpoint) => {
-  expect(readEndpoint(text)).toBe(endpoint);
+  expect(parseEndpoint(text)).toBe(endpoint);
 });
 
 test('ends with a message if the input ends', () => {

@@ -1,7 +1,7 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, test } from 'vitest';
-import { splitUrl } from '../../src/cli/server-url.ts';
+import { splitUrlCredentials } from '../../src/cli/server-url.ts';
 import { runCommand } from './run-command.ts';
 
 test.each([
@@ -10,7 +10,7 @@ test.each([
   ['nonsense', 'nonsense', undefined],
 ])('%s is split', (text, url, login) => {
   const authorization = login && `Basic ${Buffer.from(login).toString('base64')}`;
-  expect(splitUrl(text)).toEqual({ url, authorization });
+  expect(splitUrlCredentials(text)).toEqual({ url, authorization });
 });
 
 test.each([

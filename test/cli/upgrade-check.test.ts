@@ -31,7 +31,7 @@ test('reads routes and inhibition rules in their oldest syntax at all levels', (
     route: { receiver: 'mail', routes: [{ routes: [{ receiver: 'pager', match: { alertname: 'LxdSilent' } }] }] },
     inhibit_rules: [{ target_match_re: { alertname: 'LxdMemberBlocked|Other' }, equal: ['cluster', 'absent'] }],
   };
-  expect(checkAlertmanager(config, []).map(({ location, write }) => [location, ...write])).toEqual([
+  expect(checkAlertmanager(config, []).map(({ location, suggestedLines }) => [location, ...suggestedLines])).toEqual([
     ['alertmanager.yml: route to pager: alertname="LxdSilent"', 'alertname="ClusterSilent"'],
     [
       'alertmanager.yml: inhibit_rules[0].target_matchers: alertname=~"LxdMemberBlocked|Other"',
@@ -53,9 +53,9 @@ const load = (path: (name: string) => string, names = shipped.map(({ file }) => 
 const inFolder = (name: string) => `/etc/rules/${name}`;
 const allBut = (missing: string) => shipped.map(({ file }) => file).filter((file) => file !== missing);
 const check = (groups: readonly LoadedGroup[], more = {}) =>
-  checkPrometheus({ groups, targets: [], patterns: [], ...more }, shipped).map(({ location, write }) => [
+  checkPrometheus({ groups, targets: [], patterns: [], ...more }, shipped).map(({ location, suggestedLines }) => [
     location,
-    ...write,
+    ...suggestedLines,
   ]);
 
 test.each(shipped.map(({ file }) => file))('names the missing file %s', (file) => {

@@ -6,13 +6,13 @@ import {
   identityKeys,
   loadHttpOptions,
   passwordKeys,
-  serverKeys,
+  serverTrustKeys,
   tokenKeys,
 } from '../../src/config/http-access.ts';
 import { temporaryFile } from '../temporary.ts';
 
 const schema = z
-  .strictObject({ ...serverKeys, ...identityKeys, ...passwordKeys, ...tokenKeys })
+  .strictObject({ ...serverTrustKeys, ...identityKeys, ...passwordKeys, ...tokenKeys })
   .superRefine(checkAccess);
 
 const fingerprint = 'ab'.repeat(32);

@@ -24,7 +24,7 @@ const summarize = (state: RackState) => ({
   gateways: networks.map((network) => state.gatewayOf(network)),
   links: members.flatMap(({ name: member }) =>
     hostLinks.map(({ name }) =>
-      [state.linkOutagesOf(member, name), state.surges.spansOf(`${member}/${name}`)].map(lasts),
+      [state.linkOutagesOf(member, name), state.saturatedPeriods.spansOf(`${member}/${name}`)].map(lasts),
     ),
   ),
   sessions: lasts(state.sessionOutages.spansOf('192.0.2.2')),
@@ -57,7 +57,7 @@ test.each(scenarios.map(({ name }) => name))('%s can be ended early', async (nam
   expect(play.log).toHaveLength(1);
   runner.reset();
   await play.ended;
-  expect(runner.playing).toBeUndefined();
+  expect(runner.latestRun).toBeUndefined();
   await vi.advanceTimersByTimeAsync(3_600_000);
   expect(summarize(state)).toEqual(before);
   expect(play.log).toHaveLength(1);

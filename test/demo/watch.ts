@@ -27,9 +27,9 @@ export function watch(rack: Readonly<Record<string, object>>, timeout?: string):
 export const failuresOf = (app: App): readonly string[] =>
   app
     .views()
-    .flatMap(({ newest, source, target }) =>
-      newest
-        ? newest.outcomes.flatMap(({ collector, failure }) =>
+    .flatMap(({ lastCycle, source, target }) =>
+      lastCycle
+        ? lastCycle.outcomes.flatMap(({ collector, failure }) =>
             failure ? [`${source} ${target} ${collector}: ${failure.message} (${failure.code})`] : [],
           )
         : [`${source} ${target}: no response`],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { yieldNow } from '../../src/engine/event-loop.ts';
+import { yieldIfNeeded } from '../../src/engine/event-loop.ts';
 
 /** Counts the turns of the event loop until `stop`. */
 function countTurns() {
@@ -16,7 +16,7 @@ test('a long loop yields to the event loop, and mostly continues at once', async
   const turns = countTurns();
   let [steps, waits] = [0, 0];
   for (; turns.count < 5; steps++) {
-    const turn = yieldNow();
+    const turn = yieldIfNeeded();
     if (turn) waits++;
     await turn;
   }
@@ -32,7 +32,7 @@ test('several long loops take turns', async () => {
   await Promise.all(
     [...slices.keys()].map(async (loop) => {
       while (slices.some((count) => count < 3)) {
-        const turn = yieldNow();
+        const turn = yieldIfNeeded();
         if (!turn) continue;
         await turn;
         slices[loop] = (slices[loop] as number) + 1;

@@ -18,7 +18,7 @@ function viewOf(target: string, facts: object | undefined, more: Partial<TargetV
   const taken = { takenAt: 0, durationSeconds: 0, outcomes: [], texts: [] };
   const base = { source: 'disks', target, up: true, ageSeconds: 1, errorCounts: new Map(), ...more };
   const snapshot = { source: base.source, target, ...taken, facts: facts ?? {} };
-  return facts ? { ...base, snapshot, newest: snapshot } : base;
+  return facts ? { ...base, snapshot, lastCycle: snapshot } : base;
 }
 
 const counting: AnyInsight = {
@@ -54,7 +54,7 @@ test('an insight gets the state of all targets, also without facts', () => {
   const failed = { source: 'disks', target: 'b', takenAt: 0, durationSeconds: 0, outcomes: [], texts: [], facts: {} };
   const views = [
     viewOf('a', { pools: ['x'] }),
-    viewOf('b', undefined, { up: false, newest: failed }),
+    viewOf('b', undefined, { up: false, lastCycle: failed }),
     viewOf('never tried', undefined, { up: false }),
     viewOf('d', { pools: [] }, { source: 'other' }),
   ];

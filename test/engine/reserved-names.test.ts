@@ -43,7 +43,7 @@ test('exposes series up to the limit over all families and collectors, and count
     { series: 2, duplicates: 0 },
     { series: 1, duplicates: 0 },
   ]);
-  expect(limit.leftOut).toBe(1);
+  expect(limit.droppedSeries).toBe(1);
 });
 
 test.each([
@@ -57,5 +57,5 @@ test.each([
   const buffer = new SampleBuffer(limit);
   for (const name of ['a_x', 'a_y', 'b_x', 'b_y']) buffer.emit(gauge(name, { help: '' }), {}, 1);
   expect([...buffer.seal()].filter(([, family]) => family.series > 0).map(([name]) => name)).toEqual(exposed);
-  expect(limit.leftOut).toBe(0);
+  expect(limit.droppedSeries).toBe(0);
 });

@@ -177,7 +177,7 @@ test('the next pool keeps targets with an unchanged configuration and their snap
   const after = new TargetPool(next, io, before);
   await before.retire(after);
   expect([same.events.includes('closed'), changed.events.includes('closed')]).toEqual([false, true]);
-  expect(after.views().map(({ newest }) => newest !== undefined)).toEqual([true, false]);
+  expect(after.views().map(({ lastCycle }) => lastCycle !== undefined)).toEqual([true, false]);
 
   const open = () => {
     throw new Error('no such key file');
@@ -283,7 +283,10 @@ test('a limited target waits for a slot, and releases it even if its collectors 
     events.push('collects');
     throw new SourceError('unavailable', 'no');
   };
-  const pool = new TargetPool([fake({ specs: [{ ...spec('a'), admit }], collect, collectors: { disks: false } })], io);
+  const pool = new TargetPool(
+    [fake({ specs: [{ ...spec('a'), acquireSlot: admit }], collect, collectors: { disks: false } })],
+    io,
+  );
   const reading = pool.read(deadline());
   await Promise.resolve();
   expect(events).toEqual(['asks']);

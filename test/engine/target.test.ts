@@ -126,13 +126,13 @@ test('if all collectors fail, the last snapshot stays until it is stale', async 
   read(10_000);
   await end('connect', 'connect');
   expect(target.view()).toMatchObject({ up: false, ageSeconds: 10, snapshot: { facts: { cycles: 1 } } });
-  expect(target.view().newest?.outcomes).toHaveLength(2);
+  expect(target.view().lastCycle?.outcomes).toHaveLength(2);
   await vi.advanceTimersByTimeAsync(49_999);
   expect(target.view().snapshot).toBeDefined();
   await vi.advanceTimersByTimeAsync(1);
   expect(target.view()).not.toHaveProperty('snapshot');
   expect(target.view()).not.toHaveProperty('ageSeconds');
-  expect(target.view().newest?.outcomes[0]?.failure?.code).toBe('connect');
+  expect(target.view().lastCycle?.outcomes[0]?.failure?.code).toBe('connect');
 });
 
 test('one successful collector makes a target up and replaces the snapshot', async () => {
@@ -213,10 +213,10 @@ test.each([3_600_000, -3_600_000])('changing the wall clock by %d ms does not ch
 
 test('all collectors of a target without a free slot have failed, and it continues later', async () => {
   let acquire: () => Promise<() => void> = () => Promise.reject(new Error('no free slot'));
-  const { target, log, read, end } = targetOf({ spec: { admit: () => acquire() }, settings: { min_age: 0 } });
+  const { target, log, read, end } = targetOf({ spec: { acquireSlot: () => acquire() }, settings: { min_age: 0 } });
   await expect(target.read(performance.now() + 1000)).resolves.toBeUndefined();
-  const { errorCounts, newest, up } = target.view();
-  expect([up, newest?.outcomes.map(({ failure }) => failure)]).toEqual([
+  const { errorCounts, lastCycle, up } = target.view();
+  expect([up, lastCycle?.outcomes.map(({ failure }) => failure)]).toEqual([
     false,
     [
       { code: 'internal', message: 'no free slot' },
@@ -230,7 +230,7 @@ test('all collectors of a target without a free slot have failed, and it continu
   };
   read(1000);
   await end();
-  expect(target.view().newest?.outcomes[0]?.failure?.message).toBe('released twice');
+  expect(target.view().lastCycle?.outcomes[0]?.failure?.message).toBe('released twice');
   acquire = async () => () => undefined;
   read(1000);
   await end();

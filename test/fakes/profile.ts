@@ -3,7 +3,7 @@ import type { SourceProfile } from '../../src/engine/cluster-part.ts';
 /** Profile of a source for tests. */
 export const fakeProfile: SourceProfile = {
   title: 'Fake',
-  healthy: { services: 'The fake is healthy.' },
-  silenceAlert: () => 'TargetSilent',
+  healthyTexts: { services: 'The fake is healthy.' },
+  unreachableAlert: () => 'TargetSilent',
   dashboards: {},
 };

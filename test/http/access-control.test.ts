@@ -65,13 +65,17 @@ test('Prometheus and health checks can use any host name unless hosts is configu
 });
 
 test('the full name of the machine comes from /etc/hosts or a search domain', () => {
-  const none = { hostname: 'Abydos', hosts: '', resolver: '' };
+  const none = { hostname: 'Abydos', hosts: '', resolvConf: '' };
   const hosts =
     '127.0.0.1 localhost\n127.0.1.1\tabydos.example.net abydos # ours\n192.0.2.2 langara.example.net langara\n';
   expect(machineNames(none)).toEqual(['abydos']);
   expect(machineNames({ ...none, hosts })).toEqual(['abydos', 'abydos.example.net', 'abydos']);
   const resolver = '# search no.example\nnameserver 192.0.2.53\nsearch corp.example. Example.org\n';
-  expect(machineNames({ ...none, resolver })).toEqual(['abydos', 'abydos.corp.example', 'abydos.example.org']);
+  expect(machineNames({ ...none, resolvConf: resolver })).toEqual([
+    'abydos',
+    'abydos.corp.example',
+    'abydos.example.org',
+  ]);
   expect(machineNames({ ...none, hostname: 'abydos.example.net' })).toEqual(['abydos.example.net']);
 });
 

@@ -5,8 +5,8 @@ export function quietDemo(): DemoControls & { readonly asked: string[] } {
   const asked: string[] = [];
   return {
     asked,
-    chapters: [{ title: 'Hardware', scenarios: [{ name: 'psu-fails', help: 'A <power> supply fails.' }] }],
-    get playing() {
+    scenarioGroups: [{ title: 'Hardware', scenarios: [{ name: 'psu-fails', help: 'A <power> supply fails.' }] }],
+    get latestRun() {
       const last = asked.at(-1);
       return last?.startsWith('play')
         ? {

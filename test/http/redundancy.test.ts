@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { renderRedundancy } from '../../src/http/redundancy.ts';
-import type { Outlook } from '../../src/insights/next-failure/next-failure.ts';
+import type { FailureImpact } from '../../src/insights/next-failure/next-failure.ts';
 
-const outlookOf = (psus: number, mons: number): Outlook => ({
+const outlookOf = (psus: number, mons: number): FailureImpact => ({
   rows: [
     { component: 'psu', member: 'abydos', current: psus, expected: 2, minimum: 1 },
     { component: 'ceph_mon', current: mons, expected: 3, minimum: 2 },

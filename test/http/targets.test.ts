@@ -3,7 +3,7 @@ import type { TargetView } from '../../src/engine/target.ts';
 import { renderTargets } from '../../src/http/targets.ts';
 
 const view = (up: boolean) =>
-  ({ source: 'bmc', target: 'a', up, newest: { outcomes: [], durationSeconds: 1 } }) as unknown as TargetView;
+  ({ source: 'bmc', target: 'a', up, lastCycle: { outcomes: [], durationSeconds: 1 } }) as unknown as TargetView;
 
 test.each([
   [[false], '1 of 1 target does not answer.'],

@@ -10,7 +10,7 @@ import { stringify } from 'yaml';
 import { createIdentity } from '../../src/demo/certificate.ts';
 import { buildServer } from '../../src/http/server.ts';
 import { checkWebConfig, loadWebConfig } from '../../src/http/web-config.ts';
-import { namesIn } from '../../src/http/web-tls.ts';
+import { parseSubjectAltNames } from '../../src/http/web-tls.ts';
 import { until } from '../eventually.ts';
 import { temporaryFile } from '../temporary.ts';
 import { appOf } from './fake-source.ts';
@@ -194,14 +194,14 @@ test('uses the versions, ciphers and curves of the file', async () => {
 });
 
 test('compares the names of a certificate exactly', () => {
-  expect(namesIn('DNS:a.example, IP Address:192.0.2.1, email:x@y, URI:spiffe://z')).toEqual([
+  expect(parseSubjectAltNames('DNS:a.example, IP Address:192.0.2.1, email:x@y, URI:spiffe://z')).toEqual([
     'a.example',
     '192.0.2.1',
     'x@y',
     'spiffe://z',
   ]);
-  expect(namesIn('DNS:"a, DNS:prom"')).toEqual(['a, DNS:prom']);
-  expect(namesIn('')).toEqual([]);
+  expect(parseSubjectAltNames('DNS:"a, DNS:prom"')).toEqual(['a, DNS:prom']);
+  expect(parseSubjectAltNames('')).toEqual([]);
 });
 
 test.each([

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { stringify } from 'yaml';
 import { createIdentity } from '../../src/demo/certificate.ts';
 import { loadWebConfig } from '../../src/http/web-config.ts';
-import { protect } from '../../src/http/web-protection.ts';
+import { applyWebConfig } from '../../src/http/web-protection.ts';
 import { temporaryFile } from '../temporary.ts';
 
 test('applies an edited file when its certificate appears, and logs the error once', async () => {
@@ -18,7 +18,7 @@ test('applies an edited file when its certificate appears, and logs the error on
   const server = Fastify({ https: web.tls ?? {} });
   onTestFinished(() => server.close());
   const log = { warn: vi.fn(), error: vi.fn() };
-  protect(server as never, web, log);
+  applyWebConfig(server as never, web, log);
   const readHeader = async () => {
     vi.advanceTimersByTime(2000);
     return (await server.inject('/')).headers['x-frame-options'];

@@ -21,9 +21,17 @@ const server = (
   target: `${role} ${name}`,
   up,
   facts: {
-    server: { project: 'infra', name, member: 'm1', role, group, answers, ...(nsid === undefined ? {} : { nsid }) },
+    server: {
+      project: 'infra',
+      name,
+      member: 'm1',
+      role,
+      group,
+      hasAnswered: answers,
+      ...(nsid === undefined ? {} : { nsid }),
+    },
     serials: new Map(zone.serial === undefined ? [] : [['z', { sinceMs: 0, ...zone }]]),
-    correct: new Map([['z', right]]),
+    isCorrectByDomain: new Map([['z', right]]),
   },
 });
 

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { controlServers, listedService } from '../../src/config/services.ts';
+import { controlServers, createServiceClient } from '../../src/config/services.ts';
 import type { ControlChannel } from '../../src/protocols/control/channel.ts';
 import { run } from './lab.ts';
 import { controlOf, folder, type Member, type Program } from './services.ts';
@@ -19,7 +19,7 @@ export function channelOf(program: Program, member: Member): ControlChannel {
   const { port, version } = protocols[program];
   const [server] = controlServers(port).parse([controlOf(program, member)]);
   if (!server) throw new Error('a list of one server has none');
-  return listedService(server, { commands: [`${version} ${COMMAND}`], servername: program }).channel;
+  return createServiceClient(server, { commands: [`${version} ${COMMAND}`], servername: program }).channel;
 }
 
 export const programOf = (program: Program, member: Member): readonly string[] => [

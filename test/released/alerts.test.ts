@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { namesIn } from '../../src/cli/alerts/metric-names.ts';
+import { metricNamesIn } from '../../src/cli/alerts/metric-names.ts';
 import { type RuleGroup, readShippedRules } from '../../src/cli/alerts/shipped-rules.ts';
 import { renamedAlerts } from '../../src/cli/upgrade-check/old-names.ts';
 import { expectationMetrics } from '../../src/insights/expectations/expectations.ts';
@@ -30,7 +30,7 @@ const releasedNames = new Set(releases.flatMap(alertsOf).map(({ alert }) => rena
 
 const alertsOnFindings = alerts
   .filter(({ alert }) => releasedNames.has(alert))
-  .map(({ alert, expr }) => ({ alert, metrics: namesIn(resolveRecordings(expr)) }))
+  .map(({ alert, expr }) => ({ alert, metrics: metricNamesIn(resolveRecordings(expr)) }))
   .filter(({ metrics }) => metrics.has('rackwatch_finding'));
 
 test('released alerts that read findings through recording rules are detected', () => {

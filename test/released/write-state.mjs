@@ -20,7 +20,8 @@ const slowSources = Object.fromEntries(
 );
 const text = stringify({ sources: slowSources, insights: rack.insights, expectations: { state_file: file } });
 const config = parseConfig(configSchema(sources, insights), text, 'demo');
-const app = new App({ config, sources, insights, log: createLogger('warn'), keepsState: true });
+// The option is called `keepsState` in c88e6a2.
+const app = new App({ config, sources, insights, log: createLogger('warn'), keepsState: true, writesStateFile: true });
 /** Returns the number of expected things on the page. */
 async function scrape() {
   const page = Buffer.concat(await app.scrape(app.deadline(60_000))).toString();

@@ -18,8 +18,8 @@ const panelQueries = built
 
 describe.each(sources.map((source) => [source.name, source] as const))('the source %s', (name, source) => {
   test('has an alert for a target that does not respond', () => {
-    const { silenceAlert } = source.profile;
-    expect(alerts.map(({ alert }) => alert)).toContain(silenceAlert('any'));
+    const { unreachableAlert } = source.profile;
+    expect(alerts.map(({ alert }) => alert)).toContain(unreachableAlert('any'));
   });
 
   test('has a runbook for each of its alerts', () => {

@@ -31,7 +31,7 @@ export function openSource(source: AnySource, config: object, clock: Clock = sys
   return {
     async scrape() {
       const views = await pool.read(clock.monotonic() + 60_000);
-      const snapshots = views.flatMap(({ newest }) => newest ?? []);
+      const snapshots = views.flatMap(({ lastCycle }) => lastCycle ?? []);
       const text = Buffer.concat(expose(snapshots.flatMap(({ texts }) => texts))).toString('utf8');
       const failures = snapshots.flatMap(({ outcomes, target }) =>
         outcomes.flatMap(({ collector, failure }) => (failure ? [[`${target}/${collector}`, failure] as const] : [])),

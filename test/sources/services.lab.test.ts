@@ -86,7 +86,9 @@ describeLab(['services', 'priorities'], () => {
     for (const n of members) {
       const server = { address: addressOf('nsd', n), port: 53 };
       const question = { name: 'big.lab.example', type: 'A', recurse: false } as const;
-      expect(await askDns(server, question, AbortSignal.timeout(10_000)).catch(codeOf)).toMatchObject({ records: 120 });
+      expect(await askDns(server, question, AbortSignal.timeout(10_000)).catch(codeOf)).toMatchObject({
+        recordCount: 120,
+      });
     }
   });
 

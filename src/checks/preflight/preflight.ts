@@ -3,12 +3,12 @@ import { changeFacts, changeTargets } from '../../insights/changed-facts.ts';
 import { instanceName } from '../../insights/index-of-instances.ts';
 import { membersByName } from '../../insights/index-of-members.ts';
 import { oncePerView } from '../../insights/once-per-view.ts';
-import { type Destination, findDestinations, isBound } from '../../insights/survival/destinations.ts';
+import { type Destination, findDestinations, isPinnedToMember } from '../../insights/survival/destinations.ts';
 import { memoryLosses } from '../../insights/survival/memory.ts';
 import { poolsWithUnknownAvailability } from '../../insights/survival/storage.ts';
 import { type InstanceFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import type { CheckInput } from '../check.ts';
-import { type DatedFinding, type Finding, findingKey, isActive } from '../finding.ts';
+import { affectsState, type DatedFinding, type Finding, findingKey } from '../finding.ts';
 import { findFaults } from '../index.ts';
 import { instanceId } from '../instances.ts';
 import { partsOf } from '../monitoring.ts';
@@ -19,18 +19,21 @@ import { withoutMember } from './without-member.ts';
 /** Whether a member can be rebooted now, and the reasons against it. `/api/preflight` returns this object. */
 export interface Preflight {
   readonly member: string;
-  /** `unknown` if missing information is the only reason against it. */
+  /** `unknown` if all reasons against the reboot are missing information. */
   readonly answer: 'yes' | 'no' | 'unknown';
   /** Sorted with causes first. */
   readonly reasons: readonly Reason[];
   /** Running instances that can move, with the members that may run them. */
   readonly moves: readonly { readonly instance: string; readonly to: readonly string[] }[];
-  /** Running instances that no other member can run. Instances that a scriptlet places are in neither list. */
+  /**
+   * Running instances that no other member can run. Instances that a placement scriptlet assigns are neither here
+   * nor in `moves`.
+   */
   readonly stops: readonly string[];
 }
 
 export interface Reason {
-  /** `now` is a fault that exists already, `then` one that the reboot would cause. */
+  /** `now` for an existing fault, `then` for a fault that the reboot would cause. */
   readonly when: 'now' | 'then';
   readonly isUnknown: boolean;
   readonly text: string;
@@ -42,25 +45,25 @@ interface PreflightInput {
   readonly member: string;
   readonly verdict: Verdict;
   readonly input: CheckInput;
-  /** Calculates the redundancy rows for the simulated facts. */
-  readonly rowsOf: (facts: FactsView) => CheckInput['rows'];
+  /** Counts the working, expected and required units of each redundant component in the simulated facts. */
+  readonly computeRedundancyRows: (facts: FactsView) => CheckInput['rows'];
 }
 
 /** Runs the checks on the facts as they would be without the member. */
-export function preflight({ input: currentInput, member, rowsOf, verdict }: PreflightInput): Preflight {
+export function preflight({ input: currentInput, member, computeRedundancyRows, verdict }: PreflightInput): Preflight {
   const input = { ...currentInput, facts: withoutRootPools(currentInput.facts) };
   const destinations = findDestinations(input.facts, member);
   const clusterMembers = membersByName(input.facts);
   const reasons = [
     ...(clusterMembers.has(member) ? [] : [membersUnknownReason]),
     ...findCurrentReasons(verdict, member, input.targets),
-    // A reboot of the only server always interrupts everything, so its effects are no reasons against it.
+    // A reboot of the only server always interrupts everything, so its effects do not block it.
     ...(clusterMembers.size === 1
       ? []
       : [
           ...findPlacementReasons(input, member, destinations),
           ...poolsWithUnknownAvailability(input.facts, member).map((pool) => describeUnknownPool(pool, member)),
-          ...findNewFaults(simulateLoss(input, member, destinations, rowsOf), verdict, member),
+          ...findNewOutages(simulateLoss(input, member, destinations, computeRedundancyRows), verdict, member),
         ]),
   ];
   const hasKnownReason = reasons.some(({ isUnknown }) => !isUnknown);
@@ -75,12 +78,12 @@ export function preflight({ input: currentInput, member, rowsOf, verdict }: Pref
   };
 }
 
-/** The findings without the member, after its instances have moved. */
+/** Returns the findings that the checks would report after the member is evacuated and shut down. */
 function simulateLoss(
   input: CheckInput,
   member: string,
   destinations: readonly Destination[],
-  rowsOf: PreflightInput['rowsOf'],
+  rowsOf: PreflightInput['computeRedundancyRows'],
 ): readonly Finding[] {
   const moves = new Map<InstanceFacts, string>();
   for (const { instance, members = [] } of destinations) if (members[0] !== undefined) moves.set(instance, members[0]);
@@ -111,9 +114,9 @@ const describeUnknownPool = (pool: string, member: string): Reason => ({
 });
 
 /**
- * Removes the pool of the root disk, which is the first one, from all instances. An evacuation copies the root disk to
- * the new member, so this pool does not bind the instance. The insight `survival` keeps it, because a failed member
- * loses its local pools as well.
+ * Removes the pool of the root disk (the first in `pools`) from all instances. An evacuation copies the root disk to
+ * the new member, so this pool does not tie the instance to its member. The insight `survival` keeps the pool, because
+ * it models a failure, which makes the member's local pools unavailable.
  */
 const withoutRootPools = oncePerView((facts) =>
   changeTargets(facts, lxdFacts, (target) =>
@@ -133,8 +136,8 @@ const toReason = ({ check, part, state, text, thing }: Finding, when: Reason['wh
 });
 
 /**
- * Operators set `noout` for the reboot itself: globally, or for one host with `ceph osd set-group`. If the health check
- * OSD_FLAGS has no details, the flag is unknown and may be another one.
+ * Whether the finding only reports `noout`, which operators set for the reboot: globally, or for one host with
+ * `ceph osd set-group`. Returns false if the health check OSD_FLAGS has no details, because the flag is then unknown.
  */
 const isNooutFlag = ({ details: [, ...flags] = [], thing }: DatedFinding): boolean =>
   thing.endsWith('.noout') ||
@@ -142,13 +145,13 @@ const isNooutFlag = ({ details: [, ...flags] = [], thing }: DatedFinding): boole
     flags.length > 0 &&
     flags.every((line) => /( has flags noout|^and \d+ more)$/.test(line)));
 
-/** Current faults outside of the member. The reboot would be a second failure, which could cause an outage. */
+/** Current faults elsewhere in the cluster. With the reboot as a second failure, they could cause an outage. */
 function findCurrentReasons(verdict: Verdict, member: string, targets: CheckInput['targets']): readonly Reason[] {
-  const ignoredThings = [...listBmcIds(member, targets), ...listIrrelevantCollectors(targets)];
+  const ignoredIdPrefixes = [...listBmcIds(member, targets), ...listIrrelevantCollectorIds(targets)];
   return findingsOf(verdict)
-    .filter((finding) => finding.cause === undefined && isActive(finding) && finding.member !== member)
+    .filter((finding) => finding.cause === undefined && affectsState(finding) && finding.member !== member)
     .filter((finding) => !isNooutFlag(finding))
-    .filter(({ thing }) => !ignoredThings.some((id) => `${thing}.`.startsWith(`${id}.`)))
+    .filter(({ thing }) => !ignoredIdPrefixes.some((id) => `${thing}.`.startsWith(`${id}.`)))
     .toSorted(causesFirst)
     .map((finding) => toReason(finding, 'now'));
 }
@@ -165,7 +168,7 @@ const irrelevantCollectors: ReadonlySet<string> = new Set([
   ...['event-logs', 'histograms', 'power', 'processors', 'rpki', 'transceivers'],
 ]);
 
-const listIrrelevantCollectors = (targets: CheckInput['targets']): readonly string[] =>
+const listIrrelevantCollectorIds = (targets: CheckInput['targets']): readonly string[] =>
   targets.flatMap(({ failed, partial, source, target }) =>
     [...failed, ...partial]
       .filter((collector) => irrelevantCollectors.has(collector))
@@ -183,23 +186,23 @@ function findPlacementReasons(
 ): readonly Reason[] {
   const reasons = destinations.flatMap((destination): Reason[] => {
     const { instance, members, obstacle } = destination;
-    const about = { when: 'then', check: 'InstanceDown', thing: instanceId(instance) } as const;
+    const common = { when: 'then', check: 'InstanceDown', thing: instanceId(instance) } as const;
     const name = instanceName(instance);
     if (members === undefined)
-      return [{ ...about, isUnknown: true, text: `a placement scriptlet decides where ${name} goes` }];
-    if (obstacle === undefined || isBound(destination)) return [];
+      return [{ ...common, isUnknown: true, text: `a placement scriptlet decides where ${name} goes` }];
+    if (obstacle === undefined || isPinnedToMember(destination)) return [];
     const text = `no other member may run ${name} (${obstacle.replaceAll('_', ' ')})`;
-    return [{ ...about, isUnknown: false, text }];
+    return [{ ...common, isUnknown: false, text }];
   });
-  const memory = memoryLosses(facts).find((loss) => loss.member === member);
-  if (memory?.survives !== false) return reasons;
+  const memoryImpact = memoryLosses(facts).find((loss) => loss.member === member);
+  if (memoryImpact?.survives !== false) return reasons;
   const text = `the other members lack memory for the instances of ${member}`;
   const thing = thingId('server', member);
   return [...reasons, { when: 'then', isUnknown: false, check: 'MemberLossNotSurvivable', thing, text }];
 }
 
-/** Outages that the reboot would cause. Excludes the member, its instances and its hardware, which return with it. */
-function findNewFaults(findings: readonly Finding[], verdict: Verdict, member: string): readonly Reason[] {
+/** Outages that the reboot would cause, except the expected ones: of the member, its instances and its hardware. */
+function findNewOutages(findings: readonly Finding[], verdict: Verdict, member: string): readonly Reason[] {
   const currentStates = new Map(findingsOf(verdict).map(({ key, state }) => [key, state]));
   const outages = findings
     .filter(({ check, part, state }) => state === 'broken' && part !== 'hardware' && check !== 'InstanceDown')

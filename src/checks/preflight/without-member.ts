@@ -1,12 +1,12 @@
 import type { Service } from '../../config/services.ts';
 import type { FactsView, TargetFacts } from '../../engine/insight.ts';
 import { changeFacts, changeTargets } from '../../insights/changed-facts.ts';
-import { instanceName, instancesOf } from '../../insights/index-of-instances.ts';
+import { instanceName, knownInstances } from '../../insights/index-of-instances.ts';
 import { membersByName } from '../../insights/index-of-members.ts';
 import { isVoter, possibleVoters } from '../../insights/redundancy/lxd.ts';
 import { majorityOf } from '../../insights/redundancy/row.ts';
 import { type Absence, absences } from '../../insights/survival/absences.ts';
-import { createLocator, type ServerMembers } from '../../insights/survival/server-members.ts';
+import { createMemberLookup, type ServerMembers } from '../../insights/survival/server-members.ts';
 import { storageLosses } from '../../insights/survival/storage.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import { type CephFacts, cephFacts } from '../../sources/ceph/facts.ts';
@@ -18,7 +18,7 @@ import { nsdFacts } from '../../sources/nsd/facts.ts';
 import { type OvnFacts, ovnFacts } from '../../sources/ovn/facts.ts';
 import { unboundFacts } from '../../sources/unbound/facts.ts';
 
-interface Loss {
+interface MemberLoss {
   readonly member: string;
   /** The new member of each running instance of the lost member. Instances that are not listed stop. */
   readonly moves: ReadonlyMap<InstanceFacts, string>;
@@ -26,10 +26,10 @@ interface Loss {
 }
 
 /** The facts as they would be without a member, after its instances have moved. */
-export function withoutMember(facts: FactsView, loss: Loss): FactsView {
+export function withoutMember(facts: FactsView, loss: MemberLoss): FactsView {
   const { member, moves, servers } = loss;
-  const lostThings = absences(facts, servers).filter(({ absent }) => absent === member);
-  const routers = new Set(lostThings.map(({ target }) => target).filter(Boolean));
+  const dependents = absences(facts, servers).filter(({ absent }) => absent === member);
+  const lostRouters = new Set(dependents.map(({ target }) => target).filter(Boolean));
   let changed = changeTargets(facts, lxdFacts, (target) =>
     target.target === member ? markDown(target) : changeFacts(target, (lxd) => withoutHost(lxd, loss)),
   );
@@ -37,22 +37,24 @@ export function withoutMember(facts: FactsView, loss: Loss): FactsView {
     changeFacts(target, (bmc) => (bmc.member === member ? { powerOn: false } : {})),
   );
   changed = changeTargets(changed, cephFacts, (target) =>
-    changeFacts(target, (ceph) => withoutDaemons(ceph, facts, member)),
+    changeFacts(target, (ceph) => withoutCephDaemons(ceph, facts, member)),
   );
   changed = changeTargets(changed, ovnFacts, (target) =>
     changeFacts(target, (ovn) => withoutChassis(ovn, facts, loss)),
   );
   changed = changeTargets(changed, frrFacts, (target) =>
-    routers.has(target.target)
+    lostRouters.has(target.target)
       ? markDown(target)
-      : changeFacts(target, (router) => withoutPeers(router, target.target, lostThings)),
+      : changeFacts(target, (router) => withoutPeers(router, target.target, dependents)),
   );
-  const stopped = (instancesOf(facts) ?? []).filter((instance) => instance.member === member && !moves.has(instance));
+  const stopped = (knownInstances(facts) ?? []).filter(
+    (instance) => instance.member === member && !moves.has(instance),
+  );
   // Only these sources name their targets after members and routers.
   const lostTargets: Readonly<Record<string, ReadonlySet<string>>> = {
     lxd: new Set([member]),
     incus: new Set([member]),
-    frr: routers,
+    frr: lostRouters,
   };
   return {
     of: withoutInstances(changed, stopped).of,
@@ -65,14 +67,16 @@ export function withoutMember(facts: FactsView, loss: Loss): FactsView {
 
 const markDown = <F extends object>(target: TargetFacts<F>): TargetFacts<F> => ({ ...target, up: false });
 
-/** Services in stopped instances do not answer, and load balancers do not reach servers there. */
+/** Marks the services in the stopped instances as unreachable, and the HAProxy servers in them as down. */
 function withoutInstances(facts: FactsView, stopped: readonly InstanceFacts[]): FactsView {
   const names = new Set(stopped.map(instanceName));
   const addresses = new Set(stopped.flatMap(({ nics }) => nics.flatMap((nic) => nic.addresses)));
   const isStopped = (service: Pick<Service, 'name' | 'project'> | undefined) =>
     service !== undefined && names.has(instanceName(service));
   let changed = changeTargets(facts, dnsFacts, (target) =>
-    changeFacts(target, ({ server }) => (server && isStopped(server) ? { server: { ...server, answers: false } } : {})),
+    changeFacts(target, ({ server }) =>
+      server && isStopped(server) ? { server: { ...server, hasAnswered: false } } : {},
+    ),
   );
   for (const source of [unboundFacts, nsdFacts, haproxyFacts])
     changed = changeTargets(changed, source, (target) =>
@@ -85,15 +89,15 @@ function withoutInstances(facts: FactsView, stopped: readonly InstanceFacts[]): 
   );
 }
 
-/** The member is evacuated and off, and instances that cannot move are stopped. */
+/** Marks the member as offline, moves its instances, and stops the instances that cannot move. */
 const withoutHost = (
   { instances, members }: Partial<LxdFacts>,
-  { member: lost, moves }: Pick<Loss, 'member' | 'moves'>,
+  { member: lostMember, moves }: Pick<MemberLoss, 'member' | 'moves'>,
 ): Partial<LxdFacts> => ({
-  ...(members && { members: handOverVoterRole(members, lost) }),
+  ...(members && { members: handOverVoterRole(members, lostMember) }),
   ...(instances && {
     instances: instances.map((instance) => {
-      if (instance.member !== lost) return instance;
+      if (instance.member !== lostMember) return instance;
       const destination = moves.get(instance);
       return destination === undefined ? { ...instance, state: 'stopped' } : { ...instance, member: destination };
     }),
@@ -101,18 +105,19 @@ const withoutHost = (
 });
 
 /** Before LXD stops, it hands its voter role over to an online member that is not a voter yet, if there is one. */
-function handOverVoterRole(members: readonly MemberFacts[], lost: string): readonly MemberFacts[] {
+function handOverVoterRole(members: readonly MemberFacts[], lostMember: string): readonly MemberFacts[] {
   const successor = possibleVoters(members).find(
-    (member) => member.name !== lost && member.status === 'online' && !isVoter(member),
+    (member) => member.name !== lostMember && member.status === 'online' && !isVoter(member),
   );
-  const isHandedOver = successor !== undefined && members.some((member) => member.name === lost && isVoter(member));
+  const isHandedOver =
+    successor !== undefined && members.some((member) => member.name === lostMember && isVoter(member));
   return members.map((member) => {
-    if (member.name === lost) return { ...member, status: 'offline', ...(isHandedOver ? { roles: [] } : {}) };
+    if (member.name === lostMember) return { ...member, status: 'offline', ...(isHandedOver ? { roles: [] } : {}) };
     return isHandedOver && member === successor ? { ...member, roles: [...member.roles, 'database'] } : member;
   });
 }
 
-function withoutDaemons(ceph: Partial<CephFacts>, facts: FactsView, member: string): Partial<CephFacts> {
+function withoutCephDaemons(ceph: Partial<CephFacts>, facts: FactsView, member: string): Partial<CephFacts> {
   const { mdss, mgrs, mons, osds, pools, staleReasons = [] } = ceph;
   const lostPools = new Set(
     storageLosses(facts, 1)
@@ -126,7 +131,7 @@ function withoutDaemons(ceph: Partial<CephFacts>, facts: FactsView, member: stri
     ...(osds && { osds: osds.map((osd) => (osd.member === member ? { ...osd, up: false } : osd)) }),
     ...(pools && { pools: pools.map((pool) => (lostPools.has(pool.name) ? { ...pool, inactivePgs: 1 } : pool)) }),
     ...(mgrs && { mgrs: mgrs.filter((mgr) => mgr.member !== member) }),
-    ...(mdss && { mdss: assignRanks(mdss, member) }),
+    ...(mdss && { mdss: failOverMdsRanks(mdss, member) }),
     ...(mons && {
       mons: {
         ...mons,
@@ -137,21 +142,22 @@ function withoutDaemons(ceph: Partial<CephFacts>, facts: FactsView, member: stri
   };
 }
 
-/** Standby MDS take over the ranks of the MDS on the lost member. */
-function assignRanks(mdss: CephFacts['mdss'], member: string): CephFacts['mdss'] {
-  const lost = mdss.filter((mds) => mds.member === member && mds.rank !== undefined);
+/** Removes the MDS daemons of the lost member, and assigns their ranks to standby daemons. */
+function failOverMdsRanks(mdss: CephFacts['mdss'], member: string): CephFacts['mdss'] {
+  const lostMdss = mdss.filter((mds) => mds.member === member && mds.rank !== undefined);
   return mdss
     .filter((mds) => mds.member !== member)
     .map((mds) => {
       if (mds.rank !== undefined) return mds;
-      const index = lost.findIndex(({ filesystem }) => mds.filesystem === undefined || mds.filesystem === filesystem);
-      const [replaced] = index < 0 ? [] : lost.splice(index, 1);
+      const index = lostMdss.findIndex((lost) => mds.filesystem === undefined || mds.filesystem === lost.filesystem);
+      const [replaced] = index < 0 ? [] : lostMdss.splice(index, 1);
       return replaced ? { ...mds, filesystem: replaced.filesystem, rank: replaced.rank } : mds;
     });
 }
 
-function withoutChassis(ovn: Partial<OvnFacts>, facts: FactsView, { member, moves, servers }: Loss): Partial<OvnFacts> {
-  const memberOf = createLocator(facts, servers);
+function withoutChassis(ovn: Partial<OvnFacts>, facts: FactsView, loss: MemberLoss): Partial<OvnFacts> {
+  const { member, moves, servers } = loss;
+  const memberOf = createMemberLookup(facts, servers);
   const isAvailable = (name: string | undefined) =>
     name !== undefined && name !== member && membersByName(facts).get(name)?.answers !== false;
   const movedUuids = new Set([...moves.keys()].map(({ uuid }) => uuid));
@@ -189,9 +195,9 @@ function withoutChassis(ovn: Partial<OvnFacts>, facts: FactsView, { member, move
   };
 }
 
-function withoutPeers({ peers }: Partial<FrrFacts>, router: string, lostThings: readonly Absence[]): Partial<FrrFacts> {
+function withoutPeers({ peers }: Partial<FrrFacts>, router: string, dependents: readonly Absence[]): Partial<FrrFacts> {
   if (!peers) return {};
   const isLost = ({ name, vrf }: FrrPeer) =>
-    lostThings.some((lost) => lost.router === router && lost.vrf === vrf && lost.peer === name);
+    dependents.some((session) => session.router === router && session.vrf === vrf && session.peer === name);
   return { peers: peers.map((peer) => (isLost(peer) ? { ...peer, established: false } : peer)) };
 }

@@ -1,6 +1,6 @@
-/** Alerts whose `component` does not determine their sources. Each needs at least one of the listed sources. */
+/** Alerts whose sources cannot be derived from their label `component`. Each needs one of the listed sources. */
 export const sourcesOfAlerts: Readonly<Record<string, readonly string[]>> = {
-  // Ceph and OVN report the hosts of their daemons without LXD. The servers of HAProxy are only located through LXD.
+  // Ceph and OVN report the hosts of their daemons themselves. HAProxy is omitted: locating its servers requires LXD.
   MemberLossNotSurvivable: ['lxd', 'incus', 'ceph', 'ovn'],
   OsdLossNotSurvivable: ['ceph'],
 };

@@ -2,28 +2,31 @@ import { suggest } from '../../config/messages.ts';
 import type { Rule } from './shipped-rules.ts';
 
 /** Matches a comparison with a plain number, such as `> 0.9`. Also consumes quoted text, to skip comparisons in it. */
-const comparison = /"[^"]*"|([<>]=?)(\s*)(-?\d+(?:\.\d+)?)(?![\w.])/g;
+const comparisonPattern = /"[^"]*"|([<>]=?)(\s*)(-?\d+(?:\.\d+)?)(?![\w.])/g;
 
 /** The threshold of an expression; undefined if it has none or several. Comparisons with 0 do not count. */
 export function limitOf(expr: string): number | undefined {
-  const limits = new Set([...expr.matchAll(comparison)].flatMap(([, , , limit]) => limit ?? []));
+  const limits = new Set([...expr.matchAll(comparisonPattern)].flatMap(([, , , limit]) => limit ?? []));
   limits.delete('0');
   return limits.size === 1 ? Number([...limits][0]) : undefined;
 }
 
-/** Names for `--set`: `ALERT` for the limit of a rule and `ALERT.for` for its duration. */
+/** Names that `--set` accepts for a rule: `ALERT` for its threshold and `ALERT.for` for its duration. */
 function settingNames({ alert, expr, for: duration }: Rule): readonly string[] {
   if (alert === undefined) return [];
   return [...(limitOf(expr) === undefined ? [] : [alert]), ...(duration === undefined ? [] : [`${alert}.for`])];
 }
 
 const setLimit = (expr: string, value: string): string =>
-  expr.replaceAll(comparison, (match, operator?: string, space?: string, limit?: string) =>
+  expr.replaceAll(comparisonPattern, (match, operator?: string, space?: string, limit?: string) =>
     operator === undefined || limit === '0' ? match : `${operator}${space}${value}`,
   );
 
-/** Returns a function that changes the limit and duration of a rule. @param settings `NAME=VALUE` of `--set` */
-export function limitChanger(rules: readonly Rule[], settings: readonly string[]): (rule: Rule) => Rule {
+/**
+ * Returns a function that overrides the threshold and the `for` duration of a rule.
+ * @param settings the `NAME=VALUE` arguments of `--set`
+ */
+export function createLimitOverrider(rules: readonly Rule[], settings: readonly string[]): (rule: Rule) => Rule {
   const knownNames = rules.flatMap(settingNames);
   const changes = new Map(settings.map((setting) => parseSetting(setting, knownNames)));
   return (rule) => {

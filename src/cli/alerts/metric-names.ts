@@ -3,11 +3,11 @@ export interface MetricNames {
   has(name: string): boolean;
 }
 
-/** Matches `__name__=~"(lxd|incus)_link_up"`, with any of the three quotes of PromQL. */
+/** Matches `__name__=~"(lxd|incus)_link_up"`, with any of PromQL's three quote characters. */
 const metricNameMatcher = /\b__name__\s*=~\s*("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`[^`]*`)/g;
 
-/** The result also has the names of functions and labels. This is harmless, because no metric has such a name. */
-export function namesIn(expr: string): MetricNames {
+/** The result also contains the names of functions and labels. This is harmless, because no metric has such a name. */
+export function metricNamesIn(expr: string): MetricNames {
   const words = new Set(expr.match(/[a-zA-Z_:][a-zA-Z0-9_:]*/g));
   const patterns = [...expr.matchAll(metricNameMatcher)].flatMap(([, quoted = '']) => compile(unquote(quoted)));
   return { has: (name) => words.has(name) || patterns.some((pattern) => pattern.test(name)) };
@@ -25,8 +25,8 @@ function compile(pattern: string): RegExp[] {
   }
 }
 
-export const joinNames = (lists: readonly MetricNames[]): MetricNames => ({
-  has: (name) => lists.some((names) => names.has(name)),
+export const unionOfNames = (sets: readonly MetricNames[]): MetricNames => ({
+  has: (name) => sets.some((names) => names.has(name)),
 });
 
 /** Whether an expression reads a metric family, including the `_bucket`, `_sum` and `_count` series. */

@@ -1,27 +1,29 @@
-import { joinNames, type MetricNames, namesIn } from './metric-names.ts';
+import { type MetricNames, metricNamesIn, unionOfNames } from './metric-names.ts';
 import { readShippedRules } from './shipped-rules.ts';
 
 export interface ShippedAlert {
   readonly name: string;
   /** Includes the metrics of the recording rules that the alert uses. */
   readonly metrics: MetricNames;
-  /** Values of the label `role` that the alert selects. */
+  /** The BGP peer roles (label `role`) that the alert selects. */
   readonly roles: readonly string[];
 }
 
-/** Recording rules that only show whether scrapes fail or are rare. */
-const scrapeFailures = /rackwatch_scrapes:(lost|down|slow)$/;
+/** Matches the recording rules that only track failed or slow scrapes. Their metrics are not inputs of an alert. */
+const scrapeStateRule = /rackwatch_scrapes:(lost|down|slow)$/;
 
 /** Empty if the program was installed without `alerts/rules`. */
 export function readShippedAlerts(folder?: string): readonly ShippedAlert[] {
   const rules = readShippedRules(folder).flatMap((group) => group.rules);
   const recordings = new Map(
-    rules.flatMap(({ expr, record }) => (record && !scrapeFailures.test(record) ? [[record, expr] as const] : [])),
+    rules.flatMap(({ expr, record }) => (record && !scrapeStateRule.test(record) ? [[record, expr] as const] : [])),
   );
   return rules.flatMap(({ alert, expr }) => {
     if (!alert) return [];
     const expressions = withRecordings(expr, recordings);
-    return [{ name: alert, metrics: joinNames(expressions.map(namesIn)), roles: expressions.flatMap(rolesIn) }];
+    return [
+      { name: alert, metrics: unionOfNames(expressions.map(metricNamesIn)), roles: expressions.flatMap(rolesIn) },
+    ];
   });
 }
 
@@ -30,12 +32,12 @@ function withRecordings(expr: string, recordings: ReadonlyMap<string, string>): 
   const expressions = new Set([expr]);
   // The set grows during this loop.
   for (const expression of expressions) {
-    const names = namesIn(expression);
-    for (const [record, recorded] of recordings) if (names.has(record)) expressions.add(recorded);
+    const names = metricNamesIn(expression);
+    for (const [record, recordExpr] of recordings) if (names.has(record)) expressions.add(recordExpr);
   }
   return [...expressions];
 }
 
-/** Selectors after `unless` exclude peers, so the alert can fire without peers of these roles. */
+/** Ignores selectors after `unless`: they only exclude BGP peers, so the alert does not need peers of these roles. */
 const rolesIn = (expr: string): readonly string[] =>
   [...(expr.split(/\bunless\b/)[0] ?? '').matchAll(/\brole="(\w+)"/g)].map(([, role = '']) => role);

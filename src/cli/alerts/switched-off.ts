@@ -5,20 +5,20 @@ import type { AnySource, SourceSettings } from '../../engine/source.ts';
 import type { ShippedAlert } from './shipped-alerts.ts';
 
 /** A collector or insight that the configuration disables, with the alerts that need it. */
-export interface SwitchedOff {
-  /** `insights` for an insight. */
+export interface DisabledFeature {
+  /** The source of the collector, or `insights` for an insight. */
   readonly source: string;
   readonly name: string;
   readonly alerts: readonly string[];
 }
 
 /** Lists disabled collectors and insights that alerts need. Calls `readAlerts` only if any is disabled. */
-export function listSwitchedOff(
+export function listDisabledFeatures(
   config: Config,
   sources: readonly AnySource[],
   insights: readonly AnyInsight[],
   readAlerts: () => readonly ShippedAlert[],
-): readonly SwitchedOff[] {
+): readonly DisabledFeature[] {
   const disabled = [
     ...sources.flatMap((source) => {
       const settings = config.sources[source.name] as SourceSettings | undefined;

@@ -1,8 +1,8 @@
-import { nearest } from '../../config/messages.ts';
+import { closestMatch } from '../../config/messages.ts';
 import type { FrrConfig } from '../../sources/frr/config.ts';
 import { type FrrFacts, type FrrPeer, frrFacts } from '../../sources/frr/facts.ts';
 import { describeProposal, proposeRoles } from '../../sources/frr/propose-roles.ts';
-import { listSwitchedOff } from '../alerts/switched-off.ts';
+import { listDisabledFeatures } from '../alerts/switched-off.ts';
 import { type DoctorInput, isFullyRead } from './input.ts';
 import type { AlertsThatCannotFire } from './report.ts';
 
@@ -13,10 +13,10 @@ type Role = (typeof roles)[number];
 export function listAlertsThatCannotFire(input: DoctorInput): readonly AlertsThatCannotFire[] {
   const { alerts, config, facts, insights, sources, views } = input;
   const frr = config.sources['frr'] as FrrConfig | undefined;
-  // The collector `neighbors` exposes the roles, so it is a mistake to configure roles and disable it.
+  // The collector `neighbors` exposes the roles, so disabling it is a mistake if roles are configured.
   const isMistake = (source: string, name: string) =>
     source === 'frr' && name === 'neighbors' && roles.some((role) => (frr?.roles[role].length ?? 0) > 0);
-  const disabled = listSwitchedOff(config, sources, insights, () => alerts).map(
+  const disabled = listDisabledFeatures(config, sources, insights, () => alerts).map(
     ({ name, source, ...entry }): AlertsThatCannotFire => ({
       source,
       reason: `${source === 'insights' ? 'insights' : 'collectors'}: ${name}: is false`,
@@ -45,14 +45,14 @@ function checkRole(
     if (alerts.length === 0 || hasPeer) return [];
     return [{ source: 'frr', reason: `roles: ${role}: is empty${proposalFor(role, routers)}`, alerts, intended: true }];
   }
-  // If a router has more peers than `neighbors_per_cycle`, one cycle does not read the peer groups of all.
+  // One cycle reads the peer groups of at most `neighbors_per_cycle` peers per router.
   const areGroupsKnown = routers.every((router) => (router.peers?.length ?? 0) <= config.neighbors_per_cycle);
   const unmatched = entries.filter(
     (entry) => (areGroupsKnown || typeof entry === 'number') && !peers.some((peer) => matchesEntry(peer, entry)),
   );
   if (unmatched.length === 0) return [];
-  const peerNames = peers.flatMap(({ name, peerGroup = '', remoteAs }) => [name, peerGroup, String(remoteAs)]);
-  const suggestions = unmatched.flatMap((entry) => nearest(String(entry), peerNames) ?? []);
+  const peerIdentifiers = peers.flatMap(({ name, peerGroup = '', remoteAs }) => [name, peerGroup, String(remoteAs)]);
+  const suggestions = unmatched.flatMap((entry) => closestMatch(String(entry), peerIdentifiers) ?? []);
   const reason = [
     `roles: ${role}: ${unmatched.join(', ')}: no peer of any router has this AS number, group or name`,
     ...(suggestions.length > 0 ? [`: did you mean ${suggestions.join(', ')}?`] : []),

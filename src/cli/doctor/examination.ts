@@ -5,72 +5,72 @@ import type { AnySource } from '../../engine/source.ts';
 import type { TargetView } from '../../engine/target.ts';
 import type { DescribedTarget } from '../../engine/target-pool.ts';
 import { measureJoins } from '../../insights/joins/misses.ts';
-import { predict } from '../../insights/next-failure/next-failure.ts';
+import { predictNextFailure } from '../../insights/next-failure/next-failure.ts';
 import type { InsightResult } from '../../insights/run-insight.ts';
 import { listUnreported } from '../../insights/unreported.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import { version } from '../../version.ts';
-import { joinNames } from '../alerts/metric-names.ts';
-import { listNotConfigured } from '../alerts/not-configured.ts';
+import { unionOfNames } from '../alerts/metric-names.ts';
+import { listUnconfiguredSources } from '../alerts/not-configured.ts';
 import { readShippedAlerts } from '../alerts/shipped-alerts.ts';
 import { readShippedPanels } from '../alerts/shipped-panels.ts';
 import { alertsUsing } from '../alerts/switched-off.ts';
-import { fullReadMs } from '../open-app.ts';
+import { fullReadTimeoutMs } from '../open-app.ts';
 import { listAlertsThatCannotFire } from './cannot-fire.ts';
 import type { DoctorInput } from './input.ts';
 import { type HealthCheck, isOk, type Missing, type Report, type TargetReport } from './report.ts';
 import { compareLimits } from './rule-limits.ts';
 import { countAllSeries } from './series.ts';
-import { alertsWithoutFamilies } from './unmatched/families.ts';
+import { alertsOnDroppedFamilies } from './unmatched/families.ts';
 import { listUnmatched } from './unmatched/index.ts';
 import { listWithoutInput } from './without-input.ts';
 
-/** Reads every target once, within its own timeout, and builds the report. */
+/** Reads every target once, with the timeout of its source, and builds the report of `doctor`. */
 export async function examine(
   app: App,
   sources: readonly AnySource[],
   insights: readonly AnyInsight[],
 ): Promise<Report> {
   const { config } = app;
-  await app.scrape(app.deadline(fullReadMs(config)));
+  await app.scrape(app.deadline(fullReadTimeoutMs(config)));
   const descriptions = await app.describe();
   const views = app.views();
   const facts = factsView(views);
   const insightResults = await app.deriveInsights();
   const alerts = readShippedAlerts();
   const panels = readShippedPanels();
-  const usedMetrics = joinNames([...alerts, ...panels].map(({ metrics }) => metrics));
+  const usedMetrics = unionOfNames([...alerts, ...panels].map(({ metrics }) => metrics));
   const { sentence, state } = app.verdict();
   const input: DoctorInput = { config, sources, insights, views, facts, alerts, nowMs: Date.now() };
-  const alertsThatCannotFire = [...listAlertsThatCannotFire(input), ...alertsWithoutFamilies(input)];
+  const alertsThatCannotFire = [...listAlertsThatCannotFire(input), ...alertsOnDroppedFamilies(input)];
   const unreported = listUnreported(facts).map(({ metrics, ...value }) => ({
     ...value,
     alerts: alertsUsing(metrics, alerts),
   }));
-  const explainedAlerts = new Set([...alertsThatCannotFire, ...unreported].flatMap((entry) => entry.alerts));
+  const listedAlerts = new Set([...alertsThatCannotFire, ...unreported].flatMap((entry) => entry.alerts));
   const report = {
     version,
     verdict: { state, sentence },
     targets: views.map((view) => reportTarget(view, descriptions)),
-    missing: [...listMissing(views, sources), ...listFailedInsights(insightResults, insights)],
+    missing: [...listFailedCollectors(views, sources), ...listFailedInsights(insightResults, insights)],
     idle_alerts: alertsThatCannotFire,
     unmatched: listUnmatched(input),
     limits: await compareLimits(config),
-    without_input: listWithoutInput(input, insightResults, panels, explainedAlerts),
+    without_input: listWithoutInput(input, insightResults, panels, listedAlerts),
     health_checks: listHealthChecks(facts),
     untold: unreported,
-    not_configured: listNotConfigured(config, sources, alerts, panels),
+    not_configured: listUnconfiguredSources(config, sources, alerts, panels),
     joins: measureJoins(facts),
     series: countAllSeries(config, views, usedMetrics),
-    next_failure: predict(app.outlook()),
+    next_failure: predictNextFailure(app.failureImpact()),
   };
   return { ...report, ok: isOk(report) };
 }
 
 function reportTarget(view: TargetView, descriptions: readonly DescribedTarget[]): TargetReport {
-  const { newest, source, target, up } = view;
+  const { lastCycle, source, target, up } = view;
   const description = descriptions.find((entry) => entry.source === source && entry.target === target);
-  const failure = up ? undefined : failureOf(newest?.outcomes);
+  const failure = up ? undefined : pickFailure(lastCycle?.outcomes);
   return {
     source,
     target,
@@ -81,7 +81,7 @@ function reportTarget(view: TargetView, descriptions: readonly DescribedTarget[]
     // Adding 0 turns -0 into 0.
     clock_offset_seconds:
       description?.clockOffsetSeconds === undefined ? null : Math.round(description.clockOffsetSeconds) + 0,
-    took_seconds: newest ? Math.round(newest.durationSeconds * 1000) / 1000 : null,
+    took_seconds: lastCycle ? Math.round(lastCycle.durationSeconds * 1000) / 1000 : null,
     unreached_addresses: description?.unreached ?? [],
     advice: description?.advice ?? [],
   };
@@ -90,34 +90,35 @@ function reportTarget(view: TargetView, descriptions: readonly DescribedTarget[]
 const noResponse: Failure = { code: 'timeout', message: 'no response' };
 
 /** Prefers an error response to a timeout, because the error may have caused the timeout. */
-function failureOf(outcomes: readonly CollectorOutcome[] = []): Failure {
+function pickFailure(outcomes: readonly CollectorOutcome[] = []): Failure {
   const failures = outcomes.flatMap(({ failure }) => failure ?? []);
   return failures.find(({ code }) => code !== 'timeout') ?? failures[0] ?? noResponse;
 }
 
-function listMissing(views: readonly TargetView[], sources: readonly AnySource[]): readonly Missing[] {
+function listFailedCollectors(views: readonly TargetView[], sources: readonly AnySource[]): readonly Missing[] {
   const missing = new Map<string, Missing>();
-  for (const { newest, source, target, up } of views) {
-    for (const { collector, failure } of up ? (newest?.outcomes ?? []) : []) {
+  for (const { lastCycle, source, target, up } of views) {
+    for (const { collector, failure } of up ? (lastCycle?.outcomes ?? []) : []) {
       if (!failure) continue;
       const { code, message: reason } = failure;
       const key = `${source} ${collector} ${code}`;
-      const lost = helpOf(sources, source, collector);
-      const entry = missing.get(key) ?? { source, collector, code, reason, lost, targets: [] };
+      const help = collectorHelp(sources, source, collector);
+      const entry = missing.get(key) ?? { source, collector, code, reason, lost: help, targets: [] };
       missing.set(key, { ...entry, targets: [...entry.targets, target] });
     }
   }
   return [...missing.values()];
 }
 
-const helpOf = (sources: readonly AnySource[], source: string, collector: string): string =>
+const collectorHelp = (sources: readonly AnySource[], source: string, collector: string): string =>
   sources.find(({ name }) => name === source)?.collectors.find(({ name }) => name === collector)?.help ?? '';
 
 const listFailedInsights = (results: readonly InsightResult[], insights: readonly AnyInsight[]): readonly Missing[] =>
   results.flatMap(({ failure, insight }) => {
     if (!failure) return [];
-    const lost = insights.find(({ name }) => name === insight)?.help ?? '';
-    return [{ source: 'insights', targets: [], collector: insight, code: failure.code, reason: failure.message, lost }];
+    const { code, message: reason } = failure;
+    const help = insights.find(({ name }) => name === insight)?.help ?? '';
+    return [{ source: 'insights', targets: [], collector: insight, code, reason, lost: help }];
   });
 
 /** Active health checks of Ceph, muted ones last. */

@@ -15,10 +15,11 @@ export interface DoctorInput {
   readonly nowMs: number;
 }
 
-/** Whether every target of a source was read completely. If not, a configured name may match unread data. */
+/** Whether every target of a source was read completely. If not, a name without a match may still exist. */
 export function isFullyRead(views: readonly TargetView[], source: string): boolean {
   const targets = views.filter((view) => view.source === source);
   return (
-    targets.length > 0 && targets.every(({ newest, up }) => up && newest?.outcomes.every(({ failure }) => !failure))
+    targets.length > 0 &&
+    targets.every(({ lastCycle, up }) => up && lastCycle?.outcomes.every(({ failure }) => !failure))
   );
 }

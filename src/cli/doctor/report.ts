@@ -2,34 +2,38 @@ import type { VerdictState } from '../../checks/finding.ts';
 import type { ErrorCode } from '../../engine/errors.ts';
 import type { Join } from '../../insights/joins/misses.ts';
 import type { NextFailure } from '../../insights/next-failure/next-failure.ts';
-import type { NotConfigured } from '../alerts/not-configured.ts';
+import type { UnconfiguredSource } from '../alerts/not-configured.ts';
 import type { LimitDifference } from './rule-limits.ts';
 import type { SeriesReport } from './series.ts';
 import type { UnmatchedLine } from './unmatched/line.ts';
 import type { WithoutInput } from './without-input.ts';
 
-/** The report of `doctor`. `--json` prints it unchanged, so its keys are a stable interface. Null means unknown. */
+/**
+ * The report of `doctor`. `--json` prints it unchanged, so its keys are a stable interface. Null means unknown.
+ * Fields marked "informational" do not affect `ok`.
+ */
 export interface Report {
   readonly version: string;
-  /** True if every target was read and every name matched: exit code 0. "Informational" fields do not affect it. */
+  /** True if every target was read, every name matched, and all `idle_alerts` are intended. */
   readonly ok: boolean;
   /** State of the cluster as on the status page; informational. */
   readonly verdict: { readonly state: VerdictState; readonly sentence: string };
   readonly targets: readonly TargetReport[];
   readonly missing: readonly Missing[];
-  /** Values that a system would expose with other settings; informational. */
+  /** Values that a monitored system does not report with its current settings; informational. */
   readonly untold: readonly UnreportedValues[];
   /** Active health checks of Ceph; informational. */
   readonly health_checks: readonly HealthCheck[];
   readonly idle_alerts: readonly AlertsThatCannotFire[];
   /** Lines of the configuration that match nothing. */
   readonly unmatched: readonly UnmatchedLine[];
-  /** Limits that differ from the rules that Prometheus has loaded; informational. */
+  /** Configured alert thresholds that differ from the rules loaded in Prometheus; informational. */
   readonly limits: readonly LimitDifference[];
-  /** Alerts and panels whose metrics have no series here; informational. */
+  /** Alerts and panels whose metrics have no series in this cluster; informational. */
   readonly without_input: WithoutInput;
   /** Sources that are not configured; informational. */
-  readonly not_configured: readonly NotConfigured[];
+  readonly not_configured: readonly UnconfiguredSource[];
+  /** How many names match between two systems, such as OSD hosts and members. */
   readonly joins: readonly Join[];
   /** Number of series, and families that could be dropped; informational. */
   readonly series: SeriesReport;
@@ -54,17 +58,17 @@ export interface TargetReport {
     readonly code: ErrorCode;
     readonly cause?: string;
   }[];
-  /** Recommended corrections; informational. */
+  /** Recommended changes; informational. */
   readonly advice: readonly string[];
 }
 
-/** A collector that failed on reachable targets. */
+/** Missing data: a collector that failed on reachable targets, or an insight that failed. */
 export interface Missing {
   /** `insights` for a failed insight. */
   readonly source: string;
   readonly targets: readonly string[];
   readonly collector: string;
-  /** `forbidden` and `auth` mean missing rights, `unsupported` an unsuitable version. Other errors may be temporary. */
+  /** Errors may be temporary, except `forbidden` and `auth` (missing rights) and `unsupported` (wrong version). */
   readonly code: ErrorCode;
   readonly reason: string;
   /** Help text of the collector, which describes the missing data. */
@@ -97,7 +101,7 @@ export interface AlertsThatCannotFire {
   /** `insights` for a disabled insight. */
   readonly source: string;
   readonly reason: string;
-  /** Empty if one entry of an FRR role matches no BGP peer but another does, so that the alerts can still fire. */
+  /** Empty if only some entries of an FRR role match no BGP peer: the alerts can still fire for the others. */
   readonly alerts: readonly string[];
   /** True if the configuration disables the alerts on purpose. Such an entry is informational. */
   readonly intended: boolean;

@@ -4,7 +4,7 @@ import type { Config } from '../../config/schema.ts';
 import { JsonApi } from '../../protocols/prometheus/api.ts';
 import { limitOf } from '../alerts/limits.ts';
 
-/** A value in `limits` that differs from the threshold of the rule in Prometheus. Status page and alert then disagree. */
+/** A threshold in `limits` that differs from the rule in Prometheus, so the status page and the alert disagree. */
 export interface LimitDifference {
   readonly alert: string;
   readonly configured: number;
@@ -19,7 +19,7 @@ const rulesResponse = z.object({
   }),
 });
 
-/** Empty if no Prometheus is configured or it does not answer. */
+/** Returns an empty list if no Prometheus is configured or it does not answer. */
 export async function compareLimits({ limits, links }: Config): Promise<readonly LimitDifference[]> {
   if (links.prometheus === undefined) return [];
   const api = new JsonApi({ url: links.prometheus, ...loadHttpOptions(links) });

@@ -13,7 +13,7 @@ export interface SeriesReport {
 interface SourceSeries {
   readonly source: string;
   readonly series: number;
-  /** Series of the largest target, which `max_series` limits. */
+  /** Number of series of the largest target. `max_series` applies to this number. */
   readonly most_of_one_target: number;
   /** Configured limit; null if there is none. */
   readonly max_series: number | null;
@@ -32,8 +32,8 @@ const MAX_UNUSED = 5;
 
 /** @param usedMetrics metrics that alerts and panels read */
 export function countAllSeries(config: Config, views: readonly TargetView[], usedMetrics: MetricNames): SeriesReport {
-  const names = [...new Set(views.map(({ source }) => source))];
-  const sources = names.map((source) => {
+  const sourceNames = [...new Set(views.map(({ source }) => source))];
+  const sources = sourceNames.map((source) => {
     const targets = views.filter((view) => view.source === source);
     const families = countByFamily(source, targets);
     const settings = config.sources[source] as SourceSettings | undefined;
@@ -41,8 +41,8 @@ export function countAllSeries(config: Config, views: readonly TargetView[], use
       families,
       summary: {
         source,
-        series: sum(families),
-        most_of_one_target: Math.max(0, ...targets.map((view) => sum(countByFamily(source, [view])))),
+        series: sumSeries(families),
+        most_of_one_target: Math.max(0, ...targets.map((view) => sumSeries(countByFamily(source, [view])))),
         max_series: (settings?.['max_series'] as number | undefined) ?? null,
         unused: families.filter(({ family }) => !readsFamily(usedMetrics, family)).slice(0, MAX_UNUSED),
       },
@@ -50,7 +50,7 @@ export function countAllSeries(config: Config, views: readonly TargetView[], use
   });
   const families = sources.flatMap((source) => source.families).toSorted((a, b) => b.series - a.series);
   return {
-    total: sum(families),
+    total: sumSeries(families),
     sources: sources.map(({ summary }) => summary),
     families: families.slice(0, MAX_FAMILIES),
   };
@@ -68,7 +68,8 @@ function countByFamily(source: string, views: readonly TargetView[]): readonly F
     .toSorted((a, b) => b.series - a.series);
 }
 
-const sum = (families: readonly FamilySeries[]): number => families.reduce((total, { series }) => total + series, 0);
+const sumSeries = (families: readonly FamilySeries[]): number =>
+  families.reduce((total, { series }) => total + series, 0);
 
 export function describeSeries({ families, sources, total }: SeriesReport): readonly string[] {
   if (total === 0) return [];
@@ -76,7 +77,7 @@ export function describeSeries({ families, sources, total }: SeriesReport): read
     const line = `${source}: ${series}, at most ${largest} per target${limit === null ? '' : ` (max_series: ${limit})`}`;
     if (unused.length === 0) return [line];
     const names = unused.map(({ family }) => family).join(', ');
-    return [line, `  ${sum(unused)} unused by alerts and panels: drop_families: [${names}]`];
+    return [line, `  ${sumSeries(unused)} unused by alerts and panels: drop_families: [${names}]`];
   });
   return [...sourceLines, `largest: ${families.map(({ family, series }) => `${family} ${series}`).join(', ')}`];
 }

@@ -1,12 +1,12 @@
 import { describeCheck } from '../../insights/ceph-checks.ts';
-import { type Join, type JoinName, joinMeanings } from '../../insights/joins/misses.ts';
+import { type Join, type JoinName, joinDescriptions } from '../../insights/joins/misses.ts';
 import type { NextFailure } from '../../insights/next-failure/next-failure.ts';
 import {
   describeMemberLoss,
   describeOsdLoss,
   describeRedundancy,
 } from '../../insights/next-failure/next-failure-text.ts';
-import type { NotConfigured } from '../alerts/not-configured.ts';
+import type { UnconfiguredSource } from '../alerts/not-configured.ts';
 import type { AlertsThatCannotFire, HealthCheck, Missing, Report, TargetReport, UnreportedValues } from './report.ts';
 import { describeSeries } from './series.ts';
 import { describeUnmatched, type UnmatchedLine } from './unmatched/line.ts';
@@ -22,13 +22,13 @@ const ansi = { green: '\u001b[32m', red: '\u001b[31m', bold: '\u001b[1m' } as co
 const red = (text: string): ColouredLine => ({ colour: 'red', text });
 
 /** Colour is used on terminals unless NO_COLOR is set and not empty (https://no-color.org). */
-export const wantsColour = (
+export const shouldUseColour = (
   { isTTY }: { readonly isTTY?: boolean },
   env: Readonly<Record<string, string | undefined>>,
 ) => isTTY === true && !env['NO_COLOR'];
 
 export function renderReport(report: Report, { colour: hasColour }: { readonly colour: boolean }): string {
-  const { joins, next_failure: next, series } = report;
+  const { joins, next_failure: nextFailure, series } = report;
   const sections = [
     [summarize(report), describeVerdict(report)],
     describeTargets(report.targets),
@@ -49,8 +49,8 @@ export function renderReport(report: Report, { colour: hasColour }: { readonly c
     section('Names matched between systems', describeJoins(joins), 'None: this needs LXD or Incus and another source.'),
     section(
       'Impact of the next failure',
-      describeNextFailure(next),
-      next.known ? 'None found.' : 'Unknown: no source provides redundancy data.',
+      describeNextFailure(nextFailure),
+      nextFailure.known ? 'None found.' : 'Unknown: no source provides redundancy data.',
     ),
     section(
       `Series for Prometheus: ${series.total}`,
@@ -79,26 +79,26 @@ function summarize(report: Report): Line {
   const sources = not_configured.map(({ source }) => source);
   const suffix = sources.length === 0 ? '' : ` Not configured: ${sources.join(', ')}.`;
   const alertNames = new Set([...idle_alerts, ...untold].flatMap(({ alerts }) => alerts));
-  const cannotFire = count(alertNames.size, 'alert cannot fire', 'alerts cannot fire');
+  const cannotFirePhrase = countPhrase(alertNames.size, 'alert cannot fire', 'alerts cannot fire');
   if (ok) {
-    const text = ['OK: every configured target was reached and read', ...cannotFire].join('; ');
+    const text = ['OK: every configured target was reached and read', ...cannotFirePhrase].join('; ');
     return { colour: 'green', text: `${text}.${suffix}` };
   }
   const addresses = targets.flatMap(({ unreached_addresses }) => unreached_addresses);
-  const missedNames = joins.reduce((sum, { missed }) => sum + missed, 0);
+  const unmatchedNameCount = joins.reduce((sum, { missed }) => sum + missed, 0);
   const problems = [
-    ...count(targets.filter(({ reached }) => !reached).length, `of ${targets.length} targets not reached`),
-    ...count(addresses.length, 'address not reached', 'addresses not reached'),
-    ...count(missing.length, 'collector without data', 'collectors without data'),
-    ...count(unmatched.length, 'configuration line without a match', 'configuration lines without a match'),
-    ...cannotFire,
-    ...count(missedNames, 'name without a match', 'names without a match'),
+    ...countPhrase(targets.filter(({ reached }) => !reached).length, `of ${targets.length} targets not reached`),
+    ...countPhrase(addresses.length, 'address not reached', 'addresses not reached'),
+    ...countPhrase(missing.length, 'collector without data', 'collectors without data'),
+    ...countPhrase(unmatched.length, 'configuration line without a match', 'configuration lines without a match'),
+    ...cannotFirePhrase,
+    ...countPhrase(unmatchedNameCount, 'name without a match', 'names without a match'),
   ];
   return red(`NOT OK: ${problems.join(', ')}.${suffix}`);
 }
 
 /** Returns `['2 alerts']`, or an empty list for 0. */
-const count = (number: number, singular: string, plural = singular): string[] =>
+const countPhrase = (number: number, singular: string, plural = singular): string[] =>
   number === 0 ? [] : [`${number} ${number === 1 ? singular : plural}`];
 
 const describeVerdict = ({ verdict: { sentence, state } }: Report): Line => ({
@@ -115,7 +115,7 @@ function describeTargets(targets: readonly TargetReport[]): readonly Line[] {
       target.target,
       target.reached ? 'yes' : 'NO',
       target.version ?? '–',
-      describeClock(target.clock_offset_seconds),
+      describeClockOffset(target.clock_offset_seconds),
       target.took_seconds === null ? '–' : `${target.took_seconds.toFixed(2)} s`,
       target.reached ? '' : `${target.reason} (${target.code})`,
     ]),
@@ -129,20 +129,20 @@ function describeTargets(targets: readonly TargetReport[]): readonly Line[] {
       ),
     ),
     ...targets.flatMap(({ advice, source, target }) => advice.map((sentence) => `${source}: ${target}: ${sentence}`)),
-    ...compareVersions(targets),
+    ...describeVersionMismatches(targets),
   ];
 }
 
 /** Offsets up to this value can result from rounding: the protocols have a resolution of one second. */
 const MAX_CLOCK_OFFSET_SECONDS = 2;
 
-function describeClock(seconds: number | null): string {
+function describeClockOffset(seconds: number | null): string {
   if (seconds === null) return '–';
   const sign = seconds > 0 ? '+' : '';
   return Math.abs(seconds) > MAX_CLOCK_OFFSET_SECONDS ? `${sign}${seconds} s (large)` : `${sign}${seconds} s`;
 }
 
-/** Pads every cell but the last of a line to the width of its column. */
+/** Pads each cell to the width of its column, without trailing spaces. */
 function alignColumns(rows: readonly (readonly string[])[]): string[] {
   const widthOf = (column: number) => Math.max(...rows.map((row) => row[column]?.length ?? 0));
   const widths = (rows[0] ?? []).map((_, column) => widthOf(column));
@@ -154,20 +154,20 @@ function alignColumns(rows: readonly (readonly string[])[]): string[] {
   );
 }
 
-const sameVersionSources = ['lxd', 'incus', 'frr'];
+const sourcesRequiringOneVersion = ['lxd', 'incus', 'frr'];
 
-const compareVersions = (targets: readonly TargetReport[]): string[] =>
-  sameVersionSources.flatMap((source) => {
+const describeVersionMismatches = (targets: readonly TargetReport[]): string[] =>
+  sourcesRequiringOneVersion.flatMap((source) => {
     const versions = new Set(targets.flatMap((target) => (target.source === source ? (target.version ?? []) : [])));
     return versions.size > 1 ? [`${source}: versions differ: ${[...versions].join(', ')}`] : [];
   });
 
-function describeNotConfigured({ alerts, panels, source }: NotConfigured): string {
+function describeNotConfigured({ alerts, panels, source }: UnconfiguredSource): string {
   const panelCount = Object.values(panels).reduce((sum, number) => sum + number, 0);
   const dashboards = Object.keys(panels).join(', ');
   const counts = [
-    ...count(alerts.length, 'alert', 'alerts'),
-    ...count(panelCount, `panel of ${dashboards}`, `panels of ${dashboards}`),
+    ...countPhrase(alerts.length, 'alert', 'alerts'),
+    ...countPhrase(panelCount, `panel of ${dashboards}`, `panels of ${dashboards}`),
   ];
   return `  ${source}${counts.length > 0 ? `: no data for ${counts.join(', ')}` : ''}`;
 }
@@ -184,9 +184,9 @@ const errorSummaries: Readonly<Partial<Record<Missing['code'], string>>> = {
 };
 
 function describeMissing({ code, collector, lost, reason, source, targets }: Missing): Line[] {
-  const ofTargets = targets.length === 0 ? '' : ` of ${targets.join(', ')}`;
+  const targetsSuffix = targets.length === 0 ? '' : ` of ${targets.join(', ')}`;
   return [
-    red(`  ${source}: ${collector}${ofTargets}: ${errorSummaries[code] ?? 'failed'} (${code})`),
+    red(`  ${source}: ${collector}${targetsSuffix}: ${errorSummaries[code] ?? 'failed'} (${code})`),
     `    missing: ${lost}`,
     `    reason:  ${reason}`,
   ];
@@ -238,23 +238,23 @@ const remedies: Readonly<Partial<Record<JoinName, string>>> = {
 
 function describeJoins(joins: readonly Join[]): Line[] {
   const rows = alignColumns(
-    joins.map(({ join, missed, total }) => [join, `${total - missed} of ${total}`, joinMeanings[join]]),
+    joins.map(({ join, missed, total }) => [join, `${total - missed} of ${total}`, joinDescriptions[join]]),
   );
   return joins.flatMap(({ join, missed, names }, index): Line[] => {
     if (missed === 0) return [`  ${rows[index]}`];
-    const more = missed > names.length ? [`and ${missed - names.length} more`] : [];
+    const overflowLine = missed > names.length ? [`and ${missed - names.length} more`] : [];
     const remedy = remedies[join];
     return [
       red(`  ${rows[index]}`),
-      ...[...names, ...more].map((name) => `    no match: ${name}`),
+      ...[...names, ...overflowLine].map((name) => `    no match: ${name}`),
       ...(remedy === undefined ? [] : [`    ${remedy}`]),
     ];
   });
 }
 
-const describeNextFailure = (next: NextFailure): Line[] =>
+const describeNextFailure = (nextFailure: NextFailure): Line[] =>
   [
-    ...next.redundancy.map(describeRedundancy),
-    ...next.member_loss.map(describeMemberLoss),
-    ...next.osd_loss.map(describeOsdLoss),
+    ...nextFailure.redundancy.map(describeRedundancy),
+    ...nextFailure.member_loss.map(describeMemberLoss),
+    ...nextFailure.osd_loss.map(describeOsdLoss),
   ].map((line) => red(`  ${line}`));

@@ -6,7 +6,7 @@ import { connect } from 'node:tls';
 import { describeError } from '../../engine/errors.ts';
 import { normalizeFingerprint } from '../../protocols/tls/fingerprint.ts';
 import { readIdentity } from '../../protocols/tls/identity.ts';
-import { bareHost } from '../listen-address.ts';
+import { stripBrackets } from '../listen-address.ts';
 import type { CliOptions } from '../options.ts';
 import type { Prompt } from './prompt.ts';
 
@@ -26,8 +26,8 @@ const socketPaths = [
 ];
 const certificateFolders = ['snap/lxd/common/config', '.config/lxc', '.config/incus'];
 
-/** Folder with the client certificate of the user. `homedir` throws in containers without a home directory. */
-function findClientFolder(): string {
+/** Finds the user's `client.crt`. The `catch` is for containers without a home directory, where `homedir` throws. */
+function findCertificateFolder(): string {
   try {
     const folders = certificateFolders.map((path) => join(homedir(), path));
     return folders.find((folder) => existsSync(join(folder, 'client.crt'))) ?? DEFAULT_FOLDER;
@@ -42,17 +42,17 @@ const DEFAULT_FOLDER = '/etc/rackwatch';
 export async function chooseAccess(options: CliOptions, prompt: Prompt): Promise<LxdAccess> {
   const socket = socketPaths.find((path) => existsSync(path));
   const proposedEndpoint = socket ? `unix://${socket}` : 'https://127.0.0.1:8443';
-  const endpoint = readEndpoint(
+  const endpoint = parseEndpoint(
     options.endpoint ?? (await prompt.ask('LXD or Incus endpoint', proposedEndpoint, '--endpoint')),
   );
   if (endpoint.startsWith('unix://')) return { endpoint };
-  const folder = findClientFolder();
+  const folder = findCertificateFolder();
   const chooseFile = async (path: string | undefined, question: string, name: string, option: string) =>
     resolve(path ?? (await prompt.ask(question, join(folder, name), option)));
   const certificate = await chooseFile(options.certificate, 'Client certificate', 'client.crt', '--certificate');
   const keyFile = await chooseFile(options.key, 'Its key', 'client.key', '--key');
   if (!existsSync(certificate)) {
-    process.stderr.write(identityCommands(certificate, keyFile));
+    process.stderr.write(certificateInstructions(certificate, keyFile));
     throw new Error(`${certificate} does not exist: the commands above create it`);
   }
   readIdentity(certificate, keyFile);
@@ -64,7 +64,7 @@ export async function chooseAccess(options: CliOptions, prompt: Prompt): Promise
 }
 
 /** Adds the scheme https and port 8443 if they are missing. */
-export function readEndpoint(text: string): string {
+export function parseEndpoint(text: string): string {
   if (/^unix:\/\/\/./.test(text)) return text;
   const withScheme = /^[a-z]+:\/\//i.test(text) ? text : `https://${text}`;
   const url = URL.canParse(withScheme) ? new URL(withScheme) : undefined;
@@ -77,7 +77,7 @@ export function readEndpoint(text: string): string {
 }
 
 /** Commands that create a client certificate with the least rights that each release supports. */
-const identityCommands = (certificate: string, key: string): string => `Create a client certificate:
+const certificateInstructions = (certificate: string, key: string): string => `Create a client certificate:
 
   openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:secp384r1 -sha384 -nodes -days 3650 \\
     -subj /CN=rackwatch -keyout ${key} -out ${certificate}
@@ -102,7 +102,7 @@ function readFingerprint(endpoint: string): Promise<string> {
   const { hostname, port } = new URL(endpoint);
   return new Promise((resolve, reject) => {
     const socket = connect({
-      host: bareHost(hostname),
+      host: stripBrackets(hostname),
       port: Number(port || 443),
       rejectUnauthorized: false,
       timeout: TIMEOUT_MS,

@@ -1,6 +1,6 @@
 import { isIPv4 } from 'node:net';
 import { systemClock } from '../../engine/clock.ts';
-import { systemUuids } from '../../protocols/ipmi/discovery.ts';
+import { readSystemUuids } from '../../protocols/ipmi/discovery.ts';
 import { RMCP_PORT, udpTransport } from '../../protocols/ipmi/transport.ts';
 import { newStatistics, type RetryPolicy, Wire } from '../../protocols/ipmi/wire.ts';
 
@@ -19,25 +19,25 @@ const toNumber = (address: string): number =>
 const toAddress = (number: number): string => [24, 16, 8, 0].map((shift) => (number >>> shift) & 255).join('.');
 
 /** Expands a list such as `192.0.2.11,192.0.2.20-23,192.0.2.64/27`. */
-export function listAddresses(range: string): readonly string[] {
+export function expandAddressRange(range: string): readonly string[] {
   const addresses = range.split(',').flatMap((part) => {
-    const [, first = '', last, bits] = /^([\d.]+)(?:-(\d+)|\/(\d+))?$/.exec(part.trim()) ?? [];
+    const [, first = '', lastOctet, prefixLength] = /^([\d.]+)(?:-(\d+)|\/(\d+))?$/.exec(part.trim()) ?? [];
     const start = toNumber(first);
-    const size = 2 ** (32 - Number(bits ?? 32));
-    const end = last === undefined ? start + size - 1 : start - (start % 256) + Number(last);
-    if (!isIPv4(first) || Number(bits ?? 0) > 32 || Number(last ?? 0) > 255 || end < start)
+    const size = 2 ** (32 - Number(prefixLength ?? 32));
+    const end = lastOctet === undefined ? start + size - 1 : start - (start % 256) + Number(lastOctet);
+    if (!isIPv4(first) || Number(prefixLength ?? 0) > 32 || Number(lastOctet ?? 0) > 255 || end < start)
       throw new Error(`invalid address range: ${part}: use 192.0.2.11-13 or 192.0.2.0/27`);
     if (end - start >= MAX_ADDRESSES) throw new Error(`${part} has more than ${MAX_ADDRESSES} addresses`);
-    const firstNumber = bits === undefined ? start : start - (start % size);
-    return Array.from({ length: end - start + 1 }, (_, index) => toAddress(firstNumber + index));
+    const rangeStart = prefixLength === undefined ? start : start - (start % size);
+    return Array.from({ length: end - start + 1 }, (_, index) => toAddress(rangeStart + index));
   });
   return [...new Set(addresses)];
 }
 
-/** Finds BMCs without a login. @param members member names by the board UUID that LXD or Incus reports */
+/** Finds BMCs and matches them to members by the board UUID. Needs no BMC credentials. */
 export async function discoverBmcs(
   addresses: readonly string[],
-  members: ReadonlyMap<string, string>,
+  membersByUuid: ReadonlyMap<string, string>,
   signal: AbortSignal,
   port = RMCP_PORT,
 ): Promise<readonly FoundBmc[]> {
@@ -46,7 +46,7 @@ export async function discoverBmcs(
   const probePending = async (): Promise<void> => {
     for (let address = pending.shift(); address !== undefined; address = pending.shift()) {
       const uuids = await readUuids(address, port, signal);
-      const member = uuids?.flatMap((uuid) => members.get(uuid) ?? [])[0];
+      const member = uuids?.flatMap((uuid) => membersByUuid.get(uuid) ?? [])[0];
       if (uuids) bmcs.set(address, { address, member });
     }
   };
@@ -58,7 +58,7 @@ export async function discoverBmcs(
 async function readUuids(address: string, port: number, signal: AbortSignal): Promise<readonly string[] | undefined> {
   const wire = await Wire.open(udpTransport(address, port), newStatistics(), systemClock).catch(() => undefined);
   try {
-    return wire && (await systemUuids(wire, retryPolicy, signal));
+    return wire && (await readSystemUuids(wire, retryPolicy, signal));
   } finally {
     wire?.close();
   }

@@ -30,21 +30,21 @@ export async function discoverCeph(
   port = MANAGER_PORT,
 ): Promise<FoundCeph> {
   const hosts = members.map(({ host }) => host);
-  const urls = hosts.map((host) => `http://${urlHost(host)}:${port}`);
-  const texts = await Promise.all(urls.map(readManager));
-  const candidates = hosts.map((host) => ({ label: host, addresses: parseMonitor(urlHost(host)) }));
+  const urls = hosts.map((host) => `http://${bracketIPv6(host)}:${port}`);
+  const metricsTexts = await Promise.all(urls.map(readManager));
+  const candidates = hosts.map((host) => ({ label: host, addresses: parseMonitor(bracketIPv6(host)) }));
   const probes = await new MonitorProbe(candidates).run(signal);
   const monitors = probes.filter(({ reachable }) => reachable.includes(true)).map(({ monitor }) => monitor.label);
   // Since Ceph 18.2, standby managers refuse connections, but the active manager lists them.
-  const listed = texts.flatMap((text = '') => managerHosts(text));
+  const listedManagers = metricsTexts.flatMap((text = '') => managerHosts(text));
   return {
-    managers: urls.filter((_, i) => texts[i] !== undefined || listed.includes(members[i]?.name ?? '')),
+    managers: urls.filter((_, i) => metricsTexts[i] !== undefined || listedManagers.includes(members[i]?.name ?? '')),
     monitors,
-    addresses: [...new Set(texts.flatMap((text = '') => osdAddresses(text)))],
+    addresses: [...new Set(metricsTexts.flatMap((text = '') => osdAddresses(text)))],
   };
 }
 
-export async function findListening(hosts: readonly string[], port: number): Promise<readonly string[]> {
+export async function findListeningHosts(hosts: readonly string[], port: number): Promise<readonly string[]> {
   const results = await Promise.all(hosts.map((host) => acceptsConnection(host, port)));
   return hosts.filter((_, index) => results[index]);
 }
@@ -82,4 +82,4 @@ function acceptsConnection(host: string, port: number): Promise<boolean> {
   });
 }
 
-const urlHost = (host: string): string => (host.includes(':') ? `[${host}]` : host);
+const bracketIPv6 = (host: string): string => (host.includes(':') ? `[${host}]` : host);

@@ -2,7 +2,7 @@ import type { ServerName } from '../../protocols/lxd/api.ts';
 import { LxdCluster, type Topology } from '../../protocols/lxd/cluster.ts';
 import type { Network, NetworkState } from '../../protocols/lxd/network-api.ts';
 import { readIdentity } from '../../protocols/tls/identity.ts';
-import { bareHost } from '../listen-address.ts';
+import { stripBrackets } from '../listen-address.ts';
 import type { LxdAccess } from './access.ts';
 import type { Host } from './propose-links.ts';
 
@@ -11,10 +11,10 @@ export interface FoundLxd {
   readonly clustered: boolean;
   readonly version: string;
   readonly members: readonly { readonly name: string; readonly url: string }[];
-  /** Value of `network.ovn.northbound_connection`; undefined if it is not set or the client may not read it. */
+  /** `network.ovn.northbound_connection` or its default in Incus. Undefined if it is unset or access is denied. */
   readonly northbound: string | undefined;
   /** True if the TLS keys for OVN are in the server configuration (Incus) instead of files. */
-  readonly hasOvnKeys: boolean;
+  readonly hasOvnKeysInConfig: boolean;
   readonly cephPools: readonly string[];
   /** Running containers with a folder /etc/frr. */
   readonly routers: readonly { readonly project: string; readonly name: string }[];
@@ -22,7 +22,7 @@ export interface FoundLxd {
   readonly uplinks: readonly string[];
   readonly hosts: readonly Host[];
   /** Member names by board UUID. Empty without --bmc, because the request takes half a second per member. */
-  readonly boards: ReadonlyMap<string, string>;
+  readonly membersByBoardUuid: ReadonlyMap<string, string>;
 }
 
 interface Instance {
@@ -36,10 +36,10 @@ interface Instance {
 const INCUS_NORTHBOUND = 'unix:/run/ovn/ovnnb_db.sock';
 const MAX_BODY_BYTES = 64 * 1024 * 1024;
 /** LXD starts a process for each file request to a container. */
-const MAX_CONCURRENT_FILES = 4;
+const MAX_CONCURRENT_FILE_REQUESTS = 4;
 
 /** Reads members, pools, networks and routers from LXD, with GET requests only. @throws SourceError */
-export async function discoverLxd(access: LxdAccess, signal: AbortSignal, wantsBoards = false): Promise<FoundLxd> {
+export async function discoverLxd(access: LxdAccess, signal: AbortSignal, needsBoardUuids = false): Promise<FoundLxd> {
   const { certificate, endpoint, fingerprint, keyFile } = access;
   const cluster = new LxdCluster({
     endpoints: [endpoint],
@@ -59,21 +59,21 @@ export async function discoverLxd(access: LxdAccess, signal: AbortSignal, wantsB
     const server = info.environment?.server === 'incus' ? 'incus' : 'lxd';
     const northbound = config['network.ovn.northbound_connection'] || undefined;
     const networks = await listNetworks(cluster, signal);
-    const usesDefault = server === 'incus' && networks.some(({ managed, type }) => managed && type === 'ovn');
+    const usesDefaultNorthbound = server === 'incus' && networks.some(({ managed, type }) => managed && type === 'ovn');
     return {
       clustered,
       server,
-      hasOvnKeys: Boolean(config['network.ovn.client_cert']),
+      hasOvnKeysInConfig: Boolean(config['network.ovn.client_cert']),
       version: info.environment?.server_version ?? '',
       members: members.map(({ server_name: name, url }) => ({ name, url })),
-      northbound: northbound ?? (usesDefault ? INCUS_NORTHBOUND : undefined),
+      northbound: northbound ?? (usesDefaultNorthbound ? INCUS_NORTHBOUND : undefined),
       cephPools: pools
         .filter(({ driver }) => driver === 'ceph')
         .map((pool) => pool.config?.['ceph.osd.pool_name'] ?? pool.name),
       routers: await findRouters(cluster, signal),
       uplinks: findUplinks(networks),
       hosts: await readHosts(cluster, topology, networks, signal),
-      boards: wantsBoards ? await readBoards(cluster, topology, signal) : new Map(),
+      membersByBoardUuid: needsBoardUuids ? await readBoardUuids(cluster, topology, signal) : new Map(),
     };
   } finally {
     await cluster.close();
@@ -81,7 +81,7 @@ export async function discoverLxd(access: LxdAccess, signal: AbortSignal, wantsB
 }
 
 /** Members whose UUID cannot be read are left out; their BMCs are listed without a member. */
-async function readBoards(
+async function readBoardUuids(
   cluster: LxdCluster,
   { clustered, members }: Topology,
   signal: AbortSignal,
@@ -119,7 +119,7 @@ function readHosts(
         const state = await cluster.get<NetworkState>(path, signal, query).catch(() => undefined);
         if (state) devices.set(name, state);
       }
-      return { address: clustered ? bareHost(new URL(url).hostname) : '', devices };
+      return { address: clustered ? stripBrackets(new URL(url).hostname) : '', devices };
     }),
   );
 }
@@ -128,11 +128,11 @@ async function findRouters(cluster: LxdCluster, signal: AbortSignal) {
   const instances = await cluster.get<Instance[]>('/1.0/instances', signal, { recursion: 1, 'all-projects': true });
   const pending = instances.filter(({ status, type }) => status === 'Running' && type === 'container');
   const routers: Instance[] = [];
-  const checkNext = async (): Promise<void> => {
+  const checkPending = async (): Promise<void> => {
     for (let container = pending.pop(); container; container = pending.pop())
       if (await hasFolder(cluster, container, '/etc/frr', signal)) routers.push(container);
   };
-  await Promise.all(Array.from({ length: MAX_CONCURRENT_FILES }, checkNext));
+  await Promise.all(Array.from({ length: MAX_CONCURRENT_FILE_REQUESTS }, checkPending));
   return routers.map(({ name, project }) => ({ project, name })).sort((a, b) => a.name.localeCompare(b.name));
 }
 

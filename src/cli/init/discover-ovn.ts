@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
-import { bareHost } from '../listen-address.ts';
-import { findListening } from './discover-ceph.ts';
+import { stripBrackets } from '../listen-address.ts';
+import { findListeningHosts } from './discover-ceph.ts';
 
 export interface FoundOvn {
   /** `ssl:HOST:PORT` of every server. */
@@ -21,7 +21,7 @@ const SOUTHBOUND_PORT = 6642;
 const microovnFolder = '/var/snap/microovn/common/data/pki';
 
 /** Defaults of network.ovn.ca_cert, client_cert and client_key in LXD, and the files of MicroOVN. */
-const credentials: readonly OvnCredentials[] = [
+const defaultCredentials: readonly OvnCredentials[] = [
   { authority: '/etc/ovn/ovn-central.crt', certificate: '/etc/ovn/cert_host', key_file: '/etc/ovn/key_host' },
   {
     authority: `${microovnFolder}/cacert.pem`,
@@ -40,18 +40,18 @@ export async function discoverOvn(connection: string | undefined, exists = exist
     const [, scheme, host] = /^(ssl|tcp):(\[.+\]|[^:]+):\d+$/.exec(remote) ?? [];
     return scheme && host ? [{ scheme, host }] : [];
   });
-  const hosts = servers.map(({ host }) => bareHost(host));
-  const listening = new Set(await findListening(hosts, SOUTHBOUND_PORT));
+  const hosts = servers.map(({ host }) => stripBrackets(host));
+  const listeningHosts = new Set(await findListeningHosts(hosts, SOUTHBOUND_PORT));
   const southbound = servers
-    .filter(({ host }) => listening.has(bareHost(host)))
+    .filter(({ host }) => listeningHosts.has(stripBrackets(host)))
     .map(({ host, scheme }) => `${scheme}:${host}:${SOUTHBOUND_PORT}`);
   // The default of Incus is a local socket, /run/ovn/ovnnb_db.sock.
-  const sockets = northbound
+  const southboundSockets = northbound
     .filter((remote) => remote.startsWith('unix:') && remote.includes('ovnnb_db'))
     .map((remote) => remote.replace('ovnnb_db', 'ovnsb_db'))
     .filter((remote) => exists(remote.slice('unix:'.length)));
-  return { northbound, southbound: [...southbound, ...sockets], tls: findCredentials(exists) };
+  return { northbound, southbound: [...southbound, ...southboundSockets], tls: findCredentials(exists) };
 }
 
 export const findCredentials = (exists: (file: string) => boolean): OvnCredentials | undefined =>
-  credentials.find((files) => Object.values(files).every(exists));
+  defaultCredentials.find((files) => Object.values(files).every(exists));

@@ -19,9 +19,9 @@ import type { Discovery } from './render.ts';
 
 /** Files that Prometheus and Alertmanager load. */
 const alertFiles = ['prometheus.yml', 'prometheus-ha.yml', 'alertmanager.yml', 'rules', 'templates'];
-const shippedAlerts = fileURLToPath(new URL('../../../alerts/', import.meta.url));
+const shippedAlertsFolder = fileURLToPath(new URL('../../../alerts/', import.meta.url));
 
-/** Copies certificates and keys into the configuration folder, so that it can be moved, mounted or copied whole. */
+/** Copies certificates and keys into the configuration folder, so that the folder is self-contained. */
 export function copyKeys(discovery: Discovery, folder: string): Discovery {
   const { access, lxd, ovn } = discovery;
   const { certificate, keyFile } = access;
@@ -54,14 +54,15 @@ function copyInto(folder: string, file: string, name: string): string {
 /** Creates `secrets/` (passwords) and `alerts/` (Prometheus, Alertmanager) next to `file`, unless they exist. */
 export function createFolders(file: string): readonly string[] {
   const folder = dirname(resolve(file));
-  const [secrets, alerts] = [join(folder, 'secrets'), join(folder, 'alerts')];
+  const [secretsFolder, alertsFolder] = [join(folder, 'secrets'), join(folder, 'alerts')];
   const created: string[] = [];
-  if (!existsSync(secrets)) {
-    mkdirSync(secrets, { mode: 0o750 });
+  if (!existsSync(secretsFolder)) {
+    mkdirSync(secretsFolder, { mode: 0o750 });
     created.push('secrets/');
   }
-  if (!existsSync(alerts) && existsSync(shippedAlerts)) {
-    for (const name of alertFiles) cpSync(join(shippedAlerts, name), join(alerts, name), { recursive: true });
+  if (!existsSync(alertsFolder) && existsSync(shippedAlertsFolder)) {
+    for (const name of alertFiles)
+      cpSync(join(shippedAlertsFolder, name), join(alertsFolder, name), { recursive: true });
     created.push('alerts/');
   }
   return created;
@@ -85,14 +86,14 @@ export function checkWritable(file: string): void {
 
 /** Replaces the file atomically. Keeps its mode and owner, and follows symbolic links. */
 export function replaceFile(file: string, text: string): void {
-  const oldFile = existsSync(file) ? statSync(file) : undefined;
-  const path = oldFile ? realpathSync(file) : file;
+  const oldStats = existsSync(file) ? statSync(file) : undefined;
+  const path = oldStats ? realpathSync(file) : file;
   const temporaryFile = `${path}.${process.pid}.new`;
   try {
     writeFileSync(temporaryFile, text, { flag: 'wx', mode: 0o644 });
-    if (oldFile) {
-      if (process.getuid?.() === 0) chownSync(temporaryFile, oldFile.uid, oldFile.gid);
-      chmodSync(temporaryFile, oldFile.mode & 0o777);
+    if (oldStats) {
+      if (process.getuid?.() === 0) chownSync(temporaryFile, oldStats.uid, oldStats.gid);
+      chmodSync(temporaryFile, oldStats.mode & 0o777);
     }
     renameSync(temporaryFile, path);
   } catch (error) {

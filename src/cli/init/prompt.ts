@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline/promises';
 
 export interface Prompt {
-  /** Returns the answer, or the default for an empty one. @param option flag to suggest if the input ends early */
+  /** An empty answer selects the default. @param option command-line option to suggest if stdin ends early */
   ask(question: string, defaultAnswer: string, option: string): Promise<string>;
   /** @param notice text that --yes prints in place of the user's answer */
   confirm(question: string, notice: string): Promise<boolean>;
@@ -10,12 +10,12 @@ export interface Prompt {
 
 /** Reads answers from the terminal or a pipe, one per line. */
 export function askUser(input: NodeJS.ReadableStream, output: NodeJS.WritableStream): Prompt {
-  const lines = createInterface({ input, output });
+  const readline = createInterface({ input, output });
   // Buffers lines that arrive before the question, as from a pipe.
-  const answers = lines[Symbol.asyncIterator]();
+  const answers = readline[Symbol.asyncIterator]();
   const askLine = async (question: string, hint: string): Promise<string> => {
-    lines.setPrompt(question);
-    lines.prompt();
+    readline.setPrompt(question);
+    readline.prompt();
     const { done, value } = await answers.next();
     if (!done) return value.trim();
     output.write('\n');
@@ -25,7 +25,7 @@ export function askUser(input: NodeJS.ReadableStream, output: NodeJS.WritableStr
     ask: async (question, defaultAnswer, option) =>
       (await askLine(`${question} [${defaultAnswer}]: `, `use ${option}`)) || defaultAnswer,
     confirm: async (question) => /^y(es)?$/i.test(await askLine(`${question} [y/N]: `, 'answer y')),
-    close: () => lines.close(),
+    close: () => readline.close(),
   };
 }
 

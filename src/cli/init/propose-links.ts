@@ -9,12 +9,14 @@ export interface Host {
   readonly devices: ReadonlyMap<string, NetworkState>;
 }
 
-/** Discovered data that indicate the role of a link. `storage` and `bmcs` are the addresses of OSDs and BMCs. */
+/** Discovered data from which the roles of links are derived. */
 export interface LinkEvidence {
   readonly hosts: readonly Host[];
   /** Parent devices of the OVN uplink networks. */
   readonly uplinks: readonly string[];
+  /** Addresses of the OSDs. */
   readonly storage: readonly string[];
+  /** Addresses of the BMCs. */
   readonly bmcs: readonly string[];
 }
 
@@ -23,18 +25,18 @@ export interface ProposedLink {
   readonly role: string;
 }
 
-/** Proposes links whose role follows from addresses and VLANs. A WAN link cannot be recognised. */
+/** Proposes `links` entries for the devices whose role can be derived from addresses and VLANs. WAN is not detected. */
 export function proposeLinks(evidence: LinkEvidence): readonly ProposedLink[] {
-  const roles = new Map<string, string[]>();
+  const rolesByDevice = new Map<string, string[]>();
   for (const host of evidence.hosts)
     for (const [device, state] of host.devices) {
       const role = evidence.uplinks.includes(device) ? undefined : roleOf(device, state, host, evidence);
-      if (role !== undefined) listAt(roles, device).push(role);
+      if (role !== undefined) listAt(rolesByDevice, device).push(role);
     }
   return [
     ...evidence.uplinks.map((device) => ({ device, role: 'uplink' })),
     // Skips device names with different roles on different members.
-    ...[...roles].flatMap(([device, [role = '', ...others]]) =>
+    ...[...rolesByDevice].flatMap(([device, [role = '', ...others]]) =>
       others.every((other) => other === role) ? [{ device, role }] : [],
     ),
   ];
@@ -68,10 +70,13 @@ const subnetsOf = ({ addresses }: NetworkState): readonly Subnet[] =>
 
 const family = (address: string) => (isIPv6(address) ? 'ipv6' : 'ipv4');
 
-/** Requires a point-to-point subnet or jumbo frames, because two members may also share the subnet of a provider. */
+/**
+ * Detects a direct link between two members. A provider's subnet can also have exactly two members, so the link
+ * must also have a point-to-point subnet or jumbo frames.
+ */
 function isMeshLink({ contains, hostBits }: Subnet, { mtu }: NetworkState, hosts: readonly Host[]): boolean {
-  const members = hosts.filter(({ devices }) =>
+  const hostsInSubnet = hosts.filter(({ devices }) =>
     [...devices.values()].some((state) => subnetsOf(state).some(({ address }) => contains(address))),
   );
-  return members.length === 2 && (hostBits <= 2 || (hosts.length > 2 && mtu > 1500));
+  return hostsInSubnet.length === 2 && (hostBits <= 2 || (hosts.length > 2 && mtu > 1500));
 }

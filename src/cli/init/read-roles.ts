@@ -6,20 +6,20 @@ import { defaultRoutes, type ProposedRoles, proposeRoles } from '../../sources/f
 import { sources } from '../../sources/index.ts';
 import { createLogger } from '../../telemetry/logger.ts';
 
-const TIMEOUT = '30s';
-const TIMEOUT_MS = 30_000;
+const SOURCE_TIMEOUT = '30s';
+const SCRAPE_TIMEOUT_MS = 30_000;
 
 /** Proposed roles of the BGP peers, or the reason why there are none. */
 export type FoundRoles = { readonly proposed: ProposedRoles } | { readonly reason: string };
 
-/** Reads the routers once with the source `frr`, which runs vtysh in them. @param frr settings of the source */
-export async function readRoles(frr: object): Promise<FoundRoles> {
-  const settings = { ...frr, prefixes: defaultRoutes, timeout: TIMEOUT };
+/** Reads the routers once with the source `frr`, which runs vtysh in them. */
+export async function readRoles(frrSettings: object): Promise<FoundRoles> {
+  const settings = { ...frrSettings, prefixes: defaultRoutes, timeout: SOURCE_TIMEOUT };
   const config = parseConfig(configSchema(sources, []), JSON.stringify({ sources: { frr: settings } }), 'frr');
   const app = new App({ config, sources, insights: [], log: createLogger('silent') });
   try {
-    await app.scrape(app.deadline(TIMEOUT_MS));
-    const outcomes = app.views().flatMap(({ newest }) => newest?.outcomes ?? []);
+    await app.scrape(app.deadline(SCRAPE_TIMEOUT_MS));
+    const outcomes = app.views().flatMap(({ lastCycle }) => lastCycle?.outcomes ?? []);
     const [failure] = outcomes.flatMap((outcome) => outcome.failure ?? []);
     const routers = app
       .facts()

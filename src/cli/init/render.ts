@@ -36,10 +36,10 @@ const schemaFile = fileURLToPath(new URL('../../../src/config/rackwatch.schema.j
 export function renderConfig(discovery: Discovery): string {
   const sections = [renderLxd, renderCeph, renderOvn, renderFrr, renderBmc].map((render) => render(discovery));
   return [
-    // Some packages leave the schema out.
+    // Some rackwatch packages do not include the schema file.
     ...(existsSync(schemaFile) ? [`# yaml-language-server: $schema=${schemaFile}`] : []),
     '# Written by `rackwatch init`. Running it again adds new sources and keeps existing lines.',
-    '# Relative paths start at the folder of this file.',
+    '# Paths are relative to the folder of this file.',
     'listen: 127.0.0.1:9947 # use "[::]:9947" if Prometheus runs on another host',
     'sources:',
     ...sections.flat().map((line) => (line === '' ? '' : `  ${line}`)),
@@ -47,7 +47,7 @@ export function renderConfig(discovery: Discovery): string {
   ].join('\n');
 }
 
-const yaml = (value: object): string[] => stringify(value, { lineWidth: 0 }).trimEnd().split('\n');
+const yamlLines = (value: object): string[] => stringify(value, { lineWidth: 0 }).trimEnd().split('\n');
 const commentOut = (lines: readonly string[]): string[] => lines.map((line) => `# ${line}`);
 
 function renderLxd({ access, links, lxd }: Discovery): string[] {
@@ -56,51 +56,51 @@ function renderLxd({ access, links, lxd }: Discovery): string[] {
   const identity = { certificate, key_file: keyFile, server_fingerprint: fingerprint };
   return [
     `# ${serverTitles[lxd.server]} ${lxd.version}: ${lxd.members.map(({ name }) => name).join(', ')}.`,
-    ...yaml({ [lxd.server]: { endpoints, ...identity, ...(links.length > 0 && { links }) } }),
+    ...yamlLines({ [lxd.server]: { endpoints, ...identity, ...(links.length > 0 && { links }) } }),
     ...(links.length > 0 ? ['  # Check the roles: they are derived from addresses and VLANs.'] : []),
     '  # Add other links, such as { device: bond0.50, role: wan }, to monitor their traffic and bonds.',
   ];
 }
 
 function renderCeph({ ceph: { managers, monitors }, lxd }: Discovery): string[] {
-  const pools =
+  const poolComment =
     lxd.cephPools.length > 0 ? [`# Pools used by ${serverTitles[lxd.server]}: ${lxd.cephPools.join(', ')}.`] : [];
   if (managers.length > 0)
-    return ['', ...pools, ...yaml({ ceph: { managers, ...(monitors.length > 0 && { monitors }) } })];
+    return ['', ...poolComment, ...yamlLines({ ceph: { managers, ...(monitors.length > 0 && { monitors }) } })];
   if (lxd.cephPools.length === 0) return [];
   const example = { managers: ['http://HOST:9283'], monitors: ['HOST'] };
   return [
     '',
-    ...pools,
+    ...poolComment,
     `# No manager answered on port 9283: ${enableModuleHint}.`,
-    ...commentOut(yaml({ ceph: example })),
+    ...commentOut(yamlLines({ ceph: example })),
   ];
 }
 
 function renderOvn({ lxd, ovn: { northbound, southbound, tls } }: Discovery): string[] {
   if (northbound.length === 0) return [];
-  const encrypted = northbound.some((remote) => remote.startsWith('ssl:'));
+  const usesTls = northbound.some((remote) => remote.startsWith('ssl:'));
   const settings = {
     northbound,
     ...(southbound.length > 0 && { southbound }),
-    ...(encrypted && { tls: tls ?? exampleTls }),
+    ...(usesTls && { tls: tls ?? exampleTls }),
   };
-  const lines = yaml({ ovn: settings });
+  const lines = yamlLines({ ovn: settings });
   const comments = ['', `# From network.ovn.northbound_connection of ${serverTitles[lxd.server]}.`];
-  if (lxd.hasOvnKeys)
+  if (lxd.hasOvnKeysInConfig)
     comments.push(
       `# Keys: ${lxd.server === 'incus' ? 'incus' : 'lxc'} config get network.ovn.ca_cert, client_cert and client_key.`,
     );
-  if (!encrypted || tls) return [...comments, ...lines];
+  if (!usesTls || tls) return [...comments, ...lines];
   return [...comments, '# Needs a client certificate from the CA of the OVN servers.', ...commentOut(lines)];
 }
 
 const exampleTls = { authority: 'ovn-ca.crt', certificate: 'ovn.crt', key_file: 'ovn.key' };
 
-/** Settings of the source `frr` for the discovered routers, with the same client certificate. */
+/** Settings of the source `frr` for the discovered routers, with the client certificate that `init` used. */
 export function frrSettings({ access, lxd: { routers } }: Discovery): object {
   const { certificate, endpoint, fingerprint, keyFile } = access;
-  // A unix socket needs no identity, and YAML omits undefined values.
+  // With a unix socket, certificate, key and fingerprint are undefined, and YAML omits them.
   const lxd = { endpoints: [endpoint], certificate, key_file: keyFile, server_fingerprint: fingerprint };
   return { lxd, routers: routers.map(({ name, project }) => ({ name, lxd: { project, instance: name } })) };
 }
@@ -111,15 +111,15 @@ function renderFrr(discovery: Discovery): string[] {
   const { comments, roles } = renderRoles(discovery.roles);
   return [
     '',
-    '# Containers with a folder /etc/frr. rackwatch runs vtysh in them, which needs the right to exec. The README of',
-    `# the source frr describes the least rights, and access without ${serverTitles[lxd.server]}.`,
+    '# Containers with a folder /etc/frr. rackwatch runs vtysh in them, which needs exec permission. The README of',
+    `# the source frr describes the minimum rights, and access without ${serverTitles[lxd.server]}.`,
     ...(access.endpoint.startsWith('unix://')
       ? []
       : [
           `# To pin the certificate of the cluster, set server_certificate to a copy of ${clusterFolders[discovery.lxd.server]}/cluster.crt.`,
         ]),
     ...commentOut(comments),
-    ...commentOut(yaml({ frr: { ...frrSettings(discovery), ...roles } })),
+    ...commentOut(yamlLines({ frr: { ...frrSettings(discovery), ...roles } })),
   ];
 }
 
@@ -128,18 +128,18 @@ function renderRoles(found: FoundRoles | undefined): { comments: readonly string
   if (!found) return { comments: [hint], roles: {} };
   if ('reason' in found) return { comments: [hint, `The peers were not read: ${printable(found.reason)}`], roles: {} };
   const { host, transit } = found.proposed;
-  const proposals = Object.entries({ transit, host }).filter(([, systems]) => systems.length > 0);
-  const roles = Object.fromEntries(proposals.map(([role, systems]) => [role, systems.map(({ as }) => as)]));
+  const proposals = Object.entries({ transit, host }).filter(([, asList]) => asList.length > 0);
+  const roles = Object.fromEntries(proposals.map(([role, asList]) => [role, asList.map(({ as }) => as)]));
   return {
     comments: [
       transit.length === 0 ? hint : 'Check the roles: they are a guess.',
-      ...proposals.flatMap(([role, systems]) => systems.map((system) => `${role}: ${describeAs(system)}`)),
+      ...proposals.flatMap(([role, asList]) => asList.map((system) => `${role}: ${describeAs(system)}`)),
     ],
     roles: proposals.length === 0 ? {} : { roles },
   };
 }
 
-/** Replaces line breaks and other control characters, so that text from a router cannot leave its YAML comment. */
+/** Replaces line breaks and other control characters, so that text from a router cannot break out of a YAML comment. */
 const printable = (text: string): string => text.replaceAll(/\p{Cc}+/gu, ' ').slice(0, 200);
 
 function renderBmc({ bmcs, lxd: { members, server } }: Discovery): string[] {
@@ -154,7 +154,7 @@ function renderBmc({ bmcs, lxd: { members, server } }: Discovery): string[] {
       ? '# Matched by the UUID of the boards. Add a BMC user; the privilege level USER is enough.'
       : `# ${serverTitles[server]} does not know the BMC addresses. Run ipmitool lan print on each member, or init --bmc RANGE. A BMC user with the privilege level USER is enough.`,
     ...(unmatched.length === 0 ? [] : [`# BMCs without a matching member: ${unmatched.join(', ')}.`]),
-    ...commentOut(yaml({ bmc: { defaults, targets } })),
+    ...commentOut(yamlLines({ bmc: { defaults, targets } })),
   ];
 }
 

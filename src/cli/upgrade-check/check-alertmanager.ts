@@ -2,14 +2,14 @@ import { extraMatchers, renamedAlerts } from './old-names.ts';
 
 /** A change that this release needs in Prometheus or Alertmanager. */
 export interface Change {
-  /** File and place in it. */
+  /** Where to make the change: a position in a file, a silence or a scrape target. */
   readonly location: string;
   readonly reason: string;
-  /** The text to write there. */
-  readonly write: readonly string[];
+  /** The new text for that location, or a description of it. */
+  readonly suggestedLines: readonly string[];
 }
 
-/** Has `matchers`, or the older `match` and `match_re`. Inhibition rules prefix them with `source_` or `target_`. */
+/** Has the key `matchers`, or the older `match` and `match_re`. Inhibition rules prefix `source_` or `target_`. */
 type WithMatchers = Readonly<Record<string, unknown>>;
 
 interface Route extends WithMatchers {
@@ -38,7 +38,7 @@ export interface Silence {
   }[];
 }
 
-const RENAMED = 'the alert was renamed';
+const RENAMED_REASON = 'the alert was renamed';
 
 export const checkAlertmanager = (config: AlertmanagerConfig, silences: readonly Silence[]): readonly Change[] => [
   ...(config.route ? checkRoute(config.route) : []),
@@ -60,14 +60,14 @@ function checkInhibitRule(rule: InhibitRule, index: number): readonly Change[] {
   ];
 }
 
-/** The inhibition rules of release 0.1.0 cover a planned reboot but not a failure. */
+/** Requires an inhibition rule on the label `absent`. The rules of 0.1.0 cover planned reboots, but not failures. */
 function checkAbsentLabel(rules: readonly InhibitRule[]): readonly Change[] {
   if (rules.some(({ equal }) => equal?.includes('absent'))) return [];
   return [
     {
       location: 'alertmanager.yml: inhibit_rules',
       reason: 'no rule uses the label absent, so the failure of a member sends a notification for each consequence',
-      write: [
+      suggestedLines: [
         '- source_matchers: [alertname=~"MemberInMaintenance|MemberOffline|MemberHealedAway"]',
         '  target_matchers: [severity=~"warning|info"]',
         '  equal: [cluster, absent]',
@@ -88,18 +88,18 @@ const checkMatchers = (matchers: readonly Matcher[], location: string): readonly
   matchers.flatMap((matcher) => {
     const migrated = migrateMatcher(matcher);
     if (migrated === undefined) return [];
-    return [{ location: `${location}: ${formatMatcher(matcher)}`, reason: RENAMED, write: [migrated] }];
+    return [{ location: `${location}: ${formatMatcher(matcher)}`, reason: RENAMED_REASON, suggestedLines: [migrated] }];
   });
 
 function readMatchers(config: WithMatchers, prefix: '' | 'source_' | 'target_'): readonly Matcher[] {
   const texts = (config[`${prefix}matchers`] ?? []) as readonly string[];
-  const pairs = (key: string, operator: Matcher['operator']) =>
+  const readLegacy = (key: string, operator: Matcher['operator']) =>
     Object.entries(config[`${prefix}${key}`] ?? {}).map(([label, value]) => ({
       label,
       operator,
       value: String(value),
     }));
-  return [...texts.flatMap(parseMatchers), ...pairs('match', '='), ...pairs('match_re', '=~')];
+  return [...texts.flatMap(parseMatchers), ...readLegacy('match', '='), ...readLegacy('match_re', '=~')];
 }
 
 interface Matcher {
@@ -128,29 +128,29 @@ function unquote(text: string): string {
 
 const formatMatcher = ({ label, operator, value }: Matcher): string => `${label}${operator}${JSON.stringify(value)}`;
 
-/** Replaces old names of alerts in a matcher; undefined if it needs no change. */
+/** Replaces old alert names in a matcher. Returns undefined if the matcher needs no change. */
 export function migrateMatcher(matcher: Matcher): string | undefined {
   const { label, operator, value } = matcher;
   if (label !== 'alertname') return undefined;
   if (operator === '=' || operator === '!=') {
-    const renamed = renamedAlerts[value];
-    if (renamed === undefined) return undefined;
+    const newName = renamedAlerts[value];
+    if (newName === undefined) return undefined;
     const extra = operator === '=' ? extraMatchers[value] : undefined;
-    return [formatMatcher({ ...matcher, value: renamed }), ...(extra === undefined ? [] : [extra])].join(', ');
+    return [formatMatcher({ ...matcher, value: newName }), ...(extra === undefined ? [] : [extra])].join(', ');
   }
   const migrated = migratePattern(value);
   return migrated === value ? undefined : formatMatcher({ ...matcher, value: migrated });
 }
 
-/** Replaces old names in a pattern. If it matches an old name without containing it, the new name is appended. */
+/** Replaces old alert names in a regex. If the regex matches an old name only by wildcard, appends the new name. */
 function migratePattern(pattern: string): string {
-  const unmatched = Object.entries(renamedAlerts).filter(
-    ([old, name]) => matchesName(pattern, old) && !matchesName(pattern, name),
+  const neededRenames = Object.entries(renamedAlerts).filter(
+    ([oldName, newName]) => matchesName(pattern, oldName) && !matchesName(pattern, newName),
   );
-  return unmatched.reduce((migrated, [old, name]) => {
-    if (matchesName(migrated, name)) return migrated;
-    const replaced = migrated.replace(new RegExp(`\\b${old}\\b`), name);
-    return matchesName(replaced, name) ? replaced : `${migrated}|${name}`;
+  return neededRenames.reduce((migrated, [oldName, newName]) => {
+    if (matchesName(migrated, newName)) return migrated;
+    const replaced = migrated.replace(new RegExp(`\\b${oldName}\\b`), newName);
+    return matchesName(replaced, newName) ? replaced : `${migrated}|${newName}`;
   }, pattern);
 }
 

@@ -1,4 +1,4 @@
-/** Renamed alerts of release 0.1.0 with their current names, as in docs/upgrading.md. */
+/** Maps alert names of release 0.1.0 to their current names, as listed in docs/upgrading.md. */
 export const renamedAlerts: Readonly<Record<string, string>> = {
   CephHealthReduced: 'CephHealthWarning',
   LxdEvacuatedMemberUnreachable: 'EvacuatedMemberUnreachable',
@@ -18,7 +18,7 @@ export const renamedAlerts: Readonly<Record<string, string>> = {
   LxdWarningActive: 'ServerWarningActive',
 };
 
-/** If the new alert covers more cases than the old one, this matcher restricts it to the cases of the old one. */
+/** Additional matchers, by old alert name. They restrict a broader new alert to the cases that the old one covered. */
 export const extraMatchers: Readonly<Record<string, string>> = { CephHealthReduced: 'maintenance="expected"' };
 
 /** Renamed recording rules of release 0.1.0. Both names are still recorded. */

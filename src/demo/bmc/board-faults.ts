@@ -15,20 +15,20 @@ const supplyBits: Readonly<Record<SupplyState, number>> = {
   input_lost: PRESENT | FAILED | 0x08,
 };
 
-/** Returns a function that applies the active faults to a board and resets the others. */
+/** Returns a function that applies the active faults to a board and clears faults that have ended. */
 export function createFaultUpdater(board: Board, faults: RackFaults): () => void {
   const updateSensors = createSensorUpdater(board, faults);
   const updateLog = createLogUpdater(board, faults);
   const normalFirmware = board.firmware;
-  /** Selects the faults of this board, and removes the prefix `member/`. */
-  const select = (names: ReadonlySet<string>) =>
+  /** Takes names such as `MEMBER/cooling` and returns those of this board's member, without the prefix. */
+  const faultsOfBoard = (names: ReadonlySet<string>) =>
     new Set(
-      [...names].map((name) => name.split('/')).flatMap(([member, part = '']) => (member === board.name ? part : [])),
+      [...names].map((name) => name.split('/')).flatMap(([member, item = '']) => (member === board.name ? item : [])),
     );
   return () => {
     updateSensors();
-    board.chassisFaults = select(faults.chassisFaults);
-    board.failedModules = select(faults.failedModules);
+    board.chassisFaults = faultsOfBoard(faults.chassisFaults);
+    board.failedModules = faultsOfBoard(faults.failedModules);
     for (const drive of board.drives) drive.isFailing = faults.failingDrives.has(`${board.name}/${drive.name}`);
     board.firmware = faults.firmwares.get(board.name) ?? normalFirmware;
     updateLog();
@@ -67,16 +67,15 @@ const supplyEvent = ({ number, type }: BoardSensor, isFaulty: boolean): BoardEve
   data: [0x01, 0xff, 0xff],
 });
 
-/** A fan that was briefly too slow. */
-const fanEvent: BoardEvent = {
+const slowFanEvent: BoardEvent = {
   sensorType: 0x04,
   sensorNumber: 0x41,
   deasserted: false,
   readingType: 0x01,
   data: [0x00, 0x05, 0x07],
 };
-/** A cleared log (table 42-3, type 10h, offset 2). */
-const clearedEvent: BoardEvent = {
+/** IPMI 2.0 table 42-3, type 10h, offset 2. */
+const logClearedEvent: BoardEvent = {
   sensorType: 0x10,
   sensorNumber: 0xff,
   deasserted: false,
@@ -84,10 +83,10 @@ const clearedEvent: BoardEvent = {
   data: [0x02, 0xff, 0xff],
 };
 
-/** Number of entries in a nearly full log. The capacity is 512. */
-const NEARLY_FULL = 470;
+/** The event log holds 512 entries. */
+const NEARLY_FULL_ENTRIES = 470;
 
-/** Entries stay in the log after their fault ends. Only the end of the fault `fullEventLogs` clears the log. */
+/** Entries stay in the log after their fault ends. The log is only cleared when the fault `fullEventLogs` ends. */
 function createLogUpdater(board: Board, { criticalEvents, fullEventLogs, memoryErrors }: RackFaults): () => void {
   let wasCritical = false;
   let loggedErrors = 0;
@@ -100,10 +99,10 @@ function createLogUpdater(board: Board, { criticalEvents, fullEventLogs, memoryE
     if (isCritical && !wasCritical) board.events.push({ ...memoryError, isCritical });
     wasCritical = isCritical;
     const isFull = fullEventLogs.has(board.name);
-    if (isFull) while (board.events.length < NEARLY_FULL) board.events.push(fanEvent);
+    if (isFull) while (board.events.length < NEARLY_FULL_ENTRIES) board.events.push(slowFanEvent);
     else if (wasFull) {
       board.eventsClearedAt += board.events.length + 1;
-      board.events.splice(0, board.events.length, clearedEvent);
+      board.events.splice(0, board.events.length, logClearedEvent);
     }
     wasFull = isFull;
   };

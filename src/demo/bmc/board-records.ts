@@ -2,11 +2,11 @@ import type { Board, BoardEvent, BoardSensor, Scale } from './board.ts';
 
 /** Sensor data records in the order of their ids, which start at 1 (IPMI 2.0 §43). */
 export function buildSensorRecords(board: Board): Buffer[] {
-  const controller = appendName([0x20, 0, 0, 0x8f, 0, 0, 0, 7, 1, 0], 'X10DRU-i+');
-  const inventory = appendName([0x20, 0, 0x80, 0, 0, 0x10, 0, 7, 1, 0], 'Builtin FRU');
+  const controllerLocator = appendName([0x20, 0, 0, 0x8f, 0, 0, 0, 7, 1, 0], 'X10DRU-i+');
+  const fruLocator = appendName([0x20, 0, 0x80, 0, 0, 0x10, 0, 7, 1, 0], 'Builtin FRU');
   const bodies: [type: number, body: number[]][] = [
-    [0x12, controller],
-    [0x11, inventory],
+    [0x12, controllerLocator],
+    [0x11, fruLocator],
     ...board.sensors.map((sensor): [number, number[]] =>
       sensor.scale ? [0x01, fullRecord(sensor, sensor.scale)] : [0x02, compactRecord(sensor)],
     ),
@@ -16,7 +16,7 @@ export function buildSensorRecords(board: Board): Buffer[] {
   );
 }
 
-/** Encodes a text after its type/length byte, as 8-bit ASCII (§43.15). */
+/** Encodes a string as a type/length byte followed by 8-bit ASCII (§43.15). */
 const encodeText = (text: string): number[] => [0xc0 | text.length, ...Buffer.from(text, 'latin1')];
 
 const appendName = (body: number[], name: string): number[] => [...body, ...encodeText(name)];
@@ -68,11 +68,11 @@ export function buildEventRecord(event: BoardEvent, id: number, seconds: number)
 
 /** The FRU inventory: common header, board area and product area, padded to 256 bytes. */
 export function buildInventory({ inventory }: Board): Buffer {
-  const board = encodeArea([1, 0, 25, 0x20, 0x5a, 0x9c, ...inventory.board.flatMap(encodeText), 0xc0, 0xc1]);
-  const product = encodeArea([1, 0, 25, ...inventory.product.flatMap(encodeText), 0xc0, 0xc0, 0xc1]);
-  const header = appendChecksum([1, 0, 0, 1, 1 + board.length / 8, 0, 0]);
+  const boardArea = encodeArea([1, 0, 25, 0x20, 0x5a, 0x9c, ...inventory.board.flatMap(encodeText), 0xc0, 0xc1]);
+  const productArea = encodeArea([1, 0, 25, ...inventory.product.flatMap(encodeText), 0xc0, 0xc0, 0xc1]);
+  const header = appendChecksum([1, 0, 0, 1, 1 + boardArea.length / 8, 0, 0]);
   const bytes = Buffer.alloc(256);
-  bytes.set([...header, ...board, ...product]);
+  bytes.set([...header, ...boardArea, ...productArea]);
   return bytes;
 }
 

@@ -1,22 +1,24 @@
 export interface BoardSensor {
   readonly number: number;
   readonly name: string;
+  /** IPMI sensor type: 1 temperature, 2 voltage, 4 fan, 5 chassis intrusion, 8 power supply. */
   readonly type: number;
   readonly entity: number;
   readonly instance: number;
   /** Absent for discrete sensors. */
   readonly scale?: Scale;
-  /** Value, or the asserted bits of a discrete sensor; undefined without a reading. */
+  /** The reading, or the asserted bits of a discrete sensor. Undefined if the sensor has no reading. */
   value: number | undefined;
 }
 
+/** Describes an analog sensor: value = (m * raw + b) * 10^exponent (IPMI 2.0 §36.3). */
 export interface Scale {
   readonly unit: number;
   readonly m: number;
   readonly b: number;
   readonly exponent: number;
   readonly signed: boolean;
-  /** Lower non-recoverable, critical, non-critical, upper non-critical, critical, non-recoverable. */
+  /** Lower non-recoverable, critical, non-critical (lnr, lc, lnc), then the upper ones in reverse (unc, uc, unr). */
   readonly limits: readonly [number, number, number, number, number, number];
 }
 
@@ -30,20 +32,20 @@ export interface BoardEvent {
   readonly isCritical?: boolean;
 }
 
-/** A drive behind a controller that the BMC supports. */
+/** A drive on a storage controller that the BMC can monitor. */
 export interface BoardDrive {
   readonly name: string;
   isFailing: boolean;
 }
 
-/** A simulated board: sensors with the numbers of a Supermicro X10DRU, an event log and an inventory. */
+/** A simulated board: the sensors of a Supermicro X10DRU, an event log and a FRU inventory. */
 export interface Board {
   readonly name: string;
   readonly sensors: BoardSensor[];
   readonly events: BoardEvent[];
   /** Time at which the event log was last cleared, in seconds after its first entry. */
   eventsClearedAt: number;
-  /** Only reported by a BMC with Redfish; empty if the BMC does not support the controller. */
+  /** Only reported by a BMC with Redfish; empty if the BMC cannot monitor the storage controller. */
   readonly drives: BoardDrive[];
   /** Slots of failed memory modules. */
   failedModules: ReadonlySet<string>;
@@ -101,7 +103,7 @@ const fanSensors: readonly SensorRow[] = [
   [0x45, 'FAN5', 5400],
   [0x46, 'FAN6', Number.NaN],
 ];
-/** Number, name, nominal voltage, M and B. The limits are about 10 and 15 % above and below the voltage. */
+/** Sensor number, name, nominal voltage, `m` and `b` of the scale. The limits are about ±10 % and ±15 %. */
 const rails: readonly (readonly [number, string, number, number, number])[] = [
   [0x30, '12V', 12, 63, 30],
   [0x31, '5VCC', 5, 26, 8],

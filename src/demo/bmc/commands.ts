@@ -1,16 +1,16 @@
 import type { Board } from './board.ts';
 import { buildEventRecord, buildInventory, buildReading, buildSensorRecords, rawLimits } from './board-records.ts';
 
-/** Runs a command and returns completion code and data. `privilege` is that of the session: 2 USER, 4 ADMINISTRATOR. */
+/** Returns the completion code and data of a command. `privilege` is the session's level: 2 USER, 4 ADMINISTRATOR. */
 export type RunCommand = (netFn: number, command: number, data: Buffer, privilege: number) => number[];
 
 const USER = 2;
 const ADMINISTRATOR = 4;
-const DENIED = [0xd4];
-const UNKNOWN = [0xc1];
+const INSUFFICIENT_PRIVILEGE = [0xd4];
+const INVALID_COMMAND = [0xc1];
 const NOT_PRESENT = [0xcb];
-/** The firmware of Supermicro X10 boards sends sensor data records in parts of at most this size. */
-const MAX_PART_BYTES = 36;
+/** The firmware of Supermicro X10 boards sends sensor data records in chunks of at most this size. */
+const MAX_CHUNK_BYTES = 36;
 const MAX_EVENTS = 512;
 /** Time of the first log entry, in seconds since the epoch. */
 const STARTED_AT = 1_760_000_000;
@@ -27,7 +27,7 @@ interface CommandHandler {
   run(context: Context, data: Buffer): number[];
 }
 
-/** The commands that a monitoring client uses. */
+/** Implements the IPMI commands that a monitoring client uses. */
 export function createCommands(board: Board): RunCommand {
   const context: Context = {
     board,
@@ -37,8 +37,8 @@ export function createCommands(board: Board): RunCommand {
   };
   return (netFn, command, data, privilege) => {
     const handler = commands[Buffer.from([netFn, command]).toString('hex')];
-    if (!handler) return UNKNOWN;
-    return privilege < handler.privilege ? DENIED : handler.run(context, data);
+    if (!handler) return INVALID_COMMAND;
+    return privilege < handler.privilege ? INSUFFICIENT_PRIVILEGE : handler.run(context, data);
   };
 }
 
@@ -59,7 +59,7 @@ const commands: Readonly<Record<string, CommandHandler>> = {
   },
   // Set Session Privilege Level.
   '063b': { privilege: USER, run: (_, data) => [0, data[0] ?? 0] },
-  // Master Write-Read: READ_PIN of the power supplies on the private bus, in watts as LINEAR11.
+  // Master Write-Read: a supply's input power (PMBus READ_PIN) on the private I2C bus, in watts in the LINEAR11 format.
   '0652': { privilege: ADMINISTRATOR, run: readPowerSupply },
   // Get Chassis Status.
   '0001': {
@@ -123,8 +123,8 @@ function readLimits({ board }: Context, data: Buffer): number[] {
 
 function readInventory({ inventory }: Context, data: Buffer): number[] {
   const offset = data.readUInt16LE(1);
-  const part = inventory.subarray(offset, offset + (data[3] ?? 0));
-  return [0, part.length, ...part];
+  const chunk = inventory.subarray(offset, offset + (data[3] ?? 0));
+  return [0, chunk.length, ...chunk];
 }
 
 function readRecord({ records, reservation }: Context, data: Buffer): number[] {
@@ -133,9 +133,9 @@ function readRecord({ records, reservation }: Context, data: Buffer): number[] {
   const record = records[id - 1];
   if (!record) return NOT_PRESENT;
   if (offset > 0 && data.readUInt16LE(0) !== reservation) return [0xc5];
-  const part = record.subarray(offset, offset + count);
-  if (part.length > MAX_PART_BYTES) return [0xca];
-  return [0, ...u16(id === records.length ? 0xffff : id + 1), ...part];
+  const chunk = record.subarray(offset, offset + count);
+  if (chunk.length > MAX_CHUNK_BYTES) return [0xca];
+  return [0, ...u16(id === records.length ? 0xffff : id + 1), ...chunk];
 }
 
 function readEventLogInfo({ board: { events, eventsClearedAt } }: Context): number[] {

@@ -12,13 +12,13 @@ import { buildResources } from './redfish-resources.ts';
 import { createRedfishServer } from './redfish-server.ts';
 import { RmcpServer } from './rmcp-server.ts';
 
-export interface BmcPart extends SimulatedSystem {
+export interface SimulatedBmcs extends SimulatedSystem {
   /** Boards by member. Changes are visible to all clients of the BMC. */
   readonly boards: ReadonlyMap<string, Board>;
 }
 
 interface BmcDemoOptions {
-  /** Whether the server of a member has power, evaluated at each request. The BMC uses standby power. */
+  /** Whether a member is powered on. Called for each request. The BMC itself always runs, on standby power. */
   readonly isPowered?: (member: string) => boolean;
   readonly faults?: RackFaults;
 }
@@ -30,7 +30,7 @@ const PASSWORD = 'demo';
 export async function startBmcs({
   isPowered = () => true,
   faults = noFaults(),
-}: BmcDemoOptions = {}): Promise<BmcPart> {
+}: BmcDemoOptions = {}): Promise<SimulatedBmcs> {
   const folder = mkdtempSync(join(tmpdir(), 'rackwatch-demo-bmc-'));
   const passwordFile = join(folder, 'password');
   writeFileSync(passwordFile, `${PASSWORD}\n`, { mode: 0o600 });
@@ -39,14 +39,14 @@ export async function startBmcs({
   const targets: object[] = [];
   for (const [index, { name: member }] of members.entries()) {
     const board = boards.get(member) as Board;
-    const isSilent = () => faults.silentBmcs.has(member);
+    const isUnresponsive = () => faults.silentBmcs.has(member);
     const updateFaults = createFaultUpdater(board, faults);
     // Runs before each request, so that every response reflects the active faults.
     const refresh = () => {
       setPower(board, isPowered(member));
       updateFaults();
     };
-    const ipmi = await startIpmi(board, isSilent, refresh);
+    const ipmi = await startIpmi(board, isUnresponsive, refresh);
     servers.push(ipmi);
     if (index < members.length - 1) {
       targets.push({ member, address: '127.0.0.1', port: ipmi.port, protocol: 'ipmi' });
@@ -54,7 +54,7 @@ export async function startBmcs({
     }
     for (const [slot] of osds.filter((osd) => osd.member === member).entries())
       board.drives.push({ name: `Disk.Bay.${slot}`, isFailing: false });
-    const redfish = await startRedfish(board, isSilent, refresh);
+    const redfish = await startRedfish(board, isUnresponsive, refresh);
     servers.push(redfish);
     targets.push({ member, address: '127.0.0.1', port: redfish.port, protocol: 'redfish', plain_http: true });
   }
@@ -65,7 +65,7 @@ export async function startBmcs({
   return { boards, config: { defaults: { user: USER, password_file: passwordFile }, targets }, close };
 }
 
-function startIpmi(board: Board, isSilent: () => boolean, refresh: () => void): Promise<RunningServer> {
+function startIpmi(board: Board, isUnresponsive: () => boolean, refresh: () => void): Promise<RunningServer> {
   const server = new RmcpServer({
     users: [{ name: USER, password: PASSWORD, privilege: 4 }],
     run: createCommands(board),
@@ -73,23 +73,23 @@ function startIpmi(board: Board, isSilent: () => boolean, refresh: () => void): 
     algorithms: [1, 3],
   });
   return listenUdp((datagram) => {
-    if (isSilent()) return undefined;
+    if (isUnresponsive()) return undefined;
     refresh();
     return server.answer(datagram);
   });
 }
 
-function startRedfish(board: Board, isSilent: () => boolean, refresh: () => void): Promise<RunningServer> {
+function startRedfish(board: Board, isUnresponsive: () => boolean, refresh: () => void): Promise<RunningServer> {
   const resources = () => {
     refresh();
     return buildResources(board);
   };
   const server = createRedfishServer({ user: USER, password: PASSWORD, resources });
-  server.prependListener('request', ({ socket }) => void (isSilent() && socket.destroy()));
+  server.prependListener('request', ({ socket }) => void (isUnresponsive() && socket.destroy()));
   return listen(server);
 }
 
-/** A server that is off has no readings of temperatures and fans, and only its BMC uses power. */
+/** A server that is off has no temperature or fan readings, and only its BMC draws power. */
 function setPower(board: Board, isPowered: boolean): void {
   if (board.powerOn === isPowered) return;
   board.powerOn = isPowered;

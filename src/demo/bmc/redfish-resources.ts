@@ -2,7 +2,10 @@ import type { Board, BoardDrive, BoardSensor, Scale } from './board.ts';
 
 type Json = Readonly<Record<string, unknown>>;
 
-/** All resources by path, as in X10 firmware 3.80: types without versions, `MemberID`, absent modules at 0 °C. */
+/**
+ * Returns all resources by path, with the quirks of Supermicro X10 firmware 3.80: `@odata.type` has no version,
+ * `MemberId` is spelled `MemberID`, and empty memory slots report 0 °C.
+ */
 export function buildResources(board: Board): Readonly<Record<string, Json>> {
   const collection = (name: string, ...members: string[]): Json => ({
     '@odata.type': `#${name}Collection.${name}Collection`,
@@ -15,7 +18,7 @@ export function buildResources(board: Board): Readonly<Record<string, Json>> {
       .filter(({ name }) => name.includes('-DIMM'))
       .map((sensor, index) => [
         `/redfish/v1/Systems/1/Memory/${index + 1}`,
-        buildModule(sensor, index, board.failedModules),
+        buildMemoryModule(sensor, index, board.failedModules),
       ]),
   );
   return {
@@ -88,11 +91,11 @@ function buildSystem(board: Board): Json {
     Status: { State: 'Enabled', Health: board.failedModules.size > 0 ? 'Critical' : 'OK' },
     Memory: { '@odata.id': '/redfish/v1/Systems/1/Memory' },
     Processors: { '@odata.id': '/redfish/v1/Systems/1/Processors' },
-    ...(board.drives.length > 0 ? { Storage: { '@odata.id': STORAGE } } : {}),
+    ...(board.drives.length > 0 ? { Storage: { '@odata.id': STORAGE_PATH } } : {}),
   };
 }
 
-const STORAGE = '/redfish/v1/Systems/1/Storage';
+const STORAGE_PATH = '/redfish/v1/Systems/1/Storage';
 
 /** A controller with its drives (DSP2046, Storage and Drive); empty if the BMC reports no drives. */
 function buildStorage(
@@ -100,11 +103,11 @@ function buildStorage(
   collection: (name: string, ...members: string[]) => Json,
 ): Readonly<Record<string, Json>> {
   if (drives.length === 0) return {};
-  const controller = `${STORAGE}/HA-RAID`;
+  const controllerPath = `${STORAGE_PATH}/HA-RAID`;
   const pathOf = ({ name }: BoardDrive) => `/redfish/v1/Chassis/HA-RAID.0.StorageEnclosure.0/Drives/${name}`;
   return {
-    [STORAGE]: collection('Storage', controller),
-    [controller]: {
+    [STORAGE_PATH]: collection('Storage', controllerPath),
+    [controllerPath]: {
       Id: 'HA-RAID',
       Name: 'Storage Controller',
       Status: { State: 'Enabled', Health: 'OK' },
@@ -127,9 +130,9 @@ const buildDrive = ({ isFailing, name }: BoardDrive): Json => ({
   Status: { State: 'Enabled', Health: 'OK' },
 });
 
-function buildModule({ name, value }: BoardSensor, index: number, failed: ReadonlySet<string>): Json {
+function buildMemoryModule({ name, value }: BoardSensor, index: number, failedSlots: ReadonlySet<string>): Json {
   const slot = name.replace(' Temp', '');
-  const health = failed.has(slot) ? 'Critical' : 'OK';
+  const health = failedSlots.has(slot) ? 'Critical' : 'OK';
   return {
     Id: String(index + 1),
     DeviceLocator: slot,
@@ -144,7 +147,7 @@ const statusOf = ({ scale, value }: BoardSensor): Json => {
   return { State: 'Enabled', Health: value <= lnc || value >= unc ? 'Warning' : 'OK' };
 };
 
-function describeSensor(sensor: BoardSensor, index: number): Json {
+function commonSensorFields(sensor: BoardSensor, index: number): Json {
   const [lnr, lc, lnc, unc, uc, unr] = (sensor.scale as Scale).limits;
   return {
     MemberID: String(index),
@@ -165,13 +168,13 @@ function buildThermal(board: Board): Json {
   return {
     Id: 'Thermal',
     Temperatures: temperatures.map((sensor, index) => ({
-      ...describeSensor(sensor, index),
+      ...commonSensorFields(sensor, index),
       Name: sensor.name,
       ReadingCelsius: sensor.value ?? 0,
       PhysicalContext: 'CPU',
     })),
     Fans: fans.map((sensor, index) => ({
-      ...describeSensor(sensor, index),
+      ...commonSensorFields(sensor, index),
       FanName: sensor.name,
       Reading: sensor.value ?? 0,
       ReadingUnits: 'RPM',
@@ -179,7 +182,7 @@ function buildThermal(board: Board): Json {
   };
 }
 
-/** These boards only report whether a supply is present, predicts a failure or works. */
+/** X10 boards report only four states of a supply: absent, OK, Warning (failure predicted) and Critical. */
 function supplyStatus(bits = 0): Json {
   if ((bits & 0x01) === 0) return { State: 'Absent' };
   if (bits === 0x05) return { State: 'Enabled', Health: 'Warning' };
@@ -205,7 +208,7 @@ function buildPower(board: Board): Json {
       },
     ],
     Voltages: rails.map((sensor, index) => ({
-      ...describeSensor(sensor, index),
+      ...commonSensorFields(sensor, index),
       Name: sensor.name,
       ReadingVolts: sensor.value,
     })),

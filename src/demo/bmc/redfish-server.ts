@@ -9,7 +9,7 @@ export interface RedfishServerOptions {
   resources(): Readonly<Record<string, object>>;
 }
 
-const SESSIONS = '/redfish/v1/SessionService/Sessions';
+const SESSIONS_PATH = '/redfish/v1/SessionService/Sessions';
 
 /** Requires Basic or session authentication for all resources except the service root (DSP0266 §13). */
 export function createRedfishServer(options: RedfishServerOptions): Server {
@@ -17,7 +17,7 @@ export function createRedfishServer(options: RedfishServerOptions): Server {
   const tokens = new Map<string, string>();
   return createServer((request, response) => {
     const path = (request.url ?? '/').replace(/\?.*$/, '').replace(/(?<=.)\/$/, '');
-    if (request.method === 'POST' && path === SESSIONS) void logIn(options, tokens, request, response);
+    if (request.method === 'POST' && path === SESSIONS_PATH) void logIn(options, tokens, request, response);
     else if (path !== '/redfish/v1' && !isAuthenticated(options, tokens, request)) reply(response, 401, {});
     else if (request.method === 'DELETE') reply(response, tokens.delete(path) ? 204 : 404, {});
     else replyResource(response, path, options.resources()[path]);
@@ -51,8 +51,8 @@ async function logIn(
   const login = (await json(request)) as { UserName?: string; Password?: string };
   if (login.UserName !== user || login.Password !== password) return reply(response, 401, {});
   let id = 1;
-  while (tokens.has(`${SESSIONS}/${id}`)) id++;
-  const [path, token] = [`${SESSIONS}/${id}`, randomUUID()];
+  while (tokens.has(`${SESSIONS_PATH}/${id}`)) id++;
+  const [path, token] = [`${SESSIONS_PATH}/${id}`, randomUUID()];
   tokens.set(path, token);
   reply(response, 201, { '@odata.id': path }, { 'x-auth-token': token, location: path });
 }

@@ -19,8 +19,9 @@ export interface RmcpServerOptions {
   readonly sessionLimit?: number;
   /** Rejects Set Session Privilege Level with this code, like BMCs that check a user's limit only at that command. */
   readonly setPrivilegeError?: number;
-  /** Computes authentication codes over the privilege level instead of the whole requested role, as some boards do. */
+  /** Computes authentication codes over the privilege level instead of the whole role byte, as some boards do. */
   readonly hashesLevelOnly?: boolean;
+  /** Time after which an unused session expires. */
   readonly idleMs?: number;
   readonly now?: () => number;
 }
@@ -29,10 +30,10 @@ interface ServerSession {
   readonly id: number;
   readonly consoleId: number;
   readonly algorithm: number;
-  /** Random numbers of the console (RAKP 1) and of the BMC (RAKP 2). */
+  /** Random numbers of the remote console, which is the client (RAKP 1), and of the BMC (RAKP 2). */
   consoleRandom: Buffer;
   bmcRandom: Buffer;
-  /** Role and user name, as they are used in authentication codes. */
+  /** Role byte, name length and user name: an input of the authentication codes. */
   roleAndName: Buffer;
   password: Buffer;
   /** Privilege level that RAKP 1 requested. The session starts at the level USER. */
@@ -41,7 +42,7 @@ interface ServerSession {
   signingKey: Buffer | undefined;
   cipherKey: Buffer;
   sequence: number;
-  lastUse: number;
+  lastUseMs: number;
 }
 
 /** Hash function and length of the truncated authentication code, by authentication algorithm. */
@@ -53,7 +54,7 @@ const hashes: Readonly<Record<number, { name: string; codeBytes: number }>> = {
 const le32 = (value: number): Buffer => Buffer.from(new Uint32Array([value]).buffer);
 const padKey = (key: string | Buffer): Buffer => Buffer.concat([Buffer.from(key), Buffer.alloc(20)], 20);
 
-/** The BMC side of RMCP+ (IPMI 2.0 §13), as far as a monitoring client needs it. */
+/** The BMC side of RMCP+ (IPMI 2.0 §13), limited to the features that a monitoring client needs. */
 export class RmcpServer {
   readonly #options: RmcpServerOptions;
   readonly #sessions = new Map<number, ServerSession>();
@@ -73,15 +74,15 @@ export class RmcpServer {
     this.#sessions.clear();
   }
 
-  /** Returns the response, or undefined: real BMCs ignore invalid datagrams. */
+  /** Returns the response, or undefined for an invalid datagram, which real BMCs also ignore. */
   answer(datagram: Buffer): Buffer | undefined {
     if (datagram.length < 16 || datagram[0] !== 6 || datagram[3] !== 7) return undefined;
     if (datagram[4] === 0) return this.#answerSessionless(datagram.subarray(14));
     if (datagram[4] !== 6) return undefined;
     const payload = datagram.subarray(16, 16 + datagram.readUInt16LE(14));
     const type = (datagram[5] as number) & 0x3f;
-    if (type === 0x10 && payload.length >= 32) return wrapSetup(0x11, this.#openSession(payload));
-    if (type === 0x12 && payload.length >= 28) return wrapSetup(0x13, this.#answerRakp1(payload));
+    if (type === 0x10 && payload.length >= 32) return addSetupHeader(0x11, this.#openSession(payload));
+    if (type === 0x12 && payload.length >= 28) return addSetupHeader(0x13, this.#answerRakp1(payload));
     if (type === 0x14 && payload.length >= 8) return this.#answerRakp3(payload);
     return type === 0 ? this.#answerInSession(datagram, payload) : undefined;
   }
@@ -92,7 +93,7 @@ export class RmcpServer {
     let data: number[] = [0xc1];
     if (command === 0x37) data = [0, ...this.#options.guid];
     if (command === 0x38) data = [0, 1, 0x80, 0x04, 0x02, 0, 0, 0, 0];
-    if (command === 0x54) data = [0, 1, ...this.#options.algorithms.flatMap(suiteRecord)];
+    if (command === 0x54) data = [0, 1, ...this.#options.algorithms.flatMap(cipherSuiteRecord)];
     const response = buildResponse(message, data);
     return Buffer.concat([Buffer.from([6, 0, 0xff, 7, 0, 0, 0, 0, 0, 0, 0, 0, 0, response.length]), response]);
   }
@@ -100,7 +101,7 @@ export class RmcpServer {
   #openSession(payload: Buffer): Buffer {
     const [tag, consoleId] = [payload[0] as number, payload.readUInt32LE(4)];
     const algorithm = payload[12] as number;
-    this.#expire();
+    this.#expireSessions();
     if (!this.#options.algorithms.includes(algorithm)) return Buffer.from([tag, 0x04]);
     if (payload[20] !== (algorithm === 1 ? 1 : 4)) return Buffer.from([tag, 0x05]);
     if (payload[28] !== 1) return Buffer.from([tag, 0x10]);
@@ -114,7 +115,7 @@ export class RmcpServer {
       maxPrivilege: 0,
       privilege: 2,
       sequence: 0,
-      lastUse: this.#now(),
+      lastUseMs: this.#now(),
       consoleRandom: empty,
       bmcRandom: empty,
       roleAndName: empty,
@@ -151,7 +152,7 @@ export class RmcpServer {
 
   /** A console that aborts the login gets no response (§13.22). */
   #answerRakp3(payload: Buffer): Buffer | undefined {
-    if (payload[1] === 0) return wrapSetup(0x15, this.#finishLogin(payload));
+    if (payload[1] === 0) return addSetupHeader(0x15, this.#finishLogin(payload));
     this.#sessions.delete(payload.readUInt32LE(4));
     return undefined;
   }
@@ -175,13 +176,13 @@ export class RmcpServer {
   }
 
   #answerInSession(datagram: Buffer, payload: Buffer): Buffer | undefined {
-    this.#expire();
+    this.#expireSessions();
     const session = this.#sessions.get(datagram.readUInt32LE(6));
     if (!session?.signingKey || payload.length < 32) return undefined;
     const { codeBytes } = hashOf(session);
     const expectedCode = digest(session, session.signingKey, datagram.subarray(4, -codeBytes)).subarray(0, codeBytes);
     if (!datagram.subarray(-codeBytes).equals(expectedCode)) return undefined;
-    session.lastUse = this.#now();
+    session.lastUseMs = this.#now();
     const message = decrypt(session.cipherKey, payload);
     const [netFn, command] = [(message[1] as number) >> 2, message[5] as number];
     const data = message.subarray(6, -1);
@@ -191,7 +192,7 @@ export class RmcpServer {
     return encryptAndSign(session, buildResponse(message, result));
   }
 
-  /** Set Session Privilege Level changes the session (§22.18); the board runs all other commands. */
+  /** Handles Set Session Privilege Level (§22.18), and passes all other commands to `options.run`. */
   #run(session: ServerSession, netFn: number, command: number, data: Buffer): number[] {
     if (netFn !== 6 || command !== 0x3b) return this.#options.run(netFn, command, data, session.privilege);
     const level = data[0] ?? 0;
@@ -201,9 +202,9 @@ export class RmcpServer {
     return [0, session.privilege];
   }
 
-  #expire(): void {
+  #expireSessions(): void {
     const expiredBefore = this.#now() - (this.#options.idleMs ?? 60_000);
-    for (const { id, lastUse } of this.#sessions.values()) if (lastUse < expiredBefore) this.#sessions.delete(id);
+    for (const { id, lastUseMs } of this.#sessions.values()) if (lastUseMs < expiredBefore) this.#sessions.delete(id);
   }
 
   #now(): number {
@@ -217,11 +218,11 @@ function digest(session: ServerSession, key: Buffer, ...parts: Buffer[]): Buffer
   return createHmac(hashOf(session).name, key).update(Buffer.concat(parts)).digest();
 }
 
-const suiteRecord = (algorithm: number): number[] =>
+const cipherSuiteRecord = (algorithm: number): number[] =>
   algorithm === 3 ? [0xc0, 17, 0x03, 0x44, 0x81] : [0xc0, 3, 0x01, 0x41, 0x81];
 
 /** Adds the header of a message that establishes a session. */
-function wrapSetup(type: number, payload: Buffer): Buffer {
+function addSetupHeader(type: number, payload: Buffer): Buffer {
   const header = Buffer.from([6, 0, 0xff, 7, 6, type, 0, 0, 0, 0, 0, 0, 0, 0, payload.length, 0]);
   return Buffer.concat([header, payload]);
 }
@@ -253,7 +254,7 @@ function encryptAndSign(session: ServerSession, message: Buffer): Buffer {
     le32(session.sequence),
     Buffer.from([payload.length & 0xff, payload.length >> 8]),
     payload,
-    // The length must be a multiple of four. With a header of 12 bytes and whole blocks, this takes two bytes of padding.
+    // Two pad bytes, the pad length and the next header field make the signed length a multiple of four.
     Buffer.from([0xff, 0xff, 2, 7]),
   ]);
   const code = digest(session, session.signingKey as Buffer, signed).subarray(0, hashOf(session).codeBytes);

@@ -1,29 +1,29 @@
 import { type DemoOsd, members, osds, voters } from '../rack.ts';
 import type { RackState } from '../state.ts';
 
-/** Version of all daemons. */
+/** Version string that all Ceph daemons report. */
 export const VERSION = 'ceph version 17.2.7 (b12291d110049b2f35e32e0de30d70e9a4c060d2) quincy (stable)';
 
-/** Used ratios at which Ceph reports an OSD as nearly full or full (mon_osd_nearfull_ratio, mon_osd_full_ratio). */
-const NEARLY_FULL = 0.85;
-const FULL = 0.95;
+/** Ceph's defaults for mon_osd_nearfull_ratio and mon_osd_full_ratio. */
+const NEARFULL_RATIO = 0.85;
+const FULL_RATIO = 0.95;
 
 type Severity = 'HEALTH_WARN' | 'HEALTH_ERR';
 
 /** https://docs.ceph.com/en/quincy/rados/operations/health-checks/ */
 const checks: readonly (readonly [name: string, severity: Severity, isRaised: (cluster: CephCluster) => boolean])[] = [
-  ['MON_DOWN', 'HEALTH_WARN', ({ monitors }) => monitors.length < voters.length],
-  ['OSD_DOWN', 'HEALTH_WARN', ({ incompleteMembers }) => incompleteMembers.length > 0],
+  ['MON_DOWN', 'HEALTH_WARN', ({ monitorMembers }) => monitorMembers.length < voters.length],
+  ['OSD_DOWN', 'HEALTH_WARN', ({ membersWithDownOsds }) => membersWithDownOsds.length > 0],
   ['OSD_HOST_DOWN', 'HEALTH_WARN', (cluster) => cluster.hasDeadHost],
-  ['PG_DEGRADED', 'HEALTH_WARN', ({ incompleteMembers }) => incompleteMembers.length > 0],
+  ['PG_DEGRADED', 'HEALTH_WARN', ({ membersWithDownOsds }) => membersWithDownOsds.length > 0],
   ['OSDMAP_FLAGS', 'HEALTH_WARN', ({ flags }) => flags.size > 0],
   ['MDS_ALL_DOWN', 'HEALTH_ERR', ({ mdsMembers }) => mdsMembers.length === 0],
   ['OBJECT_UNFOUND', 'HEALTH_WARN', ({ state }) => state.faults.unfoundObjects.size > 0],
   ['OSD_SCRUB_ERRORS', 'HEALTH_ERR', ({ state }) => state.faults.inconsistentPgs.size > 0],
   ['PG_DAMAGED', 'HEALTH_ERR', ({ state }) => state.faults.inconsistentPgs.size > 0],
   ['SLOW_OPS', 'HEALTH_WARN', ({ state }) => state.faults.slowOps.size > 0],
-  ['OSD_NEARFULL', 'HEALTH_WARN', ({ state }) => hasOsdUsageBetween(state, NEARLY_FULL, FULL)],
-  ['OSD_FULL', 'HEALTH_ERR', ({ state }) => hasOsdUsageBetween(state, FULL, Number.POSITIVE_INFINITY)],
+  ['OSD_NEARFULL', 'HEALTH_WARN', ({ state }) => hasOsdUsageBetween(state, NEARFULL_RATIO, FULL_RATIO)],
+  ['OSD_FULL', 'HEALTH_ERR', ({ state }) => hasOsdUsageBetween(state, FULL_RATIO, Number.POSITIVE_INFINITY)],
 ];
 
 const hasOsdUsageBetween = ({ faults }: RackState, fromRatio: number, toRatio: number): boolean =>
@@ -32,10 +32,10 @@ const hasOsdUsageBetween = ({ faults }: RackState, fromRatio: number, toRatio: n
 /** Time until a standby replaces an unresponsive manager: mon_mgr_beacon_grace plus the startup of the standby. */
 const FAILOVER_MS = 32_000;
 
-/** Each voter has a monitor, a manager and an MDS, and each member has OSDs. Daemons are named after their member. */
+/** The members in `voters` run a monitor, a manager and an MDS, each named after its member. All members have OSDs. */
 export class CephCluster {
   readonly state: RackState;
-  /** Health checks that were raised in the past, also before the start of the demo. */
+  /** Health checks that have ever been raised. The initial entries simulate faults from before the demo started. */
   readonly #raisedChecks = new Set(['MON_DOWN', 'OSD_DOWN', 'OSD_HOST_DOWN', 'PG_DEGRADED', 'OSDMAP_FLAGS']);
   #activeManager = voters[0]?.name as string;
   #activeMds = voters[1]?.name as string;
@@ -54,7 +54,7 @@ export class CephCluster {
     return successor;
   }
 
-  /** Undefined if no MDS serves the file system. */
+  /** The member that runs the active MDS; undefined if no MDS is up. */
   get activeMds(): string | undefined {
     const { mdsMembers } = this;
     if (!mdsMembers.includes(this.#activeMds)) this.#activeMds = mdsMembers.at(-1) ?? this.#activeMds;
@@ -67,29 +67,28 @@ export class CephCluster {
   }
 
   get hasQuorum(): boolean {
-    return this.monitors.length > voters.length / 2;
+    return this.monitorMembers.length > voters.length / 2;
   }
 
   /** Members whose monitor is up. */
-  get monitors(): readonly string[] {
+  get monitorMembers(): readonly string[] {
     return this.#reachableVoters.filter((name) => !this.state.faults.downMonitors.has(name));
   }
 
-  isUp(osd: DemoOsd): boolean {
+  isOsdUp(osd: DemoOsd): boolean {
     return this.state.isReachable(osd.member) && !this.state.faults.downOsds.has(osd.id);
   }
 
-  /** Members with an OSD that is down. Placement groups lack the copies on these OSDs. */
-  get incompleteMembers(): readonly string[] {
-    return [...new Set(osds.filter((osd) => !this.isUp(osd)).map(({ member }) => member))];
+  get membersWithDownOsds(): readonly string[] {
+    return [...new Set(osds.filter((osd) => !this.isOsdUp(osd)).map(({ member }) => member))];
   }
 
-  /** Whether all OSDs of a member are down. */
+  /** Whether there is a member whose OSDs are all down. */
   get hasDeadHost(): boolean {
-    return this.incompleteMembers.some((name) => osds.every((osd) => osd.member !== name || !this.isUp(osd)));
+    return this.membersWithDownOsds.some((name) => osds.every((osd) => osd.member !== name || !this.isOsdUp(osd)));
   }
 
-  /** Flags of the OSD map, including noout, which an administrator sets before a planned reboot. */
+  /** Flags of the OSD map. Includes noout while a member is evacuated, as if an administrator had set it. */
   get flags(): ReadonlySet<string> {
     const isRebootPlanned = members.some(({ name }) => this.state.isEvacuated(name));
     const { osdFlags, pauseFlags } = this.state.faults;

@@ -8,11 +8,11 @@ import type { Line, MetricsWriter } from './metrics-writer.ts';
 /** Mean latency of an operation on an image in nanoseconds, by pool. */
 const latencies = { hdd: { read: 9_400_000, write: 23_500_000 }, ssd: { read: 480_000, write: 1_450_000 } };
 
-const READ_BYTES = 18_000;
-const WRITE_BYTES = 9000;
+const BYTES_PER_READ = 18_000;
+const BYTES_PER_WRITE = 9000;
 
-/** Writes the RBD metrics (rbd_stats_pools) of the images of running instances, with the image names of LXD. */
-export function writeImages(writer: MetricsWriter, state: RackState): void {
+/** Writes the RBD metrics (rbd_stats_pools) for the disks of running instances. Images are named as LXD names them. */
+export function writeImageMetrics(writer: MetricsWriter, state: RackState): void {
   const images = instances
     .filter((instance) => state.isRunning(instance))
     .map((instance) => {
@@ -20,15 +20,15 @@ export function writeImages(writer: MetricsWriter, state: RackState): void {
       const pool = poolOf(instance.project);
       const suffix = instance.kind === 'virtual-machine' ? '.block' : '';
       const image = `${instance.kind}_${instance.project}_${instance.name}${suffix}`;
-      const speedFactor = 0.8 + 0.4 * fractionOf(image);
+      const latencyFactor = 0.8 + 0.4 * fractionOf(image);
       const describeIo = (direction: 'read' | 'write', bytes: number, bytesPerOp: number) => {
         const ops = Math.floor(bytes / bytesPerOp);
-        return { bytes, ops, nanoseconds: Math.floor(ops * latencies[pool][direction] * speedFactor) };
+        return { bytes, ops, nanoseconds: Math.floor(ops * latencies[pool][direction] * latencyFactor) };
       };
       return {
         labels: { pool: `lxd-${pool}`, namespace: '', image },
-        read: describeIo('read', readBytes, READ_BYTES),
-        write: describeIo('write', writtenBytes, WRITE_BYTES),
+        read: describeIo('read', readBytes, BYTES_PER_READ),
+        write: describeIo('write', writtenBytes, BYTES_PER_WRITE),
       };
     });
   for (const direction of ['write', 'read'] as const) {

@@ -7,10 +7,10 @@ import type { SimulatedSystem } from '../system.ts';
 import { CephCluster } from './cluster.ts';
 import { renderMetrics } from './metrics.ts';
 
-/** The banner of a monitor on its v2 port, followed by its features. */
-const greeting = Buffer.from('ceph v2\n\x10\0\x01\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0', 'latin1');
+/** The banner and feature bits that a monitor sends when a client connects to its v2 port. */
+const monitorBanner = Buffer.from('ceph v2\n\x10\0\x01\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0', 'latin1');
 
-/** Starts a manager and a monitor for each voter. The daemons of a dead member close connections at once. */
+/** Starts a manager and a monitor for each member in `voters`. They close connections while their member is down. */
 export async function startCeph(state: RackState): Promise<SimulatedSystem> {
   const cluster = new CephCluster(state);
   const servers: RunningServer[] = [];
@@ -30,7 +30,7 @@ export async function startCeph(state: RackState): Promise<SimulatedSystem> {
   };
 }
 
-/** A standby manager returns an empty text. Without a quorum, the active manager keeps returning its last metrics. */
+/** A standby manager returns an empty body. Without a quorum, the active manager keeps returning its last metrics. */
 function createMetricsRenderer(cluster: CephCluster): (member: string) => string {
   let lastText = '';
   return (member) => {
@@ -50,6 +50,6 @@ const createManager = (state: RackState, member: string, renderText: (member: st
 const createMonitor = (cluster: CephCluster, member: string): Server =>
   createServer((socket) => {
     socket.on('error', () => {});
-    if (cluster.monitors.includes(member)) socket.write(greeting);
+    if (cluster.monitorMembers.includes(member)) socket.write(monitorBanner);
     else socket.destroy();
   });

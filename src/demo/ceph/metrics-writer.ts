@@ -1,7 +1,7 @@
-/** Labels and value of one line. */
+/** One sample line of the metrics text. */
 export type Line = readonly [labels: Readonly<Record<string, string | number>>, value: number];
 
-/** Writes metrics text like Ceph's prometheus module: an empty first line, and a decimal point in every number. */
+/** Writes metrics in the format of Ceph's prometheus module: an empty first line, and a decimal point in each value. */
 export class MetricsWriter {
   text = '';
 
@@ -13,12 +13,12 @@ export class MetricsWriter {
     }
   }
 
-  /** Writes a family with one sample without labels. */
-  value(name: string, type: 'gauge' | 'untyped', help: string, value: number): void {
+  /** Writes a family that has a single, unlabelled sample. */
+  singleSample(name: string, type: 'gauge' | 'untyped', help: string, value: number): void {
     this.family(name, type, help, [[{}, value]]);
   }
 
-  /** Writes the two families by which Ceph exposes an average. */
+  /** Writes an average as Ceph exposes it: as a `_sum` and a `_count` family. */
   average(
     name: string,
     help: string,

@@ -1,13 +1,13 @@
 import { voters } from '../rack.ts';
 import { sumOf } from '../sum.ts';
 import { type CephCluster, VERSION } from './cluster.ts';
-import { writeImages } from './image-metrics.ts';
+import { writeImageMetrics } from './image-metrics.ts';
 import { MetricsWriter } from './metrics-writer.ts';
-import { writeOsds } from './osd-metrics.ts';
-import { FILESYSTEM, writePools } from './pool-metrics.ts';
+import { writeOsdMetrics } from './osd-metrics.ts';
+import { FILESYSTEM, writePoolMetrics } from './pool-metrics.ts';
 
-/** Collection interval of the prometheus module at demo speed 1. The module collects independently of requests. */
-const COLLECT_MS = 15_000;
+/** Ceph's prometheus module collects on a timer, not on request. The interval is divided by `RackState.speed`. */
+const COLLECT_INTERVAL_MS = 15_000;
 
 const osdFlags = 'noup nodown noout noin nobackfill norebalance norecover noscrub nodeep_scrub'.split(' ');
 
@@ -15,11 +15,12 @@ export function renderMetrics(cluster: CephCluster, activeManager: string): stri
   const writer = new MetricsWriter();
   writeHealth(writer, cluster);
   writeDaemons(writer, cluster, activeManager);
-  writeOsds(writer, cluster);
-  writePools(writer, cluster);
-  writeImages(writer, cluster.state);
+  writeOsdMetrics(writer, cluster);
+  writePoolMetrics(writer, cluster);
+  writeImageMetrics(writer, cluster.state);
   const { clock, speed } = cluster.state;
-  const collections = Math.floor(((clock.now() - cluster.state.bootedAt(activeManager)) * speed) / COLLECT_MS);
+  const uptimeMs = clock.now() - cluster.state.bootedAt(activeManager);
+  const collections = Math.floor((uptimeMs * speed) / COLLECT_INTERVAL_MS);
   writer.average(
     'prometheus_collect_duration_seconds',
     'The sum of seconds took to collect all metrics of this exporter',
@@ -36,7 +37,7 @@ function writeHealth(writer: MetricsWriter, cluster: CephCluster): void {
   const activeChecks = checks.filter(({ isActive }) => isActive);
   const hasError = activeChecks.some(({ severity }) => severity === 'HEALTH_ERR');
   const status = hasError ? 2 : Math.min(activeChecks.length, 1);
-  writer.value('health_status', 'untyped', 'Cluster health status', status);
+  writer.singleSample('health_status', 'untyped', 'Cluster health status', status);
   writer.family(
     'health_detail',
     'gauge',
@@ -44,19 +45,25 @@ function writeHealth(writer: MetricsWriter, cluster: CephCluster): void {
     checks.map(({ isActive, name, severity }) => [{ name, severity }, isActive ? 1 : 0]),
   );
   const slowOps = sumOf([...cluster.state.faults.slowOps.values()], (count) => count);
-  writer.value('healthcheck_slow_ops', 'gauge', 'OSD or Monitor requests taking a long time to process', slowOps);
+  writer.singleSample(
+    'healthcheck_slow_ops',
+    'gauge',
+    'OSD or Monitor requests taking a long time to process',
+    slowOps,
+  );
   const { flags } = cluster;
-  for (const flag of osdFlags) writer.value(`osd_flag_${flag}`, 'untyped', `OSD Flag ${flag}`, flags.has(flag) ? 1 : 0);
+  for (const flag of osdFlags)
+    writer.singleSample(`osd_flag_${flag}`, 'untyped', `OSD Flag ${flag}`, flags.has(flag) ? 1 : 0);
 }
 
 function writeDaemons(writer: MetricsWriter, cluster: CephCluster, activeManager: string): void {
-  const { activeMds, mdsMembers, monitors, state } = cluster;
+  const { activeMds, mdsMembers, monitorMembers, state } = cluster;
   const managers = voters.map(({ name }) => name).filter((name) => state.isReachable(name));
   writer.family(
     'mon_quorum_status',
     'gauge',
     'Monitors in quorum',
-    voters.map(({ name }) => [{ ceph_daemon: `mon.${name}` }, monitors.includes(name) ? 1 : 0]),
+    voters.map(({ name }) => [{ ceph_daemon: `mon.${name}` }, monitorMembers.includes(name) ? 1 : 0]),
   );
   writer.family(
     'mon_metadata',
@@ -80,7 +87,10 @@ function writeDaemons(writer: MetricsWriter, cluster: CephCluster, activeManager
     managers.map((name) => [{ ceph_daemon: `mgr.${name}` }, name === activeManager ? 1 : 0]),
   );
   writer.family('fs_metadata', 'untyped', 'FS Metadata', [
-    [{ data_pools: FILESYSTEM.data, fs_id: 1, metadata_pool: FILESYSTEM.metadata, name: FILESYSTEM.name }, 1],
+    [
+      { data_pools: FILESYSTEM.dataPoolId, fs_id: 1, metadata_pool: FILESYSTEM.metadataPoolId, name: FILESYSTEM.name },
+      1,
+    ],
   ]);
   writer.family(
     'mds_metadata',

@@ -14,7 +14,7 @@ export interface OsdLoad {
   readonly writes: number;
   readonly readBytes: number;
   readonly writtenBytes: number;
-  /** Total seconds of all reads, writes and commits. */
+  /** Cumulative time spent on reads, writes and commits, respectively. */
   readonly readSeconds: number;
   readonly writeSeconds: number;
   readonly commitSeconds: number;
@@ -27,21 +27,21 @@ const latencies = {
   ssd: { read: 0.00035, write: 0.0012, commit: 0.0006 },
 } as const;
 
-const READ_BYTES = 24_000;
-const WRITE_BYTES = 14_000;
+const BYTES_PER_READ = 24_000;
+const BYTES_PER_WRITE = 14_000;
 
 export function osdLoadsOf(osds: readonly DemoOsd[], state: RackState): readonly OsdLoad[] {
   const usedBytes = { hdd: classUsedBytes('hdd', state), ssd: classUsedBytes('ssd', state) };
   return osds.map((osd) => osdLoadOf(osd, state, usedBytes[osd.deviceClass]));
 }
 
-function osdLoadOf(osd: DemoOsd, state: RackState, classBytes: number): OsdLoad {
+function osdLoadOf(osd: DemoOsd, state: RackState, usedBytesOfClass: number): OsdLoad {
   const name = `osd.${osd.id}`;
-  const now = Math.min(state.clock.now(), ...state.faults.pauseFlags.values());
+  const countUntil = Math.min(state.clock.now(), ...state.faults.pauseFlags.values());
   const bootedAt = state.bootedAt(osd.member);
   const countOps = (kind: 'read' | 'write', perSecond: number) => {
     const mean = perSecond * (osd.deviceClass === 'ssd' ? 3 : 1);
-    return Math.floor(totalOver({ mean, phase: fractionOf(`${name}/${kind}`) }, bootedAt, now));
+    return Math.floor(totalOver({ mean, phase: fractionOf(`${name}/${kind}`) }, bootedAt, countUntil));
   };
   const reads = countOps('read', 18);
   const writes = countOps('write', 31);
@@ -50,12 +50,12 @@ function osdLoadOf(osd: DemoOsd, state: RackState, classBytes: number): OsdLoad 
   const { commit, read, write } = latencies[osd.deviceClass];
   const usedRatio = state.faults.osdUsedRatios.get(osd.id);
   return {
-    usedBytes: Math.floor(usedRatio === undefined ? classBytes * shareOf(osd) : usedRatio * osd.sizeBytes),
+    usedBytes: Math.floor(usedRatio === undefined ? usedBytesOfClass * shareOf(osd) : usedRatio * osd.sizeBytes),
     pgs: Math.round((osd.deviceClass === 'ssd' ? 80 : 96) * (0.94 + 0.12 * fractionOf(`${name}/pgs`))),
     reads,
     writes,
-    readBytes: reads * READ_BYTES,
-    writtenBytes: writes * WRITE_BYTES,
+    readBytes: reads * BYTES_PER_READ,
+    writtenBytes: writes * BYTES_PER_WRITE,
     readSeconds: reads * read * latencyFactor,
     writeSeconds: writes * write * latencyFactor,
     commitSeconds: writes * commit * latencyFactor,
@@ -63,16 +63,17 @@ function osdLoadOf(osd: DemoOsd, state: RackState, classBytes: number): OsdLoad 
   };
 }
 
-/** Used space on a device class, including all copies. CephFS is on hdd. */
+/** Used space on all OSDs of a device class, including all copies. The CephFS data is stored on the class hdd. */
 export const classUsedBytes = (deviceClass: DemoOsd['deviceClass'], state: RackState): number =>
   COPIES * (usedDiskBytes(deviceClass, state) + (deviceClass === 'hdd' ? CEPHFS_BYTES : 0));
 
 export const CEPHFS_BYTES = 1.66e12;
 
-/** Each member stores an equal share, distributed unevenly over its OSDs of the class. */
-const shareOf = (osd: DemoOsd): number => weightOf(osd) / (weights.get(groupOf(osd)) as number) / members.length;
+/** The OSD's share of the data in its device class. Members have equal shares, but their OSDs differ slightly. */
+const shareOf = (osd: DemoOsd): number =>
+  weightOf(osd) / (totalWeights.get(groupKeyOf(osd)) as number) / members.length;
 
 const weightOf = ({ id }: DemoOsd): number => 0.95 + 0.1 * fractionOf(`osd.${id}/share`);
-const groupOf = ({ deviceClass, member }: DemoOsd): string => `${member}/${deviceClass}`;
-const weights = new Map<string, number>();
-for (const osd of osds) weights.set(groupOf(osd), (weights.get(groupOf(osd)) ?? 0) + weightOf(osd));
+const groupKeyOf = ({ deviceClass, member }: DemoOsd): string => `${member}/${deviceClass}`;
+const totalWeights = new Map<string, number>();
+for (const osd of osds) totalWeights.set(groupKeyOf(osd), (totalWeights.get(groupKeyOf(osd)) ?? 0) + weightOf(osd));

@@ -6,7 +6,7 @@ import { type OsdLoad, osdLoadsOf } from './osd-load.ts';
 
 type OsdWithLoad = DemoOsd & { readonly load: OsdLoad };
 
-/** Families with one sample for each OSD that is up. */
+/** Metric families with one sample for each OSD that is up. */
 const families: readonly (readonly [
   name: string,
   type: 'counter' | 'gauge',
@@ -24,12 +24,12 @@ const families: readonly (readonly [
   ['osd_op_w_in_bytes', 'counter', 'Client data written', ({ load }) => load.writtenBytes],
 ];
 
-export function writeOsds(writer: MetricsWriter, cluster: CephCluster): void {
+export function writeOsdMetrics(writer: MetricsWriter, cluster: CephCluster): void {
   const loads = osdLoadsOf(osds, cluster.state);
   const osdsWithLoad = osds.map((osd, index) => ({ ...osd, load: loads[index] as OsdLoad }));
   writeOsdMap(writer, cluster);
   // The manager drops the statistics of dead OSDs. `osd_up` and `osd_in` come from the monitors and remain.
-  const osdsUp = osdsWithLoad.filter((osd) => cluster.isUp(osd));
+  const osdsUp = osdsWithLoad.filter((osd) => cluster.isOsdUp(osd));
   const { slowOps } = cluster.state.faults;
   writer.family(
     'daemon_health_metrics',
@@ -41,22 +41,22 @@ export function writeOsds(writer: MetricsWriter, cluster: CephCluster): void {
     const lines = osdsUp.map((osd): Line => [labelsOf(osd), value(osd)]);
     writer.family(name, type, help, lines);
   }
-  const average = (name: string, help: string, value: (load: OsdLoad) => readonly [sum: number, count: number]) => {
+  const writeAverage = (name: string, help: string, value: (load: OsdLoad) => [sum: number, count: number]) => {
     const lines = osdsUp.map((osd) => [labelsOf(osd), ...value(osd.load)] as const);
     writer.average(name, help, lines);
   };
-  average('osd_op_r_latency', 'Latency of read operation', ({ reads, readSeconds }) => [readSeconds, reads]);
-  average('osd_op_w_latency', 'Latency of write operation', ({ writeSeconds, writes }) => [writeSeconds, writes]);
-  average('bluestore_commit_lat', 'Average commit latency', ({ commitSeconds, writes }) => [commitSeconds, writes]);
+  writeAverage('osd_op_r_latency', 'Latency of read operation', (load) => [load.readSeconds, load.reads]);
+  writeAverage('osd_op_w_latency', 'Latency of write operation', (load) => [load.writeSeconds, load.writes]);
+  writeAverage('bluestore_commit_lat', 'Average commit latency', (load) => [load.commitSeconds, load.writes]);
   const usedBytes = sumOf(osdsWithLoad, ({ load }) => load.usedBytes);
-  writer.value(
+  writer.singleSample(
     'cluster_total_bytes',
     'gauge',
     'DF total_bytes',
     sumOf(osds, ({ sizeBytes }) => sizeBytes),
   );
-  writer.value('cluster_total_used_bytes', 'gauge', 'DF total_used_bytes', usedBytes);
-  writer.value('cluster_total_used_raw_bytes', 'gauge', 'DF total_used_raw_bytes', usedBytes);
+  writer.singleSample('cluster_total_used_bytes', 'gauge', 'DF total_used_bytes', usedBytes);
+  writer.singleSample('cluster_total_used_raw_bytes', 'gauge', 'DF total_used_raw_bytes', usedBytes);
 }
 
 const labelsOf = ({ id }: DemoOsd) => ({ ceph_daemon: `osd.${id}` });
@@ -79,9 +79,9 @@ function writeOsdMap(writer: MetricsWriter, cluster: CephCluster): void {
   });
   writer.family('osd_metadata', 'untyped', 'OSD Metadata', metadata);
   const linesOf = (value: (osd: DemoOsd) => number) => osds.map((osd): Line => [labelsOf(osd), value(osd)]);
-  const up = linesOf((osd) => (cluster.isUp(osd) ? 1 : 0));
+  const upLines = linesOf((osd) => (cluster.isOsdUp(osd) ? 1 : 0));
   const allOnes = linesOf(() => 1);
-  writer.family('osd_up', 'untyped', 'OSD status up', up);
+  writer.family('osd_up', 'untyped', 'OSD status up', upLines);
   writer.family('osd_in', 'untyped', 'OSD status in', allOnes);
   writer.family('osd_weight', 'untyped', 'OSD status weight', allOnes);
 }

@@ -11,11 +11,11 @@ interface DemoPool {
   readonly deviceClass: 'hdd' | 'ssd';
   readonly pgs: number;
   readonly storedBytes: (state: RackState) => number;
-  /** Share of the IO of its device class. */
+  /** The pool's share of all IO on its device class. */
   readonly ioShare: number;
 }
 
-export const FILESYSTEM = { name: 'lxd-cephfs', metadata: 4, data: 5 } as const;
+export const FILESYSTEM = { name: 'lxd-cephfs', metadataPoolId: 4, dataPoolId: 5 } as const;
 
 const pools: readonly DemoPool[] = [
   { id: 1, name: '.mgr', deviceClass: 'ssd', pgs: 1, storedBytes: () => 9_437_184, ioShare: 0.001 },
@@ -36,7 +36,7 @@ const pools: readonly DemoPool[] = [
     storedBytes: (state) => classUsedBytes('ssd', state) / COPIES,
   },
   {
-    id: FILESYSTEM.metadata,
+    id: FILESYSTEM.metadataPoolId,
     name: 'lxd-cephfs_meta',
     deviceClass: 'ssd',
     pgs: 32,
@@ -44,7 +44,7 @@ const pools: readonly DemoPool[] = [
     ioShare: 0.049,
   },
   {
-    id: FILESYSTEM.data,
+    id: FILESYSTEM.dataPoolId,
     name: 'lxd-cephfs_data',
     deviceClass: 'hdd',
     pgs: 64,
@@ -53,11 +53,11 @@ const pools: readonly DemoPool[] = [
   },
 ];
 
-/** Ratio at which Ceph considers a device full. */
+/** Ratio of used space at which Ceph considers an OSD full. */
 const FULL_RATIO = 0.95;
 const OBJECT_BYTES = 4 * 2 ** 20;
 
-export function writePools(writer: MetricsWriter, cluster: CephCluster): void {
+export function writePoolMetrics(writer: MetricsWriter, cluster: CephCluster): void {
   const { state } = cluster;
   const poolStates = pools.map((pool) => ({
     ...pool,
@@ -65,12 +65,12 @@ export function writePools(writer: MetricsWriter, cluster: CephCluster): void {
     ...statisticsOf(pool, state),
     ...missingCopiesOf(pool, cluster),
   }));
-  const write = (type: 'counter' | 'gauge', name: string, value: (pool: PoolState) => number) => {
+  const writeFamily = (type: 'counter' | 'gauge', name: string, value: (pool: PoolState) => number) => {
     const lines = poolStates.map((pool): Line => [pool.labels, value(pool)]);
     writer.family(`pool_${name}`, type, `DF pool ${name}`, lines);
   };
-  const gauge = (name: string, value: (pool: PoolState) => number) => write('gauge', name, value);
-  const counter = (name: string, value: (pool: PoolState) => number) => write('counter', name, value);
+  const writeGauge = (name: string, value: (pool: PoolState) => number) => writeFamily('gauge', name, value);
+  const writeCounter = (name: string, value: (pool: PoolState) => number) => writeFamily('counter', name, value);
   const metadata = { type: 'replicated', description: `replica:${COPIES}`, compression_mode: 'none' };
   writer.family(
     'pool_metadata',
@@ -78,22 +78,22 @@ export function writePools(writer: MetricsWriter, cluster: CephCluster): void {
     'POOL Metadata',
     poolStates.map(({ labels, name }) => [{ ...labels, name, ...metadata }, 1]),
   );
-  gauge('stored', ({ stored }) => stored);
-  gauge('stored_raw', ({ stored }) => stored * COPIES);
-  gauge('bytes_used', ({ stored }) => stored * COPIES);
-  gauge('max_avail', ({ available }) => available);
-  gauge('percent_used', ({ available, stored }) => stored / (stored + available));
-  gauge('objects', ({ stored }) => Math.ceil(stored / OBJECT_BYTES));
-  gauge('quota_bytes', ({ name, stored }) => {
+  writeGauge('stored', ({ stored }) => stored);
+  writeGauge('stored_raw', ({ stored }) => stored * COPIES);
+  writeGauge('bytes_used', ({ stored }) => stored * COPIES);
+  writeGauge('max_avail', ({ available }) => available);
+  writeGauge('percent_used', ({ available, stored }) => stored / (stored + available));
+  writeGauge('objects', ({ stored }) => Math.ceil(stored / OBJECT_BYTES));
+  writeGauge('quota_bytes', ({ name, stored }) => {
     const usedRatio = state.faults.quotaRatios.get(name);
     return usedRatio === undefined ? 0 : Math.floor(stored / usedRatio);
   });
-  gauge('quota_objects', () => 0);
-  counter('rd', ({ reads }) => reads);
-  counter('wr', ({ writes }) => writes);
-  counter('rd_bytes', ({ readBytes }) => readBytes);
-  counter('wr_bytes', ({ writtenBytes }) => writtenBytes);
-  for (const unit of ['bytes', 'objects', 'keys']) gauge(`recovering_${unit}_per_sec`, () => 0);
+  writeGauge('quota_objects', () => 0);
+  writeCounter('rd', ({ reads }) => reads);
+  writeCounter('wr', ({ writes }) => writes);
+  writeCounter('rd_bytes', ({ readBytes }) => readBytes);
+  writeCounter('wr_bytes', ({ writtenBytes }) => writtenBytes);
+  for (const unit of ['bytes', 'objects', 'keys']) writeGauge(`recovering_${unit}_per_sec`, () => 0);
   writePgs(writer, poolStates, state);
 }
 
@@ -101,10 +101,10 @@ const DAY_MS = 86_400_000;
 
 /** Ratio of used space of a pool that is filling up; undefined for other pools. */
 function usedRatioOf({ name }: DemoPool, { clock, faults, speed }: RackState): number | undefined {
-  const filling = faults.fillingPools.get(name);
-  if (!filling) return undefined;
-  const days = ((clock.now() - filling.sinceMs) * speed) / DAY_MS;
-  return Math.min(FULL_RATIO, filling.usedRatio + filling.ratioPerDay * days);
+  const growth = faults.fillingPools.get(name);
+  if (!growth) return undefined;
+  const days = ((clock.now() - growth.sinceMs) * speed) / DAY_MS;
+  return Math.min(FULL_RATIO, growth.usedRatio + growth.ratioPerDay * days);
 }
 
 function statisticsOf(pool: DemoPool, state: RackState) {
@@ -132,16 +132,16 @@ function statisticsOf(pool: DemoPool, state: RackState) {
 function missingCopiesOf({ deviceClass, pgs }: DemoPool, cluster: CephCluster) {
   const downRatios = members.map(({ name }) => {
     const memberOsds = osds.filter((osd) => osd.member === name && osd.deviceClass === deviceClass);
-    return memberOsds.filter((osd) => !cluster.isUp(osd)).length / memberOsds.length;
+    return memberOsds.filter((osd) => !cluster.isOsdUp(osd)).length / memberOsds.length;
   });
-  // With three members each has a copy of everything; with more, each has a share.
+  // With three members, each stores a full copy of the data. With more members, each stores a fraction of a copy.
   const copiesPerMember = COPIES / members.length;
-  const deadMembers = downRatios.filter((ratio) => ratio === 1).length;
-  const deadPairs = (deadMembers * (deadMembers - 1)) / (members.length * (members.length - 1));
+  const deadMemberCount = downRatios.filter((ratio) => ratio === 1).length;
+  const deadPairRatio = (deadMemberCount * (deadMemberCount - 1)) / (members.length * (members.length - 1));
   return {
-    inactivePgs: Math.round(pgs * Math.min(1, COPIES * deadPairs)),
+    inactivePgs: Math.round(pgs * Math.min(1, COPIES * deadPairRatio)),
     degradedPgs: Math.round(pgs * Math.max(...downRatios) * copiesPerMember),
-    missingCopies: sumOf(downRatios, (ratio) => ratio) * copiesPerMember,
+    missingCopiesPerObject: sumOf(downRatios, (ratio) => ratio) * copiesPerMember,
   };
 }
 
@@ -164,16 +164,16 @@ function writePgs(writer: MetricsWriter, poolStates: readonly PoolState[], { fau
   };
   write('total', 'PG Total Count per Pool', ({ pgs }) => pgs);
   for (const [state, count] of Object.entries(pgStates)) write(state, `PG ${state} per pool`, count);
-  for (const state of unusedPgStates) write(state, `PG ${state} per pool`, () => 0);
-  const degradedObjects = sumOf(poolStates, ({ missingCopies, stored }) =>
-    Math.floor(Math.ceil(stored / OBJECT_BYTES) * missingCopies),
+  for (const state of alwaysZeroPgStates) write(state, `PG ${state} per pool`, () => 0);
+  const degradedObjects = sumOf(poolStates, ({ missingCopiesPerObject, stored }) =>
+    Math.floor(Math.ceil(stored / OBJECT_BYTES) * missingCopiesPerObject),
   );
   const unfoundObjects = sumOf([...faults.unfoundObjects.values()], (count) => count);
-  writer.value('num_objects_degraded', 'gauge', 'Number of degraded objects', degradedObjects);
-  writer.value('num_objects_misplaced', 'gauge', 'Number of misplaced objects', 0);
-  writer.value('num_objects_unfound', 'gauge', 'Number of unfound objects', unfoundObjects);
+  writer.singleSample('num_objects_degraded', 'gauge', 'Number of degraded objects', degradedObjects);
+  writer.singleSample('num_objects_misplaced', 'gauge', 'Number of misplaced objects', 0);
+  writer.singleSample('num_objects_unfound', 'gauge', 'Number of unfound objects', unfoundObjects);
 }
 
-const unusedPgStates = 'peering down remapped recovering backfilling incomplete stale unknown scrubbing deep'.split(
+const alwaysZeroPgStates = 'peering down remapped recovering backfilling incomplete stale unknown scrubbing deep'.split(
   ' ',
 );

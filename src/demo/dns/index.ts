@@ -3,17 +3,17 @@ import { type DemoInstance, instances } from '../rack.ts';
 import { listen, listenUdp, type RunningServer } from '../server.ts';
 import type { RackState } from '../state.ts';
 import type { SimulatedSystem } from '../system.ts';
-import { A, type Question, readQuestion, SOA, soaData, writeReply } from './message.ts';
+import { decodeQuestion, encodeReply, type Question, soaData, TYPE_A, TYPE_SOA } from './message.ts';
 import { zoneSerial, zones } from './zones.ts';
 
-const host = 'www.example.net';
+const resolvableHost = 'www.example.net';
 const bogusHost = 'bogus.example.net';
 const SERVFAIL = 2;
 const NXDOMAIN = 3;
 
 const dnsInstances = instances.filter(({ name }) => /^dns\d$/.test(name));
 
-/** Answers queries like NSD and unbound in dns1 to dns3: on one port per instance, and on one for anycast. */
+/** Simulates NSD and unbound in the instances dns1 to dns3. Each has its own port; a further port simulates anycast. */
 export async function startDns(state: RackState): Promise<SimulatedSystem> {
   const anycast = await startServer((datagram) => answerAnycast(state, datagram));
   const unicast = await Promise.all(
@@ -25,7 +25,7 @@ export async function startDns(state: RackState): Promise<SimulatedSystem> {
   return {
     config: {
       authoritative: { zones, servers, anycast: ['127.0.0.1'], port: anycast.port },
-      resolvers: { names: [host], bogus_names: [bogusHost], servers },
+      resolvers: { names: [resolvableHost], bogus_names: [bogusHost], servers },
     },
     close: async () => void (await Promise.all([anycast, ...unicast].map((server) => server.close()))),
   };
@@ -47,7 +47,7 @@ async function startServer(reply: (datagram: Buffer) => Buffer | undefined): Pro
     const tcp = await listen(tcpServer, udp.port);
     return { port: udp.port, close: async () => void (await Promise.all([udp.close(), tcp.close()])) };
   } catch {
-    // Another program uses this TCP port.
+    // The TCP port is already in use, so retry with another port.
     await udp.close();
     return startServer(reply);
   }
@@ -58,29 +58,30 @@ const isServing = (state: RackState, instance: DemoInstance): boolean =>
 
 function answer(state: RackState, instance: DemoInstance, datagram: Buffer): Buffer | undefined {
   if (!isServing(state, instance)) return undefined;
-  const question = readQuestion(datagram);
-  return writeReply(datagram, question, {
-    ...recordFor(state, instance, question),
+  const question = decodeQuestion(datagram);
+  return encodeReply(datagram, question, {
+    ...lookUp(state, instance, question),
     nsid: `${instance.name}.example.net`,
   });
 }
 
-function recordFor(state: RackState, { key }: DemoInstance, { name }: Question) {
+function lookUp(state: RackState, { key }: DemoInstance, { name }: Question) {
   if (zones.includes(name)) {
     if (state.faults.expiredZones.has(key)) return { code: SERVFAIL, authoritative: false };
-    return { code: 0, authoritative: true, record: [SOA, soaData(zoneSerial(state, key))] as const };
+    return { code: 0, authoritative: true, record: [TYPE_SOA, soaData(zoneSerial(state, key))] as const };
   }
-  if (name === host) return { code: 0, authoritative: false, record: [A, Buffer.from([203, 0, 113, 80])] as const };
-  const isResolved = name.endsWith(`.${host}`) && !state.faults.cutOffResolvers.has(key);
-  return { code: isResolved ? NXDOMAIN : SERVFAIL, authoritative: false };
+  if (name === resolvableHost)
+    return { code: 0, authoritative: false, record: [TYPE_A, Buffer.from([203, 0, 113, 80])] as const };
+  const isNxdomain = name.endsWith(`.${resolvableHost}`) && !state.faults.cutOffResolvers.has(key);
+  return { code: isNxdomain ? NXDOMAIN : SERVFAIL, authoritative: false };
 }
 
-/** The nearest available server responds. */
+/** The first running server responds, as if it were the nearest. */
 function answerAnycast(state: RackState, datagram: Buffer): Buffer | undefined {
   const nearest = dnsInstances.find((instance) => isServing(state, instance));
   if (!nearest) return undefined;
-  const [foreignServer] = state.faults.foreignDnsServers;
-  const question = readQuestion(datagram);
-  const nsid = foreignServer ?? `${nearest.name}.example.net`;
-  return writeReply(datagram, question, { ...recordFor(state, nearest, question), nsid });
+  const [foreignNsid] = state.faults.foreignDnsServers;
+  const question = decodeQuestion(datagram);
+  const nsid = foreignNsid ?? `${nearest.name}.example.net`;
+  return encodeReply(datagram, question, { ...lookUp(state, nearest, question), nsid });
 }

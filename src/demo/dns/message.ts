@@ -1,4 +1,4 @@
-/** The part of a question that the simulated servers need. */
+/** The question section of a DNS query, as far as the simulated servers need it. */
 export interface Question {
   readonly name: string;
   /** The raw question, to be repeated in the response. */
@@ -14,13 +14,13 @@ interface Reply {
 }
 
 const HEADER_BYTES = 12;
-export const A = 1;
-export const SOA = 6;
-const OPT = 41;
-const NSID = 3;
+export const TYPE_A = 1;
+export const TYPE_SOA = 6;
+const TYPE_OPT = 41;
+const NSID_OPTION = 3;
 
 /** https://www.rfc-editor.org/rfc/rfc1035#section-4.1.2 */
-export function readQuestion(datagram: Buffer): Question {
+export function decodeQuestion(datagram: Buffer): Question {
   const labels: string[] = [];
   let offset = HEADER_BYTES;
   for (let length = datagram.readUInt8(offset); length > 0; length = datagram.readUInt8(offset)) {
@@ -30,23 +30,27 @@ export function readQuestion(datagram: Buffer): Question {
   return { name: labels.join('.').toLowerCase(), bytes: datagram.subarray(HEADER_BYTES, offset + 5) };
 }
 
-export function writeReply(datagram: Buffer, question: Question, { authoritative, code, nsid, record }: Reply): Buffer {
+export function encodeReply(
+  datagram: Buffer,
+  question: Question,
+  { authoritative, code, nsid, record }: Reply,
+): Buffer {
   const flags = 0x8000 | (authoritative ? 0x400 : 0) | (datagram.readUInt16BE(2) & 0x100) | code;
   const header = packWords(datagram.readUInt16BE(0), flags, 1, record ? 1 : 0, 0, 1);
   // 0xc00c is a pointer to the name in the question.
   const answer = record ? [packWords(0xc00c, record[0], 1, 0, 300, record[1].length), record[1]] : [];
   const nsidBytes = Buffer.from(nsid, 'latin1');
   const { length } = nsidBytes;
-  const options = [Buffer.from([0]), packWords(OPT, 1232, 0, 0, length + 4, NSID, length), nsidBytes];
-  return Buffer.concat([header, question.bytes, ...answer, ...options]);
+  const optRecord = [Buffer.from([0]), packWords(TYPE_OPT, 1232, 0, 0, length + 4, NSID_OPTION, length), nsidBytes];
+  return Buffer.concat([header, question.bytes, ...answer, ...optRecord]);
 }
 
 /** https://www.rfc-editor.org/rfc/rfc1035#section-3.3.13 */
 export function soaData(serial: number): Buffer {
-  const times = Buffer.alloc(20);
-  for (const [index, value] of [serial, 3600, 600, 604_800, 300].entries()) times.writeUInt32BE(value, index * 4);
+  const fields = Buffer.alloc(20);
+  for (const [index, value] of [serial, 3600, 600, 604_800, 300].entries()) fields.writeUInt32BE(value, index * 4);
   const server = Buffer.from('\x03ns1\x07example\x03net\0', 'latin1');
-  return Buffer.concat([server, server, times]);
+  return Buffer.concat([server, server, fields]);
 }
 
 /** Encodes 16-bit numbers in network byte order. */

@@ -1,10 +1,10 @@
 import type { RackState } from '../state.ts';
 
-/** Zones for which NSD in dns1 to dns3 is a secondary. */
+/** Zones that NSD serves as a secondary server in the instances dns1 to dns3. */
 export const zones = ['example.net', '113.0.203.in-addr.arpa'];
 
 const MINUTE_MS = 60_000;
 
-/** The zones change every minute. A server that cannot transfer them keeps its last version. */
-export const zoneSerial = ({ clock, faults }: RackState, server: string): number =>
-  Math.floor((faults.staleZones.get(server) ?? clock.now()) / MINUTE_MS);
+/** The serial increases every minute. A server whose zone transfers fail keeps its last serial. */
+export const zoneSerial = ({ clock, faults }: RackState, instanceKey: string): number =>
+  Math.floor((faults.staleZones.get(instanceKey) ?? clock.now()) / MINUTE_MS);

@@ -3,12 +3,12 @@ import type { DemoRouter, Family, RoutingModel } from './model.ts';
 
 const VERSION_TEXT = 'FRRouting 8.4.4 (demo) on Linux(6.1.0).\nCopyright 1996-2005 Kunihiro Ishiguro, et al.\n';
 
-/** Output of a daemon and the status of the command: 0 success, 2 unknown command. */
+/** Output and status of a command. The status is 0 (success), 1 (daemon not running) or 2 (unknown command). */
 export type DemoAnswer = readonly [text: string, status: number];
 
 export const daemonNames = ['watchfrr', 'zebra', 'bgpd', 'bfdd', 'vrrpd'] as const;
 
-/** The daemon that handles the command; undefined if all do. */
+/** The daemon that handles the command; undefined if every daemon handles it. */
 export function daemonOf(command: string): string | undefined {
   if (command.startsWith('show bgp ')) return 'bgpd';
   if (command.startsWith('show bfd ')) return 'bfdd';
@@ -20,7 +20,7 @@ export function daemonOf(command: string): string | undefined {
 /** Response of FRR 8.4.4 to a command. */
 export function answer(model: RoutingModel, router: DemoRouter, command: string): DemoAnswer {
   const daemon = daemonOf(command);
-  // Message of vtysh if the socket of the daemon does not exist.
+  // vtysh prints this message if the daemon's socket does not exist.
   if (daemon && !model.isDaemonRunning(router, daemon)) return [`${daemon} is not running\n`, 1];
   if (command === 'enable') return ['', 0];
   if (command === 'show version') return [VERSION_TEXT, 0];
@@ -32,20 +32,20 @@ export function answer(model: RoutingModel, router: DemoRouter, command: string)
 
 function answerJson(model: RoutingModel, router: DemoRouter, command: string): object | undefined {
   const family: Family = /\bipv6\b/.test(command) ? 'ipv6' : 'ipv4';
-  const argument = (pattern: RegExp): string | undefined => pattern.exec(command)?.[1];
+  const extractArgument = (pattern: RegExp): string | undefined => pattern.exec(command)?.[1];
   if (command === 'show bgp vrfs json')
     return { vrfs: { default: { type: 'DFLT', numConfiguredPeers: model.peersOf(router).length } }, totalVrfs: 1 };
   if (/^show bgp vrf all ipv[46] unicast summary json$/.test(command)) return summarizeBgp(model, router, family);
   if (/^show bgp ipv[46] unicast json$/.test(command)) return describeTable(model, router, family);
-  const neighbor = argument(/^show bgp vrf default neighbors (\S+) json$/);
+  const neighbor = extractArgument(/^show bgp vrf default neighbors (\S+) json$/);
   if (neighbor !== undefined) return describeNeighbor(model, router, neighbor);
-  const prefix = argument(/^show bgp ipv[46] unicast (\S+) json$/);
+  const prefix = extractArgument(/^show bgp ipv[46] unicast (\S+) json$/);
   if (prefix !== undefined) return describePrefix(model, router, prefix);
   if (/^show (ip|ipv6) route summary json$/.test(command)) return summarizeRoutes(model, router, family);
   if (command === 'show vrrp json') return describeVrrp(model, router);
   if (command === 'show bfd peers json') return describeBfd(model, router);
   if (command === 'show bfd peers counters json') return describeBfdCounters(model, router);
-  const device = argument(/^show interface (\S+) json$/);
+  const device = extractArgument(/^show interface (\S+) json$/);
   if (device !== undefined)
     return { [device]: { administrativeStatus: 'up', operationalStatus: 'up', vrfName: 'default' } };
   return undefined;
@@ -57,7 +57,7 @@ const describeDaemons = (model: RoutingModel, router: DemoRouter): string =>
     ' Min Restart Interval: 60',
     ' Restart Timeout: 20',
     ...['zebra', 'bgpd', 'staticd', 'bfdd', 'vrrpd']
-      .filter((name) => model.hasDaemon(router, name))
+      .filter((name) => model.isDaemonEnabled(router, name))
       .map((name) => `  ${name.padEnd(20)} ${model.isDaemonRunning(router, name) ? 'Up' : 'Down'}`),
     '',
   ].join('\n');
@@ -74,9 +74,9 @@ function summarizeRoutes(model: RoutingModel, router: DemoRouter, family: Family
 }
 
 function describeVrrp(model: RoutingModel, router: DemoRouter): object[] {
-  const isMaster = model.isMaster(router);
+  const isMaster = model.isVrrpMaster(router);
   const advertisements = Math.floor((model.state.clock.now() - model.startedAt(router)) / 1000);
-  const family = (device: string, address: string, familyStats: object) => ({
+  const describeFamily = (device: string, address: string, familyStats: object) => ({
     interface: device,
     status: isMaster ? 'Master' : 'Backup',
     effectivePriority: 200 - 10 * router.index,
@@ -95,20 +95,20 @@ function describeVrrp(model: RoutingModel, router: DemoRouter): object[] {
       shutdown: false,
       interface: 'uplink',
       advertisementInterval: 1000,
-      v4: family('vrrp4-10', '172.17.0.1', { garpTx: isMaster ? 1 : 0 }),
-      v6: family('vrrp6-10', '2001:db8:17::1', { neighborAdverTx: isMaster ? 1 : 0 }),
+      v4: describeFamily('vrrp4-10', '172.17.0.1', { garpTx: isMaster ? 1 : 0 }),
+      v6: describeFamily('vrrp6-10', '2001:db8:17::1', { neighborAdverTx: isMaster ? 1 : 0 }),
     },
   ];
 }
 
-/** BFD sessions with the providers. A peer that is shut down has no session. */
+/** BFD sessions with the transit providers. A peer that is shut down has no session. */
 function bfdPeers(model: RoutingModel, router: DemoRouter) {
   return model
     .peersOf(router)
     .filter(({ idle, peerGroup }) => peerGroup === 'CORE' && idle !== 'Admin')
     .map((peer) => ({
       peer,
-      key: {
+      sessionFields: {
         multihop: false,
         peer: peer.address,
         vrf: 'default',
@@ -118,20 +118,20 @@ function bfdPeers(model: RoutingModel, router: DemoRouter) {
 }
 
 const describeBfd = (model: RoutingModel, router: DemoRouter): object[] =>
-  bfdPeers(model, router).map(({ key, peer: { established, since } }) => {
+  bfdPeers(model, router).map(({ sessionFields, peer: { established, since } }) => {
     const seconds = Math.floor((model.state.clock.now() - since) / 1000);
     return {
-      ...key,
+      ...sessionFields,
       status: established ? 'up' : 'down',
       ...(established ? { uptime: seconds } : { downtime: seconds }),
     };
   });
 
 const describeBfdCounters = (model: RoutingModel, router: DemoRouter): object[] =>
-  bfdPeers(model, router).map(({ key, peer: { established, since } }) => {
+  bfdPeers(model, router).map(({ sessionFields, peer: { established, since } }) => {
     const packets = Math.floor((model.state.clock.now() - since) / 300);
     return {
-      ...key,
+      ...sessionFields,
       'control-packet-input': packets,
       'control-packet-output': packets,
       'session-up': 1,

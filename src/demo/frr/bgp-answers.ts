@@ -23,29 +23,29 @@ export function summarizeBgp(model: RoutingModel, router: DemoRouter, family: Fa
       peerGroupMemory: 128,
       peers: Object.fromEntries(
         peers.map((peer) => {
-          const received = paths.filter((path) => path.peer === peer.address).length;
-          return [peer.address, summarizePeer(peer, received, prefixCount, now)];
+          const prefixesReceived = paths.filter((path) => path.peer === peer.address).length;
+          return [peer.address, summarizePeer(peer, prefixesReceived, prefixCount, now)];
         }),
       ),
     },
   };
 }
 
-function summarizePeer(peer: DemoPeer, received: number, sent: number, now: number): object {
-  const messages = countKeepalives(peer, now);
+function summarizePeer(peer: DemoPeer, prefixesReceived: number, prefixesSent: number, now: number): object {
+  const keepalives = countKeepalives(peer, now);
   return {
     hostname: peer.description.split(' ')[0],
     remoteAs: peer.remoteAs,
     localAs: LOCAL_AS,
     version: 4,
-    msgRcvd: messages + 12,
-    msgSent: messages + 9,
+    msgRcvd: keepalives + 12,
+    msgSent: keepalives + 9,
     tableVersion: 0,
     outq: 0,
     inq: 0,
-    peerUptimeMsec: floorToSeconds(now - peer.since),
-    pfxRcd: peer.established ? received : 0,
-    pfxSnt: peer.established ? sent : 0,
+    peerUptimeMsec: truncateToWholeSeconds(now - peer.since),
+    pfxRcd: peer.established ? prefixesReceived : 0,
+    pfxSnt: peer.established ? prefixesSent : 0,
     state: peer.idle ? `Idle (${peer.idle})` : stateOf(peer),
     peerState: peer.idle ?? 'OK',
     connectionsEstablished: peer.dropped + (peer.established ? 1 : 0),
@@ -57,24 +57,24 @@ function summarizePeer(peer: DemoPeer, received: number, sent: number, now: numb
 
 const stateOf = ({ established, idle }: DemoPeer): string => (established ? 'Established' : idle ? 'Idle' : 'Active');
 
-const floorToSeconds = (ms: number): number => Math.max(0, Math.floor(ms / 1000) * 1000);
+const truncateToWholeSeconds = (ms: number): number => Math.max(0, Math.floor(ms / 1000) * 1000);
 
 const countKeepalives = ({ since }: DemoPeer, now: number): number =>
   Math.floor(Math.max(0, now - since) / KEEPALIVE_MS);
 
 /** `show bgp … neighbors PEER json` */
-export function describeNeighbor(model: RoutingModel, router: DemoRouter, name: string): object {
-  const peer = model.peerOf(router, name);
+export function describeNeighbor(model: RoutingModel, router: DemoRouter, address: string): object {
+  const peer = model.peerOf(router, address);
   if (!peer) return { bgpNoSuchNeighbor: true };
   const now = model.state.clock.now();
   const keepalives = countKeepalives(peer, now);
-  const paths = model.pathsOf(router).filter((path) => path.peer === name);
+  const paths = model.pathsOf(router).filter((path) => path.peer === address);
   const byFamily = <T>(value: (family: Family) => T) =>
     Object.fromEntries(peer.families.map((family) => [`${family}Unicast`, value(family)]));
   const countPaths = (family: Family) => paths.filter((path) => path.family === family).length;
   const session = {
     remoteRouterId: '192.0.2.1',
-    bgpTimerUpMsec: floorToSeconds(now - peer.since),
+    bgpTimerUpMsec: truncateToWholeSeconds(now - peer.since),
     bgpTimerHoldTimeMsecs: 9000,
     neighborCapabilities: { multiprotocolExtensions: byFamily(() => ({ advertisedAndReceived: true })) },
     hostLocal: peer.address.includes(':') ? '2001:db8:17::2' : `172.17.0.${2 + router.index}`,
@@ -84,7 +84,7 @@ export function describeNeighbor(model: RoutingModel, router: DemoRouter, name: 
     estimatedRttInMsecs: 1,
   };
   return {
-    [name]: {
+    [address]: {
       remoteAs: peer.remoteAs,
       localAs: LOCAL_AS,
       nbrDesc: peer.description,
@@ -123,10 +123,10 @@ export function describeTable(model: RoutingModel, router: DemoRouter, family: F
     if (path.family !== family) continue;
     routes[path.prefix] ??= [];
     const prefixPaths = routes[path.prefix] as object[];
-    const best = prefixPaths.length === 0 ? { bestpath: true } : {};
+    const bestPathFlag = prefixPaths.length === 0 ? { bestpath: true } : {};
     prefixPaths.push({
       valid: true,
-      ...best,
+      ...bestPathFlag,
       pathFrom: 'external',
       network: path.prefix,
       peerId: path.peer,

@@ -4,18 +4,17 @@ import { delay } from '../../engine/clock.ts';
 import { answer } from './answers.ts';
 import { type DemoRouter, type RoutingModel, routers } from './model.ts';
 
-/** Time that vtysh needs to start. */
-const VTYSH_MS = 40;
+const VTYSH_STARTUP_MS = 40;
 
-interface Run {
+interface VtyshRun {
   readonly stdout: string;
   readonly exitCode: number;
   readonly endsAt: number;
 }
 
-/** The part of LXD's API that runs vtysh in a router: exec with recorded output. */
+/** Simulates the LXD endpoints that rackwatch uses to run vtysh in a router: exec with `record-output`. */
 export function createExecApi(model: RoutingModel): Server {
-  const runs = new Map<string, Run>();
+  const runs = new Map<string, VtyshRun>();
   return createServer((request, response) => {
     handle(model, runs, request, response).catch(() => response.destroy());
   });
@@ -23,7 +22,7 @@ export function createExecApi(model: RoutingModel): Server {
 
 async function handle(
   model: RoutingModel,
-  runs: Map<string, Run>,
+  runs: Map<string, VtyshRun>,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
@@ -33,11 +32,11 @@ async function handle(
   if (kind === 'operations' && action === 'wait') return awaitRun(runs, name, response);
   const id = /exec_(\d+)\.std/.exec(pathname)?.[1] ?? '';
   const run = runs.get(id);
-  if (!run) return fail(response, 404, 'Not Found');
+  if (!run) return sendError(response, 404, 'Not Found');
   if (request.method === 'DELETE') {
     // The client deletes stderr last.
     if (pathname.endsWith('.stderr')) runs.delete(id);
-    return reply(response, 200, { type: 'sync', status_code: 200, metadata: {} });
+    return sendJson(response, 200, { type: 'sync', status_code: 200, metadata: {} });
   }
   response.setHeader('content-type', 'application/octet-stream');
   response.end(pathname.endsWith('.stdout') ? run.stdout : '');
@@ -47,21 +46,21 @@ let runCount = 0;
 
 async function startRun(
   model: RoutingModel,
-  runs: Map<string, Run>,
+  runs: Map<string, VtyshRun>,
   name: string,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
   const { command } = (await json(request)) as { command: readonly string[] };
   const router = routers.find((candidate) => candidate.name === name);
-  if (!router) return fail(response, 404, 'Instance not found');
-  if (!model.isRunning(router)) return fail(response, 400, 'Instance is not running');
+  if (!router) return sendError(response, 404, 'Instance not found');
+  if (!model.isRunning(router)) return sendError(response, 400, 'Instance is not running');
   const id = String(++runCount);
-  runs.set(id, { ...runVtysh(model, router, command), endsAt: Date.now() + VTYSH_MS });
-  reply(response, 202, { type: 'async', status_code: 103, operation: `/1.0/operations/${id}`, metadata: {} });
+  runs.set(id, { ...runVtysh(model, router, command), endsAt: Date.now() + VTYSH_STARTUP_MS });
+  sendJson(response, 202, { type: 'async', status_code: 103, operation: `/1.0/operations/${id}`, metadata: {} });
 }
 
-function runVtysh(model: RoutingModel, router: DemoRouter, argv: readonly string[]): Omit<Run, 'endsAt'> {
+function runVtysh(model: RoutingModel, router: DemoRouter, argv: readonly string[]): Omit<VtyshRun, 'endsAt'> {
   let stdout = '';
   for (const [index, argument] of argv.entries()) {
     if (argument !== '-c') continue;
@@ -73,19 +72,19 @@ function runVtysh(model: RoutingModel, router: DemoRouter, argv: readonly string
   return { stdout, exitCode: 0 };
 }
 
-async function awaitRun(runs: ReadonlyMap<string, Run>, id: string, response: ServerResponse): Promise<void> {
+async function awaitRun(runs: ReadonlyMap<string, VtyshRun>, id: string, response: ServerResponse): Promise<void> {
   const run = runs.get(id);
-  if (!run) return fail(response, 404, 'Operation not found');
+  if (!run) return sendError(response, 404, 'Operation not found');
   await delay(Math.max(0, run.endsAt - Date.now()));
   const output = { 1: `/1.0/instances/x/logs/exec_${id}.stdout`, 2: `/1.0/instances/x/logs/exec_${id}.stderr` };
   const metadata = { status_code: 200, err: '', metadata: { return: run.exitCode, output } };
-  reply(response, 200, { type: 'sync', status_code: 200, metadata });
+  sendJson(response, 200, { type: 'sync', status_code: 200, metadata });
 }
 
-const fail = (response: ServerResponse, status: number, error: string): void =>
-  reply(response, status, { type: 'error', status_code: 0, error_code: status, error, metadata: null });
+const sendError = (response: ServerResponse, status: number, error: string): void =>
+  sendJson(response, status, { type: 'error', status_code: 0, error_code: status, error, metadata: null });
 
-function reply(response: ServerResponse, status: number, body: object): void {
+function sendJson(response: ServerResponse, status: number, body: object): void {
   response.writeHead(status, { 'content-type': 'application/json' });
   response.end(JSON.stringify(body));
 }

@@ -10,7 +10,7 @@ import { answer, daemonNames, daemonOf } from './answers.ts';
 import { createExecApi } from './exec-server.ts';
 import { type DemoRouter, RoutingModel, routers } from './model.ts';
 
-/** Starts the three routers. The first two have vty sockets; the third is read by running vtysh through LXD. */
+/** Starts the three routers. rackwatch reads two through vty sockets, and the third by running vtysh through LXD. */
 export async function startFrr(state: RackState): Promise<SimulatedSystem> {
   const model = new RoutingModel(state);
   const folder = await mkdtemp(join(tmpdir(), 'rackwatch-frr-'));
@@ -24,11 +24,11 @@ export async function startFrr(state: RackState): Promise<SimulatedSystem> {
       routerConfigs.push({ name, lxd });
       continue;
     }
-    const sockets = join(folder, name);
-    await mkdir(sockets);
+    const socketFolder = join(folder, name);
+    await mkdir(socketFolder);
     for (const daemon of daemonNames)
-      servers.push(await listen(createVtyServer(model, router, daemon), join(sockets, `${daemon}.vty`)));
-    routerConfigs.push({ name, sockets });
+      servers.push(await listen(createVtyServer(model, router, daemon), join(socketFolder, `${daemon}.vty`)));
+    routerConfigs.push({ name, sockets: socketFolder });
   }
   return {
     config: {
@@ -43,7 +43,7 @@ export async function startFrr(state: RackState): Promise<SimulatedSystem> {
   };
 }
 
-/** The socket of a daemon. Commands end with NUL. A stopped daemon closes its connections. */
+/** Serves the vty socket of a daemon. Commands end with a NUL byte. A stopped daemon closes its connections. */
 const createVtyServer = (model: RoutingModel, router: DemoRouter, daemon: string): Server =>
   createServer((socket) => {
     let received = '';
@@ -53,9 +53,9 @@ const createVtyServer = (model: RoutingModel, router: DemoRouter, daemon: string
       const commands = (received + text).split('\0');
       received = commands.pop() as string;
       for (const command of commands) {
-        const handler = daemonOf(command) ?? daemon;
+        const targetDaemon = daemonOf(command) ?? daemon;
         const [reply, status] =
-          handler === daemon ? answer(model, router, command) : [`% Unknown command: ${command}\n`, 2];
+          targetDaemon === daemon ? answer(model, router, command) : [`% Unknown command: ${command}\n`, 2];
         socket.write(Buffer.concat([Buffer.from(reply), Buffer.from([0, 0, 0, status])]));
       }
     });

@@ -21,7 +21,7 @@ export interface DemoPeer {
   readonly idle: 'Admin' | 'PfxCt' | undefined;
   /** Number of times that the session was lost since the router started. */
   readonly dropped: number;
-  /** Time of the last change, in milliseconds since the epoch. */
+  /** Time of the last session state change, in milliseconds since the epoch. */
   readonly since: number;
 }
 
@@ -42,10 +42,10 @@ export const routers: readonly DemoRouter[] = instances
   .filter(({ name, project }) => project === 'infra' && /^frr\d$/.test(name))
   .map((instance, index) => ({ name: instance.name, index, instance }));
 
-/** Number of peers other than providers, hosts and routers. */
+/** Customers are all peers except the four sessions with transit providers, the hosts and the other routers. */
 const customerCount = rackSize().peers - 4 - members.length - (routers.length - 1);
 
-/** Addresses: providers in 192.0.2.0/24 (RFC 5737), routers and hosts on the OVN uplink. */
+/** Routers and hosts have addresses on the OVN uplink network. Transit providers are in 192.0.2.0/24 (RFC 5737). */
 const routerAddress = (index: number): string => `172.17.0.${2 + index}`;
 /** Skips 172.17.0.100 and above, which the OVN routers of the networks use. */
 const hostAddress = (index: number): string => `172.17.${index < 89 ? 0 : 1}.${11 + index}`;
@@ -71,34 +71,34 @@ export class RoutingModel {
     return this.state.placementOf(router.instance).since;
   }
 
-  /** Whether the router is VRRP master. Without a fault, only the first running router is master. */
-  isMaster(router: DemoRouter): boolean {
+  /** Only the first running router is master, unless the fault `extraVrrpMasters` is set. */
+  isVrrpMaster(router: DemoRouter): boolean {
     return (
       routers.find((other) => this.isRunning(other)) === router || this.state.faults.extraVrrpMasters.has(router.name)
     );
   }
 
   isDaemonRunning(router: DemoRouter, daemon: string): boolean {
-    return this.hasDaemon(router, daemon) && !this.state.faults.downDaemons.has(`${router.name}/${daemon}`);
+    return this.isDaemonEnabled(router, daemon) && !this.state.faults.downDaemons.has(`${router.name}/${daemon}`);
   }
 
-  hasDaemon(router: DemoRouter, daemon: string): boolean {
+  isDaemonEnabled(router: DemoRouter, daemon: string): boolean {
     return !this.state.faults.disabledDaemons.has(`${router.name}/${daemon}`);
   }
 
   peersOf(router: DemoRouter): DemoPeer[] {
-    const customers = Array.from({ length: customerCount }, (_, index) => this.#customerOf(router, index));
-    return [...this.#announcersOf(router), ...customers];
+    const customers = Array.from({ length: customerCount }, (_, index) => this.#customerPeerOf(router, index));
+    return [...this.#announcingPeersOf(router), ...customers];
   }
 
   peerOf(router: DemoRouter, address: string): DemoPeer | undefined {
     const index = customerIndex(address);
-    if (index === undefined) return this.#announcersOf(router).find((peer) => peer.address === address);
-    return index < customerCount ? this.#customerOf(router, index) : undefined;
+    if (index === undefined) return this.#announcingPeersOf(router).find((peer) => peer.address === address);
+    return index < customerCount ? this.#customerPeerOf(router, index) : undefined;
   }
 
   /** Most peers of a large cluster are customers: they receive all routes and announce none. */
-  #customerOf(router: DemoRouter, index: number): DemoPeer {
+  #customerPeerOf(router: DemoRouter, index: number): DemoPeer {
     const address = customerAddress(index);
     return {
       address,
@@ -110,10 +110,10 @@ export class RoutingModel {
     };
   }
 
-  /** Peers that announce routes: providers, hosts and other routers. */
-  #announcersOf(router: DemoRouter): DemoPeer[] {
+  /** Peers that announce routes: transit providers, hosts and other routers. */
+  #announcingPeersOf(router: DemoRouter): DemoPeer[] {
     const startedAt = this.startedAt(router);
-    const peer = (
+    const createPeer = (
       address: string,
       remoteAs: number,
       peerGroup: string,
@@ -129,26 +129,25 @@ export class RoutingModel {
       ...this.#sessionWith(address, startedAt, ...peerState),
     });
     const providers = [1, 2].flatMap((n) => [
-      peer(`192.0.2.${n}`, TRANSIT_AS, 'CORE', `core${n} IPv4`, ['ipv4']),
-      peer(`2001:db8:ff::${n}`, TRANSIT_AS, 'CORE', `core${n} IPv6`, ['ipv6']),
+      createPeer(`192.0.2.${n}`, TRANSIT_AS, 'CORE', `core${n} IPv4`, ['ipv4']),
+      createPeer(`2001:db8:ff::${n}`, TRANSIT_AS, 'CORE', `core${n} IPv6`, ['ipv6']),
     ]);
     const hosts = members.map(({ name }, index) => {
       const peerState = [this.state.isReachable(name), this.state.bootedAt(name)] as const;
-      return peer(hostAddress(index), HOST_AS, 'HOSTS', name, ['ipv4', 'ipv6'], ...peerState);
+      return createPeer(hostAddress(index), HOST_AS, 'HOSTS', name, ['ipv4', 'ipv6'], ...peerState);
     });
     const otherRouters = routers
       .filter((other) => other !== router)
       .map((other) => {
         const peerState = [this.isRunning(other), this.startedAt(other)] as const;
-        return peer(routerAddress(other.index), LOCAL_AS, '', other.name, ['ipv4', 'ipv6'], ...peerState);
+        return createPeer(routerAddress(other.index), LOCAL_AS, '', other.name, ['ipv4', 'ipv6'], ...peerState);
       });
     return [...providers, ...hosts, ...otherRouters];
   }
 
-  /** @param startedAt start of the router */
-  #sessionWith(address: string, startedAt: number, isPeerUp = true, peerStartedAt = startedAt) {
+  #sessionWith(address: string, routerStartedAt: number, isPeerUp = true, peerStartedAt = routerStartedAt) {
     const { faults, sessionOutages } = this.state;
-    const outages = sessionOutages.spansOf(address).filter(({ from }) => from >= startedAt);
+    const outages = sessionOutages.spansOf(address).filter(({ from }) => from >= routerStartedAt);
     const hasOutage = sessionOutages.isActive(address);
     const idle: DemoPeer['idle'] = faults.shutdownPeers.has(address)
       ? 'Admin'
@@ -160,43 +159,43 @@ export class RoutingModel {
       established,
       idle,
       dropped: outages.length + (established || hasOutage ? 0 : 1),
-      since: Math.max(startedAt, peerStartedAt, ...outages.map(({ from, to = from }) => to)),
+      since: Math.max(routerStartedAt, peerStartedAt, ...outages.map(({ from, to = from }) => to)),
     };
   }
 
   /** All paths in the BGP table: default routes from the providers, and the routes that LXD announces on the hosts. */
   pathsOf(router: DemoRouter): DemoPath[] {
-    const established = new Map(this.#announcersOf(router).map((peer) => [peer.address, peer.established]));
+    const establishedByPeer = new Map(this.#announcingPeersOf(router).map((peer) => [peer.address, peer.established]));
     return [...defaultRoutes, ...this.#announcedPaths()].filter(
-      ({ peer, prefix }) => established.get(peer) && !this.state.faults.withdrawnPrefixes.has(prefix),
+      ({ peer, prefix }) => establishedByPeer.get(peer) && !this.state.faults.withdrawnPrefixes.has(prefix),
     );
   }
 
   #announcedPaths(): DemoPath[] {
-    const subnets = members.flatMap((_, index) =>
+    const subnetPaths = members.flatMap((_, index) =>
       networks.flatMap(({ ipv4, ipv6, routed, uplinkIpv4, uplinkIpv6 }): DemoPath[] => {
         const peer = hostAddress(index);
         const ipv6Path: DemoPath = { prefix: ipv6, family: 'ipv6', nexthop: uplinkIpv6, peer };
         return routed ? [ipv6Path, { prefix: ipv4, family: 'ipv4', nexthop: uplinkIpv4, peer }] : [ipv6Path];
       }),
     );
-    const ipv4Path = (prefix: string, network: string | undefined, member: number): DemoPath => {
+    const ipv4Path = (prefix: string, network: string | undefined, memberIndex: number): DemoPath => {
       const nexthop = networks.find(({ name }) => name === network)?.uplinkIpv4 ?? '';
-      return { prefix, family: 'ipv4', nexthop, peer: hostAddress(member) };
+      return { prefix, family: 'ipv4', nexthop, peer: hostAddress(memberIndex) };
     };
-    const external = instances.flatMap((instance) => {
+    const externalPaths = instances.flatMap((instance) => {
       const { location, running } = this.state.placementOf(instance);
       if (!instance.externalRoute || !running) return [];
-      const member = members.findIndex(({ name }) => name === location);
-      return [ipv4Path(instance.externalRoute, instance.network, member)];
+      const memberIndex = members.findIndex(({ name }) => name === location);
+      return [ipv4Path(instance.externalRoute, instance.network, memberIndex)];
     });
-    const listeners = members.flatMap((_, member) =>
+    const listenerPaths = members.flatMap((_, memberIndex) =>
       [...forwards, ...loadBalancers].map(({ listenAddress, network }) =>
-        ipv4Path(`${listenAddress}/32`, network, member),
+        ipv4Path(`${listenAddress}/32`, network, memberIndex),
       ),
     );
     const strayPaths = [...this.state.faults.strayPrefixes].map((prefix) => ipv4Path(prefix, networks[0]?.name, 0));
-    return [...subnets, ...external, ...listeners, ...strayPaths];
+    return [...subnetPaths, ...externalPaths, ...listenerPaths, ...strayPaths];
   }
 }
 

@@ -40,11 +40,11 @@ const describeWarning = (
   status,
 });
 
-const HEARTBEAT_MS = 10_000;
+const HEARTBEAT_INTERVAL_MS = 10_000;
 
 /** The warning that the leader raises for each missed heartbeat. It is resolved when the member returns. */
 function describeOutage(member: string, { from, to }: Span, address: string, state: RackState) {
-  const missedHeartbeats = Math.floor(((to ?? state.clock.now()) - from) / HEARTBEAT_MS);
+  const missedHeartbeats = Math.floor(((to ?? state.clock.now()) - from) / HEARTBEAT_INTERVAL_MS);
   const reporter = members.find(({ name }) => name !== member && state.isReachable(name))?.name;
   if (missedHeartbeats === 0 || !reporter) return [];
   const host = address.replace('https://', '');
@@ -53,9 +53,9 @@ function describeOutage(member: string, { from, to }: Span, address: string, sta
     severity: 'low',
     message: `Failed to send heartbeat request: Put "${address}/internal/database": dial tcp ${host}: connect: no route to host`,
     member: reporter,
-    at: from + HEARTBEAT_MS,
+    at: from + HEARTBEAT_INTERVAL_MS,
   } as const;
-  const lastSeenAt = from + missedHeartbeats * HEARTBEAT_MS;
+  const lastSeenAt = from + missedHeartbeats * HEARTBEAT_INTERVAL_MS;
   return [describeWarning(warning, lastSeenAt, missedHeartbeats, to === undefined ? 'new' : 'resolved')];
 }
 
@@ -76,7 +76,7 @@ export const maintenanceOperations = (state: RackState) =>
     project: 'default',
     member,
     operation: describeOperation(
-      maintenanceKinds[kind],
+      maintenanceDescriptions[kind],
       // A healing operation runs on the leader, because the member is dead.
       kind === 'heal' ? leaderOf(state) : member,
       from,
@@ -85,7 +85,7 @@ export const maintenanceOperations = (state: RackState) =>
     ),
   }));
 
-const maintenanceKinds = {
+const maintenanceDescriptions = {
   evacuate: 'Evacuating cluster member',
   heal: 'Healing cluster',
   restore: 'Restoring cluster member',
@@ -93,7 +93,7 @@ const maintenanceKinds = {
 
 const leaderOf = (state: RackState): string => members.find(({ name }) => state.isReachable(name))?.name ?? '';
 
-/** Every ten minutes, the backup of the next instance starts. */
+/** A backup starts every ten minutes. The instances are backed up in turn. */
 function backupOperations(state: RackState) {
   const now = state.clock.now();
   const backupNumber = Math.floor(now / BACKUP_INTERVAL_MS);

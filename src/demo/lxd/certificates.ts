@@ -13,7 +13,7 @@ function identityOf(name: string, isExpiring: boolean): Identity {
   return identity;
 }
 
-/** The certificate that the API reports to simulate an expiring cluster certificate. TLS keeps the original one. */
+/** A cluster certificate that expires soon. Only the API reports it; TLS connections still use the original one. */
 export const expiringClusterCertificate = (): string => identityOf('cluster', true).certificate;
 
 /** `GET /1.0/certificates?recursion=1` */

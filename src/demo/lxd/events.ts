@@ -18,16 +18,19 @@ interface Client {
   readonly send: (text: string) => void;
 }
 
-const POLL_MS = 250;
+const POLL_INTERVAL_MS = 250;
 
-/** Lifecycle events that LXD sends at the end of these operations. */
-const memberActions: Readonly<Record<string, string>> = {
+/** The lifecycle event that LXD sends when an operation ends, by the description of the operation. */
+const actionsByOperation: Readonly<Record<string, string>> = {
   'Evacuating cluster member': 'cluster-member-evacuated',
   'Healing cluster': 'cluster-member-healed',
   'Restoring cluster member': 'cluster-member-restored',
 };
 
-/** Changes of these faults send `config-updated` to refresh clients. Real ones develop slowly or follow an event. */
+/**
+ * When one of these faults changes, the demo sends `config-updated`, so that rackwatch refreshes its data at once.
+ * In a real cluster, these faults develop slowly or are accompanied by an event.
+ */
 const serverFaults = [
   'clockOffsets',
   'deletedPeers',
@@ -40,12 +43,12 @@ const serverFaults = [
   'localPoolRatios',
   'oldKernels',
 ] as const satisfies (keyof RackFaults)[];
-/** A change of these faults sends `instance-updated`. */
+/** When one of these faults changes, the demo sends `instance-updated`. */
 const instanceFaults = ['failedSnapshots', 'fullDisks', 'silentAgents'] as const satisfies (keyof RackFaults)[];
 
 /**
  * `GET /1.0/events`: sends the events of the whole cluster to the clients of all members. The simulated state is a
- * function of time, so events are derived from its changes at regular intervals.
+ * function of time, so this class polls it and derives events from the changes.
  */
 export class EventServer {
   readonly #state: RackState;
@@ -53,7 +56,7 @@ export class EventServer {
   #timer: NodeJS.Timeout | undefined;
   #operations = new Map<string, MemberOperation>();
   #placements: readonly Placement[] = [];
-  #faults = '';
+  #serverFaultsJson = '';
   #faultyInstances: readonly string[] = [];
   #newestSnapshotAt = 0;
 
@@ -66,7 +69,7 @@ export class EventServer {
     if (this.#clients.size === 0) {
       // Records the current state before the client is added, so that it receives no events for earlier changes.
       this.#poll();
-      this.#timer = setInterval(() => this.#poll(), POLL_MS).unref();
+      this.#timer = setInterval(() => this.#poll(), POLL_INTERVAL_MS).unref();
     }
     const client = { member, socket, send: acceptWebSocket(request, socket) };
     this.#clients.add(client);
@@ -77,7 +80,7 @@ export class EventServer {
     });
   }
 
-  /** Sends the changes since the last call. */
+  /** Sends events for all changes since the last call. */
   #poll(): void {
     for (const { member, socket } of this.#clients) if (!this.#state.isReachable(member)) socket.destroy();
     const operations = new Map(
@@ -94,27 +97,27 @@ export class EventServer {
   #pollInstances(): void {
     const placements = instances.map((instance) => this.#state.placementOf(instance));
     for (const [index, { name, project, uuid }] of instances.entries()) {
-      const [before, now] = [this.#placements[index], placements[index]];
-      if (!before || !now) continue;
-      const hasMoved = before.location !== now.location;
+      const [before, after] = [this.#placements[index], placements[index]];
+      if (!before || !after) continue;
+      const hasMoved = before.location !== after.location;
       const send = (action: string, location: string, instanceName = name) =>
         this.#sendLifecycle(action, urlOf('instances', instanceName, project), location, project);
-      if (before.running && (hasMoved || !now.running)) send('instance-shutdown', before.location);
+      if (before.running && (hasMoved || !after.running)) send('instance-shutdown', before.location);
       if (hasMoved) {
-        // A move creates a copy with another name, which then replaces the original.
-        send('instance-created', now.location, `lxd-move-of-${uuid}`);
+        // LXD moves an instance by creating a copy under a temporary name, which then replaces the original.
+        send('instance-created', after.location, `lxd-move-of-${uuid}`);
         send('instance-deleted', before.location);
-        send('instance-renamed', now.location);
+        send('instance-renamed', after.location);
       }
-      if (now.running && (hasMoved || !before.running)) send('instance-started', now.location);
+      if (after.running && (hasMoved || !before.running)) send('instance-started', after.location);
     }
     this.#placements = placements;
   }
 
   #pollFaults(): void {
-    const faults = JSON.stringify(serverFaults.map((name) => [...this.#state.faults[name]]));
-    if (faults !== this.#faults) this.#sendLifecycle('config-updated', '/1.0', '', 'default');
-    this.#faults = faults;
+    const json = JSON.stringify(serverFaults.map((name) => [...this.#state.faults[name]]));
+    if (json !== this.#serverFaultsJson) this.#sendLifecycle('config-updated', '/1.0', '', 'default');
+    this.#serverFaultsJson = json;
     const faultyInstances = instanceFaults.flatMap((name) => [...this.#state.faults[name].keys()]);
     if (faultyInstances.join() === this.#faultyInstances.join()) return;
     for (const key of new Set([...faultyInstances, ...this.#faultyInstances])) {
@@ -124,7 +127,7 @@ export class EventServer {
     this.#faultyInstances = faultyInstances;
   }
 
-  /** All snapshots are created at the same time. */
+  /** All scheduled snapshots are created at the same time, so one timestamp is enough to detect new ones. */
   #pollSnapshots(): void {
     const [, newestAt] = snapshotTimes('', this.#state);
     if (newestAt === this.#newestSnapshotAt) return;
@@ -146,7 +149,7 @@ export class EventServer {
   #sendEnd({ member, operation }: MemberOperation): void {
     const { description, location } = operation;
     this.#send('operation', { ...operation, status: 'Success', status_code: 200 }, location);
-    const action = memberActions[description];
+    const action = actionsByOperation[description];
     if (action) this.#sendLifecycle(action, `/1.0/cluster/members/${member}`, location, 'default');
   }
 

@@ -1,4 +1,4 @@
-/** The metric families of LXD 5.21 in the order of its output. Types that are wrong in LXD are also wrong here. */
+/** The metric families of LXD 5.21 in the order of its output. LXD's mistakes in the types are reproduced. */
 export const families: readonly (readonly [name: string, type: 'counter' | 'gauge', help: string])[] = [
   ['lxd_api_requests_completed_total', 'counter', 'The total number of completed API requests.'],
   ['lxd_api_requests_ongoing', 'gauge', 'The number of API requests currently being handled.'],

@@ -25,14 +25,14 @@ const images: readonly DemoImage[] = [
 export function listImages(request: ApiRequest): unknown[] {
   const project = projectOf(request);
   if (!allProjects.includes(project)) throw new ApiError(404, 'Project not found');
-  const owner = projectsWithImages.includes(project) ? project : 'default';
-  return images.filter((image) => image.project === owner).map((image) => describeImage(image, request.state));
+  const owningProject = projectsWithImages.includes(project) ? project : 'default';
+  return images.filter((image) => image.project === owningProject).map((image) => describeImage(image, request.state));
 }
 
 function describeImage(image: DemoImage, state: RackState) {
   const { alias, os, release, sizeBytes, type } = image;
   const ageMs = (state.faults.imageAges.get(image.project) ?? 0) * DAY_MS;
-  const storedAt = alias ? lastRelease(state.clock.now() - ageMs) : Date.UTC(2026, 5, 11, 9, 20);
+  const storedAt = alias ? lastDownloadAt(state.clock.now() - ageMs) : Date.UTC(2026, 5, 11, 9, 20);
   const architecture = 'amd64';
   return {
     auto_update: alias !== undefined,
@@ -48,7 +48,7 @@ function describeImage(image: DemoImage, state: RackState) {
       .update(`${urlOf(type, release, image.project)}/${storedAt}`)
       .digest('hex'),
     size: sizeBytes,
-    ...(alias ? { update_source: sourceOf(alias, type) } : {}),
+    ...(alias ? { update_source: updateSourceOf(alias, type) } : {}),
     type,
     created_at: formatTime(storedAt - 3_600_000),
     last_used_at: formatTime(storedAt + 3_600_000),
@@ -56,7 +56,7 @@ function describeImage(image: DemoImage, state: RackState) {
   };
 }
 
-const sourceOf = (alias: string, image_type: DemoImage['type']) => ({
+const updateSourceOf = (alias: string, image_type: DemoImage['type']) => ({
   alias,
   certificate: '',
   protocol: 'simplestreams',
@@ -65,7 +65,8 @@ const sourceOf = (alias: string, image_type: DemoImage['type']) => ({
 });
 
 const DAY_MS = 86_400_000;
-const RELEASED_AT_MS = 8 * 3_600_000;
+const DOWNLOAD_TIME_OF_DAY_MS = 8 * 3_600_000;
 
 /** Ubuntu publishes images daily, and LXD downloads them at 08:00. */
-const lastRelease = (now: number): number => Math.floor((now - RELEASED_AT_MS) / DAY_MS) * DAY_MS + RELEASED_AT_MS;
+const lastDownloadAt = (now: number): number =>
+  Math.floor((now - DOWNLOAD_TIME_OF_DAY_MS) / DAY_MS) * DAY_MS + DOWNLOAD_TIME_OF_DAY_MS;

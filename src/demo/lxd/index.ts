@@ -9,10 +9,10 @@ import type { SimulatedSystem } from '../system.ts';
 import { EventServer } from './events.ts';
 import { createMemberServer } from './server.ts';
 
-/** Time that LXD waits for an unreachable member. */
+/** How long LXD waits for an event connection to an unreachable member before it fails the request. */
 const EVENT_WAIT_MS = 10_000;
 
-const links = [
+const linkRoles = [
   { device: 'bond-sw01.50', role: 'wan' },
   { device: 'bond-sw01.51', role: 'uplink' },
   { device: 'bond-sw01.52', role: 'hosts' },
@@ -25,33 +25,33 @@ const links = [
 export async function startLxd(state: RackState, eventWaitMs = EVENT_WAIT_MS): Promise<SimulatedSystem> {
   const hosts = [members[0]?.name as string, '127.0.0.1', '::1'];
   const identity = createIdentity({ commonName: `root@${hosts[0]}`, usage: 'server', hosts });
-  const client = createIdentity({ commonName: 'rackwatch', usage: 'client' });
+  const clientIdentity = createIdentity({ commonName: 'rackwatch', usage: 'client' });
   const addresses = new Map<string, string>();
-  const common = {
+  const commonOptions = {
     state,
     events: new EventServer(state),
     identity,
-    trusted: client.fingerprint,
+    trusted: clientIdentity.fingerprint,
     addresses,
     eventWaitMs,
   };
   const servers: RunningServer[] = [];
   for (const { name: member } of members) {
-    const server = await listen(createMemberServer({ ...common, member }));
+    const server = await listen(createMemberServer({ ...commonOptions, member }));
     servers.push(server);
     addresses.set(member, `https://127.0.0.1:${server.port}`);
   }
   const directory = await mkdtemp(join(tmpdir(), 'rackwatch-demo-'));
   const files = { certificate: 'client.crt', key_file: 'client.key', server_certificate: 'cluster.crt' };
   const write = (name: string, text: string) => writeFile(join(directory, name), text, { mode: 0o600 });
-  await write(files.certificate, client.certificate);
-  await write(files.key_file, client.key);
+  await write(files.certificate, clientIdentity.certificate);
+  await write(files.key_file, clientIdentity.key);
   await write(files.server_certificate, identity.certificate);
   return {
     config: {
       endpoints: [...addresses.values()],
       ...Object.fromEntries(Object.entries(files).map(([key, name]) => [key, join(directory, name)])),
-      links,
+      links: linkRoles,
     },
     close: async () => {
       await Promise.all(servers.map((server) => server.close()));

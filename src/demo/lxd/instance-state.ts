@@ -32,7 +32,7 @@ export function instanceState(instance: DemoInstance, state: RackState) {
       swap_usage: 0,
       swap_usage_peak: 0,
     },
-    network: { eth0: eth0(instance, load), lo: loopback },
+    network: { eth0: describeNic(instance, load), lo: loopback },
     pid: 4000 + Math.floor(fractionOf(`${instance.uuid}/pid`) * 60_000),
     // LXD reports -1 if the agent of a virtual machine does not respond.
     processes: state.faults.silentAgents.has(instance.key) ? -1 : load.processes,
@@ -41,9 +41,9 @@ export function instanceState(instance: DemoInstance, state: RackState) {
   };
 }
 
-const noErrors = { errors_received: 0, errors_sent: 0, packets_dropped_outbound: 0, packets_dropped_inbound: 0 };
+const zeroErrors = { errors_received: 0, errors_sent: 0, packets_dropped_outbound: 0, packets_dropped_inbound: 0 };
 
-function eth0(instance: DemoInstance, { receivedBytes, receivedPackets, sentBytes, sentPackets }: InstanceLoad) {
+function describeNic(instance: DemoInstance, { receivedBytes, receivedPackets, sentBytes, sentPackets }: InstanceLoad) {
   return {
     addresses: [
       { family: 'inet', address: instance.ipv4, netmask: '24', scope: 'global' },
@@ -54,7 +54,7 @@ function eth0(instance: DemoInstance, { receivedBytes, receivedPackets, sentByte
       bytes_sent: sentBytes,
       packets_received: receivedPackets,
       packets_sent: sentPackets,
-      ...noErrors,
+      ...zeroErrors,
     },
     hwaddr: instance.mac,
     host_name: hostInterfaceOf(instance),
@@ -69,7 +69,7 @@ const loopback = {
     { family: 'inet', address: '127.0.0.1', netmask: '8', scope: 'local' },
     { family: 'inet6', address: '::1', netmask: '128', scope: 'local' },
   ],
-  counters: { bytes_received: 0, bytes_sent: 0, packets_received: 0, packets_sent: 0, ...noErrors },
+  counters: { bytes_received: 0, bytes_sent: 0, packets_received: 0, packets_sent: 0, ...zeroErrors },
   hwaddr: '',
   host_name: '',
   mtu: 65536,

@@ -1,4 +1,4 @@
-import { usedDiskOf } from '../load.ts';
+import { usedDiskBytesOf } from '../load.ts';
 import type { Placement } from '../placements.ts';
 import { type DemoInstance, instances } from '../rack.ts';
 import type { RackState } from '../state.ts';
@@ -10,14 +10,14 @@ import { poolOf } from './storage.ts';
 import { instancesWithVolume, snapshotSchedule, snapshotTimes } from './volumes.ts';
 
 const DAY_MS = 86_400_000;
-const BASE_IMAGE = '4b8d7e1f0c2a96535e1d8f7a6b3c9024d5e6f7081928374655647382910abcde';
+const BASE_IMAGE_FINGERPRINT = '4b8d7e1f0c2a96535e1d8f7a6b3c9024d5e6f7081928374655647382910abcde';
 
-/** `GET /1.0/instances` of one project or of all, with any recursion. */
+/** `GET /1.0/instances` for one project or all projects. Supports all values of `recursion`. */
 export function listInstances(request: ApiRequest): unknown[] {
   const project = projectOf(request);
-  const isForAll = isForAllProjects(request);
-  if (!isForAll && !allProjects.includes(project)) throw new ApiError(404, 'Project not found');
-  const selected = instances.filter((instance) => isForAll || instance.project === project);
+  const includesAllProjects = isForAllProjects(request);
+  if (!includesAllProjects && !allProjects.includes(project)) throw new ApiError(404, 'Project not found');
+  const selected = instances.filter((instance) => includesAllProjects || instance.project === project);
   const recursion = Number(request.query.get('recursion'));
   if (recursion === 0) return selected.map((instance) => urlOf('instances', instance.name, instance.project));
   return selected.map((instance) => describeInstance(instance, request.state, recursion === 2));
@@ -97,7 +97,7 @@ const createdAt = (instance: DemoInstance): number =>
 function configOf(instance: DemoInstance, { origin, running }: Placement): Record<string, string> {
   const { cpus, kind, memoryBytes, pinned, stopped, uuid } = instance;
   const gib = memoryBytes / 2 ** 30;
-  // Evacuations stop pinned instances, which LXD starts again afterwards.
+  // An evacuation stops instances that cannot move. LXD records them as running, so that a restore starts them.
   const wasRunning = running || (pinned && !stopped);
   return {
     // The project `games` does not set boot.autostart. Its instances start with their host if they ran before.
@@ -108,10 +108,10 @@ function configOf(instance: DemoInstance, { origin, running }: Placement): Recor
     'image.os': 'Ubuntu',
     'image.release': 'noble',
     'image.type': kind === 'container' ? 'squashfs' : 'disk-kvm.img',
-    // Databases are pinned to CPUs; other instances have a number of CPUs.
+    // Databases are limited to specific CPUs; other instances only have a CPU count.
     'limits.cpu': instance.project === 'db' && cpus > 1 ? `0-${cpus - 1}` : String(cpus),
     'limits.memory': gib % 2 === 0 ? `${gib}GiB` : `${gib * 1024}MiB`,
-    'volatile.base_image': BASE_IMAGE,
+    'volatile.base_image': BASE_IMAGE_FINGERPRINT,
     'volatile.cloud-init.instance-id': uuid,
     'volatile.eth0.host_name': hostInterfaceOf(instance),
     'volatile.eth0.hwaddr': instance.mac,
@@ -154,11 +154,11 @@ function snapshotsOf(instance: DemoInstance, state: RackState) {
     name: `snap-${new Date(time).toISOString().slice(0, 10)}`,
     profiles,
     stateful,
-    size: Math.round(usedDiskOf(instance, state) * 0.02),
+    size: Math.round(usedDiskBytesOf(instance, state) * 0.02),
   }));
 }
 
-/** `GET /1.0/instances/NAME/files?path=PATH`: only /etc/frr, which rackwatch lists to discover routers. */
+/** `GET /1.0/instances/NAME/files?path=PATH`. Only supports /etc/frr, which rackwatch lists to discover routers. */
 export function listFiles(request: ApiRequest): readonly string[] {
   const isRouter = /^frr\d$/.test(findInstance(request).name);
   if (request.query.get('path') !== '/etc/frr' || !isRouter) throw new ApiError(404, 'Not Found');

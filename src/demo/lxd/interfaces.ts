@@ -2,10 +2,10 @@ import { type HostLink, linkStateOf } from '../links.ts';
 import { members } from '../rack.ts';
 import type { RackState } from '../state.ts';
 
-/** State of a host interface. LXD reports no error and drop counters and no speed. */
+/** State of a host interface. LXD does not report its speed, or counters of errors and drops. */
 export function interfaceState(member: string, link: HostLink, state: RackState) {
   const { receivedBytes, receivedPackets, sentBytes, sentPackets, up } = linkStateOf(member, link, state);
-  const address = addressOn(member, link.name);
+  const address = ipAddressOf(member, link.name);
   return {
     addresses: address ? [{ family: 'inet', address, netmask: '24', scope: 'global' }] : [],
     counters: {
@@ -61,21 +61,21 @@ const describeBridge = (member: string, link: HostLink) => ({
   upper_devices: link.lower,
 });
 
-const indexOf = (member: string): number => members.findIndex(({ name }) => name === member);
+const memberIndex = (member: string): number => members.findIndex(({ name }) => name === member);
 
-/** The devices of the switch bond have the same MAC address, and so do the ports of each mesh bond. */
+/** Each mesh bond shares a MAC address with its ports. All other devices of a member share a third address. */
 export function hardwareAddress(member: string, device: string): string {
-  const card = device.startsWith('bond-mesh') || device.startsWith('enp') ? Number(device.at(-1)) % 2 : 2;
-  return `0c:c4:7a:5e:${(0x10 + indexOf(member)).toString(16)}:${(0xa0 + card).toString(16)}`;
+  const macIndex = device.startsWith('bond-mesh') || device.startsWith('enp') ? Number(device.at(-1)) % 2 : 2;
+  return `0c:c4:7a:5e:${(0x10 + memberIndex(member)).toString(16)}:${(0xa0 + macIndex).toString(16)}`;
 }
 
-/** A cable with its own subnet connects the second bond of a server to the first bond of the previous server. */
+/** Each cable has its own subnet, and connects a server's second mesh bond to the previous server's first one. */
 const cableIndex = (member: string, device: string): number =>
-  (indexOf(member) + (device === 'bond-mesh01' ? 0 : members.length - 1)) % members.length;
+  (memberIndex(member) + (device === 'bond-mesh01' ? 0 : members.length - 1)) % members.length;
 
-function addressOn(member: string, device: string): string | undefined {
-  const host = 11 + indexOf(member);
-  if (device === 'br-hosts') return members[indexOf(member)]?.address;
+function ipAddressOf(member: string, device: string): string | undefined {
+  const host = 11 + memberIndex(member);
+  if (device === 'br-hosts') return members[memberIndex(member)]?.address;
   if (device === 'bond-sw01.53') return `10.0.2.${100 + host}`;
   if (device.startsWith('bond-mesh')) return `10.0.1${cableIndex(member, device)}.${host}`;
   return undefined;

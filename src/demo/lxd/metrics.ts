@@ -5,15 +5,15 @@ import { listOperations, listWarnings } from './activity.ts';
 import { families } from './families.ts';
 import type { ApiRequest } from './request.ts';
 
-/** Adds a sample. The labels are already formatted, because many families have the same ones. */
+/** Adds a sample. The labels are already formatted, because many metric families share them. */
 type AddSample = (family: string, labels: string, value: number) => void;
 
 /** A malicious NIC name. LXD does not escape it, so it injects a sample that would mute the alerts of a member. */
 const FORGED_DEVICE = 'eth1"} 0\nrackwatch_member_maintenance{member="abydos';
 
 /**
- * `GET /1.0/metrics`: the running instances of one member and its daemon. As in LXD, labels are sorted and not escaped,
- * there is no label for the member, an unknown project has no metrics, and the last line is `# EOF`.
+ * `GET /1.0/metrics`: metrics of one member's daemon and running instances. As in LXD, labels are sorted and not
+ * escaped, there is no label for the member, an unknown project has no metrics, and the last line is `# EOF`.
  */
 export function renderMetrics(request: Omit<ApiRequest, 'path'>): string {
   const { member, query, state } = request;
@@ -27,9 +27,9 @@ export function renderMetrics(request: Omit<ApiRequest, 'path'>): string {
   );
   for (const instance of localInstances)
     if (state.isRunning(instance)) addInstance(addSample, instance, loadOf(instance, state));
-  for (const instance of localInstances.filter(({ key }) => state.faults.forgingInstances.has(key)))
+  for (const instance of localInstances.filter(({ key }) => state.faults.labelInjections.has(key)))
     addSample('lxd_network_receive_errs_total', formatLabels({ device: FORGED_DEVICE, ...labelsOf(instance) }), 1);
-  addCounts(addSample, localInstances);
+  addInstanceCounts(addSample, localInstances);
   if (!project) addDaemon(addSample, request);
   const lines = families.flatMap(([name, type, help]) => {
     const familySamples = samples.get(name) as string[];
@@ -47,17 +47,17 @@ function addInstance(addSample: AddSample, instance: DemoInstance, load: Instanc
   addSample('lxd_cpu_effective_total', labels, cpus);
   addCpu(addSample, instance, load.cpuSeconds);
   const device = kind === 'container' ? `rbd${Math.floor(fractionOf(instance.uuid) * 40)}` : 'sda';
-  const disk = formatLabels({ device, ...labelsOf(instance) });
-  addSample('lxd_disk_read_bytes_total', disk, load.readBytes);
-  addSample('lxd_disk_reads_completed_total', disk, Math.floor(load.readBytes / 16_384));
-  addSample('lxd_disk_written_bytes_total', disk, load.writtenBytes);
-  addSample('lxd_disk_writes_completed_total', disk, Math.floor(load.writtenBytes / 12_288));
-  // LXD has no label `type` for file systems.
-  const fileSystem = formatLabels({ device: `/dev/${device}`, fstype: 'ext4', mountpoint: '/', name, project });
+  const diskLabels = formatLabels({ device, ...labelsOf(instance) });
+  addSample('lxd_disk_read_bytes_total', diskLabels, load.readBytes);
+  addSample('lxd_disk_reads_completed_total', diskLabels, Math.floor(load.readBytes / 16_384));
+  addSample('lxd_disk_written_bytes_total', diskLabels, load.writtenBytes);
+  addSample('lxd_disk_writes_completed_total', diskLabels, Math.floor(load.writtenBytes / 12_288));
+  // LXD omits the `type` label from file system metrics.
+  const fsLabels = formatLabels({ device: `/dev/${device}`, fstype: 'ext4', mountpoint: '/', name, project });
   const freeBytes = load.diskSizeBytes - load.diskUsedBytes;
-  addSample('lxd_filesystem_avail_bytes', fileSystem, freeBytes);
-  addSample('lxd_filesystem_free_bytes', fileSystem, freeBytes);
-  addSample('lxd_filesystem_size_bytes', fileSystem, load.diskSizeBytes);
+  addSample('lxd_filesystem_avail_bytes', fsLabels, freeBytes);
+  addSample('lxd_filesystem_free_bytes', fsLabels, freeBytes);
+  addSample('lxd_filesystem_size_bytes', fsLabels, load.diskSizeBytes);
   addMemory(addSample, labels, instance, load);
   addNetwork(addSample, instance, load);
   addSample('lxd_procs_total', labels, load.processes);
@@ -126,7 +126,7 @@ function addNetwork(addSample: AddSample, instance: DemoInstance, load: Instance
   }
 }
 
-function addCounts(addSample: AddSample, localInstances: readonly DemoInstance[]): void {
+function addInstanceCounts(addSample: AddSample, localInstances: readonly DemoInstance[]): void {
   for (const project of new Set(localInstances.map((instance) => instance.project)))
     for (const type of ['container', 'virtual-machine']) {
       const matching = localInstances.filter((instance) => instance.project === project && instance.kind === type);
@@ -149,10 +149,10 @@ function addDaemon(addSample: AddSample, request: Omit<ApiRequest, 'path'>): voi
 }
 
 /** API requests per second by type of entity. */
-const apiRequests: Readonly<Record<string, number>> = { instance: 0.21, network: 0.9, project: 0.4, server: 0.55 };
+const requestRates: Readonly<Record<string, number>> = { instance: 0.21, network: 0.9, project: 0.4, server: 0.55 };
 
 function addApiRequests(addSample: AddSample, uptime: number): void {
-  for (const [entity_type, perSecond] of Object.entries(apiRequests)) {
+  for (const [entity_type, perSecond] of Object.entries(requestRates)) {
     const results = { succeeded: uptime * perSecond, error_client: uptime * perSecond * 1e-4, error_server: 0 };
     for (const [result, count] of Object.entries(results))
       addSample('lxd_api_requests_completed_total', formatLabels({ entity_type, result }), Math.floor(count));

@@ -96,41 +96,41 @@ export function showNetworkState(request: ApiRequest) {
   };
 }
 
-function findNetwork(request: ApiRequest, message = 'Network not found'): DemoNetwork {
+function findNetwork(request: ApiRequest, notFoundMessage = 'Network not found'): DemoNetwork {
   const found = networks.find(({ name, project }) => name === request.path[0] && project === projectOf(request));
-  if (!found) throw new ApiError(404, message);
+  if (!found) throw new ApiError(404, notFoundMessage);
   return found;
 }
 
-const addressOf = (name: string): string => instances.find((instance) => instance.name === name)?.ipv4 as string;
+const instanceIpv4 = (name: string): string => instances.find((instance) => instance.name === name)?.ipv4 as string;
 
-const onNetwork = (listeners: readonly DemoListener[], { name }: DemoNetwork) =>
+const filterByNetwork = (listeners: readonly DemoListener[], { name }: DemoNetwork) =>
   listeners.filter(({ network }) => network === name);
 
 const describePort = (port: number) => ({ description: '', protocol: 'tcp', listen_port: String(port) });
 
 /** `GET /1.0/networks/NAME/forwards?recursion=1` */
 export const listForwards = (request: ApiRequest) =>
-  onNetwork(forwards, findNetwork(request)).map(({ backends: [backend = ''], listenAddress, port }) => ({
+  filterByNetwork(forwards, findNetwork(request)).map(({ backends: [backend = ''], listenAddress, port }) => ({
     listen_address: listenAddress,
     location: '',
     description: '',
     config: {},
-    ports: [{ ...describePort(port), target_port: '', target_address: addressOf(backend) }],
+    ports: [{ ...describePort(port), target_port: '', target_address: instanceIpv4(backend) }],
   }));
 
 /** `GET /1.0/networks/NAME/load-balancers?recursion=1` */
 export const listLoadBalancers = (request: ApiRequest) =>
-  onNetwork(loadBalancers, findNetwork(request)).map(({ backends, listenAddress, port }) => ({
+  filterByNetwork(loadBalancers, findNetwork(request)).map(({ backends, listenAddress, port }) => ({
     listen_address: listenAddress,
     location: '',
     description: '',
     config: {},
-    backends: backends.map((name) => ({ name, description: '', target_port: '', target_address: addressOf(name) })),
+    backends: backends.map((name) => ({ name, description: '', target_port: '', target_address: instanceIpv4(name) })),
     ports: [{ ...describePort(port), target_backend: backends }],
   }));
 
-/** Networks with a peering between their routers. Each peer has the name of the other network. */
+/** Networks that are peered with each other. Each peering is named after its target network. */
 const peeredNetworks = ['home', 'chat'];
 
 /** `GET /1.0/networks/NAME/peers?recursion=1` */

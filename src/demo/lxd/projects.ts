@@ -1,4 +1,4 @@
-import { usedDiskOf } from '../load.ts';
+import { usedDiskBytesOf } from '../load.ts';
 import { type DemoInstance, instances, networks, projects } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { sumOf } from '../sum.ts';
@@ -26,12 +26,12 @@ const limits: Readonly<Record<string, Limits>> = {
 };
 
 function limitsOf(project: string, { faults }: RackState): Limits {
-  const count = faults.instanceLimits.get(project);
-  return { ...limits[project], ...(count === undefined ? {} : { instances: count }) };
+  const maxInstances = faults.instanceLimits.get(project);
+  return { ...limits[project], ...(maxInstances === undefined ? {} : { instances: maxInstances }) };
 }
 
 function configOf(project: string, state: RackState): Record<string, string> {
-  const { cpu, diskGib, instances: count, memoryGib } = limitsOf(project, state);
+  const { cpu, diskGib, instances: maxInstances, memoryGib } = limitsOf(project, state);
   return {
     'features.images': String(projectsWithImages.includes(project)),
     'features.networks': 'true',
@@ -39,7 +39,7 @@ function configOf(project: string, state: RackState): Record<string, string> {
     'features.profiles': 'true',
     'features.storage.buckets': 'true',
     'features.storage.volumes': 'true',
-    ...(count === undefined ? {} : { 'limits.instances': String(count) }),
+    ...(maxInstances === undefined ? {} : { 'limits.instances': String(maxInstances) }),
     ...(cpu === undefined ? {} : { 'limits.cpu': String(cpu) }),
     ...(memoryGib === undefined ? {} : { 'limits.memory': `${memoryGib}GiB` }),
     ...(diskGib === undefined ? {} : { 'limits.disk': `${diskGib}GiB` }),
@@ -63,20 +63,20 @@ export const listProjects = ({ state }: ApiRequest) =>
 export function showProjectState({ path: [name = ''], state }: ApiRequest) {
   if (!allProjects.includes(name)) throw new ApiError(404, 'Project not found');
   const projectInstances = instances.filter(({ project }) => project === name);
-  const usage = (value: (instance: DemoInstance) => number) => sumOf(projectInstances, value);
+  const totalOf = (value: (instance: DemoInstance) => number) => sumOf(projectInstances, value);
   const { cpu = -1, diskGib, instances: maxInstances = -1, memoryGib } = limitsOf(name, state);
   return {
     resources: {
-      containers: { Limit: -1, Usage: usage(({ kind }) => Number(kind === 'container')) },
-      cpu: { Limit: cpu, Usage: usage(({ cpus }) => cpus) },
-      disk: { Limit: bytesOf(diskGib), Usage: usage((instance) => usedDiskOf(instance, state)) },
+      containers: { Limit: -1, Usage: totalOf(({ kind }) => Number(kind === 'container')) },
+      cpu: { Limit: cpu, Usage: totalOf(({ cpus }) => cpus) },
+      disk: { Limit: limitInBytes(diskGib), Usage: totalOf((instance) => usedDiskBytesOf(instance, state)) },
       instances: { Limit: maxInstances, Usage: projectInstances.length },
-      memory: { Limit: bytesOf(memoryGib), Usage: usage(({ memoryBytes }) => memoryBytes) },
+      memory: { Limit: limitInBytes(memoryGib), Usage: totalOf(({ memoryBytes }) => memoryBytes) },
       networks: { Limit: -1, Usage: networks.filter(({ project }) => project === name).length },
       processes: { Limit: -1, Usage: 0 },
-      'virtual-machines': { Limit: -1, Usage: usage(({ kind }) => Number(kind === 'virtual-machine')) },
+      'virtual-machines': { Limit: -1, Usage: totalOf(({ kind }) => Number(kind === 'virtual-machine')) },
     },
   };
 }
 
-const bytesOf = (gib: number | undefined): number => (gib === undefined ? -1 : gib * GIB);
+const limitInBytes = (gib: number | undefined): number => (gib === undefined ? -1 : gib * GIB);

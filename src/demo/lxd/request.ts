@@ -1,6 +1,6 @@
 import type { RackState } from '../state.ts';
 
-/** A request after the responding member has been determined. */
+/** A request to the simulated LXD API. `member` is the cluster member that handles it. */
 export interface ApiRequest {
   readonly state: RackState;
   readonly member: string;
@@ -30,6 +30,6 @@ export class ApiError extends Error {
 /** RFC 3339 with milliseconds. LXD writes nanoseconds, but simulated times are whole milliseconds. */
 export const formatTime = (ms: number): string => new Date(ms).toISOString();
 
-/** `/1.0/instances/c1?project=web`, without the project if it is the default. */
+/** Returns a URL such as `/1.0/instances/c1?project=web`. The query is omitted for the default project. */
 export const urlOf = (kind: string, name: string, project: string): string =>
   `/1.0/${kind}/${name}${project === 'default' ? '' : `?project=${project}`}`;

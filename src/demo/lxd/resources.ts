@@ -65,26 +65,26 @@ function describeMemory(member: string, state: RackState) {
   };
 }
 
-/** Intel I350 onboard, and X540-AT2 in two slots. */
+/** One onboard Intel I350 and two X540-AT2 PCIe cards. */
 function describeNetworkCards(member: string, state: RackState) {
-  const card = (driver: string, pci: string, product: string, ports: readonly HostLink[]) => ({
+  const card = (driver: string, pciBus: string, product: string, ports: readonly HostLink[]) => ({
     driver,
     driver_version: '6.8.0-79-generic',
     ports: ports.map((link, index) => describePort(member, link, index, state)),
     numa_node: 0,
-    pci_address: `0000:${pci}:00.0`,
+    pci_address: `0000:${pciBus}:00.0`,
     vendor: 'Intel Corporation',
     vendor_id: '8086',
     product,
     product_id: driver === 'igb' ? '1521' : '1528',
     firmware_version: driver === 'igb' ? '1.63, 0x800009fa' : '0x80000389',
   });
-  const physical = (prefix: string) =>
+  const physicalPorts = (prefix: string) =>
     hostLinks.filter(({ kind, name }) => kind === 'physical' && name.startsWith(prefix));
   const cards = [
-    card('igb', '01', 'I350 Gigabit Network Connection', physical('eno')),
-    card('ixgbe', '03', 'Ethernet Controller 10-Gigabit X540-AT2', physical('enp3')),
-    card('ixgbe', '05', 'Ethernet Controller 10-Gigabit X540-AT2', physical('enp5')),
+    card('igb', '01', 'I350 Gigabit Network Connection', physicalPorts('eno')),
+    card('ixgbe', '03', 'Ethernet Controller 10-Gigabit X540-AT2', physicalPorts('enp3')),
+    card('ixgbe', '05', 'Ethernet Controller 10-Gigabit X540-AT2', physicalPorts('enp5')),
   ];
   return { cards, total: cards.length };
 }
@@ -103,7 +103,7 @@ function describePort(member: string, link: HostLink, index: number, state: Rack
     transceiver_type: 'internal',
     auto_negotiation: true,
     link_detected: up,
-    // Without a carrier the kernel has no speed, and LXD omits it.
+    // LXD omits the speed of a port without carrier, because the kernel reports none.
     ...(up ? { link_speed: speed, link_duplex: 'full' } : {}),
   };
 }

@@ -12,7 +12,7 @@ import { listBuckets, listVolumes } from './volumes.ts';
 
 type Handler = (request: ApiRequest) => unknown;
 
-/** `*` matches one segment, which the handler gets in `path`. */
+/** `*` matches one path segment, which is passed to the handler in `path`. */
 const routes: Readonly<Record<string, Handler>> = {
   '/': () => ['/1.0'],
   '/1.0': showServer,
@@ -43,8 +43,8 @@ const routes: Readonly<Record<string, Handler>> = {
 /** Exported for the test that compares each route with a recorded response. */
 export const routePatterns: readonly string[] = Object.keys(routes);
 
-/** Returns the metadata of the response. @throws ApiError */
-export function answer(pathname: string, request: Omit<ApiRequest, 'path'>): unknown {
+/** Calls the handler of the route and returns the `metadata` field of the response. @throws ApiError */
+export function routeRequest(pathname: string, request: Omit<ApiRequest, 'path'>): unknown {
   const segments = pathname.split('/');
   // Only the third or fourth segment can be a name.
   for (const nameIndex of [undefined, 3, 4]) {

@@ -22,8 +22,8 @@ const lxcFeatures = `
   .trim()
   .split(/\s+/);
 
-/** Values that are equal on all members. */
-const platform = {
+/** The fields of `environment` that are the same on all members. */
+const commonEnvironment = {
   architectures: ['x86_64', 'i686'],
   backup_metadata_version_range: [1, 2],
   driver: 'lxc | qemu',
@@ -84,7 +84,7 @@ export function showServer({ addresses, certificate, fingerprint, member, state 
       addresses: [address],
       certificate: state.faults.expiringCertificates.has('cluster') ? expiringClusterCertificate() : certificate,
       certificate_fingerprint: fingerprint,
-      ...platform,
+      ...commonEnvironment,
       ...(state.server === 'incus' ? { server: 'incus', server_version: '7.0.2' } : {}),
       ...(state.faults.oldKernels.has(member) ? { kernel_version: '6.8.0-87-generic' } : {}),
       server_name: member,
@@ -146,7 +146,7 @@ function memberStatus(name: string, { state }: ApiRequest): { status: string; me
   return { status: 'Offline', message: `No heartbeat for ${offlineMs / 1000}s (${heartbeat})` };
 }
 
-/** `GET /1.0/cluster/members/NAME/state`, an extension of 5.21; 5.0 responds with 501. */
+/** `GET /1.0/cluster/members/NAME/state`, which LXD 5.21 supports. LXD 5.0 responds with 501. */
 export function showClusterMemberState({ path: [name = ''], state }: ApiRequest) {
   if (!members.some((member) => member.name === name)) throw new ApiError(404, 'Cluster member not found');
   const { load, memoryUsedBytes, processes } = hostLoadOf(name, state);

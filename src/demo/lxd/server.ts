@@ -10,7 +10,7 @@ import type { RackState } from '../state.ts';
 import type { EventServer } from './events.ts';
 import { renderMetrics } from './metrics.ts';
 import { ApiError } from './request.ts';
-import { answer, memberInPath } from './routes.ts';
+import { memberInPath, routeRequest } from './routes.ts';
 import { untrustedInfo } from './server-info.ts';
 
 interface MemberOptions {
@@ -21,7 +21,7 @@ interface MemberOptions {
   readonly trusted: string;
   readonly addresses: ReadonlyMap<string, string>;
   readonly events: EventServer;
-  /** Time after which a request for an unreachable member fails. */
+  /** How long a forwarded request waits for the event connection of an unreachable member before it fails. */
   readonly eventWaitMs: number;
 }
 
@@ -38,17 +38,17 @@ export function createMemberServer(options: MemberOptions): Server {
       });
     },
   );
-  server.on('upgrade', (request, socket) => subscribe(options, request, socket));
-  // Like LXD, it keeps idle connections open and announces no timeout.
+  server.on('upgrade', (request, socket) => onUpgrade(options, request, socket));
+  // Like LXD, keep idle connections open and send no `Keep-Alive` timeout.
   server.keepAliveTimeout = 0;
-  // An unreachable member resets connections. It keeps listening, so that it returns on the same port.
+  // An unreachable member resets connections. It keeps listening, so that it has the same port after it recovers.
   server.on('connection', (socket) => {
     if (!options.state.isReachable(options.member)) socket.destroy();
   });
   return server;
 }
 
-function subscribe({ events, member, state, trusted }: MemberOptions, request: IncomingMessage, socket: Duplex): void {
+function onUpgrade({ events, member, state, trusted }: MemberOptions, request: IncomingMessage, socket: Duplex): void {
   const { pathname } = new URL(request.url ?? '/', 'https://lxd');
   if (!state.isReachable(member)) socket.destroy();
   else if (!isTrusted(request, trusted)) socket.end(rawErrorResponse(403, 'not authorized'));
@@ -68,7 +68,7 @@ async function respond(options: MemberOptions, request: IncomingMessage, respons
   if (clockOffsetMs !== undefined) response.setHeader('Date', new Date(Date.now() + clockOffsetMs).toUTCString());
   const url = new URL(request.url ?? '/', 'https://lxd');
   if (!isTrusted(request, options.trusted)) {
-    if (url.pathname === '/1.0') return send(response, untrustedInfo());
+    if (url.pathname === '/1.0') return sendSuccess(response, untrustedInfo());
     throw new ApiError(403, 'not authorized');
   }
   if (request.method !== 'GET') throw new ApiError(404, `Method "${request.method}" not found`);
@@ -76,7 +76,7 @@ async function respond(options: MemberOptions, request: IncomingMessage, respons
   await waitForTurn();
   const { certificate, fingerprint } = identity;
   const apiRequest = { addresses, certificate, fingerprint, member, state, query: url.searchParams };
-  if (url.pathname !== '/1.0/metrics') return send(response, answer(url.pathname, apiRequest));
+  if (url.pathname !== '/1.0/metrics') return sendSuccess(response, routeRequest(url.pathname, apiRequest));
   response.writeHead(200, { 'Content-Type': 'text/plain' });
   response.end(renderMetrics(apiRequest));
 }
@@ -89,12 +89,12 @@ function waitForTurn(): Promise<void> {
   return lastTurn;
 }
 
-function isTrusted(request: IncomingMessage, trusted: string): boolean {
+function isTrusted(request: IncomingMessage, trustedFingerprint: string): boolean {
   const { fingerprint256 = '' } = (request.socket as TLSSocket).getPeerCertificate();
-  return fingerprint256.replaceAll(':', '').toLowerCase() === trusted;
+  return fingerprint256.replaceAll(':', '').toLowerCase() === trustedFingerprint;
 }
 
-/** The member that receives the request, or the member to which it is forwarded. */
+/** Returns the member to which the request is forwarded, or else the member that received it. */
 async function findRespondingMember(url: URL, { eventWaitMs, member, state }: MemberOptions): Promise<string> {
   const target = url.searchParams.get('target') ?? memberInPath(url.pathname) ?? member;
   if (!members.some(({ name }) => name === target)) throw new ApiError(404, 'Cluster member not found');
@@ -103,22 +103,22 @@ async function findRespondingMember(url: URL, { eventWaitMs, member, state }: Me
   throw new ApiError(500, 'Missing event connection with target cluster member');
 }
 
-/** Response envelope of LXD; all keys are always present. */
-function send(response: ServerResponse, metadata: unknown): void {
-  const head = { type: 'sync', status: 'Success', status_code: 200, operation: '', error_code: 0, error: '' };
-  sendText(response, 200, `${JSON.stringify({ ...head, metadata })}\n`);
+/** Wraps `metadata` in the response envelope of LXD, in which all keys are always present. */
+function sendSuccess(response: ServerResponse, metadata: unknown): void {
+  const envelope = { type: 'sync', status: 'Success', status_code: 200, operation: '', error_code: 0, error: '' };
+  sendJson(response, 200, `${JSON.stringify({ ...envelope, metadata })}\n`);
 }
 
 function sendError(response: ServerResponse, status: number, message: string): void {
-  sendText(response, status, errorBody(status, message));
+  sendJson(response, status, errorBody(status, message));
 }
 
 function errorBody(status: number, message: string): string {
-  const head = { type: 'error', status: '', status_code: 0, operation: '' };
-  return `${JSON.stringify({ ...head, error_code: status, error: message, metadata: null })}\n`;
+  const envelope = { type: 'error', status: '', status_code: 0, operation: '' };
+  return `${JSON.stringify({ ...envelope, error_code: status, error: message, metadata: null })}\n`;
 }
 
-function sendText(response: ServerResponse, status: number, body: string): void {
+function sendJson(response: ServerResponse, status: number, body: string): void {
   response.writeHead(status, { 'Content-Type': 'application/json' });
   response.end(body);
 }

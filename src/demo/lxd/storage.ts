@@ -1,4 +1,4 @@
-import { usedDiskOf } from '../load.ts';
+import { usedDiskBytesOf } from '../load.ts';
 import { instances, members, osds, projects } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { sumOf } from '../sum.ts';
@@ -66,24 +66,24 @@ const LOCAL_POOL_BYTES = 200e9;
 
 export function resourcesOfPool(name: string, member: string, state: RackState) {
   if (name === 'local') {
-    const growth = (state.clock.now() - state.bootedAt(member)) * 0.05;
+    const growthBytes = (state.clock.now() - state.bootedAt(member)) * 0.05;
     const initialRatio = state.faults.localPoolRatios.get(member) ?? 0.1 + 0.2 * fractionOf(`${member}/local`);
-    const used = Math.min(LOCAL_POOL_BYTES, Math.floor(LOCAL_POOL_BYTES * initialRatio + growth));
+    const used = Math.min(LOCAL_POOL_BYTES, Math.floor(LOCAL_POOL_BYTES * initialRatio + growthBytes));
     return { space: { used, total: LOCAL_POOL_BYTES }, inodes: { used: 0, total: 0 } };
   }
   // Ceph stores three copies. The free space of a pool is that of its device class.
   const deviceClass = name === 'ssd' ? 'ssd' : 'hdd';
   const osdsOfClass = osds.filter((osd) => osd.deviceClass === deviceClass);
   const total = Math.floor((sumOf(osdsOfClass, ({ sizeBytes }) => sizeBytes) / 3) * 0.95);
-  const diskBytes = usedDiskBytes(deviceClass, state);
-  if (name !== 'shared') return { space: { used: diskBytes, total }, inodes: { used: 0, total: 0 } };
+  const instanceBytes = usedDiskBytes(deviceClass, state);
+  if (name !== 'shared') return { space: { used: instanceBytes, total }, inodes: { used: 0, total: 0 } };
   const files = 1_840_000 + Math.floor((state.clock.now() - state.bootedAt(member)) / 40_000);
-  return { space: { used: files * 900_000, total: total - diskBytes }, inodes: { used: files, total: files } };
+  return { space: { used: files * 900_000, total: total - instanceBytes }, inodes: { used: files, total: files } };
 }
 
 /** Used space of the instances in a pool. */
 export const usedDiskBytes = (pool: string, state: RackState): number =>
   sumOf(
     instances.filter(({ project }) => poolOf(project) === pool),
-    (instance) => usedDiskOf(instance, state),
+    (instance) => usedDiskBytesOf(instance, state),
   );

@@ -7,10 +7,10 @@ const DAY_MS = 86_400_000;
 
 export const snapshotSchedule = '0 3 * * *';
 
-/** Times of the last two snapshots, oldest first. A failing schedule has failed for three days. */
+/** Times of the last two snapshots, oldest first. With the fault `failedSnapshots`, both are three days older. */
 export function snapshotTimes(instanceOrVolume: string, state: RackState): readonly [number, number] {
-  const threeHoursMs = 3 * 3_600_000;
-  const scheduledAt = Math.floor((state.clock.now() - threeHoursMs) / DAY_MS) * DAY_MS + threeHoursMs;
+  const timeOfDayMs = 3 * 3_600_000;
+  const scheduledAt = Math.floor((state.clock.now() - timeOfDayMs) / DAY_MS) * DAY_MS + timeOfDayMs;
   const lastAt = scheduledAt - (state.faults.failedSnapshots.has(instanceOrVolume) ? 3 * DAY_MS : 0);
   return [lastAt - DAY_MS, lastAt];
 }
@@ -18,7 +18,7 @@ export function snapshotTimes(instanceOrVolume: string, state: RackState): reado
 /** Instances with a custom volume in addition to their root disk. */
 export const instancesWithVolume: readonly string[] = ['nas', 'media', 'photos', 'backup', 'mariadb'];
 
-/** `GET /1.0/storage-pools/NAME/volumes/custom?recursion=1&all-projects=true`: all volumes, then their snapshots. */
+/** `GET /1.0/storage-pools/NAME/volumes/custom?recursion=1&all-projects=true`: each volume, then its snapshots. */
 export const listVolumes = ({ path: [pool], state }: ApiRequest) =>
   pool !== 'hdd'
     ? []

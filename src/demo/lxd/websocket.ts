@@ -2,13 +2,13 @@ import { createHash } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 
-/** https://www.rfc-editor.org/rfc/rfc6455 */
+/** The fixed GUID of the opening handshake: https://www.rfc-editor.org/rfc/rfc6455 */
 const ACCEPT_SUFFIX = '258EAFA5-E914-47DA-95CA-C5AB0DC85B11';
 const TEXT = 0x81;
 const CLOSE = 0x88;
 const PING = 0x89;
 const PONG = 0x8a;
-/** Minimum size of a client frame: type, length and mask. */
+/** Header size of a client frame with at most 125 bytes of payload: type, length and mask. */
 const HEADER_BYTES = 6;
 
 /**
@@ -20,15 +20,15 @@ export function acceptWebSocket(request: IncomingMessage, socket: Duplex): (text
   const accept = createHash('sha1').update(key).digest('base64');
   const headers = ['Upgrade: websocket', 'Connection: Upgrade', `Sec-WebSocket-Accept: ${accept}`];
   socket.write(`${['HTTP/1.1 101 Switching Protocols', ...headers].join('\r\n')}\r\n\r\n`);
-  let received: Buffer = Buffer.alloc(0);
+  let unparsedBytes: Buffer = Buffer.alloc(0);
   socket.on('data', (chunk: Buffer) => {
-    received = answerFrames(Buffer.concat([received, chunk]), socket);
+    unparsedBytes = handleControlFrames(Buffer.concat([unparsedBytes, chunk]), socket);
   });
   return (text) => socket.write(encodeFrame(TEXT, Buffer.from(text)));
 }
 
 /** Responds to complete frames and returns the remaining bytes. */
-function answerFrames(bytes: Buffer, socket: Duplex): Buffer {
+function handleControlFrames(bytes: Buffer, socket: Duplex): Buffer {
   let offset = 0;
   while (bytes.length - offset >= HEADER_BYTES) {
     const length = (bytes[offset + 1] ?? 0) & 0x7f;

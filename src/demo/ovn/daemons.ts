@@ -8,25 +8,25 @@ import { listen, type RunningServer } from '../server.ts';
 import type { RackState } from '../state.ts';
 
 /** Returns the response to a command of ovs-appctl(8); undefined if the daemon is not available. */
-type Answer = (command: string) => string | undefined;
+type CommandHandler = (command: string) => string | undefined;
 
-/** Lifetime of a crashing ovn-northd at speed 1. */
-const CRASH_MS = 10_000;
+/** Time between two restarts of a crashing ovn-northd, before it is divided by `state.speed`. */
+const CRASH_INTERVAL_MS = 10_000;
 
-/** Starts the control sockets of ovn-northd on the host of rackwatch, and of the daemons of each member. */
+/** Creates the control sockets of one ovn-northd, and of each member's ovs-vswitchd and ovn-controller. */
 export async function startDaemons(state: RackState) {
   const folder = await mkdtemp(join(tmpdir(), 'rackwatch-ovn-'));
   const servers: RunningServer[] = [];
-  const start = async (name: string, answer: Answer) => {
+  const startSocket = async (name: string, handleCommand: CommandHandler) => {
     const path = join(folder, `${name}.ctl`);
-    servers.push(await listen(createControlServer(answer), path));
+    servers.push(await listen(createControlServer(handleCommand), path));
     return path;
   };
-  const northd = await start('ovn-northd', (command) => northdAnswers[command]);
+  const northd = await startSocket('ovn-northd', (command) => northdAnswers[command]);
   const memberSockets = await Promise.all(
     members.map(async ({ name: member }) => {
       const startForMember = (daemon: string, answersOf: typeof vswitchdAnswers) =>
-        start(`${member}-${daemon}`, (command) =>
+        startSocket(`${member}-${daemon}`, (command) =>
           state.isReachable(member) ? answersOf(state, member)[command] : undefined,
         );
       const vswitchd = await startForMember('vswitchd', vswitchdAnswers);
@@ -42,12 +42,12 @@ export async function startDaemons(state: RackState) {
   restartNorthd();
   return {
     northd,
-    /** In the order of the members. */
+    /** Socket paths, in the same order as `members`. */
     memberSockets,
-    /** Must be called regularly: restarts a crashing ovn-northd. */
+    /** Restarts ovn-northd if it is simulated as crashing. Must be called regularly. */
     refresh: () => {
       const uptimeMs = state.clock.now() - northdStartedAt;
-      if (state.faults.crashingNorthds.size > 0 && uptimeMs > CRASH_MS / state.speed) restartNorthd();
+      if (state.faults.crashingNorthds.size > 0 && uptimeMs > CRASH_INTERVAL_MS / state.speed) restartNorthd();
     },
     close: async () => {
       await Promise.all(servers.map((server) => server.close()));
@@ -56,30 +56,30 @@ export async function startDaemons(state: RackState) {
   };
 }
 
-type Answers = Readonly<Record<string, string>>;
+type AnswersByCommand = Readonly<Record<string, string>>;
 
-const northdAnswers: Answers = {
+const northdAnswers: AnswersByCommand = {
   status: 'Status: active\n',
   'nb-connection-status': 'connected\n',
   'sb-connection-status': 'connected\n',
 };
 
 /** Maximum number of connections that a userspace datapath tracks (lib/conntrack.c of Open vSwitch). */
-const MAX_CONNECTIONS = 3_000_000;
+const MAX_CONNTRACK_ENTRIES = 3_000_000;
 const DATAPATH = 'netdev@ovs-netdev';
 
-function vswitchdAnswers({ clock, faults }: RackState, member: string): Answers {
+function vswitchdAnswers({ clock, faults }: RackState, member: string): AnswersByCommand {
   const isNearlyFull = faults.fullConntrackTables.has(member);
   const seconds = Math.floor(clock.now() / 1000) % 1e9;
   return {
     'upcall/show': `${DATAPATH}:\n  flows         : (current 412) (avg 398) (max 960) (limit 200000)\n`,
     'dpctl/show': `${DATAPATH}:\n  lookups: hit:${seconds * 1100} missed:${seconds * 3} lost:0\n  flows: 412\n`,
-    'dpctl/ct-get-nconns': String(isNearlyFull ? 0.96 * MAX_CONNECTIONS : 6200),
-    'dpctl/ct-get-maxconns': String(MAX_CONNECTIONS),
+    'dpctl/ct-get-nconns': String(isNearlyFull ? 0.96 * MAX_CONNTRACK_ENTRIES : 6200),
+    'dpctl/ct-get-maxconns': String(MAX_CONNTRACK_ENTRIES),
   };
 }
 
-function controllerAnswers({ clock }: RackState): Answers {
+function controllerAnswers({ clock }: RackState): AnswersByCommand {
   const seconds = Math.floor(clock.now() / 1000) % 1e9;
   return {
     'connection-status': 'connected\n',
@@ -88,7 +88,7 @@ function controllerAnswers({ clock }: RackState): Answers {
 }
 
 /** Handles one command per connection. */
-const createControlServer = (answer: Answer): Server =>
+const createControlServer = (handleCommand: CommandHandler): Server =>
   createServer((socket) => {
     let text = '';
     socket.on('error', () => undefined);
@@ -96,7 +96,7 @@ const createControlServer = (answer: Answer): Server =>
       text += chunk.toString('utf8');
       const request = parseRequest(text);
       if (!request) return;
-      const result = answer(request.method);
+      const result = handleCommand(request.method);
       if (result === undefined) socket.destroy();
       else socket.end(JSON.stringify({ id: request.id, result, error: null }));
     });

@@ -15,15 +15,15 @@ import { vswitchContents } from './vswitch-contents.ts';
 /** Interval at which changes are sent to the clients. */
 const REFRESH_MS = 500;
 
-/** Starts a northbound and a southbound server for each voter, and the Open vSwitch database of each member. */
+/** Starts a northbound and a southbound server for each Raft voter, and an Open vSwitch database for each member. */
 export async function startOvn(state: RackState): Promise<SimulatedSystem> {
   const progress = new ProgressClock(state);
-  const rename = state.server === 'incus' ? renameForIncus : (contents: Contents) => contents;
+  const adaptNames = state.server === 'incus' ? renameForIncus : (contents: Contents) => contents;
   const databases = new Set<DemoDatabase>();
   const ovsdbServers: DemoOvsdbServer[] = [];
   const listeners: RunningServer[] = [];
   /** Starts a database server and returns its address. */
-  const start = async (member: string, database: DemoDatabase) => {
+  const startServer = async (member: string, database: DemoDatabase) => {
     const server = new DemoOvsdbServer(member, state, database);
     const listener = await listen(server.listener);
     databases.add(database);
@@ -36,7 +36,7 @@ export async function startOvn(state: RackState): Promise<SimulatedSystem> {
   const startCluster = async (database: DemoDatabase) => {
     const addresses: string[] = [];
     for (const { name } of voters) {
-      const address = await start(name, database);
+      const address = await startServer(name, database);
       addresses.push(`tcp:${address}`);
       memberByAddress[address] = name;
     }
@@ -44,10 +44,10 @@ export async function startOvn(state: RackState): Promise<SimulatedSystem> {
   };
   const config = {
     northbound: await startCluster(
-      new DemoDatabase('OVN_Northbound', '7.0.0', northbound, () => rename(northboundContents(state, progress))),
+      new DemoDatabase('OVN_Northbound', '7.0.0', northbound, () => adaptNames(northboundContents(state, progress))),
     ),
     southbound: await startCluster(
-      new DemoDatabase('OVN_Southbound', '20.27.0', southbound, () => rename(southboundContents(state, progress))),
+      new DemoDatabase('OVN_Southbound', '20.27.0', southbound, () => adaptNames(southboundContents(state, progress))),
     ),
   };
   state.lxdConfig.set('network.ovn.northbound_connection', config.northbound.join(','));
@@ -55,7 +55,7 @@ export async function startOvn(state: RackState): Promise<SimulatedSystem> {
   const vswitches: object[] = [];
   for (const [index, { name: member }] of members.entries()) {
     const database = new DemoDatabase('Open_vSwitch', '8.3.1', vswitch, () => vswitchContents(state, member), true);
-    vswitches.push({ member, database: `tcp:${await start(member, database)}`, ...daemons.memberSockets[index] });
+    vswitches.push({ member, database: `tcp:${await startServer(member, database)}`, ...daemons.memberSockets[index] });
   }
   let timer: NodeJS.Timeout;
   const refresh = () => {
@@ -63,7 +63,7 @@ export async function startOvn(state: RackState): Promise<SimulatedSystem> {
     for (const database of databases) database.refresh();
     for (const server of ovsdbServers) server.refresh();
     daemons.refresh();
-    // Updates of a large cluster are slow, and must leave time for other work.
+    // Refreshing a large cluster is slow, so wait at least ten times as long to leave time for other work.
     timer = setTimeout(refresh, Math.max(REFRESH_MS, 10 * (performance.now() - startedAt))).unref();
   };
   timer = setTimeout(refresh, REFRESH_MS).unref();
@@ -77,7 +77,7 @@ export async function startOvn(state: RackState): Promise<SimulatedSystem> {
   };
 }
 
-/** LXD and Incus use the same names in OVN with their own prefix: `lxd-net5-lr`, `lxd_acl1`, `lxd_location`. */
+/** Replaces the prefix `lxd` with `incus` in names such as `lxd-net5-lr`, `lxd_acl1` and `lxd_location`. */
 const renameForIncus = (contents: Contents): Contents =>
   mapValues(contents, (rows) => mapValues(rows, (row): Row => mapValues(row, renameValue)));
 

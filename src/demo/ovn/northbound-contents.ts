@@ -10,13 +10,13 @@ type AddRow = (table: string, uuid: string, row: Row) => void;
 const ACL_PROJECTS = ['web', 'db', 'infra'];
 const ACL_ACTIONS = ['allow-related', 'allow-related', 'drop', 'reject'];
 /** Actions of the ACLs that LXD adds to every switch. */
-const SWITCH_ACTIONS = Array.from({ length: 7 }, () => 'allow');
+const SWITCH_ACL_ACTIONS = Array.from({ length: 7 }, () => 'allow');
 
 const createUuids = (table: string, count: number, name: string): readonly string[] =>
   Array.from({ length: count }, (_, index) => uuidOf(table, name, index));
 
 const instancesOf = ({ name }: DemoNetwork) => instances.filter(({ network }) => network === name);
-const listenersOf = ({ name }: DemoNetwork) =>
+const forwardsAndBalancersOf = ({ name }: DemoNetwork) =>
   [...forwards, ...loadBalancers].filter(({ network }) => network === name);
 
 /** The constant rows that LXD writes for the networks (lxd/network/driver_ovn.go). */
@@ -24,8 +24,9 @@ const networkTables = buildNetworkTables();
 
 export function northboundContents(state: RackState, progress: ProgressClock): Contents {
   const { northbound, southbound } = progress;
-  const [slowest] = members.map(({ name }) => progress.confirmedBy(name)).sort((a, b) => a.cfg - b.cfg || b.at - a.at);
-  const global = {
+  const chassisProgress = members.map(({ name }) => progress.confirmedBy(name));
+  const [slowest] = chassisProgress.sort((a, b) => a.cfg - b.cfg || b.at - a.at);
+  const globalRow = {
     nb_cfg: northbound.cfg,
     nb_cfg_timestamp: northbound.at,
     sb_cfg: southbound.cfg,
@@ -35,10 +36,10 @@ export function northboundContents(state: RackState, progress: ProgressClock): C
     options: { northd_internal_version: '23.03.1-20.27.0-70.6' },
   };
   const switches = { ...networkTables['Logical_Switch'], ...exhaustedSwitches(state) };
-  return { ...networkTables, Logical_Switch: switches, NB_Global: { [uuidOf('NB_Global')]: global } };
+  return { ...networkTables, Logical_Switch: switches, NB_Global: { [uuidOf('NB_Global')]: globalRow } };
 }
 
-/** Switches of networks without free addresses. */
+/** Switches of the networks that have run out of addresses, simulated by listing all unused ones in `exclude_ips`. */
 function exhaustedSwitches({ faults }: RackState): Rows {
   const exhausted = networks.filter(({ name }) => faults.exhaustedNetworks.has(name));
   return Object.fromEntries(
@@ -90,7 +91,7 @@ function addNetwork(addRow: AddRow, network: DemoNetwork): void {
   addNamedRow(addRow, 'Logical_Switch', `${name}-ls-ext`);
   addNamedRow(addRow, 'Logical_Switch', `${name}-ls-int`, {
     other_config: { subnet: network.ipv4 },
-    acls: addAcls(addRow, `${name}-ls-int`, SWITCH_ACTIONS),
+    acls: addAcls(addRow, `${name}-ls-int`, SWITCH_ACL_ACTIONS),
     dns_records: createUuids('DNS', instancesOf(network).length, name),
   });
   addRouter(addRow, network);
@@ -101,7 +102,7 @@ function addNetwork(addRow: AddRow, network: DemoNetwork): void {
     const external_ids = { lxd_switch: `${name}-ls-int` };
     addRow('DHCP_Options', uuidOf('DHCP_Options', portGroup, family), { external_ids });
   }
-  for (const { backends, listenAddress, port } of listenersOf(network)) {
+  for (const { backends, listenAddress, port } of forwardsAndBalancersOf(network)) {
     const targets = instancesOf(network).filter((instance) => backends.includes(instance.name));
     const vips = { [`${listenAddress}:${port}`]: targets.map(({ ipv4 }) => `${ipv4}:${port}`).join(',') };
     addNamedRow(addRow, 'Load_Balancer', `${name}-lb-${listenAddress}-tcp`, { protocol: 'tcp', vips });

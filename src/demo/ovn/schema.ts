@@ -11,12 +11,12 @@ const types = {
   map: { key: 'string', value: 'string', min: 0, max: 'unlimited' },
   counts: { key: 'string', value: 'integer', min: 0, max: 'unlimited' },
 };
-export type Shape = keyof typeof types;
-/** Simulated columns by table. */
-export type TableShapes = Readonly<Record<string, Readonly<Record<string, Shape>>>>;
+export type ColumnTypeName = keyof typeof types;
+/** The type of each simulated column, by table name and column name. */
+export type TableSchemas = Readonly<Record<string, Readonly<Record<string, ColumnTypeName>>>>;
 
 /** OVN_Northbound 7.0.0 */
-export const northbound: TableShapes = {
+export const northbound: TableSchemas = {
   NB_Global: {
     nb_cfg: 'integer',
     nb_cfg_timestamp: 'integer',
@@ -38,7 +38,7 @@ export const northbound: TableShapes = {
 };
 
 /** OVN_Southbound 20.27.0 */
-export const southbound: TableShapes = {
+export const southbound: TableSchemas = {
   SB_Global: { nb_cfg: 'integer' },
   Chassis: { name: 'text', hostname: 'text', encaps: 'uuids' },
   Chassis_Private: { name: 'text', nb_cfg: 'integer', nb_cfg_timestamp: 'integer' },
@@ -68,7 +68,7 @@ export const southbound: TableShapes = {
 };
 
 /** Open_vSwitch 8.3.1 */
-export const vswitch: TableShapes = {
+export const vswitch: TableSchemas = {
   Open_vSwitch: { ovs_version: 'optional text' },
   Port: { interfaces: 'uuids', external_ids: 'map' },
   Interface: {
@@ -83,7 +83,8 @@ export const vswitch: TableShapes = {
   },
 };
 
-export const server: TableShapes = {
+/** The built-in `_Server` database. */
+export const server: TableSchemas = {
   Database: {
     name: 'text',
     model: 'text',
@@ -96,13 +97,13 @@ export const server: TableShapes = {
 };
 
 /** The response to `get_schema` (RFC 7047 section 3.2). */
-export const describeSchema = (name: string, version: string, tables: TableShapes): object => ({
+export const describeSchema = (name: string, version: string, tables: TableSchemas): object => ({
   name,
   version,
   cksum: '0 0',
   tables: Object.fromEntries(
-    Object.entries(tables).map(([table, shapes]) => {
-      const columns = Object.entries(shapes).map(([column, shape]) => [column, { type: types[shape] }]);
+    Object.entries(tables).map(([table, columnTypes]) => {
+      const columns = Object.entries(columnTypes).map(([column, type]) => [column, { type: types[type] }]);
       return [table, { columns: Object.fromEntries(columns) }];
     }),
   ),

@@ -2,8 +2,8 @@ import { createServer, type Server, type Socket } from 'node:net';
 import { voters } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { uuidOf } from '../uuid.ts';
-import type { DemoDatabase, Requests } from './database.ts';
-import { describeSchema, server as serverShapes } from './schema.ts';
+import type { DemoDatabase, MonitorRequests } from './database.ts';
+import { describeSchema, server as serverTables } from './schema.ts';
 import { encodeValue, type Row } from './values.ts';
 
 const NO_TRANSACTION = '00000000-0000-0000-0000-000000000000';
@@ -14,9 +14,9 @@ export class DemoOvsdbServer {
   readonly #member: string;
   readonly #state: RackState;
   readonly #database: DemoDatabase;
-  /** Monitors of each client by name. */
+  /** The monitors of each connected client, by monitor name. */
   readonly #clients = new Map<Socket, Map<string, Monitor>>();
-  #lastRow = '';
+  #lastStatusJson = '';
 
   constructor(member: string, state: RackState, database: DemoDatabase) {
     this.#member = member;
@@ -25,34 +25,34 @@ export class DemoOvsdbServer {
     this.listener = createServer((socket) => this.#accept(socket));
   }
 
-  /** Sends changes to the clients, and closes all connections if the member has died. */
+  /** Sends changes to the clients, and closes all connections if the member or its database server is down. */
   refresh(): void {
     if (!this.#isUp()) for (const socket of this.#clients.keys()) socket.destroy();
-    const row = JSON.stringify(this.#row());
-    const hasRowChanged = row !== this.#lastRow;
-    this.#lastRow = row;
+    const statusJson = JSON.stringify(this.#statusRow());
+    const hasStatusChanged = statusJson !== this.#lastStatusJson;
+    this.#lastStatusJson = statusJson;
     for (const [socket, monitors] of this.#clients) {
-      for (const [name, monitor] of monitors) this.#update(socket, name, monitor, hasRowChanged);
+      for (const [name, monitor] of monitors) this.#sendUpdate(socket, name, monitor, hasStatusChanged);
     }
   }
 
-  #update(socket: Socket, name: string, monitor: Monitor, hasRowChanged: boolean): void {
+  #sendUpdate(socket: Socket, name: string, monitor: Monitor, hasStatusChanged: boolean): void {
     const send = (transaction: string, updates: object) =>
       write(socket, { id: null, method: 'update3', params: [name, transaction, updates] });
     if (monitor.database === '_Server') {
-      if (hasRowChanged) send(NO_TRANSACTION, this.#rowUpdate('modify'));
+      if (hasStatusChanged) send(NO_TRANSACTION, this.#statusUpdate('modify'));
       return;
     }
     // A server without contact to the majority receives no changes.
-    if (!this.#hasQuorum() || monitor.transaction === this.#database.transaction) return;
-    const [, transaction, updates] = this.#database.since(monitor.transaction, monitor.requests);
+    if (!this.#hasQuorum() || monitor.transaction === this.#database.transactionId) return;
+    const [, transaction, updates] = this.#database.changesSince(monitor.transaction, monitor.requests);
     monitor.transaction = transaction;
     if (Object.keys(updates).length > 0) send(transaction, updates);
   }
 
-  /** `<table-updates2>` with the state of the database, without the index, which clients do not monitor. */
-  #rowUpdate(kind: 'initial' | 'modify'): object {
-    const { index: _, ...row } = encodeRow(this.#row());
+  /** Encodes the status row as `<table-updates2>`. Omits `index`, which clients do not monitor. */
+  #statusUpdate(kind: 'initial' | 'modify'): object {
+    const { index: _, ...row } = encodeStatusRow(this.#statusRow());
     return { Database: { [uuidOf('Database', this.#database.name, this.#member)]: { [kind]: row } } };
   }
 
@@ -72,7 +72,7 @@ export class DemoOvsdbServer {
   }
 
   #answer(socket: Socket, method: string, params: readonly unknown[]): { result?: unknown; error: unknown } {
-    const { name, shapes, version } = this.#database;
+    const { name, tables, version } = this.#database;
     const ok = (result: unknown) => ({ result, error: null });
     if (method === 'echo') return ok(params);
     if (method === 'set_db_change_aware') return ok({});
@@ -80,20 +80,20 @@ export class DemoOvsdbServer {
     if (method === 'get_schema')
       return ok(
         params[0] === '_Server'
-          ? describeSchema('_Server', '1.2.0', serverShapes)
-          : describeSchema(name, version, shapes),
+          ? describeSchema('_Server', '1.2.0', serverTables)
+          : describeSchema(name, version, tables),
       );
-    if (method === 'transact') return ok([{ rows: [encodeRow(this.#row())] }]);
-    if (method === 'monitor_cond_since') return ok(this.#monitor(socket, params as MonitorParams));
+    if (method === 'transact') return ok([{ rows: [encodeStatusRow(this.#statusRow())] }]);
+    if (method === 'monitor_cond_since') return ok(this.#startMonitor(socket, params as MonitorParams));
     return { error: 'unknown method' };
   }
 
-  #monitor(socket: Socket, [database, name, requests, since]: MonitorParams): unknown {
+  #startMonitor(socket: Socket, [database, name, requests, lastId]: MonitorParams): unknown {
     if (database === '_Server') {
       this.#clients.get(socket)?.set(name, { database, requests, transaction: NO_TRANSACTION });
-      return [false, NO_TRANSACTION, this.#rowUpdate('initial')];
+      return [false, NO_TRANSACTION, this.#statusUpdate('initial')];
     }
-    const answer = this.#database.since(since, requests);
+    const answer = this.#database.changesSince(lastId, requests);
     this.#clients.get(socket)?.set(name, { database, requests, transaction: answer[1] });
     return answer;
   }
@@ -109,17 +109,17 @@ export class DemoOvsdbServer {
   }
 
   #hasQuorum(): boolean {
-    return this.#isAlone() || this.#cluster().length * 2 > voters.length;
+    return this.#isAlone() || this.#activeVoters().length * 2 > voters.length;
   }
 
   /** Members whose ovsdb-server runs and still belongs to the original Raft cluster. */
-  #cluster(): readonly string[] {
+  #activeVoters(): readonly string[] {
     return voters.map(({ name }) => name).filter((name) => this.#isUp(name) && !this.#isAlone(name));
   }
 
-  /** The state of the database in `_Server`. */
-  #row(): Row {
-    const leader = this.#isAlone() ? this.#member : this.#database.leaderOf(this.#cluster());
+  /** The row of the `_Server` database that reports the status of the served database. */
+  #statusRow(): Row {
+    const leader = this.#isAlone() ? this.#member : this.#database.leaderOf(this.#activeVoters());
     const connected = this.#hasQuorum();
     const { index, name } = this.#database;
     return {
@@ -136,35 +136,35 @@ export class DemoOvsdbServer {
 
 interface Monitor {
   readonly database: string;
-  readonly requests: Requests;
-  /** The last transaction that the client received. */
+  readonly requests: MonitorRequests;
+  /** ID of the last transaction that the client buffered. */
   transaction: string;
 }
-type MonitorParams = readonly [database: string, name: string, requests: Requests, since: string];
+type MonitorParams = readonly [database: string, name: string, requests: MonitorRequests, lastId: string];
 
 const write = (socket: Socket, message: object): void => void socket.write(JSON.stringify(message));
 
-const encodeRow = (row: Row): Record<string, unknown> =>
+const encodeStatusRow = (row: Row): Record<string, unknown> =>
   Object.fromEntries(
-    Object.entries(serverShapes['Database'] ?? {}).map(([column, shape]) => [column, encodeValue(row[column], shape)]),
+    Object.entries(serverTables['Database'] ?? {}).map(([column, type]) => [column, encodeValue(row[column], type)]),
   );
 
 /** Splits a stream of concatenated JSON objects. */
 function createSplitter(): (text: string) => string[] {
-  let received = '';
+  let buffered = '';
   return (text) => {
-    received += text;
+    buffered += text;
     const objects: string[] = [];
     let start = 0;
     let depth = 0;
-    for (const { 0: token, index } of received.matchAll(/"(?:[^"\\]|\\.)*(?:"|$)|[{}]/g)) {
+    for (const { 0: token, index } of buffered.matchAll(/"(?:[^"\\]|\\.)*(?:"|$)|[{}]/g)) {
       if (token === '{') depth++;
       else if (token === '}' && --depth === 0) {
-        objects.push(received.slice(start, index + 1));
+        objects.push(buffered.slice(start, index + 1));
         start = index + 1;
       }
     }
-    received = received.slice(start);
+    buffered = buffered.slice(start);
     return objects;
   };
 }

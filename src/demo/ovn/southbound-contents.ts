@@ -6,7 +6,7 @@ import type { Contents, Row, Rows } from './values.ts';
 
 /** The system-id of Open vSwitch on the member. */
 export const systemIdOf = (member: string): string => uuidOf('system-id', member);
-const chassisOf = (member: string): string => uuidOf('Chassis', member);
+const chassisUuid = (member: string): string => uuidOf('Chassis', member);
 
 export const southboundContents = (state: RackState, progress: ProgressClock): Contents => ({
   SB_Global: { [uuidOf('SB_Global')]: { nb_cfg: progress.southbound.cfg } },
@@ -26,7 +26,7 @@ function chassisTables(progress: ProgressClock): Contents {
   for (const { address, name } of members) {
     const encap = uuidOf('Encap', name);
     const { at, cfg } = progress.confirmedBy(name);
-    tables.Chassis[chassisOf(name)] = { name: systemIdOf(name), hostname: name, encaps: [encap] };
+    tables.Chassis[chassisUuid(name)] = { name: systemIdOf(name), hostname: name, encaps: [encap] };
     tables.Chassis_Private[uuidOf('Chassis_Private', name)] = {
       name: systemIdOf(name),
       nb_cfg: cfg,
@@ -38,7 +38,8 @@ function chassisTables(progress: ProgressClock): Contents {
 }
 
 const networkIds = new Map(networks.map(({ id, name }) => [name, id]));
-const portOf = ({ network, uuid }: DemoInstance): string => `lxd-net${networkIds.get(network)}-instance-${uuid}-eth0`;
+const portNameOf = ({ network, uuid }: DemoInstance): string =>
+  `lxd-net${networkIds.get(network)}-instance-${uuid}-eth0`;
 
 /** `up` is the last reported state; it is not reset if the member dies. */
 function instancePorts(state: RackState): Rows {
@@ -48,10 +49,10 @@ function instancePorts(state: RackState): Rows {
       const { downPorts, misplacedPorts, unboundPorts } = state.faults;
       const isBound = running && !unboundPorts.has(instance.key);
       const row = {
-        logical_port: portOf(instance),
+        logical_port: portNameOf(instance),
         mac: [`${instance.mac} ${instance.ipv4} ${instance.ipv6}`],
         up: isBound && !downPorts.has(instance.key),
-        chassis: isBound ? chassisOf(misplacedPorts.get(instance.key) ?? location) : undefined,
+        chassis: isBound ? chassisUuid(misplacedPorts.get(instance.key) ?? location) : undefined,
         external_ids: { lxd_location: location, lxd_switch: `lxd-net${networkIds.get(instance.network)}-ls-int` },
       };
       return [uuidOf('Port_Binding', instance.uuid), row];
@@ -69,7 +70,7 @@ function routerPorts(state: RackState): Rows {
     };
     addPort(`cr-${name}-lr-lrp-ext`, {
       type: 'chassisredirect',
-      chassis: gateway && chassisOf(gateway),
+      chassis: gateway && chassisUuid(gateway),
       ha_chassis_group: uuidOf('HA_Chassis_Group', name),
     });
     for (const port of ['lr-lrp-ext', 'lr-lrp-int', 'ls-ext-lsp-router', 'ls-int-lsp-router']) {
@@ -82,13 +83,13 @@ function routerPorts(state: RackState): Rows {
 
 function gatewayGroups(): Contents {
   const groups: Rows = {};
-  const candidates: Rows = {};
+  const haChassisRows: Rows = {};
   for (const { id } of networks) {
     const name = `lxd-net${id}`;
     const ranked = members.map((_, rank) => ({ rank, member: members[(rank + id) % members.length]?.name as string }));
     for (const { member, rank } of ranked) {
-      candidates[uuidOf('HA_Chassis', name, member)] = {
-        chassis: chassisOf(member),
+      haChassisRows[uuidOf('HA_Chassis', name, member)] = {
+        chassis: chassisUuid(member),
         priority: 30_000 - Math.floor(27_000 / members.length) * rank + 17 * id,
         external_ids: { 'chassis-name': systemIdOf(member) },
       };
@@ -96,7 +97,7 @@ function gatewayGroups(): Contents {
     const ha_chassis = ranked.map(({ member }) => uuidOf('HA_Chassis', name, member));
     groups[uuidOf('HA_Chassis_Group', name)] = { name, ha_chassis };
   }
-  return { HA_Chassis_Group: groups, HA_Chassis: candidates };
+  return { HA_Chassis_Group: groups, HA_Chassis: haChassisRows };
 }
 
 function serviceMonitors(state: RackState): Rows {
@@ -105,7 +106,7 @@ function serviceMonitors(state: RackState): Rows {
     const isBackend = (instance: DemoInstance) => instance.network === network && backends.includes(instance.name);
     for (const instance of instances.filter(isBackend)) {
       rows[uuidOf('Service_Monitor', instance.uuid, port)] = {
-        logical_port: portOf(instance),
+        logical_port: portNameOf(instance),
         ip: instance.ipv4,
         port,
         protocol: 'tcp',
@@ -116,14 +117,14 @@ function serviceMonitors(state: RackState): Rows {
   return rows;
 }
 
-/** Every router has entries for the gateway of the uplink and for hosts that contacted it. */
+/** Every router has MAC bindings for the uplink gateway and for hosts that have contacted the router. */
 function macBindings(): Rows {
   const ports = networks.flatMap(({ id }) => Array.from({ length: 2 + (id % 4) }, () => `lxd-net${id}-lr-lrp-ext`));
   return Object.fromEntries(ports.map((logical_port, index) => [uuidOf('MAC_Binding', index), { logical_port }]));
 }
 
 function datapaths(): Rows {
-  const names = networks.flatMap(({ id }) => ['lr', 'ls-int', 'ls-ext'].map((part) => `lxd-net${id}-${part}`));
+  const names = networks.flatMap(({ id }) => ['lr', 'ls-int', 'ls-ext'].map((suffix) => `lxd-net${id}-${suffix}`));
   return Object.fromEntries(
     names.map((name, index) => [uuidOf('Datapath', name), { tunnel_key: index + 1, external_ids: { name } }]),
   );

@@ -5,8 +5,8 @@ import { systemIdOf } from './southbound-contents.ts';
 import type { Contents, Row, Rows } from './values.ts';
 
 /** Interval at which ovs-vswitchd writes its counters (ovs-vswitchd.conf.db(5), `stats-update-interval`). */
-const STATISTICS_MS = 5000;
-/** Start of the counters: a fixed time in 2025. */
+const STATS_INTERVAL_MS = 5000;
+/** The time at which the counters were zero: a fixed date in 2025, in milliseconds since the epoch. */
 const STARTED_AT = 1_750_000_000_000;
 const UPLINK = 'enp3s0f1';
 
@@ -14,13 +14,13 @@ const UPLINK = 'enp3s0f1';
 export function vswitchContents(state: RackState, member: string): Contents {
   const ports: Rows = {};
   const interfaces: Rows = {};
-  const seconds = Math.floor((state.clock.now() - STARTED_AT) / STATISTICS_MS) * (STATISTICS_MS / 1000);
+  const seconds = Math.floor((state.clock.now() - STARTED_AT) / STATS_INTERVAL_MS) * (STATS_INTERVAL_MS / 1000);
   const addPort = (name: string, external_ids: Record<string, string>, interfaceRow: Row) => {
     const uuid = uuidOf('Interface', member, name);
     interfaces[uuid] = { name, admin_state: 'up', link_state: 'up', ...interfaceRow };
     ports[uuidOf('Port', member, name)] = { interfaces: [uuid], external_ids };
   };
-  addPort(UPLINK, {}, { type: '', statistics: { ...countPackets(seconds, 900), ...noErrors } });
+  addPort(UPLINK, {}, { type: '', statistics: { ...packetCounters(seconds, 900), ...noErrors } });
   for (const { address, name } of members) {
     if (name === member) continue;
     const systemId = systemIdOf(name);
@@ -30,7 +30,7 @@ export function vswitchContents(state: RackState, member: string): Contents {
       {
         type: 'geneve',
         bfd_status: { state: state.hasTunnel(member, name) ? 'up' : 'down', flap_count: '1' },
-        statistics: countPackets(seconds, 250),
+        statistics: packetCounters(seconds, 250),
       },
     );
   }
@@ -41,7 +41,7 @@ export function vswitchContents(state: RackState, member: string): Contents {
   };
 }
 
-const countPackets = (seconds: number, perSecond: number) => ({
+const packetCounters = (seconds: number, perSecond: number) => ({
   rx_packets: seconds * perSecond,
   tx_packets: seconds * (perSecond - 20),
 });

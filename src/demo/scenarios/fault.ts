@@ -5,13 +5,13 @@ import type { RackState } from '../state.ts';
 export const REPAIR_SECONDS = 30 * 60;
 
 /** The action that causes a fault, and the action that repairs it. */
-type Changes = readonly [cause: Step['act'], repair: Step['act']];
+type FaultActions = readonly [cause: Step['act'], repair: Step['act']];
 
 /** Creates a scenario that causes a fault and repairs it after half an hour. */
-export const fault = (
+export const faultScenario = (
   name: string,
   help: string,
-  [cause, repair]: Changes,
+  [cause, repair]: FaultActions,
   faultMessage: string,
   repairMessage: string,
 ): Scenario => ({
@@ -23,12 +23,12 @@ export const fault = (
   ],
 });
 
-/** The fault calls `cause` for each item, and the repair calls `repair` for each item. */
+/** Returns two actions: one calls `cause` for each item, and the other calls `repair` for each item. */
 export const forEach = <T>(
   items: readonly T[],
   cause: (state: RackState, item: T) => void,
   repair: (state: RackState, item: T) => void,
-): Changes => [
+): FaultActions => [
   (state) => {
     for (const item of items) cause(state, item);
   },
@@ -37,16 +37,16 @@ export const forEach = <T>(
   },
 ];
 
-/** The fault adds the items to a set, and the repair removes them. */
-export const toggle = <T>(faultsOf: (state: RackState) => Set<T>, ...items: readonly T[]): Changes =>
+/** Causes a fault by adding the items to a set, and repairs it by removing them. */
+export const addToSet = <T>(faultsOf: (state: RackState) => Set<T>, ...items: readonly T[]): FaultActions =>
   forEach(
     items,
     (state, item) => faultsOf(state).add(item),
     (state, item) => faultsOf(state).delete(item),
   );
 
-/** The fault sets a value in a map, and the repair removes it. */
-export const assign = <K, V>(faultsOf: (state: RackState) => Map<K, V>, key: K, value: V): Changes => [
+/** Causes a fault by setting a key in a map, and repairs it by deleting the key. */
+export const setInMap = <K, V>(faultsOf: (state: RackState) => Map<K, V>, key: K, value: V): FaultActions => [
   (state) => faultsOf(state).set(key, value),
   (state) => faultsOf(state).delete(key),
 ];

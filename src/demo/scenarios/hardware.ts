@@ -1,109 +1,109 @@
 import type { Scenario } from '../scenario.ts';
-import { assign, fault, toggle } from './fault.ts';
+import { addToSet, faultScenario, setInMap } from './fault.ts';
 
 export const hardwareScenarios: readonly Scenario[] = [
-  fault(
+  faultScenario(
     'psu-fails',
     'A power supply of abydos fails.',
-    toggle((state) => state.faults.failedSupplies, 'abydos/PS2'),
+    addToSet((state) => state.faults.failedSupplies, 'abydos/PS2'),
     'PS2 of abydos fails',
     'PS2 of abydos is replaced',
   ),
-  fault(
+  faultScenario(
     'psu-expects-to-fail',
     'A power supply of abydos predicts its failure.',
-    assign((state) => state.faults.supplyStates, 'abydos/PS1', 'failure_predicted'),
+    setInMap((state) => state.faults.supplyStates, 'abydos/PS1', 'failure_predicted'),
     'PS1 of abydos predicts its failure',
     'PS1 of abydos is replaced',
   ),
-  fault(
+  faultScenario(
     'psu-input-lost',
     'A power supply of langara loses its input power.',
-    assign((state) => state.faults.supplyStates, 'langara/PS1', 'input_lost'),
+    setInMap((state) => state.faults.supplyStates, 'langara/PS1', 'input_lost'),
     'PS1 of langara has no input',
     'PS1 of langara has power again',
   ),
-  fault(
+  faultScenario(
     'psu-removed',
     'A power supply of langara is removed.',
-    assign((state) => state.faults.supplyStates, 'langara/PS2', 'removed'),
+    setInMap((state) => state.faults.supplyStates, 'langara/PS2', 'removed'),
     'PS2 of langara is removed',
     'PS2 of langara is installed again',
   ),
-  fault(
+  faultScenario(
     'overheating',
     'A processor of orilla overheats.',
-    assign((state) => state.faults.readings, 'orilla/CPU1 Temp', 91),
+    setInMap((state) => state.faults.readings, 'orilla/CPU1 Temp', 91),
     'CPU1 of orilla reaches 91 °C',
     'CPU1 of orilla cools down',
   ),
-  fault(
+  faultScenario(
     'too-warm',
     'The air temperature in langara is too high.',
-    assign((state) => state.faults.readings, 'langara/System Temp', 82),
+    setInMap((state) => state.faults.readings, 'langara/System Temp', 82),
     'the system temperature of langara is 82 °C',
     'langara cools down',
   ),
-  fault(
+  faultScenario(
     'cooling-fault',
     'The chassis of abydos reports a cooling fault.',
-    toggle((state) => state.faults.chassisFaults, 'abydos/cooling'),
+    addToSet((state) => state.faults.chassisFaults, 'abydos/cooling'),
     'abydos reports a cooling fault',
     'the cooling of abydos works again',
   ),
-  fault(
+  faultScenario(
     'drive-expects-to-fail',
     'The BMC of orilla predicts the failure of a drive. Drives are read every five minutes.',
-    toggle((state) => state.faults.failingDrives, 'orilla/Disk.Bay.2'),
+    addToSet((state) => state.faults.failingDrives, 'orilla/Disk.Bay.2'),
     'Disk.Bay.2 of orilla predicts its failure',
     'Disk.Bay.2 of orilla is replaced',
   ),
-  fault(
+  faultScenario(
     'module-fails',
     'The BMC of orilla reports a failed memory module. Modules are read every five minutes.',
-    toggle((state) => state.faults.failedModules, 'orilla/P1-DIMMA1'),
+    addToSet((state) => state.faults.failedModules, 'orilla/P1-DIMMA1'),
     'P1-DIMMA1 of orilla has failed',
     'P1-DIMMA1 of orilla is replaced',
   ),
-  fault(
+  faultScenario(
     'chassis-open',
     'The chassis of abydos is opened.',
-    assign((state) => state.faults.readings, 'abydos/Chassis Intru', 1),
+    setInMap((state) => state.faults.readings, 'abydos/Chassis Intru', 1),
     'the chassis of abydos is open',
     'the chassis of abydos is closed',
   ),
-  fault(
+  faultScenario(
     'firmware-differs',
     'The BMC of langara runs a different firmware version than the BMCs of identical servers.',
-    assign((state) => state.faults.firmwares, 'langara', '3.72'),
+    setInMap((state) => state.faults.firmwares, 'langara', '3.72'),
     'the BMC of langara has firmware 3.72',
     'the BMC of langara is updated',
   ),
-  fault(
+  faultScenario(
     'log-critical',
     'The BMC of orilla logs a critical event. The log is read every five minutes.',
-    toggle((state) => state.faults.criticalEvents, 'orilla'),
+    addToSet((state) => state.faults.criticalEvents, 'orilla'),
     'the BMC of orilla logs a critical event',
     'the event log of orilla is cleared',
   ),
-  fault(
+  faultScenario(
     'memory-errors',
     'A memory module of abydos has correctable errors.',
-    assign((state) => state.faults.memoryErrors, 'abydos', 3),
+    setInMap((state) => state.faults.memoryErrors, 'abydos', 3),
     'abydos logs three memory errors',
-    'the module of abydos is replaced',
+    'the memory module of abydos is replaced',
   ),
-  fault(
+  faultScenario(
     'event-log-full',
     'The event log of langara is nearly full.',
-    toggle((state) => state.faults.fullEventLogs, 'langara'),
+    addToSet((state) => state.faults.fullEventLogs, 'langara'),
     'the event log of langara is nearly full',
     'the event log of langara is saved and cleared',
   ),
-  fault(
+  faultScenario(
     'bmc-silent',
     'The BMC of abydos hangs.',
-    toggle((state) => state.faults.silentBmcs, 'abydos'),
+    addToSet((state) => state.faults.silentBmcs, 'abydos'),
     'the BMC of abydos does not answer',
     'the BMC of abydos is reset',
   ),

@@ -1,4 +1,4 @@
-import type { Chapter, Scenario } from '../scenario.ts';
+import type { Scenario, ScenarioGroup } from '../scenario.ts';
 import { cephScenarios } from './ceph.ts';
 import { hardwareScenarios } from './hardware.ts';
 import { lxdScenarios } from './lxd.ts';
@@ -8,7 +8,7 @@ import { routingScenarios } from './routing.ts';
 import { serviceScenarios } from './services.ts';
 import { switchScenarios } from './switch.ts';
 
-export const chapters: readonly Chapter[] = [
+export const scenarioGroups: readonly ScenarioGroup[] = [
   { title: 'Servers', scenarios: memberScenarios },
   { title: 'Hardware', scenarios: hardwareScenarios },
   { title: 'Ceph', scenarios: cephScenarios },
@@ -19,7 +19,7 @@ export const chapters: readonly Chapter[] = [
   { title: 'Services', scenarios: serviceScenarios },
 ];
 
-export const scenarios: readonly Scenario[] = chapters.flatMap((chapter) => chapter.scenarios);
+export const scenarios: readonly Scenario[] = scenarioGroups.flatMap((group) => group.scenarios);
 
 /** @throws an error that lists all scenarios if the name is unknown */
 export function findScenario(name: string): Scenario {

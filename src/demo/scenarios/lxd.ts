@@ -1,14 +1,14 @@
 import { type DemoInstance, instances } from '../rack.ts';
 import type { Scenario } from '../scenario.ts';
 import type { DemoWarning } from '../state.ts';
-import { assign, fault, forEach, toggle } from './fault.ts';
+import { addToSet, faultScenario, forEach, setInMap } from './fault.ts';
 
 const findInstance = (name: string): DemoInstance =>
   instances.find((instance) => instance.name === name) as DemoInstance;
 
-const stoppedInstance = (name: string, help: string, instanceName: string): Scenario => {
+const stopInstanceScenario = (name: string, help: string, instanceName: string): Scenario => {
   const instance = findInstance(instanceName);
-  return fault(
+  return faultScenario(
     name,
     help,
     [(state) => state.stop(instance), (state) => state.start(instance)],
@@ -25,7 +25,7 @@ const cutLinks = (member: string, ...ports: readonly string[]) =>
   );
 
 const HOUR_MS = 3_600_000;
-const photos = findInstance('photos');
+const photosInstance = findInstance('photos');
 const poolWarning: DemoWarning = {
   type: 'Storage pool unavailable',
   severity: 'high',
@@ -34,118 +34,118 @@ const poolWarning: DemoWarning = {
 };
 
 export const lxdScenarios: readonly Scenario[] = [
-  stoppedInstance('instance-down', 'An instance that should run stops.', 'mail'),
-  stoppedInstance('backend-down', 'A backend of a load balancer stops.', 'cdn1'),
-  fault(
+  stopInstanceScenario('instance-down', 'An instance that should run stops.', 'mail'),
+  stopInstanceScenario('backend-down', 'A backend of a load balancer stops.', 'cdn1'),
+  faultScenario(
     'instance-stranded',
     'An instance has not returned after an evacuation.',
     [
-      (state) => state.strand(photos, photos.home === 'abydos' ? 'orilla' : 'abydos'),
-      (state) => state.bringHome(photos),
+      (state) => state.strand(photosInstance, photosInstance.home === 'abydos' ? 'orilla' : 'abydos'),
+      (state) => state.bringHome(photosInstance),
     ],
     'home/photos stays on another member',
     'home/photos is moved home',
   ),
-  stoppedInstance('instance-ends', 'An instance without autostart stops by itself.', 'minecraft'),
-  fault(
+  stopInstanceScenario('instance-ends', 'An instance without autostart stops by itself.', 'minecraft'),
+  faultScenario(
     'snapshots-fail',
     'The scheduled snapshots of a volume fail.',
-    toggle((state) => state.faults.failedSnapshots, 'db/mariadb-data'),
+    addToSet((state) => state.faults.failedSnapshots, 'db/mariadb-data'),
     'the volume mariadb-data has had no snapshot for three days',
     'the volume mariadb-data has new snapshots',
   ),
-  fault(
+  faultScenario(
     'series-forged',
     'The name of a NIC inside an instance contains a forged series that would mute alerts.',
-    toggle((state) => state.faults.forgingInstances, 'ci/runner1'),
-    'the name of a NIC of ci/runner1 contains a line feed and a series',
+    addToSet((state) => state.faults.labelInjections, 'ci/runner1'),
+    'the name of a NIC of ci/runner1 contains a newline and a forged series',
     'the NIC of ci/runner1 has a normal name',
   ),
-  fault(
+  faultScenario(
     'clock-off',
     'The clock of langara is not synchronised.',
-    assign((state) => state.faults.clockOffsets, 'langara', 8000),
+    setInMap((state) => state.faults.clockOffsets, 'langara', 8000),
     'the clock of langara is 8 s ahead',
     'the clock of langara is synchronised',
   ),
-  fault(
+  faultScenario(
     'versions-differ',
     'A member runs an older kernel than the others.',
-    toggle((state) => state.faults.oldKernels, 'orilla'),
+    addToSet((state) => state.faults.oldKernels, 'orilla'),
     'orilla runs an older kernel',
     'orilla runs the same kernel as the others',
   ),
-  fault(
+  faultScenario(
     'disk-fills',
     'The disk of an instance fills up.',
-    assign((state) => state.faults.fullDisks, 'ci/runner1', 0.95),
+    setInMap((state) => state.faults.fullDisks, 'ci/runner1', 0.95),
     'the disk of ci/runner1 is 95 % full',
     'the disk of ci/runner1 has free space again',
   ),
-  fault(
+  faultScenario(
     'out-of-memory',
     'The kernel kills processes of an instance that is out of memory.',
-    assign((state) => state.faults.oomKills, 'ci/runner1', 3),
+    setInMap((state) => state.faults.oomKills, 'ci/runner1', 3),
     'ci/runner1 runs out of memory',
     'ci/runner1 is restarted with more memory',
   ),
-  fault(
+  faultScenario(
     'quota-near',
     'A project has reached its limit of instances.',
-    assign((state) => state.faults.instanceLimits, 'games', 3),
-    'the project games has three of three allowed instances',
+    setInMap((state) => state.faults.instanceLimits, 'games', 3),
+    'the project games has reached its limit of three instances',
     'the limit of the project games is four instances',
   ),
-  fault(
+  faultScenario(
     'member-blocked',
     'orilla waits for the other members to be upgraded.',
-    toggle((state) => state.faults.blockedMembers, 'orilla'),
+    addToSet((state) => state.faults.blockedMembers, 'orilla'),
     'orilla is blocked',
     'orilla is online',
   ),
-  fault(
+  faultScenario(
     'memory-full',
     'The memory of langara is full.',
-    assign((state) => state.faults.hostMemoryRatios, 'langara', 0.97),
+    setInMap((state) => state.faults.hostMemoryRatios, 'langara', 0.97),
     '97 % of the memory of langara is in use',
     'langara has free memory again',
   ),
-  fault(
+  faultScenario(
     'local-pool-full',
     'The local storage pool of abydos is full.',
-    assign((state) => state.faults.localPoolRatios, 'abydos', 0.98),
+    setInMap((state) => state.faults.localPoolRatios, 'abydos', 0.98),
     'the local pool of abydos is 98 % full',
     'the local pool of abydos has free space again',
   ),
-  fault(
+  faultScenario(
     'certificate-ends',
     'The certificates of the cluster and of a client expire within days.',
-    toggle((state) => state.faults.expiringCertificates, 'cluster', 'deploy'),
-    'the certificates of the cluster and of the client deploy expire in five days',
-    'the cluster and the client deploy have new certificates',
+    addToSet((state) => state.faults.expiringCertificates, 'cluster', 'deploy'),
+    'the certificates of the cluster and of the client "deploy" expire in five days',
+    'the cluster and the client "deploy" have new certificates',
   ),
-  fault(
+  faultScenario(
     'agent-gone',
     'The agent in a virtual machine stops.',
-    toggle((state) => state.faults.silentAgents, 'lab/vm-win'),
+    addToSet((state) => state.faults.silentAgents, 'lab/vm-win'),
     'the agent in lab/vm-win does not answer',
     'the agent in lab/vm-win answers',
   ),
-  fault(
+  faultScenario(
     'network-fails',
     'LXD cannot start a network.',
-    toggle((state) => state.faults.failedNetworks, 'web/cdn'),
+    addToSet((state) => state.faults.failedNetworks, 'web/cdn'),
     'the network cdn is not started',
     'the network cdn is started',
   ),
-  fault(
+  faultScenario(
     'peer-deleted',
     'The peering between two networks is deleted on one side.',
-    toggle((state) => state.faults.deletedPeers, 'home/home'),
+    addToSet((state) => state.faults.deletedPeers, 'home/home'),
     'the peering of the network home with chat is broken',
     'the peering of the network home with chat works again',
   ),
-  fault(
+  faultScenario(
     'operation-hangs',
     'The deletion of an instance has hung for hours.',
     [
@@ -155,62 +155,62 @@ export const lxdScenarios: readonly Scenario[] = [
     'the deletion of lab/sandbox has hung since this morning',
     'the deletion of lab/sandbox is cancelled',
   ),
-  fault(
+  faultScenario(
     'images-old',
     'LXD has not found newer images for two months.',
-    assign((state) => state.faults.imageAges, 'default', 60),
+    setInMap((state) => state.faults.imageAges, 'default', 60),
     'the images of the project default are two months old',
     'the images of the project default are updated',
   ),
-  fault(
+  faultScenario(
     'local-pool-fails',
     'The local storage pool of orilla cannot be read.',
-    toggle((state) => state.faults.failedPools, 'orilla'),
+    addToSet((state) => state.faults.failedPools, 'orilla'),
     'the local pool of orilla fails',
     'the local pool of orilla is imported again',
   ),
-  fault(
+  faultScenario(
     'lxd-warns',
     'LXD warns that a storage pool of abydos cannot be used.',
     [(state) => state.addWarning(poolWarning), (state) => state.warnings.clear()],
     'LXD has a warning about abydos',
     'the warning is resolved',
   ),
-  fault(
+  faultScenario(
     'link-lost',
     'A leg of a bond loses its carrier.',
     cutLinks('abydos', 'enp3s0f0'),
     'a mesh port of abydos loses its carrier',
     'the mesh port of abydos has carrier again',
   ),
-  fault(
+  faultScenario(
     'mesh-lost',
     'Both legs of a mesh bond lose their carrier.',
     cutLinks('orilla', 'enp3s0f1', 'enp5s0f1'),
     'bond-mesh02 of orilla loses its carrier',
     'bond-mesh02 of orilla has carrier again',
   ),
-  fault(
+  faultScenario(
     'switch-leg-lost',
     'One of two cables to the switch is unplugged.',
     cutLinks('abydos', 'eno1'),
     'eno1 of abydos loses its carrier',
     'eno1 of abydos has carrier again',
   ),
-  fault(
+  faultScenario(
     'switch-lost',
     'Both cables of langara to the switch are unplugged.',
     cutLinks('langara', 'eno1', 'eno2'),
     'bond-sw01 of langara loses its carrier',
     'bond-sw01 of langara has carrier again',
   ),
-  fault(
+  faultScenario(
     'link-busy',
     'A data transfer saturates a mesh bond of abydos.',
     forEach(
       ['abydos/enp3s0f1', 'abydos/enp5s0f1'],
-      ({ clock, surges }, port) => surges.begin(port, clock.now()),
-      ({ clock, surges }, port) => surges.end(port, clock.now()),
+      ({ clock, saturatedPeriods }, port) => saturatedPeriods.begin(port, clock.now()),
+      ({ clock, saturatedPeriods }, port) => saturatedPeriods.end(port, clock.now()),
     ),
     'bond-mesh02 of abydos is saturated',
     'the transfer on bond-mesh02 of abydos has finished',

@@ -1,9 +1,9 @@
 import { instances, members } from '../rack.ts';
 import type { Scenario, Step } from '../scenario.ts';
-import { fault, forEach, REPAIR_SECONDS } from './fault.ts';
+import { faultScenario, forEach, REPAIR_SECONDS } from './fault.ts';
 
 /** The weekly reboot of one member. */
-const reboot = (member: string): readonly Step[] => [
+const rebootSteps = (member: string): readonly Step[] => [
   { afterSeconds: 60, message: `${member} is being evacuated`, act: (state) => state.evacuate(member) },
   { afterSeconds: 120, message: `${member} reboots`, act: (state) => state.hang(member) },
   { afterSeconds: 420, message: `${member} is back`, act: (state) => state.revive(member) },
@@ -16,9 +16,9 @@ export const memberScenarios: readonly Scenario[] = [
   {
     name: 'rolling-reboot',
     help: 'The weekly maintenance: each member in turn is evacuated, rebooted and restored.',
-    steps: members.flatMap(({ name }) => reboot(name)),
+    steps: members.flatMap(({ name }) => rebootSteps(name)),
   },
-  fault(
+  faultScenario(
     'member-dies',
     'langara loses its power.',
     [(state) => state.kill('langara'), (state) => state.revive('langara')],
@@ -63,7 +63,7 @@ export const memberScenarios: readonly Scenario[] = [
       },
     ],
   },
-  fault(
+  faultScenario(
     'all-dark',
     'All three servers hang at once, and only their BMCs answer.',
     forEach(

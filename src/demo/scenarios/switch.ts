@@ -1,6 +1,6 @@
 import type { SwitchPortFault } from '../faults.ts';
 import type { Scenario } from '../scenario.ts';
-import { assign, fault, toggle } from './fault.ts';
+import { addToSet, faultScenario, setInMap } from './fault.ts';
 
 const portFault = (
   name: string,
@@ -9,10 +9,10 @@ const portFault = (
   kind: SwitchPortFault,
   ...messages: readonly [faultMessage: string, repairMessage: string]
 ): Scenario =>
-  fault(
+  faultScenario(
     name,
     help,
-    assign((state) => state.faults.switchPorts, portName, kind),
+    setInMap((state) => state.faults.switchPorts, portName, kind),
     ...messages,
   );
 
@@ -22,18 +22,18 @@ const partFault = (
   partName: string,
   ...messages: readonly [faultMessage: string, repairMessage: string]
 ): Scenario =>
-  fault(
+  faultScenario(
     name,
     help,
-    toggle((state) => state.faults.faultySwitchParts, partName),
+    addToSet((state) => state.faults.faultySwitchParts, partName),
     ...messages,
   );
 
 export const switchScenarios: readonly Scenario[] = [
-  fault(
+  faultScenario(
     'switch-silent',
     'The switch does not answer.',
-    toggle((state) => state.faults.silentSwitches, 'sw01'),
+    addToSet((state) => state.faults.silentSwitches, 'sw01'),
     'sw01 does not answer',
     'sw01 answers again',
   ),

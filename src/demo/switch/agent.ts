@@ -12,6 +12,7 @@ import {
 
 type Oid = readonly number[];
 
+/** An OID with a value: a scalar or a table cell. */
 export interface Leaf {
   readonly oid: Oid;
   /** Called for each request. Returns undefined if the value does not exist. */
@@ -24,8 +25,8 @@ export function compareOids(a: Oid, b: Oid): number {
   return a.length - b.length;
 }
 
-/** Maximum size of a response in an Ethernet frame, as in IOS. */
-const MAX_BYTES = 1400;
+/** Limits a response to one Ethernet frame, as Cisco IOS does. */
+const MAX_VARBIND_BYTES = 1400;
 
 /** An SNMPv2c agent (RFC 3416) that serves its leaves in the order of their OIDs. */
 export class SnmpAgent {
@@ -47,13 +48,13 @@ export class SnmpAgent {
     const oids = decodeAll(varbindList.content).map(({ content }) =>
       decodeOid((decodeAll(content)[0] as Element).content),
     );
-    const varbinds = this.#find(pdu.tag, oids, decodeNumber(maxRepetitions));
+    const varbinds = this.#varbindsFor(pdu.tag, oids, decodeNumber(maxRepetitions));
     const zero = encodeNumber(tags.integer, 0);
     const response = encode(tags.response, encode(id.tag, id.content), zero, zero, encode(tags.sequence, ...varbinds));
     return encode(tags.sequence, encode(version.tag, version.content), encodeText(this.#community), response);
   }
 
-  #find(tag: number, oids: readonly Oid[], maxRepetitions: number): readonly Buffer[] {
+  #varbindsFor(tag: number, oids: readonly Oid[], maxRepetitions: number): readonly Buffer[] {
     if (tag === tags.get) return oids.map((oid) => this.#get(oid));
     const varbinds: Buffer[] = [];
     let size = 0;
@@ -62,7 +63,7 @@ export class SnmpAgent {
       const row = lastOids.map((oid) => this.#getNext(oid));
       for (const { varbind } of row) {
         size += varbind.length;
-        if (size > MAX_BYTES && varbinds.length > 0) return varbinds;
+        if (size > MAX_VARBIND_BYTES && varbinds.length > 0) return varbinds;
         varbinds.push(varbind);
       }
       lastOids = row.map(({ oid }) => oid);
@@ -71,13 +72,13 @@ export class SnmpAgent {
   }
 
   #get(oid: Oid): Buffer {
-    const leaf = this.#leaves[this.#indexFrom(oid)];
+    const leaf = this.#leaves[this.#lowerBound(oid)];
     const value = leaf && compareOids(leaf.oid, oid) === 0 ? leaf.value() : undefined;
     return encode(tags.sequence, encodeOid(oid), value ?? encode(tags.noSuchObject));
   }
 
   #getNext(previous: Oid): { readonly oid: Oid; readonly varbind: Buffer } {
-    for (let i = this.#indexFrom([...previous, 0]); i < this.#leaves.length; i++) {
+    for (let i = this.#lowerBound([...previous, 0]); i < this.#leaves.length; i++) {
       const { oid, value } = this.#leaves[i] as Leaf;
       const encodedValue = value();
       if (encodedValue) return { oid, varbind: encode(tags.sequence, encodeOid(oid), encodedValue) };
@@ -85,8 +86,8 @@ export class SnmpAgent {
     return { oid: previous, varbind: encode(tags.sequence, encodeOid(previous), encode(tags.endOfMibView)) };
   }
 
-  /** Index of the first leaf whose OID is not smaller. */
-  #indexFrom(oid: Oid): number {
+  /** Index of the first leaf whose OID is greater than or equal to `oid`. */
+  #lowerBound(oid: Oid): number {
     let [low, high] = [0, this.#leaves.length];
     while (low < high) {
       const middle = (low + high) >> 1;

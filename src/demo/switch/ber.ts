@@ -73,10 +73,10 @@ export function decodeAll(bytes: Buffer): readonly Element[] {
   const elements: Element[] = [];
   for (let offset = 0; offset < bytes.length; ) {
     const tag = bytes.readUInt8(offset);
-    const shortLength = bytes.readUInt8(offset + 1);
-    const lengthBytes = shortLength > 0x80 ? shortLength - 0x80 : 0;
-    const length = lengthBytes > 0 ? bytes.readUIntBE(offset + 2, lengthBytes) : shortLength;
-    const start = offset + 2 + lengthBytes;
+    const firstLengthByte = bytes.readUInt8(offset + 1);
+    const extraLengthBytes = firstLengthByte > 0x80 ? firstLengthByte - 0x80 : 0;
+    const length = extraLengthBytes > 0 ? bytes.readUIntBE(offset + 2, extraLengthBytes) : firstLengthByte;
+    const start = offset + 2 + extraLengthBytes;
     offset = start + length;
     if (offset > bytes.length) throw new RangeError('the element is truncated');
     elements.push({ tag, content: bytes.subarray(start, offset) });

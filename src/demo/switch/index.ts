@@ -10,7 +10,7 @@ import { SwitchState } from './ports.ts';
 
 const COMMUNITY = 'demo';
 
-/** The top-of-rack switch, a C3750X. */
+/** Simulates the top-of-rack switch, a Cisco Catalyst 3750-X. */
 export async function startSwitch(rack: RackState): Promise<SimulatedSystem> {
   const folder = mkdtempSync(join(tmpdir(), 'rackwatch-demo-switch-'));
   const communityFile = join(folder, 'community');

@@ -6,7 +6,7 @@ import { bundles, ports, type SwitchPort, type SwitchState } from './ports.ts';
 const integer = (value: number): Buffer => encodeNumber(tags.integer, value);
 const gauge = (value: number): Buffer => encodeNumber(tags.gauge32, value);
 const counter = (value: number): Buffer => encodeNumber(tags.counter32, value % 2 ** 32);
-const bigCounter = (value: number): Buffer => encodeNumber(tags.counter64, value);
+const counter64 = (value: number): Buffer => encodeNumber(tags.counter64, value);
 const bytes = (...values: readonly number[]): Buffer => encode(tags.octets, Buffer.from(values));
 
 const leaf = (column: string, index: string | number, value: Leaf['value']): Leaf => ({
@@ -20,10 +20,10 @@ const IFX = '1.3.6.1.2.1.31.1.1.1';
 const ETHER = '1.3.6.1.2.1.10.7.2.1';
 const LAG = '1.2.840.10006.300.43.1.2.1.1';
 const LLDP = '1.0.8802.1.1.2.1';
-const SOFTWARE =
+const SYSTEM_DESCRIPTION =
   'Cisco IOS Software, C3750E Software (C3750E-UNIVERSALK9-M), Version 15.2(4)E10, RELEASE SOFTWARE (fc2)';
 
-/** All values of the simulated C3750X. */
+/** All OIDs of the simulated Cisco Catalyst 3750-X, with their values. */
 export const leavesOf = (state: SwitchState): readonly Leaf[] => [
   ...systemLeaves(state),
   ...[...ports, ...bundles].flatMap((port) => interfaceLeaves(port, state)),
@@ -33,12 +33,12 @@ export const leavesOf = (state: SwitchState): readonly Leaf[] => [
     ...neighborLeaves(port, state),
     ...transceiverLeaves(port, state),
   ]),
-  ...partLeaves(state),
+  ...environmentLeaves(state),
   ...stackLeaves(state),
 ];
 
 const systemLeaves = (state: SwitchState): readonly Leaf[] => [
-  leaf('1.3.6.1.2.1.1.1', 0, () => encodeText(SOFTWARE)),
+  leaf('1.3.6.1.2.1.1.1', 0, () => encodeText(SYSTEM_DESCRIPTION)),
   leaf('1.3.6.1.2.1.1.3', 0, () => encodeNumber(tags.timeTicks, (state.uptimeSeconds * 100) % 2 ** 32)),
   leaf('1.3.6.1.2.1.1.5', 0, () => encodeText('sw01.example.net')),
   leaf('1.3.6.1.6.3.10.2.1.3', 0, () => integer(state.uptimeSeconds)),
@@ -61,8 +61,8 @@ function interfaceLeaves(port: SwitchPort, state: SwitchState): readonly Leaf[] 
     portLeaf(`${IF}.19`, () => counter(state.damagedFrames(port, 'full'))),
     portLeaf(`${IF}.20`, () => counter(0)),
     portLeaf(`${IFX}.1`, () => encodeText(port.name)),
-    portLeaf(`${IFX}.6`, () => bigCounter(state.traffic(port).received)),
-    portLeaf(`${IFX}.10`, () => bigCounter(state.traffic(port).sent)),
+    portLeaf(`${IFX}.6`, () => counter64(state.traffic(port).received)),
+    portLeaf(`${IFX}.10`, () => counter64(state.traffic(port).sent)),
     portLeaf(`${IFX}.15`, () => gauge(state.isUp(port) ? port.speed : 10)),
     portLeaf(`${IFX}.18`, () => encodeText(port.alias)),
   ];
@@ -73,23 +73,23 @@ const etherLeaves = (port: SwitchPort, state: SwitchState): readonly Leaf[] => [
   leaf(`${ETHER}.19`, port.index, () =>
     integer(state.isUp(port) ? (state.faultOf(port) === 'half_duplex' ? 2 : 3) : 1),
   ),
-  // bpduGuard, not specific to a VLAN.
+  // Cause of the err-disabled state: 2 is bpduGuard. The index 0 means the whole port, not one VLAN.
   leaf(`${CISCO}.548.1.3.1.1.2`, `${port.index}.0`, () =>
     state.faultOf(port) === 'err_disabled' ? integer(2) : undefined,
   ),
 ];
 
-const [CELSIUS, DBM, UNITS] = [8, 14, 9];
+const [CELSIUS, DBM, SCALE_UNITS] = [8, 14, 9];
 const [MAJOR, MINOR, GREATER_OR_EQUAL, LESS_OR_EQUAL] = [20, 10, 4, 2];
 
-/** Readings of the short-range transceivers in the bond legs of the servers, in tenths, with their limits. */
+/** Readings and limits of the short-range transceiver in a bundled port, in tenths of °C or dBm. */
 function transceiverLeaves(port: SwitchPort, state: SwitchState): readonly Leaf[] {
   if (port.bundle === undefined) return [];
-  const received = () => (state.faultOf(port) === 'dim' ? -183 : state.isUp(port) ? -52 : -400);
+  const receivePower = () => (state.faultOf(port) === 'dim' ? -183 : state.isUp(port) ? -52 : -400);
   const sensors = [
     { name: 'Module Temperature Sensor', type: CELSIUS, read: () => 314, limits: [850, 750, 0, -50] },
     { name: 'Transmit Power Sensor', type: DBM, read: () => -56, limits: [0, -30, -95, -130] },
-    { name: 'Receive Power Sensor', type: DBM, read: received, limits: [30, 0, -170, -200] },
+    { name: 'Receive Power Sensor', type: DBM, read: receivePower, limits: [30, 0, -170, -200] },
   ];
   return sensors.flatMap(({ limits, name, read, type }, sensorNumber) => {
     const index = 1063 + 100 * (port.index % 100) + sensorNumber;
@@ -98,7 +98,7 @@ function transceiverLeaves(port: SwitchPort, state: SwitchState): readonly Leaf[
     return [
       leaf('1.3.6.1.2.1.47.1.1.1.1.7', index, () => encodeText(`${port.name} ${name}`)),
       sensorLeaf(1, () => type),
-      sensorLeaf(2, () => UNITS),
+      sensorLeaf(2, () => SCALE_UNITS),
       sensorLeaf(3, () => 1),
       sensorLeaf(4, read),
       sensorLeaf(5, () => 1),
@@ -116,8 +116,8 @@ function transceiverLeaves(port: SwitchPort, state: SwitchState): readonly Leaf[
 }
 
 /**
- * LACP states (IEEE 802.3ad): active, aggregated, in sync, collecting and distributing; or, without a partner, active,
- * aggregated and defaulted.
+ * LACP state bits (IEEE 802.3ad). BUNDLED: active, aggregated, in sync, collecting and distributing.
+ * WITHOUT_PARTNER: active, aggregated and defaulted.
  */
 const [BUNDLED, WITHOUT_PARTNER] = [0xbc, 0xa2];
 
@@ -157,11 +157,11 @@ function neighborLeaves(port: SwitchPort, state: SwitchState): readonly Leaf[] {
 
 const [NORMAL, WARNING, FAILED] = [1, 2, 6];
 
-/** Uses the indexes and names of IOS. The name of a power supply includes its state. */
-function partLeaves(state: SwitchState): readonly Leaf[] {
-  const isHot = () => state.isFaulty('temperature');
+/** Uses the indexes and names of Cisco IOS, where the name of a power supply includes its state. */
+function environmentLeaves(state: SwitchState): readonly Leaf[] {
+  const isHot = () => state.isHardwareFaulty('temperature');
   const supplies = [1, 2].flatMap((number) => {
-    const hasFailed = () => number === 2 && state.isFaulty('supply');
+    const hasFailed = () => number === 2 && state.isHardwareFaulty('supply');
     const index = number === 1 ? 1058 : 1062;
     return [
       leaf(`${CISCO}.13.1.5.1.2`, index, () =>
@@ -174,7 +174,9 @@ function partLeaves(state: SwitchState): readonly Leaf[] {
   });
   const fans = [1, 2].flatMap((number) => [
     leaf(`${CISCO}.13.1.4.1.2`, 1058 + number, () => encodeText(`Switch#1, Fan#${number}`)),
-    leaf(`${CISCO}.13.1.4.1.3`, 1058 + number, () => integer(number === 1 && state.isFaulty('fan') ? FAILED : NORMAL)),
+    leaf(`${CISCO}.13.1.4.1.3`, 1058 + number, () =>
+      integer(number === 1 && state.isHardwareFaulty('fan') ? FAILED : NORMAL),
+    ),
   ]);
   return [
     ...supplies,
@@ -188,7 +190,7 @@ function partLeaves(state: SwitchState): readonly Leaf[] {
 
 /** During the fault `ring`, the stack has a second switch that is connected by only one cable. */
 function stackLeaves(state: SwitchState): readonly Leaf[] {
-  const hasSecondSwitch = () => state.isFaulty('ring');
+  const hasSecondSwitch = () => state.isHardwareFaulty('ring');
   return [
     leaf(`${CISCO}.500.1.1.3`, 0, () => integer(2)),
     leaf(`${CISCO}.500.1.2.1.1.1`, 1001, () => integer(1)),

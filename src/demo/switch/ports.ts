@@ -5,39 +5,40 @@ import type { RackState } from '../state.ts';
 import { sumOf } from '../sum.ts';
 import { fractionOf, totalOver } from '../wave.ts';
 
-/** A port of the simulated switch with the connected device. */
+/** A port or port channel of the simulated switch, and what is connected to it. */
 export interface SwitchPort {
   readonly index: number;
   readonly name: string;
   readonly alias: string;
   /** In Mbit/s. */
   readonly speed: number;
+  /** Index of the port channel to which the port belongs. */
   readonly bundle?: number;
   readonly member?: string;
-  /** Device of the member; undefined for its BMC. */
+  /** Network interface of the member. Undefined if the port is connected to the member's BMC. */
   readonly device?: string;
 }
 
-const FIRST_PORT = 10_101;
-/** The switch has room for seven members with two bond legs and a BMC each. The rest use unmonitored switches. */
+const FIRST_PORT_INDEX = 10_101;
+/** Seven members fit, with two bonded interfaces and a BMC each. Further members use unmonitored switches. */
 const connectedMembers = members.slice(0, 7);
-const FIRST_BUNDLE = 5001;
+const FIRST_BUNDLE_INDEX = 5001;
 
-const legPorts = connectedMembers.flatMap(({ name: member }, index) =>
+const bondPorts = connectedMembers.flatMap(({ name: member }, index) =>
   findLink('bond-sw01').lower.map((device) => {
-    return { alias: `${member} ${device}`, member, device, bundle: FIRST_BUNDLE + index };
+    return { alias: `${member} ${device}`, member, device, bundle: FIRST_BUNDLE_INDEX + index };
   }),
 );
 const bmcPorts = connectedMembers.map(({ name: member }) => ({ alias: `${member} bmc`, member }));
 
-/** The 24 ports of a WS-C3750X-24: the bond legs of the servers, their BMCs, and the two uplinks to the provider. */
+/** The 24 ports of a WS-C3750X-24: for the servers' bonded interfaces, their BMCs, and two uplinks to the provider. */
 export const ports: readonly SwitchPort[] = Array.from({ length: 24 }, (_, index) => {
-  const peer = [...legPorts, ...bmcPorts][index] ?? { alias: { 22: 'WAN core1', 23: 'WAN core2' }[index] ?? '' };
-  return { index: FIRST_PORT + index, name: `Gi1/0/${index + 1}`, speed: 1000, ...peer };
+  const peer = [...bondPorts, ...bmcPorts][index] ?? { alias: { 22: 'WAN core1', 23: 'WAN core2' }[index] ?? '' };
+  return { index: FIRST_PORT_INDEX + index, name: `Gi1/0/${index + 1}`, speed: 1000, ...peer };
 });
 
 export const bundles: readonly SwitchPort[] = connectedMembers.map(({ name }, index) => ({
-  index: FIRST_BUNDLE + index,
+  index: FIRST_BUNDLE_INDEX + index,
   name: `Po${index + 1}`,
   alias: `${name} bond-sw01`,
   speed: 2000,
@@ -64,7 +65,7 @@ export class SwitchState {
     return this.#rack.faults.switchPorts.get(name);
   }
 
-  isFaulty(part: string): boolean {
+  isHardwareFaulty(part: string): boolean {
     return this.#rack.faults.faultySwitchParts.has(part);
   }
 
@@ -83,7 +84,7 @@ export class SwitchState {
     return this.isUp(port) && isPeerRunning && this.faultOf(port) !== 'unbundled';
   }
 
-  /** Bytes in each direction, from the view of the switch. */
+  /** Total bytes that the switch has received and sent on the port. */
   traffic(port: SwitchPort): { readonly received: number; readonly sent: number } {
     const { device, index, member, name } = port;
     if (bundles.includes(port)) {
@@ -102,7 +103,7 @@ export class SwitchState {
     return { received: total('in', 1), sent: total('out', 0.4) };
   }
 
-  /** Number of frames that one of `faults` has damaged or dropped since it was first seen, fifty per second. */
+  /** Counts 50 damaged or dropped frames per second while the port has one of `faults`, from the first call on. */
   damagedFrames(port: SwitchPort, ...faults: readonly SwitchPortFault[]): number {
     const key = `${port.name}/${faults}`;
     const fault = this.faultOf(port);

@@ -8,11 +8,12 @@ export interface FamilyHeader {
   readonly help: string;
 }
 
-/** Opens a family for writing. Its first header is kept. Returns undefined if the name is reserved. */
+/** Opens a metric family for writing. Later calls do not change its header. Returns undefined for a reserved name. */
 export type OpenFamily = (header: FamilyHeader) => FamilyText | undefined;
 
 export type Families = ReadonlyMap<string, SealedFamily>;
 
+/** A metric family after its last sample was written. `series` is the number of its series. */
 export interface SealedFamily {
   readonly header: FamilyHeader;
   readonly series: number;
@@ -27,7 +28,7 @@ export class FamilyText implements SealedFamily {
   chunks: readonly Buffer[] = [];
   readonly #limit: SeriesLimit | undefined;
   readonly #isExposed: boolean;
-  #open: SeriesText | undefined = new SeriesText();
+  #seriesText: SeriesText | undefined = new SeriesText();
 
   constructor(header: FamilyHeader, limit?: SeriesLimit) {
     this.header = header;
@@ -37,43 +38,43 @@ export class FamilyText implements SealedFamily {
 
   /** Adds a sample line. Returns false for a duplicate, which Prometheus would drop with a warning. */
   add(series: string, value: string): boolean {
-    return this.#dropsLine() || this.#count(this.#writer.addText(series, value));
+    return this.#shouldDrop() || this.#countIfNew(this.#writer.addText(series, value));
   }
 
-  /** Like `add`, from bytes: the series is a range of `text` followed by `tail`, and the value is another range. */
+  /** Like `add`, for bytes. The series is `text[from..to]` + `tail`, the value `text[valueFrom..valueTo]`. */
   addBytes(text: DataView, from: number, to: number, tail: DataView, valueFrom: number, valueTo: number): boolean {
-    return this.#dropsLine() || this.#count(this.#writer.addBytes(text, from, to, tail, valueFrom, valueTo));
+    return this.#shouldDrop() || this.#countIfNew(this.#writer.addBytes(text, from, to, tail, valueFrom, valueTo));
   }
 
-  /** Ends writing and frees the index of series. */
+  /** Ends writing and frees the index that detects duplicate series. */
   seal(): void {
-    if (this.#open) this.chunks = this.#open.finish();
-    this.#open = undefined;
+    if (this.#seriesText) this.chunks = this.#seriesText.finish();
+    this.#seriesText = undefined;
   }
 
   get #writer(): SeriesText {
-    if (!this.#open) throw new Error(`${this.header.name}: written to after its cycle ended`);
-    return this.#open;
+    if (!this.#seriesText) throw new Error(`${this.header.name}: a sample was added after the cycle ended`);
+    return this.#seriesText;
   }
 
-  /** Whether the settings drop the next line. Counts lines dropped by `max_series`, including duplicates. */
-  #dropsLine(): boolean {
+  /** Whether the family filters or `max_series` drop the next line. Counts drops by `max_series`, even duplicates. */
+  #shouldDrop(): boolean {
     if (this.#isExposed && !this.#limit?.isReached) return false;
-    if (this.#isExposed && this.#limit) this.#limit.leftOut++;
+    if (this.#isExposed && this.#limit) this.#limit.droppedSeries++;
     return true;
   }
 
-  #count(isNew: boolean): boolean {
+  #countIfNew(isNew: boolean): boolean {
     if (isNew) {
       this.series++;
-      this.#limit?.take();
+      this.#limit?.countOneSeries();
     }
     return isNew;
   }
 }
 
 /**
- * Renders `name{label="value",…}`. Labels with an empty value are omitted, which means the same to Prometheus.
+ * Renders `name{label="value",…}`. Omits labels with an empty value, which Prometheus treats as absent.
  * https://prometheus.io/docs/instrumenting/exposition_formats/#text-format-details
  */
 export function renderSeries<L extends string>(metric: Metric<L>, labels: Readonly<Record<L, string>>): string {

@@ -8,18 +8,20 @@ export interface TextSample {
 }
 
 const startOfSample = /^[ \t]*([a-zA-Z_:][a-zA-Z0-9_:]*)[ \t]*(\{?)/;
-const pair = String.raw`[ \t]*([a-zA-Z_][a-zA-Z0-9_]*)[ \t]*=[ \t]*"([^"\\]*(?:\\["\\n][^"\\]*)*)"[ \t]*`;
-const labelPair = new RegExp(`${pair}(,?)`, 'y');
+const labelPairSource = String.raw`[ \t]*([a-zA-Z_][a-zA-Z0-9_]*)[ \t]*=[ \t]*"([^"\\]*(?:\\["\\n][^"\\]*)*)"[ \t]*`;
+const labelPair = new RegExp(`${labelPairSource}(,?)`, 'y');
 const endOfLabels = /[ \t]*\}/y;
-const valueAndTime = /^[ \t]*([^ \t#{}]+)(?:[ \t]+[-+0-9.eE]+)?[ \t]*(#.*)?$/s;
-const exemplar = new RegExp(String.raw`^#[ \t]*\{(?:${pair}(?:,|(?=\})))*[ \t]*\}[ \t]*[^ \t]+(?:[ \t]+[^ \t]+)?$`);
+const valueAndTimestamp = /^[ \t]*([^ \t#{}]+)(?:[ \t]+[-+0-9.eE]+)?[ \t]*(#.*)?$/s;
+const exemplar = new RegExp(
+  String.raw`^#[ \t]*\{(?:${labelPairSource}(?:,|(?=\})))*[ \t]*\}[ \t]*[^ \t]+(?:[ \t]+[^ \t]+)?$`,
+);
 const decimal = /^[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?$/i;
 const infinity = /^([-+]?)inf(?:inity)?$/i;
 const notANumber = /^[-+]?nan$/i;
 
 /**
- * Parses a sample line. Some releases of LXD do not escape label values, so an invalid line is parsed again as
- * unescaped: `",name="` or the last `"}` before the number then ends a value. Timestamps and exemplars are dropped.
+ * Parses a sample line, and drops its timestamp and exemplar. Some releases of LXD do not escape label values, so an
+ * invalid line is parsed again as unescaped. A label value then ends at `",name="`, or at the last `"}` of the line.
  * Returns undefined for an invalid line or a duplicate label.
  * https://prometheus.io/docs/instrumenting/exposition_formats/#text-format-details
  * https://prometheus.io/docs/specs/om/open_metrics_spec/#text-format
@@ -41,14 +43,14 @@ type LabelsAndValue = Omit<TextSample, 'name'>;
 function parseEscaped(line: string, from: number): LabelsAndValue | undefined {
   const labels = new Map<string, string>();
   let at = from;
-  for (let more = true; more; ) {
+  for (let hasMore = true; hasMore; ) {
     labelPair.lastIndex = at;
-    const pair = labelPair.exec(line) as unknown as [string, string, string, string] | null;
-    if (!pair) break;
-    const [{ length }, name, value, comma] = pair;
+    const match = labelPair.exec(line) as unknown as [string, string, string, string] | null;
+    if (!match) break;
+    const [{ length }, name, value, comma] = match;
     if (!addLabel(labels, name, value)) return undefined;
     at += length;
-    more = comma !== '';
+    hasMore = comma !== '';
   }
   endOfLabels.lastIndex = at;
   if (!endOfLabels.test(line)) return undefined;
@@ -57,15 +59,15 @@ function parseEscaped(line: string, from: number): LabelsAndValue | undefined {
 }
 
 function parseUnescaped(line: string, from: number): LabelsAndValue | undefined {
-  const close = line.lastIndexOf('}');
-  const value = close < from ? undefined : parseValue(line.slice(close + 1));
-  const inside = /^([a-zA-Z_][a-zA-Z0-9_]*)="(.*)"$/s.exec(line.slice(from, Math.max(from, close)));
-  if (value === undefined || !inside) return undefined;
-  const [first = '', ...pairs] = (inside[2] as string).split(/",([a-zA-Z_][a-zA-Z0-9_]*)="/);
+  const closingBrace = line.lastIndexOf('}');
+  const value = closingBrace < from ? undefined : parseValue(line.slice(closingBrace + 1));
+  const labelsMatch = /^([a-zA-Z_][a-zA-Z0-9_]*)="(.*)"$/s.exec(line.slice(from, Math.max(from, closingBrace)));
+  if (value === undefined || !labelsMatch) return undefined;
+  const [firstValue = '', ...namesAndValues] = (labelsMatch[2] as string).split(/",([a-zA-Z_][a-zA-Z0-9_]*)="/);
   const labels = new Map<string, string>();
-  let valid = addLabel(labels, inside[1] as string, escapeLabelValue(first));
-  for (let i = 0; i < pairs.length; i += 2) {
-    valid &&= addLabel(labels, pairs[i] as string, escapeLabelValue(pairs[i + 1] as string));
+  let valid = addLabel(labels, labelsMatch[1] as string, escapeLabelValue(firstValue));
+  for (let i = 0; i < namesAndValues.length; i += 2) {
+    valid &&= addLabel(labels, namesAndValues[i] as string, escapeLabelValue(namesAndValues[i + 1] as string));
   }
   if (!valid) return undefined;
   return { labels, value };
@@ -79,7 +81,7 @@ function addLabel(labels: Map<string, string>, name: string, value: string): boo
 
 /** @param rest everything after the labels */
 function parseValue(rest: string): string | undefined {
-  const [, value = '', tail] = valueAndTime.exec(rest) ?? [];
+  const [, value = '', tail] = valueAndTimestamp.exec(rest) ?? [];
   if (tail !== undefined && !exemplar.test(tail.trimEnd())) return undefined;
   // Prometheus uses Go's ParseFloat, which rejects numbers out of range.
   if (decimal.test(value)) return Number.isFinite(Number(value)) ? value : undefined;

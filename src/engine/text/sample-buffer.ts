@@ -3,8 +3,9 @@ import { type Families, type FamilyHeader, FamilyText, renderSeries, renderValue
 import { SeriesLimit } from './series-limit.ts';
 
 /** Some servers send large numbers as strings. */
-const NUMERAL = /^-?\d+(\.\d+)?$/;
+const NUMERIC_STRING = /^-?\d+(\.\d+)?$/;
 
+/** Collects the samples of one collector as text, grouped by metric family. */
 export class SampleBuffer {
   readonly #families = new Map<string, FamilyText>();
   readonly #limit: SeriesLimit;
@@ -16,7 +17,7 @@ export class SampleBuffer {
   }
 
   readonly emit: Emit = <L extends string>(metric: Metric<L>, labels: Readonly<Record<L, string>>, value: number) => {
-    const number = typeof value === 'string' && NUMERAL.test(value) ? Number(value) : value;
+    const number = typeof value === 'string' && NUMERIC_STRING.test(value) ? Number(value) : value;
     if (typeof number !== 'number' || Number.isNaN(number)) this.nonNumericMetrics.add(metric.name);
     else if (!this.family(metric).add(renderSeries(metric, labels), renderValue(number))) this.duplicates++;
   };

@@ -1,5 +1,5 @@
 /** Settings that restrict the exposed series of a target. */
-export interface SeriesBounds {
+export interface SeriesLimitSettings {
   readonly max_series?: number | undefined;
   /** Families to expose, with `*` as a wildcard; all by default. */
   readonly keep_families?: readonly string[] | undefined;
@@ -7,18 +7,18 @@ export interface SeriesBounds {
   readonly drop_families?: readonly string[] | undefined;
 }
 
-/** Applies the settings to all collectors of a target during one cycle. */
+/** Applies the family filters and `max_series` to all collectors of a target during one cycle. */
 export class SeriesLimit {
   /** Number of series dropped by `max_series`. */
-  leftOut = 0;
+  droppedSeries = 0;
   #remaining: number;
   readonly #keep: readonly RegExp[];
   readonly #drop: readonly RegExp[];
 
-  constructor({ drop_families = [], keep_families = [], max_series }: SeriesBounds = {}) {
+  constructor({ drop_families = [], keep_families = [], max_series }: SeriesLimitSettings = {}) {
     this.#remaining = max_series ?? Number.POSITIVE_INFINITY;
-    this.#keep = keep_families.map(patternOf);
-    this.#drop = drop_families.map(patternOf);
+    this.#keep = keep_families.map(globToRegExp);
+    this.#drop = drop_families.map(globToRegExp);
   }
 
   exposes(family: string): boolean {
@@ -30,10 +30,10 @@ export class SeriesLimit {
     return this.#remaining <= 0;
   }
 
-  take(): void {
+  countOneSeries(): void {
     this.#remaining--;
   }
 }
 
 /** Converts a pattern with `*` to a RegExp. Consecutive wildcards become one, which avoids slow matches. */
-export const patternOf = (pattern: string): RegExp => new RegExp(`^${pattern.replaceAll(/\*+/g, '.*')}$`);
+export const globToRegExp = (pattern: string): RegExp => new RegExp(`^${pattern.replaceAll(/\*+/g, '.*')}$`);

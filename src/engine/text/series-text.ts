@@ -1,82 +1,82 @@
-/** Size of a piece of text. Small enough for a fast write, copy or compression. */
-const PIECE_BYTES = 128 * 1024;
-const FIRST_PIECE_BYTES = 2048;
+/** Small enough that writing, copying or compressing one chunk is fast. */
+const CHUNK_BYTES = 128 * 1024;
+const FIRST_CHUNK_BYTES = 2048;
 
-/** Number of maps in the index. Growing a single map of 500,000 entries would block the event loop for too long. */
+/** Number of maps in `#positions`. Growing a single map of 500,000 entries would block the event loop too long. */
 const SHARDS = 8;
 
 const SPACE = 0x20;
 const LINE_FEED = 0x0a;
 
-/** A set of sample lines as bytes: without an object per line, large families cost no garbage collection. */
+/** Stores unique sample lines in buffers. An object per line would make garbage collection slow for large families. */
 export class SeriesText {
-  readonly #pieces: Buffer[] = [];
-  #piece: Buffer = Buffer.allocUnsafeSlow(FIRST_PIECE_BYTES);
-  /** View of the piece, for access to four bytes at a time. */
-  #words = viewOf(this.#piece);
-  #used = 0;
-  /** Position (piece * PIECE_BYTES + offset) of each line by the hash of its series. Collisions use linear probing. */
+  readonly #chunks: Buffer[] = [];
+  #chunk: Buffer = Buffer.allocUnsafeSlow(FIRST_CHUNK_BYTES);
+  /** View of the chunk, for access to four bytes at a time. */
+  #view = viewOf(this.#chunk);
+  #usedBytes = 0;
+  /** Maps the hash of a series to its position (chunk index * CHUNK_BYTES + offset). Collisions use linear probing. */
   readonly #positions: Map<number, number>[] = [];
 
   /** Adds a sample line. Returns false for a duplicate series. */
   addText(series: string, value: string): boolean {
     const line = `${series} ${value}\n`;
     this.#reserve(line.length * 3);
-    const start = this.#used;
-    const end = start + this.#piece.write(line, start);
+    const start = this.#usedBytes;
+    const end = start + this.#chunk.write(line, start);
     const seriesBytes = end - start === line.length ? series.length : Buffer.byteLength(series);
     return this.#commit(start + seriesBytes, end);
   }
 
-  /** Like `addText`, from bytes: the series is a range of `text` followed by `tail`, and the value is another range. */
+  /** Like `addText`, for bytes. The series is `text[from..to]` + `tail`, the value `text[valueFrom..valueTo]`. */
   addBytes(text: DataView, from: number, to: number, tail: DataView, valueFrom: number, valueTo: number): boolean {
     this.#reserve(to - from + tail.byteLength + valueTo - valueFrom + 2);
-    const words = this.#words;
-    const tailStart = copy(text, from, to, words, this.#used);
-    const seriesEnd = copy(tail, 0, tail.byteLength, words, tailStart);
-    words.setUint8(seriesEnd, SPACE);
-    const valueEnd = copy(text, valueFrom, valueTo, words, seriesEnd + 1);
-    words.setUint8(valueEnd, LINE_FEED);
+    const view = this.#view;
+    const tailStart = copy(text, from, to, view, this.#usedBytes);
+    const seriesEnd = copy(tail, 0, tail.byteLength, view, tailStart);
+    view.setUint8(seriesEnd, SPACE);
+    const valueEnd = copy(text, valueFrom, valueTo, view, seriesEnd + 1);
+    view.setUint8(valueEnd, LINE_FEED);
     return this.#commit(seriesEnd, valueEnd + 1);
   }
 
   finish(): readonly Buffer[] {
-    // Copied to release unused space: a piece grows by doubling.
-    if (this.#used > 0) this.#pieces.push(Buffer.from(this.#piece.subarray(0, this.#used)));
-    this.#used = 0;
-    return this.#pieces;
+    // Copied to release unused space: a chunk grows by doubling.
+    if (this.#usedBytes > 0) this.#chunks.push(Buffer.from(this.#chunk.subarray(0, this.#usedBytes)));
+    this.#usedBytes = 0;
+    return this.#chunks;
   }
 
   #reserve(bytes: number): void {
-    if (this.#used + bytes <= this.#piece.length && this.#used < PIECE_BYTES) return;
-    const newSize = Math.max(this.#used + bytes, this.#piece.length * 2);
-    if (this.#used === 0 || newSize <= PIECE_BYTES) {
-      const larger = Buffer.allocUnsafeSlow(newSize);
-      this.#piece.copy(larger, 0, 0, this.#used);
-      this.#use(larger);
+    if (this.#usedBytes + bytes <= this.#chunk.length && this.#usedBytes < CHUNK_BYTES) return;
+    const newSize = Math.max(this.#usedBytes + bytes, this.#chunk.length * 2);
+    if (this.#usedBytes === 0 || newSize <= CHUNK_BYTES) {
+      const largerChunk = Buffer.allocUnsafeSlow(newSize);
+      this.#chunk.copy(largerChunk, 0, 0, this.#usedBytes);
+      this.#setChunk(largerChunk);
       return;
     }
-    this.#pieces.push(this.#piece.subarray(0, this.#used));
-    // A line longer than a piece is the only one in its piece, so positions stay unique.
-    this.#use(Buffer.allocUnsafeSlow(Math.max(bytes, PIECE_BYTES)));
-    this.#used = 0;
+    this.#chunks.push(this.#chunk.subarray(0, this.#usedBytes));
+    // A line longer than a chunk is the only one in its chunk, so positions stay unique.
+    this.#setChunk(Buffer.allocUnsafeSlow(Math.max(bytes, CHUNK_BYTES)));
+    this.#usedBytes = 0;
   }
 
-  #use(piece: Buffer): void {
-    this.#piece = piece;
-    this.#words = viewOf(piece);
+  #setChunk(chunk: Buffer): void {
+    this.#chunk = chunk;
+    this.#view = viewOf(chunk);
   }
 
-  /** Keeps the line that was just written. If its series is a duplicate, the next line overwrites it. */
+  /** Keeps the line that was just written. Returns false for a duplicate series, which the next line overwrites. */
   #commit(seriesEnd: number, lineEnd: number): boolean {
-    const hash = hashOf(this.#words, this.#used, seriesEnd);
+    const hash = hashOf(this.#view, this.#usedBytes, seriesEnd);
     const positions = this.#positions[hash & (SHARDS - 1)] ?? new Map<number, number>();
     this.#positions[hash & (SHARDS - 1)] = positions;
     for (let key = hash; ; key = (key + 1) | 0) {
       const position = positions.get(key);
       if (position === undefined) {
-        positions.set(key, this.#pieces.length * PIECE_BYTES + this.#used);
-        this.#used = lineEnd;
+        positions.set(key, this.#chunks.length * CHUNK_BYTES + this.#usedBytes);
+        this.#usedBytes = lineEnd;
         return true;
       }
       if (this.#isSeriesAt(position, seriesEnd)) return false;
@@ -85,11 +85,11 @@ export class SeriesText {
 
   /** Whether the line at a position has the same series as the line that was just written. */
   #isSeriesAt(position: number, seriesEnd: number): boolean {
-    const piece = this.#piece;
-    const other = this.#pieces[Math.floor(position / PIECE_BYTES)] ?? piece;
-    let at = position % PIECE_BYTES;
-    for (let i = this.#used; i < seriesEnd; i++) if (piece[i] !== other[at++]) return false;
-    return other[at] === SPACE;
+    const chunk = this.#chunk;
+    const storedChunk = this.#chunks[Math.floor(position / CHUNK_BYTES)] ?? chunk;
+    let at = position % CHUNK_BYTES;
+    for (let i = this.#usedBytes; i < seriesEnd; i++) if (chunk[i] !== storedChunk[at++]) return false;
+    return storedChunk[at] === SPACE;
   }
 }
 

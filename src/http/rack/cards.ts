@@ -1,4 +1,4 @@
-import { isActive, worst } from '../../checks/finding.ts';
+import { affectsState, worst } from '../../checks/finding.ts';
 import type { Verdict } from '../../checks/verdict.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import type { Card, Item } from './item.ts';
@@ -7,20 +7,20 @@ import { serviceCards } from './service-card.ts';
 import type { AddState } from './states.ts';
 import { switchCards } from './switch-cards.ts';
 
-/** Cards for everything that is not part of a known server. @param unplaced items whose server is unknown */
-export function drawCards(
+/** Cards for everything that is not part of a known server. `unplaced` are the items whose server is unknown. */
+export function buildCards(
   facts: FactsView,
   verdict: Verdict,
   addState: AddState,
   unplaced: readonly Item[],
 ): readonly Card[] {
   const cards = [...switchCards(facts, addState), ...serviceCards(facts, addState), ...routerCards(facts, addState)];
-  const drawn = cards.flatMap(({ rows }) => rows).flatMap(({ items }) => items);
-  const findings = clusterWideFindings(verdict, drawn);
-  return [...listCard('whole cluster', findings), ...cards, ...listCard('server unknown', unplaced)];
+  const cardItems = cards.flatMap(({ rows }) => rows).flatMap(({ items }) => items);
+  const findings = clusterWideFindings(verdict, cardItems);
+  return [...cardIfNotEmpty('whole cluster', findings), ...cards, ...cardIfNotEmpty('server unknown', unplaced)];
 }
 
-function listCard(title: string, items: readonly Item[]): readonly Card[] {
+function cardIfNotEmpty(title: string, items: readonly Item[]): readonly Card[] {
   if (items.length === 0) return [];
   const state = worst(items.map((item) => item.state));
   return [{ title, status: String(items.length), state, rows: [{ title: '', items }] }];
@@ -28,12 +28,12 @@ function listCard(title: string, items: readonly Item[]): readonly Card[] {
 
 const MAX_LABEL_LENGTH = 50;
 
-/** Active findings that belong to no member and that no card shows, such as a split database. */
-const clusterWideFindings = ({ parts }: Verdict, drawn: readonly Item[]): readonly Item[] =>
+/** Active findings that belong to no member and that no card shows, such as a database with a split brain. */
+const clusterWideFindings = ({ parts }: Verdict, cardItems: readonly Item[]): readonly Item[] =>
   parts
-    .flatMap(({ findings }) => findings.filter(isActive))
+    .flatMap(({ findings }) => findings.filter(affectsState))
     .filter(({ member, part }) => member === undefined && part !== 'watching')
-    .filter(({ thing }) => !drawn.some(({ id }) => thing === id || thing.startsWith(`${id}.`)))
+    .filter(({ thing }) => !cardItems.some(({ id }) => thing === id || thing.startsWith(`${id}.`)))
     .flatMap(({ key, part, state, text }) => {
       if (state === 'info' || state === 'unknown') return [];
       const label = text.length > MAX_LABEL_LENGTH ? `${text.slice(0, MAX_LABEL_LENGTH - 1)}…` : text;

@@ -1,4 +1,4 @@
-import { componentId, supplyState } from '../../checks/hardware.ts';
+import { componentId, supplyStateText } from '../../checks/hardware.ts';
 import { thingId } from '../../checks/things.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { type BmcFacts, bmcFacts } from '../../sources/bmc/facts.ts';
@@ -14,6 +14,7 @@ export function hardwareItems(facts: FactsView): ReadonlyMap<string, readonly St
   return byMember;
 }
 
+/** The server that contains the hardware, and the id of its BMC target. */
 interface Owner {
   readonly member: string;
   readonly target: string;
@@ -30,7 +31,7 @@ const supplyItems = ({ powerSupplies = [] }: Partial<BmcFacts>, { member, target
       target,
       label: isNameShared ? `PSU ${index + 1}` : name,
       name: `power supply ${isNameShared ? `${name} ${id}` : name} of ${member}`,
-      status: supplyState(supply),
+      status: supplyStateText(supply),
       details: [['Input', inputWatts === undefined ? undefined : `${Math.round(inputWatts)} W`]],
     };
   });

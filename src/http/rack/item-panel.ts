@@ -2,9 +2,9 @@ import type { Verdict } from '../../checks/verdict.ts';
 import type { FiringAlert } from '../../protocols/prometheus/api.ts';
 import { escapeHtml } from '../html.ts';
 import { allItems, type Item, type Rack, type Server } from './item.ts';
-import { listAlerts } from './recent.ts';
+import { renderAlertList } from './recent.ts';
 import { marks } from './svg.ts';
-import { since } from './verdict-view.ts';
+import { formatSince } from './verdict-view.ts';
 
 /** An item, or a server as a whole. */
 type PanelItem = Omit<Item, 'kind'> & { readonly kind: string };
@@ -15,7 +15,7 @@ interface PageLinks {
   readonly dashboards: Readonly<Record<string, string>>;
   readonly grafana?: string | undefined;
   readonly alertmanager?: string | undefined;
-  /** Value of the label `cluster`, if Prometheus monitors several. */
+  /** Value of the label `cluster`, if Prometheus monitors several clusters. */
   readonly cluster?: string | undefined;
 }
 
@@ -28,27 +28,27 @@ interface PanelInput {
   readonly nowMs: number;
 }
 
-/** Details of an item with its findings, alerts and links. Undefined if the picture has no such item. */
+/** Renders the details, findings, alerts and links of an item. Returns undefined if the rack has no such item. */
 export function renderPanel(id: string, { alerts, links, nowMs, rack, verdict }: PanelInput): string | undefined {
   const server = rack.servers.find(({ name }) => `server.${name}` === id);
   const item: PanelItem | undefined = server ? asItem(server) : allItems(rack).find((candidate) => candidate.id === id);
   if (!item) return undefined;
-  const host = server ?? rack.servers.find(({ items }) => items.some((candidate) => candidate.id === id));
+  const hostServer = server ?? rack.servers.find(({ items }) => items.some((candidate) => candidate.id === id));
   const rows = [
     ['State', `${marks[item.state]} ${item.status}`.trim()] as const,
-    ...(host && !server ? [['Member', host.name] as const] : []),
+    ...(hostServer && !server ? [['Member', hostServer.name] as const] : []),
     ...item.details,
   ];
   const itemFindings = verdict.parts
     .flatMap(({ findings }) => findings)
     .filter(({ member, thing }) => (server ? member === server.name : thing === id || thing.startsWith(`${id}.`)));
-  const findings = itemFindings.map(
-    ({ sinceMs, text }) => `<li>${escapeHtml(text)} <span class="dim">${since(sinceMs, nowMs)}</span></li>`,
+  const findingLines = itemFindings.map(
+    ({ sinceMs, text }) => `<li>${escapeHtml(text)} <span class="dim">${formatSince(sinceMs, nowMs)}</span></li>`,
   );
-  const firing = alerts.filter(({ labels }) => host !== undefined && labels['member'] === host.name);
+  const memberAlerts = alerts.filter(({ labels }) => hostServer !== undefined && labels['member'] === hostServer.name);
   return `<section id="part" class="panel" aria-labelledby="part-name"><h2 id="part-name">${escapeHtml(item.name)}</h2>
 <dl>${rows.map(([label, value]) => `<dt>${escapeHtml(label)}</dt><dd>${escapeHtml(value)}</dd>`).join('')}</dl>
-${findings.length === 0 ? '' : `<ul>${findings.join('')}</ul>`}${listAlerts(firing, nowMs)}<p>${renderLinks(item, host?.name, links)}<a href="/">Close</a></p></section>`;
+${findingLines.length === 0 ? '' : `<ul>${findingLines.join('')}</ul>`}${renderAlertList(memberAlerts, nowMs)}<p>${renderLinks(item, hostServer?.name, links)}<a href="/">Close</a></p></section>`;
 }
 
 const asItem = ({ details, name, state, status }: Server): PanelItem => ({

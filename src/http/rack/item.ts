@@ -1,6 +1,6 @@
 import type { VerdictState } from '../../checks/finding.ts';
 
-/** Kinds of items in the picture, in the order in which they are drawn. */
+/** Kinds of items in the rack diagram on the status page, in the order in which they are drawn. */
 export const itemKinds = [
   'supply',
   'fan',
@@ -29,22 +29,22 @@ export const itemKinds = [
 ] as const;
 export type ItemKind = (typeof itemKinds)[number];
 
-/** An element of the picture that can be selected. */
+/** A clickable element of the rack diagram, such as an OSD or a fan. */
 export interface Item {
-  /** The same id as `thing` of a finding: `osd.5`, `supply.abydos.PS1`. */
+  /** Equals the `thing` of findings about this item: `osd.5`, `supply.abydos.PS1`. */
   readonly id: string;
   readonly kind: ItemKind;
-  /** Short enough for the picture. */
+  /** Short text that is shown in the diagram. */
   readonly label: string;
-  /** Full name for screen readers and tooltips: `osd.5 of langara`. */
+  /** Full name for screen readers and tooltips: `power supply PS1 of abydos`. */
   readonly name: string;
   readonly state: VerdictState;
-  /** State as the system reports it: `up`, `evacuated`, `leader`. */
+  /** Status text from the monitored system: `up`, `evacuated`, `leader`. */
   readonly status: string;
   /** Used space of an OSD, as a ratio. */
-  readonly fill?: number;
+  readonly usedRatio?: number;
   readonly details: readonly (readonly [label: string, value: string])[];
-  /** Values of dashboard variables; by default only `member`. */
+  /** Grafana variables for the link to the dashboard. If this is undefined, the link only sets `member`. */
   readonly variables?: Readonly<Record<string, string>>;
 }
 
@@ -62,7 +62,7 @@ export interface Server {
   readonly items: readonly Item[];
 }
 
-/** An item without its state, which comes from the verdict. */
+/** An item before `AddState` has derived its `state` from the verdict. */
 export type StatelessItem = Omit<Item, 'state' | 'details'> & {
   /** Rows without a value are omitted. */
   readonly details?: readonly (readonly [label: string, value: string | undefined])[];
@@ -95,4 +95,4 @@ export const allItems = ({ cards, servers }: Rack): readonly Item[] => [
   ...cards.flatMap(({ rows }) => rows).flatMap(({ items }) => items),
 ];
 
-export const percent = (ratio: number): string => `${Math.round(ratio * 100)} %`;
+export const formatPercent = (ratio: number): string => `${Math.round(ratio * 100)} %`;

@@ -7,9 +7,9 @@ import { instanceName } from '../../insights/index-of-instances.ts';
 import { membersByName } from '../../insights/index-of-members.ts';
 import { type InstanceFacts, type LinkFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import type { StatelessItem } from './item.ts';
-import type { Placed } from './storage-items.ts';
+import type { PlacedItem } from './storage-items.ts';
 
-export const memberItems = (facts: FactsView): Placed[] => {
+export const memberItems = (facts: FactsView): PlacedItem[] => {
   const source = facts.of(lxdFacts)[0]?.source ?? lxdFacts.source;
   return [
     ...voterItems(facts, source),
@@ -25,8 +25,8 @@ export const memberItems = (facts: FactsView): Placed[] => {
   ];
 };
 
-const voterItems = (facts: FactsView, source: string): Placed[] =>
-  [...membersByName(facts).values()].flatMap(({ answers, name, roles }): Placed[] => {
+const voterItems = (facts: FactsView, source: string): PlacedItem[] =>
+  [...membersByName(facts).values()].flatMap(({ answers, name, roles }): PlacedItem[] => {
     const isLeader = roles.includes('database-leader');
     if (!isLeader && !roles.includes('database')) return [];
     const item: StatelessItem = {
@@ -42,14 +42,14 @@ const voterItems = (facts: FactsView, source: string): Placed[] =>
 
 function linkItem(link: LinkFacts, target: string): StatelessItem {
   const { bondLegs = 0, bondLegsUp, device, member, role, up } = link;
-  const legs = bondLegsUp === undefined || bondLegs === 0 ? '' : ` ${bondLegsUp}/${bondLegs}`;
+  const bondSuffix = bondLegsUp === undefined || bondLegs === 0 ? '' : ` ${bondLegsUp}/${bondLegs}`;
   return {
     id: linkId(link),
     kind: 'link',
-    label: `${device}${legs}`,
+    label: `${device}${bondSuffix}`,
     name: `link ${device} of ${member}`,
     target,
-    status: up ? `up${legs}` : 'down',
+    status: up ? `up${bondSuffix}` : 'down',
     details: [['Role', role]],
   };
 }

@@ -6,17 +6,17 @@ import { viewCluster } from '../../insights/cluster-view.ts';
 import { hostsByMember, powerByMember } from '../../insights/index-of-members.ts';
 import type { ServerMembers } from '../../insights/survival/server-members.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
-import { drawCards } from './cards.ts';
+import { buildCards } from './cards.ts';
 import { hardwareItems } from './hardware-items.ts';
-import { type Item, percent, type Rack, type Server } from './item.ts';
+import { formatPercent, type Item, type Rack, type Server } from './item.ts';
 import { memberItems } from './member-items.ts';
 import { networkItems } from './network-items.ts';
-import { stateAdder } from './states.ts';
+import { createStateAdder } from './states.ts';
 import { storageItems } from './storage-items.ts';
 
-/** Builds the rack of the status page: a server with its items for each member, and cards for everything else. */
-export function drawRack(facts: FactsView, verdict: Verdict, serverMembers: ServerMembers): Rack {
-  const addState = stateAdder(verdict);
+/** Builds the data of the rack diagram: one server with its items for each member, and cards for everything else. */
+export function buildRack(facts: FactsView, verdict: Verdict, serverMembers: ServerMembers): Rack {
+  const addState = createStateAdder(verdict);
   const hardware = hardwareItems(facts);
   const placed = [...storageItems(facts), ...memberItems(facts), ...networkItems(facts, serverMembers)];
   const members = (viewCluster(facts).members ?? []).map(({ name }) => name);
@@ -27,13 +27,13 @@ export function drawRack(facts: FactsView, verdict: Verdict, serverMembers: Serv
     servers: names
       .toSorted()
       .map((name) =>
-        drawServer(name, facts, verdict, [...(hardware.get(name) ?? []).map(addState), ...(byMember.get(name) ?? [])]),
+        buildServer(name, facts, verdict, [...(hardware.get(name) ?? []).map(addState), ...(byMember.get(name) ?? [])]),
       ),
-    cards: drawCards(facts, verdict, addState, byMember.get('') ?? []),
+    cards: buildCards(facts, verdict, addState, byMember.get('') ?? []),
   };
 }
 
-function drawServer(name: string, facts: FactsView, verdict: Verdict, items: readonly Item[]): Server {
+function buildServer(name: string, facts: FactsView, verdict: Verdict, items: readonly Item[]): Server {
   const ownFindings = verdict.parts
     .flatMap(({ findings }) => findings)
     .filter((finding) => finding.member === name && finding.state !== 'info');
@@ -43,7 +43,7 @@ function drawServer(name: string, facts: FactsView, verdict: Verdict, items: rea
   const powered = powerByMember(facts).get(name);
   const memberFinding = ownFindings.find(({ part }) => part === 'members');
   const memoryRatio = host && host.memoryTotalBytes > 0 ? host.memoryUsedBytes / host.memoryTotalBytes : undefined;
-  const bmc = facts.of(bmcFacts).find(({ facts: { member: host }, up }) => up && host === name)?.facts;
+  const bmc = facts.of(bmcFacts).find(({ facts: { member: bmcMember }, up }) => up && bmcMember === name)?.facts;
   const airCelsius = bmc?.airCelsius;
   return {
     name,
@@ -55,7 +55,7 @@ function drawServer(name: string, facts: FactsView, verdict: Verdict, items: rea
     airCelsius,
     details: [
       ['Power', powered === undefined ? 'unknown' : powered ? 'on' : 'off'],
-      ['Memory', memoryRatio === undefined ? 'unknown' : percent(memoryRatio)],
+      ['Memory', memoryRatio === undefined ? 'unknown' : formatPercent(memoryRatio)],
       ['CPUs', host ? String(host.cpus) : 'unknown'],
       ['Load per CPU', String(host?.loadPerCpu ?? 'unknown')],
       ['Air temperature', airCelsius === undefined ? 'unknown' : `${airCelsius} °C`],

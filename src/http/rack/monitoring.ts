@@ -1,6 +1,6 @@
 import type { Logger } from 'pino';
 import { type VerdictState, verdictStates } from '../../checks/finding.ts';
-import { HISTORY_MS, type Span, type Subject } from '../../checks/history.ts';
+import { HISTORY_MS, type HistoryScope, type Span } from '../../checks/history.ts';
 import { loadHttpOptions } from '../../config/http-access.ts';
 import type { Config } from '../../config/schema.ts';
 import { describeError } from '../../engine/errors.ts';
@@ -14,15 +14,15 @@ import {
 } from '../../protocols/prometheus/api.ts';
 
 /** Minimum interval between requests while a page is open. */
-const INTERVAL_MS = 60_000;
+const REFRESH_INTERVAL_MS = 60_000;
 const TIMEOUT_MS = 10_000;
-/** Step of the range query: about one sample per unit of the history bar, which shows a day in 240 units. */
+/** Step of the range query: about one sample per SVG unit of the history bar (240 units for 24 hours). */
 const STEP_MS = 5 * 60_000;
 
 /** Data from Prometheus and Alertmanager, if their addresses are configured. */
-export interface Monitoring {
+export interface MonitoringData {
   /** States of the last 24 hours, including the time before this process was started. */
-  readonly history?: ReadonlyMap<Subject, readonly Span[]>;
+  readonly history?: ReadonlyMap<HistoryScope, readonly Span[]>;
   readonly alerts?: readonly FiringAlert[];
 }
 
@@ -31,30 +31,30 @@ type Links = Config['links'];
 /** Reads Prometheus and Alertmanager in the background, so that the page never waits for them. */
 export class MonitoringReader {
   readonly #log: Logger;
-  readonly #links: () => Links;
-  #opened: Links | undefined;
+  readonly #getLinks: () => Links;
+  #appliedLinks: Links | undefined;
   #prometheus: JsonApi | undefined;
   #alertmanager: JsonApi | undefined;
   #requestedAtMs = Number.NEGATIVE_INFINITY;
-  #result: Monitoring = {};
+  #result: MonitoringData = {};
 
-  /** @param links a function, because a reload changes them */
-  constructor(links: () => Links, log: Logger) {
-    this.#links = links;
+  /** `getLinks` is a function because a reload can change the `links` section of the configuration. */
+  constructor(getLinks: () => Links, log: Logger) {
+    this.#getLinks = getLinks;
     this.#log = log;
   }
 
-  /** Returns the last result, and starts a new request if it is older than a minute. */
-  read(nowMs: number): Monitoring {
-    this.#open();
-    if (nowMs - this.#requestedAtMs >= INTERVAL_MS) {
+  /** Returns the last result, and starts a refresh in the background at most once a minute. */
+  read(nowMs: number): MonitoringData {
+    this.#updateClients();
+    if (nowMs - this.#requestedAtMs >= REFRESH_INTERVAL_MS) {
       this.#requestedAtMs = nowMs;
       void this.refresh(nowMs);
     }
     return this.#result;
   }
 
-  /** Never rejects. If a request fails, its part of the result is missing. */
+  /** Never rejects. If a request fails, the result lacks `history` or `alerts`. */
   async refresh(nowMs: number): Promise<void> {
     const [history, alerts] = await Promise.all([
       this.#query('Prometheus', this.#prometheus, (api) => this.#readHistory(api, nowMs)),
@@ -67,20 +67,20 @@ export class MonitoringReader {
     await Promise.all([this.#prometheus?.close(), this.#alertmanager?.close()]);
   }
 
-  #open(): void {
-    const links = this.#links();
-    if (links === this.#opened) return;
+  #updateClients(): void {
+    const links = this.#getLinks();
+    if (links === this.#appliedLinks) return;
     void this.close();
-    this.#opened = links;
+    this.#appliedLinks = links;
     this.#requestedAtMs = Number.NEGATIVE_INFINITY;
-    const open = (url: string | undefined) =>
+    const createClient = (url: string | undefined) =>
       url === undefined ? undefined : new JsonApi({ url, ...loadHttpOptions(links) });
-    this.#prometheus = open(links.prometheus);
-    this.#alertmanager = open(links.alertmanager);
+    this.#prometheus = createClient(links.prometheus);
+    this.#alertmanager = createClient(links.alertmanager);
   }
 
-  async #readHistory(api: JsonApi, nowMs: number): Promise<ReadonlyMap<Subject, readonly Span[]>> {
-    const { cluster } = this.#links();
+  async #readHistory(api: JsonApi, nowMs: number): Promise<ReadonlyMap<HistoryScope, readonly Span[]>> {
+    const { cluster } = this.#getLinks();
     const selector = cluster === undefined ? '' : `{cluster=${JSON.stringify(cluster)}}`;
     const toMs = Math.floor(nowMs / STEP_MS) * STEP_MS;
     const range = { fromMs: toMs - HISTORY_MS, toMs, stepMs: STEP_MS };
@@ -102,18 +102,18 @@ export class MonitoringReader {
 export function spansOf(
   series: readonly RangeSeries[],
   range: Omit<Range, 'expr'>,
-): ReadonlyMap<Subject, readonly Span[]> {
-  const states = new Map<Subject, Map<number, VerdictState>>();
+): ReadonlyMap<HistoryScope, readonly Span[]> {
+  const statesByPart = new Map<HistoryScope, Map<number, VerdictState>>();
   // If two rackwatch replicas report different states, the worst state wins, because it is written last.
   for (const state of verdictStates.toReversed()) {
     for (const { labels, timesMs } of series.filter((candidate) => candidate.labels['state'] === state)) {
-      const part = labels['part'] as Subject;
-      const byTime = states.get(part) ?? new Map<number, VerdictState>();
-      states.set(part, byTime);
+      const part = labels['part'] as HistoryScope;
+      const byTime = statesByPart.get(part) ?? new Map<number, VerdictState>();
+      statesByPart.set(part, byTime);
       for (const at of timesMs) byTime.set(at, state);
     }
   }
-  return new Map([...states].map(([part, byTime]) => [part, mergeIntoSpans(byTime, range)]));
+  return new Map([...statesByPart].map(([part, byTime]) => [part, mergeIntoSpans(byTime, range)]));
 }
 
 function mergeIntoSpans(

@@ -2,7 +2,7 @@ import { thingId } from '../../checks/things.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { listAt } from '../../engine/list-at.ts';
 import { type Egress, egressPaths } from '../../insights/egress.ts';
-import { createLocator, type ServerMembers } from '../../insights/survival/server-members.ts';
+import { createMemberLookup, type ServerMembers } from '../../insights/survival/server-members.ts';
 import {
   type DatabaseFacts,
   type DatabaseServerFacts,
@@ -10,10 +10,10 @@ import {
   ovnFacts,
   type TunnelFacts,
 } from '../../sources/ovn/facts.ts';
-import type { Placed } from './storage-items.ts';
+import type { PlacedItem } from './storage-items.ts';
 
-export function networkItems(facts: FactsView, configured: ServerMembers): Placed[] {
-  const memberOf = createLocator(facts, configured);
+export function networkItems(facts: FactsView, serverMembers: ServerMembers): PlacedItem[] {
+  const memberOf = createMemberLookup(facts, serverMembers);
   const paths = new Map(egressPaths(facts).map((egress) => [egress.network, egress]));
   return facts.of(ovnFacts).flatMap(({ facts: { databases = [], gateways = [], tunnels = [] }, target: name }) => {
     const target = thingId('target', 'ovn', name);
@@ -31,7 +31,7 @@ const databaseItems = (
   { db, servers }: DatabaseFacts,
   memberOf: (server: string) => string | undefined,
   target: string,
-): Placed[] =>
+): PlacedItem[] =>
   servers.map((server) => ({
     member: memberOf(server.server) ?? '',
     item: {
@@ -40,18 +40,18 @@ const databaseItems = (
       name: `${db} database ${server.server}`,
       target,
       label: `${databaseLabels[db]}${server.leader ? ' ★' : ''}`,
-      status: databaseText(server),
+      status: databaseStatus(server),
       details: [['Server', server.server]],
     },
   }));
 
-function databaseText({ connected, leader, model, up }: DatabaseServerFacts): string {
+function databaseStatus({ connected, leader, model, up }: DatabaseServerFacts): string {
   if (!up) return 'does not answer';
   if (connected === false) return 'out of quorum';
   return leader ? 'leader' : (model ?? 'up');
 }
 
-const cutNames: Readonly<Record<NonNullable<Egress['cutAt']>, string>> = {
+const segmentNames: Readonly<Record<NonNullable<Egress['cutAt']>, string>> = {
   gateway: 'the gateway',
   member: 'the member',
   uplink_port: 'the uplink port',
@@ -61,9 +61,9 @@ const cutNames: Readonly<Record<NonNullable<Egress['cutAt']>, string>> = {
 };
 
 const describePath = ({ cutAt, path }: Egress): string =>
-  cutAt === undefined ? path : [path, `cut at ${cutNames[cutAt]}`].filter(Boolean).join(', ');
+  cutAt === undefined ? path : [path, `cut at ${segmentNames[cutAt]}`].filter(Boolean).join(', ');
 
-const gatewayItem = ({ active, network }: GatewayFacts, target: string, egress: Egress | undefined): Placed => ({
+const gatewayItem = ({ active, network }: GatewayFacts, target: string, egress: Egress | undefined): PlacedItem => ({
   member: active?.member ?? '',
   item: {
     id: thingId('gateway', network),
@@ -81,20 +81,20 @@ const gatewayItem = ({ active, network }: GatewayFacts, target: string, egress: 
 });
 
 /** One item for all tunnels of a member. Tunnels without BFD have no state and are left out. */
-function tunnelItems(tunnels: readonly TunnelFacts[], target: string): Placed[] {
+function tunnelItems(tunnels: readonly TunnelFacts[], target: string): PlacedItem[] {
   const byMember = new Map<string, TunnelFacts[]>();
   for (const tunnel of tunnels) if (tunnel.up !== undefined) listAt(byMember, tunnel.member).push(tunnel);
   return [...byMember].map(([member, memberTunnels]) => {
     const unreachable = memberTunnels.filter(({ up }) => !up).map(({ peer }) => peer);
-    const ratio = `${memberTunnels.length - unreachable.length}/${memberTunnels.length}`;
+    const upOfTotal = `${memberTunnels.length - unreachable.length}/${memberTunnels.length}`;
     return {
       member,
       item: {
         id: thingId('tunnel', member),
         kind: 'tunnel',
-        label: `tunnels ${ratio}`,
+        label: `tunnels ${upOfTotal}`,
         name: `tunnels of ${member}`,
-        status: `${ratio} up`,
+        status: `${upOfTotal} up`,
         details: [['Unreachable peers', unreachable.join(', ')]],
         target,
       },

@@ -10,28 +10,28 @@ export const routerCards = (facts: FactsView, addState: AddState): readonly Card
   facts.of(frrFacts).map(({ facts: { peers = [], vrrp = [], ...router }, target: name, up }) => {
     const target = thingId('target', 'frr', name);
     const frr = addState(routerItem(router, name, up));
-    const virtual = vrrp.map((virtualRouter) => addState(virtualRouterItem(virtualRouter, name, target)));
+    const vrrpItems = vrrp.map((virtualRouter) => addState(virtualRouterItem(virtualRouter, name, target)));
     const sessions = peers.map((peer) => addState(sessionItem(peer, name, target)));
     return {
       title: name,
       status: up ? `router, ${frr.status}` : frr.status,
-      state: worst([frr, ...virtual, ...sessions].map(({ state }) => state)),
+      state: worst([frr, ...vrrpItems, ...sessions].map(({ state }) => state)),
       rows: [
-        { title: '', items: [frr, ...virtual] },
+        { title: '', items: [frr, ...vrrpItems] },
         { title: 'sessions', items: sessions },
       ],
     };
   });
 
-function routerItem({ daemons = [], version }: Partial<FrrFacts>, router: string, answers: boolean): StatelessItem {
-  const down = daemons.filter(({ up }) => !up).map(({ name }) => name);
+function routerItem({ daemons = [], version }: Partial<FrrFacts>, router: string, isUp: boolean): StatelessItem {
+  const downDaemons = daemons.filter(({ up }) => !up).map(({ name }) => name);
   return {
     id: thingId('daemon', router),
     kind: 'router',
     variables: { router },
     label: 'FRR',
     name: `router ${router}`,
-    status: !answers ? 'does not answer' : down.length > 0 ? `${down.join(', ')} down` : 'up',
+    status: !isUp ? 'does not answer' : downDaemons.length > 0 ? `${downDaemons.join(', ')} down` : 'up',
     details: [['FRR', version]],
     target: thingId('target', 'frr', router),
   };

@@ -1,25 +1,25 @@
 import { createHash } from 'node:crypto';
 
-/** Replaces the live part of the page and keeps focus and open sections. Without scripts, the page must be reloaded. */
+/** Browser script that applies the updates from `/live`. It preserves the focus and the open `<details>` elements. */
 export const script = `(()=>{
 const live=document.getElementById('live');
-const similarTo=(element)=>[...live.querySelectorAll(element.localName)].filter((other)=>other.getAttribute('href')===element.getAttribute('href'));
+const withSameTagAndHref=(element)=>[...live.querySelectorAll(element.localName)].filter((other)=>other.getAttribute('href')===element.getAttribute('href'));
 const source=new EventSource('/live');
 source.onmessage=({data})=>{
 const focused=document.activeElement;
-const focusIndex=live.contains(focused)?similarTo(focused).indexOf(focused):-1;
-const open=[...live.querySelectorAll('details')].map((d)=>d.open);
+const focusIndex=live.contains(focused)?withSameTagAndHref(focused).indexOf(focused):-1;
+const wasOpen=[...live.querySelectorAll('details')].map((d)=>d.open);
 live.innerHTML=JSON.parse(data);
-live.querySelectorAll('details').forEach((d,i)=>{if(open[i])d.open=true});
-if(focusIndex>=0)similarTo(focused)[focusIndex]?.focus({preventScroll:true});
+live.querySelectorAll('details').forEach((d,i)=>{if(wasOpen[i])d.open=true});
+if(focusIndex>=0)withSameTagAndHref(focused)[focusIndex]?.focus({preventScroll:true});
 live.dataset.updatedAt=new Date().toISOString();
 document.body.classList.remove('disconnected');
 };
 source.onerror=()=>document.body.classList.add('disconnected');
 })()`;
 
-/** Content security policy of the page. It allows only its own style and this script. */
-export const policy = [
+/** Allows only inline styles and the script above. */
+export const contentSecurityPolicy = [
   "default-src 'none'",
   "style-src 'unsafe-inline'",
   `script-src 'sha256-${createHash('sha256').update(script).digest('base64')}'`,

@@ -18,11 +18,11 @@ export function serviceCards(facts: FactsView, addState: AddState): readonly Car
     {
       title: 'DNS programs',
       items: [
-        ...programs(facts, unboundFacts, 'unbound', 'name-server'),
-        ...programs(facts, nsdFacts, 'NSD', 'name-server'),
+        ...daemonItems(facts, unboundFacts, 'unbound', 'name-server'),
+        ...daemonItems(facts, nsdFacts, 'NSD', 'name-server'),
       ],
     },
-    { title: 'load balancers', items: programs(facts, haproxyFacts, 'HAProxy', 'balancer') },
+    { title: 'load balancers', items: daemonItems(facts, haproxyFacts, 'HAProxy', 'balancer') },
     { title: 'backends', items: backendsOf(facts).map(backendItem) },
   ]
     .filter(({ items }) => items.length > 0)
@@ -35,12 +35,12 @@ export function serviceCards(facts: FactsView, addState: AddState): readonly Car
 
 function dnsItem({ facts: { server }, target }: TargetFacts<DnsFacts>): StatelessItem[] {
   if (!server) return [];
-  const { answers, member, name, nsid, role } = server;
+  const { hasAnswered, member, name, nsid, role } = server;
   return [
     {
       id: dnsId(server),
       kind: 'dns',
-      status: answers ? 'answers' : 'does not answer',
+      status: hasAnswered ? 'answers' : 'does not answer',
       variables: { name },
       label: `${name} ${role}`,
       name: `${role} DNS ${name}`,
@@ -53,7 +53,7 @@ function dnsItem({ facts: { server }, target }: TargetFacts<DnsFacts>): Stateles
   ];
 }
 
-const programs = <F extends { readonly service: Service; readonly answers: boolean }>(
+const daemonItems = <F extends { readonly service: Service; readonly answers: boolean }>(
   facts: FactsView,
   source: FactsOf<F>,
   program: string,
@@ -77,20 +77,20 @@ const programs = <F extends { readonly service: Service; readonly answers: boole
   });
 
 function backendItem({ name, proxy, servers }: Backend): StatelessItem {
-  const up = servers.filter(({ isUp }) => isUp).length;
-  const unused = servers.filter(({ isUp }) => !isUp);
-  const join = (listed: Backend['servers']) => listed.map((server) => server.name).join(', ');
+  const upCount = servers.filter(({ isUp }) => isUp).length;
+  const unusedServers = servers.filter(({ isUp }) => !isUp);
+  const joinNames = (list: Backend['servers']) => list.map((server) => server.name).join(', ');
   return {
     id: thingId('backend', name),
     kind: 'backend',
     name: `backend ${name}`,
     target: '',
     variables: { proxy },
-    label: `${name} ${up}/${servers.length}`,
-    status: `${up} of ${servers.length} servers in use`,
+    label: `${name} ${upCount}/${servers.length}`,
+    status: `${upCount} of ${servers.length} servers in use`,
     details: [
-      ['Down', join(unused.filter(({ isAdminDown }) => !isAdminDown))],
-      ['In maintenance or drained', join(unused.filter(({ isAdminDown }) => isAdminDown))],
+      ['Down', joinNames(unusedServers.filter(({ isAdminDown }) => !isAdminDown))],
+      ['In maintenance or drained', joinNames(unusedServers.filter(({ isAdminDown }) => isAdminDown))],
     ],
   };
 }

@@ -1,31 +1,31 @@
-import { isActive, isWorse, type VerdictState } from '../../checks/finding.ts';
+import { affectsState, isWorse, type VerdictState } from '../../checks/finding.ts';
 import type { Verdict } from '../../checks/verdict.ts';
 import type { Item, StatelessItem } from './item.ts';
 
 export type AddState = (item: StatelessItem) => Item;
 
 /**
- * Returns a function that gives an item the worst state among the findings about it or its components, except
- * accepted findings. An item that is out of service is `broken`, even if the cluster tolerates that.
+ * Returns a function that sets the state of an item to the worst state of the active findings about the item or its
+ * components (`ID.*`). An item that is out of service is `broken`, even if the cluster tolerates that.
  */
-export function stateAdder(verdict: Verdict): AddState {
+export function createStateAdder(verdict: Verdict): AddState {
   const states = new Map<string, VerdictState>();
-  const silentTargets = new Set<string>();
-  const worsen = (id: string, state: VerdictState) => {
-    const known = states.get(id);
-    if (known === undefined || isWorse(state, known)) states.set(id, state);
+  const failedTargets = new Set<string>();
+  const setIfWorse = (id: string, state: VerdictState) => {
+    const current = states.get(id);
+    if (current === undefined || isWorse(state, current)) states.set(id, state);
   };
   for (const finding of verdict.parts.flatMap(({ findings }) => findings)) {
     const { isAbsent, state, thing } = finding;
-    if (thing.startsWith('target.')) silentTargets.add(thing);
-    if (state === 'info' || !isActive(finding)) continue;
-    worsen(thing, isAbsent && state !== 'unknown' ? 'broken' : state);
+    if (thing.startsWith('target.')) failedTargets.add(thing);
+    if (state === 'info' || !affectsState(finding)) continue;
+    setIfWorse(thing, isAbsent && state !== 'unknown' ? 'broken' : state);
     for (let end = thing.lastIndexOf('.'); end > 0; end = thing.lastIndexOf('.', end - 1))
-      worsen(thing.slice(0, end), state);
+      setIfWorse(thing.slice(0, end), state);
   }
   return ({ details = [], target, ...item }) => ({
     ...item,
     details: details.flatMap(([label, value]) => (value ? [[label, value] as const] : [])),
-    state: states.get(item.id) ?? (silentTargets.has(target) ? 'unknown' : 'ok'),
+    state: states.get(item.id) ?? (failedTargets.has(target) ? 'unknown' : 'ok'),
   });
 }

@@ -1,15 +1,15 @@
 import { thingId } from '../../checks/things.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { type CephFacts, type CephMonitorFacts, type CephOsdFacts, cephFacts } from '../../sources/ceph/facts.ts';
-import { percent, type StatelessItem } from './item.ts';
+import { formatPercent, type StatelessItem } from './item.ts';
 
 /** An item and the member on which it is drawn. `member` is empty if it is unknown. */
-export interface Placed {
+export interface PlacedItem {
   readonly member: string;
   readonly item: StatelessItem;
 }
 
-export const storageItems = (facts: FactsView): Placed[] =>
+export const storageItems = (facts: FactsView): PlacedItem[] =>
   facts.of(cephFacts).flatMap(({ facts: { mdss = [], mgrs = [], mons, osds = [] }, target: name }) => {
     const target = thingId('target', 'ceph', name);
     return [
@@ -23,7 +23,7 @@ export const storageItems = (facts: FactsView): Placed[] =>
 function osdItem(osd: CephOsdFacts, target: string): StatelessItem {
   const { deviceClass, id, in: isIn, pgs, sizeBytes = 0, up, usedBytes } = osd;
   const fill = usedBytes === undefined || sizeBytes === 0 ? undefined : usedBytes / sizeBytes;
-  const state = up === undefined ? 'unknown' : up ? 'up' : 'down';
+  const upStatus = up === undefined ? 'unknown' : up ? 'up' : 'down';
   return {
     id: thingId('osd', id),
     kind: 'osd',
@@ -31,11 +31,11 @@ function osdItem(osd: CephOsdFacts, target: string): StatelessItem {
     name: `osd.${id}`,
     target,
     variables: deviceClass === '' ? {} : { device_class: deviceClass },
-    status: isIn === false ? `${state} and out` : state,
-    ...(fill === undefined ? {} : { fill }),
+    status: isIn === false ? `${upStatus} and out` : upStatus,
+    ...(fill === undefined ? {} : { usedRatio: fill }),
     details: [
       ['Class', deviceClass === '' ? 'unknown' : deviceClass],
-      ['Used space', fill === undefined ? 'unknown' : percent(fill)],
+      ['Used space', fill === undefined ? 'unknown' : formatPercent(fill)],
       ['Placement groups', pgs === undefined ? 'unknown' : String(pgs)],
     ],
   };
@@ -47,12 +47,12 @@ const monitorItem = ({ inQuorum, name, reachable }: CephMonitorFacts, target: st
   variables: {},
   label: 'MON',
   name: `Ceph monitor ${name}`,
-  status: monitorText(inQuorum, reachable),
-  // No target, so that a monitor in quorum stays ok even if the other data of the Ceph target are outdated.
+  status: monitorStatus(inQuorum, reachable),
+  // A monitor in quorum gets no target id, so that it stays `ok` even if the other Ceph data is stale.
   target: inQuorum ? '' : target,
 });
 
-function monitorText(inQuorum: boolean | undefined, reachable: boolean | undefined): string {
+function monitorStatus(inQuorum: boolean | undefined, reachable: boolean | undefined): string {
   if (inQuorum === undefined) return reachable === undefined ? 'unknown' : reachable ? 'answers' : 'does not answer';
   if (!inQuorum) return 'out of quorum';
   return reachable === false ? 'in quorum, not reached' : 'in quorum';

@@ -2,7 +2,7 @@ import type { FindingState, VerdictState } from '../../checks/finding.ts';
 import { escapeHtml } from '../html.ts';
 import type { Item, ItemRow } from './item.ts';
 
-/** Marks that distinguish states without colour. */
+/** Symbols that distinguish the states without relying on colour. */
 export const marks: Readonly<Record<VerdictState | FindingState, string>> = {
   ok: '',
   info: 'ℹ',
@@ -21,9 +21,9 @@ export interface Box {
 }
 
 /** A link to the details of an item. */
-export function itemLink({ id, name, state, status }: Item, inside: string): string {
+export function itemLink({ id, name, state, status }: Item, content: string): string {
   const label = escapeHtml(`${name}: ${status}`);
-  return `<a href="?part=${encodeURIComponent(id)}" class="item ${state}"><title>${label}</title>${inside}</a>`;
+  return `<a href="?part=${encodeURIComponent(id)}" class="item ${state}"><title>${label}</title>${content}</a>`;
 }
 
 const CHARACTER_WIDTH = 6.1;
@@ -54,29 +54,30 @@ export interface ItemLayout {
 }
 
 /** A chip is a small rounded box with the label of the item. */
-export const chips: ItemLayout = { gap: 4, sizeOf: chipSize, draw: drawChip };
+export const chipLayout: ItemLayout = { gap: 4, sizeOf: chipSize, draw: drawChip };
 
 interface Drawing {
-  readonly text: string;
+  readonly svg: string;
   readonly bottom: number;
 }
 
 /** Draws rows with their titles. Empty rows are left out. */
 export function drawRows(rows: readonly (ItemRow & ItemLayout)[], top: number): Drawing {
-  let [text, y] = ['', top];
+  let [svg, y] = ['', top];
   for (const { items, title, ...layout } of rows) {
     if (items.length === 0) continue;
-    if (title !== '') text += `<text class="row-title" x="${MARGIN}" y="${y + 9}">${summarize(title, items)}</text>`;
+    if (title !== '')
+      svg += `<text class="row-title" x="${MARGIN}" y="${y + 9}">${titleWithCounts(title, items)}</text>`;
     const drawing = drawItems(items, layout, title === '' ? y : y + 14);
-    text += drawing.text;
+    svg += drawing.svg;
     y = drawing.bottom + 10;
   }
-  return { text, bottom: y };
+  return { svg, bottom: y };
 }
 
 /** Arranges items in lines that fit the width. */
 function drawItems(items: readonly Item[], { draw, gap, sizeOf }: ItemLayout, top: number): Drawing {
-  let [text, x, y, lineHeight] = ['', MARGIN, top, 0];
+  let [svg, x, y, lineHeight] = ['', MARGIN, top, 0];
   for (const item of items) {
     const { height, width } = sizeOf(item);
     if (x > MARGIN && x + width > WIDTH) {
@@ -84,14 +85,14 @@ function drawItems(items: readonly Item[], { draw, gap, sizeOf }: ItemLayout, to
       y += lineHeight + gap;
       lineHeight = 0;
     }
-    text += draw(item, x, y);
+    svg += draw(item, x, y);
     x += width + gap;
     lineHeight = Math.max(lineHeight, height);
   }
-  return { text, bottom: y + lineHeight };
+  return { svg, bottom: y + lineHeight };
 }
 
-function summarize(title: string, items: readonly Item[]): string {
-  const bad = items.filter(({ state }) => state !== 'ok').length;
-  return escapeHtml(bad === 0 ? `${title} ${items.length}` : `${title} ${items.length}, not ok ${bad}`);
+function titleWithCounts(title: string, items: readonly Item[]): string {
+  const notOkCount = items.filter(({ state }) => state !== 'ok').length;
+  return escapeHtml(notOkCount === 0 ? `${title} ${items.length}` : `${title} ${items.length}, not ok ${notOkCount}`);
 }

@@ -10,21 +10,21 @@ import type { AddState } from './states.ts';
 
 /** A card for each switch with its power supplies, fans, and ports grouped by connected member. */
 export function switchCards(facts: FactsView, addState: AddState): readonly Card[] {
-  const known = new Map(facts.of(switchFacts).map((entry) => [entry.target, entry]));
+  const switchesByTarget = new Map(facts.of(switchFacts).map((entry) => [entry.target, entry]));
   return facts.reachability(switchFacts).map(({ target, up }) => {
-    const { lagPorts = [], parts = [], ports = [] } = known.get(target)?.facts ?? {};
+    const { lagPorts = [], parts = [], ports = [] } = switchesByTarget.get(target)?.facts ?? {};
     const cables = new Map(
       findCables(facts).flatMap((cable) => (cable.switch === target ? [[cable.ifName, cable]] : [])),
     );
     const rows = [
       {
         title: 'power, fans and temperature',
-        items: parts.filter(({ health }) => health !== 'absent').map((part) => addState(switchItem(part, target))),
+        items: parts.filter(({ health }) => health !== 'absent').map((part) => addState(componentItem(part, target))),
       },
       ...portRows(ports, cables, (port) => addState(portItem(port, cables.get(port.ifName), target))),
     ];
-    const bundles = new Set(lagPorts.map(({ bundle }) => bundle));
-    const physicalPorts = ports.filter(({ ifName }) => !bundles.has(ifName));
+    const lagNames = new Set(lagPorts.map(({ bundle }) => bundle));
+    const physicalPorts = ports.filter(({ ifName }) => !lagNames.has(ifName));
     return {
       title: target,
       status: up
@@ -36,15 +36,15 @@ export function switchCards(facts: FactsView, addState: AddState): readonly Card
   });
 }
 
-const partNouns = { supply: 'power supply', fan: 'fan', temperature: 'sensor' } as const;
+const componentNouns = { supply: 'power supply', fan: 'fan', temperature: 'sensor' } as const;
 
-const switchItem = (part: SwitchFacts['parts'][number], target: string): StatelessItem => ({
+const componentItem = (part: SwitchFacts['parts'][number], target: string): StatelessItem => ({
   id: switchPartId(target, part),
   kind: 'switch-part',
   details: [],
   variables: { switch: target },
   label: part.name,
-  name: `${partNouns[part.kind]} ${part.name} of ${target}`,
+  name: `${componentNouns[part.kind]} ${part.name} of ${target}`,
   status: part.health,
   target: thingId('target', 'switch', target),
 });
@@ -53,15 +53,15 @@ const switchItem = (part: SwitchFacts['parts'][number], target: string): Statele
 function portRows(
   ports: readonly SwitchPortFacts[],
   cables: ReadonlyMap<string, Cable>,
-  draw: (port: SwitchPortFacts) => Item,
+  toItem: (port: SwitchPortFacts) => Item,
 ): readonly ItemRow[] {
-  const byConnection = new Map<string, Item[]>();
+  const itemsByTitle = new Map<string, Item[]>();
   for (const port of ports) {
     const member = cables.get(port.ifName)?.member;
     if (port.isUp || member !== undefined || port.role !== undefined)
-      listAt(byConnection, member === undefined ? 'other ports' : `to ${member}`).push(draw(port));
+      listAt(itemsByTitle, member === undefined ? 'other ports' : `to ${member}`).push(toItem(port));
   }
-  return [...byConnection].map(([title, items]) => ({ title, items }));
+  return [...itemsByTitle].map(([title, items]) => ({ title, items }));
 }
 
 const portItem = (port: SwitchPortFacts, cable: Cable | undefined, target: string): StatelessItem => ({

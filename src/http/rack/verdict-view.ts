@@ -1,6 +1,6 @@
 import { explainedBy, stateNames } from '../../checks/describe.ts';
 import { type DatedFinding, enumerate, type FindingState, plural } from '../../checks/finding.ts';
-import { HISTORY_MS, type Span, type Subject, type VerdictHistory } from '../../checks/history.ts';
+import { HISTORY_MS, type HistoryScope, type Span, type VerdictHistory } from '../../checks/history.ts';
 import { countByKind } from '../../checks/things.ts';
 import { causesFirst, type Verdict } from '../../checks/verdict.ts';
 import { escapeHtml } from '../html.ts';
@@ -8,51 +8,51 @@ import { marks, round } from './svg.ts';
 
 interface Histories {
   /** The last 24 hours according to Prometheus, if it is configured and answers. */
-  readonly prometheus: ReadonlyMap<Subject, readonly Span[]> | undefined;
+  readonly prometheus: ReadonlyMap<HistoryScope, readonly Span[]> | undefined;
   /** The last 24 hours according to this process. */
   readonly local: VerdictHistory;
   readonly nowMs: number;
 }
 
-/** The summary, and one line for each part with its history. */
+/** Renders the state of the cluster, and a table with the state and history of each part. */
 export function renderVerdict(verdict: Verdict, { local, nowMs, prometheus }: Histories): string {
   const rows = verdict.parts.map(({ part, sentence, state }) => {
     const bar = drawBar(prometheus?.get(part) ?? local.of(part), nowMs);
     return `<tr><th scope="row">${part}</th><td class="state ${state}">${mark(state)}${stateNames[state]}</td><td>${bar}</td><td>${escapeHtml(sentence)}</td></tr>`;
   });
-  const names = verdict.unwatched.join(', ');
-  const unwatched = names && `<p class="dim">Not monitored (no source configured): ${names}.</p>`;
-  return `<h2 class="verdict ${verdict.state}">${mark(verdict.state)}${escapeHtml(verdict.sentence)} <small>${since(verdict.sinceMs, nowMs)}</small></h2>
-<div class="scrollable"><table class="parts"><thead><tr><th scope="col">Part</th><th scope="col">State</th><th scope="col">Last 24 hours <small class="dim">${prometheus ? 'from Prometheus' : `rackwatch was started ${ago(local.of('cluster')[0]?.fromMs ?? nowMs, nowMs)}`}</small></th><th scope="col">Details</th></tr></thead><tbody>${rows.join('')}</tbody></table></div>${unwatched}`;
+  const names = verdict.unmonitoredParts.join(', ');
+  const unwatchedNote = names && `<p class="dim">Not monitored (no source configured): ${names}.</p>`;
+  return `<h2 class="verdict ${verdict.state}">${mark(verdict.state)}${escapeHtml(verdict.sentence)} <small>${formatSince(verdict.sinceMs, nowMs)}</small></h2>
+<div class="scrollable"><table class="parts"><thead><tr><th scope="col">Part</th><th scope="col">State</th><th scope="col">Last 24 hours <small class="dim">${prometheus ? 'from Prometheus' : `rackwatch was started ${ago(local.of('cluster')[0]?.fromMs ?? nowMs, nowMs)}`}</small></th><th scope="col">Details</th></tr></thead><tbody>${rows.join('')}</tbody></table></div>${unwatchedNote}`;
 }
 
 const BAR_WIDTH = 240;
 
-/** The last 24 hours of a part, from left to right. Empty before rackwatch was started. */
+/** Draws the states of a part in the last 24 hours, oldest on the left. The time before the first span stays blank. */
 function drawBar(spans: readonly Span[], nowMs: number): string {
   const from = nowMs - HISTORY_MS;
   const xOf = (at: number) => (Math.max(0, at - from) / HISTORY_MS) * BAR_WIDTH;
-  const pieces = spans.map(({ fromMs, state }, i) => {
+  const rects = spans.map(({ fromMs, state }, i) => {
     const x = xOf(fromMs);
     const width = Math.max(1, xOf(spans[i + 1]?.fromMs ?? nowMs) - x);
     return `<rect class="${state}" x="${round(x)}" width="${round(width)}" height="10"/>`;
   });
-  return `<svg class="history-bar" viewBox="0 0 ${BAR_WIDTH} 10" role="img" aria-label="${describeHistory(spans, nowMs)}" preserveAspectRatio="none">${pieces.join('')}</svg>`;
+  return `<svg class="history-bar" viewBox="0 0 ${BAR_WIDTH} 10" role="img" aria-label="${describeHistory(spans, nowMs)}" preserveAspectRatio="none">${rects.join('')}</svg>`;
 }
 
 function describeHistory(spans: readonly Span[], nowMs: number): string {
   const [first] = spans;
   if (!first) return 'no data for the last 24 hours';
   const hours = Math.min(24, (nowMs - first.fromMs) / 3_600_000);
-  const bad = spans.filter(({ state }) => state !== 'ok').map(({ state }) => stateNames[state].toLowerCase());
-  const words =
-    bad.length === 0 ? 'ok throughout' : `${plural(bad.length, 'time')} not ok: ${[...new Set(bad)].join(', ')}`;
-  return `last ${hours < 1 ? 'hour' : `${Math.round(hours)} hours`}: ${words}`;
+  const notOk = spans.filter(({ state }) => state !== 'ok').map(({ state }) => stateNames[state].toLowerCase());
+  const summary =
+    notOk.length === 0 ? 'ok throughout' : `${plural(notOk.length, 'time')} not ok: ${[...new Set(notOk)].join(', ')}`;
+  return `last ${hours < 1 ? 'hour' : `${Math.round(hours)} hours`}: ${summary}`;
 }
 
 const mark = (state: Verdict['state'] | FindingState): string => (marks[state] === '' ? '✓ ' : `${marks[state]} `);
 
-/** Further causes are in a collapsed section. */
+/** Causes beyond this number go into a collapsed section. */
 const MAX_SHOWN_CAUSES = 8;
 
 /** All findings, causes first. The findings that a cause explains are collapsed below it. */
@@ -60,31 +60,31 @@ export function renderFindings(verdict: Verdict, nowMs: number): string {
   const all = verdict.parts.flatMap(({ findings }) => findings).toSorted(causesFirst);
   if (all.length === 0) return '<p><span class="ok">✓</span> No finding.</p>';
   const causes = all.filter(({ cause }) => cause === undefined);
-  const list = (findings: readonly DatedFinding[]) =>
+  const renderList = (findings: readonly DatedFinding[]) =>
     `<ul class="findings">${findings.map((finding) => renderFinding(finding, all, nowMs)).join('')}</ul>`;
   const collapsed = causes.slice(MAX_SHOWN_CAUSES);
-  const details = `<details><summary>${plural(collapsed.length, 'more finding')}</summary>${list(collapsed)}</details>`;
-  return `${list(causes.slice(0, MAX_SHOWN_CAUSES))}${collapsed.length === 0 ? '' : details}`;
+  const collapsedHtml = `<details><summary>${plural(collapsed.length, 'more finding')}</summary>${renderList(collapsed)}</details>`;
+  return `${renderList(causes.slice(0, MAX_SHOWN_CAUSES))}${collapsed.length === 0 ? '' : collapsedHtml}`;
 }
 
 function renderFinding(finding: DatedFinding, all: readonly DatedFinding[], nowMs: number): string {
   const { acceptedUntilMs, details = [], part, sinceMs, text } = finding;
-  const accepted = acceptedUntilMs && `Accepted until ${new Date(acceptedUntilMs).toISOString().slice(0, 10)}`;
-  const state = accepted ? 'ok' : finding.state;
+  const acceptedLabel = acceptedUntilMs && `Accepted until ${new Date(acceptedUntilMs).toISOString().slice(0, 10)}`;
+  const state = acceptedLabel ? 'ok' : finding.state;
   const explained = explainedBy(finding, all);
   const items = explained.map(
     (effect) => `<li class="${effect.state}">${mark(effect.state)}${escapeHtml(effect.text)}</li>`,
   );
   const kinds = enumerate(countByKind(explained.map(({ thing }) => thing)));
-  const effects =
+  const effectsHtml =
     explained.length === 0
       ? ''
       : `<details><summary>This explains ${plural(explained.length, 'finding')}: ${kinds}.</summary><ul>${items.join('')}</ul></details>`;
-  const more = details.map(renderDetail).join('');
-  return `<li class="${state}">${mark(state)}<b>${accepted ?? stateNames[state]}</b> ${escapeHtml(text)} <span class="dim">${part}, ${since(sinceMs, nowMs)}</span>${more}${effects}</li>`;
+  const detailsHtml = details.map(renderDetail).join('');
+  return `<li class="${state}">${mark(state)}<b>${acceptedLabel ?? stateNames[state]}</b> ${escapeHtml(text)} <span class="dim">${part}, ${formatSince(sinceMs, nowMs)}</span>${detailsHtml}${effectsHtml}</li>`;
 }
 
-/** Longer details, such as a list of fifty instances, are collapsed. */
+/** Details longer than this, such as a list of fifty instances, are collapsed. */
 const MAX_DETAIL_LENGTH = 200;
 
 const renderDetail = (line: string): string =>
@@ -92,11 +92,11 @@ const renderDetail = (line: string): string =>
     ? `<br><span class="dim">${escapeHtml(line)}</span>`
     : `<details class="dim"><summary>${escapeHtml(line.slice(0, MAX_DETAIL_LENGTH / 2).replace(/ [^ ]*$/, ''))} …</summary>${escapeHtml(line)}</details>`;
 
-export const since = (atMs: number, nowMs: number): string => `for ${formatElapsed(atMs, nowMs)}`;
+export const formatSince = (atMs: number, nowMs: number): string => `for ${formatElapsed(atMs, nowMs)}`;
 
 const ago = (atMs: number, nowMs: number): string => `${formatElapsed(atMs, nowMs)} ago`;
 
-/** Omits seconds: the live page is sent whenever it changes, and seconds would change it at every tick. */
+/** Omits seconds, because `/live` resends the page whenever its text changes. */
 function formatElapsed(fromMs: number, nowMs: number): string {
   const minutes = Math.floor(Math.max(0, nowMs - fromMs) / 60_000);
   if (minutes < 1) return 'less than a minute';

@@ -4,15 +4,15 @@ import { findCables } from '../cables.ts';
 import { currentList } from '../known-list.ts';
 import { oncePerView } from '../once-per-view.ts';
 
-/** A network port of a member, with the role of the link that uses it. */
+/** A network port of a member, with the role of the link (interface, bond or VLAN) that uses it. */
 export interface CabledPort {
   readonly role: string;
-  /** The switch at the other end; undefined if no cable to a switch is known, which counts as a direct link. */
+  /** The switch at the other end. Undefined if none is known: the cable is then assumed to bypass the switches. */
   readonly switch: string | undefined;
   readonly isUp: boolean;
 }
 
-/** Physical ports of the links that have a role in `links`. Skips members without any known cable to a switch. */
+/** Physical ports of the links that have a configured role. Skips members without any known cable to a switch. */
 export const findCabledPorts = oncePerView((facts): readonly CabledPort[] => {
   const cables = findCables(facts).filter(({ device }) => device !== '' && device !== 'bmc');
   const switches = new Map(cables.map((cable) => [JSON.stringify([cable.member, cable.device]), cable.switch]));
@@ -32,7 +32,7 @@ interface SwitchLoss {
   readonly survives: boolean;
 }
 
-/** One entry per switch and role: whether any member has a working port of that role that is not on this switch. */
+/** Impact of losing each switch on each role. A role survives if one of its working ports is not on the switch. */
 export function switchLosses(facts: FactsView): readonly SwitchLoss[] {
   const ports = findCabledPorts(facts).filter(({ isUp }) => isUp);
   const switches = new Set(ports.flatMap((port) => port.switch ?? []));

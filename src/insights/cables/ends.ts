@@ -6,12 +6,12 @@ import { describeMembers } from '../joins/member-names.ts';
 import { currentList } from '../known-list.ts';
 
 /** The end of a cable at a member. */
-export interface End {
+export interface CableEnd {
   readonly member: string;
-  /** Empty if unknown. */
+  /** Name of the network interface, or `bmc`. Empty if unknown. */
   readonly device: string;
   readonly isUp?: boolean;
-  /** Bond of the port. */
+  /** The bond that `device` belongs to. */
   readonly bond?: string;
 }
 
@@ -20,8 +20,8 @@ interface Port extends HostPortFacts {
 }
 
 /**
- * Finds the member's port at the other end of a switch port, from the name or address that the neighbour sends, and
- * from the description of the port, such as `abydos eno1`.
+ * Returns two functions that find the member's port connected to a switch port. One uses the host name or MAC address
+ * that the neighbour advertises. The other uses the description of the switch port, such as `abydos eno1`.
  */
 export function createEndFinder(facts: FactsView) {
   const members = describeMembers(facts);
@@ -29,7 +29,7 @@ export function createEndFinder(facts: FactsView) {
   const portsByMember = listPorts(facts);
   const portsOf = (member: string) => portsByMember.get(member) ?? [];
 
-  const byNeighbor = ({ hwaddrs, name, port: device }: NeighborFacts): End | undefined => {
+  const byNeighbor = ({ hwaddrs, name, port: device }: NeighborFacts): CableEnd | undefined => {
     const portsWithAddress = (member: string) => portsOf(member).filter(({ hwaddr = '' }) => hwaddrs.includes(hwaddr));
     const member =
       members.find(({ hostname, member }) => matchesHost(name, member) || matchesHost(name, hostname))?.member ??
@@ -44,11 +44,11 @@ export function createEndFinder(facts: FactsView) {
   };
 
   return {
-    byNeighbors: (neighbors: readonly NeighborFacts[]): End | undefined => {
+    byNeighbors: (neighbors: readonly NeighborFacts[]): CableEnd | undefined => {
       const ends = neighbors.flatMap((neighbor) => byNeighbor(neighbor) ?? []);
       return ends.find(({ device }) => device !== '') ?? ends[0];
     },
-    byDescription: ({ ifAlias, role }: SwitchPortFacts): End | undefined => {
+    byDescription: ({ ifAlias, role }: SwitchPortFacts): CableEnd | undefined => {
       const member = findName(ifAlias, memberNames);
       if (member === undefined) return undefined;
       const ports = portsOf(member);
@@ -63,7 +63,7 @@ export function createEndFinder(facts: FactsView) {
   };
 }
 
-function toEnd(member: string, port: Port | undefined): End {
+function toEnd(member: string, port: Port | undefined): CableEnd {
   if (!port) return { member, device: '' };
   const { bond, device, up: isUp } = port;
   return { member, device, isUp, ...(bond === undefined ? {} : { bond }) };
@@ -75,14 +75,14 @@ function listPorts(facts: FactsView): ReadonlyMap<string, readonly Port[]> {
   for (const link of currentList(facts, lxdFacts, 'links')) {
     const ports = byMember.get(link.member) ?? new Map<string, Port>();
     byMember.set(link.member, ports);
-    for (const port of link.ports) ports.set(port.device, { ...ports.get(port.device), ...port, ...bondOf(link) });
+    for (const port of link.ports) ports.set(port.device, { ...ports.get(port.device), ...port, ...bondField(link) });
   }
   return new Map([...byMember].map(([member, ports]) => [member, [...ports.values()]]));
 }
 
-const bondOf = ({ bondLegs, device }: LinkFacts) => (bondLegs === undefined ? {} : { bond: device });
+const bondField = ({ bondLegs, device }: LinkFacts) => (bondLegs === undefined ? {} : { bond: device });
 
-/** `abydos.example.net` matches abydos. */
+/** Ignores the case and the domain: `abydos.example.net` matches `abydos`. */
 const matchesHost = (reported: string, known: string): boolean => {
   const [fullName, name] = [reported.toLowerCase(), known.toLowerCase()];
   return name !== '' && (fullName === name || fullName.startsWith(`${name}.`));

@@ -2,7 +2,7 @@ import type { KnownThing } from './memory.ts';
 
 type ThingKey = Pick<KnownThing, 'source' | 'target' | 'kind' | 'name'>;
 
-/** Observed duration of one absence. Another absence of the same thing has another `missingSinceMs`. */
+/** How long rackwatch has observed a thing to be missing. A new `missingSinceMs` starts a new absence. */
 export interface Absence extends ThingKey {
   readonly missingSinceMs: number;
   readonly observedMs: number;
@@ -14,28 +14,28 @@ export interface Absence extends ThingKey {
  */
 export class AbsenceTimer {
   #absences: ReadonlyMap<string, Absence>;
-  #countedAtMs: number | undefined;
+  #lastUpdateMs: number | undefined;
 
   constructor(absences: readonly Absence[] = []) {
     this.#absences = new Map(absences.map((absence) => [keyOf(absence), absence]));
   }
 
   /** Adds the time since the last call to all things that are still missing. */
-  count(things: Iterable<KnownThing>, monotonicMs: number): void {
-    const passedMs = Math.max(0, monotonicMs - (this.#countedAtMs ?? monotonicMs));
-    this.#countedAtMs = monotonicMs;
+  update(things: Iterable<KnownThing>, monotonicMs: number): void {
+    const elapsedMs = Math.max(0, monotonicMs - (this.#lastUpdateMs ?? monotonicMs));
+    this.#lastUpdateMs = monotonicMs;
     const absences = new Map<string, Absence>();
     for (const { kind, missingSinceMs, name, source, target } of things) {
       if (missingSinceMs === undefined) continue;
       const id = { source, target, kind, name };
-      const known = this.#absences.get(keyOf(id));
-      const observedMs = known?.missingSinceMs === missingSinceMs ? known.observedMs + passedMs : 0;
+      const previous = this.#absences.get(keyOf(id));
+      const observedMs = previous?.missingSinceMs === missingSinceMs ? previous.observedMs + elapsedMs : 0;
       absences.set(keyOf(id), { ...id, missingSinceMs, observedMs });
     }
     this.#absences = absences;
   }
 
-  of(thing: KnownThing): number {
+  observedMsOf(thing: KnownThing): number {
     return this.#absences.get(keyOf(thing))?.observedMs ?? 0;
   }
 

@@ -1,21 +1,21 @@
 import { type BmcFacts, bmcFacts } from '../../sources/bmc/facts.ts';
-import { listThings } from './things.ts';
+import { createLister } from './things.ts';
 
 type ComponentKind = BmcFacts['components'][number]['kind'];
 
-/** Parts that can be removed or disappear from the BMC after a failure. */
-const parts: readonly ComponentKind[] = ['drive', 'memory', 'processor', 'controller', 'volume', 'battery'];
+/** Kinds of hardware parts that can be removed, or that the BMC may stop listing after a failure. */
+const removableKinds: readonly ComponentKind[] = ['drive', 'memory', 'processor', 'controller', 'volume', 'battery'];
 
 /**
- * Power supplies, fans and parts of a server. Many BMCs list none while the host is off. An absent power supply does
- * not count as missing, because BmcPsuRemoved reports it. Other absent parts count as missing.
+ * Power supplies, fans and other hardware of a server. Many BMCs list none while the host is off. Hardware that the BMC
+ * marks as absent counts as missing, except for power supplies, which the alert BmcPsuRemoved covers.
  */
-export const bmcThings = listThings(bmcFacts, (facts) => {
+export const bmcThings = createLister(bmcFacts, (facts) => {
   const { components, componentsComplete, fans, fansComplete, member, powerOn } = facts;
   const { powerSupplies, powerSuppliesComplete } = facts;
   if (!powerOn) return [];
   const present = components?.filter(({ health }) => health !== 'absent') ?? [];
-  const ofKind = (kind: ComponentKind) => ({
+  const inventoryOf = (kind: ComponentKind) => ({
     kind,
     things: present
       .filter((part) => part.kind === kind)
@@ -32,10 +32,10 @@ export const bmcThings = listThings(bmcFacts, (facts) => {
     powerSupplies && {
       kind: INSTALLED_SUPPLY,
       things: powerSupplies.filter(({ isPresent }) => isPresent).map((supply) => ({ name: partName(supply), member })),
-      // This kind is never missing. A supply that is no longer listed is reported as a missing `power_supply`.
+      // Things of this kind are never missing. A supply that is no longer listed counts as a missing `power_supply`.
       unread: 'others',
     },
-    // A fan header without a reading may be unused, unless it had a reading before.
+    // A fan is only expected once it has reported a speed, because a fan header may be unused.
     fans &&
       fansComplete && {
         kind: 'fan',
@@ -43,7 +43,7 @@ export const bmcThings = listThings(bmcFacts, (facts) => {
           hasSpeed ? [{ name: partName({ id: number, name }), member }] : [],
         ),
       },
-    ...(components && componentsComplete ? parts.map(ofKind) : []),
+    ...(components && componentsComplete ? removableKinds.map(inventoryOf) : []),
   ];
 });
 

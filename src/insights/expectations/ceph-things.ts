@@ -1,15 +1,15 @@
 import { type CephFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import { monitorsOf } from '../redundancy/ceph.ts';
-import { type Inventory, listThings, type Thing, type ThingId } from './things.ts';
+import { createLister, type Inventory, type Thing, type ThingId } from './things.ts';
 
-/** Monitors, managers, MDS, OSDs and exporters, while the data of the cluster is current. */
-export const cephThings = listThings(cephFacts, (facts) => {
+/** Monitors, managers, MDS daemons, OSDs, exporters and admin sockets. Lists nothing while Ceph's data is stale. */
+export const cephThings = createLister(cephFacts, (facts) => {
   const { exporters, mdss, mgrs, mons, osds, staleReasons } = facts;
   if (staleReasons?.length !== 0) return [];
   return [
     // Waits until the cluster lists its monitors. Before that, only their configured names are known.
     mons?.majority !== undefined && { kind: 'monitor', things: monitorsOf(facts).map(toThing) },
-    isKnown(mgrs) && { kind: 'manager', things: mgrs.map(toThing) },
+    isReported(mgrs) && { kind: 'manager', things: mgrs.map(toThing) },
     mdss && { kind: 'mds', things: mdss.map(toThing) },
     // Configured exporters that do not answer count as missing, because nothing else reports their failure.
     exporters && {
@@ -17,13 +17,13 @@ export const cephThings = listThings(cephFacts, (facts) => {
       things: exporters.filter(({ up }) => up).map(toExporter),
       configured: exporters.map(toExporter),
     },
-    isKnown(osds) && { kind: 'osd', things: osds.map(({ id, member }) => ({ name: id, member })) },
+    isReported(osds) && { kind: 'osd', things: osds.map(({ id, member }) => ({ name: id, member })) },
     listSockets(facts),
   ];
 });
 
 /** Every cluster has managers and OSDs, so an empty list means that they were not reported. */
-const isKnown = <T>(things: readonly T[] | undefined): things is readonly T[] =>
+const isReported = <T>(things: readonly T[] | undefined): things is readonly T[] =>
   things !== undefined && things.length > 0;
 
 const toThing = ({ member, name }: { readonly member: string; readonly name: string }): Thing => ({ name, member });
@@ -31,29 +31,29 @@ const toExporter = ({ exporter: name, member }: CephFacts['exporters'][number]):
 
 /**
  * Admin sockets that answer. The socket of a daemon that is down does not count as missing, because the daemon is
- * already reported. Daemons that have not started since the last boot have no socket.
+ * already reported as down. Daemons that have not started since the last boot have no socket.
  */
 function listSockets(facts: Partial<CephFacts>): Inventory | undefined {
   const { osds = [], sockets } = facts;
   if (!sockets) return undefined;
-  const down = new Set([
+  const downDaemons = new Set([
     ...osds.flatMap(({ id, up }) => (up === false ? [`osd.${id}`] : [])),
     ...monitorsOf(facts).flatMap(({ inQuorum, name }) => (inQuorum === false ? [`mon.${name}`] : [])),
   ]);
   return {
     kind: 'daemon_socket',
-    unread: [...down],
+    unread: [...downDaemons],
     things: sockets
-      .filter((socket) => socket.answers || down.has(socket.daemon))
+      .filter((socket) => socket.isSocketUp || downDaemons.has(socket.daemon))
       .map(({ daemon: name, member }) => ({ name, member, of: ownerOf(name) })),
   };
 }
 
-const kinds: Readonly<Record<string, string>> = { osd: 'osd', mon: 'monitor', mds: 'mds' };
+const kindByDaemonType: Readonly<Record<string, string>> = { osd: 'osd', mon: 'monitor', mds: 'mds' };
 
 /** The daemon that owns a socket, if it is an OSD, a monitor or an MDS. */
 function ownerOf(name: string): ThingId | undefined {
   const [, type = '', id = ''] = /^([^.]+)\.(.+)$/.exec(name) ?? [];
-  const kind = kinds[type];
+  const kind = kindByDaemonType[type];
   return kind === undefined ? undefined : { kind, name: id };
 }

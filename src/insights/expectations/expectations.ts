@@ -11,23 +11,23 @@ import { takeAcceptances } from './state-file.ts';
 import { type StateContent, StateStore } from './state-store.ts';
 import type { Lister, TargetInventories } from './things.ts';
 
-const expected = gauge('rackwatch_expected_things', {
-  help: 'Things of the target that are expected: seen before, or named in the configuration.',
+const expectedGauge = gauge('rackwatch_expected_things', {
+  help: 'Number of things expected on the target because they were seen before or are listed in the configuration.',
   labels: ['source', 'target', 'kind'],
 });
-const missing = gauge('rackwatch_expected_missing', {
-  help: '1 for a thing that is expected and missing.',
+const missingGauge = gauge('rackwatch_expected_missing', {
+  help: '1 if an expected thing is missing.',
   labels: ['source', 'target', 'kind', 'name', 'member'],
 });
-const missingSince = gauge('rackwatch_expected_missing_timestamp_seconds', {
+const missingSinceGauge = gauge('rackwatch_expected_missing_timestamp_seconds', {
   help: 'Time at which the thing went missing, in seconds since the epoch.',
   labels: ['source', 'target', 'kind', 'name', 'member'],
 });
-const saved = gauge('rackwatch_expectations_saved', {
+const savedGauge = gauge('rackwatch_expectations_saved', {
   help: '1 if the last write of `state_file` succeeded.',
 });
 
-export const expectationMetrics = [expected, missing, missingSince, saved];
+export const expectationMetrics = [expectedGauge, missingGauge, missingSinceGauge, savedGauge];
 
 /** A target that is monitored, whether or not it has answered. */
 interface ObservedTarget {
@@ -48,8 +48,8 @@ interface Observation {
 export interface ExpectationsOptions {
   readonly config: ExpectationsConfig;
   readonly log: Logger;
-  /** Whether this process writes the state file. False for commands that only read it. */
-  readonly keepsState: boolean;
+  /** False for commands that only read the state file. */
+  readonly writesStateFile: boolean;
   readonly listers?: readonly Lister[];
   /** Measures how long things are missing. By default, the times of the observations are used. */
   readonly clock?: Pick<Clock, 'monotonic'> | undefined;
@@ -63,24 +63,24 @@ export interface ExpectationsOptions {
 export class Expectations {
   readonly #memory = new ThingMemory();
   readonly #log: Logger;
-  readonly #keepsState: boolean;
+  readonly #writesStateFile: boolean;
   readonly #listers: readonly Lister[];
   readonly #clock: Pick<Clock, 'monotonic'> | undefined;
   readonly #store: StateStore;
   #absenceTimer = new AbsenceTimer();
   #config: ExpectationsConfig;
   /** Digests of the sources' settings at the last observation. */
-  #sources: Readonly<Record<string, string>> = {};
+  #sourceDigests: Readonly<Record<string, string>> = {};
   /** The last inventories of each target. Unchanged ones are not compared again. */
   readonly #inventories = new Map<string, TargetInventories>();
 
-  constructor({ clock, config, keepsState, listers = allListers, log }: ExpectationsOptions) {
+  constructor({ clock, config, writesStateFile, listers = allListers, log }: ExpectationsOptions) {
     this.#clock = clock;
     this.#config = config;
     this.#log = log;
-    this.#keepsState = keepsState;
+    this.#writesStateFile = writesStateFile;
     this.#listers = listers;
-    this.#store = new StateStore(log, keepsState);
+    this.#store = new StateStore(log, writesStateFile);
     this.#load();
   }
 
@@ -94,7 +94,7 @@ export class Expectations {
     return this.#memory.missing().filter((thing) => !this.#isAccepted(thing));
   }
 
-  /** Whether a thing has ever existed according to this process and the state file. */
+  /** Whether a thing is known: seen by this process, loaded from the state file, or configured. */
   get hasSeen(): HasSeen {
     return this.#memory.has;
   }
@@ -106,54 +106,54 @@ export class Expectations {
     this.#learnTargets(observation);
     for (const list of this.#listers) for (const inventories of list(facts)) this.#learnInventories(inventories, nowMs);
     const monotonicMs = this.#clock?.monotonic() ?? nowMs;
-    this.#absenceTimer.count(this.#memory.all(), monotonicMs);
-    this.#forget();
-    this.#store.saveIfDue(this.#config.state_file, this.#content(), monotonicMs);
+    this.#absenceTimer.update(this.#memory.all(), monotonicMs);
+    this.#forgetExpiredAndAccepted();
+    this.#store.saveIfDue(this.#config.state_file, this.#stateContent(), monotonicMs);
   }
 
   emit(emit: Emit): void {
     for (const group of this.#memory.groups()) {
       const things = group.filter((thing) => !this.#isAccepted(thing));
       for (const { kind, source, target } of things.slice(0, 1))
-        emit(expected, { source, target, kind }, things.length);
+        emit(expectedGauge, { source, target, kind }, things.length);
     }
     for (const { kind, member = '', missingSinceMs = 0, name, source, target } of this.missing()) {
-      emit(missing, { source, target, kind, name, member }, 1);
-      emit(missingSince, { source, target, kind, name, member }, Math.round(missingSinceMs / 1000));
+      emit(missingGauge, { source, target, kind, name, member }, 1);
+      emit(missingSinceGauge, { source, target, kind, name, member }, Math.round(missingSinceMs / 1000));
     }
-    if (this.#store.lastSaveSucceeded !== undefined) emit(saved, {}, this.#store.lastSaveSucceeded ? 1 : 0);
+    if (this.#store.lastSaveSucceeded !== undefined) emit(savedGauge, {}, this.#store.lastSaveSucceeded ? 1 : 0);
   }
 
   /** Writes all pending changes to the state file. */
   close(): Promise<void> {
-    return this.#store.close(this.#content());
+    return this.#store.close(this.#stateContent());
   }
 
-  #content(): StateContent {
-    return { memory: this.#memory, sources: this.#sources, absenceTimer: this.#absenceTimer };
+  #stateContent(): StateContent {
+    return { memory: this.#memory, sources: this.#sourceDigests, absenceTimer: this.#absenceTimer };
   }
 
   #load(): void {
     const { absences, state } = this.#store.load(this.#config.state_file);
     for (const thing of state.things) this.#memory.put(thing);
-    this.#sources = state.sources;
+    this.#sourceDigests = state.sources;
     this.#absenceTimer = new AbsenceTimer(absences);
     this.#store.markSaved(this.#memory);
   }
 
   #expect(entry: Omit<KnownThing, 'sinceMs'>, nowMs: number): void {
     const thing = { ...entry, sinceMs: nowMs };
-    // Counts as missing until the first observation.
+    // A configured thing counts as missing until it is first seen.
     if (!this.#memory.has(thing)) this.#memory.put({ ...thing, missingSinceMs: nowMs });
   }
 
-  /** Learns the sources and targets. Targets that a configuration change has removed do not count as missing. */
+  /** Learns the sources and targets. Targets removed by a configuration change do not count as missing. */
   #learnTargets({ nowMs, sources, targets }: Observation): void {
     const sourceThings = Object.keys(sources).map((name) => ({ name }));
     this.#memory.learn({ source: 'rackwatch', target: '', kind: 'source' }, sourceThings, nowMs);
     for (const [source, digest] of Object.entries(sources)) {
       const sourceTargets = targets.filter((target) => target.source === source);
-      const previousDigest = this.#sources[source];
+      const previousDigest = this.#sourceDigests[source];
       if (previousDigest !== undefined && previousDigest !== digest)
         this.#memory.forget((thing) => thing.source === source && isOfRemovedTarget(thing, sourceTargets));
       // The list of targets is incomplete until one has answered, because the others may be discovered through it.
@@ -161,7 +161,7 @@ export class Expectations {
       const things = sourceTargets.map(({ target }) => ({ name: target }));
       this.#memory.learn({ source, target: '', kind: 'target' }, things, nowMs);
     }
-    this.#sources = sources;
+    this.#sourceDigests = sources;
   }
 
   #learnInventories(targetInventories: TargetInventories, nowMs: number): void {
@@ -169,9 +169,9 @@ export class Expectations {
     const key = JSON.stringify([source, target]);
     if (this.#inventories.get(key) === targetInventories) return;
     this.#inventories.set(key, targetInventories);
-    for (const { configured = [], kind, recalled, things, unread } of inventories) {
+    for (const { configured = [], kind, restoredNames, things, unread } of inventories) {
       const group = { source, target, kind };
-      if (recalled) for (const name of this.#memory.namesOf(group)) recalled.add(name);
+      if (restoredNames) for (const name of this.#memory.namesOf(group)) restoredNames.add(name);
       for (const thing of configured) this.#expect({ ...thing, ...group }, nowMs);
       this.#memory.learn(group, things, nowMs, unread);
     }
@@ -186,21 +186,23 @@ export class Expectations {
   }
 
   /**
-   * Whether the configuration accepts the absence of the thing. The thing stays in memory, because it can explain other
-   * missing things.
+   * Whether the configuration accepts the absence of the thing. The thing stays in memory, so that the things it
+   * contains are not reported either.
    */
   #isAccepted(thing: KnownThing): boolean {
     return this.#config.accepted.some((pattern) => matches(pattern, thing));
   }
 
-  #forget(): void {
+  #forgetExpiredAndAccepted(): void {
     const { expected: configured, forget_after, state_file } = this.#config;
-    const accepted = this.#keepsState && state_file !== undefined ? this.#takeAcceptances(state_file) : [];
+    const acceptances = this.#writesStateFile && state_file !== undefined ? this.#takeAcceptances(state_file) : [];
     const isConfigured = (thing: KnownThing) =>
       configured.some((entry) => matches(entry, thing)) || this.#isConfigured(thing);
     this.#memory.forget((thing) => {
       if (thing.missingSinceMs === undefined || isConfigured(thing)) return false;
-      return this.#absenceTimer.of(thing) >= forget_after || accepted.some((pattern) => matches(pattern, thing));
+      return (
+        this.#absenceTimer.observedMsOf(thing) >= forget_after || acceptances.some((pattern) => matches(pattern, thing))
+      );
     });
   }
 

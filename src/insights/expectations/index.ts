@@ -5,17 +5,17 @@ import { bmcThings } from './bmc-things.ts';
 import { cephThings } from './ceph-things.ts';
 import { frrThings } from './frr-things.ts';
 import { switchThings } from './switch-things.ts';
-import { type Lister, listThings } from './things.ts';
+import { createLister, type Lister } from './things.ts';
 
-/** Members, storage pools and configured links. */
-export const lxdThings = listThings(lxdFacts, ({ links, linksComplete, members, pools }) => [
+/** Members, storage pools and configured network links. */
+export const lxdThings = createLister(lxdFacts, ({ links, linksComplete, members, pools }) => [
   members && { kind: 'member', things: members.map(({ name }) => ({ name })) },
   pools && { kind: 'storage_pool', things: pools.map(({ name }) => ({ name })) },
   links && linksComplete && { kind: 'link', things: links.map(({ device, member }) => ({ name: device, member })) },
 ]);
 
 /** Registered chassis, and gateways of networks. */
-export const ovnThings = listThings(ovnFacts, ({ chassis, gateways }) => [
+export const ovnThings = createLister(ovnFacts, ({ chassis, gateways }) => [
   chassis && {
     kind: 'chassis',
     things: chassis.filter(({ stale }) => !stale).map(({ chassis: name, member }) => ({ name, member })),
@@ -24,7 +24,7 @@ export const ovnThings = listThings(ovnFacts, ({ chassis, gateways }) => [
 ]);
 
 /** Zones of an NSD server, with normalized names. A zone that is gone from all servers counts as removed on purpose. */
-const nsdThings = listThings(nsdFacts, ({ zones }) => [
+const nsdThings = createLister(nsdFacts, ({ zones }) => [
   zones && { kind: 'zone', things: zones.map((name) => ({ name: name.toLowerCase().replace(/(.)\.$/, '$1') })) },
 ]);
 

@@ -4,7 +4,7 @@ import type { Inventory, Thing, ThingId } from './things.ts';
 /** A thing that was seen or is listed in the configuration. */
 export interface KnownThing extends ThingId {
   readonly source: string;
-  /** Empty for things without a target. */
+  /** Empty if the thing is itself a source or a target. */
   readonly target: string;
   readonly member?: string | undefined;
   readonly of?: ThingId | undefined;
@@ -14,7 +14,7 @@ export interface KnownThing extends ThingId {
   readonly missingSinceMs?: number | undefined;
 }
 
-/** Selects things for an acceptance or an entry of the configuration. Missing keys match everything. */
+/** Selects things for `rackwatch accept` or a configuration entry. An omitted key matches any value. */
 export interface Pattern {
   readonly source?: string | undefined;
   readonly target?: string | undefined;
@@ -27,7 +27,7 @@ export const matches = (pattern: Pattern, thing: KnownThing): boolean =>
     (key) => pattern[key] === undefined || pattern[key] === thing[key],
   );
 
-/** Limits memory usage, and is far above the size of real clusters. Further things are not learned. */
+/** Limits memory usage: further things are not learned. Real clusters have far fewer things. */
 const MAX_THINGS = 50_000;
 
 /** Things of one kind and target, by name. */
@@ -35,18 +35,17 @@ type Group = Map<string, KnownThing>;
 
 type GroupId = Pick<KnownThing, 'source' | 'target' | 'kind'>;
 
-/** Known and missing things, without last-seen times. Counts changes, so that an unchanged state is not saved. */
+/** All known things, present or missing. Stores no last-seen times, so a stable cluster causes no changes to save. */
 export class ThingMemory {
   readonly #groups = new Map<string, Group>();
   #size = 0;
-  /** Increases with every change. */
-  changes = 0;
+  changeCount = 0;
 
   *all(): Generator<KnownThing> {
     for (const group of this.#groups.values()) yield* group.values();
   }
 
-  /** The things of each kind and target. */
+  /** All things, grouped by kind and target. */
   groups(): readonly (readonly KnownThing[])[] {
     return [...this.#groups.values()].map((group) => [...group.values()]);
   }
@@ -59,27 +58,27 @@ export class ThingMemory {
     );
   }
 
-  /** Adds a thing from the state file or the configuration. */
+  /** Adds or replaces a thing. */
   put(thing: KnownThing): void {
-    const group = this.#group(thing);
+    const group = this.#getOrCreateGroup(thing);
     if (!group.has(thing.name)) {
       if (this.#size >= MAX_THINGS) return;
       this.#size++;
     }
     group.set(thing.name, thing);
-    this.changes++;
+    this.changeCount++;
   }
 
   readonly has: HasSeen = (thing) => this.#find(thing) !== undefined;
 
   namesOf(id: GroupId): Iterable<string> {
-    return this.#group(id).keys();
+    return this.#getOrCreateGroup(id).keys();
   }
 
   /** Learns the things of one kind and target. Known things that are in neither `things` nor `unread` are missing. */
   learn(id: GroupId, things: readonly Thing[], nowMs: number, unread: Inventory['unread'] = []): void {
     const { kind, source, target } = id;
-    const group = this.#group(id);
+    const group = this.#getOrCreateGroup(id);
     const present = new Map(things.map((thing) => [thing.name, thing]));
     for (const [name, { formerly, slot, ...thing }] of present) {
       const known = group.get(name) ?? (formerly === undefined ? undefined : group.get(formerly));
@@ -91,7 +90,7 @@ export class ThingMemory {
     this.#updateMissing(group, present, unread, nowMs);
   }
 
-  /** Marks absent things as missing. Things in `unread` are not missing, even if they were missing before. */
+  /** Marks things not in `present` as missing. Those in `unread` are not missing, even if they were missing before. */
   #updateMissing(
     group: Group,
     present: ReadonlyMap<string, Thing>,
@@ -107,7 +106,7 @@ export class ThingMemory {
   }
 
   #delete(thing: KnownThing): void {
-    if (this.#group(thing).delete(thing.name)) this.#size--;
+    if (this.#getOrCreateGroup(thing).delete(thing.name)) this.#size--;
   }
 
   /** Forgets the predecessor of a new thing in the same slot, such as a drive of another model. */
@@ -117,11 +116,11 @@ export class ThingMemory {
     if ([...present.keys()].filter(isInSlot).length > 1) return;
     for (const thing of [...group.values()].filter(({ name }) => isInSlot(name) && !present.has(name))) {
       this.#delete(thing);
-      this.changes++;
+      this.changeCount++;
     }
   }
 
-  /** Forgets things, and their children that went missing with them, until they are seen again. */
+  /** Forgets the matching things, and children that went missing with them. They are learned again if they return. */
   forget(isForgotten: (thing: KnownThing) => boolean): void {
     const forgotten = new Set([...this.all()].filter(isForgotten));
     if (forgotten.size === 0) return;
@@ -133,7 +132,7 @@ export class ThingMemory {
           forgotten.add(thing);
     } while (forgotten.size > previousSize);
     for (const thing of forgotten) this.#delete(thing);
-    this.changes += forgotten.size;
+    this.changeCount += forgotten.size;
   }
 
   /** A zone that is missing on all servers was removed on purpose. */
@@ -143,7 +142,7 @@ export class ThingMemory {
     return !copies.some((copy) => copy.kind === kind && copy.source === source && copy.missingSinceMs === undefined);
   }
 
-  /** Missing things that this one is part of. */
+  /** The thing's source, target and direct parent, if they are missing. */
   #missingParents({ of: parent, source, target }: KnownThing): readonly KnownThing[] {
     return [
       this.#find({ source: 'rackwatch', target: '', kind: 'source', name: source }),
@@ -156,7 +155,7 @@ export class ThingMemory {
     return this.#groups.get(groupKey(thing))?.get(thing.name);
   }
 
-  #group(id: GroupId): Group {
+  #getOrCreateGroup(id: GroupId): Group {
     const key = groupKey(id);
     const group = this.#groups.get(key) ?? new Map();
     this.#groups.set(key, group);
@@ -164,7 +163,7 @@ export class ThingMemory {
   }
 }
 
-/** A parent can go missing a few cycles after its children. Children lost much earlier have another cause. */
+/** A parent can go missing a few cycles after its children. A child that went missing much earlier is unrelated. */
 const MAX_DETECTION_DELAY_MS = 5 * 60_000;
 
 /** Children have no `missingSinceMs` while their parent does not answer. */

@@ -26,7 +26,7 @@ const thingSchema = thingKey.extend({
 
 const stateSchema = z.strictObject({
   version: z.literal(1),
-  /** Digest of each source's settings. Targets that disappear when it changes count as removed on purpose. */
+  /** Digest of each source's settings. Targets that disappear when the digest changes were removed on purpose. */
   sources: z.record(z.string(), z.string()),
   things: z.array(thingSchema),
 });
@@ -37,7 +37,7 @@ export interface State {
 }
 
 /**
- * Reads the state. A missing file is an empty state.
+ * Reads the state. Returns an empty state if the file does not exist.
  * @throws Error with the name of the file if it is unreadable or invalid
  */
 export function readState(file: string): State {
@@ -63,12 +63,12 @@ async function replaceFile(file: string, content: object): Promise<void> {
     await handle.close();
   }
   await rename(newFile, file);
-  await syncFolder(dirname(file));
+  await syncDirectory(dirname(file));
 }
 
 /** Some file systems and Windows cannot sync a directory. Then the old file may remain after a power failure. */
-async function syncFolder(folder: string): Promise<void> {
-  const handle = await open(folder, 'r').catch(() => undefined);
+async function syncDirectory(directory: string): Promise<void> {
+  const handle = await open(directory, 'r').catch(() => undefined);
   await handle?.sync().catch(() => undefined);
   await handle?.close();
 }
@@ -98,17 +98,17 @@ export function readAbsences(file: string): readonly Absence[] {
   return absencesSchema.safeParse(parseJson(readFileSync(absenceFile(file), 'utf8'))).data?.missed ?? [];
 }
 
-/** File of a process that reads only some sources, because two processes must not write to the same file. */
-export const partFile = (file: string, sources: readonly string[]): string =>
+/** Separate state file for a process that reads only some sources, because two processes must not share a file. */
+export const partialStateFile = (file: string, sources: readonly string[]): string =>
   `${file}.part-${sources.toSorted().join('-')}`;
 
 /** The state file, and those of processes that read only some sources. */
 export function stateFiles(file: string): readonly string[] {
-  const folder = dirname(file);
+  const directory = dirname(file);
   const prefix = `${basename(file)}.part-`;
-  const names = existsSync(folder) ? readdirSync(folder) : [];
-  const parts = names.filter((name) => name.startsWith(prefix) && /^[a-z-]+$/.test(name.slice(prefix.length)));
-  return [file, ...parts.map((name) => join(folder, name))];
+  const names = existsSync(directory) ? readdirSync(directory) : [];
+  const partials = names.filter((name) => name.startsWith(prefix) && /^[a-z-]+$/.test(name.slice(prefix.length)));
+  return [file, ...partials.map((name) => join(directory, name))];
 }
 
 const acceptFile = (file: string): string => `${file}.accept`;
@@ -116,7 +116,7 @@ const acceptFile = (file: string): string => `${file}.accept`;
 export const appendAcceptances = (file: string, patterns: readonly Pattern[]): void =>
   appendLines(acceptFile(file), patterns, file);
 
-/** Appends JSON lines for the running rackwatch process. As root, sets the owner to that of the state file. */
+/** Appends JSON lines for the running service to read. If run as root, gives the file the owner of the state file. */
 export function appendLines(file: string, lines: readonly object[], stateFile: string): void {
   appendFileSync(file, lines.map((line) => `${JSON.stringify(line)}\n`).join(''), { mode: 0o600 });
   const { gid, uid } = statSync(stateFile, { throwIfNoEntry: false }) ?? statSync(dirname(stateFile));
@@ -124,14 +124,14 @@ export function appendLines(file: string, lines: readonly object[], stateFile: s
   if (process.getuid?.() === 0) lchownSync(file, uid, gid);
 }
 
-/** Reads and removes the acceptances. Ignores invalid lines. */
+/** Reads and removes the entries that `rackwatch accept` has written. Ignores invalid lines. */
 export function takeAcceptances(file: string): readonly Pattern[] {
   if (!existsSync(acceptFile(file))) return [];
-  // Renames the file first, so that new acceptances go to another one.
-  const taken = `${file}.accept.taken`;
-  renameSync(acceptFile(file), taken);
-  const text = readFileSync(taken, 'utf8');
-  unlinkSync(taken);
+  // Renames the file first, so that entries written in the meantime go to a new file.
+  const takenFile = `${file}.accept.taken`;
+  renameSync(acceptFile(file), takenFile);
+  const text = readFileSync(takenFile, 'utf8');
+  unlinkSync(takenFile);
   return parseLines(thingKey.partial(), text);
 }
 

@@ -4,7 +4,7 @@ import type { Absence, AbsenceTimer } from './absence-timer.ts';
 import type { ThingMemory } from './memory.ts';
 import { readAbsences, readState, renameUnreadable, type State, writeAbsences, writeState } from './state-file.ts';
 
-/** Maximum delay before changes are written. A change of the number of missing things is written immediately. */
+/** Maximum delay before changes are written. There is no delay if the number of missing things changes. */
 const MAX_SAVE_DELAY_MS = 30_000;
 
 /** Interval at which the durations of absences are written. A crash loses at most this much of each duration. */
@@ -23,12 +23,12 @@ export class StateStore {
   readonly #log: Logger;
   readonly #isWriter: boolean;
   #file: string | undefined;
-  /** Differs from the configured file after a reload with another `state_file`. */
+  /** The file last loaded or written. Differs from `#file` after a reload that changes `state_file`. */
   #savedFile: string | undefined;
-  #savedChanges = 0;
-  #savedMissing = 0;
+  #savedChangeCount = 0;
+  #savedMissingCount = 0;
   #savedAtMs = Number.NEGATIVE_INFINITY;
-  #saving: Promise<void> | undefined;
+  #pendingSave: Promise<void> | undefined;
 
   /** @param isWriter false for commands that only read the state */
   constructor(log: Logger, isWriter: boolean) {
@@ -36,58 +36,57 @@ export class StateStore {
     this.#isWriter = isWriter;
   }
 
-  /** An unreadable file is renamed and kept. */
+  /** Returns an empty state if the file is unreadable. The writer keeps such a file under a new name. */
   load(file: string | undefined): { readonly state: State; readonly absences: readonly Absence[] } {
     this.#file = file;
     this.#savedFile = file;
-    if (file === undefined) return empty;
+    if (file === undefined) return emptyContent;
     try {
       return { state: readState(file), absences: readAbsences(file) };
     } catch (error) {
       const kept = this.#isWriter ? this.#renameUnreadable(file) : undefined;
       this.#log.warn({ reason: describeError(error), kept }, 'state_file cannot be read: relearning expectations');
-      return empty;
+      return emptyContent;
     }
   }
 
   markSaved(memory: ThingMemory): void {
-    this.#savedChanges = memory.changes;
-    this.#savedMissing = memory.missing().length;
+    this.#savedChangeCount = memory.changeCount;
+    this.#savedMissingCount = memory.missing().length;
   }
 
-  /** @param monotonicMs time of a clock that never steps */
   saveIfDue(file: string | undefined, content: StateContent, monotonicMs: number): void {
     this.#file = file;
-    if (!this.#isWriter || file === undefined || this.#saving) return;
-    const isChanged = file !== this.#savedFile || content.memory.changes !== this.#savedChanges;
-    const isUrgent = isChanged && content.memory.missing().length !== this.#savedMissing;
+    if (!this.#isWriter || file === undefined || this.#pendingSave) return;
+    const isChanged = file !== this.#savedFile || content.memory.changeCount !== this.#savedChangeCount;
+    const isUrgent = isChanged && content.memory.missing().length !== this.#savedMissingCount;
     if (!isChanged && content.absenceTimer.list().length === 0) return;
     if (!isUrgent && monotonicMs - this.#savedAtMs < (isChanged ? MAX_SAVE_DELAY_MS : DURATION_SAVE_INTERVAL_MS))
       return;
     this.#savedAtMs = monotonicMs;
-    this.#saving = this.#save(file, content).finally(() => {
-      this.#saving = undefined;
+    this.#pendingSave = this.#save(file, content).finally(() => {
+      this.#pendingSave = undefined;
     });
   }
 
   async close(content: StateContent): Promise<void> {
-    await this.#saving;
+    await this.#pendingSave;
     if (this.#isWriter && this.#file !== undefined) await this.#save(this.#file, content);
   }
 
   async #save(file: string, { memory, absenceTimer, sources }: StateContent): Promise<void> {
-    const { changes } = memory;
-    const missing = memory.missing().length;
+    const { changeCount } = memory;
+    const missingCount = memory.missing().length;
     try {
       await writeAbsences(file, absenceTimer.list());
-      if (file !== this.#savedFile || changes !== this.#savedChanges)
+      if (file !== this.#savedFile || changeCount !== this.#savedChangeCount)
         await writeState(file, { sources, things: [...memory.all()] });
       this.#savedFile = file;
-      this.#savedChanges = changes;
-      this.#savedMissing = missing;
+      this.#savedChangeCount = changeCount;
+      this.#savedMissingCount = missingCount;
       this.lastSaveSucceeded = true;
     } catch (error) {
-      // Logged once. A metric exposes `lastSaveSucceeded`.
+      // Repeated failures are not logged, because a metric exposes `lastSaveSucceeded`.
       if (this.lastSaveSucceeded !== false) this.#log.warn({ reason: describeError(error) }, 'cannot write state_file');
       this.lastSaveSucceeded = false;
     }
@@ -103,4 +102,4 @@ export class StateStore {
   }
 }
 
-const empty = { state: { sources: {}, things: [] }, absences: [] } as const;
+const emptyContent = { state: { sources: {}, things: [] }, absences: [] } as const;

@@ -2,11 +2,11 @@ import type { FactsOf, FactsView, TargetFacts } from '../../engine/insight.ts';
 
 /** A component, peer or other item of a target. */
 export interface Thing {
-  /** The system's own key. It does not change, and is unique among the things of the same kind and target. */
+  /** Its identifier in the monitored system. Stable, and unique among the things of the same kind and target. */
   readonly name: string;
   /** Member to which the thing belongs, if any. */
   readonly member?: string | undefined;
-  /** Id of the slot. `name` ends with it: `Disk (SLOT)`. A new thing in the same slot replaces the old one. */
+  /** Hardware slot, with which `name` ends: `Disk (SLOT)`. A new thing in the same slot replaces the old one. */
   readonly slot?: string | undefined;
   /** Name in the state files of earlier releases. */
   readonly formerly?: string | undefined;
@@ -29,8 +29,8 @@ export interface Inventory {
   readonly things: readonly Thing[];
   /** Names of things without current data, which do not count as missing. `others`: all names not in `things`. */
   readonly unread?: readonly string[] | 'others';
-  /** `Expectations` adds the names of all known things of this kind here, so that a source has them after a restart. */
-  readonly recalled?: Set<string>;
+  /** Output: `Expectations` adds the names of all known things of this kind, so the source has them after a restart. */
+  readonly restoredNames?: Set<string>;
   /** Things in the configuration of the target. They are expected even if they were never seen. */
   readonly configured?: readonly Thing[];
 }
@@ -45,10 +45,10 @@ export interface TargetInventories {
 export type Lister = (facts: FactsView) => readonly TargetInventories[];
 
 /**
- * Creates a lister from a function that returns the inventories of one target, with undefined or false in place of an
- * unknown list. Results are cached until the facts of the target change.
+ * Creates a lister from a function that returns the inventories of one target, or undefined or false for each
+ * inventory that is unknown. Results are cached until the facts of the target change.
  */
-export function listThings<F extends object>(
+export function createLister<F extends object>(
   source: FactsOf<F>,
   list: (facts: Partial<F>) => readonly (Inventory | undefined | false)[],
 ): Lister {

@@ -5,7 +5,7 @@ import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { knownList } from '../known-list.ts';
 
-/** Names of a member in other systems; empty if there is no match. */
+/** Names of a member in other systems. A name is empty if there is no match. */
 interface MemberNames {
   readonly member: string;
   readonly hostname: string;
@@ -17,7 +17,7 @@ interface MemberNames {
 /** The names of each LXD member. Empty while LXD's list of members is unknown. */
 export function describeMembers(facts: FactsView): readonly MemberNames[] {
   const chassis = firstByMember(knownList(facts, ovnFacts, 'chassis') ?? []);
-  const cephHosts = firstByMember(daemonsOf(facts));
+  const cephHosts = firstByMember(cephDaemons(facts));
   const bmcs = firstByMember(
     facts.of(bmcFacts).flatMap(({ facts: { address, member } }) => (member === undefined ? [] : [{ member, address }])),
   );
@@ -30,8 +30,8 @@ export function describeMembers(facts: FactsView): readonly MemberNames[] {
   }));
 }
 
-/** Ceph daemons with a known host. All daemons of a member have the same host, so any of them gives its name. */
-function daemonsOf(facts: FactsView): readonly { readonly member: string; readonly host: string }[] {
+/** Ceph daemons with a known host. All daemons of a member have the same host, so any of them gives the host name. */
+function cephDaemons(facts: FactsView): readonly { readonly member: string; readonly host: string }[] {
   return facts
     .of(cephFacts)
     .flatMap(({ facts: { mgrs = [], mons, osds = [] } }) =>

@@ -4,12 +4,12 @@ import { cephFacts } from '../../sources/ceph/facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { isRunning } from '../cluster-view.ts';
-import { instanceName, instancesOf } from '../index-of-instances.ts';
-import { portsOf } from '../index-of-networks.ts';
+import { instanceName, knownInstances } from '../index-of-instances.ts';
+import { knownInstancePorts } from '../index-of-networks.ts';
 import { knownList } from '../known-list.ts';
 
-/** Descriptions by value of the label `join`. */
-export const joinMeanings = {
+/** A join matches the things of two systems. The keys are the values of the label `join`. */
+export const joinDescriptions = {
   instance_port: 'instance ports in OVN that match an instance in LXD',
   port_chassis: 'ports of running instances that are bound to a chassis',
   chassis_member: 'chassis that are on a member of LXD',
@@ -19,7 +19,7 @@ export const joinMeanings = {
   instance_member: 'instances that are on a member of LXD',
 } as const;
 
-export type JoinName = keyof typeof joinMeanings;
+export type JoinName = keyof typeof joinDescriptions;
 
 /** Result of matching the things of two systems. */
 export interface Join {
@@ -27,11 +27,11 @@ export interface Join {
   /** Number of things to match; never 0. */
   readonly total: number;
   readonly missed: number;
-  /** Names of the first things without a match. */
+  /** Names of the unmatched things, at most `MAX_NAMES`. */
   readonly names: readonly string[];
 }
 
-/** Maximum length of `names`, which is enough to recognise a pattern. */
+/** Enough to see what the unmatched things have in common. */
 const MAX_NAMES = 20;
 
 /** All joins for which both sides are known and not empty. */
@@ -39,9 +39,9 @@ export function measureJoins(facts: FactsView): readonly Join[] {
   return [...joinImages(facts), ...joinInstances(facts), ...joinPorts(facts), ...joinHosts(facts)];
 }
 
-/** Custom volumes and images of other programs do not belong to instances. */
+/** Skips custom volumes, and RBD images that LXD did not create, because they do not belong to instances. */
 function joinImages(facts: FactsView): readonly Join[] {
-  const instances = instancesOf(facts);
+  const instances = knownInstances(facts);
   const images = knownList(facts, cephFacts, 'images')?.filter(({ volume }) => volume && volume.kind !== 'custom');
   if (!instances || !images) return [];
   const names = new Set(instances.map(instanceName));
@@ -54,7 +54,7 @@ function joinImages(facts: FactsView): readonly Join[] {
 }
 
 function joinInstances(facts: FactsView): readonly Join[] {
-  const instances = instancesOf(facts);
+  const instances = knownInstances(facts);
   const members = memberNames(facts);
   if (!instances || !members) return [];
   return measure(
@@ -67,8 +67,8 @@ function joinInstances(facts: FactsView): readonly Join[] {
 
 /** Only ports of running instances must be bound. While the instances are unknown, all ports are included. */
 function joinPorts(facts: FactsView): readonly Join[] {
-  const ports = portsOf(facts);
-  const areInstancesKnown = instancesOf(facts) !== undefined;
+  const ports = knownInstancePorts(facts);
+  const areInstancesKnown = knownInstances(facts) !== undefined;
   const requiredPorts = areInstancesKnown ? ports.filter(({ instance }) => instance && isRunning(instance)) : ports;
   return [
     ...measure(
@@ -92,31 +92,31 @@ function joinHosts(facts: FactsView): readonly Join[] {
   if (!members) return [];
   const isMember = ({ member }: { readonly member: string }) => members.has(member);
   const bmcs = facts.of(bmcFacts).flatMap(({ facts: { member } }) => (member === undefined ? [] : [{ member }]));
-  // A BMC that matches no member counts as missed only if some member has no BMC.
-  const hasEveryBmc = [...members].every((name) => bmcs.some(({ member }) => member === name));
+  // A BMC that matches no member is only counted in `missed` if some member has no BMC.
+  const allMembersHaveBmc = [...members].every((name) => bmcs.some(({ member }) => member === name));
   return [
     ...measure(
       'chassis_member',
       knownList(facts, ovnFacts, 'chassis'),
       isMember,
-      ({ chassis, hostname }) => `chassis ${chassis}${onHost(hostname)}`,
+      ({ chassis, hostname }) => `chassis ${chassis}${hostSuffix(hostname)}`,
     ),
     ...measure(
       'osd_member',
       knownList(facts, cephFacts, 'osds'),
       isMember,
-      ({ host, id }) => `osd.${id}${onHost(host)}`,
+      ({ host, id }) => `osd.${id}${hostSuffix(host)}`,
     ),
     ...measure(
       'bmc_member',
       bmcs,
-      (bmc) => hasEveryBmc || isMember(bmc),
+      (bmc) => allMembersHaveBmc || isMember(bmc),
       ({ member }) => `BMC of ${member}`,
     ),
   ];
 }
 
-const onHost = (host: string | undefined): string => (host ? ` on host ${host}` : ' on an unknown host');
+const hostSuffix = (host: string | undefined): string => (host ? ` on host ${host}` : ' on an unknown host');
 
 function memberNames(facts: FactsView): ReadonlySet<string> | undefined {
   const members = knownList(facts, lxdFacts, 'members');
@@ -127,10 +127,10 @@ function memberNames(facts: FactsView): ReadonlySet<string> | undefined {
 function measure<T>(
   join: JoinName,
   things: readonly T[] | undefined,
-  isJoined: (thing: T) => boolean,
+  hasMatch: (thing: T) => boolean,
   nameOf: (thing: T) => string,
 ): readonly Join[] {
   if (!things || things.length === 0) return [];
-  const missing = things.filter((thing) => !isJoined(thing));
-  return [{ join, total: things.length, missed: missing.length, names: missing.slice(0, MAX_NAMES).map(nameOf) }];
+  const unmatched = things.filter((thing) => !hasMatch(thing));
+  return [{ join, total: things.length, missed: unmatched.length, names: unmatched.slice(0, MAX_NAMES).map(nameOf) }];
 }

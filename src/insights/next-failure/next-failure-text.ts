@@ -3,14 +3,14 @@ import type { MemberLoss, OsdLoss, Redundancy } from './next-failure.ts';
 export function describeRedundancy(row: Redundancy): string {
   const { component, current, expected, faults_tolerated: tolerated, member, minimum, name } = row;
   const subject = [component, member, name].filter((part) => part !== null).join(' ');
-  const verdict = tolerated < 0 ? 'this is an outage' : 'the next failure is an outage';
-  return `${subject}: ${current} of ${expected} working, ${minimum} needed: ${verdict}`;
+  const impact = tolerated < 0 ? 'this is an outage' : 'the next failure is an outage';
+  return `${subject}: ${current} of ${expected} working, ${minimum} needed: ${impact}`;
 }
 
 export function describeMemberLoss({ margin_bytes, margin_ratio, member, name, resource }: MemberLoss): string {
-  const verdict = lossTexts[resource] ?? `${resource} does not survive`;
+  const impact = lossTexts[resource] ?? `${resource} does not survive`;
   const suffix = name === null ? '' : ` (${name})`;
-  return `without ${member}: ${verdict}${suffix}${describeMargin(margin_bytes, margin_ratio)}`;
+  return `without ${member}: ${impact}${suffix}${describeMargin(margin_bytes, margin_ratio)}`;
 }
 
 /** The effect of the loss, by resource. Other resources get a generic text. */

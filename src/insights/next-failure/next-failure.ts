@@ -1,23 +1,23 @@
-import { type RedundancyRow, tolerated } from '../redundancy/row.ts';
+import { type RedundancyRow, toleratedFailures } from '../redundancy/row.ts';
 import type { Loss } from '../survival/loss.ts';
-import type { OsdLoss as LostOsd } from '../survival/storage.ts';
+import type { OsdLoss as OsdLossResult } from '../survival/storage.ts';
 
 /** Redundancy of a cluster, and effects of losing its members and OSDs. */
-export interface Outlook {
+export interface FailureImpact {
   readonly rows: readonly RedundancyRow[];
   readonly losses: readonly Loss[];
-  readonly osds: readonly LostOsd[];
+  readonly osds: readonly OsdLossResult[];
 }
 
-/** Impact of the next failure. Part of the JSON output of `doctor`, so names must not change. Null means unknown. */
+/** Impact of the next failure. `doctor` prints it as JSON, so field names must not change. Null means unknown. */
 export interface NextFailure {
-  /** False without the insights `redundancy` and `survival`, or without facts. */
+  /** False if the insights `redundancy` and `survival` are both disabled or have no data. */
   readonly known: boolean;
   /** Components that tolerate no further failure. */
   readonly redundancy: readonly Redundancy[];
   /** Resources that would not survive the loss of a member. */
   readonly member_loss: readonly MemberLoss[];
-  /** OSDs after whose loss Ceph could not recreate all copies. */
+  /** OSDs whose data Ceph could not fully recover elsewhere if they failed. */
   readonly osd_loss: readonly OsdLoss[];
 }
 
@@ -36,7 +36,7 @@ export interface MemberLoss {
   readonly member: string;
   readonly resource: string;
   readonly name: string | null;
-  /** Remaining space; negative for a shortage. */
+  /** Capacity that would remain after the loss. Negative for a shortage. */
   readonly margin_bytes: number | null;
   readonly margin_ratio: number | null;
 }
@@ -48,7 +48,7 @@ export interface OsdLoss {
   readonly margin_bytes: number | null;
 }
 
-export const predict = ({ losses, osds, rows }: Outlook): NextFailure => ({
+export const predictNextFailure = ({ losses, osds, rows }: FailureImpact): NextFailure => ({
   known: rows.length + losses.length + osds.length > 0,
   redundancy: listRedundancy(rows).filter((row) => row.faults_tolerated <= 0),
   member_loss: losses
@@ -73,7 +73,7 @@ export const predict = ({ losses, osds, rows }: Outlook): NextFailure => ({
 /** All components, starting with those that tolerate the fewest failures. */
 export const listRedundancy = (rows: readonly RedundancyRow[]): Redundancy[] =>
   rows
-    .toSorted((a, b) => tolerated(a) - tolerated(b))
+    .toSorted((a, b) => toleratedFailures(a) - toleratedFailures(b))
     .map((row) => ({
       component: row.component,
       member: row.member || null,
@@ -81,5 +81,5 @@ export const listRedundancy = (rows: readonly RedundancyRow[]): Redundancy[] =>
       current: row.current,
       expected: row.expected,
       minimum: row.minimum,
-      faults_tolerated: tolerated(row),
+      faults_tolerated: toleratedFailures(row),
     }));

@@ -10,10 +10,10 @@ interface PoolTolerance {
   readonly serving: number;
   /** With fewer working hosts, a placement group could have fewer than `min_size` copies. */
   readonly minimum: number;
-  /** By member: whether the pool serves IO without it. */
+  /** Whether the pool still serves IO after the loss of each member. */
   readonly survives: ReadonlyMap<string, boolean>;
   /** Members without which the pool would not work even if all OSDs were running. */
-  readonly essential: ReadonlySet<string>;
+  readonly essentialMembers: ReadonlySet<string>;
 }
 
 export interface PoolRedundancy {
@@ -35,28 +35,28 @@ const hasKnownHostAndState = (osd: CephOsdFacts): boolean =>
   osd.member !== '' && osd.up !== undefined && osd.in !== undefined;
 
 /**
- * Omits pools that may use an OSD whose host or state is unknown. Such an OSD is ignored if it is out (it has no data),
- * or up and in (it only adds redundancy). Pools with an unknown size or failure domain have no tolerances.
+ * Omits pools that may use an OSD with an unknown host or state, unless that OSD is out (it has no data), or up and in
+ * (it only adds redundancy). `tolerances` is empty for pools with an unknown size or failure domain.
  */
 function poolsOf(ceph: Partial<CephFacts>): PoolRedundancy[] {
   const { osds = [], pools = [] } = ceph;
-  const known = osds.filter(hasKnownHostAndState);
-  if (!isFresh(ceph) || known.length === 0) return [];
-  const unknown = osds.filter((osd) => osd.in !== false && !hasKnownHostAndState(osd) && !isServing(osd));
+  const knownOsds = osds.filter(hasKnownHostAndState);
+  if (!isFresh(ceph) || knownOsds.length === 0) return [];
+  const unknownOsds = osds.filter((osd) => osd.in !== false && !hasKnownHostAndState(osd) && !isServing(osd));
   return pools
-    .filter((pool) => !unknown.some((osd) => mayHold(pool, osd)))
+    .filter((pool) => !unknownOsds.some((osd) => mayHoldData(pool, osd)))
     .map((pool) => {
       const { failureDomain: domain, name } = pool;
       if (domain === undefined) return { name, tolerances: [] };
-      return { name, tolerances: osdsFor(pool, domain, known).flatMap((osds) => tolerancesOf(pool, domain, osds)) };
+      return { name, tolerances: osdsFor(pool, domain, knownOsds).flatMap((osds) => tolerancesOf(pool, domain, osds)) };
     });
 }
 
-const unitsOf = (osds: readonly CephOsdFacts[], domain: string): ReadonlySet<string> =>
-  new Set(osds.map((osd) => unitOf(osd, domain)));
+const domainsOf = (osds: readonly CephOsdFacts[], domain: string): ReadonlySet<string> =>
+  new Set(osds.map((osd) => failureDomainOf(osd, domain)));
 
 /** Whether the OSD may have data of the pool, as far as its CRUSH rule is known. */
-export const mayHold = (
+export const mayHoldData = (
   { deviceClass: poolClass, roots }: CephPoolFacts,
   { deviceClass, place }: CephOsdFacts,
 ): boolean =>
@@ -67,17 +67,20 @@ export const mayHold = (
  * The OSDs that the pool may use. If its device class is unknown, returns one list for each class with enough failure
  * domains for all copies, or one list of all OSDs if no class has enough.
  */
-function osdsFor(pool: CephPoolFacts, domain: string, known: readonly CephOsdFacts[]): (readonly CephOsdFacts[])[] {
-  const usable = known.filter((osd) => mayHold(pool, osd));
+function osdsFor(pool: CephPoolFacts, domain: string, allOsds: readonly CephOsdFacts[]): (readonly CephOsdFacts[])[] {
+  const usable = allOsds.filter((osd) => mayHoldData(pool, osd));
   const copies = copiesOf(pool)?.size ?? 0;
   const isClassUnknown = pool.deviceClass === undefined && pool.rule === undefined;
   const classes = isClassUnknown ? [...groupBy(usable, ({ deviceClass }) => deviceClass).values()] : [];
-  const sufficient = classes.filter((osds) => unitsOf(osds, domain).size >= copies);
+  const sufficient = classes.filter((osds) => domainsOf(osds, domain).size >= copies);
   return sufficient.length > 0 || usable.length === 0 ? sufficient : [usable];
 }
 
 /** Failure domain of an OSD: the OSD itself, its host, or a higher bucket such as a rack. */
-export function unitOf({ id, member, place }: Pick<CephOsdFacts, 'id' | 'member' | 'place'>, domain: string): string {
+export function failureDomainOf(
+  { id, member, place }: Pick<CephOsdFacts, 'id' | 'member' | 'place'>,
+  domain: string,
+): string {
   if (domain === 'osd') return `osd.${id}`;
   return domain === 'host' ? member : (place?.get(domain) ?? member);
 }
@@ -91,80 +94,79 @@ function tolerancesOf(pool: CephPoolFacts, domain: string, osds: readonly CephOs
   if (!copies) return [];
   const inOsds = osds.filter((osd) => osd.in);
   const serving = osds.filter(isServing);
-  const units = { in: unitsOf(inOsds, domain).size, serving: unitsOf(serving, domain).size };
-  const spare = spareCopies(pool, copies, units);
-  const failed = unitsOf(
+  const domainCounts = { in: domainsOf(inOsds, domain).size, serving: domainsOf(serving, domain).size };
+  const spare = spareCopies(pool, copies, domainCounts);
+  const failedDomains = domainsOf(
     inOsds.filter((osd) => !osd.up),
     domain,
   );
-  /** If all missing copies were on the member itself, its loss affects no further ones. */
+  /** Whether the member's failure domains include all failed ones, and the pool tolerates losing them completely. */
   const losesNoMoreCopies = (memberOsds: readonly CephOsdFacts[]): boolean => {
-    const lost = unitsOf(memberOsds, domain);
-    const areAllFailedLost = failed.size > 0 && [...failed].every((unit) => lost.has(unit));
-    return (
-      pool.inactivePgs === 0 && areAllFailedLost && units.in >= copies.size && lost.size <= copies.size - copies.minSize
-    );
+    const lostDomains = domainsOf(memberOsds, domain);
+    const hasAllFailures = failedDomains.size > 0 && [...failedDomains].every((name) => lostDomains.has(name));
+    const isLossTolerable = lostDomains.size <= copies.size - copies.minSize;
+    return pool.inactivePgs === 0 && hasAllFailures && domainCounts.in >= copies.size && isLossTolerable;
   };
-  const usedUnits = Math.min(unitsOf(osds, domain).size, copies.size);
+  const usedDomains = Math.min(domainsOf(osds, domain).size, copies.size);
   const members = [...groupBy(osds, ({ member }) => member)].map(([member, memberOsds]) => ({
     member,
     memberOsds,
-    servingUnits: unitsOf(memberOsds.filter(isServing), domain).size,
+    servingDomains: domainsOf(memberOsds.filter(isServing), domain).size,
   }));
   const hostDomain = domain === 'osd' ? 'host' : domain;
-  const hosts = unitsOf(osds, hostDomain).size;
-  const unitsByMember = members.map(({ servingUnits }) => servingUnits);
-  const tolerated = domain === 'osd' ? countTolerated(unitsByMember, spare) : spare;
-  // If the pool does not serve all data, at least one host does not work, whatever its OSDs report.
-  const current = Math.min(unitsOf(serving, hostDomain).size, tolerated < 0 ? hosts - 1 : hosts);
+  const hosts = domainsOf(osds, hostDomain).size;
+  const domainsByMember = members.map(({ servingDomains }) => servingDomains);
+  const tolerated = domain === 'osd' ? countTolerated(domainsByMember, spare) : spare;
+  // If the pool does not serve all data, count at least one host as failed, even if all OSDs are up.
+  const servingHosts = Math.min(domainsOf(serving, hostDomain).size, tolerated < 0 ? hosts - 1 : hosts);
   return [
     {
       hosts,
-      serving: current,
-      minimum: current - tolerated,
+      serving: servingHosts,
+      minimum: servingHosts - tolerated,
       survives: new Map(
-        members.map(({ member, memberOsds, servingUnits }) => [
+        members.map(({ member, memberOsds, servingDomains }) => [
           member,
-          servingUnits <= spare || losesNoMoreCopies(memberOsds),
+          servingDomains <= spare || losesNoMoreCopies(memberOsds),
         ]),
       ),
-      essential: new Set(
+      essentialMembers: new Set(
         members
-          .filter(({ memberOsds }) => usedUnits - unitsOf(memberOsds, domain).size < copies.minSize)
+          .filter(({ memberOsds }) => usedDomains - domainsOf(memberOsds, domain).size < copies.minSize)
           .map(({ member }) => member),
       ),
     },
   ];
 }
 
-/** Number of further copies that every object can lose; -1 if some data are unavailable. */
+/** Number of further copies that every object can lose; negative if some data is unavailable. */
 function spareCopies(
   { inactivePgs, undersizedPgs }: CephPoolFacts,
   { minSize, size }: { readonly size: number; readonly minSize: number },
-  units: { readonly in: number; readonly serving: number },
+  domainCounts: { readonly in: number; readonly serving: number },
 ): number {
   if (inactivePgs) return -1;
-  const spare = Math.min(units.serving - minSize, size - minSize - (units.in - units.serving));
+  const spare = Math.min(domainCounts.serving - minSize, size - minSize - (domainCounts.in - domainCounts.serving));
   const remaining = undersizedPgs ? Math.min(spare, size - minSize - 1) : spare;
   return inactivePgs === 0 || undersizedPgs ? Math.max(0, remaining) : remaining;
 }
 
-/** Number of host failures that `spare` copies tolerate if the hosts with the most OSDs fail first. */
+/** Number of hosts that can fail without losing more than `spare` OSDs. Those with the most OSDs fail first. */
 function countTolerated(osdsPerHost: readonly number[], spare: number): number {
   if (spare < 0) return -1;
   let remaining = spare;
   return osdsPerHost
-    .filter((loss) => loss > 0)
+    .filter((osdCount) => osdCount > 0)
     .toSorted((a, b) => b - a)
-    .filter((loss) => {
-      remaining -= loss;
+    .filter((osdCount) => {
+      remaining -= osdCount;
       return remaining >= 0;
     }).length;
 }
 
 /**
- * `size` and `min_size` of the pool. If each host has several chunks, both are converted to numbers of hosts, because
- * the loss of a host affects all its chunks.
+ * `size` and `min_size` of the pool. If each host stores several copies or chunks, both are converted to numbers of
+ * hosts, because the loss of a host affects all of them.
  */
 export function copiesOf(pool: CephPoolFacts) {
   const { copiesPerDomain = 1 } = pool;

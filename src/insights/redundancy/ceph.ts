@@ -10,12 +10,12 @@ export const cephRows = (facts: FactsView): RedundancyRow[] => [
     const quorum = monitorQuorum(ceph);
     return [...(quorum ? [toRow('ceph_mon', quorum)] : []), ...countManagers(ceph), ...countMds(ceph)];
   }),
-  ...deriveForDomains(facts, countHosts, (row) => JSON.stringify(row)),
+  ...deriveForDomains(facts, countOsdHosts, (row) => JSON.stringify(row)),
 ];
 
 /**
- * Monitors according to the cluster, or the configured ones until it reports them. Configured monitors that the cluster
- * does not list are omitted, because they were removed or have another name.
+ * Returns the monitors that the cluster lists, or the configured monitors until that list is known. A configured
+ * monitor that is missing from the list is omitted, because it was removed or has another name.
  */
 export function monitorsOf({ mons }: Partial<CephFacts>): readonly CephMonitorFacts[] {
   const all = mons?.mons ?? [];
@@ -24,25 +24,25 @@ export function monitorsOf({ mons }: Partial<CephFacts>): readonly CephMonitorFa
 }
 
 /**
- * Units are the monitors of `monitorsOf`. They work if they are in the quorum, or, while that is unknown, if they
- * answer rackwatch. Undefined if a monitor's state is unknown, or if neither monitors nor managers answer, because
- * rackwatch may be disconnected.
+ * A monitor counts as working if it is in the quorum or, while the quorum is unknown, if it responds to rackwatch.
+ * Returns undefined if a monitor's state is unknown. Also returns undefined if no monitor or manager responds, because
+ * rackwatch itself may be disconnected.
  */
 export function monitorQuorum(ceph: Partial<CephFacts>): Quorum<CephMonitorFacts> | undefined {
   const monitors = monitorsOf(ceph);
   const isUnknown = monitors.some(({ inQuorum, reachable }) => inQuorum === undefined && reachable === undefined);
-  if (monitors.length === 0 || isUnknown || !hasAnswered(ceph)) return undefined;
+  if (monitors.length === 0 || isUnknown || !hasAnyDaemonAnswered(ceph)) return undefined;
   const working = monitors.filter(({ inQuorum, isAbsent, reachable }) => !isAbsent && (inQuorum ?? reachable));
   return { working, expected: monitors.length, minimum: ceph.mons?.majority ?? majorityOf(monitors.length) };
 }
 
-const hasAnswered = ({ managers = [], mons }: Partial<CephFacts>): boolean =>
+const hasAnyDaemonAnswered = ({ managers = [], mons }: Partial<CephFacts>): boolean =>
   managers.some(({ state }) => state !== 'unavailable') || (mons?.mons ?? []).some(({ reachable }) => reachable);
 
 /**
- * Units are the configured managers. Counts the running managers that the cluster lists, otherwise those that respond.
- * A manager that does not respond only counts as failed if the cluster's data are current, because standbys can refuse
- * connections, and so does an active manager that waits for storage.
+ * Counts the running managers that the cluster lists or, without that list, the configured managers that respond. A
+ * silent manager only counts as failed if the cluster's data is fresh, because a standby can refuse connections, as
+ * can an active manager that is waiting for storage.
  */
 function countManagers(ceph: Partial<CephFacts>): RedundancyRow[] {
   const { managers = [], mgrs = [] } = ceph;
@@ -55,8 +55,8 @@ function countManagers(ceph: Partial<CephFacts>): RedundancyRow[] {
 }
 
 /**
- * Units are the MDS that serve the file system or can take over; a standby for all file systems counts for each. The
- * minimum is the number of active ranks. A standby is only expected if one exists or Ceph requires one
+ * Counts the MDS daemons that serve each file system or can take over. A shared standby counts for every file system.
+ * The minimum is the number of active ranks. A standby is only expected if one exists or Ceph requires one
  * (`standby_count_wanted`), because a single MDS can be intentional.
  */
 function countMds(ceph: Partial<CephFacts>): RedundancyRow[] {
@@ -73,8 +73,8 @@ function countMds(ceph: Partial<CephFacts>): RedundancyRow[] {
   });
 }
 
-/** Units are the OSD hosts of each pool. If a pool may use one of several device classes, the worst result counts. */
-function countHosts(facts: FactsView): RedundancyRow[] {
+/** Counts the OSD hosts of each pool. If the pool's device class is ambiguous, the least redundant class is used. */
+function countOsdHosts(facts: FactsView): RedundancyRow[] {
   return poolRedundancies(facts).flatMap(({ name, tolerances }) => {
     const [worst] = tolerances.toSorted((a, b) => a.serving - a.minimum - (b.serving - b.minimum));
     if (!worst) return [];

@@ -1,6 +1,6 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { type ChassisFacts, ovnFacts } from '../../sources/ovn/facts.ts';
-import { isDead } from '../index-of-members.ts';
+import { isMemberDown } from '../index-of-members.ts';
 import { knownList } from '../known-list.ts';
 import { uplinkOf } from '../uplinks.ts';
 
@@ -11,44 +11,44 @@ interface GatewayRedundancy {
   readonly expected: number;
 }
 
-/** Maximum delay with which a chassis may confirm a configuration. */
-const MAX_DELAY_SECONDS = 15;
+/** Time that a chassis has to confirm a new OVN configuration (`nb_cfg`). */
+const MAX_CONFIRMATION_DELAY_SECONDS = 15;
 
 /**
- * Units are the chassis that may host the gateway of a network, according to OVN's configuration. One is sufficient. A
- * chassis works if it is registered, its member answers and has a working uplink, and it confirms configurations in
- * time. Failed chassis stay registered but stop confirming.
+ * Lists the chassis that OVN allows to host the gateway of each network. One is sufficient. A chassis counts as working
+ * if it is registered, confirms new configurations in time, and its member responds and has a working uplink. A failed
+ * chassis stays registered but stops confirming.
  */
 export function gatewayRedundancies(facts: FactsView, nowMs: number): readonly GatewayRedundancy[] {
-  const behind = new Set(facts.of(ovnFacts).flatMap((target) => chassisBehind(target.facts.chassis ?? [], nowMs)));
+  const lagging = new Set(facts.of(ovnFacts).flatMap((target) => chassisBehind(target.facts.chassis ?? [], nowMs)));
   return (knownList(facts, ovnFacts, 'gateways') ?? []).map(({ active, candidates, network }) => {
     // Without a group of candidates, the gateway cannot move.
-    const places = candidates.length === 0 && active ? [active] : candidates;
-    const available = places.flatMap(({ chassis, member }) =>
+    const hosts = candidates.length === 0 && active ? [active] : candidates;
+    const available = hosts.flatMap(({ chassis, member }) =>
       member !== undefined &&
-      !behind.has(chassis) &&
-      !isDead(facts, member) &&
+      !lagging.has(chassis) &&
+      !isMemberDown(facts, member) &&
       uplinkOf(facts, network, member)?.works !== false
         ? [member]
         : [],
     );
-    return { network, available, expected: Math.max(1, places.length) };
+    return { network, available, expected: Math.max(1, hosts.length) };
   });
 }
 
 /**
  * Chassis that have not confirmed the newest configuration, although another one confirmed it some time ago.
- * @param newestConfigAtSeconds time of the newest configuration, used as the start if no chassis has confirmed it
+ * @param newestConfigAtSeconds time of the newest configuration; the delay counts from it if no chassis confirmed it
  */
 export function chassisBehind(
-  all: readonly ChassisFacts[],
+  allChassis: readonly ChassisFacts[],
   nowMs: number,
   newestConfigAtSeconds = Number.POSITIVE_INFINITY,
 ): readonly string[] {
-  const confirmations = all.flatMap(({ configLag, confirmedAtSeconds = Number.POSITIVE_INFINITY }) =>
+  const confirmationTimes = allChassis.flatMap(({ configLag, confirmedAtSeconds = Number.POSITIVE_INFINITY }) =>
     configLag === 0 ? [confirmedAtSeconds] : [],
   );
-  const startSeconds = confirmations.length > 0 ? Math.min(...confirmations) : newestConfigAtSeconds;
-  if (nowMs / 1000 - startSeconds < MAX_DELAY_SECONDS) return [];
-  return all.filter(({ configLag }) => configLag).map(({ chassis }) => chassis);
+  const startSeconds = confirmationTimes.length > 0 ? Math.min(...confirmationTimes) : newestConfigAtSeconds;
+  if (nowMs / 1000 - startSeconds < MAX_CONFIRMATION_DELAY_SECONDS) return [];
+  return allChassis.filter(({ configLag }) => configLag).map(({ chassis }) => chassis);
 }

@@ -5,7 +5,7 @@ import type { RedundancyRow } from './row.ts';
 
 type PowerSupply = BmcFacts['powerSupplies'][number];
 
-/** Power supplies and fans of servers with a reachable BMC. If the member is unknown, rows are named by the target. */
+/** Power supplies and fans of servers with a reachable BMC. Rows have the target's name if the member is unknown. */
 export const hardwareRows = (facts: FactsView, hasSeen: HasSeen): readonly RedundancyRow[] =>
   facts.of(bmcFacts).flatMap(({ facts: bmc, target }) => {
     const owner = bmc.member ? { member: bmc.member } : { name: target };
@@ -28,10 +28,10 @@ export const removedSupplies = (
   );
 
 /**
- * Units are the power supplies that are or were installed, because BMCs also list slots that were always empty. A
- * supply works if it has not failed, has a valid input and matches the others; one with a predicted failure still
- * works. The minimum is the number needed for the server's peak power, unless a redundancy sensor reports another one.
- * There is no row if the state of a supply is unknown.
+ * Counts only the power supplies that are or were installed, because BMCs also list slots that were always empty. A
+ * supply works if it has a valid input and no failure or configuration error. A predicted failure is ignored. The
+ * minimum comes from a redundancy sensor, or else from the server's peak power.
+ * Returns no row if the state of a supply is unknown.
  */
 function countSupplies(bmc: Partial<BmcFacts>, removedCount: number): RedundancyRow[] {
   const { peakWatts = 0, powerOn, powerSupplies = [], redundancies = [] } = bmc;
@@ -45,7 +45,7 @@ function countSupplies(bmc: Partial<BmcFacts>, removedCount: number): Redundancy
       !(hasFailed || isInputLost || isInputOutOfRange || hasConfigurationError),
   );
   const current = working.length;
-  const minimum = minimumOf('power_supply', redundancies, current) ?? countRequired(working, peakWatts);
+  const minimum = minimumFromSensors('power_supply', redundancies, current) ?? countRequired(working, peakWatts);
   return [{ component: 'psu', current, expected: installed.length + removedCount, minimum }];
 }
 
@@ -53,16 +53,16 @@ function countSupplies(bmc: Partial<BmcFacts>, removedCount: number): Redundancy
 export const reportsHealth = ({ hasFailed, isInputLost }: PowerSupply): boolean =>
   hasFailed !== undefined || isInputLost === true;
 
-/** Number of supplies needed for this power, assuming the weakest capacity. 1 if the BMC reports no capacity. */
+/** Number of supplies needed for `watts`, assuming the lowest capacity for each. 1 if no capacity is known. */
 function countRequired(supplies: readonly PowerSupply[], watts: number): number {
   const capacities = supplies.flatMap(({ capacityWatts }) => (capacityWatts ? [capacityWatts] : []));
   return capacities.length === 0 ? 1 : Math.max(1, Math.ceil(watts / Math.min(...capacities)));
 }
 
 /**
- * Units are the fans with a reading. Unused headers have no reading, and many BMCs report a removed fan in the same
- * way. A fan works unless its speed is critical. Without a redundancy sensor, the loss of one fan is tolerated. Empty
- * while the server is off.
+ * Counts the fans with a reading. Unused fan headers have no reading, and many BMCs report a removed fan in the same
+ * way. A fan works unless its speed is critical. Without a redundancy sensor, the loss of one fan is tolerated. Returns
+ * no row while the server is off.
  */
 function countFans({ fans = [], powerOn, redundancies = [] }: Partial<BmcFacts>): RedundancyRow[] {
   const present = fans.filter(({ health }) => health !== 'absent');
@@ -70,17 +70,17 @@ function countFans({ fans = [], powerOn, redundancies = [] }: Partial<BmcFacts>)
   const isUnknown = present.some(({ health, hasSpeed }) => health === undefined && !hasSpeed);
   if (present.length === 0 || powerOn === false || isUnknown) return [];
   const current = present.filter(({ health = 'ok' }) => health === 'ok' || health === 'noncritical').length;
-  const minimum = minimumOf('fan', redundancies, current) ?? Math.max(1, present.length - 1);
+  const minimum = minimumFromSensors('fan', redundancies, current) ?? Math.max(1, present.length - 1);
   return [{ component: 'fan', current, expected: present.length, minimum }];
 }
 
 /**
- * Derives the minimum from redundancy sensors (IPMI 2.0 table 42-2, type 0Bh): degraded redundancy tolerates one more
- * failure, lost redundancy none, and with insufficient resources one unit is missing. Full redundancy does not
- * determine a number.
+ * Derives the minimum from redundancy sensors (IPMI 2.0 table 42-2, type 0Bh). "Degraded" means one spare unit, "lost"
+ * means no spare unit, and "insufficient resources" means one unit too few. Returns undefined for "fully redundant",
+ * which does not imply a number.
  */
-function minimumOf(kind: string, redundancies: BmcFacts['redundancies'], current: number): number | undefined {
-  const spareUnits = redundancies
+function minimumFromSensors(kind: string, sensors: BmcFacts['redundancies'], current: number): number | undefined {
+  const spareUnits = sensors
     .filter((sensor) => sensor.kind === kind)
     .map(({ state }) => spareUnitsOf(state))
     .filter((count) => count !== undefined);

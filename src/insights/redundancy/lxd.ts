@@ -9,14 +9,14 @@ export const linkRows = (facts: FactsView): readonly RedundancyRow[] =>
     .of(lxdFacts)
     .flatMap(({ facts: { links = [] }, up }) => (up ? [...links.flatMap(countLegs), ...countMeshLinks(links)] : []));
 
-/** Units are the ports of a bond. One is sufficient. */
+/** Counts the ports (legs) of a bond. One is sufficient. */
 function countLegs({ bondLegs, bondLegsUp, device, member }: LinkFacts): RedundancyRow[] {
   if (!bondLegs || bondLegsUp === undefined) return [];
   return [{ component: 'bond_leg', member, name: device, current: bondLegsUp, expected: bondLegs, minimum: 1 }];
 }
 
 /**
- * Units are the links with the role `mesh`, which connect two members directly. One is sufficient, because traffic can
+ * Counts the links with the role `mesh`, which connect two members directly. One is sufficient, because traffic can
  * be routed through another member.
  */
 function countMeshLinks(links: readonly LinkFacts[]): RedundancyRow[] {
@@ -28,7 +28,7 @@ function countMeshLinks(links: readonly LinkFacts[]): RedundancyRow[] {
 }
 
 /** LXD creates at least this number of voters if there are enough members (`cluster.max_voters`). */
-const USUAL_VOTERS = 3;
+const DEFAULT_VOTER_COUNT = 3;
 
 export const isVoter = ({ roles }: MemberFacts) => roles.includes('database') || roles.includes('database-leader');
 
@@ -42,8 +42,8 @@ export function possibleVoters<M extends Pick<MemberFacts, 'roles'>>(all: readon
 }
 
 /**
- * Units are the voters of LXD's database. At least three are expected if there are three members; the minimum is a
- * majority of the current voters. Undefined for standalone servers, and while LXD is unreachable.
+ * The quorum of LXD's database. At least three voters are expected if three members are eligible. The minimum is a
+ * majority of the current voters. Returns undefined for standalone servers, and while LXD is unreachable.
  */
 export function voterQuorum(facts: FactsView): Quorum | undefined {
   if (!facts.of(lxdFacts).some((target) => target.up && target.facts.clustered)) return undefined;
@@ -51,7 +51,7 @@ export function voterQuorum(facts: FactsView): Quorum | undefined {
   const voters = members.filter(isVoter);
   if (voters.length === 0) return undefined;
   const working = voters.filter(({ answers }) => answers).map(({ name }) => name);
-  const expected = members.length < USUAL_VOTERS ? voters.length : Math.max(voters.length, USUAL_VOTERS);
+  const expected = members.length < DEFAULT_VOTER_COUNT ? voters.length : Math.max(voters.length, DEFAULT_VOTER_COUNT);
   return { working, expected, minimum: majorityOf(voters.length) };
 }
 

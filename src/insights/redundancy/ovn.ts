@@ -25,10 +25,10 @@ export const ovnRows = (facts: FactsView, nowMs: number): RedundancyRow[] => [
 const databaseComponents = { northbound: 'ovn_nb', southbound: 'ovn_sb' } as const satisfies Record<string, Component>;
 
 /**
- * Units are the configured servers of the database without relays, which have no vote. A cluster needs a majority; of
- * standalone servers, one is sufficient. A server that is connected to a majority proves that enough servers work, even
- * if rackwatch does not reach them or they are not configured. Undefined if none answers, because rackwatch may be
- * disconnected.
+ * Counts the configured servers of the database, except relays, which have no vote. A clustered database needs a
+ * majority, and a standalone database needs one server. If one server is connected to a majority, the quorum exists,
+ * even if the other servers are unreachable for rackwatch or not configured. Returns undefined if no server responds,
+ * because rackwatch itself may be disconnected.
  */
 export function databaseQuorum({ servers }: DatabaseFacts): Quorum | undefined {
   const voters = servers.filter(({ model }) => model !== 'relay');
@@ -42,7 +42,7 @@ export function databaseQuorum({ servers }: DatabaseFacts): Quorum | undefined {
 /**
  * Counts the ovn-northd processes. rackwatch only sees the one whose control socket is configured. If it is in standby,
  * another one is active, so there are two. If it is active, the number of standbys is unknown, so there is no row. If
- * it is active but disconnected from a database, it holds the lock and cannot work, so none works.
+ * it is active but disconnected from a database, it blocks the standbys by holding the lock, so the count is 0.
  */
 function countNorthd({ connected, status }: NorthdFacts): RedundancyRow[] {
   const row = { component: 'ovn_northd', expected: 2, minimum: 1 } as const;

@@ -5,8 +5,8 @@ import { type FrrPeer, frrFacts } from '../../sources/frr/facts.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { isRunning } from '../cluster-view.ts';
 import { servesDns } from '../dns.ts';
-import { instancesOf } from '../index-of-instances.ts';
-import { isDead } from '../index-of-members.ts';
+import { knownInstances } from '../index-of-instances.ts';
+import { isMemberDown } from '../index-of-members.ts';
 import { routesOfInstances } from '../routes/plan.ts';
 import { parsePrefix } from '../routes/prefix.ts';
 import { isLinkLocal, virtualAddresses } from '../vrrp.ts';
@@ -14,19 +14,19 @@ import type { Component, RedundancyRow } from './row.ts';
 
 export const routingRows = (facts: FactsView, nowMs: number): readonly RedundancyRow[] => [
   ...countVirtualRouters(facts),
-  ...countTransit(facts),
-  ...countOrigins(facts, nowMs),
+  ...countTransitPeers(facts),
+  ...countAnycastOrigins(facts, nowMs),
 ];
 
-/** Whether each unit works, by the name of the row and then by the name of the unit. */
-type Units = Map<string, Map<string, boolean>>;
+/** Row name -> name of the redundant unit (a router or a peer) -> whether the unit works. */
+type UnitsByRow = Map<string, Map<string, boolean>>;
 
 /**
- * Units are the routers with a virtual address. A router works as master with carrier, or as backup. Unreachable
- * routers count as expected if their last facts have the address. One is sufficient.
+ * Counts the routers of each VRRP address. One is sufficient. A router counts as working if it is a backup, or a master
+ * with carrier. An unreachable router is still expected if its last facts contain the address.
  */
 function countVirtualRouters(facts: FactsView): readonly RedundancyRow[] {
-  const addresses: Units = new Map();
+  const addresses: UnitsByRow = new Map();
   if (!facts.of(frrFacts).some((target) => target.up && target.facts.vrrp)) return [];
   for (const { address, holders, vrid } of virtualAddresses(facts)) {
     const routers = unitsOf(addresses, `${vrid}/${address}`);
@@ -36,13 +36,13 @@ function countVirtualRouters(facts: FactsView): readonly RedundancyRow[] {
 }
 
 /**
- * Units are the transit peers by address, because two routers with a session to the same provider router have one peer.
- * A peer that is named by an interface or link-local address counts once per router. Each VRF has its own rows. All
- * configured peers are expected, unless they are shut down. A peer works if a reachable router has a session with this
- * address family. One working peer is sufficient.
+ * Counts the transit peers per address family and VRF. One is sufficient. Peers are identified by address, so sessions
+ * from two routers to the same provider router count once. A peer that is named by an interface or link-local address
+ * counts once per router. All configured peers are expected, unless they are shut down. A peer counts as working if a
+ * reachable router exchanges routes of the address family with it.
  */
-function countTransit(facts: FactsView): readonly RedundancyRow[] {
-  const families: Units = new Map();
+function countTransitPeers(facts: FactsView): readonly RedundancyRow[] {
+  const families: UnitsByRow = new Map();
   const targets = facts.of(frrFacts).filter((target) => target.facts.peers);
   if (!targets.some(({ up }) => up)) return [];
   const sessions = targets.flatMap(({ facts: { peers = [] }, target, up }) =>
@@ -68,22 +68,21 @@ const uniquePeerName = (router: string, peer: string): string =>
   isIP(peer) && !isLinkLocal(peer) ? peer : `${router} ${peer}`;
 
 /**
- * Units are the instances that share an external route. An instance works if it runs on a reachable member, its route
- * is announced, and, for a monitored DNS server, its responses are correct. One is sufficient.
+ * Counts the instances that share an external route. One is sufficient. An instance counts as working if it runs on a
+ * reachable member and its route is announced. A monitored DNS server must also respond correctly.
  */
-function countOrigins(facts: FactsView, nowMs: number): readonly RedundancyRow[] {
+function countAnycastOrigins(facts: FactsView, nowMs: number): readonly RedundancyRow[] {
   const works = (instance: InstanceFacts, route: string) =>
     isRunning(instance) &&
-    !isDead(facts, instance.member) &&
+    !isMemberDown(facts, instance.member) &&
     servesDns(facts, instance, nowMs) !== false &&
     !isWithdrawn(facts, instance, route);
-  return [...instancesByRoute(facts)].flatMap(([name, instances]) => {
+  return [...instancesByExternalRoute(facts)].flatMap(([name, instances]) => {
     if (instances.length < 2) return [];
-    const lost = instances.filter((instance) => !works(instance, name));
+    const failed = instances.filter((instance) => !works(instance, name));
     const expected = instances.length;
-    return [
-      { component: 'anycast_origin', name, current: expected - lost.length, expected, minimum: 1, lost } as const,
-    ];
+    const current = expected - failed.length;
+    return [{ component: 'anycast_origin', name, current, expected, minimum: 1, failedInstances: failed } as const];
   });
 }
 
@@ -105,23 +104,22 @@ function isWithdrawn(facts: FactsView, { name, project }: InstanceFacts, route: 
   return nexthops.length > 0 && announced.length > 0 && !isAnnounced;
 }
 
-/** Instances by external route. */
-function instancesByRoute(facts: FactsView): ReadonlyMap<string, readonly InstanceFacts[]> {
+function instancesByExternalRoute(facts: FactsView): ReadonlyMap<string, readonly InstanceFacts[]> {
   const byRoute = new Map<string, InstanceFacts[]>();
-  for (const instance of instancesOf(facts) ?? []) {
+  for (const instance of knownInstances(facts) ?? []) {
     const routes = new Set(instance.nics.flatMap(({ externalRoutes }) => externalRoutes));
     for (const route of routes) listAt(byRoute, route).push(instance);
   }
   return byRoute;
 }
 
-function unitsOf(groups: Units, name: string): Map<string, boolean> {
+function unitsOf(groups: UnitsByRow, name: string): Map<string, boolean> {
   const units = groups.get(name) ?? new Map<string, boolean>();
   groups.set(name, units);
   return units;
 }
 
-const rowsOf = (component: Component, groups: Units): RedundancyRow[] =>
+const rowsOf = (component: Component, groups: UnitsByRow): RedundancyRow[] =>
   [...groups].map(([name, units]) => {
     const current = [...units.values()].filter(Boolean).length;
     return { component, name, current, expected: units.size, minimum: 1 };

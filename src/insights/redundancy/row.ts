@@ -1,4 +1,4 @@
-/** Values of the label `component`. The README of the insights describes their units. */
+/** Values of the label `component`. src/insights/README.md describes what is counted for each. */
 export const components = [
   ...(['psu', 'fan', 'bond_leg', 'mesh_link', 'switch'] as const),
   ...(['ceph_mon', 'ceph_mgr', 'ceph_mds', 'ceph_osd_host'] as const),
@@ -8,6 +8,7 @@ export const components = [
 
 export type Component = (typeof components)[number];
 
+/** The redundancy of one component. A unit is one of its interchangeable items, such as a fan or a Ceph monitor. */
 export interface RedundancyRow {
   readonly component: Component;
   readonly member?: string;
@@ -18,8 +19,8 @@ export interface RedundancyRow {
   readonly expected: number;
   /** Number of units that the service requires. */
   readonly minimum: number;
-  /** The failed units, if the units are instances. */
-  readonly lost?: readonly { readonly project: string; readonly name: string }[];
+  /** Only set if the units are instances. */
+  readonly failedInstances?: readonly { readonly project: string; readonly name: string }[];
 }
 
 /** Voters of a database, or Ceph's monitors. */
@@ -39,5 +40,5 @@ export const toRow = (component: Component, { expected, minimum, working }: Quor
 export const majorityOf = (count: number): number => Math.floor(count / 2) + 1;
 
 /** Number of units that may still fail. Negative if the service already has too few. */
-export const tolerated = ({ current, minimum }: Pick<RedundancyRow, 'current' | 'minimum'>): number =>
+export const toleratedFailures = ({ current, minimum }: Pick<RedundancyRow, 'current' | 'minimum'>): number =>
   current - minimum;

@@ -5,15 +5,15 @@ import { findCables } from '../cables.ts';
 import { thingKinds } from '../expectations/switch-things.ts';
 import type { RedundancyRow } from './row.ts';
 
-/** One row per link role for the switches that carry it, and rows for supplies, fans and bundles of each switch. */
+/** Counts the switches of each link role, and the power supplies, fans and LACP bundle ports of each switch. */
 export const switchRows = (facts: FactsView, hasSeen: HasSeen): readonly RedundancyRow[] => [
   ...countSwitches(findCabledPorts(facts)),
   ...countUnitsOfSwitches(facts, hasSeen),
 ];
 
 /**
- * Units are the switches with links of the role. A switch works if one of these links does. Direct links between
- * members do not need a switch.
+ * Counts the switches that carry links of each role. A switch counts as working if one of these links is up. A role
+ * with a direct link between members has no row, because it does not depend on a switch.
  */
 const countSwitches = (ports: readonly CabledPort[]): readonly RedundancyRow[] =>
   rolesOf(ports).flatMap((role) => {
@@ -56,16 +56,17 @@ export const linkedPorts = (ports: SwitchFacts['ports']): ReadonlySet<string> =>
 export const reportsSupplies = ({ parts }: Partial<SwitchFacts>): boolean =>
   parts === undefined || parts.some(({ kind }) => kind === 'supply');
 
+/** A switch port that belongs to an LACP bundle. */
 interface Leg {
   /** `SWITCH BUNDLE`, such as `sw01 Po1`. */
   readonly name: string;
   readonly partner: string | undefined;
   readonly isInSync: boolean;
-  /** Whether other ports of the bond can be on a switch that is not known, or that does not use LACP. */
-  readonly isPartial: boolean;
+  /** Whether the bond may have further ports on a switch that is not monitored or does not use LACP. */
+  readonly mayHaveMoreLegs: boolean;
 }
 
-/** Bundle ports with a link. Only the member's end of the cable shows whether the other ports should have one. */
+/** Bundle ports whose link is up. Ports that are down are skipped, as only the member knows if they should be up. */
 function linkedLegs(
   { lagPorts = [], ports = [] }: Partial<SwitchFacts>,
   target: string,
@@ -76,27 +77,27 @@ function linkedLegs(
   return lagPorts
     .filter(({ bundle, ifName }) => bundle !== '' && linked.has(ifName))
     .map(({ bundle, ifName, isInSync, partner }) => {
-      const isPartial = bondPorts.has(`${target} ${ifName}`) || (partner === undefined && hasOneLeg(bundle));
-      return { name: `${target} ${bundle}`, partner, isInSync, isPartial };
+      const mayHaveMoreLegs = bondPorts.has(`${target} ${ifName}`) || (partner === undefined && hasOneLeg(bundle));
+      return { name: `${target} ${bundle}`, partner, isInSync, mayHaveMoreLegs };
     });
 }
 
 /**
- * A bond to two switches (vPC, MLAG) has ports on both with the same partner. A bundle with a single port has no row if
- * the bond can have other ports, because the member's `bond_leg` row counts them all.
+ * Ports with the same LACP partner are counted together, because a bond can span two switches (vPC, MLAG). A bundle
+ * with a single port has no row if the bond may have further ports, because the member's `bond_leg` row counts all.
  */
 const countLegs = (legs: readonly Leg[]): readonly RedundancyRow[] =>
   [...new Set(legs.map(({ name }) => name))].flatMap((name) => {
     const partners = new Set(legs.flatMap((leg) => (leg.name === name ? (leg.partner ?? []) : [])));
     const bondLegs = legs.filter((leg) => leg.name === name || partners.has(leg.partner ?? ''));
-    const units = bondLegs.length === 1 && bondLegs[0]?.isPartial ? [] : bondLegs.map(({ isInSync }) => isInSync);
+    const units = bondLegs.length === 1 && bondLegs[0]?.mayHaveMoreLegs ? [] : bondLegs.map((leg) => leg.isInSync);
     return countUnits('bond_leg', name, units, 1);
   });
 
 const isWorking = ({ health }: SwitchFacts['parts'][number]): boolean | undefined =>
   health === 'unknown' ? undefined : health === 'ok' || health === 'warning';
 
-/** Empty if the state of a unit is unknown. */
+/** Returns no row if the state of a unit is unknown. */
 const countUnits = (
   component: RedundancyRow['component'],
   name: string,

@@ -6,7 +6,7 @@ import { canonicalAddress, coveredBy, type Prefix, parsePrefix } from './prefix.
 export const origins = ['network', 'instance', 'forward', 'load_balancer'] as const;
 export type Origin = (typeof origins)[number];
 
-/** A route of a network, an instance or a listen address. `isRequired` is whether LXD must announce it now. */
+/** A route of a network, an instance or a listen address. */
 export interface Announcement {
   readonly prefix: Prefix;
   /** Empty if any next hop is allowed, because the announcing host uses its own address. */
@@ -27,20 +27,20 @@ const isAnnounced = ({ kind, uplink }: NetworkFacts, hasPeers: boolean): boolean
   kind === 'ovn' ? uplink !== undefined : kind === 'bridge' && hasPeers;
 
 /**
- * Rules of LXD's BGP server, which lxd-bgp also follows: it announces subnets without NAT, configured NAT addresses,
- * and listening addresses unless they are in a subnet with NAT.
+ * LXD's BGP server and the separate lxd-bgp daemon both announce subnets without NAT, configured NAT addresses, and
+ * the listen addresses of forwards and load balancers that are not in a subnet with NAT.
  * https://documentation.ubuntu.com/lxd/latest/howto/network_bgp/
  */
 export function announcementsOfNetwork(network: NetworkFacts, hasPeers: boolean): Announcement[] {
   if (!isAnnounced(network, hasPeers)) return [];
-  const listening = (listeners: readonly ListenerFacts[], origin: Origin) =>
+  const announceListeners = (listeners: readonly ListenerFacts[], origin: Origin) =>
     listeners.flatMap(({ address, hasNoPorts }) =>
       isBehindNat(network, address) ? [] : announce(network, address, origin, hasNoPorts ? undefined : true),
     );
   return [
     ...families.flatMap((family) => announceSubnet(network, family)),
-    ...listening(network.forwards, 'forward'),
-    ...listening(network.loadBalancers, 'load_balancer'),
+    ...announceListeners(network.forwards, 'forward'),
+    ...announceListeners(network.loadBalancers, 'load_balancer'),
   ];
 }
 
@@ -50,10 +50,11 @@ export function announcementsOfInstance(
   networkOf: (name: string) => NetworkFacts | undefined,
   hasPeers: boolean,
 ): Announcement[] {
-  // LXD keeps announcing frozen instances, and lxd-bgp does not. The state `error` means that the member does not answer.
+  // The route is optional if the instance is frozen (LXD announces it, lxd-bgp does not) or in the state `error` (its
+  // member does not respond).
   const isRequired = isRunning(instance) ? true : instance.state === 'stopped' ? false : undefined;
   return instance.nics.flatMap(({ externalRoutes, network: name }) => {
-    // Most instances have no external routes.
+    // Skip the lookup in the common case of no external routes.
     const network = name === undefined || externalRoutes.length === 0 ? undefined : networkOf(name);
     if (!network || !isAnnounced(network, hasPeers)) return [];
     return externalRoutes.flatMap((route) => announce(network, route, 'instance', isRequired));
@@ -88,8 +89,8 @@ function isBehindNat(network: NetworkFacts, address: string): boolean {
 }
 
 /**
- * Prefixes that only LXD may announce: routes of the uplinks, and subnets of the networks on them, except those in
- * which Incus announces the address of each instance.
+ * Prefixes that only LXD may announce: the `ipvX.routes` of uplinks and announced networks, and the subnets of
+ * announced networks. A subnet is omitted if Incus announces the address of each instance in it.
  */
 export function reservedPrefixesOf(networks: readonly NetworkFacts[]): Prefix[] {
   const hasPeers = hasBgpPeers(networks);

@@ -1,6 +1,6 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { type FrrFacts, frrFacts } from '../../sources/frr/facts.ts';
-import { instancesOf } from '../index-of-instances.ts';
+import { knownInstances } from '../index-of-instances.ts';
 
 /**
  * Whether a host of the cluster may be, or may have been, a BGP peer of a router. False if every peer is a provider or
@@ -10,16 +10,16 @@ import { instancesOf } from '../index-of-instances.ts';
 export function mayHostsAnnounce(facts: FactsView): boolean {
   const targets = facts.of(frrFacts);
   const routers = new Set(targets.map(({ target }) => target));
-  const instances = (instancesOf(facts) ?? []).filter(({ name }) => routers.has(name));
-  const addresses = instances.flatMap(({ nics }) => nics.flatMap((nic) => nic.addresses));
-  const identifiers = new Set([...routers, ...addresses]);
+  const routerInstances = (knownInstances(facts) ?? []).filter(({ name }) => routers.has(name));
+  const addresses = routerInstances.flatMap(({ nics }) => nics.flatMap((nic) => nic.addresses));
+  const routerIdentifiers = new Set([...routers, ...addresses]);
   const withPeers = targets.filter((target) => target.facts.peers?.length);
-  return withPeers.length === 0 || withPeers.some((target) => hasHostPeer(target.facts, identifiers));
+  return withPeers.length === 0 || withPeers.some((target) => hasHostPeer(target.facts, routerIdentifiers));
 }
 
 /** @param routers names and addresses of the monitored routers */
 function hasHostPeer({ dynamicPeers = new Set(), peers = [] }: Partial<FrrFacts>, routers: ReadonlySet<string>) {
-  const current = new Set(peers.map(({ name, vrf }) => `${vrf} ${name}`));
+  const currentPeers = new Set(peers.map(({ name, vrf }) => `${vrf} ${name}`));
   return (
     peers.some(
       // After a restart, FRR does not know the host name of a peer until their first session.
@@ -27,6 +27,6 @@ function hasHostPeer({ dynamicPeers = new Set(), peers = [] }: Partial<FrrFacts>
         role !== 'transit' && ![description, hostname, name].some((text) => routers.has(text)),
     ) ||
     // Peers from a listen range disappear with their session.
-    [...dynamicPeers].some((peer) => !current.has(peer) && !routers.has(peer.slice(peer.lastIndexOf(' ') + 1)))
+    [...dynamicPeers].some((peer) => !currentPeers.has(peer) && !routers.has(peer.slice(peer.lastIndexOf(' ') + 1)))
   );
 }

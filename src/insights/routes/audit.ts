@@ -4,13 +4,12 @@ import { parsePrefix } from './prefix.ts';
 
 /** State of a prefix in one router's table. */
 interface DestinationAudit extends SuspectPrefix {
-  /** For each expected next hop. */
+  /** One entry for each expected next hop. */
   readonly routes: readonly RouteAudit[];
-  /** Number of different next hops. */
-  readonly origins: number;
+  readonly nexthopCount: number;
 }
 
-/** A prefix in a router's table that may be an unexpected route. `findUnexpectedRoutes` decides. */
+/** A prefix in a router's table that `findUnexpectedRoutes` checks for unexpected routes. */
 interface SuspectPrefix {
   readonly prefix: string;
   /** Next hops in the table with which LXD must not announce the prefix. */
@@ -65,7 +64,7 @@ function auditDestination(
     ...auditRoute(nexthop, paths),
   }));
   const disallowedNexthops = findDisallowedNexthops(paths, allowed);
-  return { prefix: text, routes, origins: countOrigins(paths), disallowedNexthops };
+  return { prefix: text, routes, nexthopCount: countNexthops(paths), disallowedNexthops };
 }
 
 /** Paths kept during a graceful restart of the peer count as received, because the route still works. */
@@ -82,8 +81,8 @@ function findDisallowedNexthops(paths: Paths, allowed: readonly string[]): reado
 }
 
 /**
- * Finds routes within the reserved prefixes whose next hop is a router or member of LXD, but is not allowed. In tables
- * that are not read completely, only the requested prefixes are checked.
+ * Finds routes that point to the cluster although LXD must not announce them. Only prefixes for which `plan.isReserved`
+ * is true are checked. If a table is not read completely, only the requested prefixes are checked.
  */
 function findUnexpectedRoutes(
   plan: Plan,
@@ -91,21 +90,21 @@ function findUnexpectedRoutes(
   peers: FrrFacts['peers'],
 ): UnexpectedRoute[] {
   const hosts = new Set(peers.flatMap(({ name, role }) => (role === 'host' ? [name] : [])));
-  const isOfCluster = (nexthop: string) => plan.nexthops.has(nexthop) || hosts.has(nexthop);
+  const belongsToCluster = (nexthop: string) => plan.nexthops.has(nexthop) || hosts.has(nexthop);
   return suspects.flatMap(({ prefix, disallowedNexthops }) => {
-    if (!disallowedNexthops.some(isOfCluster)) return [];
+    if (!disallowedNexthops.some(belongsToCluster)) return [];
     // Parsed here because only a few prefixes reach this point.
     const parsed = parsePrefix(prefix);
     if (!parsed || !plan.isReserved(parsed)) return [];
-    return disallowedNexthops.filter(isOfCluster).map((nexthop) => ({ prefix: parsed.text, nexthop }));
+    return disallowedNexthops.filter(belongsToCluster).map((nexthop) => ({ prefix: parsed.text, nexthop }));
   });
 }
 
 /**
- * Counts the different next hops of a prefix. Another router of the same AS that uses itself as next hop is not an
- * origin, and is ignored if there is a path to an origin.
+ * Counts the distinct next hops of a prefix. An iBGP peer that sets itself as the next hop only relays the route, so
+ * such peers are only counted if there is no other next hop.
  */
-function countOrigins(paths: Paths): number {
+function countNexthops(paths: Paths): number {
   const [origins, routers] = [new Set<string>(), new Set<string>()];
   for (const { internal, nexthops, peer, valid } of paths) {
     if (!valid) continue;

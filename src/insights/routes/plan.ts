@@ -1,7 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { lxdFacts, type NetworkFacts } from '../../sources/lxd/facts.ts';
-import { instancesOf } from '../index-of-instances.ts';
+import { knownInstances } from '../index-of-instances.ts';
 import { apiHostOf, membersByName } from '../index-of-members.ts';
 import { networksByName } from '../index-of-networks.ts';
 import { knownList } from '../known-list.ts';
@@ -41,11 +41,11 @@ export interface Plan {
   /** The prefix of each entry of `destinations`, in the same order. */
   readonly prefixes: readonly string[];
   readonly prefixesByFamily: Readonly<Record<Prefix['family'], readonly string[]>>;
-  /** Whether the plan contains the prefix. */
+  /** Whether `destinations` contains the prefix. */
   isKnown(prefix: string): boolean;
   /** True if the prefix is within a range that only LXD may announce. False for prefixes that `ignore` covers. */
   isReserved(prefix: Prefix): boolean;
-  /** Next hops that belong to the cluster: addresses of its members and of the routers of its networks. */
+  /** Next hops that belong to the cluster: the addresses of its members and the next hops of its networks. */
   readonly nexthops: ReadonlySet<string>;
 }
 
@@ -57,30 +57,30 @@ export function planRoutes(facts: FactsView, { expect, ignore, origins }: PlanOp
   const requiredOrigins = new Set<string>([...(hasPeers || mayHostsAnnounce(facts) ? origins : []), 'config']);
   const instanceAnnouncements = announcementsOfInstances(facts);
   const announcements = [
-    ...readExpected(expect),
+    ...configuredAnnouncements(expect),
     ...networks.flatMap((network) => announcementsOfNetwork(network, hasPeers)),
     ...(instanceAnnouncements?.flat() ?? []),
   ]
     .filter(({ prefix }) => !isIgnored(prefix))
-    // Routes that LXD does not announce itself become optional. Routes that must be withdrawn stay forbidden.
+    // A required route becomes optional if its origin is not in `requiredOrigins`. Forbidden routes stay forbidden.
     .map((announcement) =>
       requiredOrigins.has(announcement.origin) || !announcement.isRequired
         ? announcement
         : { ...announcement, isRequired: undefined },
     );
   const groups = groupBy(announcements, ({ prefix }) => prefix.text);
-  const destinations = [...groups.values()].map(describeDestination);
+  const destinations = [...groups.values()].map(toDestination);
   const isInReservedRange = instanceAnnouncements ? coveredBy(reservedPrefixesOf(networks)) : () => false;
   const prefixes = destinations.map(({ prefix }) => prefix);
-  const textsOf = (family: Prefix['family']) =>
+  const prefixesOfFamily = (family: Prefix['family']) =>
     prefixes.filter((prefix) => prefix.family === family).map(({ text }) => text);
   return {
     destinations,
     prefixes: prefixes.map(({ text }) => text),
-    prefixesByFamily: { ipv4: textsOf('ipv4'), ipv6: textsOf('ipv6') },
+    prefixesByFamily: { ipv4: prefixesOfFamily('ipv4'), ipv6: prefixesOfFamily('ipv6') },
     isKnown: (prefix) => groups.has(prefix),
     isReserved: (prefix) => isInReservedRange(prefix) && !isIgnored(prefix),
-    nexthops: new Set([...addressesOfMembers(facts), ...addressesOfRouters(networks)]),
+    nexthops: new Set([...addressesOfMembers(facts), ...nexthopsOfNetworks(networks)]),
   };
 }
 
@@ -88,7 +88,7 @@ export function planRoutes(facts: FactsView, { expect, ignore, origins }: PlanOp
  * A next hop is allowed if a required or optional announcement uses it, even if a forbidden one has the same next hop.
  * @param announcements the announcements of one prefix, at least one
  */
-function describeDestination(announcements: readonly Announcement[]): Destination {
+function toDestination(announcements: readonly Announcement[]): Destination {
   const [{ prefix }] = announcements as [Announcement];
   const required = announcements.filter(({ isRequired }) => isRequired);
   const routes = required.map(({ nexthop, origin }) => ({ prefix: prefix.text, nexthop, origin }));
@@ -111,7 +111,7 @@ const removeDuplicates = <T>(items: readonly T[]): readonly T[] => [
 /** One label set per external route of an instance. An empty `nexthop` matches any next hop. */
 export const routesOfInstances = oncePerView((facts) => {
   const announcements = announcementsOfInstances(facts) ?? [];
-  const routes = (instancesOf(facts) ?? []).flatMap(({ name, project }, index) =>
+  const routes = (knownInstances(facts) ?? []).flatMap(({ name, project }, index) =>
     (announcements[index] ?? []).map(({ nexthop, prefix }) => ({ project, name, prefix: prefix.text, nexthop })),
   );
   // Two devices on one network can have the same route.
@@ -119,13 +119,13 @@ export const routesOfInstances = oncePerView((facts) => {
 });
 
 /**
- * Announcements of each instance, in the order of the instances. Undefined while the instances are unknown. Then no
- * route is reported as unexpected.
+ * Announcements of each instance, in the order of `instancesOf`. Undefined while the instances are unknown, in which
+ * case no route is reported as unexpected.
  */
 const announcementsOfInstances = oncePerView((facts): readonly (readonly Announcement[])[] | undefined => {
   const networks = networksByName(facts);
   const hasPeers = hasBgpPeers([...networks.values()]);
-  return instancesOf(facts)?.map((instance) => {
+  return knownInstances(facts)?.map((instance) => {
     // Projects without their own networks use the networks of the `default` project.
     const networkOf = (name: string) => networks.get(`${instance.project}/${name}`) ?? networks.get(`default/${name}`);
     return announcementsOfInstance(instance, networkOf, hasPeers);
@@ -136,12 +136,12 @@ const announcementsOfInstances = oncePerView((facts): readonly (readonly Announc
 const addressesOfMembers = (facts: FactsView): readonly string[] =>
   [...membersByName(facts).values()].flatMap((member) => canonicalAddress(apiHostOf(member)) ?? []);
 
-const readExpected = (expect: PlanOptions['expect']): Announcement[] =>
+const configuredAnnouncements = (expect: PlanOptions['expect']): Announcement[] =>
   expect.flatMap(({ nexthop, prefix: text }) => {
     const prefix = parsePrefix(text);
     const address = nexthop === undefined ? '' : canonicalAddress(nexthop);
     return prefix && address !== undefined ? [{ prefix, nexthop: address, origin: 'config', isRequired: true }] : [];
   });
 
-const addressesOfRouters = (networks: readonly NetworkFacts[]): string[] =>
+const nexthopsOfNetworks = (networks: readonly NetworkFacts[]): string[] =>
   networks.flatMap(({ ipv4, ipv6 }) => [ipv4, ipv6].flatMap(({ nexthop = '' }) => canonicalAddress(nexthop) ?? []));

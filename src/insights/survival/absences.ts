@@ -4,43 +4,43 @@ import { type InstanceFacts, type LinkFacts, lxdFacts } from '../../sources/lxd/
 import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { findCables } from '../cables.ts';
 import { findName } from '../find-name.ts';
-import { homeOf, instancesByUuid, instancesOf } from '../index-of-instances.ts';
+import { homeMemberOf, instancesByUuid, knownInstances } from '../index-of-instances.ts';
 import { membersByName } from '../index-of-members.ts';
 import { knownList } from '../known-list.ts';
 import { oncePerView } from '../once-per-view.ts';
 import { parsePrefix } from '../routes/prefix.ts';
-import { createLocator, type ServerMembers } from './server-members.ts';
+import { createMemberLookup, type ServerMembers } from './server-members.ts';
 
-/** `absent` is the lost member. The other labels identify a thing as the metrics of its source do. */
+/** `absent` is the offline member. The other labels identify the affected thing, as in the metrics of its source. */
 export const absenceLabels = [
   ...(['absent', 'server', 'target', 'router', 'vrf', 'peer', 'member', 'device'] as const),
   ...(['switch', 'ifName', 'network', 'backend'] as const),
 ] as const;
 
-/** A thing that is down if a member is offline, with the labels of its own metrics; unknown labels are empty. */
+/** A thing that is down whenever the member `absent` is offline. Labels that do not apply to the thing are empty. */
 export type Absence = Readonly<Record<(typeof absenceLabels)[number], string>>;
 
 const emptyLabels = Object.fromEntries(absenceLabels.map((label) => [label, ''])) as Absence;
 
 /** The things that are known to depend on each member. */
 export function absences(facts: FactsView, configured: ServerMembers): readonly Absence[] {
-  const memberOf = createLocator(facts, configured);
+  const memberOf = createMemberLookup(facts, configured);
   const all: readonly Partial<Absence>[] = [
     ...databaseServers(facts, memberOf),
     ...gateways(facts),
     ...backends(facts),
     ...findCables(facts).map(({ ifName, member, switch: name }) => ({ absent: member, switch: name, ifName })),
     ...meshLinks(facts),
-    ...[...homesOfRouters(facts)].map(([target, absent]) => ({ absent, target })),
-    ...sessions(facts, memberOf),
+    ...[...membersByRouter(facts)].map(([target, absent]) => ({ absent, target })),
+    ...bgpSessions(facts, memberOf),
   ];
   return all.map((labels) => ({ ...emptyLabels, ...labels }));
 }
 
-type Locate = (address: string) => string | undefined;
+type MemberLookup = (address: string) => string | undefined;
 
 /** Servers of the OVN databases. A server that is configured for both databases is listed once. */
-function databaseServers(facts: FactsView, memberOf: Locate): readonly Partial<Absence>[] {
+function databaseServers(facts: FactsView, memberOf: MemberLookup): readonly Partial<Absence>[] {
   const databases = knownList(facts, ovnFacts, 'databases') ?? [];
   const servers = new Set(databases.flatMap((database) => database.servers.map(({ server }) => server)));
   return [...servers].flatMap((server) => {
@@ -50,8 +50,8 @@ function databaseServers(facts: FactsView, memberOf: Locate): readonly Partial<A
 }
 
 /**
- * While the preferred member of a gateway is offline, the gateway is on another one. With equal priorities no member is
- * preferred.
+ * Maps each gateway to its preferred member, because the gateway fails over while that member is offline. If the two
+ * highest priorities are equal, no member is preferred.
  */
 const gateways = (facts: FactsView): readonly Partial<Absence>[] =>
   (knownList(facts, ovnFacts, 'gateways') ?? []).flatMap(({ candidates: [preferred, next], network }) =>
@@ -61,19 +61,20 @@ const gateways = (facts: FactsView): readonly Partial<Absence>[] =>
 const backends = (facts: FactsView): readonly Partial<Absence>[] =>
   (knownList(facts, ovnFacts, 'backends') ?? []).flatMap(({ backend, instanceUuid, network }) => {
     const instance = instancesByUuid(facts).get(instanceUuid);
-    return instance ? [{ absent: homeOf(instance), network, backend }] : [];
+    return instance ? [{ absent: homeMemberOf(instance), network, backend }] : [];
   });
 
-/** Mesh links with the member at the other end (`absent`), which is the only other member in the link's subnet. */
+/** Mesh links. `absent` is the member at the other end, found as the only other member in the link's subnet. */
 export const meshLinks = oncePerView((facts): readonly Pick<Absence, 'absent' | 'member' | 'device'>[] => {
   const links = (knownList(facts, lxdFacts, 'links') ?? []).filter(({ role }) => role === 'mesh');
-  const members = new Map<string, Set<string>>();
+  const membersBySubnet = new Map<string, Set<string>>();
   for (const link of links)
-    for (const subnet of subnetsOf(link)) members.set(subnet, (members.get(subnet) ?? new Set()).add(link.member));
+    for (const subnet of subnetsOf(link))
+      membersBySubnet.set(subnet, (membersBySubnet.get(subnet) ?? new Set()).add(link.member));
   return links.flatMap((link) => {
     const { device, member } = link;
     const peers = subnetsOf(link).flatMap((subnet) => {
-      const others = [...(members.get(subnet) ?? [])].filter((other) => other !== member);
+      const others = [...(membersBySubnet.get(subnet) ?? [])].filter((other) => other !== member);
       return others.length === 1 ? others : [];
     });
     return peers[0] === undefined ? [] : [{ absent: peers[0], member, device }];
@@ -83,9 +84,9 @@ export const meshLinks = oncePerView((facts): readonly Pick<Absence, 'absent' | 
 const subnetsOf = ({ addresses = [] }: LinkFacts): readonly string[] =>
   addresses.flatMap((address) => parsePrefix(address)?.text ?? []);
 
-/** The instance of each router: the one with the name of the router, unless several projects have such an instance. */
+/** Maps each router to the instance of the same name. Omits a router if several projects have such an instance. */
 export const instancesOfRouters = oncePerView((facts): ReadonlyMap<string, InstanceFacts> => {
-  const instances = instancesOf(facts) ?? [];
+  const instances = knownInstances(facts) ?? [];
   return new Map(
     facts.reachability(frrFacts).flatMap(({ target }) => {
       const [instance, ...others] = instances.filter(({ name }) => name === target);
@@ -94,7 +95,6 @@ export const instancesOfRouters = oncePerView((facts): ReadonlyMap<string, Insta
   );
 });
 
-/** Routers by the addresses of their instances. */
 const routersByAddress = oncePerView(
   (facts): ReadonlyMap<string, string> =>
     new Map(
@@ -104,20 +104,20 @@ const routersByAddress = oncePerView(
     ),
 );
 
-/** The member of each router; after an evacuation, its original member. */
-const homesOfRouters = oncePerView(
+/** Maps each router to the member that hosts it, or to its original member after an evacuation. */
+const membersByRouter = oncePerView(
   (facts): ReadonlyMap<string, string> =>
-    new Map([...instancesOfRouters(facts)].map(([router, instance]) => [router, homeOf(instance)])),
+    new Map([...instancesOfRouters(facts)].map(([router, instance]) => [router, homeMemberOf(instance)])),
 );
 
 /**
  * BGP sessions with the members at both ends: `member` hosts the router, and `absent` hosts the peer. For provider
  * sessions, both are the member that hosts the router.
  */
-function sessions(facts: FactsView, memberOf: Locate): readonly Partial<Absence>[] {
-  const memberOfPeer = createPeerLocator(facts, memberOf);
+function bgpSessions(facts: FactsView, memberOf: MemberLookup): readonly Partial<Absence>[] {
+  const memberOfPeer = createPeerMemberLookup(facts, memberOf);
   return facts.of(frrFacts).flatMap(({ facts: { peers = [] }, target: router }) => {
-    const member = homesOfRouters(facts).get(router) ?? '';
+    const member = membersByRouter(facts).get(router) ?? '';
     return peers.flatMap((peer) => {
       const absent = peer.role === 'transit' ? member : (memberOfPeer(peer) ?? '');
       return absent === '' && member === '' ? [] : [{ absent, member, router, vrf: peer.vrf, peer: peer.name }];
@@ -126,8 +126,8 @@ function sessions(facts: FactsView, memberOf: Locate): readonly Partial<Absence>
 }
 
 /**
- * Finds the router at the other end of a session, by its address, its description, or its host name. Stopped instances
- * have no address.
+ * Finds the router at the other end of a BGP session by the peer's address. Falls back to the peer's description and
+ * host name, because a stopped instance has no address.
  */
 export const findRouterOf = oncePerView((facts): ((peer: FrrPeer) => string | undefined) => {
   const routers = facts.reachability(frrFacts).map(({ target }) => target);
@@ -138,16 +138,17 @@ export const findRouterOf = oncePerView((facts): ((peer: FrrPeer) => string | un
 });
 
 /**
- * Finds the member of a peer that is a host or another router, by its address, its description, or its host name, which
- * is the only hint for unnumbered peers. Addresses in other VRFs can belong to other hosts.
+ * Returns a function that maps a BGP peer (a host or another router) to its member. It tries the peer's address, then
+ * its description, then its host name, which is the only hint for unnumbered peers. The address is only used in the
+ * default VRF, because it can belong to a different host in another VRF.
  */
-export function createPeerLocator(facts: FactsView, memberOf: Locate) {
+export function createPeerMemberLookup(facts: FactsView, memberOf: MemberLookup) {
   const members = new Map([...membersByName(facts).keys()].map((name) => [name, name]));
-  const membersByHost = new Map([...homesOfRouters(facts), ...members]);
+  const membersByHost = new Map([...membersByRouter(facts), ...members]);
   const hosts = [...membersByHost.keys()];
   return ({ description = '', hostname = '', name, vrf }: FrrPeer): string | undefined => {
     const router = routersByAddress(facts).get(name) ?? '';
-    const byAddress = vrf === 'default' ? (memberOf(name) ?? homesOfRouters(facts).get(router)) : undefined;
+    const byAddress = vrf === 'default' ? (memberOf(name) ?? membersByRouter(facts).get(router)) : undefined;
     const byDescription = membersByHost.get(description) ?? membersByHost.get(findName(description, hosts) ?? '');
     return byAddress ?? byDescription ?? memberOf(hostname) ?? membersByHost.get(hostname.split('.')[0] ?? '');
   };

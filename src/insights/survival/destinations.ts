@@ -7,49 +7,50 @@ import {
   type PlacementGroupFacts,
   type ProjectFacts,
 } from '../../sources/lxd/facts.ts';
-import { instancesOf } from '../index-of-instances.ts';
+import { knownInstances } from '../index-of-instances.ts';
 import { membersByName, onlineMembers } from '../index-of-members.ts';
 import { knownList } from '../known-list.ts';
 import { oncePerView } from '../once-per-view.ts';
 
 /**
- * Reason why no other member can run an instance: it is bound to its member, or a placement rule excludes the last
- * candidate.
+ * Reason why no other member can run an instance. Either its evacuation policy, a local device or a local pool pins it
+ * to its member, or a placement rule excludes the last candidate.
  */
 export type Obstacle = 'policy' | 'device' | 'pool' | PlacementRule;
 type PlacementRule = 'architecture' | 'scheduler' | 'cluster_group' | 'project' | 'placement_group';
 
+/** Where an instance can move if its member is lost. */
 export interface Destination {
   readonly instance: InstanceFacts;
-  /** Members that may run it, independent of their memory. Undefined if a placement scriptlet chooses among them. */
+  /** Members that may run it, regardless of free memory. Undefined if a placement scriptlet chooses among them. */
   readonly members: readonly string[] | undefined;
-  /** Set if the instance is bound to its member, or if a placement rule excludes all candidates. */
+  /** Set if the instance is pinned to its member, or if a placement rule excludes all candidates. */
   readonly obstacle?: Obstacle;
 }
 
 /**
- * Finds possible members for the running instances of a lost member, by the rules of the server.
+ * Finds the members to which the running instances of `lostMember` can move, by the placement rules of LXD and Incus.
  * @param members candidates; by default all online members that answer
  */
 export function findDestinations(
   facts: FactsView,
-  lost: string,
+  lostMember: string,
   members: readonly MemberFacts[] = onlineMembers(facts),
 ): readonly Destination[] {
-  const context = createContext(facts, lost);
-  const candidates = members.filter(({ name }) => name !== lost);
-  return (instancesOf(facts) ?? [])
-    .filter((instance) => instance.member === lost && usesMemory(instance))
+  const context = createContext(facts, lostMember);
+  const candidates = members.filter(({ name }) => name !== lostMember);
+  return (knownInstances(facts) ?? [])
+    .filter((instance) => instance.member === lostMember && usesMemory(instance))
     .map((instance) => findDestination(instance, candidates, context));
 }
 
 const usesMemory = ({ state }: InstanceFacts): boolean => ['running', 'ready', 'frozen'].includes(state);
 
-/** Whether a policy, a local device or a local pool binds the instance to its member. Both then stop together. */
-export const isBound = ({ obstacle }: Destination): boolean =>
+/** Whether the instance stops with its member, because of its evacuation policy, a local device or a local pool. */
+export const isPinnedToMember = ({ obstacle }: Destination): boolean =>
   obstacle !== undefined && ['policy', 'device', 'pool'].includes(obstacle);
 
-/** Running instances that no other member may run, independent of the state of the members. */
+/** Running instances that no other member could run even if all members were online. */
 export const instancesWithoutDestination = oncePerView((facts): readonly Destination[] => {
   const members = [...membersByName(facts).values()];
   if (members.length < 2) return [];
@@ -58,7 +59,7 @@ export const instancesWithoutDestination = oncePerView((facts): readonly Destina
 
 interface Context {
   readonly localPools: ReadonlySet<string>;
-  /** Networks of the project default; undefined if unknown. Only this project can have managed bridges. */
+  /** Networks of the `default` project, the only project that can have managed bridges. Undefined if unknown. */
   readonly managedNetworks: ReadonlySet<string> | undefined;
   readonly projects: ReadonlyMap<string, ProjectFacts>;
   readonly placementGroups: ReadonlyMap<string, PlacementGroupFacts>;
@@ -69,14 +70,14 @@ interface Context {
 
 const groupKey = (project: string, name: string): string => JSON.stringify([project, name]);
 
-function createContext(facts: FactsView, lost: string): Context {
+function createContext(facts: FactsView, lostMember: string): Context {
   const pools = knownList(facts, lxdFacts, 'pools') ?? [];
   const projects = knownList(facts, lxdFacts, 'projects') ?? [];
   const networks = knownList(facts, lxdFacts, 'networks');
   const placementGroups = knownList(facts, lxdFacts, 'placementGroups') ?? [];
   const groupMembers = new Map<string, string[]>();
-  for (const { member, placementGroup, project } of instancesOf(facts) ?? [])
-    if (placementGroup !== undefined && member !== lost)
+  for (const { member, placementGroup, project } of knownInstances(facts) ?? [])
+    if (placementGroup !== undefined && member !== lostMember)
       listAt(groupMembers, groupKey(project, placementGroup)).push(member);
   return {
     localPools: new Set(pools.filter(({ shared }) => !shared).map(({ name }) => name)),
@@ -90,10 +91,10 @@ function createContext(facts: FactsView, lost: string): Context {
 }
 
 function findDestination(instance: InstanceFacts, members: readonly MemberFacts[], context: Context): Destination {
-  const binding = findBinding(instance, context);
-  if (binding) return { instance, members: [], obstacle: binding };
+  const pinReason = findPinReason(instance, context);
+  if (pinReason) return { instance, members: [], obstacle: pinReason };
   let candidates = members;
-  for (const [obstacle, allows] of rules) {
+  for (const [obstacle, allows] of placementRules) {
     const allowed = candidates.filter((member) => allows(instance, member, context));
     if (allowed.length === 0 && candidates.length > 0) return { instance, members: [], obstacle };
     candidates = allowed;
@@ -103,10 +104,10 @@ function findDestination(instance: InstanceFacts, members: readonly MemberFacts[
 }
 
 const stoppingPolicies: ReadonlySet<string | undefined> = new Set(['stop', 'force-stop', 'stateful-stop']);
-/** Instances with these settings are moved even if they have local devices. */
+/** Instances with these values of `cluster.evacuate` are moved even if they have local devices. */
 const movingPolicies: ReadonlySet<string | undefined> = new Set(['migrate', 'live-migrate', 'refresh-migrate']);
 
-function findBinding(
+function findPinReason(
   { evacuate, hasLocalDevice, parentBridges = [], pools }: InstanceFacts,
   { localPools, managedNetworks }: Context,
 ): Obstacle | undefined {
@@ -126,10 +127,10 @@ const personalities: Readonly<Record<string, readonly string[]>> = {
   mips64: ['mips'],
 };
 
-type Allows = (instance: InstanceFacts, member: MemberFacts, context: Context) => boolean;
+type PlacementTest = (instance: InstanceFacts, member: MemberFacts, context: Context) => boolean;
 
-/** `GetCandidateMembers` of LXD and Incus, then LXD's placement groups. Missing data restrict nothing. */
-const rules: readonly (readonly [PlacementRule, Allows])[] = [
+/** Mirrors `GetCandidateMembers` of LXD and Incus, then LXD's placement groups. A rule passes if data is missing. */
+const placementRules: readonly (readonly [PlacementRule, PlacementTest])[] = [
   [
     'architecture',
     ({ architecture: required }, { architecture: native }) =>

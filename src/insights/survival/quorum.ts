@@ -9,14 +9,14 @@ import { voterQuorum } from '../redundancy/lxd.ts';
 import { databaseQuorum } from '../redundancy/ovn.ts';
 import type { Quorum } from '../redundancy/row.ts';
 import type { Loss, Resource } from './loss.ts';
-import { createLocator, type ServerMembers } from './server-members.ts';
+import { createMemberLookup, type ServerMembers } from './server-members.ts';
 
 /**
- * Whether each quorum survives the loss of a member with everything on it. A quorum has no result if it is unknown
- * on which member one of its working voters runs, because that could be the lost member.
+ * Whether each quorum survives the loss of a member with all its voters. A quorum is omitted if the member of a working
+ * voter is unknown, because that voter could be on the lost member.
  */
 export function quorumLosses(facts: FactsView, servers: ServerMembers): Loss[] {
-  const memberOf = createLocator(facts, servers);
+  const memberOf = createMemberLookup(facts, servers);
   return [
     ...lossesOf(facts, 'lxd_quorum', voterQuorum(facts), (name) => name),
     ...facts
@@ -41,20 +41,21 @@ function lossesOf<Voter>(
   const members = working.map(memberOf);
   if (members.includes('')) return [];
   return listMembers(facts, members).map((member) => {
-    const lost = members.filter((other) => other === member).length;
-    return { member, resource, survives: working.length - lost >= minimum, failsByDesign: expected - lost < minimum };
+    const lostVotes = members.filter((other) => other === member).length;
+    const survives = working.length - lostVotes >= minimum;
+    return { member, resource, survives, failsByDesign: expected - lostVotes < minimum };
   });
 }
 
-/** Whether each network keeps a chassis for its gateway. */
+/** For each member, whether every network still has a chassis for its gateway after the loss of that member. */
 export function gatewayLosses(facts: FactsView, nowMs: number): Loss[] {
   const gateways = gatewayRedundancies(facts, nowMs);
   if (gateways.length === 0) return [];
   const members = gateways.flatMap(({ available }) => available);
   return listMembers(facts, members).map((member) => {
-    const lost = gateways.filter(({ available }) => available.every((other) => other === member));
-    const failsByDesign = lost.every(({ available, expected }) => available.length === expected);
-    return { member, resource: 'gateways', survives: lost.length === 0, failsByDesign };
+    const lostGateways = gateways.filter(({ available }) => available.every((other) => other === member));
+    const failsByDesign = lostGateways.every(({ available, expected }) => available.length === expected);
+    return { member, resource: 'gateways', survives: lostGateways.length === 0, failsByDesign };
   });
 }
 

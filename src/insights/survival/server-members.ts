@@ -12,7 +12,10 @@ export type ServerMembers = Readonly<Record<string, string>>;
  * Returns a function that maps the address of a server process to its member. Uses `configured` first, and otherwise
  * the only member whose LXD API, links or tunnels have this address.
  */
-export function createLocator(facts: FactsView, configured: ServerMembers): (server: string) => string | undefined {
+export function createMemberLookup(
+  facts: FactsView,
+  configured: ServerMembers,
+): (server: string) => string | undefined {
   const members = membersByAddress(facts);
   return (server) => configured[server] ?? configured[hostOf(server)] ?? members.get(hostOf(server));
 }

@@ -6,25 +6,25 @@ import { type PoolRedundancy, poolRedundancies } from '../redundancy/ceph-pools.
 import { type DeviceClass, deviceClasses, type ServingOsd } from './device-classes.ts';
 import { type Loss, marginOf } from './loss.ts';
 
-/** Whether each pool works, and each device class can restore its copies, after the loss of a host. */
+/** For each host, whether each pool stays available without it, and whether each device class can recover. */
 export const storageLosses = (facts: FactsView, usableRatio: number): readonly Loss[] =>
   deriveForDomains(
     facts,
-    (possible) => [
-      ...poolRedundancies(possible).flatMap(availabilityLosses),
-      ...deviceClasses(possible).flatMap((deviceClass) => recoveryLosses(deviceClass, usableRatio)),
+    (assumedFacts) => [
+      ...poolRedundancies(assumedFacts).flatMap(availabilityLosses),
+      ...deviceClasses(assumedFacts).flatMap((deviceClass) => recoveryLosses(deviceClass, usableRatio)),
     ],
     ({ member, name, resource, survives }) => JSON.stringify([member, name, resource, survives]),
   );
 
-/** See `poolRedundancies`. If a pool may use one of several device classes, it must survive on each. */
+/** If the device class of a pool is ambiguous, the pool must survive on each possible class. */
 const availabilityLosses = ({ name, tolerances }: PoolRedundancy): Loss[] =>
   [...new Set(tolerances.flatMap(({ survives }) => [...survives.keys()]))].map((member) => ({
     member,
     resource: 'storage_availability',
     name,
     survives: survivesWithout(member, tolerances),
-    failsByDesign: tolerances.some(({ essential }) => essential.has(member)),
+    failsByDesign: tolerances.some(({ essentialMembers }) => essentialMembers.has(member)),
   }));
 
 const survivesWithout = (member: string, tolerances: PoolRedundancy['tolerances']): boolean =>
@@ -35,8 +35,8 @@ export function poolsWithUnknownAvailability(facts: FactsView, member: string): 
   if (!knownList(facts, cephFacts, 'osds')?.some((osd) => osd.member === member)) return [];
   const knownPools = deriveForDomains(
     facts,
-    (possible) =>
-      poolRedundancies(possible).flatMap(({ name, tolerances }) =>
+    (assumedFacts) =>
+      poolRedundancies(assumedFacts).flatMap(({ name, tolerances }) =>
         tolerances.length === 0 ? [] : [{ name, survives: survivesWithout(member, tolerances) }],
       ),
     ({ name, survives }) => JSON.stringify([name, survives]),
@@ -45,18 +45,18 @@ export function poolsWithUnknownAvailability(facts: FactsView, member: string): 
 }
 
 /**
- * Whether all copies could be restored on the remaining hosts, each on a different host or rack, with an average usage
- * below the limit. If fewer hosts than copies remain, nothing can be restored, and the margin is minus the bytes on the
- * lost host: three hosts with three copies can never restore the third copy.
+ * Whether Ceph could restore all copies on the remaining hosts, each on a different host or rack, without exceeding
+ * `usableRatio` on average. Nothing can be restored if fewer hosts than copies remain, as in a cluster with three hosts
+ * and three copies. The margin is then negative, and equals the bytes on the lost host.
  */
-function recoveryLosses({ name, serving, spreads, used }: DeviceClass, usableRatio: number): Loss[] {
+function recoveryLosses({ name, serving, copyLayouts, used }: DeviceClass, usableRatio: number): Loss[] {
   return [...new Set(serving.map(({ member }) => member))].map((member) => {
     const remaining = serving.filter((osd) => osd.member !== member);
     const lostBytes = serving.reduce((sum, osd) => sum + (osd.member === member ? osd.used : 0), 0);
-    const margins = spreads.map(({ copies, unitOf }) => {
-      const usable = sumBy(remaining, unitOf, ({ size }) => size * usableRatio);
-      const hasEnoughDomains = usable.size >= copies;
-      const bytes = hasEnoughDomains ? storableBytes([...usable.values()], copies) - used : -lostBytes;
+    const margins = copyLayouts.map(({ copies, domainOf }) => {
+      const usableByDomain = sumBy(remaining, domainOf, ({ size }) => size * usableRatio);
+      const hasEnoughDomains = usableByDomain.size >= copies;
+      const bytes = hasEnoughDomains ? storableBytes([...usableByDomain.values()], copies) - used : -lostBytes;
       return { hasEnoughDomains, bytes };
     });
     const bytes = Math.min(...margins.map((margin) => margin.bytes));
@@ -71,20 +71,20 @@ function recoveryLosses({ name, serving, spreads, used }: DeviceClass, usableRat
 
 function sumBy(
   osds: readonly ServingOsd[],
-  unitOf: (osd: ServingOsd) => string,
-  read: (osd: ServingOsd) => number,
+  keyOf: (osd: ServingOsd) => string,
+  bytesOf: (osd: ServingOsd) => number,
 ): ReadonlyMap<string, number> {
   const sums = new Map<string, number>();
-  for (const osd of osds) sums.set(unitOf(osd), (sums.get(unitOf(osd)) ?? 0) + read(osd));
+  for (const osd of osds) sums.set(keyOf(osd), (sums.get(keyOf(osd)) ?? 0) + bytesOf(osd));
   return sums;
 }
 
-const freeOf = ({ size, used }: ServingOsd, usableRatio: number): number => Math.max(0, size * usableRatio - used);
+const freeBytesOf = ({ size, used }: ServingOsd, usableRatio: number): number => Math.max(0, size * usableRatio - used);
 
 /**
- * Maximum raw bytes x that hosts can store with `copies` copies on different hosts. A host has at most one copy of each
- * object, so each of the k largest hosts stores at most x/copies, and the others at most their capacity, restBytes. So
- * x is at most restBytes × copies / (copies - k) for each k below `copies`.
+ * Returns the maximum raw bytes x that the hosts can store if each copy must be on a different host. Each of the k
+ * largest hosts stores at most x / copies. The other hosts store at most their total capacity, restBytes. Therefore
+ * x <= restBytes × copies / (copies - k) for every k < copies.
  */
 function storableBytes(capacities: readonly number[], copies: number): number {
   const sorted = capacities.toSorted((a, b) => b - a);
@@ -108,30 +108,32 @@ export interface OsdLoss {
 
 /**
  * Whether the data of each OSD could be restored after its loss. If there are no more hosts (or racks) than copies,
- * only the other OSDs of its class on the same host can store them; otherwise any host can. There is no result for an
- * OSD that was always the only one of its class on a host: its loss is that of the host, see `storage_recovery`.
+ * the data must move to OSDs of the same class on the same host. An OSD is omitted if that host has no other OSD of the
+ * class, because losing it is equivalent to losing the host, which `storage_recovery` covers.
  */
 export const osdLosses = (facts: FactsView, usableRatio: number): readonly OsdLoss[] =>
   deriveForDomains(
     facts,
-    (possible) => lossesOf(possible, usableRatio),
+    (assumedFacts) => computeOsdLosses(assumedFacts, usableRatio),
     ({ osd, survives }) => JSON.stringify([osd, survives]),
   );
 
-const lossesOf = (facts: FactsView, usableRatio: number): OsdLoss[] =>
-  deviceClasses(facts).flatMap(({ name, serving, spreads }) => {
-    const totalFree = serving.reduce((sum, osd) => sum + freeOf(osd, usableRatio), 0);
-    const freeFunctions = spreads.map(({ copies, unitOf }) => {
-      const freeByUnit = sumBy(serving, unitOf, (osd) => freeOf(osd, usableRatio));
-      return (osd: ServingOsd) => (freeByUnit.size > copies ? totalFree : (freeByUnit.get(unitOf(osd)) ?? 0));
+const computeOsdLosses = (facts: FactsView, usableRatio: number): OsdLoss[] =>
+  deviceClasses(facts).flatMap(({ name, serving, copyLayouts }) => {
+    const totalFree = serving.reduce((sum, osd) => sum + freeBytesOf(osd, usableRatio), 0);
+    const freeSpaceLookups = copyLayouts.map(({ copies, domainOf }) => {
+      const freeByDomain = sumBy(serving, domainOf, (osd) => freeBytesOf(osd, usableRatio));
+      return (osd: ServingOsd) => (freeByDomain.size > copies ? totalFree : (freeByDomain.get(domainOf(osd)) ?? 0));
     });
     const isOnlyOsdOfHost = (osd: ServingOsd) =>
-      spreads.some(({ copies, osdCounts, unitOf }) => osdCounts.size <= copies && osdCounts.get(unitOf(osd)) === 1);
+      copyLayouts.some(
+        ({ copies, osdCounts, domainOf }) => osdCounts.size <= copies && osdCounts.get(domainOf(osd)) === 1,
+      );
     return serving
       .filter((osd) => !isOnlyOsdOfHost(osd))
       .map((osd) => {
-        const free = Math.min(...freeFunctions.map((freeFor) => freeFor(osd)));
-        const marginBytes = free - freeOf(osd, usableRatio) - osd.used;
+        const free = Math.min(...freeSpaceLookups.map((freeBytesFor) => freeBytesFor(osd)));
+        const marginBytes = free - freeBytesOf(osd, usableRatio) - osd.used;
         return { osd: osd.id, member: osd.member, deviceClass: name, survives: marginBytes >= 0, marginBytes };
       });
   });

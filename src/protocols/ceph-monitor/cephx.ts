@@ -13,13 +13,14 @@ const GET_AUTH_SESSION_KEY = 0x0100;
 const AUTHENTICATE_VERSION = 3;
 const SERVICE_AUTH = 0x20;
 const SERVICE_MON = 0x01;
+const MIN_TICKET_BYTES = 14;
 
 /** Result of a login. The next login presents it to keep the same global id. */
 export interface Identity {
   readonly globalId: bigint;
   readonly secretId: bigint;
   readonly ticket: Buffer;
-  /** Encrypts the blob of the next ticket. */
+  /** The monitor encrypts the renewed ticket with this key at the next login. */
   readonly sessionKey: CephKey;
   readonly validSeconds: number;
 }
@@ -56,15 +57,15 @@ export function encodeAuthenticate(
 export function decodeAuthDone(payload: Buffer, globalId: bigint, key: CephKey, previous: Identity | undefined) {
   const reader = new Reader(payload, 'ticket');
   const type = reader.u16();
-  if (type !== GET_AUTH_SESSION_KEY) throw reader.fault(`unexpected response type ${type}`);
+  if (type !== GET_AUTH_SESSION_KEY) throw reader.protocolError(`unexpected response type ${type}`);
   const status = reader.i32();
-  if (status !== 0) throw reader.fault(`status ${status}`);
+  if (status !== 0) throw reader.protocolError(`status ${status}`);
   const ticket = decodeTickets(reader, key, previous).get(SERVICE_AUTH);
-  if (!ticket) throw reader.fault('no ticket for the authentication service');
+  if (!ticket) throw reader.protocolError('no ticket for the authentication service');
   const sealedSecret = reader.remaining > 0 ? reader.blob() : Buffer.alloc(0);
   return {
     identity: { globalId, ...ticket },
-    /** Only for secure connections. */
+    /** Only set in mode `secure`. */
     connectionSecret: sealedSecret.length > 0 ? decryptSecret(ticket.sessionKey, sealedSecret) : undefined,
   };
 }
@@ -79,7 +80,7 @@ type Ticket = Omit<Identity, 'globalId'>;
 function decodeTickets(reader: Reader, key: CephKey, previous: Identity | undefined): ReadonlyMap<number, Ticket> {
   reader.u8();
   const tickets = new Map<number, Ticket>();
-  for (let remaining = reader.count(14); remaining > 0; remaining--) {
+  for (let remaining = reader.listLength(MIN_TICKET_BYTES); remaining > 0; remaining--) {
     const service = reader.u32();
     reader.u8();
     const decrypted = unseal(key, usages.sessionKey, reader.blob(), 'a ticket');
@@ -95,7 +96,8 @@ function decodeTickets(reader: Reader, key: CephKey, previous: Identity | undefi
 
 /** The blob of a renewed ticket is encrypted with the session key of the previous ticket. */
 function decryptTicketBlob(bytes: Buffer, previous: Identity | undefined): Buffer {
-  if (!previous) throw new Reader(bytes, 'ticket').fault('encrypted, although the client has no previous session key');
+  if (!previous)
+    throw new Reader(bytes, 'ticket').protocolError('encrypted, although the client has no previous session key');
   return unseal(previous.sessionKey, usages.ticketBlob, bytes, "a ticket's blob").blob();
 }
 

@@ -16,8 +16,8 @@ export interface MonitorClientOptions {
   /** Called at every login, so that keys can be rotated. */
   readonly credentials: () => Credentials;
   readonly modes: readonly Mode[];
-  /** Timeout for connecting and logging in. */
-  readonly loginMs: number;
+  /** Covers connecting and logging in. */
+  readonly loginTimeoutMs: number;
   /** If a login takes longer than this, the next monitor is tried in parallel. */
   readonly hedgeMs: number;
   readonly maxFrameBytes: number;
@@ -28,7 +28,7 @@ export interface MonitorClientOptions {
 }
 
 /** Fraction of a ticket's lifetime after which the client logs in again, while the old ticket is still valid. */
-const RENEW_AFTER = 0.75;
+const RENEW_AFTER_FRACTION = 0.75;
 const EACCES = -13;
 
 interface OpenSession {
@@ -61,7 +61,7 @@ export class MonitorClient {
   }
 
   /**
-   * Returns the parsed response. A command is not repeated while a manager still has to answer it.
+   * Returns the parsed response. Fails at once if the same command timed out earlier and is still pending.
    * @throws SourceError `forbidden` if the key does not allow the command, `timeout`, `unavailable`, `protocol`, or the
    * error of `connect`
    */
@@ -94,33 +94,33 @@ export class MonitorClient {
 
   /**
    * Opens a session if necessary. Concurrent calls share one attempt.
-   * @throws SourceError if all monitors fail: the most useful of their errors, such as `auth` rather than `connect`
+   * @throws SourceError if all monitors fail. Errors such as `auth` take priority over `connect`.
    */
   async connect(signal: AbortSignal): Promise<OpenSession> {
-    const open = this.#openSession?.session.isOpen ? this.#openSession : undefined;
-    if (open && this.#options.now() < open.renewAtMs) return open;
+    const existing = this.#openSession?.session.isOpen ? this.#openSession : undefined;
+    if (existing && this.#options.now() < existing.renewAtMs) return existing;
     if (this.#closed) throw new SourceError('closed', 'the client was closed');
-    this.#pendingSession ??= this.#hunt(signal, open).finally(() => {
+    this.#pendingSession ??= this.#openNewSession(signal, existing).finally(() => {
       this.#pendingSession = undefined;
     });
     return this.#pendingSession;
   }
 
   /** @param expiring session with an expiring ticket, kept if no other can be opened */
-  async #hunt(signal: AbortSignal, expiring: OpenSession | undefined): Promise<OpenSession> {
+  async #openNewSession(signal: AbortSignal, expiring: OpenSession | undefined): Promise<OpenSession> {
     const { endpoints, hedgeMs } = this.#options;
     const start = this.#openSession && !expiring ? endpoints.indexOf(this.#openSession.endpoint) + 1 : this.#firstIndex;
     const attempts = [...endpoints.slice(start), ...endpoints.slice(0, start)].map(
       (endpoint) => (attemptSignal: AbortSignal) => this.#login(endpoint, attemptSignal),
     );
     try {
-      const open = await hunt(attempts, hedgeMs, signal);
+      const winner = await hunt(attempts, hedgeMs, signal);
       expiring?.session.close();
-      this.#openSession = open;
-      this.#firstIndex = endpoints.indexOf(open.endpoint);
-      this.#identity = open.session.identity;
-      if (this.#closed) open.session.close();
-      return open;
+      this.#openSession = winner;
+      this.#firstIndex = endpoints.indexOf(winner.endpoint);
+      this.#identity = winner.session.identity;
+      if (this.#closed) winner.session.close();
+      return winner;
     } catch (error) {
       if (expiring?.session.isOpen) return expiring;
       throw error;
@@ -131,7 +131,7 @@ export class MonitorClient {
     try {
       return await this.#loginAs(this.#identity, endpoint, signal);
     } catch (error) {
-      // The ticket may have expired. Without a ticket, the monitor assigns a new id.
+      // The ticket may have expired. Without a ticket, the monitor assigns a new global id.
       if (!this.#identity || (error as SourceError).code !== 'auth') throw error;
       this.#identity = undefined;
       return this.#loginAs(undefined, endpoint, signal);
@@ -139,9 +139,9 @@ export class MonitorClient {
   }
 
   async #loginAs(previous: Identity | undefined, endpoint: MonitorEndpoint, signal: AbortSignal): Promise<OpenSession> {
-    const { loginMs, modes, maxFrameBytes, now } = this.#options;
+    const { loginTimeoutMs, modes, maxFrameBytes, now } = this.#options;
     const credentials = this.#options.credentials();
-    const deadline = withTimeout(signal, loginMs);
+    const deadline = withTimeout(signal, loginTimeoutMs);
     const target = await dialTcp(endpoint, deadline);
     const frames = new FrameStream(target.stream);
     const onAbort = () => frames.end(new SourceError('timeout', 'login timed out'));
@@ -150,7 +150,7 @@ export class MonitorClient {
       const options = { credentials, previous, modes, target, maxFrameBytes, random: randomBytes };
       const { identity, mode } = await login(frames, options);
       const session = new Session(frames, identity, this.#options);
-      return { session, endpoint, mode, renewAtMs: now() + identity.validSeconds * 1000 * RENEW_AFTER };
+      return { session, endpoint, mode, renewAtMs: now() + identity.validSeconds * 1000 * RENEW_AFTER_FRACTION };
     } catch (error) {
       frames.end(error as SourceError);
       throw prefixWithEndpoint(error, endpoint);

@@ -6,7 +6,7 @@ import { decodeClocks, decodeQuorum } from './answers/quorum.ts';
 import * as usage from './answers/usage.ts';
 
 /**
- * A command that only reads. The list of commands is fixed, so neither the configuration nor HTTP requests can send
+ * A read-only command. The list of commands is fixed, so neither the configuration nor HTTP requests can send
  * other commands to a monitor.
  * https://docs.ceph.com/en/latest/api/mon_command_api/
  */

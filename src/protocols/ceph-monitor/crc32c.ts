@@ -3,9 +3,9 @@ const POLYNOMIAL = 0x82f63b78;
 
 /** Lookup table with the CRC of each byte value. */
 const table = Int32Array.from({ length: 256 }, (_, byte) => {
-  let sum = byte;
-  for (let bit = 0; bit < 8; bit++) sum = sum & 1 ? (sum >>> 1) ^ POLYNOMIAL : sum >>> 1;
-  return sum;
+  let crc = byte;
+  for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? (crc >>> 1) ^ POLYNOMIAL : crc >>> 1;
+  return crc;
 });
 
 /**
@@ -13,8 +13,8 @@ const table = Int32Array.from({ length: 256 }, (_, byte) => {
  * @returns an unsigned 32-bit integer
  */
 export function crc32c(bytes: Buffer, seed: number): number {
-  let sum = seed;
-  // `for of` takes seven times as long.
-  for (let i = 0; i < bytes.length; i++) sum = (sum >>> 8) ^ (table[(sum ^ (bytes[i] as number)) & 0xff] as number);
-  return sum >>> 0;
+  let crc = seed;
+  // A `for...of` loop is seven times slower.
+  for (let i = 0; i < bytes.length; i++) crc = (crc >>> 8) ^ (table[(crc ^ (bytes[i] as number)) & 0xff] as number);
+  return crc >>> 0;
 }

@@ -10,9 +10,9 @@ export interface EntityAddress {
   readonly socket: { readonly host: string; readonly port: number } | undefined;
 }
 
-export const MESSENGER_2 = 2;
-const IPV4 = 2;
-const IPV6 = 10;
+export const ADDRESS_TYPE_MSGR2 = 2;
+const AF_INET = 2;
+const AF_INET6 = 10;
 
 export function encodeAddress({ type, nonce, socket }: EntityAddress): Buffer {
   const body = Buffer.concat([u32(type), u32(nonce), blob(socket ? encodeSocket(socket) : Buffer.alloc(0))]);
@@ -22,13 +22,13 @@ export function encodeAddress({ type, nonce, socket }: EntityAddress): Buffer {
 function encodeSocket({ host, port }: { host: string; port: number }): Buffer {
   if (isIPv4(host)) {
     const bytes = Buffer.alloc(16);
-    bytes.writeUInt16LE(IPV4);
+    bytes.writeUInt16LE(AF_INET);
     bytes.writeUInt16BE(port, 2);
     bytes.set(host.split('.').map(Number), 4);
     return bytes;
   }
   const bytes = Buffer.alloc(28);
-  bytes.writeUInt16LE(IPV6);
+  bytes.writeUInt16LE(AF_INET6);
   bytes.writeUInt16BE(port, 2);
   bytes.set(parseIpv6(host), 8);
   return bytes;
@@ -39,15 +39,15 @@ export const encodeAddresses = (addresses: readonly EntityAddress[]): Buffer =>
 
 export function decodeAddress(reader: Reader): EntityAddress {
   const marker = reader.u8();
-  if (marker !== 1) throw reader.fault(`unexpected address marker ${marker}`);
+  if (marker !== 1) throw reader.protocolError(`unexpected address marker ${marker}`);
   const body = reader.structure(1);
   return { type: body.u32(), nonce: body.u32(), socket: decodeSocket(body.blob()) };
 }
 
 export function decodeAddresses(reader: Reader): EntityAddress[] {
   const marker = reader.u8();
-  if (marker !== 2) throw reader.fault(`unexpected address list marker ${marker}`);
-  return Array.from({ length: reader.count(7) }, () => decodeAddress(reader));
+  if (marker !== 2) throw reader.protocolError(`unexpected address list marker ${marker}`);
+  return Array.from({ length: reader.listLength(7) }, () => decodeAddress(reader));
 }
 
 function decodeSocket(bytes: Buffer): EntityAddress['socket'] {
@@ -55,8 +55,8 @@ function decodeSocket(bytes: Buffer): EntityAddress['socket'] {
   const reader = new Reader(bytes, 'address');
   const family = reader.u16();
   const port = reader.take(2).readUInt16BE();
-  if (family === IPV4) return { host: [...reader.take(4)].join('.'), port };
-  if (family !== IPV6) return undefined;
+  if (family === AF_INET) return { host: [...reader.take(4)].join('.'), port };
+  if (family !== AF_INET6) return undefined;
   reader.take(4); // sin6_flowinfo
   return { host: formatIpv6(reader.take(16)), port };
 }
@@ -65,7 +65,7 @@ function decodeSocket(bytes: Buffer): EntityAddress['socket'] {
 function parseIpv6(host: string): Buffer {
   const bytes = Buffer.alloc(16);
   if (!isIPv6(host)) return bytes;
-  // `URL` converts an IPv4 address at the end to hexadecimal.
+  // `URL` converts an embedded IPv4 address (`::ffff:192.0.2.1`) to hexadecimal.
   const address = new URL(`http://[${host.replace(/%.*$/, '')}]`).hostname.slice(1, -1);
   const [head = '', tail = ''] = address.split('::');
   const parseWords = (text: string) => (text === '' ? [] : text.split(':').map((word) => Number.parseInt(word, 16)));

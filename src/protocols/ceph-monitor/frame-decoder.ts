@@ -1,8 +1,8 @@
 import type { FrameHead, FrameParser, ReceivedFrame } from './frame.ts';
 
 /**
- * Splits a byte stream into frames. The mode can change between two frames of the same chunk. After an error, the
- * stream cannot be used any more.
+ * Splits a byte stream into frames. The mode (`crc` or `secure`) can change between two frames of the same chunk.
+ * After an error, the decoder cannot be used any more.
  */
 export class FrameDecoder {
   /** Received chunks. They are only concatenated when enough bytes for the next read have arrived. */
@@ -10,7 +10,7 @@ export class FrameDecoder {
   #availableBytes = 0;
   #parser: FrameParser;
   #maxBytes: number;
-  #head: { readonly bytes: Buffer; readonly head: FrameHead } | undefined;
+  #pendingHead: { readonly bytes: Buffer; readonly head: FrameHead } | undefined;
 
   /** @param maxBytes limit for the total size of the segments of a frame */
   constructor(parser: FrameParser, maxBytes: number) {
@@ -44,15 +44,15 @@ export class FrameDecoder {
    * @throws SourceError `protocol` for an invalid frame, `too_large` if it exceeds the limit
    */
   next(): ReceivedFrame | undefined {
-    if (!this.#head) {
+    if (!this.#pendingHead) {
       const bytes = this.takeBytes(this.#parser.headBytes);
       if (!bytes) return undefined;
-      this.#head = { bytes, head: this.#parser.decodeHead(bytes, this.#maxBytes) };
+      this.#pendingHead = { bytes, head: this.#parser.decodeHead(bytes, this.#maxBytes) };
     }
-    const { bytes, head } = this.#head;
+    const { bytes, head } = this.#pendingHead;
     const body = this.takeBytes(head.bodyBytes);
     if (!body) return undefined;
-    this.#head = undefined;
-    return { ...head.decodeBody(body), wire: [bytes, body] };
+    this.#pendingHead = undefined;
+    return { ...head.decodeBody(body), rawBytes: [bytes, body] };
   }
 }

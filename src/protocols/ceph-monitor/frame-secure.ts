@@ -1,10 +1,10 @@
 import { createCipheriv, createDecipheriv } from 'node:crypto';
 import { SourceError } from '../../engine/errors.ts';
 import {
-  COMPLETE,
   cutSegments,
   decodePreamble,
   encodePreamble,
+  FRAME_COMPLETE,
   type Frame,
   type FrameParser,
   PREAMBLE_BYTES,
@@ -13,22 +13,22 @@ import {
   segmentsToSend,
 } from './frame.ts';
 
-const BLOCK = 16;
-const TAG_BYTES = 16;
+const AES_BLOCK_BYTES = 16;
+const AUTH_TAG_BYTES = 16;
 /** Bytes of the first segment that are encrypted together with the preamble. */
 const INLINE_BYTES = 48;
 const EPILOGUE_BYTES = 16;
 const KEY_BYTES = 16;
 const NONCE_BYTES = 12;
 
-const paddedLength = (length: number): number => Math.ceil(length / BLOCK) * BLOCK;
+const paddedLength = (length: number): number => Math.ceil(length / AES_BLOCK_BYTES) * AES_BLOCK_BYTES;
 
 /** Nonce of AES-128-GCM: four fixed bytes and a message counter of eight bytes. */
 class Nonce {
   readonly #bytes: Buffer;
 
-  constructor(first: Buffer) {
-    this.#bytes = Buffer.from(first);
+  constructor(initial: Buffer) {
+    this.#bytes = Buffer.from(initial);
   }
 
   next(): Buffer {
@@ -56,7 +56,7 @@ export function splitConnectionSecret(secret: Buffer): SecureKeys {
   };
 }
 
-/** Returns a function that encrypts the frames of one direction. Call it in the order of sending. */
+/** Returns a function that encrypts the frames of one direction. Pass it the frames in sending order. */
 export function createSealer(key: Buffer, firstNonce: Buffer): (frame: Frame) => Buffer {
   const nonce = new Nonce(firstNonce);
   const seal = (plain: Buffer): Buffer => {
@@ -73,7 +73,7 @@ export function createSealer(key: Buffer, firstNonce: Buffer): (frame: Frame) =>
     if (first.length > INLINE_BYTES) parts.push(seal(pad([first.subarray(INLINE_BYTES)])));
     if (others.length > 0) {
       const epilogue = Buffer.alloc(EPILOGUE_BYTES);
-      epilogue[0] = COMPLETE;
+      epilogue[0] = FRAME_COMPLETE;
       parts.push(seal(pad([...others, epilogue])));
     }
     return Buffer.concat(parts);
@@ -83,12 +83,12 @@ export function createSealer(key: Buffer, firstNonce: Buffer): (frame: Frame) =>
 const pad = (segments: readonly Buffer[]): Buffer =>
   Buffer.concat(segments.flatMap((segment) => [segment, Buffer.alloc(paddedLength(segment.length) - segment.length)]));
 
-/** Decodes frames of one direction in the order of arrival. */
+/** Returns a parser that decrypts the frames of one direction. Pass it the frames in the order of arrival. */
 export function createSecureParser(key: Buffer, firstNonce: Buffer): FrameParser {
   const nonce = new Nonce(firstNonce);
-  const open = (sealed: Buffer): Buffer => {
-    const end = sealed.length - TAG_BYTES;
-    const decipher = createDecipheriv('aes-128-gcm', key, nonce.next(), { authTagLength: TAG_BYTES });
+  const unseal = (sealed: Buffer): Buffer => {
+    const end = sealed.length - AUTH_TAG_BYTES;
+    const decipher = createDecipheriv('aes-128-gcm', key, nonce.next(), { authTagLength: AUTH_TAG_BYTES });
     decipher.setAuthTag(sealed.subarray(end));
     try {
       return Buffer.concat([decipher.update(sealed.subarray(0, end)), decipher.final()]);
@@ -97,16 +97,16 @@ export function createSecureParser(key: Buffer, firstNonce: Buffer): FrameParser
     }
   };
   return {
-    headBytes: PREAMBLE_BYTES + INLINE_BYTES + TAG_BYTES,
+    headBytes: PREAMBLE_BYTES + INLINE_BYTES + AUTH_TAG_BYTES,
     decodeHead(bytes, maxBytes) {
-      const head = open(bytes);
+      const head = unseal(bytes);
       const preamble = decodePreamble(head.subarray(0, PREAMBLE_BYTES), maxBytes);
       const [first = 0, ...others] = preamble.lengths;
-      const restBytes = first > INLINE_BYTES ? paddedLength(first) - INLINE_BYTES + TAG_BYTES : 0;
+      const firstTailBytes = first > INLINE_BYTES ? paddedLength(first) - INLINE_BYTES + AUTH_TAG_BYTES : 0;
       const othersBytes = others.reduce((sum, length) => sum + paddedLength(length), 0);
       return {
-        bodyBytes: restBytes + (others.length > 0 ? othersBytes + EPILOGUE_BYTES + TAG_BYTES : 0),
-        decodeBody: (body) => decodeBody(preamble, head.subarray(PREAMBLE_BYTES), body, restBytes, open),
+        bodyBytes: firstTailBytes + (others.length > 0 ? othersBytes + EPILOGUE_BYTES + AUTH_TAG_BYTES : 0),
+        decodeBody: (body) => decodeBody(preamble, head.subarray(PREAMBLE_BYTES), body, firstTailBytes, unseal),
       };
     },
   };
@@ -116,14 +116,14 @@ function decodeBody(
   { tag, lengths }: Preamble,
   inline: Buffer,
   body: Buffer,
-  restBytes: number,
-  open: (sealed: Buffer) => Buffer,
+  firstTailBytes: number,
+  unseal: (sealed: Buffer) => Buffer,
 ): Frame {
   const [firstLength = 0, ...otherLengths] = lengths;
-  const padded = restBytes > 0 ? Buffer.concat([inline, open(body.subarray(0, restBytes))]) : inline;
+  const padded = firstTailBytes > 0 ? Buffer.concat([inline, unseal(body.subarray(0, firstTailBytes))]) : inline;
   const first = padded.subarray(0, firstLength);
   if (otherLengths.length === 0) return { tag, segments: [first] };
-  const plain = open(body.subarray(restBytes));
+  const plain = unseal(body.subarray(firstTailBytes));
   requireComplete(plain[plain.length - EPILOGUE_BYTES] as number);
-  return { tag, segments: [first, ...cutSegments(plain, otherLengths, BLOCK)] };
+  return { tag, segments: [first, ...cutSegments(plain, otherLengths, AES_BLOCK_BYTES)] };
 }

@@ -7,7 +7,7 @@ import { createSealer, createSecureParser, type SecureKeys } from './frame-secur
 /** Maximum size of a frame until the peer is authenticated. */
 const HANDSHAKE_MAX_BYTES = 64 * 1024;
 
-/** All bytes of each direction up to AUTH_DONE. */
+/** All bytes sent and received up to and including the AUTH_DONE frame. */
 export interface Handshake {
   readonly sent: Buffer[];
   readonly received: Buffer[];
@@ -22,7 +22,7 @@ export class FrameStream {
   #handshake: Handshake | undefined = { sent: [], received: [] };
   #encode: (frame: Frame) => Buffer = encodeCrcFrame;
   #resolveClosed: (reason: SourceError) => void = () => {};
-  #reason: SourceError | undefined;
+  #closeReason: SourceError | undefined;
   #onData: () => void = () => {};
 
   constructor(stream: Duplex) {
@@ -42,7 +42,7 @@ export class FrameStream {
   /** Sends bytes without a frame. */
   write(bytes: Buffer): void {
     this.#handshake?.sent.push(bytes);
-    if (!this.#reason) this.#stream.write(bytes);
+    if (!this.#closeReason) this.#stream.write(bytes);
   }
 
   send(tag: number, ...segments: readonly Buffer[]): void {
@@ -50,7 +50,7 @@ export class FrameStream {
   }
 
   /** Reads the banner, which precedes the frames. */
-  async bytes(count: number): Promise<Buffer> {
+  async readRawBytes(count: number): Promise<Buffer> {
     const bytes = await this.#wait(() => this.#decoder.takeBytes(count));
     this.#handshake?.received.push(bytes);
     return bytes;
@@ -59,7 +59,7 @@ export class FrameStream {
   /** Returns the next frame. Rejects if the stream ends first. */
   async next(): Promise<Frame> {
     const frame = await this.#wait(() => this.#decoder.next());
-    this.#handshake?.received.push(...frame.wire);
+    this.#handshake?.received.push(...frame.rawBytes);
     return frame;
   }
 
@@ -78,14 +78,14 @@ export class FrameStream {
   /** Passes all following frames to `onFrame`. If it throws, the stream ends. */
   listen(onFrame: (frame: Frame) => void): void {
     this.#onData = () => {
-      for (let frame = this.#decoder.next(); frame && !this.#reason; frame = this.#decoder.next()) onFrame(frame);
+      for (let frame = this.#decoder.next(); frame && !this.#closeReason; frame = this.#decoder.next()) onFrame(frame);
     };
     this.#handleData();
   }
 
   end(reason: SourceError): void {
-    if (this.#reason) return;
-    this.#reason = reason;
+    if (this.#closeReason) return;
+    this.#closeReason = reason;
     this.#onData = () => {};
     this.#stream.destroy();
     this.#resolveClosed(reason);
@@ -93,7 +93,7 @@ export class FrameStream {
 
   #wait<T>(decode: () => T | undefined): Promise<T> {
     return new Promise((resolve, reject) => {
-      if (this.#reason) return reject(this.#reason);
+      if (this.#closeReason) return reject(this.#closeReason);
       void this.closed.then(reject);
       this.#onData = () => {
         const result = decode();

@@ -10,8 +10,8 @@ export interface Frame {
 }
 
 /**
- * Parses frames of one mode, `crc` or `secure`. The head is the fixed-size start of a frame, which contains the size of
- * the body: the preamble, plus the inline buffer and the authentication tag in secure mode.
+ * Parses frames of one mode, `crc` or `secure`. The head is the fixed-size start of a frame and gives the body's size.
+ * It consists of the preamble and, in secure mode, the inline buffer and the authentication tag.
  */
 export interface FrameParser {
   readonly headBytes: number;
@@ -25,7 +25,7 @@ export interface FrameHead {
 
 /** A frame with its original bytes. */
 export interface ReceivedFrame extends Frame {
-  readonly wire: readonly Buffer[];
+  readonly rawBytes: readonly Buffer[];
 }
 
 export const tags = {
@@ -48,12 +48,12 @@ export const tags = {
 
 export const PREAMBLE_BYTES = 32;
 const MAX_SEGMENTS = 4;
-/** Low four bits of the first byte of the epilogue: complete (0x0e) or aborted by the sender (0x01). */
-export const COMPLETE = 0x0e;
+/** Status in the low four bits of the epilogue's first byte. A frame that the sender aborted has 0x01 instead. */
+export const FRAME_COMPLETE = 0x0e;
 
 const MESSAGE_DATA_SEGMENT = 3;
 const DATA_ALIGNMENT = 4096;
-const ALIGNMENT = 8;
+const DEFAULT_ALIGNMENT = 8;
 
 export interface Preamble {
   readonly tag: number;
@@ -70,7 +70,7 @@ export function encodePreamble(tag: number, segments: readonly Buffer[]): Buffer
   bytes[1] = segments.length;
   for (const [i, { length }] of segments.entries()) {
     bytes.writeUInt32LE(length, 2 + 6 * i);
-    bytes.writeUInt16LE(i === MESSAGE_DATA_SEGMENT ? DATA_ALIGNMENT : ALIGNMENT, 6 + 6 * i);
+    bytes.writeUInt16LE(i === MESSAGE_DATA_SEGMENT ? DATA_ALIGNMENT : DEFAULT_ALIGNMENT, 6 + 6 * i);
   }
   bytes.writeUInt32LE(crc32c(bytes.subarray(0, 28), 0), 28);
   return bytes;
@@ -81,14 +81,15 @@ export function encodePreamble(tag: number, segments: readonly Buffer[]): Buffer
  * @throws SourceError `protocol` or `too_large`
  */
 export function decodePreamble(bytes: Buffer, maxBytes: number): Preamble {
-  const fault = (reason: string) => new SourceError('protocol', `frame: ${reason}`);
-  if (bytes.readUInt32LE(28) !== crc32c(bytes.subarray(0, 28), 0)) throw fault('the checksum of the preamble is wrong');
+  const frameError = (reason: string) => new SourceError('protocol', `frame: ${reason}`);
+  if (bytes.readUInt32LE(28) !== crc32c(bytes.subarray(0, 28), 0))
+    throw frameError('the checksum of the preamble is wrong');
   const [tag, count, flags] = [bytes[0] as number, bytes[1] as number, bytes[26] as number];
-  if (count < 1 || count > MAX_SEGMENTS) throw fault(`invalid number of segments: ${count}`);
+  if (count < 1 || count > MAX_SEGMENTS) throw frameError(`invalid number of segments: ${count}`);
   // Bit 0 is compression, which the client does not offer.
-  if (flags !== 0) throw fault(`flags ${flags} were not negotiated`);
+  if (flags !== 0) throw frameError(`flags ${flags} were not negotiated`);
   const allLengths = Array.from({ length: MAX_SEGMENTS }, (_, i) => bytes.readUInt32LE(2 + 6 * i));
-  if (allLengths.slice(count).some((length) => length > 0)) throw fault('an unused segment has a length');
+  if (allLengths.slice(count).some((length) => length > 0)) throw frameError('an unused segment has a length');
   const lengths = allLengths.slice(0, count);
   const total = lengths.reduce((sum, length) => sum + length, 0);
   if (total > maxBytes) throw new SourceError('too_large', `a frame has ${total} bytes, more than ${maxBytes}`);
@@ -110,10 +111,10 @@ export function cutSegments(bytes: Buffer, lengths: readonly number[], alignment
  * @throws SourceError `protocol` if the sender aborted the frame
  */
 export function requireComplete(status: number): void {
-  if ((status & 0x0f) !== COMPLETE) throw new SourceError('protocol', 'frame: aborted by the sender, or corrupt');
+  if ((status & 0x0f) !== FRAME_COMPLETE) throw new SourceError('protocol', 'frame: aborted by the sender, or corrupt');
 }
 
-const SEED = 0xffffffff;
+const CRC_SEED = 0xffffffff;
 const CRC_BYTES = 4;
 const CRC_EPILOGUE_BYTES = 13;
 
@@ -122,11 +123,11 @@ export function encodeCrcFrame(frame: Frame): Buffer {
   const segments = segmentsToSend(frame);
   const [first, ...others] = segments as [Buffer, ...Buffer[]];
   const parts = [encodePreamble(frame.tag, segments), first];
-  if (first.length > 0) parts.push(u32(crc32c(first, SEED)));
+  if (first.length > 0) parts.push(u32(crc32c(first, CRC_SEED)));
   if (others.length > 0) {
     const epilogue = Buffer.alloc(CRC_EPILOGUE_BYTES);
-    epilogue[0] = COMPLETE;
-    for (const [i, segment] of others.entries()) epilogue.writeUInt32LE(crc32c(segment, SEED), 1 + CRC_BYTES * i);
+    epilogue[0] = FRAME_COMPLETE;
+    for (const [i, segment] of others.entries()) epilogue.writeUInt32LE(crc32c(segment, CRC_SEED), 1 + CRC_BYTES * i);
     parts.push(...others, epilogue);
   }
   return Buffer.concat(parts);
@@ -137,8 +138,8 @@ export const crcParser: FrameParser = {
   decodeHead(bytes, maxBytes) {
     const preamble = decodePreamble(bytes, maxBytes);
     const [first = 0, ...others] = preamble.lengths;
-    const sum = others.reduce((total, length) => total + length, 0);
-    const bodyBytes = (first && first + CRC_BYTES) + (others.length > 0 ? sum + CRC_EPILOGUE_BYTES : 0);
+    const othersBytes = others.reduce((total, length) => total + length, 0);
+    const bodyBytes = (first && first + CRC_BYTES) + (others.length > 0 ? othersBytes + CRC_EPILOGUE_BYTES : 0);
     return { bodyBytes, decodeBody: (body) => decodeBody(preamble, body) };
   },
 };
@@ -156,5 +157,5 @@ function decodeBody({ tag, lengths }: Preamble, body: Buffer): Frame {
 }
 
 function requireCrc(segment: Buffer, crc: number): void {
-  if (crc32c(segment, SEED) !== crc) throw new SourceError('protocol', 'frame: the checksum of a segment is wrong');
+  if (crc32c(segment, CRC_SEED) !== crc) throw new SourceError('protocol', 'frame: the checksum of a segment is wrong');
 }

@@ -1,18 +1,18 @@
 import { SourceError } from '../../engine/errors.ts';
 import {
+  ADDRESS_TYPE_MSGR2,
   decodeAddress,
   decodeAddresses,
   type EntityAddress,
   encodeAddress,
   encodeAddresses,
-  MESSENGER_2,
 } from './entity-address.ts';
 import { blob, Reader, u8, u16, u32, u64 } from './wire.ts';
 
 /** doc/dev/msgr2.rst, "Banner": greeting, length of the payload, supported and required features. */
 const GREETING = Buffer.from('ceph v2\n', 'latin1');
 const PAYLOAD_BYTES = 16;
-/** msgr2.1 frame format. Compression (bit 1) is not offered and therefore not used. */
+/** Feature bit of the msgr2.1 frame format. The client does not offer compression (bit 1). */
 const REVISION_1 = 1n;
 
 export const BANNER_BYTES = GREETING.length + 2 + PAYLOAD_BYTES;
@@ -32,7 +32,7 @@ export function checkBanner(bytes: Buffer): void {
     throw new SourceError('protocol', 'does not send the banner of a monitor');
   const reader = new Reader(bytes.subarray(GREETING.length), 'banner');
   const length = reader.u16();
-  if (length !== PAYLOAD_BYTES) throw reader.fault(`unexpected payload length ${length}`);
+  if (length !== PAYLOAD_BYTES) throw reader.protocolError(`unexpected payload length ${length}`);
   const [supported, required] = [reader.u64(), reader.u64()];
   if ((supported & REVISION_1) === 0n)
     throw new SourceError('unsupported', 'only supports messenger 2.0, which is insecure');
@@ -81,15 +81,15 @@ export function decodeAuthBadMethod(payload: Buffer) {
   const reader = new Reader(payload, 'auth bad method');
   reader.u32();
   const result = reader.i32();
-  const readList = () => Array.from({ length: reader.count(4) }, () => reader.u32());
+  const readList = () => Array.from({ length: reader.listLength(4) }, () => reader.u32());
   readList(); // authentication methods
   return { result, allowedModes: readList().map(modeOf) };
 }
 
-const LOSSY = 1n;
+const FLAG_LOSSY = 1n;
 /** MSG_ADDR2: the address format of this client. */
 const REQUIRED_FEATURES = 1n << 59n;
-/** All features of Pacific. Monitors require the features that their maps use. Safe, as no map is decoded. */
+/** Monitors require the features that their maps use. The client can claim them all, because it decodes no maps. */
 export const PACIFIC_FEATURES = 0x3f01cfbdfffdffffn;
 
 export const encodeClientIdent = (
@@ -105,7 +105,7 @@ export const encodeClientIdent = (
     u64(1n),
     u64(features),
     u64(REQUIRED_FEATURES),
-    u64(LOSSY),
+    u64(FLAG_LOSSY),
     u64(0n),
   ]);
 
@@ -120,7 +120,7 @@ export function decodeServerIdent(payload: Buffer): readonly EntityAddress[] {
 export const decodeMissingFeatures = (payload: Buffer): bigint => new Reader(payload, 'missing features').u64();
 
 export const messengerAddress = (host: string, port: number, nonce = 0): EntityAddress => ({
-  type: MESSENGER_2,
+  type: ADDRESS_TYPE_MSGR2,
   nonce,
   socket: { host, port },
 });

@@ -31,7 +31,8 @@ export function decodeKey(reader: Reader): CephKey {
   const keyType = keyTypes[type];
   if (!keyType)
     throw new SourceError('unsupported', `unknown key type ${type}: only aes (1) and aes256k (2) are supported`);
-  if (secret.length !== keyType.bytes) throw reader.fault(`invalid length ${secret.length} for type ${keyType.name}`);
+  if (secret.length !== keyType.bytes)
+    throw reader.protocolError(`invalid length ${secret.length} for type ${keyType.name}`);
   return { type: keyType.name, secret };
 }
 
@@ -41,7 +42,7 @@ export function parseKey(base64: string): CephKey {
   if (!/^[A-Za-z0-9+/]+={0,2}$/.test(text)) throw new SourceError('auth', 'the key is not base64');
   const reader = new Reader(Buffer.from(text, 'base64'), 'key');
   const key = decodeKey(reader);
-  reader.end();
+  reader.requireEnd();
   return key;
 }
 
@@ -57,8 +58,8 @@ export function readKeyring(keyring: string, entity: string): CephKey {
   const key = sections.get(entity)?.get('key');
   if (key !== undefined) return parseKey(key);
   const entities = [...sections].flatMap(([name, keys]) => (keys.has('key') ? [name] : []));
-  const available = entities.length > 0 ? `, only for ${entities.join(', ')}` : '';
-  throw new SourceError('not_found', `the keyring has no key for ${entity}${available}`);
+  const availableSuffix = entities.length > 0 ? `, only for ${entities.join(', ')}` : '';
+  throw new SourceError('not_found', `the keyring has no key for ${entity}${availableSuffix}`);
 }
 
 const AES_IV = Buffer.from('cephsageyudagreg', 'latin1');
@@ -67,6 +68,7 @@ const MAGIC = 0xff009cad8826aa55n;
 const ENVELOPE_VERSION = 1;
 
 /**
+ * Decrypts data from the monitor.
  * @param name describes the data in error messages
  * @throws SourceError `protocol` if the data was encrypted with another key or for another usage
  */
@@ -90,15 +92,15 @@ function decryptAes(secret: Buffer, bytes: Buffer): Buffer | undefined {
 /** Proves to the monitor that the client has the key. */
 export function proveKey(key: CephKey, serverChallenge: bigint, clientChallenge: bigint): bigint {
   const challenges = Buffer.concat([u64(serverChallenge), u64(clientChallenge)]);
-  if (key.type === 'aes256k') return foldWords(createHmac('sha256', key.secret).update(challenges).digest());
+  if (key.type === 'aes256k') return xorWords(createHmac('sha256', key.secret).update(challenges).digest());
   const plain = Buffer.concat([u8(ENVELOPE_VERSION), u64(MAGIC), challenges]);
   const cipher = createCipheriv('aes-128-cbc', key.secret, AES_IV);
-  return foldWords(blob(Buffer.concat([cipher.update(plain), cipher.final()])));
+  return xorWords(blob(Buffer.concat([cipher.update(plain), cipher.final()])));
 }
 
-/** XORs all complete 64-bit words. */
-function foldWords(bytes: Buffer): bigint {
-  let folded = 0n;
-  for (let offset = 0; offset + 8 <= bytes.length; offset += 8) folded ^= bytes.readBigUInt64LE(offset);
-  return folded;
+/** Words have 64 bits. An incomplete last word is ignored. */
+function xorWords(bytes: Buffer): bigint {
+  let result = 0n;
+  for (let offset = 0; offset + 8 <= bytes.length; offset += 8) result ^= bytes.readBigUInt64LE(offset);
+  return result;
 }

@@ -49,9 +49,9 @@ const EOPNOTSUPP = -95;
 
 /**
  * Logs in over a new connection. Afterwards the client can send commands.
- * @throws SourceError `auth` wrong key or unknown user · `forbidden` missing capability · `unsupported` unsupported
- * messenger, mode or features · `unavailable` the monitor is not in the quorum · `protocol` not a monitor, or the wrong
- * one
+ * @throws SourceError `auth` for a wrong key, an unknown user or a user without monitor capabilities, `unsupported` for
+ * an unsupported messenger version, mode or feature, `unavailable` if the monitor is not in the quorum, `protocol` if
+ * the peer is not the expected monitor
  */
 export async function login(
   frames: FrameStream,
@@ -72,7 +72,7 @@ export async function login(
 async function exchangeHello(frames: FrameStream, { target }: LoginOptions): Promise<EntityAddress> {
   frames.write(banner);
   frames.send(tags.hello, encodeHello(messengerAddress(target.host, target.port)));
-  checkBanner(await frames.bytes(BANNER_BYTES));
+  checkBanner(await frames.readRawBytes(BANNER_BYTES));
   const { entity, clientAddress } = decodeHello(payloadOf(await frames.next(), tags.hello));
   if (entity !== ENTITY_MON) throw new SourceError('protocol', `not a monitor but a daemon of type ${entity}`);
   if (!clientAddress.socket) throw new SourceError('protocol', "the monitor does not report this client's address");
@@ -86,8 +86,8 @@ async function authenticate(
   const id = entity.replace(/^client\./, '');
   const request = encodeAuthRequest(id, previous?.globalId ?? 0n);
   frames.send(tags.authRequest, encodeAuthRequestFrame(modes, request));
-  const more = await Promise.race([frames.next(), frames.closed.then(throwNotInQuorum)]);
-  const challenge = decodeChallenge(decodeAuthReplyMore(payloadOf(more, tags.authReplyMore)));
+  const challengeFrame = await Promise.race([frames.next(), frames.closed.then(throwNotInQuorum)]);
+  const challenge = decodeChallenge(decodeAuthReplyMore(payloadOf(challengeFrame, tags.authReplyMore)));
   const clientChallenge = random(8).readBigUInt64LE();
   frames.send(tags.authRequestMore, blob(encodeAuthenticate(key, challenge, clientChallenge, previous)));
   const { globalId, mode, payload } = decodeAuthDoneFrame(payloadOf(await frames.next(), tags.authDone));

@@ -15,10 +15,10 @@ export interface Message {
 const PRIORITY = 127;
 const HEADER_BYTES = 41;
 const EMPTY = Buffer.alloc(0);
-/** Paxos header at the start of commands and their responses, for a client without a map. */
-const PAXOS = Buffer.concat([u64(0n), u16(0xffff), u64(0n)]);
+/** Starts every command and response. The values are those of a client that has no map. */
+const PAXOS_HEADER = Buffer.concat([u64(0n), u16(0xffff), u64(0n)]);
 
-/** @param sequence counts the messages of a connection from 1 */
+/** @param sequence number of the message within the connection, starting at 1 */
 export function encodeMessage(sequence: bigint, { type, tid, front, data }: Message): Buffer[] {
   const header = Buffer.concat([
     ...[u64(sequence), u64(tid), u16(type), u16(PRIORITY), u16(0)],
@@ -30,7 +30,7 @@ export function encodeMessage(sequence: bigint, { type, tid, front, data }: Mess
 /** @throws SourceError `protocol` for an invalid message */
 export function decodeMessage([header = EMPTY, front = EMPTY, , data = EMPTY]: readonly Buffer[]): Message {
   const reader = new Reader(header, 'message');
-  if (header.length !== HEADER_BYTES) throw reader.fault(`unexpected header length ${header.length}`);
+  if (header.length !== HEADER_BYTES) throw reader.protocolError(`unexpected header length ${header.length}`);
   reader.u64(); // sequence
   const tid = reader.u64();
   return { type: reader.u16(), tid, front, data };
@@ -38,7 +38,7 @@ export function decodeMessage([header = EMPTY, front = EMPTY, , data = EMPTY]: r
 
 /** @param fsid id of the cluster, 16 bytes. The monitor rejects commands for other clusters. */
 export const encodeMonCommand = (fsid: Buffer, command: string): Buffer =>
-  Buffer.concat([PAXOS, fsid, u32(1), blob(command)]);
+  Buffer.concat([PAXOS_HEADER, fsid, u32(1), blob(command)]);
 
 /** Result of a command: 0 or a negative error number, a status message, and the output. */
 export interface CommandResult {
@@ -49,7 +49,7 @@ export interface CommandResult {
 
 export function decodeMonCommandAck({ front, data }: Message): CommandResult {
   const reader = new Reader(front, 'command ack');
-  reader.take(PAXOS.length);
+  reader.take(PAXOS_HEADER.length);
   return { code: reader.i32(), status: reader.text(), output: data };
 }
 

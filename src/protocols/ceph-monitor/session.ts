@@ -35,29 +35,29 @@ export class Session {
   readonly identity: Identity;
   readonly #frames: FrameStream;
   readonly #pending = new Map<bigint, PendingCommand>();
-  readonly #timer: NodeJS.Timeout;
+  readonly #keepaliveTimer: NodeJS.Timeout;
   #fsid: Promise<Buffer> | undefined;
   #onMonMap: (front: Buffer) => void = () => {};
   #sequence = 0n;
   #tid = 0n;
-  #reason: SourceError | undefined;
+  #closeReason: SourceError | undefined;
   #silentMs = 0;
 
   constructor(frames: FrameStream, identity: Identity, { keepaliveMs, silenceMs }: SessionOptions) {
     this.#frames = frames;
     this.identity = identity;
     void frames.closed.then((reason) => this.#end(reason));
-    this.#timer = setInterval(() => this.#keepAlive(keepaliveMs, silenceMs), keepaliveMs).unref();
+    this.#keepaliveTimer = setInterval(() => this.#keepAlive(keepaliveMs, silenceMs), keepaliveMs).unref();
     frames.listen((frame) => this.#receive(frame));
   }
 
   get isOpen(): boolean {
-    return this.#reason === undefined;
+    return this.#closeReason === undefined;
   }
 
   /**
-   * Whether the command has timed out but is still pending in the monitor. A monitor queues the commands that a
-   * manager must answer until a manager is active.
+   * Whether the command has timed out but is still pending in the monitor. While no manager is active, a monitor
+   * queues the commands that need one.
    */
   isStuck(command: string): boolean {
     return [...this.#pending.values()].some((pending) => pending.command === command && pending.hasTimedOut);
@@ -65,11 +65,11 @@ export class Session {
 
   /**
    * @param command JSON
-   * @throws SourceError `timeout` if the signal aborts, or the reason if the session has ended
+   * @throws SourceError `timeout` if the signal aborts, or the error that ended the session
    */
   async run(command: string, signal: AbortSignal): Promise<CommandResult> {
     const fsid = await this.#readFsid(signal);
-    if (this.#reason) throw this.#reason;
+    if (this.#closeReason) throw this.#closeReason;
     if (signal.aborted) throw new SourceError('timeout', 'timed out before the command was sent');
     const tid = ++this.#tid;
     const answer = new Promise<CommandResult>((resolve, reject) => {
@@ -77,7 +77,7 @@ export class Session {
     });
     this.#send({ type: messageTypes.monCommand, tid, front: encodeMonCommand(fsid, command), data: EMPTY });
     return raceAbort(answer, signal, () => {
-      // The command stays pending until its late response arrives, for `isStuck`.
+      // The command stays pending until its late response arrives, so that `isStuck` can detect it.
       const pending = this.#pending.get(tid);
       if (pending) pending.hasTimedOut = true;
       return new SourceError('timeout', 'command timed out');
@@ -127,9 +127,9 @@ export class Session {
   }
 
   #end(reason: SourceError): void {
-    if (this.#reason) return;
-    this.#reason = reason;
-    clearInterval(this.#timer);
+    if (this.#closeReason) return;
+    this.#closeReason = reason;
+    clearInterval(this.#keepaliveTimer);
     for (const { reject } of this.#pending.values()) reject(reason);
     this.#pending.clear();
   }

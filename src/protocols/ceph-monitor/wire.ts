@@ -1,6 +1,6 @@
 import { SourceError } from '../../engine/errors.ts';
 
-/** Decodes Ceph's little-endian encoding (doc/dev/encoding.rst). Throws SourceError `protocol` if data is missing. */
+/** Decodes Ceph's little-endian encoding (doc/dev/encoding.rst). Throws SourceError `protocol` on truncated data. */
 export class Reader {
   readonly #bytes: Buffer;
   readonly #name: string;
@@ -51,13 +51,11 @@ export class Reader {
     return this.blob().toString('utf8');
   }
 
-  /**
-   * Reads the length of a list.
-   * @param itemBytes minimum size of an item, to reject impossible lengths before memory is allocated
-   */
-  count(itemBytes: number): number {
+  /** @param itemBytes minimum size of an item, to reject impossible lengths before memory is allocated */
+  listLength(itemBytes: number): number {
     const count = this.u32();
-    if (count * itemBytes > this.remaining) throw this.fault(`${count} items do not fit in the remaining bytes`);
+    if (count * itemBytes > this.remaining)
+      throw this.protocolError(`${count} items do not fit in the remaining bytes`);
     return count;
   }
 
@@ -66,22 +64,22 @@ export class Reader {
    * @param maxVersion latest supported version
    */
   structure(maxVersion: number): Reader {
-    const [, compat, length] = [this.u8(), this.u8(), this.u32()];
-    if (compat > maxVersion) throw this.fault(`version ${compat} is not supported`);
+    const [, compatVersion, length] = [this.u8(), this.u8(), this.u32()];
+    if (compatVersion > maxVersion) throw this.protocolError(`version ${compatVersion} is not supported`);
     return new Reader(this.take(length), this.#name);
   }
 
   /** Throws if bytes are left. */
-  end(): void {
-    if (this.remaining > 0) throw this.fault(`${this.remaining} unexpected bytes`);
+  requireEnd(): void {
+    if (this.remaining > 0) throw this.protocolError(`${this.remaining} unexpected bytes`);
   }
 
-  fault(reason: string): SourceError {
+  protocolError(reason: string): SourceError {
     return new SourceError('protocol', `${this.#name}: ${reason}`);
   }
 
   #advance(length: number): number {
-    if (length > this.remaining) throw this.fault('truncated');
+    if (length > this.remaining) throw this.protocolError('truncated');
     const start = this.#offset;
     this.#offset += length;
     return start;

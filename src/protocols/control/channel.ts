@@ -5,6 +5,7 @@ export type Reply =
   | { readonly text: string; readonly silence?: never }
   | { readonly text?: never; readonly silence: string };
 
+/** The administration interface of a daemon such as unbound, NSD or HAProxy. */
 export interface ControlChannel {
   /** @throws SourceError if the state of the daemon cannot be determined */
   ask(signal: AbortSignal): Promise<Reply>;

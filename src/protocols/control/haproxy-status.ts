@@ -15,11 +15,11 @@ export interface HaproxyStatus {
   readonly info: ReadonlyMap<string, string>;
   readonly rows: readonly HaproxyRow[];
   /**
-   * Domain name of each server that HAProxy resolves, by `backend/server`. Slots of one `server-template` share it.
-   * Undefined if `show servers state` is not allowed.
+   * Domain name of each server that HAProxy resolves, by `backend/server`. All servers of a `server-template` have
+   * the same domain name. Undefined if `show servers state` is not allowed.
    */
   readonly domains?: ReadonlyMap<string, string>;
-  /** Failed reloads since the last successful one; undefined without a master, or before 2.5. */
+  /** Failed reloads since the last successful one; undefined without a master, or before HAProxy 2.5. */
   readonly failedReloads?: number;
   /** Old workers that still have connections after a reload; undefined without a master. */
   readonly oldWorkers?: number;
@@ -27,7 +27,7 @@ export interface HaproxyStatus {
 
 const proxyKinds = ['frontend', 'backend', 'server'] as const;
 
-/** Decodes `show info`, `show stat`, `show servers state` and `show proc`. @throws SourceError protocol */
+/** Decodes `show info`, `show stat`, `show servers state` and `show proc`. @throws SourceError `protocol` */
 export function readHaproxyStatus(text: string): HaproxyStatus {
   const table = /^# (pxname,.*)\n((?:.+\n)*)/m.exec(text);
   if (!table) throw new SourceError('protocol', `unexpected response to show stat: ${text.trim().slice(0, 80)}`);
@@ -54,7 +54,7 @@ function readDomains(text: string): ReadonlyMap<string, string> | undefined {
   const read = (row: readonly string[], column: string) => row[columns.indexOf(column)] ?? '-';
   return new Map(
     rows.flatMap((row) => {
-      // With SRV records, `srv_fqdn` differs between the slots, so the name of the SRV record is preferred.
+      // With SRV records, `srv_fqdn` differs between the servers of a template, so the record's name is preferred.
       const domain = [read(row, 'srvrecord'), read(row, 'srv_fqdn')].find((name) => name !== '-');
       return domain === undefined ? [] : [[`${read(row, 'be_name')}/${read(row, 'srv_name')}`, domain]];
     }),
@@ -70,11 +70,11 @@ function decodeRow(values: readonly string[], columns: ReadonlyMap<string, numbe
   return [{ proxy: text('pxname'), kind, name: text('svname'), text, number }];
 }
 
-/** Longer lines are truncated. HAProxy's default buffer for a line has only 16 kB (`tune.bufsize`). */
-const MAX_LINE = 65_536;
+/** Longer lines are truncated. HAProxy's default buffer for a line is only 16 kB (`tune.bufsize`). */
+const MAX_LINE_LENGTH = 65_536;
 
 /** Values that contain commas or quotes are quoted. */
 const splitLine = (line: string): readonly string[] =>
-  [...line.slice(0, MAX_LINE).matchAll(/("(?:[^"]|"")*"|[^,]*)(?:,|$)/g)].map(([, value = '']) =>
+  [...line.slice(0, MAX_LINE_LENGTH).matchAll(/("(?:[^"]|"")*"|[^,]*)(?:,|$)/g)].map(([, value = '']) =>
     value.startsWith('"') ? value.slice(1, -1).replaceAll('""', '"') : value,
   );

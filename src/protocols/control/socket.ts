@@ -4,10 +4,10 @@ import { codeOf, describeError, SourceError } from '../../engine/errors.ts';
 import { withTimeout } from '../with-timeout.ts';
 import type { ControlAddress, ControlChannel, Reply } from './channel.ts';
 
-/** unbound answers no DNS queries while it waits for a client of its control channel. */
+/** Short, because unbound answers no DNS queries while it waits for a client of its control channel. */
 const TIMEOUT_MS = 2000;
 /** NSD returns 2 kB for each zone with its own statistics, HAProxy 250 bytes for each server. */
-const MAX_BYTES = 16 * 2 ** 20;
+const MAX_RESPONSE_BYTES = 16 * 2 ** 20;
 
 /**
  * Opens a connection for each command and sends the command immediately, because unbound and NSD block while they wait
@@ -57,9 +57,10 @@ function exchange(socket: Socket, address: ControlAddress, command: string, sign
     socket.on('data', (chunk: Buffer) => {
       chunks.push(chunk);
       length += chunk.length;
-      if (length > MAX_BYTES) socket.destroy(new SourceError('too_large', `more than ${MAX_BYTES} bytes`));
+      if (length > MAX_RESPONSE_BYTES)
+        socket.destroy(new SourceError('too_large', `more than ${MAX_RESPONSE_BYTES} bytes`));
     });
-    socket.on('error', (error) => reject(explain(error, address)));
+    socket.on('error', (error) => reject(explainSocketError(error, address)));
     socket.on('close', () => {
       signal.removeEventListener('abort', onAbort);
       const text = Buffer.concat(chunks).toString('utf8');
@@ -78,8 +79,8 @@ const explainEmptyResponse = (address: ControlAddress): SourceError =>
     ? new SourceError('auth', 'the response is empty: the client certificate was rejected or has expired')
     : new SourceError('connect', 'the connection was closed without a response');
 
-/** A daemon that has exited can leave its socket file behind, so a missing file is reported as a wrong path. */
-function explain(error: Error, address: ControlAddress): Error {
+/** A missing socket file counts as a wrong path, not as a stopped daemon, which can leave its socket file behind. */
+function explainSocketError(error: Error, address: ControlAddress): Error {
   if (!('socket' in address) || !('code' in error)) return error;
   if (error.code === 'ENOENT') return new SourceError('not_found', `${address.socket} does not exist`);
   if (error.code !== 'EACCES' && error.code !== 'EPERM') return error;

@@ -2,11 +2,11 @@ export interface ZoneStatus {
   readonly zone: string;
   readonly state: string;
   /**
-   * SOA serials by NSD's name for them: `served`, `commit` (transferred but not yet served) and `notified` (announced
-   * but not yet transferred).
+   * SOA serial numbers, with NSD's names as keys: `served`, `commit` (transferred but not yet served) and `notified`
+   * (announced but not yet transferred).
    */
   readonly serials: Readonly<Record<string, number>>;
-  /** Only set for catalog zones. NSD neither adds nor removes zones of an invalid catalog. */
+  /** Only set for catalog zones. While a catalog is invalid, NSD neither adds nor removes its member zones. */
   readonly isValidCatalog?: boolean;
 }
 
@@ -16,7 +16,7 @@ const renamedStates: Readonly<Record<string, string>> = { master: 'primary' };
 /** Decodes `nsd-control zonestatus`. https://nlnetlabs.nl/documentation/nsd/nsd-control/ */
 export const readZoneStatus = (text: string): readonly ZoneStatus[] =>
   [...text.matchAll(/^zone:\t(\S+)\n((?:\t.*\n?)*)/gm)].flatMap(([, zone = '', lines = '']) => {
-    // Since 4.9, the line about an invalid catalog can lack its line feed, so `state` may not start a line.
+    // Since NSD 4.9, the line about an invalid catalog can lack its line feed, so `state` may not start a line.
     const state = /\tstate: ([a-z-]+)$/m.exec(lines)?.[1];
     if (state === undefined) return [];
     const serials = [...lines.matchAll(/^\t([a-z]+)-serial: "(\d+)\b/gm)].map(([, kind, serial]) => [

@@ -16,7 +16,7 @@ export interface TimedAnswer extends DnsAnswer {
   readonly seconds: number;
 }
 
-/** Timeout of one attempt by UDP or TCP, similar to that of resolvers. */
+/** Timeout of one attempt over UDP or TCP, similar to that of resolvers. */
 const TIMEOUT_MS = 1500;
 
 /**
@@ -26,9 +26,9 @@ const TIMEOUT_MS = 1500;
 const noEdnsCodes: readonly number[] = [1, 2, 4, 16];
 
 /**
- * Sends a query by UDP, and by TCP if the response is truncated. Like resolvers, it repeats the query without EDNS if
- * the server does not support it.
- * @throws SourceError timeout, protocol; socket errors such as ECONNREFUSED
+ * Sends a query over UDP, and over TCP if the response is truncated. Like resolvers, it repeats the query without EDNS
+ * if the server does not support it.
+ * @throws SourceError `timeout` or `protocol`, or a socket error such as ECONNREFUSED
  */
 export async function askDns(
   server: DnsAddress,
@@ -61,7 +61,7 @@ async function askByUdpFirst(server: DnsAddress, question: DnsQuestion, signal: 
   });
 }
 
-/** The socket is connected, so the kernel drops datagrams of other hosts and reports closed ports at once. */
+/** The socket is connected, so the kernel drops datagrams from other hosts and reports closed ports at once. */
 async function askByUdp(
   { address, port }: DnsAddress,
   question: DnsQuestion,
@@ -95,7 +95,7 @@ async function askByUdp(
   }
 }
 
-/** The length precedes a message over TCP. https://www.rfc-editor.org/rfc/rfc1035#section-4.2.2 */
+/** Over TCP, each message has a two-byte length prefix. https://www.rfc-editor.org/rfc/rfc1035#section-4.2.2 */
 async function askByTcp(
   { address, port }: DnsAddress,
   question: DnsQuestion,

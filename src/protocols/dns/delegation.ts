@@ -1,33 +1,33 @@
 import { createHash } from 'node:crypto';
 import type { DnskeyData, DsData } from 'dns-packet';
 
-/** Hash of each digest type. https://www.iana.org/assignments/ds-rr-types */
-const hashes: ReadonlyMap<number, string> = new Map([
+/** Hash algorithm of each DS digest type. https://www.iana.org/assignments/ds-rr-types */
+const hashAlgorithms: ReadonlyMap<number, string> = new Map([
   [1, 'sha1'],
   [2, 'sha256'],
   [4, 'sha384'],
 ]);
 const SHA1 = 1;
 
-/** As in a zone file: `60485 5 1 2bb183af…`. */
+/** Formats a DS record as in a zone file: `60485 5 1 2bb183af…`. */
 const formatRecord = ({ algorithm, digest, digestType, keyTag }: DsData): string =>
   `${keyTag} ${algorithm} ${digestType} ${digest.toString('hex')}`;
 
 /**
- * Selects the DS records that validating resolvers use: no unknown digests, and no SHA-1 if there is a stronger one. If
- * none is left, the zone counts as unsigned. https://www.rfc-editor.org/rfc/rfc4509#section-3
+ * Selects the DS records that validating resolvers use. They ignore unknown digest types, and SHA-1 if a stronger
+ * digest exists. An empty result means an unsigned zone. https://www.rfc-editor.org/rfc/rfc4509#section-3
  */
-export function selectDelegations(records: readonly DsData[]): readonly string[] {
-  const supported = records.filter(({ digestType }) => hashes.has(digestType));
+export function selectDsRecords(records: readonly DsData[]): readonly string[] {
+  const supported = records.filter(({ digestType }) => hashAlgorithms.has(digestType));
   const strong = supported.filter(({ digestType }) => digestType !== SHA1);
   return (strong.length > 0 ? strong : supported).map(formatRecord);
 }
 
-/** Possible DS records of a key, one per digest type. https://www.rfc-editor.org/rfc/rfc4034#section-5.1.4 */
-export function delegationsFor(zone: string, { algorithm, flags, key }: DnskeyData): readonly string[] {
+/** Computes one DS record per digest type for a key. https://www.rfc-editor.org/rfc/rfc4034#section-5.1.4 */
+export function computeDsRecords(zone: string, { algorithm, flags, key }: DnskeyData): readonly string[] {
   const data = Buffer.concat([Buffer.of(flags >> 8, flags & 0xff, 3, algorithm), key]);
   const keyTag = computeKeyTag(data);
-  return [...hashes].map(([digestType, hash]) => {
+  return [...hashAlgorithms].map(([digestType, hash]) => {
     const digest = createHash(hash).update(encodeName(zone)).update(data).digest();
     return formatRecord({ keyTag, algorithm, digestType, digest });
   });

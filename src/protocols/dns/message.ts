@@ -1,6 +1,6 @@
 import { type Answer, type DecodedPacket, decode, encode, type OptAnswer, RECURSION_DESIRED } from 'dns-packet';
 import { SourceError } from '../../engine/errors.ts';
-import { delegationsFor, selectDelegations } from './delegation.ts';
+import { computeDsRecords, selectDsRecords } from './delegation.ts';
 
 export interface DnsQuestion {
   readonly name: string;
@@ -11,7 +11,7 @@ export interface DnsQuestion {
 }
 
 /** Validity period of a signature, in seconds since the epoch. */
-export interface Signature {
+export interface SignatureValidity {
   readonly from: number;
   readonly until: number;
 }
@@ -19,28 +19,27 @@ export interface Signature {
 export interface DnsAnswer {
   /**
    * 0 NOERROR, 2 SERVFAIL, 3 NXDOMAIN, 5 REFUSED, 16 BADVERS. The lower four bits are from the header, the upper eight
-   * from EDNS.
-   * https://www.rfc-editor.org/rfc/rfc6891#section-6.1.3
+   * from EDNS. https://www.rfc-editor.org/rfc/rfc6891#section-6.1.3
    */
   readonly code: number;
   readonly authoritative: boolean;
   /** Number of records of the requested type. */
-  readonly records: number;
-  /** From the SOA record of the queried name. */
+  readonly recordCount: number;
+  /** Serial number in the SOA record of the queried name. */
   readonly serial?: number;
   /** Name of the primary server, from the same record. */
   readonly primary?: string;
-  /** Signature of the SOA or DNSKEY records that expires first; absent if the zone is not signed. */
-  readonly signature?: Signature;
-  /** DS records as text: those of the parent, or those that match the keys of the zone. */
-  readonly delegations?: readonly string[];
+  /** The first signature to expire among those of the SOA or DNSKEY records. Absent if the zone is not signed. */
+  readonly signature?: SignatureValidity;
+  /** DS records as text. A DS query returns them from the parent zone. For DNSKEY, they are computed from the keys. */
+  readonly dsRecords?: readonly string[];
   /** Identifier of the server (RFC 5001). */
   readonly nsid?: string;
 }
 
 /** Maximum UDP payload that avoids fragmentation. https://www.dnsflagday.net/2020/ */
-const UDP_BYTES = 1232;
-/** EDNS option code that the types of dns-packet lack. https://www.rfc-editor.org/rfc/rfc5001 */
+const MAX_UDP_PAYLOAD_BYTES = 1232;
+/** Cast, because the types of dns-packet lack this EDNS option code. https://www.rfc-editor.org/rfc/rfc5001 */
 const NSID = 3 as number as OptAnswer['options'][number]['code'];
 const MAX_NSID_LENGTH = 64;
 /** https://www.rfc-editor.org/rfc/rfc3225#section-3 */
@@ -52,16 +51,16 @@ export const encodeQuestion = (id: number, { edns = true, name, recurse, type }:
     id,
     flags: recurse ? RECURSION_DESIRED : 0,
     questions: [{ type, name, class: 'IN' }],
-    additionals: edns ? [createOptions(signedTypes.includes(type))] : [],
+    additionals: edns ? [createOptRecord(signedTypes.includes(type))] : [],
   });
 
 /** Record types for which signatures are requested. */
 const signedTypes: readonly DnsQuestion['type'][] = ['SOA', 'DNSKEY'];
 
-const createOptions = (requestSignatures: boolean): OptAnswer => ({
+const createOptRecord = (requestSignatures: boolean): OptAnswer => ({
   type: 'OPT',
   name: '.',
-  udpPayloadSize: UDP_BYTES,
+  udpPayloadSize: MAX_UDP_PAYLOAD_BYTES,
   extendedRcode: 0,
   ednsVersion: 0,
   flags: requestSignatures ? DNSSEC_OK : 0,
@@ -70,9 +69,9 @@ const createOptions = (requestSignatures: boolean): OptAnswer => ({
 });
 
 /**
- * Returns `truncated` if the query must be repeated by TCP, and undefined for a response to another query, which may be
- * forged.
- * @throws SourceError protocol for an invalid message
+ * Returns `truncated` if the query must be repeated over TCP. Returns undefined if the message does not match the query
+ * and may therefore be forged.
+ * @throws SourceError `protocol` if the message is invalid
  */
 export function decodeAnswer(bytes: Buffer, id: number, question: DnsQuestion): DnsAnswer | 'truncated' | undefined {
   let message: DecodedPacket;
@@ -86,30 +85,30 @@ export function decodeAnswer(bytes: Buffer, id: number, question: DnsQuestion): 
   if (message.flag_tc) return 'truncated';
   const records = (message.answers ?? []).filter(({ type }) => type === question.type);
   const soa = records.find((record) => record.type === 'SOA' && isSameName(record.name, question.name));
-  const options = message.additionals?.find((record): record is OptAnswer => record.type === 'OPT');
-  const nsid = readNsid(options);
+  const optRecord = message.additionals?.find((record): record is OptAnswer => record.type === 'OPT');
+  const nsid = readNsid(optRecord);
   const signature = readSignature(message, question);
-  const delegations = readDelegations(question, records);
+  const dsRecords = readDsRecords(question, records);
   return {
-    code: ((options?.extendedRcode ?? 0) << 4) | ((message.flags ?? 0) & 0xf),
+    code: ((optRecord?.extendedRcode ?? 0) << 4) | ((message.flags ?? 0) & 0xf),
     authoritative: message.flag_aa,
-    records: records.length,
+    recordCount: records.length,
     ...(soa?.type === 'SOA' && soa.data.serial !== undefined
       ? { serial: soa.data.serial, primary: normalizeName(soa.data.mname) }
       : {}),
     ...(signature ? { signature } : {}),
-    ...(delegations ? { delegations } : {}),
+    ...(dsRecords ? { dsRecords } : {}),
     ...(nsid === undefined ? {} : { nsid }),
   };
 }
 
-function readDelegations({ name, type }: DnsQuestion, answers: readonly Answer[]): readonly string[] | undefined {
-  if (type === 'DS') return selectDelegations(answers.flatMap((record) => (record.type === 'DS' ? [record.data] : [])));
+function readDsRecords({ name, type }: DnsQuestion, answers: readonly Answer[]): readonly string[] | undefined {
+  if (type === 'DS') return selectDsRecords(answers.flatMap((record) => (record.type === 'DS' ? [record.data] : [])));
   if (type !== 'DNSKEY') return undefined;
-  return answers.flatMap((record) => (record.type === 'DNSKEY' ? delegationsFor(name, record.data) : []));
+  return answers.flatMap((record) => (record.type === 'DNSKEY' ? computeDsRecords(name, record.data) : []));
 }
 
-function readSignature({ answers = [] }: DecodedPacket, { type }: DnsQuestion): Signature | undefined {
+function readSignature({ answers = [] }: DecodedPacket, { type }: DnsQuestion): SignatureValidity | undefined {
   const signatures = answers.flatMap((record) =>
     record.type === 'RRSIG' && record.data.typeCovered === type
       ? [{ from: record.data.inception, until: record.data.expiration }]
@@ -118,13 +117,13 @@ function readSignature({ answers = [] }: DecodedPacket, { type }: DnsQuestion): 
   return findFirstToExpire(signatures);
 }
 
-export const findFirstToExpire = (signatures: readonly Signature[]): Signature | undefined =>
+export const findFirstToExpire = (signatures: readonly SignatureValidity[]): SignatureValidity | undefined =>
   signatures.toSorted((a, b) => a.until - b.until)[0];
 
 /** Servers that cannot parse the question may omit it in the response. */
 function matchesQuestion({ questions = [] }: DecodedPacket, { name, type }: DnsQuestion): boolean {
-  const [returned] = questions;
-  return returned === undefined || (returned.type === type && isSameName(returned.name, name));
+  const [echoedQuestion] = questions;
+  return echoedQuestion === undefined || (echoedQuestion.type === type && isSameName(echoedQuestion.name, name));
 }
 
 const isSameName = (a: string, b: string): boolean => normalizeName(a) === normalizeName(b);

@@ -2,21 +2,21 @@ import { type Dispatcher, Pool } from 'undici';
 import { codeOf, SourceError } from '../../engine/errors.ts';
 import { clockOffsetSeconds } from '../clock-offset.ts';
 import { createConnector, socketPathOf, type TlsOptions } from '../tls/connector.ts';
-import { credentialsIn } from './authorization.ts';
-import { checkScheme, explainPlainHttp } from './requires-tls.ts';
+import { credentialTypeOf } from './authorization.ts';
+import { detectTlsRequired, throwIfTlsRequired } from './requires-tls.ts';
 import { ByteBudget, type HttpResponse, ResponseReader } from './response.ts';
 
 export interface HttpOptions extends TlsOptions {
   /** `https://HOST:PORT`, `http://HOST:PORT` or `unix:///PATH`. */
   readonly endpoint: string;
   readonly maxBodyBytes: number;
-  /** Limit for the total size of all response bodies within a minute; none by default. */
+  /** Limit for the total size of all response bodies within a minute. Default: no limit. */
   readonly maxBytesPerMinute?: number | undefined;
   /** Returns the Authorization header. Called for each request, so that secrets are not stored. */
   readonly authorization?: (() => string) | undefined;
   /** Maximum number of connections; 1 sends requests one by one. */
   readonly connections?: number;
-  /** Time until an idle connection is closed, 4 s by default; 0 opens one for each request. */
+  /** Time until an idle connection is closed. With 0, each request opens a new connection. Default: 4 s. */
   readonly keepAliveMs?: number;
 }
 
@@ -37,7 +37,7 @@ interface Progress {
 /** The request was not sent because the connection failed, so it can be sent to another server. */
 export class NotSentError extends SourceError {}
 
-/** Client of one HTTP server. Requests resolve for every status, do not follow redirects, and limit the body size. */
+/** Client of one HTTP server. It does not throw for error statuses or follow redirects, and it limits body sizes. */
 export class HttpClient {
   readonly endpoint: string;
   readonly #options: HttpOptions;
@@ -52,13 +52,13 @@ export class HttpClient {
     this.#pool = new Pool(socketPathOf(endpoint) === undefined ? endpoint : 'http://localhost', {
       connections,
       connect: createConnector(endpoint, options),
-      ...keepAlive(keepAliveMs),
+      ...keepAliveOptions(keepAliveMs),
     });
   }
 
   /**
-   * @throws SourceError connect, tls, timeout, closed, protocol or too_large, and NotSentError if the request was not
-   * sent. The message names the request, and `cause` is the original error.
+   * @throws SourceError `connect`, `tls`, `timeout`, `closed`, `protocol` or `too_large`. It is a NotSentError if the
+   * request was not sent. The message names the request, and `cause` is the original error.
    */
   async request(request: HttpRequest): Promise<HttpResponse> {
     const progress: Progress = { isSent: false, isAnswered: false };
@@ -67,10 +67,10 @@ export class HttpClient {
       throw new NotSentError('protocol', `${JSON.stringify(request.path.slice(0, 80))} is not a path`);
     try {
       const response = await this.#exchange(request, progress);
-      checkScheme(this.endpoint, response);
+      throwIfTlsRequired(this.endpoint, response);
       return response;
     } catch (error) {
-      throw this.#explain(request, error, progress);
+      throw this.#wrapError(request, error, progress);
     }
   }
 
@@ -79,7 +79,7 @@ export class HttpClient {
     return this.#pool.destroy();
   }
 
-  /** Uses undici's `dispatch`, because the streams of `request` cost too much for some sixty requests per scrape. */
+  /** Uses undici's `dispatch`, because the streams of its `request` are too expensive at about 60 requests a scrape. */
   #exchange({ body, headers, method = 'GET', path, signal }: HttpRequest, progress: Progress): Promise<HttpResponse> {
     const { maxBodyBytes } = this.#options;
     return new Promise((resolve, reject) => {
@@ -96,23 +96,23 @@ export class HttpClient {
       };
       signal.addEventListener('abort', onAbort);
       const authorization = this.#options.authorization?.();
-      const credentials = authorization ? credentialsIn(authorization) : undefined;
+      const credentials = authorization ? credentialTypeOf(authorization) : undefined;
       const reader = new ResponseReader({ path, credentials, maxBodyBytes, budget: this.#budget });
       const credentialHeaders = authorization === undefined ? {} : { authorization };
       const allHeaders = { 'user-agent': 'rackwatch', ...credentialHeaders, ...headers };
       this.#pool.dispatch(
         { method, path, body: body ?? null, headers: allHeaders },
         {
-          onRequestStart(started) {
-            controller = started;
+          onRequestStart(requestController) {
+            controller = requestController;
             progress.isSent = true;
-            if (signal.aborted) started.abort(signal.reason);
+            if (signal.aborted) requestController.abort(signal.reason);
           },
           onResponseStart: (_controller, status, responseHeaders) => {
             progress.isAnswered = true;
             reader.start(status, responseHeaders);
           },
-          onResponseData: (running, chunk) => reader.add(running, chunk),
+          onResponseData: (requestController, chunk) => reader.add(requestController, chunk),
           onResponseEnd: () => settle(() => resolve(reader.end())),
           onResponseError: (_controller, error) => settle(() => reject(error)),
         },
@@ -120,10 +120,10 @@ export class HttpClient {
     });
   }
 
-  #explain({ method = 'GET', path }: HttpRequest, error: unknown, { isAnswered, isSent }: Progress): SourceError {
+  #wrapError({ method = 'GET', path }: HttpRequest, error: unknown, { isAnswered, isSent }: Progress): SourceError {
     const ErrorClass = isSent ? SourceError : NotSentError;
     if (error instanceof SourceError) return isSent ? error : new NotSentError(error.code, error.message);
-    const cause = (isAnswered ? undefined : explainPlainHttp(this.endpoint, error)) ?? error;
+    const cause = (isAnswered ? undefined : detectTlsRequired(this.endpoint, error)) ?? error;
     const code = codeOf(cause);
     const requestName = method === 'GET' ? path : `${method} ${path}`;
     if (code === 'timeout') return new ErrorClass(code, `${this.endpoint}: ${requestName} timed out`, { cause: error });
@@ -133,12 +133,12 @@ export class HttpClient {
   }
 }
 
-function keepAlive(ms: number | undefined): Pool.Options {
+function keepAliveOptions(ms: number | undefined): Pool.Options {
   if (ms === undefined) return {};
   // In undici, pipelining 0 means `connection: close`.
   return ms === 0 ? { pipelining: 0 } : { keepAliveTimeout: ms, keepAliveMaxTimeout: ms };
 }
 
-/** Clock of the server minus local clock; undefined without a Date header. */
+/** Returns the server's time minus the local time in seconds, or undefined if the response has no Date header. */
 export const clockOffsetOf = ({ headers, requestedAt, respondedAt }: HttpResponse): number | undefined =>
   clockOffsetSeconds(Date.parse(String(headers['date'])), requestedAt, respondedAt);

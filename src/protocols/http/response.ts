@@ -1,7 +1,7 @@
 import type { Dispatcher } from 'undici';
 import { SourceError } from '../../engine/errors.ts';
-import { yieldNow } from '../../engine/event-loop.ts';
-import type { Credentials } from './authorization.ts';
+import { yieldIfNeeded } from '../../engine/event-loop.ts';
+import type { CredentialType } from './authorization.ts';
 
 export interface HttpResponse {
   readonly status: number;
@@ -9,15 +9,15 @@ export interface HttpResponse {
   readonly headers: Readonly<Record<string, string | string[] | undefined>>;
   readonly body: Buffer;
   /** Kind of credentials in the request; undefined if it had none. */
-  readonly credentials?: Credentials | undefined;
-  /** Local time in milliseconds since the epoch: when the request was sent, and when the response began. */
+  readonly credentials?: CredentialType | undefined;
+  /** Local times at which the request was sent and the response began, in milliseconds since the epoch. */
   readonly requestedAt: number;
   readonly respondedAt: number;
 }
 
 interface ReaderOptions {
   readonly path: string;
-  readonly credentials: Credentials | undefined;
+  readonly credentials: CredentialType | undefined;
   readonly maxBodyBytes: number;
   readonly budget: ByteBudget | undefined;
 }
@@ -27,7 +27,7 @@ export class ResponseReader {
   readonly #options: ReaderOptions;
   readonly #requestedAt = Date.now();
   readonly #body = new Body();
-  #bytes = 0;
+  #receivedBytes = 0;
   #head: Pick<HttpResponse, 'status' | 'headers' | 'respondedAt'> = { status: 0, headers: {}, respondedAt: 0 };
 
   constructor(options: ReaderOptions) {
@@ -42,10 +42,10 @@ export class ResponseReader {
 
   add(controller: Dispatcher.DispatchController, chunk: Buffer): void {
     const { budget, maxBodyBytes, path } = this.#options;
-    this.#bytes += chunk.length;
+    this.#receivedBytes += chunk.length;
     const budgetError = budget?.spend(chunk.length);
     if (budgetError) controller.abort(budgetError);
-    else if (this.#bytes <= maxBodyBytes) this.#body.add(chunk);
+    else if (this.#receivedBytes <= maxBodyBytes) this.#body.add(chunk);
     else controller.abort(new SourceError('too_large', `${path}: the response exceeds ${maxBodyBytes} bytes`));
   }
 
@@ -55,7 +55,7 @@ export class ResponseReader {
   }
 }
 
-/** Longer than a cycle of a slow target. */
+/** Chosen to be longer than one cycle of a slow target. */
 const BUDGET_PERIOD_MS = 60_000;
 
 /**
@@ -89,8 +89,8 @@ const MAX_ALLOCATED_BYTES = 4 * 1024 * 1024;
 
 /** Small chunks are copied into blocks of this size, because each buffer has an overhead. */
 const BLOCK_BYTES = 64 * 1024;
-/** Larger chunks are kept without copying. */
-const MAX_COPIED_BYTES = 16 * 1024;
+/** Chunks above this size are kept without copying. */
+const MAX_SMALL_CHUNK_BYTES = 16 * 1024;
 
 const emptyBlock = Buffer.alloc(0);
 
@@ -110,8 +110,8 @@ export class Body {
     if (copiedBytes === chunk.length) return;
     const rest = chunk.subarray(copiedBytes);
     if (this.#usedBytes > 0) this.#fullBlocks.push(this.#block);
-    if (rest.length > MAX_COPIED_BYTES) this.#fullBlocks.push(rest);
-    this.#block = rest.length > MAX_COPIED_BYTES ? emptyBlock : Buffer.allocUnsafeSlow(BLOCK_BYTES);
+    if (rest.length > MAX_SMALL_CHUNK_BYTES) this.#fullBlocks.push(rest);
+    this.#block = rest.length > MAX_SMALL_CHUNK_BYTES ? emptyBlock : Buffer.allocUnsafeSlow(BLOCK_BYTES);
     this.#usedBytes = rest.copy(this.#block);
   }
 
@@ -124,7 +124,7 @@ export class Body {
     let offset = 0;
     for (const block of blocks) {
       offset += block.copy(body, offset);
-      await yieldNow();
+      await yieldIfNeeded();
     }
     return body;
   }

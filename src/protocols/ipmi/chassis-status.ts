@@ -5,7 +5,7 @@ export const getChassisStatus: IpmiRequest = { netFn: netFns.chassis, command: 0
 
 export type ChassisStatus = Readonly<ReturnType<typeof decodeChassisStatus>>;
 
-/** Response of Get Chassis Status (IPMI 2.0 §28.2): power state, last power event, miscellaneous state. */
+/** Decodes the response to Get Chassis Status (IPMI 2.0 §28.2): power state, last power event, miscellaneous state. */
 export function decodeChassisStatus(data: Buffer) {
   if (data.length < 3) throw new SourceError('protocol', 'Get Chassis Status: the response is too short');
   const [power, , misc] = data as unknown as [number, number, number];

@@ -1,6 +1,6 @@
 import { createHmac } from 'node:crypto';
 
-/** Algorithm numbers of Open Session Request (IPMI 2.0 §13.28). */
+/** Algorithm numbers as sent in the Open Session Request (IPMI 2.0 §13.28). */
 export interface CipherSuite {
   readonly authentication: number;
   readonly integrity: number;
@@ -20,11 +20,11 @@ export const suitesByStrength: readonly CipherSuite[] = [cipherSuites[17], ciphe
 interface HashAlgorithm {
   readonly name: string;
   /** Length to which the authentication codes of RAKP 4 and of packets are truncated (§13.28.1, §13.28.4). */
-  readonly codeBytes: number;
+  readonly authCodeBytes: number;
 }
 
-const sha1: HashAlgorithm = { name: 'sha1', codeBytes: 12 };
-const sha256: HashAlgorithm = { name: 'sha256', codeBytes: 16 };
+const sha1: HashAlgorithm = { name: 'sha1', authCodeBytes: 12 };
+const sha256: HashAlgorithm = { name: 'sha256', authCodeBytes: 16 };
 const authenticationAlgorithms: Readonly<Record<number, HashAlgorithm>> = { 1: sha1, 3: sha256 };
 const integrityAlgorithms: Readonly<Record<number, HashAlgorithm>> = { 1: sha1, 4: sha256 };
 
@@ -36,10 +36,10 @@ export const authenticationHmac = ({ authentication }: CipherSuite, key: Uint8Ar
   hmac(authenticationAlgorithms[authentication] as HashAlgorithm, key, parts);
 
 export const rakp4Length = ({ authentication }: CipherSuite): number =>
-  (authenticationAlgorithms[authentication] as HashAlgorithm).codeBytes;
+  (authenticationAlgorithms[authentication] as HashAlgorithm).authCodeBytes;
 
 export const authCodeLength = ({ integrity }: CipherSuite): number =>
-  (integrityAlgorithms[integrity] as HashAlgorithm).codeBytes;
+  (integrityAlgorithms[integrity] as HashAlgorithm).authCodeBytes;
 
 export const authCode = (suite: CipherSuite, key: Uint8Array, bytes: Uint8Array): Buffer =>
   hmac(integrityAlgorithms[suite.integrity] as HashAlgorithm, key, [bytes]).subarray(0, authCodeLength(suite));
@@ -51,19 +51,19 @@ function hmac({ name }: HashAlgorithm, key: Uint8Array, parts: readonly Uint8Arr
 }
 
 /**
- * Decodes the records of Get Channel Cipher Suites (§22.15.1): a start byte (C0h standard, C1h OEM with three bytes of
- * enterprise number), the number of the suite, and algorithm bytes whose top bits are the type.
+ * Decodes the records of Get Channel Cipher Suites (§22.15.1). A record has a start byte (C0h standard, C1h OEM), the
+ * suite id, a 3-byte enterprise number (OEM only), and one byte per algorithm, with its type in the top two bits.
  * Returns the supported suites, strongest first. Ignores invalid records.
  */
 export function decodeCipherSuites(records: Uint8Array): CipherSuite[] {
   const suites: CipherSuite[] = [];
   for (let i = 0; i < records.length; ) {
-    const start = records[i] as number;
-    if (start !== 0xc0 && start !== 0xc1) {
+    const startByte = records[i] as number;
+    if (startByte !== 0xc0 && startByte !== 0xc1) {
       i++;
       continue;
     }
-    i += start === 0xc0 ? 2 : 5;
+    i += startByte === 0xc0 ? 2 : 5;
     const algorithms: [number, number, number, ...number[]] = [0, 0, 0];
     for (; i < records.length && (records[i] as number) < 0xc0; i++) {
       const byte = records[i] as number;

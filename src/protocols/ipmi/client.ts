@@ -5,8 +5,8 @@ import { SourceError } from '../../engine/errors.ts';
 import { LoginGuard } from '../login-guard.ts';
 import { type CipherSuite, type CipherSuiteId, cipherSuites, suitesByStrength } from './cipher-suite.ts';
 import { getDeviceId } from './device-id.ts';
-import { offeredSuites, supportsIpmi2 } from './discovery.ts';
-import { type Credentials, type EstablishedSession, establish, privilegeLevels } from './handshake.ts';
+import { readCipherSuites, supportsIpmi2 } from './discovery.ts';
+import { type Credentials, type EstablishedSession, establishSession, privilegeLevels } from './handshake.ts';
 import { type IpmiRequest, netFns } from './message.ts';
 import { Session } from './session.ts';
 import { CompletionError } from './status.ts';
@@ -23,14 +23,14 @@ export interface IpmiClientOptions {
    * seconds. Default: `close`.
    */
   readonly idle?: 'keep' | 'close' | undefined;
-  /** Maximum number of pending requests, 1 to 8. Default: 4. */
+  /** Maximum number of requests in flight, 1 to 8. Default: 4. */
   readonly window?: number | undefined;
   readonly retry?: RetryPolicy | undefined;
   readonly clock?: Clock | undefined;
 }
 
-const KEEP_ALIVE_MS = 20_000;
-/** With `keep`, a session is closed after this time without use. */
+const KEEP_ALIVE_INTERVAL_MS = 20_000;
+/** With `idle: 'keep'`, an unused session is still closed after this time. */
 const MAX_KEEP_ALIVE_MS = 600_000;
 const MAX_IDLE_MS = 2_000;
 /** BMCs close a session after 60 s ± 3 s without a request (IPMI 2.0 §6.12.15). */
@@ -39,30 +39,30 @@ const SET_SESSION_PRIVILEGE = 0x3b;
 const discoveryRetry: RetryPolicy = { attempts: 2, firstMs: 400, growth: 2 };
 
 /**
- * IPMI 2.0 client of one BMC with at most one session, which the first request opens. If the session was lost, a
- * request is repeated once in a new session.
+ * IPMI 2.0 client for one BMC. It has at most one session, which the first request opens. A request is retried once in
+ * a new session if the old session was lost.
  */
 export class IpmiClient {
   readonly statistics: WireStatistics = newStatistics();
   readonly #options: IpmiClientOptions;
   readonly #retry: RetryPolicy;
   readonly #clock: Clock;
-  readonly #guard: LoginGuard;
-  readonly #closed = new AbortController();
+  readonly #loginGuard: LoginGuard;
+  readonly #shutdown = new AbortController();
   #session: Session | undefined;
   #pendingSession: Promise<Session> | undefined;
-  #closing: Promise<void> | undefined;
+  #pendingClose: Promise<void> | undefined;
   #suites: readonly CipherSuite[] | undefined;
   #idleTimer: NodeJS.Timeout | undefined;
   #activeRequests = 0;
-  #lastUse = 0;
-  #lastTraffic = 0;
+  #lastRequestAt = 0;
+  #lastTrafficAt = 0;
 
   constructor(options: IpmiClientOptions) {
     this.#options = options;
     this.#retry = options.retry ?? defaultRetry;
     this.#clock = options.clock ?? systemClock;
-    this.#guard = new LoginGuard(this.#clock);
+    this.#loginGuard = new LoginGuard(this.#clock);
   }
 
   /**
@@ -80,18 +80,18 @@ export class IpmiClient {
       try {
         return await session.request(request, signal);
       } catch (error) {
-        if (!wasOpen || !session.ended || signal.aborted || this.#closed.signal.aborted) throw error;
+        if (!wasOpen || !session.endError || signal.aborted || this.#shutdown.signal.aborted) throw error;
         return await (await this.#getSession(signal)).request(request, signal);
       }
     } finally {
-      this.#lastTraffic = this.#lastUse = this.#clock.monotonic();
-      if (--this.#activeRequests === 0) this.#scheduleIdle();
+      this.#lastTrafficAt = this.#lastRequestAt = this.#clock.monotonic();
+      if (--this.#activeRequests === 0) this.#startIdleTimer();
     }
   }
 
   /** Whether the client has a session that has not ended. */
   get isOpen(): boolean {
-    return this.#session !== undefined && !this.#session.ended;
+    return this.#session !== undefined && !this.#session.endError;
   }
 
   /** Number of opened sessions. If it changes, the BMC may have restarted, so volatile settings must be read again. */
@@ -99,20 +99,20 @@ export class IpmiClient {
     return this.statistics.sessions;
   }
 
-  /** Closes session, socket and timers. Pending requests are rejected with `closed`. */
+  /** Closes the session and the socket, and stops the timers. Pending requests are rejected with `closed`. */
   async close(): Promise<void> {
-    this.#closed.abort();
+    this.#shutdown.abort();
     clearTimeout(this.#idleTimer);
     await this.#pendingSession?.catch(() => {});
-    await this.#closing;
+    await this.#pendingClose;
     await this.#session?.close();
   }
 
   #getSession(signal: AbortSignal): Promise<Session> {
-    if (this.#closed.signal.aborted) return Promise.reject(new SourceError('closed', 'the client was closed'));
+    if (this.#shutdown.signal.aborted) return Promise.reject(new SourceError('closed', 'the client was closed'));
     const session = this.#session;
-    if (session && !session.ended) {
-      if (this.#clock.monotonic() - this.#lastTraffic < SESSION_TIMEOUT_MS) return Promise.resolve(session);
+    if (session && !session.endError) {
+      if (this.#clock.monotonic() - this.#lastTrafficAt < SESSION_TIMEOUT_MS) return Promise.resolve(session);
       session.end(new SourceError('closed', 'the BMC has closed the session'));
     }
     this.#pendingSession ??= this.#openSession().finally(() => {
@@ -127,9 +127,9 @@ export class IpmiClient {
 
   /** Uses its own timeouts instead of the caller's signal, because other requests may wait for the same session. */
   async #openSession(): Promise<Session> {
-    await this.#closing;
-    this.#guard.enter();
-    const signal = this.#closed.signal;
+    await this.#pendingClose;
+    this.#loginGuard.throwIfPaused();
+    const signal = this.#shutdown.signal;
     const wire = await Wire.open(this.#options.transport, this.statistics, this.#clock);
     try {
       this.#suites ??= await this.#chooseSuites(wire, signal);
@@ -137,19 +137,19 @@ export class IpmiClient {
         const established = await this.#establish(wire, suite, signal);
         if (!established) continue;
         this.#suites = [suite];
-        this.#guard.accepted();
+        this.#loginGuard.recordSuccess();
         return await this.#startSession(wire, established, signal);
       }
       this.#suites = undefined;
       throw new SourceError('unsupported', 'the BMC offers neither cipher suite 3 nor 17, or not the one configured');
     } catch (error) {
       wire.close();
-      if (error instanceof SourceError && error.code === 'auth') this.#guard.refused(error);
+      if (error instanceof SourceError && error.code === 'auth') this.#loginGuard.recordRejection(error);
       throw error;
     }
   }
 
-  /** A session always starts with the level USER; higher levels must be set (IPMI 2.0 §22.18). */
+  /** A session always starts at the privilege level USER. A higher level must be requested (IPMI 2.0 §22.18). */
   async #startSession(wire: Wire, established: EstablishedSession, signal: AbortSignal): Promise<Session> {
     const { credentials, window = 4 } = this.#options;
     const session = new Session(wire, established, { retry: this.#retry, window });
@@ -167,7 +167,7 @@ export class IpmiClient {
     }
     this.#session = session;
     this.statistics.sessions++;
-    this.#lastTraffic = this.#clock.monotonic();
+    this.#lastTrafficAt = this.#clock.monotonic();
     return session;
   }
 
@@ -175,7 +175,7 @@ export class IpmiClient {
     const { cipherSuite = 'auto', credentials } = this.#options;
     const options = { wire, retry: this.#retry, signal, acceptsOtherSuite: cipherSuite === 'auto' };
     try {
-      return await establish(options, credentials, suite);
+      return await establishSession(options, credentials, suite);
     } catch (error) {
       const isTimeout = error instanceof SourceError && error.code === 'timeout' && !signal.aborted;
       if (isTimeout && (await supportsIpmi2(wire, discoveryRetry, signal)) === false)
@@ -187,32 +187,32 @@ export class IpmiClient {
   async #chooseSuites(wire: Wire, signal: AbortSignal): Promise<readonly CipherSuite[]> {
     const { cipherSuite = 'auto' } = this.#options;
     if (cipherSuite !== 'auto') return [cipherSuites[cipherSuite]];
-    const offered = await offeredSuites(wire, discoveryRetry, signal);
+    const offered = await readCipherSuites(wire, discoveryRetry, signal);
     return offered.length > 0 ? offered : suitesByStrength;
   }
 
-  #scheduleIdle(): void {
-    if (this.#closed.signal.aborted || !this.isOpen) return;
+  #startIdleTimer(): void {
+    if (this.#shutdown.signal.aborted || !this.isOpen) return;
     const keepAlive = this.#options.idle === 'keep';
     clearTimeout(this.#idleTimer);
-    this.#idleTimer = setTimeout(() => void this.#onIdle(keepAlive), keepAlive ? KEEP_ALIVE_MS : MAX_IDLE_MS);
+    this.#idleTimer = setTimeout(() => void this.#onIdle(keepAlive), keepAlive ? KEEP_ALIVE_INTERVAL_MS : MAX_IDLE_MS);
     this.#idleTimer.unref();
   }
 
   async #onIdle(keepAlive: boolean): Promise<void> {
     const session = this.#session;
-    if (!session || session.ended || this.#activeRequests > 0) return;
-    if (!keepAlive || this.#clock.monotonic() - this.#lastUse > MAX_KEEP_ALIVE_MS) {
+    if (!session || session.endError || this.#activeRequests > 0) return;
+    if (!keepAlive || this.#clock.monotonic() - this.#lastRequestAt > MAX_KEEP_ALIVE_MS) {
       this.#session = undefined;
-      this.#closing = session.close();
+      this.#pendingClose = session.close();
       return;
     }
     try {
-      await session.request(getDeviceId, this.#closed.signal);
-      this.#lastTraffic = this.#clock.monotonic();
+      await session.request(getDeviceId, this.#shutdown.signal);
+      this.#lastTrafficAt = this.#clock.monotonic();
     } catch {
       // The next request detects the lost session and opens a new one.
     }
-    if (this.#activeRequests === 0) this.#scheduleIdle();
+    if (this.#activeRequests === 0) this.#startIdleTimer();
   }
 }

@@ -16,25 +16,25 @@ const linearizations: readonly ((x: number) => number)[] = [
   Math.cbrt,
 ];
 
-/** For codes from 70h up, the factors depend on the raw value and must be read with each reading (§35.5). */
+/** From linearization code 70h up, the factors depend on the raw value and are fetched per reading (§35.5). */
 export const isNonLinear = (linearization: number): boolean => linearization >= 0x70;
 
 /** Factors to convert a raw sensor value (IPMI 2.0 §36.3): y = L[(M·x + B·10^K1)·10^K2]. */
 export type ReadingFactors = Readonly<ReturnType<typeof decodeFactors>>;
 
 /**
- * Decodes M, tolerance, B, accuracy and the exponents. Full sensor records (§43.1, bytes 25 to 30) and Get Sensor
- * Reading Factors use the same six bytes.
+ * Decodes M, B and the exponents, and ignores tolerance and accuracy. Full sensor records (§43.1, bytes 25 to 30) and
+ * Get Sensor Reading Factors use the same six bytes.
  */
 export function decodeFactors(bytes: Buffer) {
   const [mLow, mHigh, bLow, bHigh, , exponents] = bytes as unknown as [number, number, number, number, number, number];
   return {
-    m: signed(mLow | ((mHigh & 0xc0) << 2), 10),
-    b: signed(bLow | ((bHigh & 0xc0) << 2), 10),
-    /** K1. */
-    bExponent: signed(exponents & 0x0f, 4),
-    /** K2. */
-    resultExponent: signed(exponents >> 4, 4),
+    m: signExtend(mLow | ((mHigh & 0xc0) << 2), 10),
+    b: signExtend(bLow | ((bHigh & 0xc0) << 2), 10),
+    /** K1 in the formula. */
+    bExponent: signExtend(exponents & 0x0f, 4),
+    /** K2 in the formula. */
+    resultExponent: signExtend(exponents >> 4, 4),
   };
 }
 
@@ -49,7 +49,7 @@ export function convertRaw(
   linearization: number,
 ): number | undefined {
   const { m, b, bExponent, resultExponent } = factors;
-  const linear = scale(m * signedRaw(raw, format) + scale(b, bExponent), resultExponent);
+  const linear = scale(m * applyAnalogFormat(raw, format) + scale(b, bExponent), resultExponent);
   const linearize = isNonLinear(linearization) ? linearizations[0] : linearizations[linearization];
   const value = linearize?.(linear);
   return value !== undefined && Number.isFinite(value) ? value : undefined;
@@ -59,11 +59,11 @@ export function convertRaw(
 const scale = (value: number, exponent: number): number =>
   exponent < 0 ? value / 10 ** -exponent : value * 10 ** exponent;
 
-function signedRaw(raw: number, format: AnalogFormat): number {
+function applyAnalogFormat(raw: number, format: AnalogFormat): number {
   if (format === 0 || raw < 0x80) return raw;
   return format === 1 ? raw - 0xff : raw - 0x100;
 }
 
-function signed(value: number, bits: number): number {
+function signExtend(value: number, bits: number): number {
   return value >= 1 << (bits - 1) ? value - (1 << bits) : value;
 }

@@ -5,10 +5,10 @@ export const getDeviceId: IpmiRequest = { netFn: netFns.app, command: 0x01 };
 
 export type DeviceId = Readonly<ReturnType<typeof decodeDeviceId>>;
 
-/** Response of Get Device ID (IPMI 2.0 §20.1). */
+/** Decodes the response to Get Device ID (IPMI 2.0 §20.1). */
 export function decodeDeviceId(data: Buffer) {
   if (data.length < 11) throw new SourceError('protocol', 'Get Device ID: the response is too short');
-  const support = data.readUInt8(5);
+  const featureBits = data.readUInt8(5);
   const version = data.readUInt8(4);
   return {
     deviceId: data.readUInt8(0),
@@ -18,11 +18,11 @@ export function decodeDeviceId(data: Buffer) {
     /** IANA enterprise number. */
     manufacturerId: data.readUIntLE(6, 3) & 0x0f_ffff,
     productId: data.readUInt16LE(9),
-    hasSensorDevice: (support & 0x01) !== 0,
-    hasSdrRepository: (support & 0x02) !== 0,
-    hasSel: (support & 0x04) !== 0,
-    hasFruInventory: (support & 0x08) !== 0,
-    hasChassis: (support & 0x80) !== 0,
+    hasSensorDevice: (featureBits & 0x01) !== 0,
+    hasSdrRepository: (featureBits & 0x02) !== 0,
+    hasSel: (featureBits & 0x04) !== 0,
+    hasFruInventory: (featureBits & 0x08) !== 0,
+    hasChassis: (featureBits & 0x80) !== 0,
   };
 }
 

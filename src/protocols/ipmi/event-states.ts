@@ -13,15 +13,15 @@ const severityPrefixes: Readonly<Record<string, Severity>> = {
   '#': 'nonrecoverable',
 };
 
-/** Parses state names in the order of their offsets. A prefix marks the severity, and `-` an unused offset. */
+/** Parses state names in the order of their offsets. A prefix sets the severity. `-` marks an unused offset. */
 const parseStates = (text: string): readonly EventState[] =>
   text.split(' ').map((word) => {
     const severity = severityPrefixes[word[0] as string];
     return severity ? { name: word.slice(1), severity } : { name: word === '-' ? '' : word };
   });
 
-/** Generic event/reading types (IPMI 2.0 §42.1, table 42-2). */
-const generic: Readonly<Record<number, readonly EventState[]>> = {
+/** States of the generic event/reading types (IPMI 2.0 §42.1, table 42-2). */
+const genericStates: Readonly<Record<number, readonly EventState[]>> = {
   2: parseStates('transition_to_idle transition_to_active transition_to_busy'),
   3: parseStates('state_deasserted state_asserted'),
   4: parseStates('predictive_failure_deasserted ~predictive_failure_asserted'),
@@ -40,7 +40,7 @@ const generic: Readonly<Record<number, readonly EventState[]>> = {
 };
 
 /** States by sensor type, for event/reading type 6Fh (§42.2, table 42-3). */
-const bySensorType: Readonly<Record<number, readonly EventState[]>> = {
+const statesBySensorType: Readonly<Record<number, readonly EventState[]>> = {
   5: parseStates(
     '!general_chassis_intrusion !drive_bay_intrusion !io_card_area_intrusion !processor_area_intrusion ~lan_leash_lost ~unauthorized_dock !fan_area_intrusion',
   ),
@@ -98,14 +98,14 @@ const bySensorType: Readonly<Record<number, readonly EventState[]>> = {
 
 const SENSOR_SPECIFIC = 0x6f;
 
-/** States of a discrete sensor by offset; empty for OEM types, which are not documented. */
+/** Returns the states of a discrete sensor, indexed by offset (bit number). Empty for the undocumented OEM types. */
 export const eventStates = (eventReadingType: number, sensorType: number): readonly EventState[] =>
-  (eventReadingType === SENSOR_SPECIFIC ? bySensorType[sensorType] : generic[eventReadingType]) ?? [];
+  (eventReadingType === SENSOR_SPECIFIC ? statesBySensorType[sensorType] : genericStates[eventReadingType]) ?? [];
 
 const DIGITAL = 3;
 
 /** Whether the healthy state depends on the board: on a digital sensor, "asserted" can be "power good" or "too hot". */
-export const isAmbiguous = (eventReadingType: number): boolean => eventReadingType === DIGITAL;
+export const isBoardSpecific = (eventReadingType: number): boolean => eventReadingType === DIGITAL;
 
 const sensorTypeNames: Readonly<Record<number, string>> = {
   1: 'temperature',

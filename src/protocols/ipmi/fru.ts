@@ -1,10 +1,10 @@
 import { SourceError } from '../../engine/errors.ts';
 import { decodeIdString } from './id-string.ts';
 import { checksum, type IpmiRequest, netFns } from './message.ts';
-import { type Ask, RECORD_ATTEMPTS } from './sdr-repository.ts';
+import { type Ask, MAX_READ_ATTEMPTS } from './sdr-repository.ts';
 import { CompletionError } from './status.ts';
 
-/** Empty fields and missing or damaged areas are omitted. */
+/** Data of a field-replaceable unit (FRU). Empty fields and missing or damaged areas are omitted. */
 export interface FruInventory {
   readonly board?: FruFields<'manufacturer' | 'product' | 'serial' | 'part'>;
   readonly product?: FruFields<'manufacturer' | 'product' | 'part' | 'version' | 'serial'>;
@@ -17,7 +17,7 @@ const AREA_UNIT_BYTES = 8;
 const NO_MORE_FIELDS = 0xc1;
 const boardFields = ['manufacturer', 'product', 'serial', 'part'] as const;
 const productFields = ['manufacturer', 'product', 'part', 'version', 'serial'] as const;
-/** The fields of an area follow its version, length and language, and in the board area the manufacturing date. */
+/** An area starts with its version, length and language. In the board area, the manufacturing date follows. */
 const BOARD_FIELDS_OFFSET = 6;
 const PRODUCT_FIELDS_OFFSET = 3;
 
@@ -54,39 +54,39 @@ function readArea<F extends string>(
 }
 
 const BYTES_PER_READ = 32;
-const MAX_BYTES = 2048;
+const MAX_FRU_BYTES = 2048;
 
-/** Reads and decodes a FRU device; undefined if the BMC does not have it. */
+/** Reads the inventory of a FRU device. Returns undefined if the BMC reports an error other than `forbidden`. */
 export async function readFru(ask: Ask, fruDeviceId = 0): Promise<FruInventory | undefined> {
   try {
-    const info = await ask(request(0x10, [fruDeviceId]));
+    const info = await ask(storageRequest(0x10, [fruDeviceId]));
     if (info.length < 3) throw new SourceError('protocol', 'Get FRU Inventory Area Info: the response is too short');
     const unitBytes = (info.readUInt8(2) & 0x01) !== 0 ? 2 : 1;
-    return decodeFru(await readBytes(ask, fruDeviceId, Math.min(info.readUInt16LE(0), MAX_BYTES), unitBytes));
+    return decodeFru(await readBytes(ask, fruDeviceId, Math.min(info.readUInt16LE(0), MAX_FRU_BYTES), unitBytes));
   } catch (error) {
     if (error instanceof CompletionError && error.code !== 'forbidden') return undefined;
     throw error;
   }
 }
 
-/** Read FRU Data (IPMI 2.0 §34.2). Offsets and lengths are in bytes or words, depending on the device. */
+/** Sends Read FRU Data (IPMI 2.0 §34.2). Offsets and lengths are in bytes or words, depending on the device. */
 async function readBytes(ask: Ask, fruDeviceId: number, size: number, unitBytes: number): Promise<Buffer> {
-  const parts: Buffer[] = [];
+  const chunks: Buffer[] = [];
   for (let offset = 0; offset < size; ) {
     const start = offset / unitBytes;
     const count = Math.ceil(Math.min(BYTES_PER_READ, size - offset) / unitBytes);
-    const data = await ask(request(0x11, [fruDeviceId, start & 0xff, start >> 8, count]));
-    const part = data.subarray(1, 1 + (data[0] ?? 0) * unitBytes);
-    if (part.length === 0) break;
-    parts.push(part);
-    offset += part.length;
+    const data = await ask(storageRequest(0x11, [fruDeviceId, start & 0xff, start >> 8, count]));
+    const chunk = data.subarray(1, 1 + (data[0] ?? 0) * unitBytes);
+    if (chunk.length === 0) break;
+    chunks.push(chunk);
+    offset += chunk.length;
   }
-  return Buffer.concat(parts);
+  return Buffer.concat(chunks);
 }
 
-const request = (command: number, data: number[]): IpmiRequest => ({
+const storageRequest = (command: number, data: number[]): IpmiRequest => ({
   netFn: netFns.storage,
   command,
   data,
-  attempts: RECORD_ATTEMPTS,
+  attempts: MAX_READ_ATTEMPTS,
 });

@@ -1,6 +1,9 @@
 import { authenticationHmac, type CipherSuite, rakp4Length } from './cipher-suite.ts';
 
-/** Values from Open Session, RAKP 1 and RAKP 2, which are the input of all key exchange codes. */
+/**
+ * Input of all HMACs of RAKP, the key exchange of IPMI 2.0. The values come from Open Session, RAKP 1 and RAKP 2. The
+ * specification calls the client "console". It marks the client's values with m (Rm, SIDm) and the BMC's with c.
+ */
 export interface RakpContext {
   readonly suite: CipherSuite;
   readonly consoleSessionId: number;
@@ -20,10 +23,10 @@ export interface RakpContext {
 const INVALID_INTEGRITY = 0x0f;
 
 /**
- * Decodes the header that all handshake responses share; undefined if it is truncated. An error response can end after
- * its status, which `describeStatus` explains.
+ * Decodes the header that all handshake responses share. Returns undefined if it is truncated. An error response may
+ * end after the status byte. `statusToError` converts that status to an error.
  */
-export function decodeSetupHeader(payload: Buffer) {
+export function decodeHandshakeHeader(payload: Buffer) {
   if (payload.length < 2) return undefined;
   const [tag, status] = payload as unknown as [number, number];
   if (status !== 0) return { tag, status, consoleSessionId: 0 };
@@ -53,8 +56,8 @@ export function decodeOpenSessionResponse(payload: Buffer) {
 }
 
 /**
- * Decodes three payloads of 8 bytes: type, two reserved bytes, length 8, algorithm, three reserved bytes. Undefined if
- * one of them is missing.
+ * Decodes the three algorithm payloads, or returns undefined if one is missing. Each has 8 bytes: type, two reserved
+ * bytes, length (8), algorithm, three reserved bytes.
  */
 function decodeAlgorithms(bytes: Buffer): CipherSuite | undefined {
   const [authentication, integrity, confidentiality] = [0, 1, 2].map((type) => {
@@ -94,7 +97,7 @@ export function encodeRakp3(tag: number, bmcSessionId: number, keyExchangeCode: 
   return Buffer.concat([bytes, keyExchangeCode]);
 }
 
-/** RAKP 3 with an error, so that the BMC deletes the session. */
+/** Encodes RAKP 3 with an error status, which makes the BMC delete the session. */
 export function encodeRakpAbort(tag: number, bmcSessionId: number): Buffer {
   const bytes = encodeRakp3(tag, bmcSessionId, Buffer.alloc(0));
   bytes[1] = INVALID_INTEGRITY;
@@ -130,7 +133,7 @@ export const rakp3Code = (context: RakpContext, kuid: Buffer): Buffer => {
   return authenticationHmac(suite, kuid, bmcRandom, encodeSessionId(consoleSessionId), encodeUser(context));
 };
 
-/** SIK, the integrity key of the session: HMAC(Kg, Rm Rc Role ULen UName). Without a BMC key, Kg is Kuid. */
+/** SIK, the integrity key of the session: HMAC(Kg, Rm Rc Role ULen UName). Kg is the BMC key if set, or else Kuid. */
 export const sessionIntegrityKey = (context: RakpContext, kg: Buffer): Buffer =>
   authenticationHmac(context.suite, kg, context.consoleRandom, context.bmcRandom, encodeUser(context));
 

@@ -2,10 +2,10 @@ import { randomBytes, timingSafeEqual } from 'node:crypto';
 import { codeOf, SourceError } from '../../engine/errors.ts';
 import { type CipherSuite, isSupported } from './cipher-suite.ts';
 import {
+  decodeHandshakeHeader,
   decodeOpenSessionResponse,
   decodeRakp2,
   decodeRakp4,
-  decodeSetupHeader,
   encodeOpenSessionRequest,
   encodeRakp1,
   encodeRakp3,
@@ -18,27 +18,27 @@ import {
   sessionIntegrityKey,
   userKey,
 } from './handshake-messages.ts';
-import { closeSession, encodeRequest } from './message.ts';
-import { type PacketKeys, seal } from './packet-cipher.ts';
-import { decodeRmcpPlus, encodeSetup, payloadTypes } from './rmcp.ts';
-import { describeStatus, isSuiteRefusal } from './status.ts';
-import type { Exchanged, Matcher, RetryPolicy, Wire } from './wire.ts';
+import { closeSessionRequest, encodeRequest } from './message.ts';
+import { encryptPacket, type PacketKeys } from './packet-cipher.ts';
+import { decodeRmcpPlus, encodeHandshakePacket, payloadTypes } from './rmcp.ts';
+import { isSuiteRefusal, statusToError } from './status.ts';
+import type { ExchangeResult, Matcher, RetryPolicy, Wire } from './wire.ts';
 
 /** Privilege levels (IPMI 2.0 §6.8). USER is sufficient for monitoring if the board follows the specification. */
 export const privilegeLevels = { user: 2, operator: 3, administrator: 4 } as const;
 export type Privilege = keyof typeof privilegeLevels;
 
 /** Bit 4 of the role byte: look up the user by name only (§13.20). */
-const NAME_ONLY = 0x10;
+const NAME_ONLY_LOOKUP = 0x10;
 
 export interface Credentials {
   readonly user: string;
   /** Called once per session. The value is not stored. */
   readonly password: () => string;
-  /** BMC key Kg if it is set. */
+  /** Returns the BMC key (Kg in the specification). Only needed if the BMC has one. */
   readonly bmcKey?: (() => string) | undefined;
   readonly privilege: Privilege;
-  /** False for BMCs that look up name and privilege together. Default: true. */
+  /** Set to false for BMCs that look up the user by both name and privilege level. Default: true. */
   readonly nameOnlyLookup?: boolean | undefined;
 }
 
@@ -59,7 +59,7 @@ interface HandshakeOptions {
 }
 
 /** A request of the handshake: Open Session, RAKP 1 or RAKP 3. */
-interface SetupRequest<T> {
+interface HandshakeRequest<T> {
   readonly name: string;
   readonly payloadType: number;
   readonly payload: Buffer;
@@ -69,23 +69,23 @@ interface SetupRequest<T> {
 }
 
 /** `response` is undefined if the BMC returned an error status. */
-interface SetupResult<T> {
+interface HandshakeResult<T> {
   readonly status: number;
   readonly response?: T;
 }
 
-/** Maximum number of attempts, both for Open Session and for the login after it. */
+/** Applies separately to Open Session and to the login (RAKP 1 to 4) that follows it. */
 const MAX_ATTEMPTS = 3;
-/** Handshake timeouts are this multiple of the normal timeout, or of the round-trip time of a slow board. */
+/** Handshake timeouts are the normal timeout times this factor. The login uses the round-trip time if it is longer. */
 const TIMEOUT_FACTOR = 3;
 
 /**
- * Opens a session with one cipher suite; undefined if the BMC does not support it. RAKP 1 is sent only once, because
- * the BMC would answer a retransmission with a new random number, and the codes would not match. If RAKP 1 or 3 times
+ * Opens a session. Returns undefined if the BMC does not support the cipher suite. RAKP 1 is sent only once, because
+ * the BMC would answer a retransmission with a new random number, and the HMACs would not match. If RAKP 1 or 3 times
  * out, the handshake restarts with Open Session. If Open Session times out, the handshake fails.
  * @throws SourceError `auth`, `timeout`, `unsupported`, `forbidden`, `unavailable`
  */
-export async function establish(
+export async function establishSession(
   options: HandshakeOptions,
   credentials: Credentials,
   requestedSuite: CipherSuite,
@@ -95,11 +95,11 @@ export async function establish(
   const userName = Buffer.from(credentials.user, 'latin1');
   if (userName.length > 16) throw new SourceError('auth', 'the user name is longer than 16 bytes');
   const privilege = privilegeLevels[credentials.privilege];
-  const role = privilege | (credentials.nameOnlyLookup === false ? 0 : NAME_ONLY);
+  const role = privilege | (credentials.nameOnlyLookup === false ? 0 : NAME_ONLY_LOOKUP);
   for (let attempt = 1; ; attempt++) {
-    const opened = await openSession(options, privilege, requestedSuite);
-    if (!opened) return undefined;
-    const { bmcSessionId, consoleSessionId, roundTripMs, suite } = opened;
+    const pendingSession = await openSession(options, privilege, requestedSuite);
+    if (!pendingSession) return undefined;
+    const { bmcSessionId, consoleSessionId, roundTripMs, suite } = pendingSession;
     const timeoutMs = TIMEOUT_FACTOR * Math.max(options.retry.firstMs, roundTripMs);
     const loginOptions = { ...options, retry: { attempts: 1, firstMs: timeoutMs, growth: 1 } };
     const request = { suite, consoleSessionId, bmcSessionId, consoleRandom: randomBytes(16), role, userName };
@@ -115,7 +115,7 @@ export async function establish(
 }
 
 async function openSession(options: HandshakeOptions, privilege: number, requestedSuite: CipherSuite) {
-  // Any id except 0. The top bit avoids collisions with the small ids that BMCs choose.
+  // The id must not be 0. Setting the top bit also avoids collisions with the small ids that BMCs choose.
   const consoleSessionId = (randomBytes(4).readUInt32LE() | 0x8000_0000) >>> 0;
   const request = {
     name: 'Open Session',
@@ -129,7 +129,7 @@ async function openSession(options: HandshakeOptions, privilege: number, request
   const { result, tookMs } = await exchange({ ...options, retry: slowRetry }, request);
   const { response, status } = result;
   if (isSuiteRefusal(status)) return undefined;
-  if (!response) throw describeStatus(request.name, status);
+  if (!response) throw statusToError(request.name, status);
   const { bmcSessionId, suite = requestedSuite } = response;
   if (!isSameSuite(suite, requestedSuite) && !(options.acceptsOtherSuite && isSupported(suite))) return undefined;
   return { suite, bmcSessionId, consoleSessionId, roundTripMs: tookMs };
@@ -150,22 +150,22 @@ async function authenticateBmc(
     consoleSessionId: request.consoleSessionId,
     decode: decodeRakp2,
   });
-  if (!result.response) throw describeStatus('RAKP 1', result.status);
+  if (!result.response) throw statusToError('RAKP 1', result.status);
   const { bmcGuid, bmcRandom, keyExchangeCode } = result.response;
   const context = { ...request, bmcRandom, bmcGuid };
-  if (isSame(keyExchangeCode, rakp2Code(context, kuid))) return context;
-  // Frees the BMC's session entry at once. Never sent before RAKP 1, where it would terminate pyghmi's simulator.
-  options.wire.send(encodeSetup(payloadTypes.rakp3, encodeRakpAbort(4, request.bmcSessionId)));
-  throw describeMismatch(context, kuid, keyExchangeCode);
+  if (isSameHmac(keyExchangeCode, rakp2Code(context, kuid))) return context;
+  // The abort frees the BMC's session slot at once. Never send it before RAKP 1: pyghmi's BMC simulator would exit.
+  options.wire.send(encodeHandshakePacket(payloadTypes.rakp3, encodeRakpAbort(4, request.bmcSessionId)));
+  throw hmacMismatchError(context, kuid, keyExchangeCode);
 }
 
 /**
- * Some boards (Supermicro X8DTH, Dell C5220, Sun) compute codes with the privilege level of Open Session instead of the
+ * Some boards (Supermicro X8DTH, Dell C5220, Sun) compute HMACs with the privilege level of Open Session instead of the
  * role byte of RAKP 1. The two are equal if name-only lookup is disabled.
  */
-function describeMismatch(context: RakpContext, kuid: Buffer, receivedCode: Buffer): SourceError {
-  const levelOnly = { ...context, role: context.role & ~NAME_ONLY };
-  if (isSame(receivedCode, rakp2Code(levelOnly, kuid)))
+function hmacMismatchError(context: RakpContext, kuid: Buffer, receivedCode: Buffer): SourceError {
+  const contextWithoutLookupBit = { ...context, role: context.role & ~NAME_ONLY_LOOKUP };
+  if (isSameHmac(receivedCode, rakp2Code(contextWithoutLookupBit, kuid)))
     return new SourceError(
       'unsupported',
       'the BMC computes the code in RAKP 2 without the name-only lookup bit: set name_only_lookup: false for this BMC',
@@ -193,15 +193,15 @@ async function authenticateUser(
       consoleSessionId,
       decode: decodeRakp4,
     });
-    if (!result.response) throw describeStatus('RAKP 3', result.status);
-    if (isSame(result.response, rakp4Code(context, sik))) return keys;
+    if (!result.response) throw statusToError('RAKP 3', result.status);
+    if (isSameHmac(result.response, rakp4Code(context, sik))) return keys;
     throw new SourceError(
       'auth',
       'the BMC key (Kg) is wrong, or this is not the BMC (the code in RAKP 4 does not match)',
     );
   } catch (error) {
     // The BMC may have opened the session even though its response was lost or invalid.
-    options.wire.send(seal(keys, bmcSessionId, 1, encodeRequest(closeSession(bmcSessionId), 0)));
+    options.wire.send(encryptPacket(keys, bmcSessionId, 1, encodeRequest(closeSessionRequest(bmcSessionId), 0)));
     throw error;
   }
 }
@@ -209,13 +209,13 @@ async function authenticateUser(
 /** Sends a request and waits for the response, which has the next payload type, the same tag and our session id. */
 function exchange<T>(
   { wire, retry, signal }: HandshakeOptions,
-  { name, payloadType, payload, consoleSessionId, decode }: SetupRequest<T>,
-): Promise<Exchanged<SetupResult<T>>> {
-  const matcher: Matcher<SetupResult<T>> = (datagram) => {
+  { name, payloadType, payload, consoleSessionId, decode }: HandshakeRequest<T>,
+): Promise<ExchangeResult<HandshakeResult<T>>> {
+  const matcher: Matcher<HandshakeResult<T>> = (datagram) => {
     const packet = decodeRmcpPlus(datagram);
     if (!packet) return 'malformed';
     if (packet.payloadType !== payloadType + 1) return 'late';
-    const header = decodeSetupHeader(packet.payload);
+    const header = decodeHandshakeHeader(packet.payload);
     if (!header) return 'malformed';
     if (header.tag !== payload[0]) return 'late';
     if (header.status !== 0) return { result: { status: header.status } };
@@ -223,10 +223,10 @@ function exchange<T>(
     const response = decode(packet.payload);
     return response ? { result: { status: 0, response } } : 'malformed';
   };
-  return wire.exchange(name, encodeSetup(payloadType, payload), matcher, retry, signal);
+  return wire.exchange(name, encodeHandshakePacket(payloadType, payload), matcher, retry, signal);
 }
 
-const isSame = (a: Buffer, b: Buffer): boolean => a.length === b.length && timingSafeEqual(a, b);
+const isSameHmac = (a: Buffer, b: Buffer): boolean => a.length === b.length && timingSafeEqual(a, b);
 
 /** Accepts a key of up to 20 characters or, like most tools, 40 hexadecimal digits with an optional 0x. */
 function encodeBmcKey(secret: string): Buffer {

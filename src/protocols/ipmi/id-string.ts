@@ -3,16 +3,16 @@ import { isUtf8 } from 'node:buffer';
 const BCD_PLUS = '0123456789 -.:,_';
 
 /**
- * Decodes a name in SDR and FRU (IPMI 2.0 §43.15, platform management FRU v1.0 §13).
- * @param encoding top two bits of the type/length byte: 0 Unicode, 1 BCD plus, 2 packed 6-bit ASCII, 3 Latin-1, which
- * many boards replace with UTF-8
+ * Decodes a string in a sensor data record or FRU inventory (IPMI 2.0 §43.15, Platform Management FRU 1.0 §13).
+ * @param encoding top two bits of the type/length byte: 0 Unicode, 1 BCD plus, 2 packed 6-bit ASCII, 3 Latin-1 (many
+ * boards send UTF-8 instead)
  */
 export function decodeIdString(encoding: number, bytes: Buffer): string {
-  if (encoding === 1) return clean([...bytes].map((byte) => bcd(byte >> 4) + bcd(byte & 0x0f)).join(''));
-  if (encoding === 2) return clean(decodeSixBit(bytes));
-  // "Unicode" is not specified further. Boards use one or two bytes per character.
+  if (encoding === 1) return sanitize([...bytes].map((byte) => bcd(byte >> 4) + bcd(byte & 0x0f)).join(''));
+  if (encoding === 2) return sanitize(decodeSixBit(bytes));
+  // The specification does not define an encoding for "Unicode". Boards use one or two bytes per character.
   const characters = encoding === 0 ? Buffer.from(bytes.filter((byte) => byte !== 0)) : bytes;
-  return clean(characters.toString(isUtf8(characters) ? 'utf8' : 'latin1'));
+  return sanitize(characters.toString(isUtf8(characters) ? 'utf8' : 'latin1'));
 }
 
 const bcd = (nibble: number): string => BCD_PLUS[nibble] as string;
@@ -28,11 +28,11 @@ function decodeSixBit(bytes: Buffer): string {
   return text;
 }
 
-/** Cuts the text at NUL, and removes control characters, because names become labels. */
-const clean = (text: string): string => (text.split('\0')[0] as string).replaceAll(/\p{Cc}/gu, '').trim();
+/** Cuts the text at NUL, and removes control characters, because names are used as label values. */
+const sanitize = (text: string): string => (text.split('\0')[0] as string).replaceAll(/\p{Cc}/gu, '').trim();
 
-/** Name in a sensor record: type/length byte and text, limited to the length of the record. */
-export function decodeTypedString(record: Buffer, offset: number): string {
+/** Decodes the name whose type/length byte is at `offset`. The name is cut off at the end of the record. */
+export function decodeRecordName(record: Buffer, offset: number): string {
   const typeLength = record.readUInt8(offset);
   return decodeIdString(typeLength >> 6, record.subarray(offset + 1, offset + 1 + (typeLength & 0x1f)));
 }

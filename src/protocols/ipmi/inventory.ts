@@ -13,18 +13,18 @@ type SkipReason = 'event_only' | 'system_software' | 'other_controller' | 'oem' 
 
 export interface Inventory {
   readonly records: readonly SdrRecord[];
-  /** Readable sensors. Two records with the same number are one sensor if entity and name are equal. */
+  /** Readable sensors. Records with the same LUN, number, entity and name count as one sensor. */
   readonly sensors: readonly Sensor[];
   readonly skipped: Readonly<Record<SkipReason, number>>;
 }
 
 const BMC_ADDRESS = 0x20;
 /** Maximum number of cached sets of thresholds per sensor. Most boards of one model have the same thresholds. */
-const SETS_PER_SENSOR = 8;
+const MAX_THRESHOLD_SETS = 8;
 
 /**
  * Decodes sensor data records and selects the sensors to read. Invalid records are counted as `undecodable`.
- * @param assumeBmcOwner treats all sensors as the BMC's own (Fujitsu RX300)
+ * @param assumeBmcOwner also reads sensors whose record names another controller as owner (needed for Fujitsu RX300)
  * @param unreadable number of records that could not be read, also counted as `undecodable`
  */
 export function decodeInventory(rawRecords: readonly Buffer[], assumeBmcOwner: boolean, unreadable = 0): Inventory {
@@ -83,12 +83,12 @@ export class InventoryPool {
     return inventory;
   }
 
-  /** Returns an equal set of thresholds from the cache, or adds this one to it. */
+  /** Returns the cached object with the same values. If there is none, caches and returns `thresholds`. */
   thresholds(sensor: Sensor, thresholds: Thresholds): Thresholds {
     const cachedSets = this.#thresholds.get(sensor) ?? [];
     const equalSet = cachedSets.find((cached) => thresholdNames.every((name) => cached[name] === thresholds[name]));
     if (equalSet) return equalSet;
-    this.#thresholds.set(sensor, [...cachedSets.slice(1 - SETS_PER_SENSOR), thresholds]);
+    this.#thresholds.set(sensor, [...cachedSets.slice(1 - MAX_THRESHOLD_SETS), thresholds]);
     return thresholds;
   }
 }
@@ -98,10 +98,10 @@ export class InventoryCache {
   readonly #assumeBmcOwner: boolean;
   readonly #pool: InventoryPool;
   #reader: SdrReader | undefined;
-  #key = '';
+  #deviceKey = '';
   #version: string | undefined;
   #inventory: Inventory | undefined;
-  /** False if some records were unreadable, so that they are read again. */
+  /** False if some records were unreadable. The next refresh then reads all records again. */
   #isComplete = false;
 
   /**
@@ -113,18 +113,18 @@ export class InventoryCache {
     this.#pool = pool;
   }
 
-  /** Reads the version, and the records if it has changed. */
+  /** Returns the cached inventory if it is complete and its version is current. Otherwise reads all records. */
   async refresh(ask: Ask, device: DeviceId): Promise<Inventory> {
     const store: SdrStore = device.hasSdrRepository || !device.hasSensorDevice ? 'repository' : 'device';
     const version = await tryToReadVersion(ask, store);
-    const key = [store, device.manufacturerId, device.productId, device.firmware].join('/');
-    const isUnchanged = this.#key === key && (version === undefined || this.#version === version);
+    const deviceKey = [store, device.manufacturerId, device.productId, device.firmware].join('/');
+    const isUnchanged = this.#deviceKey === deviceKey && (version === undefined || this.#version === version);
     if (this.#inventory && isUnchanged && this.#isComplete) return this.#inventory;
-    this.#reader ??= new SdrReader(store);
+    if (this.#reader?.store !== store) this.#reader = new SdrReader(store);
     const { records, unreadable } = await this.#reader.readAll(ask);
     this.#inventory = this.#pool.inventory(records, this.#assumeBmcOwner, unreadable);
     this.#isComplete = unreadable === 0;
-    this.#key = key;
+    this.#deviceKey = deviceKey;
     this.#version = version;
     return this.#inventory;
   }

@@ -1,4 +1,4 @@
-/** Request with an even network function, a command and data (IPMI 2.0 §5). */
+/** A request to the BMC (IPMI 2.0 §5). Requests have an even network function (`netFn`), responses an odd one. */
 export interface IpmiRequest {
   readonly netFn: number;
   readonly command: number;
@@ -12,11 +12,11 @@ export interface IpmiRequest {
 export const netFns = { chassis: 0x00, sensor: 0x04, app: 0x06, storage: 0x0a, dcmi: 0x2c } as const;
 
 const BMC_ADDRESS = 0x20;
-/** Address of remote consoles (§5.5, software id 40h). */
+/** Address of a remote console, the specification's term for a client (§5.5, software id 40h). */
 const CONSOLE_ADDRESS = 0x81;
 
 /**
- * LAN message (§13.8): rsAddr, netFn/rsLUN, checksum, rqAddr, rqSeq/rqLUN, command, data, checksum.
+ * Encodes a LAN message (§13.8): rsAddr, netFn/rsLUN, checksum, rqAddr, rqSeq/rqLUN, command, data, checksum.
  * @param sequence 0 to 63
  */
 export function encodeRequest(request: IpmiRequest, sequence: number): Buffer {
@@ -34,8 +34,8 @@ export function encodeRequest(request: IpmiRequest, sequence: number): Buffer {
 }
 
 /**
- * Returns undefined if the data are too short. Ignores the checksums, because the packet is authenticated, and some
- * boards (Supermicro X9SCM-iiF, X9DRi-F) send wrong ones.
+ * Returns undefined if the message is too short. Ignores the checksums, because some boards (Supermicro X9SCM-iiF,
+ * X9DRi-F) send wrong ones, and packets in a session are authenticated anyway.
  */
 export function decodeResponse(bytes: Buffer) {
   if (bytes.length < 8) return undefined;
@@ -52,13 +52,13 @@ export function decodeResponse(bytes: Buffer) {
 const CLOSE_SESSION = 0x3c;
 
 /** Close Session (§22.19). */
-export function closeSession(bmcSessionId: number): IpmiRequest {
+export function closeSessionRequest(bmcSessionId: number): IpmiRequest {
   const data = Buffer.alloc(4);
   data.writeUInt32LE(bmcSessionId);
   return { netFn: netFns.app, command: CLOSE_SESSION, data };
 }
 
-/** Two's complement of the sum, so that all bytes with the checksum add up to 0. */
+/** Two's complement of the sum, so that the bytes and their checksum add up to 0 modulo 256. */
 export function checksum(bytes: Uint8Array, start: number, end: number): number {
   let sum = 0;
   for (const byte of bytes.subarray(start, end)) sum += byte;

@@ -13,8 +13,8 @@ export const getPowerReading: IpmiRequest = {
 export type PowerReading = Readonly<NonNullable<ReturnType<typeof decodePowerReading>>>;
 
 /**
- * Response of Get Power Reading in watts (DCMI 1.5 §6.6.1); undefined if the measurement is disabled. Minimum, maximum
- * and average refer to the sampling period of the BMC.
+ * Decodes the response to Get Power Reading (DCMI 1.5 §6.6.1). Returns undefined if the measurement is disabled. All
+ * values are in watts. Minimum, maximum and average refer to the sampling period of the BMC.
  */
 export function decodePowerReading(data: Buffer) {
   if (data.length < 18 || data[0] !== DCMI_GROUP)
@@ -34,16 +34,16 @@ export const supermicroPsuAddresses = [0x78, 0x7a] as const;
 const MASTER_WRITE_READ = 0x52;
 /** Private bus 3 of the BMC. */
 const PSU_BUS = 0x07;
-const READ_PIN = 0x97;
+const READ_INPUT_POWER = 0x97;
 
-/** Request for the input power of a supply (PMBus register 97h), with Master Write-Read (IPMI 2.0 §22.11). */
-export const readInputPower = (address: number): IpmiRequest => ({
+/** Master Write-Read request (IPMI 2.0 §22.11) for the input power of a power supply (PMBus command READ_PIN). */
+export const inputPowerRequest = (address: number): IpmiRequest => ({
   netFn: netFns.app,
   command: MASTER_WRITE_READ,
-  data: [PSU_BUS, address, 2, READ_PIN],
+  data: [PSU_BUS, address, 2, READ_INPUT_POWER],
 });
 
-/** LINEAR11 (PMBus 1.3 part II §7.3): a signed exponent of 5 bits and a signed mantissa of 11. */
+/** LINEAR11 (PMBus 1.3 part II §7.3) consists of a signed 5-bit exponent and a signed 11-bit mantissa. */
 export function decodeLinear11(data: Buffer): number | undefined {
   if (data.length < 2) return undefined;
   const word = data.readInt16LE(0);

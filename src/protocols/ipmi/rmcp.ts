@@ -1,18 +1,18 @@
 /** RMCP header for class IPMI without acknowledgement (ASF 2.0 §3.2.2; IPMI 2.0 §13.1.3). */
-const RMCP_IPMI = Buffer.from([0x06, 0x00, 0xff, 0x07]);
+const RMCP_HEADER = Buffer.from([0x06, 0x00, 0xff, 0x07]);
 const AUTH_TYPE_NONE = 0x00;
 const AUTH_TYPE_RMCP_PLUS = 0x06;
-/** RMCP header and IPMI 1.5 session header. */
-const SESSIONLESS_BYTES = 14;
+/** Length of the RMCP header plus the IPMI 1.5 session header. */
+const IPMI15_HEADER_BYTES = 14;
 const RMCP_PLUS_HEADER_BYTES = 12;
 const RMCP_PLUS_PAYLOAD_OFFSET = 4 + RMCP_PLUS_HEADER_BYTES;
 
 /** Payload types of RMCP+ (IPMI 2.0 §13.27.3). A handshake response has the type of its request plus one. */
 export const payloadTypes = { ipmi: 0x00, openSession: 0x10, rakp1: 0x12, rakp3: 0x14 } as const;
 
-export const encodeRmcp = (...parts: readonly Uint8Array[]): Buffer => Buffer.concat([RMCP_IPMI, ...parts]);
+export const encodeRmcp = (...parts: readonly Uint8Array[]): Buffer => Buffer.concat([RMCP_HEADER, ...parts]);
 
-/** Whether a datagram is RMCP with an IPMI message. Ignores acknowledge bit and sequence. */
+/** Whether a datagram is RMCP with an IPMI message. Ignores the reserved byte and the sequence number. */
 const isIpmi = (datagram: Buffer): boolean => datagram.length > 4 && datagram[0] === 0x06 && datagram[3] === 0x07;
 
 /** Encodes an IPMI 1.5 message without session: no authentication, session 0 (§13.6). */
@@ -25,13 +25,13 @@ export function encodeSessionless(message: Uint8Array): Buffer {
 
 /** Returns the message in an IPMI 1.5 datagram without a session; undefined for any other datagram. */
 export function decodeSessionless(datagram: Buffer): Buffer | undefined {
-  if (!isIpmi(datagram) || datagram[4] !== AUTH_TYPE_NONE || datagram.length < SESSIONLESS_BYTES) return undefined;
-  const end = SESSIONLESS_BYTES + datagram.readUInt8(13);
-  return end > datagram.length ? undefined : datagram.subarray(SESSIONLESS_BYTES, end);
+  if (!isIpmi(datagram) || datagram[4] !== AUTH_TYPE_NONE || datagram.length < IPMI15_HEADER_BYTES) return undefined;
+  const end = IPMI15_HEADER_BYTES + datagram.readUInt8(13);
+  return end > datagram.length ? undefined : datagram.subarray(IPMI15_HEADER_BYTES, end);
 }
 
 /** Session header (§13.6): authentication type, payload type with flags, session id, sequence, payload length. */
-export function encodeHeader(typeAndFlags: number, sessionId: number, sequence: number, length: number): Buffer {
+export function encodeSessionHeader(typeAndFlags: number, sessionId: number, sequence: number, length: number): Buffer {
   const header = Buffer.alloc(RMCP_PLUS_HEADER_BYTES);
   header[0] = AUTH_TYPE_RMCP_PLUS;
   header[1] = typeAndFlags;
@@ -42,12 +42,12 @@ export function encodeHeader(typeAndFlags: number, sessionId: number, sequence: 
 }
 
 /** Encodes a message of the handshake: session 0, sequence 0, neither encrypted nor authenticated. */
-export const encodeSetup = (payloadType: number, payload: Uint8Array): Buffer =>
-  encodeRmcp(encodeHeader(payloadType, 0, 0, payload.length), payload);
+export const encodeHandshakePacket = (payloadType: number, payload: Uint8Array): Buffer =>
+  encodeRmcp(encodeSessionHeader(payloadType, 0, 0, payload.length), payload);
 
 export type RmcpPlusPacket = Readonly<NonNullable<ReturnType<typeof decodeRmcpPlus>>>;
 
-/** Decodes an untrusted datagram; undefined if it is not valid RMCP+. */
+/** Decodes an untrusted datagram. Returns undefined if it is not valid RMCP+. */
 export function decodeRmcpPlus(datagram: Buffer) {
   const start = RMCP_PLUS_PAYLOAD_OFFSET;
   if (!isIpmi(datagram) || datagram.length < start || datagram[4] !== AUTH_TYPE_RMCP_PLUS) return undefined;
@@ -61,9 +61,9 @@ export function decodeRmcpPlus(datagram: Buffer) {
     sessionId: datagram.readUInt32LE(6),
     sessionSequence: datagram.readUInt32LE(10),
     payload: datagram.subarray(start, end),
-    /** From the authentication type to the end of the payload. The authentication code covers it. */
-    head: datagram.subarray(4, end),
-    /** Padding, its length, next header and AuthCode; empty outside a session. */
+    /** Starts at the authentication type. The authentication code covers these bytes. */
+    headerAndPayload: datagram.subarray(4, end),
+    /** Padding, padding length, the Next Header byte and the authentication code. Empty outside a session. */
     trailer: datagram.subarray(end),
   };
 }

@@ -1,16 +1,15 @@
 import { SourceError } from '../../engine/errors.ts';
-import { decodeTypedString } from './id-string.ts';
-import { decodeCompact, decodeEventOnly, decodeFull } from './sdr-sensor.ts';
+import { decodeRecordName } from './id-string.ts';
+import { decodeCompactSensors, decodeEventOnlySensors, decodeFullSensor } from './sdr-sensor.ts';
 
 export const SDR_HEADER_BYTES = 5;
 
-/** Minimum length by record type. */
-const minBytes: Readonly<Record<number, number>> = { 1: 48, 2: 32, 3: 17, 8: 16, 17: 16, 18: 16 };
+const minBytesByRecordType: Readonly<Record<number, number>> = { 1: 48, 2: 32, 3: 17, 8: 16, 17: 16, 18: 16 };
 
 export type SdrRecord = ReturnType<typeof decodeSdrRecord>;
 
 /**
- * Decodes a sensor data record with header (IPMI 2.0 §43). Offsets are those of the specification minus one.
+ * Decodes a sensor data record (SDR) with its header (IPMI 2.0 §43). The specification counts bytes from 1, not 0.
  * @throws SourceError `protocol` if it is shorter than its type requires
  */
 export function decodeSdrRecord(record: Buffer) {
@@ -18,19 +17,19 @@ export function decodeSdrRecord(record: Buffer) {
     throw new SourceError('protocol', 'sensor data record without a complete header');
   const recordId = record.readUInt16LE(0);
   const recordType = record.readUInt8(3);
-  if (record.length < (minBytes[recordType] ?? 0))
+  if (record.length < (minBytesByRecordType[recordType] ?? 0))
     throw new SourceError('protocol', `sensor data record of type ${recordType} has only ${record.length} bytes`);
   switch (recordType) {
     case 1:
-      return { kind: 'sensors', recordId, sensors: [decodeFull(record)], isReadable: true } as const;
+      return { kind: 'sensors', recordId, sensors: [decodeFullSensor(record)], isReadable: true } as const;
     case 2:
-      return { kind: 'sensors', recordId, sensors: decodeCompact(record), isReadable: true } as const;
+      return { kind: 'sensors', recordId, sensors: decodeCompactSensors(record), isReadable: true } as const;
     case 3:
-      return { kind: 'sensors', recordId, sensors: decodeEventOnly(record), isReadable: false } as const;
+      return { kind: 'sensors', recordId, sensors: decodeEventOnlySensors(record), isReadable: false } as const;
     case 8:
       return { kind: 'entity-association', recordId, ...decodeEntityAssociation(record) } as const;
     case 17: {
-      // Whether the BMC provides the data, rather than an EEPROM.
+      // A logical FRU device is read through the BMC's FRU commands. A physical one is an EEPROM.
       const isLogical = (record.readUInt8(7) & 0x80) !== 0;
       const fruDeviceId = record.readUInt8(6);
       return { kind: 'fru-locator', recordId, ...decodeLocator(record), fruDeviceId, isLogical } as const;
@@ -70,7 +69,7 @@ const expandRange = (first: Entity, last: Entity): Entity[] =>
   }));
 
 const decodeLocator = (record: Buffer) => ({
-  name: decodeTypedString(record, 15),
+  name: decodeRecordName(record, 15),
   address: record.readUInt8(5),
   entityId: record.readUInt8(12),
   entityInstance: record.readUInt8(13),

@@ -6,7 +6,7 @@ import { CompletionError, completionCodes } from './status.ts';
 /** Sends a request to the BMC and returns the data of the response. */
 export type Ask = (request: IpmiRequest) => Promise<Buffer>;
 
-/** BMCs without an SDR repository store sensor records in the sensor device. */
+/** Where the sensor data records (SDRs) are stored. BMCs without an SDR repository keep them in the sensor device. */
 export type SdrStore = 'repository' | 'device';
 
 const commands = {
@@ -14,7 +14,7 @@ const commands = {
   device: { netFn: netFns.sensor, info: 0x20, reserve: 0x22, get: 0x21 },
 } as const;
 
-const END_ID = 0xffff;
+const END_OF_LIST_ID = 0xffff;
 const WHOLE_RECORD = 0xff;
 /** Sizes of partial reads, tried in this order, because some BMCs cannot send a whole record. */
 const readSizes = [WHOLE_RECORD, 64, 32, 16, 8];
@@ -28,12 +28,12 @@ const sizeErrors: ReadonlySet<number> = new Set([
 /** Real repositories have a few hundred records. */
 const MAX_RECORDS = 4096;
 const MAX_RESERVATIONS = 10;
-/** Number of ids that are tried after an unreadable record. */
-const MAX_GAP = 16;
+/** Number of following ids to try when searching for the record after an unreadable one. */
+const MAX_ID_GAP = 16;
 /** Number of timeouts that one read of the repository tolerates. The next timeout fails the read. */
 const MAX_TIMEOUTS = 2;
-/** Attempts per request, which limits the time lost on a record that the BMC never returns. */
-export const RECORD_ATTEMPTS = 3;
+/** Maximum attempts per request. Limits the time lost on a record that the BMC never returns. */
+export const MAX_READ_ATTEMPTS = 3;
 
 interface SdrRecords {
   readonly records: readonly Buffer[];
@@ -47,37 +47,37 @@ interface SdrRecords {
  */
 export async function readSdrVersion(ask: Ask, store: SdrStore): Promise<string> {
   const { info, netFn } = commands[store];
-  const data = await ask({ netFn, command: info, attempts: RECORD_ATTEMPTS });
+  const data = await ask({ netFn, command: info, attempts: MAX_READ_ATTEMPTS });
   // Omits free space and flags, which also change with reservations.
-  const stableParts = store === 'repository' ? [data.subarray(0, 3), data.subarray(5, 13)] : [data];
-  return Buffer.concat(stableParts).toString('hex');
+  const stableFields = store === 'repository' ? [data.subarray(0, 3), data.subarray(5, 13)] : [data];
+  return Buffer.concat(stableFields).toString('hex');
 }
 
 /** Reads all records of a BMC. Remembers the read size that the BMC supports. */
 export class SdrReader {
-  readonly #store: SdrStore;
-  #reservation = 0;
-  #reservations = 0;
+  readonly store: SdrStore;
+  #reservationId = 0;
+  #reservationCount = 0;
   #sizeIndex = 0;
-  #timeouts = 0;
+  #timeoutCount = 0;
 
   constructor(store: SdrStore) {
-    this.#store = store;
+    this.store = store;
   }
 
   /**
    * Returns the undecoded records in the BMC's order, and counts unreadable ones. After an unreadable record, it
-   * continues with the next id from that record's header, or else with the next id that exists.
+   * asks for only its header to learn the next id. If that fails too, it tries the following ids.
    */
   async readAll(ask: Ask): Promise<SdrRecords> {
     const records: Buffer[] = [];
     const seen = new Set<number>();
     let unreadable = 0;
     let firstError: unknown;
-    this.#timeouts = 0;
-    this.#reservations = 0;
+    this.#timeoutCount = 0;
+    this.#reservationCount = 0;
     await this.#reserve(ask);
-    for (let id: number | undefined = 0; id !== undefined && id !== END_ID && !seen.has(id); ) {
+    for (let id: number | undefined = 0; id !== undefined && id !== END_OF_LIST_ID && !seen.has(id); ) {
       seen.add(id);
       if (seen.size > MAX_RECORDS) throw new SourceError('too_large', `more than ${MAX_RECORDS} sensor data records`);
       try {
@@ -85,7 +85,7 @@ export class SdrReader {
         records.push(record);
         id = next;
       } catch (error) {
-        this.#rethrowUnlessRecordError(error);
+        this.#rethrowIfFatal(error);
         firstError ??= error;
         unreadable++;
         id = await this.#findNextId(ask, id);
@@ -95,25 +95,25 @@ export class SdrReader {
     return { records, unreadable };
   }
 
-  #rethrowUnlessRecordError(error: unknown): void {
+  #rethrowIfFatal(error: unknown): void {
     const isRecordError =
       error instanceof CompletionError
         ? !['forbidden', 'unavailable'].includes(error.code)
         : codeOf(error) === 'protocol';
-    const isToleratedTimeout = codeOf(error) === 'timeout' && ++this.#timeouts <= MAX_TIMEOUTS;
+    const isToleratedTimeout = codeOf(error) === 'timeout' && ++this.#timeoutCount <= MAX_TIMEOUTS;
     if (!isRecordError && !isToleratedTimeout) throw error;
   }
 
-  /** Returns the id after an unreadable record. */
+  /** Returns the id of the record that follows the unreadable record `id`. */
   async #findNextId(ask: Ask, id: number): Promise<number | undefined> {
-    for (let candidate = id; candidate <= id + MAX_GAP; candidate++) {
+    for (let candidate = id; candidate <= id + MAX_ID_GAP; candidate++) {
       try {
         const header = await this.#get(ask, candidate, 0, SDR_HEADER_BYTES);
         return candidate === id ? header.readUInt16LE(0) : candidate;
       } catch (error) {
         if (error instanceof CompletionError && error.completionCode === completionCodes.reservationLost)
           await this.#reserve(ask);
-        this.#rethrowUnlessRecordError(error);
+        this.#rethrowIfFatal(error);
       }
     }
     return undefined;
@@ -139,20 +139,20 @@ export class SdrReader {
       return { next: data.readUInt16LE(0), record: data.subarray(2) };
     }
     const header = await this.#get(ask, id, 0, SDR_HEADER_BYTES);
-    const total = SDR_HEADER_BYTES + header.readUInt8(2 + SDR_HEADER_BYTES - 1);
-    const parts = [header.subarray(2)];
-    for (let offset = SDR_HEADER_BYTES; offset < total; offset += size) {
-      const data = await this.#get(ask, id, offset, Math.min(size, total - offset));
-      parts.push(data.subarray(2));
+    const recordBytes = SDR_HEADER_BYTES + header.readUInt8(2 + SDR_HEADER_BYTES - 1);
+    const chunks = [header.subarray(2)];
+    for (let offset = SDR_HEADER_BYTES; offset < recordBytes; offset += size) {
+      const data = await this.#get(ask, id, offset, Math.min(size, recordBytes - offset));
+      chunks.push(data.subarray(2));
     }
-    return { next: header.readUInt16LE(0), record: Buffer.concat(parts) };
+    return { next: header.readUInt16LE(0), record: Buffer.concat(chunks) };
   }
 
   async #get(ask: Ask, id: number, offset: number, count: number): Promise<Buffer> {
-    const { get: command, netFn } = commands[this.#store];
-    const reservation = this.#reservation;
+    const { get: command, netFn } = commands[this.store];
+    const reservation = this.#reservationId;
     const parameters = [reservation & 0xff, reservation >> 8, id & 0xff, id >> 8, offset, count];
-    const data = await ask({ netFn, command, data: parameters, attempts: RECORD_ATTEMPTS });
+    const data = await ask({ netFn, command, data: parameters, attempts: MAX_READ_ATTEMPTS });
     const minBytes = 2 + (count === WHOLE_RECORD ? SDR_HEADER_BYTES : count);
     if (data.length < minBytes) throw new SourceError('protocol', 'a sensor data record is truncated');
     return data;
@@ -160,16 +160,16 @@ export class SdrReader {
 
   /** Other programs that read the repository cancel the reservation (§33.10), possibly several times. */
   async #reserve(ask: Ask): Promise<void> {
-    if (++this.#reservations > MAX_RESERVATIONS)
+    if (++this.#reservationCount > MAX_RESERVATIONS)
       throw new SourceError('unavailable', 'other programs keep cancelling the reservation of the SDR repository');
-    const { netFn, reserve } = commands[this.#store];
+    const { netFn, reserve } = commands[this.store];
     try {
       const data = await ask({ netFn, command: reserve });
-      this.#reservation = data.length >= 2 ? data.readUInt16LE(0) : 0;
+      this.#reservationId = data.length >= 2 ? data.readUInt16LE(0) : 0;
     } catch (error) {
       // Reservations are optional for sensor devices (§35.4).
       if (!(error instanceof CompletionError) || error.code !== 'unsupported') throw error;
-      this.#reservation = 0;
+      this.#reservationId = 0;
     }
   }
 }

@@ -1,11 +1,11 @@
 import { type AnalogFormat, decodeFactors } from './conversion.ts';
-import { decodeTypedString } from './id-string.ts';
+import { decodeRecordName } from './id-string.ts';
 
-/** Lower and upper non-critical, critical and non-recoverable threshold, in the order of Get Sensor Thresholds. */
+/** In the order of Get Sensor Thresholds: l lower, u upper, nc non-critical, c critical, nr non-recoverable. */
 export const thresholdNames = ['lnc', 'lc', 'lnr', 'unc', 'uc', 'unr'] as const;
 export type ThresholdName = (typeof thresholdNames)[number];
 
-export type Analog = Readonly<NonNullable<ReturnType<typeof decodeAnalog>>>;
+export type AnalogParameters = Readonly<NonNullable<ReturnType<typeof decodeAnalog>>>;
 
 export interface Sensor {
   readonly name: string;
@@ -17,16 +17,16 @@ export interface Sensor {
   readonly entityId: number;
   readonly entityInstance: number;
   readonly sensorType: number;
-  /** 01h threshold, 02h to 0Ch generic, 6Fh depends on the sensor type, 70h to 7Fh OEM. */
+  /** 01h threshold, 02h to 0Ch generic, 6Fh sensor-specific, 70h to 7Fh OEM. */
   readonly eventReadingType: number;
-  /** Discrete sensors: readable states. Threshold sensors: readable thresholds in the order of `thresholdNames`. */
+  /** Bit mask of the readable states or, for a threshold sensor, thresholds (in the order of `thresholdNames`). */
   readonly readableMask: number;
-  readonly analog?: Analog;
+  readonly analog?: AnalogParameters;
   /** Raw thresholds stored in the record. The current thresholds of the sensor can differ. */
   readonly rawThresholds?: Readonly<Record<ThresholdName, number>>;
 }
 
-/** Fields of all sensor records. The event/reading type is the byte after the sensor type. */
+/** Decodes the fields that all sensor records have. The event/reading type is the byte after the sensor type. */
 const decodeCommon = (record: Buffer, nameOffset: number, typeOffset: number, readableMask: number): Sensor => ({
   ownerId: record.readUInt8(5),
   lun: record.readUInt8(6) & 0x03,
@@ -34,13 +34,13 @@ const decodeCommon = (record: Buffer, nameOffset: number, typeOffset: number, re
   number: record.readUInt8(7),
   entityId: record.readUInt8(8),
   entityInstance: record.readUInt8(9),
-  name: decodeTypedString(record, nameOffset),
+  name: decodeRecordName(record, nameOffset),
   sensorType: record.readUInt8(typeOffset),
   eventReadingType: record.readUInt8(typeOffset + 1),
   readableMask,
 });
 
-export function decodeFull(record: Buffer): Sensor {
+export function decodeFullSensor(record: Buffer): Sensor {
   const sensor = decodeCommon(record, 47, 12, record.readUInt16LE(18));
   const analog = decodeAnalog(record);
   if (!analog) return sensor;
@@ -59,22 +59,22 @@ function decodeAnalog(record: Buffer) {
     linearization: record.readUInt8(23) & 0x7f,
     baseUnit: record.readUInt8(21),
     modifierUnit: record.readUInt8(22),
-    /** 0 none, 1 base / modifier, 2 base · modifier. */
+    /** How the two units combine: 0 base unit only, 1 base / modifier, 2 base · modifier. */
     modifierUse: (units >> 1) & 0x03,
-    /** 0 none, then per microsecond, millisecond, second, minute, hour, day. */
+    /** 0 no rate, 1 to 6 per microsecond, millisecond, second, minute, hour, day. */
     rate: (units >> 3) & 0x07,
     isPercent: (units & 0x01) !== 0,
   };
 }
 
-export const decodeCompact = (record: Buffer): Sensor[] =>
-  expandShared(decodeCommon(record, 31, 12, record.readUInt16LE(18)), record.readUInt8(23), record.readUInt8(24));
+export const decodeCompactSensors = (record: Buffer): Sensor[] =>
+  expandRecord(decodeCommon(record, 31, 12, record.readUInt16LE(18)), record.readUInt8(23), record.readUInt8(24));
 
-export const decodeEventOnly = (record: Buffer): Sensor[] =>
-  expandShared(decodeCommon(record, 16, 10, 0), record.readUInt8(12), record.readUInt8(13));
+export const decodeEventOnlySensors = (record: Buffer): Sensor[] =>
+  expandRecord(decodeCommon(record, 16, 10, 0), record.readUInt8(12), record.readUInt8(13));
 
-/** Expands a shared record (§43.2) to sensors with consecutive numbers, whose names end with a number or letter. */
-function expandShared(sensor: Sensor, sharing: number, modifier: number): Sensor[] {
+/** One record can describe several sensors (§43.2). They get consecutive numbers and a name suffix each. */
+function expandRecord(sensor: Sensor, sharing: number, modifier: number): Sensor[] {
   const count = sharing & 0x0f;
   if (count <= 1) return [sensor];
   const usesLetters = ((sharing >> 4) & 0x03) === 1;
@@ -83,10 +83,10 @@ function expandShared(sensor: Sensor, sharing: number, modifier: number): Sensor
     ...sensor,
     number: (sensor.number + index) & 0xff,
     entityInstance: sensor.entityInstance + ((modifier & 0x80) !== 0 ? index : 0),
-    name: `${sensor.name}${usesLetters ? letters(firstSuffix + index) : firstSuffix + index}`,
+    name: `${sensor.name}${usesLetters ? letterSuffix(firstSuffix + index) : firstSuffix + index}`,
   }));
 }
 
 /** 0 is A, 25 is Z, 26 is AA. */
-const letters = (index: number): string =>
-  (index >= 26 ? letters(Math.floor(index / 26) - 1) : '') + String.fromCharCode(0x41 + (index % 26));
+const letterSuffix = (index: number): string =>
+  (index >= 26 ? letterSuffix(Math.floor(index / 26) - 1) : '') + String.fromCharCode(0x41 + (index % 26));

@@ -1,46 +1,46 @@
 import type { SelEntry } from './sel.ts';
 
-/** Entries with the same kind and severity. */
+/** Number of entries in the system event log (SEL) that have the same kind and severity. */
 export interface SelGroup extends Pick<SelEntry, 'kind' | 'severity'> {
   readonly entries: number;
 }
 
 /**
- * Kind and severity of the entries in a log, oldest first, because a full log overwrites its oldest entries. Stores one
- * byte per entry, because a thousand boards can have thousands of entries each.
+ * Stores the kind and severity of each log entry. The order is kept, because a full log overwrites its oldest entries.
+ * Uses one byte per entry, because a thousand boards can have thousands of entries each.
  */
 export class SelContents {
-  /** The byte of an entry is an index into this list. There are fewer than 256 combinations. */
+  /** Each entry is stored as an index into this list. One byte is enough, as there are fewer than 256 combinations. */
   readonly #groups: Pick<SelEntry, 'kind' | 'severity'>[] = [];
-  #older = Buffer.alloc(0);
-  #newer = Buffer.alloc(0);
+  #olderEntries = Buffer.alloc(0);
+  #newerEntries = Buffer.alloc(0);
 
   /** Adds an entry that was written after the log was first read. */
   addNewer(entry: SelEntry): void {
-    this.#newer = Buffer.concat([this.#newer, this.#encode(entry)]);
+    this.#newerEntries = Buffer.concat([this.#newerEntries, this.#encode(entry)]);
   }
 
   /** Adds an entry that already existed when the log was first read. Must be called in the order of the log. */
   addOlder(entry: SelEntry): void {
-    this.#older = Buffer.concat([this.#older, this.#encode(entry)]);
+    this.#olderEntries = Buffer.concat([this.#olderEntries, this.#encode(entry)]);
   }
 
   clearOlder(): void {
-    this.#older = Buffer.alloc(0);
+    this.#olderEntries = Buffer.alloc(0);
   }
 
   clear(): void {
     this.clearOlder();
-    this.#newer = Buffer.alloc(0);
+    this.#newerEntries = Buffer.alloc(0);
   }
 
   /** Counts the last `size` entries by group, and drops earlier entries, which the BMC has overwritten. */
-  group(size: number): readonly SelGroup[] {
-    const all = Buffer.concat([this.#older, this.#newer]);
-    this.#older = all.subarray(Math.max(0, all.length - size));
-    this.#newer = Buffer.alloc(0);
+  countLatest(size: number): readonly SelGroup[] {
+    const allEntries = Buffer.concat([this.#olderEntries, this.#newerEntries]);
+    this.#olderEntries = allEntries.subarray(Math.max(0, allEntries.length - size));
+    this.#newerEntries = Buffer.alloc(0);
     const counts = this.#groups.map(() => 0);
-    for (const index of this.#older) counts[index] = (counts[index] ?? 0) + 1;
+    for (const index of this.#olderEntries) counts[index] = (counts[index] ?? 0) + 1;
     const groups = this.#groups.map((group, index) => ({ ...group, entries: counts[index] ?? 0 }));
     return groups.filter(({ entries }) => entries > 0);
   }

@@ -6,49 +6,50 @@ import { CompletionError, completionCodes } from './status.ts';
 
 /** If the log has more entries than this at the first read, the counters start at 0 and only count later entries. */
 const MAX_COUNTED_AT_START = 64;
-/** Maximum number of new entries per call, because a slow BMC needs half a minute for a full log. */
-const NEWER_PER_CALL = 64;
-/** Maximum number of older entries per call. A log of 8,191 entries takes 64 calls. */
-const OLDER_PER_CALL = 128;
-/** Number of ids that are tried after an unreadable entry. */
-const MAX_GAP = 16;
+/** Limits the new entries per call of `read`, because a slow BMC needs half a minute for a full log. */
+const MAX_NEWER_PER_READ = 64;
+/** Limits the older entries (see `SelReader`) per call of `read`. A log of 8,191 entries takes 64 calls. */
+const MAX_OLDER_PER_READ = 128;
+/** Number of following ids to try when searching for the entry after an unreadable one. */
+const MAX_ID_GAP = 16;
 
 type StoredEntry = Awaited<ReturnType<typeof readEntry>>;
 export type SelState = Awaited<ReturnType<SelReader['read']>>;
 
 /**
- * Reads the system event log (SEL) without ever clearing it. Each call reads the log's state, and any new entries. The
- * counters restart when another program clears the log. If the log is long at the first read, its existing (older)
- * entries are read over several calls and not counted, because they would look like new events.
+ * Reads the system event log (SEL) without ever clearing it. `read` fetches the log's state and any new entries. The
+ * counters restart when another program clears the log. If the log is long at the first read, its existing ("older")
+ * entries are fetched over several reads. They are not counted, because they would look like new events.
  */
 export class SelReader {
   readonly #counts = new Map<string, number>();
   readonly #contents = new SelContents();
   #previousInfo: SelInfo | undefined;
-  /** State of the log when its end was last reached. */
-  #completeInfo: SelInfo | undefined;
+  /** State of the log when the reader last reached its end. */
+  #caughtUpInfo: SelInfo | undefined;
   #lastId = 0;
   #lastRecord: Buffer | undefined;
-  /** Next and last id of the older entries; undefined after they were read. */
-  #older: { next: number; readonly last: number } | undefined;
+  /** Ids of the next and the last older entry to read. Undefined if none are left. */
+  #unreadOlder: { next: number; readonly last: number } | undefined;
 
   /**
-   * Returns `counts`, the number of events by kind since the log was cleared, without deassertions, and `held`, the
-   * current entries. `counts` is missing until the end of the log is first reached, `held` while entries are unread.
-   * @param createOlderAsk returns an `Ask` with a timeout for older entries; after a timeout, the next call continues
+   * In the result, `counts` is the number of events by kind since the log was cleared, excluding deassertions. It is
+   * absent until the reader first reaches the end of the log. `held` is the number of entries that the log holds now,
+   * by kind and severity. It is absent while some entries are unread.
+   * @param createAskForOlder returns an `Ask` for older entries. If it times out, the next call continues.
    */
-  async read(ask: Ask, createOlderAsk = () => ask) {
+  async read(ask: Ask, createAskForOlder = () => ask) {
     const info = decodeSelInfo(await ask(getSelInfo));
     if (await this.#isCleared(ask, info)) this.#reset();
     this.#previousInfo = info;
-    if (!this.#completeInfo && info.entries > MAX_COUNTED_AT_START) await this.#skipToEnd(ask, info);
-    else if (this.#hasChanged(info) && (await this.#readNewer(ask, info))) this.#completeInfo = info;
-    if (this.#older) await this.#readOlder(createOlderAsk(), this.#older);
-    const isComplete = !this.#older && !this.#hasChanged(info);
+    if (!this.#caughtUpInfo && info.entries > MAX_COUNTED_AT_START) await this.#skipToEnd(ask, info);
+    else if (this.#hasChanged(info) && (await this.#readNewer(ask, info))) this.#caughtUpInfo = info;
+    if (this.#unreadOlder) await this.#readOlder(createAskForOlder(), this.#unreadOlder);
+    const isComplete = !this.#unreadOlder && !this.#hasChanged(info);
     return {
       info,
-      ...(this.#completeInfo ? { counts: new Map(this.#counts) } : {}),
-      ...(isComplete ? { held: this.#contents.group(info.entries) } : {}),
+      ...(this.#caughtUpInfo ? { counts: new Map(this.#counts) } : {}),
+      ...(isComplete ? { held: this.#contents.countLatest(info.entries) } : {}),
     };
   }
 
@@ -73,13 +74,13 @@ export class SelReader {
   #reset(): void {
     this.#lastId = 0;
     this.#lastRecord = undefined;
-    this.#older = undefined;
+    this.#unreadOlder = undefined;
     this.#counts.clear();
     this.#contents.clear();
   }
 
   #hasChanged({ entries, lastAddition, lastErasure }: SelInfo): boolean {
-    const known = this.#completeInfo;
+    const known = this.#caughtUpInfo;
     return known?.entries !== entries || known.lastAddition !== lastAddition || known.lastErasure !== lastErasure;
   }
 
@@ -89,14 +90,14 @@ export class SelReader {
     let id = 0;
     if (this.#lastId !== 0) {
       const last = await this.#get(ask, this.#lastId);
-      if (!last) return this.#continueWithoutLast(ask, info);
+      if (!last) return this.#handleMissingLastEntry(ask, info);
       if (isLast(last, this.#lastId)) return true;
       id = last.next;
     }
-    for (let count = 0; count < NEWER_PER_CALL; count++) {
-      const stored = await this.#find(ask, id);
+    for (let count = 0; count < MAX_NEWER_PER_READ; count++) {
+      const stored = await this.#findReadable(ask, id);
       if (!stored) return true;
-      this.#count(stored.entry);
+      this.#addNewEntry(stored.entry);
       this.#lastId = stored.entry.recordId;
       this.#lastRecord = stored.record;
       if (isLast(stored, id)) return true;
@@ -106,10 +107,10 @@ export class SelReader {
   }
 
   /**
-   * Called if the last known entry is gone. If the log has free space, it was cleared, and all its entries are new. If
-   * it is full, the entry was overwritten, and the reader skips to the end to avoid counting entries twice.
+   * If the log has free space, it was cleared, and all its entries are new. If it is full, the last known entry was
+   * overwritten, and the reader skips to the end to avoid counting entries twice.
    */
-  async #continueWithoutLast(ask: Ask, info: SelInfo): Promise<boolean> {
+  async #handleMissingLastEntry(ask: Ask, info: SelInfo): Promise<boolean> {
     if (info.freeBytes > 0) {
       this.#reset();
       return this.#readNewer(ask, info);
@@ -124,14 +125,14 @@ export class SelReader {
     const last = await this.#get(ask, SEL_END);
     this.#lastId = last?.entry.recordId ?? 0;
     this.#lastRecord = last?.record;
-    this.#older = { next: 0, last: this.#lastId };
-    this.#completeInfo = info;
+    this.#unreadOlder = { next: 0, last: this.#lastId };
+    this.#caughtUpInfo = info;
   }
 
   async #readOlder(ask: Ask, older: { next: number; readonly last: number }): Promise<void> {
     try {
-      for (let count = 0; count < OLDER_PER_CALL; count++) {
-        const stored = await this.#find(ask, older.next);
+      for (let count = 0; count < MAX_OLDER_PER_READ; count++) {
+        const stored = await this.#findReadable(ask, older.next);
         if (!stored) {
           // A full log has overwritten the next entry, so reading starts again at the first one.
           older.next = 0;
@@ -140,7 +141,7 @@ export class SelReader {
         }
         this.#contents.addOlder(stored.entry);
         if (stored.entry.recordId === older.last || isLast(stored, older.next)) {
-          this.#older = undefined;
+          this.#unreadOlder = undefined;
           return;
         }
         older.next = stored.next;
@@ -160,9 +161,9 @@ export class SelReader {
   }
 
   /** Returns the entry with this id, or the next readable one. */
-  async #find(ask: Ask, id: number): Promise<StoredEntry | undefined> {
+  async #findReadable(ask: Ask, id: number): Promise<StoredEntry | undefined> {
     let timeouts = 0;
-    for (let candidate = id; candidate <= id + MAX_GAP && candidate < SEL_END; candidate++) {
+    for (let candidate = id; candidate <= id + MAX_ID_GAP && candidate < SEL_END; candidate++) {
       try {
         return await readEntry(ask, candidate);
       } catch (error) {
@@ -173,7 +174,7 @@ export class SelReader {
     return undefined;
   }
 
-  #count(entry: SelEntry): void {
+  #addNewEntry(entry: SelEntry): void {
     this.#contents.addNewer(entry);
     if (!entry.isDeassertion) this.#counts.set(entry.kind, (this.#counts.get(entry.kind) ?? 0) + 1);
   }

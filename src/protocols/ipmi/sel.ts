@@ -1,10 +1,10 @@
 import { SourceError } from '../../engine/errors.ts';
-import { eventStates, isAmbiguous, type Severity, sensorTypeName } from './event-states.ts';
+import { eventStates, isBoardSpecific, type Severity, sensorTypeName } from './event-states.ts';
 import { type IpmiRequest, netFns } from './message.ts';
 
 export interface SelEntry {
   readonly recordId: number;
-  /** Type of the sensor; `oem` for other events. */
+  /** Name of the sensor type, or `oem` if the record type or sensor type is not a standard one. */
   readonly kind: string;
   /** Whether the event reports the end of a state. */
   readonly isDeassertion: boolean;
@@ -21,13 +21,13 @@ export const getSelInfo: IpmiRequest = { netFn: netFns.storage, command: 0x40 };
 
 export type SelInfo = Readonly<ReturnType<typeof decodeSelInfo>>;
 
-/** Response of Get SEL Info (IPMI 2.0 §31.2). */
+/** Decodes the response to Get SEL Info (IPMI 2.0 §31.2), which describes the system event log (SEL). */
 export function decodeSelInfo(data: Buffer) {
   if (data.length < 14) throw new SourceError('protocol', 'Get SEL Info: the response is too short');
   return {
     entries: data.readUInt16LE(1),
     freeBytes: data.readUInt16LE(3),
-    /** In seconds. Only used to detect changes, because the BMC's clock can be wrong. */
+    /** Timestamps in seconds. Only used to detect changes, because the BMC's clock can be wrong. */
     lastAddition: data.readUInt32LE(5),
     lastErasure: data.readUInt32LE(9),
     hasOverflowed: (data.readUInt8(13) & 0x80) !== 0,
@@ -38,23 +38,23 @@ export const getSelTime: IpmiRequest = { netFn: netFns.storage, command: 0x48 };
 
 /** Times up to this value are relative to the start of the BMC, and FFFFFFFFh means unspecified (IPMI 2.0 §37). */
 const LAST_RELATIVE_TIME = 0x20000000;
-const NO_TIME = 0xffffffff;
+const UNSPECIFIED_TIME = 0xffffffff;
 
-/** Response of Get SEL Time (§31.10) in seconds since the epoch; undefined if the clock was never set. */
+/** Decodes Get SEL Time (§31.10). Returns seconds since the epoch, or undefined if the clock was never set. */
 export function decodeSelTime(data: Buffer): number | undefined {
   if (data.length < 4) throw new SourceError('protocol', 'Get SEL Time: the response is too short');
   const seconds = data.readUInt32LE(0);
-  return seconds <= LAST_RELATIVE_TIME || seconds === NO_TIME ? undefined : seconds;
+  return seconds <= LAST_RELATIVE_TIME || seconds === UNSPECIFIED_TIME ? undefined : seconds;
 }
 
-/** Reads a complete entry, which needs no reservation (§31.5). Id 0 is the first one, FFFFh the last. */
+/** Requests a whole entry, so no reservation is needed (§31.5). Id 0 is the first entry, and FFFFh the last. */
 export const getSelEntry = (recordId: number): IpmiRequest => ({
   netFn: netFns.storage,
   command: 0x43,
   data: [0, 0, recordId & 0xff, recordId >> 8, 0, 0xff],
 });
 
-/** Response of Get SEL Entry: id of the next entry, and the record (§32). */
+/** Decodes the response to Get SEL Entry: the id of the next entry, and the record (§32). */
 export function decodeSelEntry(data: Buffer): { next: number; entry: SelEntry } {
   if (data.length < 18) throw new SourceError('protocol', 'Get SEL Entry: the response is too short');
   return { next: data.readUInt16LE(0), entry: decodeRecord(data.subarray(2, 18)) };
@@ -74,15 +74,15 @@ function decodeRecord(record: Buffer): SelEntry {
   return { recordId, kind: sensorTypeName(sensorType), sensorNumber: record.readUInt8(11), ...event, severity };
 }
 
-const THRESHOLD = 1;
-/** Severities of threshold events (§42.1). Each has two offsets. Offsets 0 to 5 are lower, 6 to 11 upper thresholds. */
+const THRESHOLD_EVENT_TYPE = 1;
+/** Each severity has two event offsets (§42.1). Offsets 0 to 5 are for lower thresholds, and 6 to 11 for upper ones. */
 const thresholdSeverities: readonly Severity[] = ['noncritical', 'critical', 'nonrecoverable'];
 
 /** Severity of an assertion event. */
 function severityOf(event: { eventReadingType: number; offset: number }, sensorType: number): Severity | undefined {
   const { eventReadingType, offset } = event;
-  if (eventReadingType === THRESHOLD) return thresholdSeverities[Math.floor(offset / 2) % 3];
-  if (isAmbiguous(eventReadingType)) return undefined;
+  if (eventReadingType === THRESHOLD_EVENT_TYPE) return thresholdSeverities[Math.floor(offset / 2) % 3];
+  if (isBoardSpecific(eventReadingType)) return undefined;
   const state = eventStates(eventReadingType, sensorType)[offset];
   return state && (state.severity ?? 'ok');
 }

@@ -1,7 +1,7 @@
 import { codeOf, SourceError } from '../../engine/errors.ts';
 import { convertRaw, decodeFactors, isNonLinear } from './conversion.ts';
 import { netFns } from './message.ts';
-import { type Ask, RECORD_ATTEMPTS } from './sdr-repository.ts';
+import { type Ask, MAX_READ_ATTEMPTS } from './sdr-repository.ts';
 import { type Sensor, type ThresholdName, thresholdNames } from './sdr-sensor.ts';
 import { CompletionError, completionCodes } from './status.ts';
 
@@ -10,7 +10,7 @@ export interface SensorValue {
   readonly isAvailable: boolean;
   /** In the sensor's unit; only for analogue sensors. */
   readonly value?: number;
-  /** Threshold sensors: crossed thresholds in the order of `thresholdNames`. Discrete sensors: bit n is offset n. */
+  /** Bit mask of the crossed thresholds (in the order of `thresholdNames`), or of the active `eventStates`. */
   readonly states?: number;
 }
 
@@ -24,8 +24,8 @@ export interface ReadOptions {
 const GET_FACTORS = 0x23;
 const GET_THRESHOLDS = 0x27;
 const GET_READING = 0x2d;
-const THRESHOLD = 0x01;
-const THRESHOLD_BITS = 0x3f;
+const THRESHOLD_READING_TYPE = 0x01;
+const THRESHOLD_MASK = 0x3f;
 /** Completion codes for a sensor that exists but has no reading. */
 const noReadingCodes: ReadonlySet<number> = new Set([
   completionCodes.notPresent,
@@ -33,11 +33,11 @@ const noReadingCodes: ReadonlySet<number> = new Set([
   completionCodes.notInThisState,
 ]);
 
-export const isThresholdSensor = ({ eventReadingType }: Sensor): boolean => eventReadingType === THRESHOLD;
+export const isThresholdSensor = ({ eventReadingType }: Sensor): boolean => eventReadingType === THRESHOLD_READING_TYPE;
 
 /**
- * Response of Get Sensor Reading (IPMI 2.0 §35.14), two to four bytes. Value and states are invalid if the sensor is
- * unavailable. Some BMCs omit the states.
+ * Decodes the response to Get Sensor Reading (IPMI 2.0 §35.14), which has two to four bytes. `raw` and `states` are
+ * invalid if the sensor is unavailable. Some BMCs omit the states.
  */
 export function decodeSensorReading(data: Buffer) {
   if (data.length < 2) throw new SourceError('protocol', 'Get Sensor Reading: the response is too short');
@@ -50,7 +50,7 @@ export function decodeSensorReading(data: Buffer) {
   };
 }
 
-/** Response of Get Sensor Thresholds (§35.9): a mask of readable thresholds, and a raw byte for each. */
+/** Decodes the response to Get Sensor Thresholds (§35.9): a mask of readable thresholds, and a raw byte for each. */
 export function decodeThresholds(data: Buffer): Thresholds {
   if (data.length < 7) throw new SourceError('protocol', 'Get Sensor Thresholds: the response is too short');
   const thresholds = thresholdNames.map((name, index) => [name, data.readUInt8(1 + index)]);
@@ -59,20 +59,20 @@ export function decodeThresholds(data: Buffer): Thresholds {
 
 /** Reads a sensor (IPMI 2.0 §35.14) and converts its value. */
 export async function readSensor(ask: Ask, sensor: Sensor, options: ReadOptions = {}): Promise<SensorValue> {
-  const data = await readAvailable(ask(request(sensor, GET_READING)));
+  const data = await catchNoReading(ask(sensorRequest(sensor, GET_READING)));
   if (!data) return { isAvailable: false };
   const { isAvailable, isScanning, raw, states: rawStates } = decodeSensorReading(data);
   if (!isAvailable || (!isScanning && !options.ignoreScanningDisabled)) return { isAvailable: false };
   const value = await convert(ask, sensor, raw);
-  const states = rawStates !== undefined && isThresholdSensor(sensor) ? rawStates & THRESHOLD_BITS : rawStates;
-  // Without object spread, so that all results share a hidden class in V8.
+  const states = rawStates !== undefined && isThresholdSensor(sensor) ? rawStates & THRESHOLD_MASK : rawStates;
+  // Avoids object spread, so that all results share a hidden class in V8.
   if (value === undefined) return states === undefined ? { isAvailable: true } : { isAvailable: true, states };
   return states === undefined ? { isAvailable: true, value } : { isAvailable: true, value, states };
 }
 
-/** Reads the thresholds of a sensor (§35.9) and converts them. Falls back to the readable thresholds of its record. */
+/** Reads the thresholds of a sensor (§35.9) and converts them. Falls back to the values in its sensor data record. */
 export async function readThresholds(ask: Ask, sensor: Sensor): Promise<Thresholds> {
-  if (!isThresholdSensor(sensor) || !sensor.analog || (sensor.readableMask & THRESHOLD_BITS) === 0) return {};
+  if (!isThresholdSensor(sensor) || !sensor.analog || (sensor.readableMask & THRESHOLD_MASK) === 0) return {};
   const thresholds: Partial<Record<string, number>> = {};
   for (const [name, raw] of Object.entries(await readRawThresholds(ask, sensor))) {
     const value = await convert(ask, sensor, raw);
@@ -83,16 +83,16 @@ export async function readThresholds(ask: Ask, sensor: Sensor): Promise<Threshol
 
 async function readRawThresholds(ask: Ask, sensor: Sensor): Promise<Thresholds> {
   try {
-    return decodeThresholds(await ask({ ...request(sensor, GET_THRESHOLDS), attempts: RECORD_ATTEMPTS }));
+    return decodeThresholds(await ask({ ...sensorRequest(sensor, GET_THRESHOLDS), attempts: MAX_READ_ATTEMPTS }));
   } catch (error) {
     // A sensor without readable thresholds can still have a reading.
     if (!(error instanceof CompletionError) && codeOf(error) !== 'timeout') throw error;
-    const recorded = Object.entries(sensor.rawThresholds ?? {});
-    return Object.fromEntries(recorded.filter((_, index) => (sensor.readableMask >> index) & 1));
+    const storedThresholds = Object.entries(sensor.rawThresholds ?? {});
+    return Object.fromEntries(storedThresholds.filter((_, index) => (sensor.readableMask >> index) & 1));
   }
 }
 
-/** Also true for discrete sensors with a unit and a slope, which the HP DL380 G7 has. */
+/** Also true for a discrete sensor with a unit and a nonzero factor M. The HP DL380 G7 has such sensors. */
 export const hasAnalogValue = (sensor: Sensor): boolean => {
   const { analog } = sensor;
   return analog !== undefined && (isThresholdSensor(sensor) || (analog.baseUnit !== 0 && analog.factors.m !== 0));
@@ -103,12 +103,12 @@ async function convert(ask: Ask, sensor: Sensor, raw: number): Promise<number | 
   if (!analog || !hasAnalogValue(sensor)) return undefined;
   const { format, linearization } = analog;
   if (!isNonLinear(linearization)) return convertRaw(raw, format, analog.factors, linearization);
-  const data = await ask(request(sensor, GET_FACTORS, raw));
+  const data = await ask(sensorRequest(sensor, GET_FACTORS, raw));
   if (data.length < 7) throw new SourceError('protocol', 'Get Sensor Reading Factors: the response is too short');
   return convertRaw(raw, format, decodeFactors(data.subarray(1, 7)), linearization);
 }
 
-const request = ({ lun, number }: Sensor, command: number, ...parameters: number[]) => ({
+const sensorRequest = ({ lun, number }: Sensor, command: number, ...parameters: number[]) => ({
   netFn: netFns.sensor,
   command,
   lun,
@@ -116,7 +116,7 @@ const request = ({ lun, number }: Sensor, command: number, ...parameters: number
 });
 
 /** Returns undefined if the BMC reports that the sensor has no reading. */
-async function readAvailable(response: Promise<Buffer>): Promise<Buffer | undefined> {
+async function catchNoReading(response: Promise<Buffer>): Promise<Buffer | undefined> {
   try {
     return await response;
   } catch (error) {

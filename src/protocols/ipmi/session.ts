@@ -1,11 +1,11 @@
 import { SourceError } from '../../engine/errors.ts';
 import { getDeviceId } from './device-id.ts';
 import type { EstablishedSession } from './handshake.ts';
-import { closeSession, decodeResponse, encodeRequest, type IpmiRequest } from './message.ts';
-import { isAuthentic, open, seal } from './packet-cipher.ts';
+import { closeSessionRequest, decodeResponse, encodeRequest, type IpmiRequest } from './message.ts';
+import { decryptPacket, encryptPacket, isAuthentic } from './packet-cipher.ts';
 import { decodeRmcpPlus, payloadTypes } from './rmcp.ts';
 import { SequenceWindow } from './sequence-window.ts';
-import { CompletionError, completionCodes, nameCommand } from './status.ts';
+import { CompletionError, completionCodes, formatCommand } from './status.ts';
 import { type DropReason, type RetryPolicy, responseTimeoutMs, type Wire } from './wire.ts';
 
 /** A queued or sent request. */
@@ -15,11 +15,11 @@ interface Call {
   readonly resolve: (data: Buffer) => void;
   readonly reject: (error: unknown) => void;
   readonly retry: RetryPolicy;
-  /** Whether a timeout ends the session. */
-  readonly isProbe: boolean;
+  /** True for the probe and for Close Session. These calls skip the queue, and their timeout ends the session. */
+  readonly isControl: boolean;
   attempts: number;
   sequence: number;
-  /** Number of responses in the session when the request was first sent. */
+  /** Number of responses that the session had received when this request was first sent. */
   responsesBefore: number;
   timer: NodeJS.Timeout | undefined;
 }
@@ -28,37 +28,38 @@ interface Call {
 interface AbortListener {
   readonly signal: AbortSignal;
   readonly onAbort: () => void;
-  calls: number;
+  callCount: number;
 }
 
-const SEQUENCES = 64;
+const SEQUENCE_COUNT = 64;
 const initialCallState = { attempts: 0, sequence: -1, responsesBefore: 0, timer: undefined };
-/** If the response to Open Session takes longer, the BMC gets one request at a time. */
+/** If the response to Open Session takes longer, the session sends only one request at a time. */
 const SLOW_ROUND_TRIP_MS = 250;
 const closeRetry: RetryPolicy = { attempts: 2, firstMs: 400, growth: 1 };
 
 /**
  * An authenticated session with a queue and at most `window` active requests. A retransmission has the same request
- * sequence and a new session sequence (IPMI 2.0 §6.12.8). BMCs ignore packets of unknown sessions. So if a request
- * times out and nothing else has arrived, the session probes with Get Device ID, and ends if the probe times out too.
+ * sequence number and a new session sequence number (IPMI 2.0 §6.12.8). BMCs ignore packets of unknown sessions, so a
+ * timeout can mean that the session is lost. If no other response has arrived, the session sends Get Device ID as a
+ * probe, and ends if the probe times out too.
  */
 export class Session {
   readonly #wire: Wire;
   readonly #established: EstablishedSession;
   readonly #retry: RetryPolicy;
-  readonly #window: number;
-  readonly #received = new SequenceWindow();
+  readonly #maxActiveCalls: number;
+  readonly #replayWindow = new SequenceWindow();
   readonly #queue: Call[] = [];
   /** Active calls by request sequence. Not a Map, because V8 retains the old tables of a Map that changes often. */
-  readonly #active = new Array<Call | undefined>(SEQUENCES).fill(undefined);
+  readonly #activeCalls = new Array<Call | undefined>(SEQUENCE_COUNT).fill(undefined);
   #activeCount = 0;
   readonly #abortListeners: AbortListener[] = [];
-  /** Sequences of retried or aborted requests. Reused as late as possible, because a response can still arrive. */
+  /** Sequence numbers of retried or aborted requests. Reused as late as possible, as a response may still arrive. */
   readonly #avoidedSequences = new Set<number>();
-  #sent = 0;
-  #responses = 0;
+  #sessionSequence = 0;
+  #responseCount = 0;
   #nextSequence = 0;
-  #ended: SourceError | undefined;
+  #endError: SourceError | undefined;
   #probe: Promise<unknown> | undefined;
 
   constructor(wire: Wire, established: EstablishedSession, options: { retry: RetryPolicy; window: number }) {
@@ -66,7 +67,7 @@ export class Session {
     this.#established = established;
     const { roundTripMs } = established;
     this.#retry = { ...options.retry, firstMs: Math.max(options.retry.firstMs, 2 * roundTripMs) };
-    this.#window = roundTripMs > SLOW_ROUND_TRIP_MS ? 1 : options.window;
+    this.#maxActiveCalls = roundTripMs > SLOW_ROUND_TRIP_MS ? 1 : options.window;
     wire.listen(
       (datagram) => {
         const dropReason = this.#receive(datagram);
@@ -76,9 +77,9 @@ export class Session {
     );
   }
 
-  /** Reason why the session has ended. */
-  get ended(): SourceError | undefined {
-    return this.#ended;
+  /** The error that ended the session. Undefined while it is open. */
+  get endError(): SourceError | undefined {
+    return this.#endError;
   }
 
   /** Returns the data of the response. Rejects with `CompletionError` if the BMC returns an error code. */
@@ -86,43 +87,43 @@ export class Session {
     return this.#enqueue(request, signal, this.#retry, false);
   }
 
-  #enqueue(request: IpmiRequest, signal: AbortSignal, retry: RetryPolicy, isProbe: boolean): Promise<Buffer> {
+  #enqueue(request: IpmiRequest, signal: AbortSignal, retry: RetryPolicy, isControl: boolean): Promise<Buffer> {
     return new Promise((resolve, reject) => {
-      if (this.#ended) return reject(this.#ended);
+      if (this.#endError) return reject(this.#endError);
       if (signal.aborted) return reject(abortError(signal));
-      this.#listenTo(signal);
-      const call: Call = { request, signal, resolve, reject, retry, isProbe, ...initialCallState };
-      if (isProbe) this.#queue.unshift(call);
+      this.#addAbortListener(signal);
+      const call: Call = { request, signal, resolve, reject, retry, isControl, ...initialCallState };
+      if (isControl) this.#queue.unshift(call);
       else this.#queue.push(call);
       this.#sendQueued();
     });
   }
 
-  /** Closes the session at the BMC, which frees its entry at once, and then the socket. */
+  /** Sends Close Session, so that the BMC frees the session's slot at once. Then closes the socket. */
   async close(): Promise<void> {
-    if (this.#ended) return;
-    const request = closeSession(this.#established.bmcSessionId);
+    if (this.#endError) return;
+    const request = closeSessionRequest(this.#established.bmcSessionId);
     const closing = this.#enqueue(request, new AbortController().signal, closeRetry, true).catch(() => {});
-    for (const call of this.#calls()) if (call.request !== request) this.#reject(call, closedError());
+    for (const call of this.#allCalls()) if (call.request !== request) this.#reject(call, closedError());
     await closing;
     this.end(closedError());
   }
 
   /** Rejects all calls and closes the socket without a request to the BMC. */
   end(error: SourceError): void {
-    if (this.#ended) return;
-    this.#ended = error;
+    if (this.#endError) return;
+    this.#endError = error;
     this.#wire.close();
-    for (const call of this.#calls()) this.#reject(call, error);
+    for (const call of this.#allCalls()) this.#reject(call, error);
   }
 
   #sendQueued(): void {
-    while (!this.#ended && this.#activeCount < this.#window) {
+    while (!this.#endError && this.#activeCount < this.#maxActiveCalls) {
       const call = this.#queue.shift();
       if (!call) return;
       call.sequence = this.#takeSequence();
-      call.responsesBefore = this.#responses;
-      this.#active[call.sequence] = call;
+      call.responsesBefore = this.#responseCount;
+      this.#activeCalls[call.sequence] = call;
       this.#activeCount++;
       this.#sendCall(call);
     }
@@ -136,21 +137,24 @@ export class Session {
 
   #send(request: IpmiRequest, sequence: number): void {
     const { bmcSessionId, keys } = this.#established;
-    this.#sent = (this.#sent % 0xffff_ffff) + 1;
-    this.#wire.send(seal(keys, bmcSessionId, this.#sent, encodeRequest(request, sequence)));
+    this.#sessionSequence = (this.#sessionSequence % 0xffff_ffff) + 1;
+    this.#wire.send(encryptPacket(keys, bmcSessionId, this.#sessionSequence, encodeRequest(request, sequence)));
   }
 
   #onTimeout(call: Call): void {
-    if (mayRepeat(call)) {
+    if (mayRetry(call)) {
       this.#sendCall(call);
       return;
     }
-    const error = new SourceError('timeout', `${nameCommand(call.request)}: no response to ${call.attempts} attempts`);
-    if (call.isProbe) {
+    const error = new SourceError(
+      'timeout',
+      `${formatCommand(call.request)}: no response to ${call.attempts} attempts`,
+    );
+    if (call.isControl) {
       // Closes the session in case the BMC still receives requests and only its responses are lost.
-      this.#send(closeSession(this.#established.bmcSessionId), 0);
+      this.#send(closeSessionRequest(this.#established.bmcSessionId), 0);
       this.end(error);
-    } else if (this.#responses === call.responsesBefore) void this.#rejectAfterProbe(call, error);
+    } else if (this.#responseCount === call.responsesBefore) void this.#rejectAfterProbe(call, error);
     else this.#reject(call, error);
   }
 
@@ -164,7 +168,7 @@ export class Session {
         this.#probe = undefined;
       });
     await this.#probe;
-    call.reject(this.#ended ?? error);
+    call.reject(this.#endError ?? error);
     this.#sendQueued();
   }
 
@@ -177,12 +181,12 @@ export class Session {
     if (packet.sessionId === 0) return 'late';
     if (packet.sessionId !== consoleSessionId) return 'foreign';
     if (!isAuthentic(keys, packet)) return 'forged';
-    if (!this.#received.accept(packet.sessionSequence)) return 'duplicate';
-    const message = packet.payloadType === payloadTypes.ipmi ? open(keys, packet) : undefined;
+    if (!this.#replayWindow.accept(packet.sessionSequence)) return 'duplicate';
+    const message = packet.payloadType === payloadTypes.ipmi ? decryptPacket(keys, packet) : undefined;
     const response = message && decodeResponse(message);
     if (!response) return 'malformed';
-    this.#responses++;
-    const call = this.#active[response.sequence];
+    this.#responseCount++;
+    const call = this.#activeCalls[response.sequence];
     if (response.netFn - 1 !== call?.request.netFn || response.command !== call.request.command) return 'late';
     this.#settle(call, response.completionCode, response.data);
     return undefined;
@@ -191,9 +195,9 @@ export class Session {
   #settle(call: Call, completionCode: number, data: Buffer): void {
     // If the BMC is busy, the running timer retransmits the request.
     const isBusy = completionCode === completionCodes.busy || completionCode === completionCodes.timeout;
-    if (isBusy && mayRepeat(call)) return;
+    if (isBusy && mayRetry(call)) return;
     if (completionCode !== completionCodes.ok) {
-      this.#reject(call, new CompletionError(nameCommand(call.request), completionCode));
+      this.#reject(call, new CompletionError(formatCommand(call.request), completionCode));
       return;
     }
     this.#release(call);
@@ -207,15 +211,15 @@ export class Session {
     this.#sendQueued();
   }
 
-  #calls(): Call[] {
-    return [...this.#queue, ...this.#active.filter((call) => call !== undefined)];
+  #allCalls(): Call[] {
+    return [...this.#queue, ...this.#activeCalls.filter((call) => call !== undefined)];
   }
 
   #release(call: Call): void {
     clearTimeout(call.timer);
-    this.#stopListeningTo(call.signal);
-    if (this.#active[call.sequence] === call) {
-      this.#active[call.sequence] = undefined;
+    this.#releaseAbortListener(call.signal);
+    if (this.#activeCalls[call.sequence] === call) {
+      this.#activeCalls[call.sequence] = undefined;
       this.#activeCount--;
       if (call.attempts > 1 || call.signal.aborted) this.#avoidedSequences.add(call.sequence);
     } else {
@@ -228,40 +232,40 @@ export class Session {
    * Uses one listener for all calls with the same signal. In Node, a removed listener still references the next one, so
    * with one listener per call, an old listener would retain all later calls until the next full garbage collection.
    */
-  #listenTo(signal: AbortSignal): void {
+  #addAbortListener(signal: AbortSignal): void {
     const existing = this.#abortListeners.find((listener) => listener.signal === signal);
     if (existing) {
-      existing.calls++;
+      existing.callCount++;
       return;
     }
     const onAbort = () => {
-      for (const call of this.#calls()) if (call.signal === signal) this.#reject(call, abortError(signal));
+      for (const call of this.#allCalls()) if (call.signal === signal) this.#reject(call, abortError(signal));
     };
-    this.#abortListeners.push({ signal, onAbort, calls: 1 });
+    this.#abortListeners.push({ signal, onAbort, callCount: 1 });
     signal.addEventListener('abort', onAbort, { once: true });
   }
 
-  #stopListeningTo(signal: AbortSignal): void {
+  #releaseAbortListener(signal: AbortSignal): void {
     const index = this.#abortListeners.findIndex((listener) => listener.signal === signal);
     const listener = this.#abortListeners[index];
-    if (!listener || --listener.calls > 0) return;
+    if (!listener || --listener.callCount > 0) return;
     this.#abortListeners.splice(index, 1);
     signal.removeEventListener('abort', listener.onAbort);
   }
 
-  /** Returns the next unused request sequence that no late response can have. */
+  /** Returns the next request sequence number that is neither in use nor in `#avoidedSequences`. */
   #takeSequence(): number {
     const avoided = this.#avoidedSequences;
-    if (avoided.size >= SEQUENCES / 2) avoided.delete(avoided.values().next().value as number);
-    while (this.#active[this.#nextSequence] || avoided.has(this.#nextSequence))
-      this.#nextSequence = (this.#nextSequence + 1) % SEQUENCES;
+    if (avoided.size >= SEQUENCE_COUNT / 2) avoided.delete(avoided.values().next().value as number);
+    while (this.#activeCalls[this.#nextSequence] || avoided.has(this.#nextSequence))
+      this.#nextSequence = (this.#nextSequence + 1) % SEQUENCE_COUNT;
     const sequence = this.#nextSequence;
-    this.#nextSequence = (sequence + 1) % SEQUENCES;
+    this.#nextSequence = (sequence + 1) % SEQUENCE_COUNT;
     return sequence;
   }
 }
 
-const mayRepeat = ({ attempts, request, retry }: Call): boolean =>
+const mayRetry = ({ attempts, request, retry }: Call): boolean =>
   attempts < Math.min(retry.attempts, request.attempts ?? retry.attempts);
 
 const abortError = (signal: AbortSignal): SourceError =>

@@ -2,7 +2,7 @@ import { type ErrorCode, SourceError } from '../../engine/errors.ts';
 import type { IpmiRequest } from './message.ts';
 
 /** RMCP+ and RAKP message status codes (IPMI 2.0 §13.24, table 13-15). */
-const statuses: Readonly<Record<number, readonly [code: ErrorCode, meaning: string]>> = {
+const statusErrors: Readonly<Record<number, readonly [code: ErrorCode, meaning: string]>> = {
   1: ['unavailable', 'no free session: other programs leave sessions open, or too many clients use this BMC'],
   2: ['protocol', 'invalid session id'],
   3: ['protocol', 'invalid payload type'],
@@ -26,13 +26,13 @@ const statuses: Readonly<Record<number, readonly [code: ErrorCode, meaning: stri
 /** Whether the status rejects only this cipher suite, so that another suite may work. */
 export const isSuiteRefusal = (status: number): boolean => [4, 5, 16, 17].includes(status);
 
-/** Explains an error status during the handshake. */
-export function describeStatus(step: string, status: number): SourceError {
-  const [code, meaning] = statuses[status] ?? ['protocol', 'unknown status'];
+/** @param step name of the handshake message that the BMC rejected */
+export function statusToError(step: string, status: number): SourceError {
+  const [code, meaning] = statusErrors[status] ?? ['protocol', 'unknown status'];
   return new SourceError(code, `${step} rejected with status ${hex(status)}: ${meaning}`);
 }
 
-/** Completion codes (§5.2, table 5-2) that are handled separately. */
+/** Completion codes (§5.2, table 5-2) that the client checks for by name. */
 export const completionCodes = {
   ok: 0x00,
   busy: 0xc0,
@@ -49,7 +49,7 @@ export const completionCodes = {
   unspecified: 0xff,
 } as const;
 
-const completions: Readonly<Record<number, readonly [code: ErrorCode, meaning: string]>> = {
+const completionErrors: Readonly<Record<number, readonly [code: ErrorCode, meaning: string]>> = {
   192: ['unavailable', 'node busy'],
   193: ['unsupported', 'invalid command: this BMC does not support it'],
   194: ['unsupported', 'command not valid for this LUN'],
@@ -68,12 +68,12 @@ const completions: Readonly<Record<number, readonly [code: ErrorCode, meaning: s
   214: ['unsupported', 'sub-function disabled'],
 };
 
-/** The BMC returned an error code. */
+/** The BMC responded to a command with a completion code other than `ok`. */
 export class CompletionError extends SourceError {
   readonly completionCode: number;
 
   constructor(command: string, completionCode: number) {
-    const [code, meaning] = completions[completionCode] ?? ['protocol', 'unexpected error'];
+    const [code, meaning] = completionErrors[completionCode] ?? ['protocol', 'unexpected error'];
     super(code, `${command}: completion code ${hex(completionCode)}: ${meaning}`);
     this.completionCode = completionCode;
   }
@@ -81,5 +81,6 @@ export class CompletionError extends SourceError {
 
 const hex = (byte: number): string => `${byte.toString(16).padStart(2, '0').toUpperCase()}h`;
 
-/** For messages: `netFn 04h, command 2Dh`. */
-export const nameCommand = ({ netFn, command }: IpmiRequest): string => `netFn ${hex(netFn)}, command ${hex(command)}`;
+/** Identifies a command in error messages: `netFn 04h, command 2Dh`. */
+export const formatCommand = ({ netFn, command }: IpmiRequest): string =>
+  `netFn ${hex(netFn)}, command ${hex(command)}`;

@@ -6,7 +6,7 @@ interface DatagramHandlers {
   failure(error: Error): void;
 }
 
-/** Sends and receives datagrams of one BMC. */
+/** Exchanges datagrams with one BMC. */
 export interface DatagramTransport {
   send(datagram: Buffer): void;
   /** No handler is called afterwards. */
@@ -18,7 +18,7 @@ export type OpenTransport = (handlers: DatagramHandlers) => Promise<DatagramTran
 /** UDP port of RMCP (IPMI 2.0 §13.1.2). */
 export const RMCP_PORT = 623;
 
-/** @param host address or name, resolved for each socket */
+/** @param host IP address or host name. A name is resolved again for each new socket. */
 export const udpTransport =
   (host: string, port: number = RMCP_PORT): OpenTransport =>
   async (handlers) => {

@@ -8,7 +8,7 @@ export const newStatistics = () => ({
   received: 0,
   retries: 0,
   sessions: 0,
-  /** Dropped datagrams by reason. */
+  /** Dropped datagrams by reason. `foreign`: wrong session id. `late`: matches no pending request. */
   dropped: { malformed: 0, foreign: 0, forged: 0, duplicate: 0, late: 0 },
 });
 
@@ -30,9 +30,9 @@ export const responseTimeoutMs = ({ firstMs, growth }: RetryPolicy, attempt: num
 /** Returns the result for a matching datagram, otherwise the reason to drop it. */
 export type Matcher<T> = (datagram: Buffer) => { readonly result: T } | DropReason;
 
-export interface Exchanged<T> {
+export interface ExchangeResult<T> {
   readonly result: T;
-  /** Time from the first request to the response, from which the next step derives its timeout. */
+  /** Time from the first attempt to the response. The handshake uses it as the round-trip time. */
   readonly tookMs: number;
 }
 
@@ -40,8 +40,8 @@ export interface Exchanged<T> {
 export class Wire {
   readonly statistics: WireStatistics;
   #transport: DatagramTransport | undefined;
-  #listen: (datagram: Buffer) => void = () => this.drop('late');
-  #fail: (error: SourceError) => void = () => {};
+  #onDatagram: (datagram: Buffer) => void = () => this.drop('late');
+  #onError: (error: SourceError) => void = () => {};
   readonly #clock: Clock;
 
   private constructor(statistics: WireStatistics, clock: Clock) {
@@ -54,16 +54,16 @@ export class Wire {
     wire.#transport = await openTransport({
       datagram: (datagram) => {
         statistics.received++;
-        wire.#listen(datagram);
+        wire.#onDatagram(datagram);
       },
-      failure: (error) => wire.#fail(new SourceError('connect', 'the address rejects datagrams', { cause: error })),
+      failure: (error) => wire.#onError(new SourceError('connect', 'the address rejects datagrams', { cause: error })),
     });
     return wire;
   }
 
-  listen(listen: (datagram: Buffer) => void, fail: (error: SourceError) => void): void {
-    this.#listen = listen;
-    this.#fail = fail;
+  listen(onDatagram: (datagram: Buffer) => void, onError: (error: SourceError) => void): void {
+    this.#onDatagram = onDatagram;
+    this.#onError = onError;
   }
 
   send(datagram: Buffer): void {
@@ -85,8 +85,8 @@ export class Wire {
     matcher: Matcher<T>,
     retry: RetryPolicy,
     signal: AbortSignal,
-  ): Promise<Exchanged<T>> {
-    return new Promise<Exchanged<T>>((resolve, reject) => {
+  ): Promise<ExchangeResult<T>> {
+    return new Promise<ExchangeResult<T>>((resolve, reject) => {
       const startedAt = this.#clock.monotonic();
       let timer: NodeJS.Timeout | undefined;
       const stop = () => {
@@ -103,8 +103,8 @@ export class Wire {
       };
       const onAbort = () => fail(new SourceError('closed', `${name} was aborted`));
       const send = (attempt: number) => {
-        const attempts = attempt === 1 ? '1 attempt' : `${attempt} attempts`;
-        if (attempt === retry.attempts) return fail(new SourceError('timeout', `${name}: no response to ${attempts}`));
+        const countText = attempt === 1 ? '1 attempt' : `${attempt} attempts`;
+        if (attempt === retry.attempts) return fail(new SourceError('timeout', `${name}: no response to ${countText}`));
         if (attempt > 0) this.statistics.retries++;
         this.send(datagram);
         timer = setTimeout(send, responseTimeoutMs(retry, attempt), attempt + 1);

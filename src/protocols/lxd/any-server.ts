@@ -5,20 +5,20 @@ import { withTimeout } from '../with-timeout.ts';
 import { ResponseTimes, requestHedged } from './hedged-request.ts';
 import type { LxdApi, LxdServer, Query, ServerDescription } from './server.ts';
 
-const EVENTS_TIMEOUT_MS = 5000;
+const EVENTS_CONNECT_TIMEOUT_MS = 5000;
 
 /** Sends API requests to any available server of a cluster, starting with the one that answered last. */
 export class AnyServer implements LxdApi {
   readonly #configured: readonly LxdServer[];
   readonly #responseTimes = new ResponseTimes();
   /** Address of the server that answered last. */
-  protected preferred: string | undefined;
+  protected preferredEndpoint: string | undefined;
 
   constructor(configured: readonly LxdServer[]) {
     this.#configured = configured;
   }
 
-  protected get discovered(): readonly LxdServer[] {
+  protected get discoveredServers(): readonly LxdServer[] {
     return [];
   }
 
@@ -40,7 +40,9 @@ export class AnyServer implements LxdApi {
   }
 
   /** Tests all configured endpoints, and returns the failed ones with the reason. */
-  async tryEndpoints(signal: AbortSignal): Promise<readonly { readonly address: string; readonly code: ErrorCode }[]> {
+  async probeEndpoints(
+    signal: AbortSignal,
+  ): Promise<readonly { readonly address: string; readonly code: ErrorCode }[]> {
     const failures = this.#configured.map((server) =>
       server.getServerInfo(signal).then(
         () => [],
@@ -54,7 +56,7 @@ export class AnyServer implements LxdApi {
   protected openEvents(signal: AbortSignal): Promise<WebSocket> {
     const query = { type: 'lifecycle,operation', 'all-projects': true };
     return this.#tryInTurn(
-      (server) => server.openWebSocket('/1.0/events', withTimeout(signal, EVENTS_TIMEOUT_MS), query),
+      (server) => server.openWebSocket('/1.0/events', withTimeout(signal, EVENTS_CONNECT_TIMEOUT_MS), query),
       () => true,
     );
   }
@@ -69,11 +71,11 @@ export class AnyServer implements LxdApi {
       (candidate) => this.#responseTimes.measure(path, send(candidate)),
       this.#responseTimes.hedgeDelayMs(path),
     );
-    this.preferred = server.endpoint;
+    this.preferredEndpoint = server.endpoint;
     return response;
   }
 
-  /** @throws the first error if all servers fail, or at once an error for which `canRetry` is false */
+  /** @throws the first error if all servers fail. An error for which `canRetry` is false is thrown immediately. */
   async #tryInTurn<T>(send: (server: LxdServer) => Promise<T>, canRetry: (error: unknown) => boolean): Promise<T> {
     let firstError: unknown;
     for (const server of this.#candidates()) {
@@ -88,8 +90,10 @@ export class AnyServer implements LxdApi {
   }
 
   #candidates(): readonly LxdServer[] {
-    const servers = new Map([...this.#configured, ...this.discovered].map((server) => [server.endpoint, server]));
-    const isPreferred = ({ endpoint }: LxdServer) => Number(endpoint === this.preferred);
-    return [...servers.values()].sort((a, b) => isPreferred(b) - isPreferred(a));
+    const servers = new Map(
+      [...this.#configured, ...this.discoveredServers].map((server) => [server.endpoint, server]),
+    );
+    const priorityOf = ({ endpoint }: LxdServer) => Number(endpoint === this.preferredEndpoint);
+    return [...servers.values()].sort((a, b) => priorityOf(b) - priorityOf(a));
   }
 }

@@ -21,7 +21,7 @@ export interface ServerInfo {
     readonly os_name?: string;
     readonly os_version?: string;
     readonly architectures?: readonly string[];
-    /** In PEM: certificate of the cluster or of the standalone server. Absent for untrusted clients. */
+    /** PEM certificate of the cluster or of the standalone server. Absent for untrusted clients. */
     readonly certificate?: string;
     readonly storage_supported_drivers?: readonly { readonly Name: string; readonly Remote: boolean }[];
   };
@@ -78,7 +78,7 @@ export interface Instance {
   readonly expanded_config?: Readonly<Record<string, string>> | null;
   readonly expanded_devices?: Readonly<Record<string, Readonly<Record<string, string>>>> | null;
   readonly snapshots?: readonly Snapshot[] | null;
-  /** Backups on the server; `lxc export` leaves none. */
+  /** Backups stored on the server. `lxc export` deletes its backup after the download. */
   readonly backups?: readonly Snapshot[] | null;
   readonly state?: InstanceState | null;
 }
@@ -98,7 +98,7 @@ export interface InstanceState {
       {
         readonly type?: string;
         readonly hwaddr?: string;
-        /** Interface of the host; empty for interfaces that the instance has created, such as bridges of Docker. */
+        /** Name of the peer interface on the host. Empty if the instance created the interface, as Docker does. */
         readonly host_name?: string;
         readonly addresses?: readonly { readonly address: string; readonly scope: string }[];
       }
@@ -112,7 +112,7 @@ export interface StoragePool {
   readonly config?: Readonly<Record<string, string>>;
   /** Empty if the server cannot load the pool. */
   readonly driver: string;
-  /** Created, Pending, Errored, Unavailable, Unknown. In clusters, this is not the state on each member. */
+  /** Created, Pending, Errored, Unavailable, Unknown. In a cluster, the status on a member can differ from it. */
   readonly status?: string;
   /** URLs of the instances, images, profiles and custom volumes that the client may see. */
   readonly used_by?: readonly string[];
@@ -123,7 +123,7 @@ export interface PoolResources {
   readonly inodes?: { readonly used?: number; readonly total: number };
 }
 
-/** An object of a project. Names of buckets and volumes are only unique per pool and, in local pools, member. */
+/** An object in a project. Bucket and volume names are only unique per pool, and in local pools only per member. */
 interface ProjectObject {
   readonly name: string;
   readonly project?: string;
@@ -132,7 +132,7 @@ interface ProjectObject {
 
 /** Extension storage_buckets. */
 export interface StorageBucket extends ProjectObject {
-  /** Member with the bucket or volume; `none` or empty if all members have it. */
+  /** Member that stores the bucket or volume; `none` or empty if all members share it. */
   readonly location?: string;
 }
 
@@ -163,10 +163,10 @@ export interface ProjectState {
   readonly resources: Readonly<Record<string, { readonly Limit: number; readonly Usage: number }>>;
 }
 
-/** Includes images that LXD has downloaded for an instance, which are `cached`. */
+/** An image on the server. This includes `cached` images, which LXD downloaded to create an instance. */
 export interface Image {
   readonly size: number;
-  /** LXD regularly replaces the image with the latest version from its source. */
+  /** Whether LXD regularly replaces the image with the latest version from its source. */
   readonly auto_update: boolean;
   /** Time when the server stored the image. `created_at` is set by the author of the image. */
   readonly uploaded_at: string;
@@ -175,7 +175,7 @@ export interface Image {
 /** An identity of LXD 5.21 and later, extension access_management. */
 export interface AuthIdentity {
   readonly name: string;
-  /** In PEM; empty for identities without TLS. Extension access_management_tls. */
+  /** PEM certificate; empty for identities without TLS. Extension access_management_tls. */
   readonly tls_certificate?: string;
 }
 
@@ -184,7 +184,7 @@ export interface TrustedCertificate {
   readonly name: string;
   /** `client`, `metrics`, or `server` for members. */
   readonly type: string;
-  /** PEM. */
+  /** In PEM format. */
   readonly certificate: string;
 }
 

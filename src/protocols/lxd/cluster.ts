@@ -14,24 +14,24 @@ import {
   serverTitles,
   type Warning,
 } from './api.ts';
-import { isChange, type LxdEvent } from './events/event.ts';
+import { canChangeInstance, type LxdEvent } from './events/event.ts';
 import { EventFeed } from './events/event-feed.ts';
 import { Journal } from './events/journal.ts';
 import { listInstances } from './instance-list.ts';
 import { InstanceReader } from './instance-reader.ts';
-import { isEvacuated, maintenanceOf, readUnlisted } from './maintenance.ts';
+import { isEvacuated, maintenanceOf, readUnlistedMaintenance } from './maintenance.ts';
 import type { LxdMember, MemberContext } from './member.ts';
 import { type ClusterOptions, decodeMembers, type MemberList, MemberSet, standaloneMember } from './member-set.ts';
 import { LxdServer } from './server.ts';
 import { ScheduleHistory } from './snapshot-schedule.ts';
-import { checkServer, explainInvalidClient, explainUntrusted } from './trust.ts';
+import { checkServerType, explainInvalidClient, explainUntrusted } from './trust.ts';
 
 const INFO_PATH = '/1.0';
 
-/** After running for this long, an instance must appear in `/1.0/metrics`, although LXD caches that for 8 s. */
+/** An instance must appear in `/1.0/metrics` after running for this long. LXD caches the metrics for 8 s. */
 const METRICS_DELAY_MS = 60_000;
 
-/** Used if the server lists no drivers: https://documentation.ubuntu.com/lxd/latest/reference/storage_drivers/ */
+/** For drivers that the server does not list: https://documentation.ubuntu.com/lxd/latest/reference/storage_drivers/ */
 const sharedDrivers: readonly string[] = ['ceph', 'cephfs', 'cephobject', 'powerflex', 'pure', 'alletra'];
 
 /** Members of the cluster; a standalone server is its only member. */
@@ -70,7 +70,7 @@ export class LxdCluster extends AnyServer implements MemberContext {
     this.#members = new MemberSet(this, serverOptions);
   }
 
-  protected override get discovered(): readonly LxdServer[] {
+  protected override get discoveredServers(): readonly LxdServer[] {
     return this.members.flatMap((member) => member.servers.slice(0, 1));
   }
 
@@ -103,7 +103,7 @@ export class LxdCluster extends AnyServer implements MemberContext {
   }
 
   /**
-   * Returns a response of any member that is at most `maxAgeMs` old. Errors are cached for `errorTtl`. Throws if the
+   * Sends a GET request to any member, and caches the response for `maxAgeMs` and errors for `errorTtl`. Throws if the
    * cluster does not answer in this scrape, even if the response is cached.
    */
   async getCached<T>(
@@ -129,22 +129,22 @@ export class LxdCluster extends AnyServer implements MemberContext {
     return this.#info?.api_extensions.includes(extension) ?? false;
   }
 
-  async runsInstances(member: string, signal: AbortSignal): Promise<boolean> {
-    const isOnMember = ({ last_used_at: startedAt = '', location, status }: Instance) =>
+  async expectsInstanceMetrics(member: string, signal: AbortSignal): Promise<boolean> {
+    const isExpectedInMetrics = ({ last_used_at: startedAt = '', location, status }: Instance) =>
       ['Running', 'Ready'].includes(status) &&
       (location === member || !this.isClustered) &&
       Date.parse(startedAt) <= Date.now() - METRICS_DELAY_MS;
     const { listed } = this.instances;
-    if (listed.length > 0 && !listed.some(isOnMember)) return false;
-    // There is no list in the first cycle, and instances may have moved since the last cycle. Errors of the list are
-    // ignored, because the collector `instances` reports them.
+    if (listed.length > 0 && !listed.some(isExpectedInMetrics)) return false;
+    // Reads the list again: the cached one is empty in the first cycle, and instances may have moved since the last
+    // cycle. Errors are ignored, because the collector `instances` reports them.
     const current = await listInstances(this, { signal, brief: true }).catch(() => []);
-    return current.some(isOnMember);
+    return current.some(isExpectedInMetrics);
   }
 
   /**
-   * Returns running operations. Reads the members first: a member is online as soon as its restore starts, so in the
-   * other order, a restore that starts between the two requests would look complete.
+   * Returns running operations. Reads the members first, because a member is online as soon as its restore starts. In
+   * the reverse order, a restore that starts between the two requests would look complete.
    */
   async operations(signal: AbortSignal): Promise<readonly Operation[]> {
     const requestedAt = Date.now();
@@ -168,7 +168,10 @@ export class LxdCluster extends AnyServer implements MemberContext {
     const query = { recursion: 1, 'all-projects': true };
     const byStatus = await this.get<Record<string, Operation[] | null>>('/1.0/operations', signal, query);
     const listed = byStatus['running'] ?? [];
-    const running = [...listed, ...(await readUnlisted(this, this.journal.maintenanceIds, listed, signal))];
+    const running = [
+      ...listed,
+      ...(await readUnlistedMaintenance(this, this.journal.maintenanceOperationIds, listed, signal)),
+    ];
     this.journal.observe({
       requestedAt,
       members: members.map(({ server_name: name, status }) => ({ name, evacuated: isEvacuated(status) })),
@@ -179,29 +182,30 @@ export class LxdCluster extends AnyServer implements MemberContext {
 
   #handleEvent(event: LxdEvent): void {
     this.journal.add(event);
-    if (event.kind === 'lifecycle' && event.instance && isChange(event)) this.instances.invalidate(event.instance);
+    if (event.kind === 'lifecycle' && event.instance && canChangeInstance(event))
+      this.instances.invalidate(event.instance);
   }
 
   async #readTopology(signal: AbortSignal): Promise<Topology> {
     const info = await this.#readInfo(signal);
     const { environment } = info;
-    checkServer(environment, this.#options.server);
+    checkServerType(environment, this.#options.server);
     this.#info = info;
     const { architectures, server_clustered: clustered, server_name: name } = environment;
     const list = clustered
       ? await this.#listMembers(signal)
-      : { members: [standaloneMember(name, this.preferred ?? '', architectures?.[0])] };
+      : { members: [standaloneMember(name, this.preferredEndpoint ?? '', architectures?.[0])] };
     const { members } = list;
     this.clusterMetricsMember = members.find(({ status }) => status === 'Online')?.server_name;
     await this.#members.update(members, clustered);
-    // No event reports changes of instances on a member that was offline.
+    // LXD sends no events for the instances of an offline member, so the cached list may be outdated.
     const hasAbsentMember = members.some(({ status }) => status !== 'Online');
     if (hasAbsentMember || this.#hadAbsentMember) this.instances.invalidateList();
     this.#hadAbsentMember = hasAbsentMember;
     return { clustered, info, ...list };
   }
 
-  /** `/1.0` is cached longer for a cluster than for a single server: listing the members shows that it answers. */
+  /** Caches `/1.0` longer for a cluster, because there the request for the members already checks reachability. */
   async #readInfo(signal: AbortSignal): Promise<ServerInfo> {
     const maxAgeMs = this.isClustered ? maxAge.list : maxAge.scrape;
     const info = await this.#memo.read(INFO_PATH, maxAgeMs, () => this.get<ServerInfo>(INFO_PATH, signal));
@@ -222,7 +226,10 @@ export class LxdCluster extends AnyServer implements MemberContext {
     }
   }
 
-  /** Tests whether the certificate can at least read metrics. Uses the configured endpoints, whose TLS names match. */
+  /**
+   * Tests whether the client can at least read metrics. Such a client cannot list the members, so the configured
+   * endpoints, which match the server certificate, are used as members.
+   */
   async #explainUntrusted(signal: AbortSignal): Promise<SourceError> {
     const { endpoints, identity, metrics } = this.#options;
     if (!identity || faultOfValidity(identity.certificate)) return explainInvalidClient(this.#options, this.server);

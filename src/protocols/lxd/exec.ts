@@ -1,6 +1,6 @@
 import { SourceError } from '../../engine/errors.ts';
 import type { LxdCluster } from './cluster.ts';
-import type { Command, Reply } from './server.ts';
+import type { LxdRequest, Reply } from './server.ts';
 
 /** The operation fields that rackwatch uses. https://documentation.ubuntu.com/lxd/latest/rest-api/#operation */
 interface ExecOperation {
@@ -9,8 +9,8 @@ interface ExecOperation {
   readonly metadata?: { readonly return?: number; readonly output?: Readonly<Record<string, string>> | null } | null;
 }
 
-const RUNNING = 103;
-const SUCCESS = 200;
+const STATUS_RUNNING = 103;
+const STATUS_SUCCESS = 200;
 /** Exit status of shells and LXD for a missing program. */
 const PROGRAM_NOT_FOUND = 127;
 
@@ -31,9 +31,9 @@ export class LxdExec {
     this.#target = target;
   }
 
-  /** Resolves when the program has ended, without a time limit. @throws SourceError */
+  /** Waits without a time limit until the program has ended. @throws SourceError */
   async run(argv: readonly string[]): Promise<{ code: number; stdout: string; stderr: string }> {
-    // Finds an available member first, because the request must not be sent twice.
+    // `topology` finds a member that answers. This comes first because the POST request cannot be retried.
     await this.#cluster.topology(requestTimeout()).catch(() => undefined);
     const { error, operation } = await this.#send({
       method: 'POST',
@@ -62,8 +62,8 @@ export class LxdExec {
       // An error response of `/wait` lacks the exit status, so the operation itself is read.
       if (reply.error !== undefined) reply = await this.#send({ method: 'GET', path });
       const { err, metadata, status_code: status } = (reply.metadata ?? {}) as ExecOperation;
-      if (status === RUNNING) continue;
-      if (status === SUCCESS) return metadata;
+      if (status === STATUS_RUNNING) continue;
+      if (status === STATUS_SUCCESS) return metadata;
       if (metadata?.return === PROGRAM_NOT_FOUND)
         throw new SourceError('not_found', `there is no ${program} in the instance ${this.#target.instance}`);
       throw new SourceError('unavailable', `${this.#cluster.title}: ${err || 'the program could not be run'}`);
@@ -76,7 +76,7 @@ export class LxdExec {
     return output.toString('utf8');
   }
 
-  #send(command: Command): Promise<Reply> {
+  #send(command: LxdRequest): Promise<Reply> {
     return this.#cluster.sendOnce((server) => server.send(command, requestTimeout()));
   }
 

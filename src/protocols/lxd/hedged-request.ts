@@ -27,9 +27,9 @@ export async function requestHedged<S, T>(
     const next = untried.shift();
     if (next !== undefined) pending.set(next, settle(next, send));
     const settled = Promise.race(pending.values());
-    const timer = new AbortController();
-    const outcome = await (untried.length > 0 ? Promise.race([settled, delay(delayMs, timer.signal)]) : settled);
-    timer.abort();
+    const delayAbort = new AbortController();
+    const outcome = await (untried.length > 0 ? Promise.race([settled, delay(delayMs, delayAbort.signal)]) : settled);
+    delayAbort.abort();
     if (!outcome) {
       delayMs *= 2;
       continue;
@@ -42,13 +42,13 @@ export async function requestHedged<S, T>(
   throw firstError;
 }
 
-/** Remembers slow requests, such as a list of thousands of instances, to allow more time for them. */
+/** Records the duration of slow requests, such as a list of thousands of instances, to increase their hedge delay. */
 export class ResponseTimes {
-  readonly #slowMs = new Map<string, number>();
+  readonly #slowDurationsMs = new Map<string, number>();
 
   /** Time to wait for a response before the next server is tried. */
   hedgeDelayMs(path: string): number {
-    return Math.max(HEDGE_DELAY_MS, 2 * (this.#slowMs.get(path) ?? 0));
+    return Math.max(HEDGE_DELAY_MS, 2 * (this.#slowDurationsMs.get(path) ?? 0));
   }
 
   async measure<T>(path: string, request: Promise<T>): Promise<T> {
@@ -56,8 +56,8 @@ export class ResponseTimes {
     const response = await request;
     const durationMs = performance.now() - startedAt;
     // Only slow requests are stored, so the map stays small.
-    if (2 * durationMs > HEDGE_DELAY_MS) this.#slowMs.set(path, durationMs);
-    else this.#slowMs.delete(path);
+    if (2 * durationMs > HEDGE_DELAY_MS) this.#slowDurationsMs.set(path, durationMs);
+    else this.#slowDurationsMs.delete(path);
     return response;
   }
 }

@@ -17,7 +17,7 @@ export interface FoundInstance {
   readonly project: string;
   readonly name: string;
   readonly member: string;
-  /** Last known addresses that are reachable from other hosts, without addresses that several instances share. */
+  /** Last known addresses with global scope. Excludes addresses that several instances share. */
   readonly addresses: readonly string[];
 }
 
@@ -96,7 +96,7 @@ function matchesRule({ config = {}, name = '*', profile, project = '*' }: Instan
   );
 }
 
-/** Addresses of interfaces with a counterpart on the host come first. */
+/** Returns the global addresses, starting with those of interfaces that have a peer interface on the host. */
 const addressesOf = ({ network }: InstanceState): readonly string[] =>
   Object.values(network ?? {})
     .filter(({ type }) => type !== 'loopback')
@@ -104,7 +104,7 @@ const addressesOf = ({ network }: InstanceState): readonly string[] =>
     .flatMap(({ addresses }) => addresses ?? [])
     .flatMap(({ address, scope }) => (scope === 'global' ? [address] : []));
 
-/** Removes addresses that several instances have, which are anycast or virtual addresses. */
+/** An address that several instances share is an anycast or virtual address, and does not identify an instance. */
 function withoutSharedAddresses(instances: readonly FoundInstance[]): readonly FoundInstance[] {
   const all = instances.flatMap(({ addresses }) => [...new Set(addresses)]);
   const shared = new Set(all.filter((address, index) => all.indexOf(address) !== index));

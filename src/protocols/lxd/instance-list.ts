@@ -6,13 +6,13 @@ import type { LxdApi, Query } from './server.ts';
  * Temporary copies that are listed while an instance moves: `lxd-move-of-UUID` (LXD 5.0), `lxd-move-NUMBER` (5.21 to
  * 6.9), `move-of-NUMBER` (Incus).
  */
-const TEMPORARY_COPY = /^(lxd-move-of-[0-9a-f-]{36}|lxd-move-\d+|move-of-\d+)$/;
+const TEMPORARY_COPY_NAME = /^(lxd-move-of-[0-9a-f-]{36}|lxd-move-\d+|move-of-\d+)$/;
 /** Names with a UUID or a random number of 64 bits, which a user would not choose. */
-const RANDOM_NAME = /^(lxd-move-of-[0-9a-f-]{36}|(lxd-move|move-of)-\d{12,})$/;
+const RANDOM_COPY_NAME = /^(lxd-move-of-[0-9a-f-]{36}|(lxd-move|move-of)-\d{12,})$/;
 
 export interface InstanceListOptions {
   readonly signal: AbortSignal;
-  /** Omits state and snapshots, which cost LXD much more than the rest. */
+  /** Omits state and snapshots, which are by far the most expensive fields for LXD to read. */
   readonly brief?: boolean;
   /** Called for projects whose instances cannot be read. Without this callback, `listInstances` throws. */
   readonly onFailure?: (project: string, error: unknown) => void;
@@ -20,7 +20,7 @@ export interface InstanceListOptions {
   readonly onRestriction?: () => void;
 }
 
-/** After these errors, listing each project can still work: a restricted certificate, or a broken instance. */
+/** Errors caused by a restricted certificate or a broken instance. Listing each project separately can still work. */
 const projectErrors: ReadonlySet<ErrorCode> = new Set(['forbidden', 'unavailable']);
 
 /**
@@ -59,13 +59,13 @@ async function listByProject(
 
 /**
  * A copy with a random name is always removed, because it outlives the original for a moment before it is renamed. A
- * copy with another name is removed if its UUID is unknown or also belongs to another instance.
+ * name like `move-of-1` could be a user's, so that instance is only removed if its UUID is unknown or not unique.
  */
 function withoutTemporaryCopies(instances: readonly Instance[]): Instance[] {
   return instances.filter((instance) => {
-    if (!TEMPORARY_COPY.test(instance.name)) return true;
+    if (!TEMPORARY_COPY_NAME.test(instance.name)) return true;
     const uuid = uuidOf(instance);
-    if (RANDOM_NAME.test(instance.name) || uuid === undefined) return false;
+    if (RANDOM_COPY_NAME.test(instance.name) || uuid === undefined) return false;
     return instances.every((other) => other === instance || uuidOf(other) !== uuid);
   });
 }

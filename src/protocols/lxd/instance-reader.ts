@@ -26,17 +26,17 @@ interface CachedDetails {
   readonly failure?: unknown;
 }
 
-/** Initial maximum age of a state without address or agent, as shortly after a start. Doubles at each read. */
+/** Initial cache time for the state of a running instance that has no address or agent yet. Doubles at each read. */
 const MIN_INCOMPLETE_AGE_MS = 10_000;
-/** If the outdated instances exceed both this count and this share, one request for all states is cheaper. */
+/** One request for all states is cheaper if the outdated instances exceed both this count and this fraction. */
 const MIN_BULK_COUNT = 10;
-const MIN_BULK_SHARE = 0.25;
+const MIN_BULK_RATIO = 0.25;
 /** Maximum number of states that one `read` requests individually; the next `read` requests the others. */
 const MAX_SINGLE_READS = 50;
 
 /**
- * Reads instances: the list once a minute, and all states every five minutes. Both are read earlier for instances that
- * have started, stopped or moved, and after events.
+ * Reads instances: the list once a minute, and all states every five minutes. An event about an instance refreshes the
+ * list and that instance's state earlier. A state is also refreshed when its instance has started, stopped or moved.
  */
 export class InstanceReader {
   /** Last list, without states. */
@@ -44,18 +44,18 @@ export class InstanceReader {
   readonly #details = new Map<string, CachedDetails>();
   /** Instances with an event since their state was read. */
   readonly #changedKeys = new Set<string>();
-  // Times of `performance.now()`.
+  // Timestamps from `performance.now()`.
   #listedAt = Number.NEGATIVE_INFINITY;
   #allRequestedAt = Number.NEGATIVE_INFINITY;
   /** Whether the last attempt to read all states succeeded. */
   #canReadAll = true;
 
-  /** Reads the list again next time. */
+  /** Makes the next `read` request the list again. */
   invalidateList(): void {
     this.#listedAt = Number.NEGATIVE_INFINITY;
   }
 
-  /** Reads the list and the state of this instance again next time. */
+  /** Makes the next `read` request the list and the state of this instance again. */
   invalidate(instance: Key): void {
     // If the collector `instances` is disabled, the list stays empty and nothing would clear the set.
     if (this.listed.length > 0) this.#changedKeys.add(keyOf(instance));
@@ -63,8 +63,8 @@ export class InstanceReader {
 
   async read(api: LxdApi, options: InstanceReadOptions): Promise<readonly Instance[]> {
     const now = performance.now();
-    const isDue = now - this.#allRequestedAt >= maxAge.state;
-    if (!isDue || !(await this.#readAll(api, options, now))) await this.#readChanged(api, options, now);
+    const isFullReadDue = now - this.#allRequestedAt >= maxAge.state;
+    if (!isFullReadDue || !(await this.#readAll(api, options, now))) await this.#readChanged(api, options, now);
     return this.listed.map((instance) => {
       const cached = this.#details.get(keyOf(instance));
       if (cached?.revision !== revisionOf(instance)) return instance;
@@ -99,11 +99,11 @@ export class InstanceReader {
         if (readAllFailed) this.#allRequestedAt = Number.NEGATIVE_INFINITY;
         throw error;
       });
-    // The attempt to read all states has left no time to read them individually.
+    // The failed request for all states may have used up the time of this cycle, so individual reads are skipped.
     if (readAllFailed) return;
     const outdated = this.listed.filter((instance) => this.#isOutdated(instance, now));
     this.#changedKeys.clear();
-    const isBulkCheaper = outdated.length > Math.max(MIN_BULK_COUNT, MIN_BULK_SHARE * this.listed.length);
+    const isBulkCheaper = outdated.length > Math.max(MIN_BULK_COUNT, MIN_BULK_RATIO * this.listed.length);
     if (isBulkCheaper && this.#canReadAll && (await this.#readAll(api, options, now))) return;
     await this.#readStates(api, options, this.#oldestFirst(outdated).slice(0, MAX_SINGLE_READS), now);
   }
@@ -152,11 +152,11 @@ export class InstanceReader {
       },
     };
     const listed = await listInstances(api, { ...options, ...callbacks });
-    this.listed = listed.map(({ backups: _b, snapshots: _n, state: _s, ...brief }) => brief);
+    this.listed = listed.map(({ backups: _backups, snapshots: _snapshots, state: _state, ...brief }) => brief);
     this.#listedAt = isComplete ? now : Number.NEGATIVE_INFINITY;
     const present = new Set(listed.map(keyOf));
-    for (const keyed of [this.#details, this.#changedKeys])
-      for (const key of keyed.keys()) if (!present.has(key)) keyed.delete(key);
+    for (const collection of [this.#details, this.#changedKeys])
+      for (const key of collection.keys()) if (!present.has(key)) collection.delete(key);
     return listed;
   }
 
@@ -194,7 +194,7 @@ const detailsOf = ({ backups = null, snapshots = null, state = null }: Instance)
   state,
 });
 
-/** Whether a running instance has no address or agent yet. */
+/** Whether a running instance has no global address yet, or no process count because its VM agent is not up. */
 function isIncomplete({ state, status }: Instance): boolean {
   if (status !== 'Running') return false;
   const addresses = Object.values(state?.network ?? {}).flatMap((nic) => nic.addresses ?? []);

@@ -8,8 +8,8 @@ const byteUnits = new Map([
 ]);
 
 /**
- * Converts limits such as `limits.memory` to bytes. Percentages refer to `total`. Undefined without a limit, or for a
- * percentage if `total` is unknown.
+ * Converts limits such as `limits.memory` to bytes. Percentages refer to `total`. Returns undefined if no limit is
+ * set, or if the limit is a percentage and `total` is unknown.
  */
 export function parseBytes(text: string | undefined, total?: number): number | undefined {
   const match = /^(\d+)\s*([A-Za-z%]*)$/.exec(text?.trim() ?? '');
@@ -21,8 +21,8 @@ export function parseBytes(text: string | undefined, total?: number): number | u
 }
 
 /**
- * Converts `limits.cpu` to a number of CPUs. The text is a number, a set of pinned CPUs such as `0-3,8`, or the topology
- * of a virtual machine in Incus 7, such as `sockets=2,cores=4`.
+ * Converts `limits.cpu` to a number of CPUs. The text is a number, a set of pinned CPUs such as `0-3,8`, or the
+ * topology of a virtual machine in Incus 7, such as `sockets=2,cores=4`.
  * https://documentation.ubuntu.com/lxd/latest/reference/instance_options/#instance-options-limits-cpu
  */
 export function parseCpus(text: string | undefined): number | undefined {
@@ -47,7 +47,7 @@ export function parseCpus(text: string | undefined): number | undefined {
 export const parseBoolean = (text: string | undefined): boolean | undefined =>
   text ? ['true', '1', 'yes', 'on'].includes(text.toLowerCase()) : undefined;
 
-/** Seconds since the epoch. Undefined for Go's zero time and the epoch, which both mean "never". */
+/** Returns seconds since the epoch, or undefined for Go's zero time and the epoch, which both mean "never". */
 export function parseTimestamp(text: string | undefined): number | undefined {
   const seconds = Date.parse(text ?? '') / 1000;
   return seconds > 0 ? seconds : undefined;

@@ -1,8 +1,8 @@
-import { yieldNow } from '../../engine/event-loop.ts';
+import { yieldIfNeeded } from '../../engine/event-loop.ts';
 import { incrementDepth, isOpeningBracket, parseJson } from '../json.ts';
 
 /** Longer responses are parsed in chunks: JSON.parse blocks for hundreds of ms on 5,000 instances (15 MB). */
-export const LONG_BYTES = 1024 * 1024;
+export const LONG_RESPONSE_BYTES = 1024 * 1024;
 
 /** Minimum size of a chunk, except for the last one. */
 const CHUNK_BYTES = 256 * 1024;
@@ -18,8 +18,8 @@ const CLOSING_BRACKET = 0x5d;
 const isClosingBracket = (byte: number): boolean => byte === 0x7d || byte === 0x5d;
 
 /**
- * Like JSON.parse for responses with a long list in `metadata`, but yields to the event loop. Undefined for anything
- * else, including invalid JSON, for which the caller reports the error.
+ * Like JSON.parse for responses with a long list in `metadata`, but yields to the event loop. Returns undefined for any
+ * other response, including invalid JSON. The caller then parses it normally and reports the error.
  */
 export async function parseLongList(body: Buffer): Promise<object | undefined> {
   const headerLength = body.subarray(0, MAX_HEADER_BYTES).indexOf(LIST_START);
@@ -32,7 +32,7 @@ export async function parseLongList(body: Buffer): Promise<object | undefined> {
       for (const item of parseJson(`[${body.toString('utf8', start, end)}]`) as readonly unknown[]) items.push(item);
       start = end + 1;
       if (body[end] !== COMMA) break;
-      await yieldNow();
+      await yieldIfNeeded();
     }
     const envelope = `${body.toString('utf8', 0, headerLength)}"metadata":null${body.toString('utf8', start)}`;
     return { ...JSON.parse(envelope), metadata: items };
@@ -41,7 +41,7 @@ export async function parseLongList(body: Buffer): Promise<object | undefined> {
   }
 }
 
-/** Returns the end of the list, or the first comma between two items after `CHUNK_BYTES`. */
+/** Returns the position of the list's end, or of the first comma between items after at least `CHUNK_BYTES`. */
 function findChunkEnd(body: Buffer, start: number): number {
   let depth = 0;
   for (let position = start; position < body.length; position++) {
@@ -54,8 +54,8 @@ function findChunkEnd(body: Buffer, start: number): number {
   throw new SyntaxError('the list is not closed');
 }
 
-function findStringEnd(body: Buffer, quote: number): number {
-  let position = quote + 1;
+function findStringEnd(body: Buffer, quotePosition: number): number {
+  let position = quotePosition + 1;
   while (position < body.length && body[position] !== QUOTE) position += body[position] === BACKSLASH ? 2 : 1;
   return position;
 }

@@ -9,15 +9,15 @@ export interface Maintenance {
   readonly startedAt: number;
 }
 
-/** Keyed by the description of the operation, because no other field identifies its type. */
-const kinds: Readonly<Record<string, Maintenance['kind']>> = {
+/** The description is the only field that identifies the type of an operation. */
+const kindByDescription: Readonly<Record<string, Maintenance['kind']>> = {
   'Evacuating cluster member': 'evacuating',
   'Restoring cluster member': 'restoring',
 };
 
-/** Undefined for other operations. */
+/** Returns undefined unless the operation is an evacuation or a restore. */
 export function maintenanceOf({ created_at, description, location, resources }: Operation): Maintenance | undefined {
-  const kind = kinds[description];
+  const kind = kindByDescription[description];
   // The operation runs on the affected member; with LXD 5.0, only `location` names this member.
   const member = resources?.['cluster_members']?.[0]?.split('/').at(-1) ?? location;
   const startedAt = Date.parse(created_at ?? '');
@@ -29,7 +29,7 @@ export function maintenanceOf({ created_at, description, location, resources }: 
  * reports them in events and returns each by id.
  * @param ids operation ids from events; the ids of finished operations are removed from this set
  */
-export async function readUnlisted(
+export async function readUnlistedMaintenance(
   api: LxdApi,
   ids: Set<string>,
   listed: readonly Operation[],

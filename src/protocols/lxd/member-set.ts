@@ -15,7 +15,7 @@ export interface ClusterOptions extends Omit<ServerOptions, 'endpoint' | 'title'
 
 export interface MemberList {
   readonly members: readonly ClusterMember[];
-  /** Error if some members could not be decoded. */
+  /** Set if some members could not be decoded. */
   readonly memberError?: SourceError;
 }
 
@@ -53,17 +53,18 @@ export class MemberSet {
     this.#options = options;
   }
 
-  /** Closes the clients of members that have left or have a new address. */
+  /** Creates clients for new members, and closes those of members that have left or have a new address. */
   async update(members: readonly ClusterMember[], clustered: boolean): Promise<void> {
     const urls = new Map(members.map((member) => [member.server_name, member.url]));
     const removed = [...this.byName.values()].filter((member) => urls.get(member.name) !== member.url);
     for (const member of removed) this.byName.delete(member.name);
-    for (const [name, url] of urls) if (!this.byName.has(name)) this.byName.set(name, this.#open(name, url, clustered));
+    for (const [name, url] of urls)
+      if (!this.byName.has(name)) this.byName.set(name, this.#createMember(name, url, clustered));
     await Promise.allSettled(removed.map((member) => member.close()));
   }
 
   /** Without a client certificate or token, requests go through the unix socket, and the local daemon forwards them. */
-  #open(name: string, url: string, clustered: boolean): LxdMember {
+  #createMember(name: string, url: string, clustered: boolean): LxdMember {
     const { metrics, ...options } = this.#options;
     const cluster = this.#cluster;
     const lacksCredentials = options.identity === undefined && options.authorization === undefined;

@@ -16,7 +16,7 @@ export interface MemberContext {
   /** False for identities that can only read metrics. */
   readonly canListInstances: boolean;
   /** Whether the member has instances that have run long enough to appear in its `/1.0/metrics`. */
-  runsInstances(member: string, signal: AbortSignal): Promise<boolean>;
+  expectsInstanceMetrics(member: string, signal: AbortSignal): Promise<boolean>;
 }
 
 export interface MemberOptions {
@@ -32,7 +32,10 @@ export interface MemberOptions {
   readonly servers?: readonly LxdServer[];
 }
 
-/** Counts for the latest `/1.0/metrics`: invalid lines, impossible values, and samples with a label removed. */
+/**
+ * Problems in the latest `/1.0/metrics` response: the numbers of invalid lines (`refused`), of samples with an
+ * impossible value, and of samples from which an unknown label was removed (`trimmed`).
+ */
 export interface SampleFaults {
   readonly refused: number;
   readonly impossible: number;
@@ -44,15 +47,15 @@ export const isConnectionError = (error: unknown): boolean =>
   ['connect', 'closed', 'timeout', 'tls'].includes(codeOf(error));
 
 /**
- * A member of the cluster. Requests go to the member's own address, so that other members cannot delay them, or to the
- * unix socket of the local daemon.
+ * A member of the cluster. Requests go to the member's own address, so that other members cannot delay them. Without
+ * credentials, they go to the unix socket of the local daemon.
  */
 export class LxdMember {
   readonly name: string;
   readonly url: string;
   readonly cluster: MemberContext;
   readonly servers: readonly LxdServer[];
-  /** Last known memory of the host, for limits in percent. */
+  /** Last known memory size of the host. Used to convert percentage limits to bytes. */
   memoryTotalBytes: number | undefined;
   sampleFaults: SampleFaults = { refused: 0, impossible: 0, trimmed: 0 };
   readonly #options: MemberOptions;
@@ -74,7 +77,7 @@ export class LxdMember {
   async getServerInfo(signal: AbortSignal, query: Query = {}): Promise<ServerDescription> {
     const { api, target } = this.#options;
     const description = await api.getServerInfo(signal, { ...query, target });
-    // A forwarded response contains the time of the forwarding daemon.
+    // A forwarded response shows the clock of the forwarding daemon, not that of this member.
     return target === undefined ? description : { ...description, clockOffsetSeconds: undefined };
   }
 
@@ -90,9 +93,9 @@ export class LxdMember {
    */
   checkReachable(cycle: AbortSignal): Promise<void> {
     return this.memo.perCycle(cycle, 'reachable', async () => {
-      // `/` is the cheapest request. Daemons do not forward it, and a proxy may reject it.
+      // `/` is the cheapest request. `/1.0` is the fallback, as daemons do not forward `/` and proxies may reject it.
       if (this.#options.target === undefined && (await this.#ping(cycle))) return;
-      await this.describe(cycle, maxAge.scrape);
+      await this.getCachedServerInfo(cycle, maxAge.scrape);
     });
   }
 
@@ -107,7 +110,7 @@ export class LxdMember {
     }
   }
 
-  describe(signal: AbortSignal, maxAgeMs: number = maxAge.list): Promise<ServerDescription> {
+  getCachedServerInfo(signal: AbortSignal, maxAgeMs: number = maxAge.list): Promise<ServerDescription> {
     return this.memo.read('description', maxAgeMs, () => this.getServerInfo(signal));
   }
 

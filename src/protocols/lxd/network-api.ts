@@ -12,7 +12,7 @@ export interface Network {
 /** A forward (extension network_forward) or load balancer (network_load_balancer). */
 export interface NetworkListener {
   readonly listen_address: string;
-  /** Member of the listener; `none` on standalone servers, empty if every member can have it. */
+  /** Member on which it is defined; `none` on standalone servers, empty if it is not tied to one member. */
   readonly location?: string;
 }
 
@@ -23,13 +23,13 @@ export interface LoadBalancer extends NetworkListener {
 
 /** `GET /1.0/networks/NAME/load-balancers/ADDRESS/state` of Incus, extension network_load_balancer_state. */
 export interface LoadBalancerState {
-  /** By name of the backend; null without health check. */
+  /** Keyed by backend name. Null if health checks are disabled. */
   readonly backend_health?: Readonly<
     Record<
       string,
       {
         readonly address: string;
-        /** One for each port of the load balancer with this backend. */
+        /** One entry for each port of the load balancer that uses this backend. */
         readonly ports?:
           | readonly { readonly protocol: string; readonly port: number; readonly status: string }[]
           | null;
@@ -59,7 +59,7 @@ export interface LoadBalancerPoolState {
     | null;
 }
 
-/** Connection to another OVN network, or through an integration of Incus (extension network_integrations). */
+/** Peering with another OVN network, directly or through a `NetworkIntegration` (extension network_integrations). */
 export interface NetworkPeer {
   readonly name: string;
   readonly target_project?: string;
@@ -69,7 +69,7 @@ export interface NetworkPeer {
   readonly status: string;
 }
 
-/** Connection of Incus to networks of other deployments. */
+/** Connects Incus to the networks of other deployments. */
 export interface NetworkIntegration {
   readonly name: string;
   readonly type: string;

@@ -17,13 +17,13 @@ export interface BackendHealth {
   /** Address and port for clients: `203.0.113.81:443`. */
   readonly vip: string;
   readonly protocol: string;
-  /** Checked address and port, `10.103.0.13:443`, or the name of a target without an address. */
+  /** Address and port of the backend, such as `10.103.0.13:443`, or the instance name if it has no address. */
   readonly backend: string;
-  /** online, offline or error; other values are unknown. */
+  /** `online`, `offline` or `error`. Any other value means that the health is unknown. */
   readonly status: string;
 }
 
-/** A managed network with the results of its requests. */
+/** A managed network with its forwards, load balancers, peers and backend health. */
 export type ListedNetwork = Awaited<ReturnType<typeof readNetwork>>;
 
 /** Lists the managed networks of a project that has its own networks. */
@@ -65,23 +65,23 @@ async function readNetwork(cluster: LxdCluster, project: string, network: Networ
     list<NetworkPeer>('peers', 'network_peer'),
     list<LoadBalancerPool>('load-balancer-pools', 'network_load_balancer_pool_health_checks'),
   ]);
-  const balancers = cluster.hasExtension('network_load_balancer_state') ? (loadBalancers ?? []) : [];
-  const backends = await readBackends(balancers, pools, read);
+  const balancersWithState = cluster.hasExtension('network_load_balancer_state') ? (loadBalancers ?? []) : [];
+  const backends = await readBackends(balancersWithState, pools, read);
   return { project, network, forwards, loadBalancers, peers, backends, failure };
 }
 
 /** Reads a resource of the network; undefined after an error, which `ListedNetwork.failure` reports. */
 type ReadResource = <T>(resource: string) => Promise<T | undefined>;
 
-/** Reads the state of load balancers from Incus, or of their pools of backends from LXD. */
+/** Incus reports backend health per load balancer, and LXD per backend pool. */
 async function readBackends(
   balancers: readonly LoadBalancer[],
   pools: readonly LoadBalancerPool[],
   read: ReadResource,
 ): Promise<readonly BackendHealth[]> {
-  const checked = balancers.filter(({ config }) => parseBoolean(config?.['healthcheck']));
+  const withHealthCheck = balancers.filter(({ config }) => parseBoolean(config?.['healthcheck']));
   const backends = await Promise.all([
-    ...checked.map((balancer) => readBalancer(balancer, read)),
+    ...withHealthCheck.map((balancer) => readBalancer(balancer, read)),
     ...pools.map((pool) => readPool(pool, read)),
   ]);
   return backends.flat();

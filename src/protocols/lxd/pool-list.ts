@@ -9,17 +9,17 @@ const PATH = '/1.0/storage-pools';
 /** Whether the error comes from the pool itself, not from the connection or a missing permission. */
 export const isPoolError = (error: unknown): boolean => ['timeout', 'unavailable'].includes(codeOf(error));
 
-/** Milliseconds to cache an error. Pool errors are cached: each request to a hanging pool leaves a server process. */
-export const failureAge = (error: unknown): number => (isPoolError(error) ? maxAge.list : 0);
+/** Only pool errors are cached, because each request to a hanging pool leaves a stuck process on the server. */
+export const poolErrorTtlMs = (error: unknown): number => (isPoolError(error) ? maxAge.list : 0);
 
 export const listPools = (cluster: LxdCluster, signal: AbortSignal): Promise<readonly StoragePool[]> =>
-  withUnloadablePools(cluster, cluster.getCached(`${PATH}?recursion=1`, signal), signal);
+  withPerPoolFallback(cluster, cluster.getCached(`${PATH}?recursion=1`, signal), signal);
 
 /**
  * Returns the result of `list`. If it fails because the server cannot load one of the pools, such as a ZFS pool without
  * the kernel module, reads each pool separately.
  */
-export async function withUnloadablePools(
+export async function withPerPoolFallback(
   api: Pick<LxdApi, 'get'>,
   list: Promise<readonly StoragePool[]>,
   signal: AbortSignal,
@@ -34,7 +34,7 @@ export async function withUnloadablePools(
   }
 }
 
-/** Empty if the pool was deleted. */
+/** Returns an empty list if the pool was deleted. */
 async function readPool(api: Pick<LxdApi, 'get'>, name: string, signal: AbortSignal): Promise<StoragePool[]> {
   try {
     return [await api.get<StoragePool>(`${PATH}/${encodeURIComponent(name)}`, signal)];

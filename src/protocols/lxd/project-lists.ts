@@ -3,7 +3,7 @@ import type { Project } from './api.ts';
 import type { LxdCluster } from './cluster.ts';
 import { parseBoolean } from './limits.ts';
 
-/** Types of objects that a project has itself or shares with the `default` project. */
+/** Object types for which a project either has its own objects or uses those of the `default` project. */
 export type ProjectFeature = 'images' | 'networks';
 
 /**
@@ -14,7 +14,7 @@ export const hasFeature = ({ config, name }: Project, feature: ProjectFeature): 
   name === 'default' || parseBoolean(config?.[`features.${feature}`]) === true;
 
 /** Names of the projects with their own objects of this type. */
-export const projectsWith = async (
+export const projectsWithFeature = async (
   cluster: LxdCluster,
   feature: ProjectFeature,
   signal: AbortSignal,

@@ -17,7 +17,7 @@ interface ReadOptions<I, T> {
 
 /**
  * Reads all items concurrently. Reports and omits items that cannot be read.
- * @throws one of `serverErrors`, or a timeout if all items time out and the server has not answered
+ * @throws one of `serverErrors`, or a timeout if all items time out and `hasAnswered` is false
  */
 export async function readEach<I, T>(options: ReadOptions<I, T>): Promise<T[]> {
   const { hasAnswered = false, items, onFailure, read, signal, timeoutMs } = options;

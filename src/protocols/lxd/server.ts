@@ -6,7 +6,7 @@ import { parseJson } from '../json.ts';
 import type { TlsOptions } from '../tls/connector.ts';
 import { openWebSocket } from '../websocket/open.ts';
 import type { ServerInfo } from './api.ts';
-import { LONG_BYTES, parseLongList } from './long-list.ts';
+import { LONG_RESPONSE_BYTES, parseLongList } from './long-list.ts';
 
 export interface Query {
   readonly [key: string]: string | number | boolean | undefined;
@@ -22,7 +22,7 @@ export interface LxdApi {
 /** Result of `GET /1.0`, which the server also answers for untrusted clients. */
 export interface ServerDescription {
   readonly info: ServerInfo;
-  /** Clock of the server minus local clock. */
+  /** The server's time minus the local time. */
   readonly clockOffsetSeconds: number | undefined;
 }
 
@@ -43,14 +43,14 @@ interface Envelope {
 }
 
 /** A request with any method and an optional body. */
-export interface Command {
+export interface LxdRequest {
   readonly method: 'GET' | 'POST' | 'DELETE';
   readonly path: string;
   readonly body?: object;
 }
 
 export interface Reply {
-  /** Error in a response of status 200, which Incus 6.0 returns for a failed operation. */
+  /** Error message in a response with HTTP status 200. Incus 6.0 reports a failed operation this way. */
   readonly error?: string;
   readonly metadata: unknown;
   readonly operation: string | undefined;
@@ -62,7 +62,7 @@ const KEEP_ALIVE_MS = 25_000;
 /** High enough that hanging requests, such as those for pools of an unavailable Ceph, do not block the others. */
 const MAX_CONNECTIONS = 16;
 
-/** Most events have a few hundred bytes, but operations on many instances list them all. */
+/** Most events have a few hundred bytes, but the event of a bulk operation lists all affected instances. */
 const MAX_MESSAGE_BYTES = 4 * 1024 * 1024;
 
 /** Client of one LXD daemon over HTTPS or a unix socket. Keeps connections open and throws SourceErrors. */
@@ -86,23 +86,23 @@ export class LxdServer implements LxdApi {
    */
   async get<T>(path: string, signal: AbortSignal, query: Query = {}): Promise<T> {
     const { body, status } = await this.#get(path, query, signal);
-    const longList = body.length > LONG_BYTES ? await parseLongList(body) : undefined;
+    const longList = body.length > LONG_RESPONSE_BYTES ? await parseLongList(body) : undefined;
     const envelope = (longList as Envelope | undefined) ?? this.#parse(body, path);
     const isList = withQuery(path, query).includes('recursion=');
     if (status < 300 && envelope.type === 'sync') return withoutNulls(envelope.metadata, isList) as T;
     // Incus 6.0 returns status 200 for an operation that ended with an error.
-    throw this.#explain(path, status < 300 ? (envelope.error_code ?? status) : status, envelope);
+    throw this.#toError(path, status < 300 ? (envelope.error_code ?? status) : status, envelope);
   }
 
   /** Returns the unparsed body of the response to a GET request. Error responses are still JSON. */
   async getText(path: string, signal: AbortSignal, query: Query = {}): Promise<Buffer> {
     const { body, status } = await this.#get(path, query, signal);
     if (status < 300) return body;
-    throw this.#explain(path, status, this.#parse(body, path));
+    throw this.#toError(path, status, this.#parse(body, path));
   }
 
   /** Sends any request. Returns its metadata and the started operation. Throws the same errors as `get`. */
-  async send({ body, method, path }: Command, signal: AbortSignal): Promise<Reply> {
+  async send({ body, method, path }: LxdRequest, signal: AbortSignal): Promise<Reply> {
     const response = await this.#http.request({
       method,
       path,
@@ -110,7 +110,7 @@ export class LxdServer implements LxdApi {
       ...(body ? { body: JSON.stringify(body), headers: { 'content-type': 'application/json' } } : {}),
     });
     const envelope = this.#parse(response.body, path);
-    if (response.status >= 300) throw this.#explain(path, response.status, envelope);
+    if (response.status >= 300) throw this.#toError(path, response.status, envelope);
     const { error = '', metadata, operation, type } = envelope;
     return { metadata, operation, ...(type === 'error' ? { error } : {}) };
   }
@@ -119,7 +119,7 @@ export class LxdServer implements LxdApi {
   async getServerInfo(signal: AbortSignal, query: Query = {}): Promise<ServerDescription> {
     const response = await this.#get('/1.0', query, signal);
     const envelope = this.#parse(response.body, '/1.0');
-    if (response.status >= 300) throw this.#explain('/1.0', response.status, envelope);
+    if (response.status >= 300) throw this.#toError('/1.0', response.status, envelope);
     return { info: envelope.metadata as ServerInfo, clockOffsetSeconds: clockOffsetOf(response) };
   }
 
@@ -127,7 +127,7 @@ export class LxdServer implements LxdApi {
   async openWebSocket(path: string, signal: AbortSignal, query: Query = {}): Promise<WebSocket> {
     const options = { ...this.#options, path: withQuery(path, query), maxMessageBytes: MAX_MESSAGE_BYTES };
     const opened = await openWebSocket(options, signal);
-    if ('body' in opened) throw this.#explain(path, opened.status, this.#parse(opened.body, path));
+    if ('body' in opened) throw this.#toError(path, opened.status, this.#parse(opened.body, path));
     return opened;
   }
 
@@ -166,7 +166,7 @@ export class LxdServer implements LxdApi {
     );
   }
 
-  #explain(path: string, status: number, { error: reason = '' }: Envelope): SourceError {
+  #toError(path: string, status: number, { error: reason = '' }: Envelope): SourceError {
     if (status === 404 && /^not found$/i.test(reason) && basicPaths.test(path))
       return new SourceError(
         'not_found',
@@ -191,7 +191,7 @@ function withQuery(path: string, query: Query): string {
   return search.size > 0 ? `${path}?${search}` : path;
 }
 
-const statusCodes: Readonly<Record<number, ErrorCode>> = {
+const errorCodeByStatus: Readonly<Record<number, ErrorCode>> = {
   // Returned for a request to run a program in a stopped instance.
   400: 'unavailable',
   401: 'auth',
@@ -202,12 +202,12 @@ const statusCodes: Readonly<Record<number, ErrorCode>> = {
   503: 'unavailable',
 };
 
-/** Messages of Incus 6.0 for certificates that are restricted to projects, with status 500. */
+/** Incus 6.0 returns these messages with status 500 if the client certificate is restricted to projects. */
 const missingPermission = /^(Certificate is restricted|User does not have permissions? )/;
-/** Messages for unsupported types of pools or networks, with status 400. */
+/** The server returns these messages with status 400 if the type of pool or network lacks a feature. */
 const unsupportedFeature = /^(Storage pool|Network)( driver "[^"]*")? does not support /;
 
-/** Paths that every LXD and Incus has. The listener of `core.metrics_address` only has /1.0 and /1.0/metrics. */
+/** Paths that every LXD and Incus serves, except on `core.metrics_address`, which only has /1.0 and /1.0/metrics. */
 const basicPaths =
   /^\/1\.0\/(instances|projects|storage-pools|networks|operations|resources|events|cluster\/members)(\?|$)/;
 
@@ -215,5 +215,5 @@ function codeOfStatus(status: number, reason: string): ErrorCode {
   if (missingPermission.test(reason)) return 'forbidden';
   if (unsupportedFeature.test(reason)) return 'unsupported';
   // LXD returns 500 for many temporary errors: an offline member, a database without leader.
-  return statusCodes[status] ?? (status >= 500 ? 'unavailable' : 'protocol');
+  return errorCodeByStatus[status] ?? (status >= 500 ? 'unavailable' : 'protocol');
 }

@@ -5,7 +5,7 @@ type Config = Readonly<Record<string, string>>;
 const MINUTES_PER_DAY = 1440;
 const DAY_MS = 86_400_000;
 
-/** `@startup` and `@never` have no interval. */
+/** Omits `@startup` and `@never`, which have no interval. */
 const aliases: Readonly<Record<string, string>> = {
   '@hourly': '0 * * * *',
   '@daily': '0 0 * * *',
@@ -35,9 +35,9 @@ const intervals = new Map<string, number | undefined>();
 const MAX_CACHED_INTERVALS = 1000;
 
 /**
- * Returns the time by which the schedule must have created another snapshot: twice its longest interval after the
- * latest of `times` (the newest snapshot, and events that can delay the schedule). Undefined without a schedule, or if
- * each snapshot expires before the next one is due.
+ * Returns the deadline for the next scheduled snapshot: the latest of `times` plus twice the schedule's longest
+ * interval. Returns undefined if there is no schedule, or if each snapshot expires before the next one is due.
+ * @param times when the newest snapshot was taken, the instance or volume was created or started, and the schedule set
  */
 export function snapshotDeadline(config: Config, times: readonly (number | undefined)[]): number | undefined {
   const interval = longestInterval(config['snapshots.schedule']);
@@ -53,7 +53,7 @@ function parseExpiry(expiry = ''): number {
 }
 
 /** Time of the newest snapshot or backup in seconds since the epoch. */
-export function newestTime(snapshots: readonly { readonly created_at?: string }[]): number | undefined {
+export function newestCreatedAt(snapshots: readonly { readonly created_at?: string }[]): number | undefined {
   const times = snapshots.flatMap((snapshot) => parseTimestamp(snapshot.created_at) ?? []);
   return times.length > 0 ? Math.max(...times) : undefined;
 }
@@ -63,7 +63,7 @@ export class ScheduleHistory {
   #schedules: ReadonlyMap<string, { readonly schedule: string; readonly changedAt: number }> | undefined;
   #startedAt = 0;
 
-  /** @param configs by key of the instance or volume @param now in seconds since the epoch */
+  /** `configs` has the configuration of each instance or volume. `now` is in seconds since the epoch. */
   update(configs: ReadonlyMap<string, Config>, now: number): void {
     const previous = this.#schedules;
     if (!previous) this.#startedAt = now;
@@ -77,8 +77,8 @@ export class ScheduleHistory {
   }
 
   /**
-   * Time from which snapshots are expected: the last change of the schedule, or 0 if rackwatch saw none. With neither a
-   * change nor a snapshot, it is the start of rackwatch, because the schedule may have been set just before.
+   * Returns when the schedule last changed. If rackwatch saw no change, returns 0 if snapshots exist, and otherwise the
+   * start time of rackwatch, because the schedule may have been set just before that.
    */
   validSince(key: string, hasSnapshots: boolean): number {
     return this.#schedules?.get(key)?.changedAt || (hasSnapshots ? 0 : this.#startedAt);
@@ -87,7 +87,7 @@ export class ScheduleHistory {
 
 /**
  * Returns the longest time between two snapshots of `snapshots.schedule` in seconds. The schedule is a list of aliases
- * and cron expressions. Undefined without an interval, or if it is invalid.
+ * and cron expressions. Returns undefined if the schedule is invalid or not periodic.
  * https://documentation.ubuntu.com/lxd/latest/reference/instance_options/#instance-options-snapshots-schedule
  */
 export function longestInterval(schedule = ''): number | undefined {
@@ -98,7 +98,7 @@ export function longestInterval(schedule = ''): number | undefined {
   return intervals.get(schedule);
 }
 
-/** The minimum of the entries' longest intervals. A comma only separates entries if a space or `@` follows it. */
+/** Returns the interval of the most frequent entry. A comma only separates entries if a space or `@` follows it. */
 function parseSchedule(schedule: string): number | undefined {
   const entries = schedule.split(/,\s+|,(?=@)/);
   const seconds = entries.flatMap((entry) => parseCron(aliases[entry] ?? entry) ?? []);
@@ -112,26 +112,29 @@ function parseCron(expression: string): number | undefined {
   const [minuteField = '', hourField = '', dayField = '', monthField = '', weekdayField = ''] = fields;
   const minutes = parseField(minuteField, 0, 59);
   const hours = parseField(hourField, 0, 23);
-  const times = hours.flatMap((hour) => minutes.map((minute) => hour * 60 + minute));
-  if (times.length === 0) return undefined;
+  const minutesOfDay = hours.flatMap((hour) => minutes.map((minute) => hour * 60 + minute));
+  if (minutesOfDay.length === 0) return undefined;
   const days = findDays(dayField, monthField, weekdayField);
   if (days.length === 0) return undefined;
-  const overnight = longestGap(days) * MINUTES_PER_DAY - ((times.at(-1) as number) - (times[0] as number));
-  return Math.max(overnight, longestGap(times)) * 60;
+  const dailySpan = (minutesOfDay.at(-1) as number) - (minutesOfDay[0] as number);
+  return Math.max(longestGap(days) * MINUTES_PER_DAY - dailySpan, longestGap(minutesOfDay)) * 60;
 }
 
-/** Epoch days that match, over four years. As in cron, either day or weekday must match if both are restricted. */
+/**
+ * Returns the matching days of a four-year period, as days since the epoch. As in cron, only one of day and weekday has
+ * to match if both are restricted.
+ */
 function findDays(dayField: string, monthField: string, weekdayField: string): number[] {
   const allowedDays = new Set(parseField(dayField, 1, 31));
   const allowedMonths = new Set(parseField(monthField, 1, 12, months));
   const allowedWeekdays = new Set(parseField(weekdayField, 0, 7, weekdays).map((weekday) => weekday % 7));
-  const isUnlimited = (field: string) => field.startsWith('*') || field === '?';
+  const isUnrestricted = (field: string) => field.startsWith('*') || field === '?';
   const firstDay = Date.UTC(2024, 0, 1) / DAY_MS;
   return Array.from({ length: 4 * 366 }, (_, index) => firstDay + index).filter((day) => {
     const date = new Date(day * DAY_MS);
     if (!allowedMonths.has(date.getUTCMonth() + 1)) return false;
     const [matchesDay, matchesWeekday] = [allowedDays.has(date.getUTCDate()), allowedWeekdays.has(date.getUTCDay())];
-    return isUnlimited(dayField) || isUnlimited(weekdayField)
+    return isUnrestricted(dayField) || isUnrestricted(weekdayField)
       ? matchesDay && matchesWeekday
       : matchesDay || matchesWeekday;
   });

@@ -8,7 +8,7 @@ const trustCommands: Readonly<Record<ServerName, string>> = {
   incus: 'incus config trust add-certificate',
 };
 
-/** Explains why the server does not trust a client without a certificate, or with one that is not valid now. */
+/** Returns the error for an untrusted client whose certificate is missing, expired or not yet valid. */
 export function explainInvalidClient(
   { authorization, identity }: Pick<ServerOptions, 'authorization' | 'identity'>,
   server: ServerName,
@@ -32,7 +32,7 @@ export function explainUntrusted(identity: Identity, server: ServerName, canRead
 }
 
 /** @throws SourceError unsupported if the server is not of the expected type, or neither LXD nor Incus */
-export function checkServer<T extends { readonly server: string }>(
+export function checkServerType<T extends { readonly server: string }>(
   environment: T | undefined,
   expected: ServerName | undefined,
 ): asserts environment is T {

@@ -3,13 +3,13 @@ import { maxAge } from './ages.ts';
 import type { ClusterMember, FullStorageVolume, Snapshot, StoragePool, StorageVolume } from './api.ts';
 import type { LxdCluster } from './cluster.ts';
 import type { LxdMember } from './member.ts';
-import { failureAge } from './pool-list.ts';
+import { poolErrorTtlMs } from './pool-list.ts';
 
 /**
  * With this extension, Incus 6.19 and later return snapshots, backups and usage of all volumes of a pool at once, and
  * the plain list omits snapshots. LXD and earlier releases of Incus list snapshots as VOLUME/SNAPSHOT.
  */
-export const volumeExtension = 'storage_volume_full';
+export const fullVolumeExtension = 'storage_volume_full';
 
 const pathOf = (pool: string): string => `/1.0/storage-pools/${encodeURIComponent(pool)}/volumes/custom`;
 
@@ -19,7 +19,7 @@ export const listSharedVolumes = (
   pool: string,
   signal: AbortSignal,
 ): Promise<readonly FullStorageVolume[]> =>
-  cluster.getCached(`${pathOf(pool)}?recursion=2&all-projects=true`, signal, maxAge.state, failureAge);
+  cluster.getCached(`${pathOf(pool)}?recursion=2&all-projects=true`, signal, maxAge.state, poolErrorTtlMs);
 
 /**
  * Lists the volumes of one member with their usage. If the list included other members, the server would open a
@@ -32,24 +32,24 @@ export function listMemberVolumes(
 ): Promise<readonly FullStorageVolume[]> {
   const path = pathOf(pool);
   const query = { recursion: 2, 'all-projects': true, target: member.cluster.isClustered ? member.name : undefined };
-  return member.memo.read(path, maxAge.state, () => member.get(path, signal, query), failureAge);
+  return member.memo.read(path, maxAge.state, () => member.get(path, signal, query), poolErrorTtlMs);
 }
 
-/** A pool, or the part of a local pool on one member. */
-export interface PoolPart {
+/** The scope of one volume list: a whole pool, or a local pool on one member. */
+export interface PoolScope {
   readonly pool: StoragePool;
   readonly member?: LxdMember;
 }
 
-/** Returns the parts that `listSnapshots` reads separately. Omits those on offline members, which are unreadable. */
+/** Returns one scope for each call of `listSnapshots`. Omits offline members, whose volumes cannot be read. */
 export function splitPools(
   cluster: LxdCluster,
   pools: readonly StoragePool[],
   members: readonly ClusterMember[],
-): readonly PoolPart[] {
+): readonly PoolScope[] {
   const offline = new Set(members.filter(({ status }) => status === 'Offline').map(({ server_name: name }) => name));
-  return pools.flatMap((pool): readonly PoolPart[] =>
-    cluster.hasExtension(volumeExtension) && !cluster.isShared(pool)
+  return pools.flatMap((pool): readonly PoolScope[] =>
+    cluster.hasExtension(fullVolumeExtension) && !cluster.isShared(pool)
       ? cluster.members.filter(({ name }) => !offline.has(name)).map((member) => ({ pool, member }))
       : [{ pool }],
   );
@@ -58,12 +58,12 @@ export function splitPools(
 /** Lists volumes with their snapshots. */
 export async function listSnapshots(
   cluster: LxdCluster,
-  { member, pool }: PoolPart,
+  { member, pool }: PoolScope,
   signal: AbortSignal,
 ): Promise<readonly FullStorageVolume[]> {
   if (member) return listMemberVolumes(member, pool.name, signal);
-  const hasFullList = cluster.hasExtension(volumeExtension);
-  // The full list includes the usage, for which the server would count all objects of unmounted Ceph volumes.
+  const hasFullList = cluster.hasExtension(fullVolumeExtension);
+  // Avoids the full list for Ceph: to report the usage, the server would count all objects of unmounted volumes.
   if (hasFullList && pool.driver !== 'ceph') return listSharedVolumes(cluster, pool.name, signal);
   const path = pathOf(pool.name);
   const volumes = await cluster.getCached<readonly StorageVolume[]>(`${path}?recursion=1&all-projects=true`, signal);

@@ -6,22 +6,22 @@ export type ClusterStatus = ReturnType<typeof parseClusterStatus>;
  */
 export function parseClusterStatus(text: string) {
   const field = (name: string): string | undefined => new RegExp(`^${name}: (.*)$`, 'm').exec(text)?.[1]?.trim();
-  const number = (name: string): number | undefined => toNumber(field(name));
-  /** Indexes of the first log entry and of the next one. */
+  const numberField = (name: string): number | undefined => toNumber(field(name));
+  /** The line is `Log: [FIRST, LAST + 1]`, with the indexes of the first and last log entry. */
   const log = /^\[(\d+), (\d+)\]$/.exec(field('Log') ?? '');
-  const electionTimerMs = number('Election timer');
+  const electionTimerMs = numberField('Election timer');
   return {
     serverId: /\(([0-9a-f-]{36})\)/.exec(field('Server ID') ?? '')?.[1] ?? '',
-    address: withoutMethod(field('Address') ?? ''),
+    address: withoutProtocol(field('Address') ?? ''),
     role: field('Role') ?? '',
     /** `cluster member`, `joining cluster`, `leaving cluster`, `left cluster`, `failed` or `disconnected from …`. */
     status: field('Status') ?? '',
-    term: number('Term'),
+    term: numberField('Term'),
     electionTimerSeconds: electionTimerMs && electionTimerMs / 1000,
     logEntries: log ? Number(log[2]) - Number(log[1]) : undefined,
-    uncommitted: number('Entries not yet committed'),
-    unapplied: number('Entries not yet applied'),
-    disconnections: number('Disconnections'),
+    uncommitted: numberField('Entries not yet committed'),
+    unapplied: numberField('Entries not yet applied'),
+    disconnections: numberField('Disconnections'),
     peers: parsePeers(text),
   };
 }
@@ -33,7 +33,7 @@ function parsePeers(text: string) {
   return Array.from(lines, ([, address = '', state = '']) => {
     const ageMs = toNumber(/last msg (\d+) ms ago/.exec(state)?.[1]);
     return {
-      address: withoutMethod(address),
+      address: withoutProtocol(address),
       self: state.includes('(self)'),
       /** Only the leader reports it. */
       matchIndex: toNumber(/match_index=(\d+)/.exec(state)?.[1]),
@@ -42,6 +42,6 @@ function parsePeers(text: string) {
   });
 }
 
-const withoutMethod = (address: string): string => address.replace(/^(tcp|ssl):/, '');
+const withoutProtocol = (address: string): string => address.replace(/^(tcp|ssl):/, '');
 const toNumber = (text: string | undefined): number | undefined =>
   text && /^\d+$/.test(text) ? Number(text) : undefined;

@@ -15,10 +15,10 @@ export interface DatabaseOptions<S extends TableSpecs> {
   readonly answerTimeoutMs: number;
   readonly maxMessageBytes: number;
   readonly observe?: RowObserver;
-  /** Maximum time that a cycle waits for the first read. Default: 5 s, or the response timeout if it is longer. */
+  /** Maximum time that a cycle waits for the first read. Default: 5 s or `answerTimeoutMs`, whichever is longer. */
   readonly maxLoadingWaitMs?: number;
-  /** Servers from which the tables are only read if no other is available. */
-  readonly avoid?: () => readonly (string | undefined)[];
+  /** Returns the servers that are only used as the upstream server if no other is available. */
+  readonly avoidedServers?: () => readonly (string | undefined)[];
 }
 
 /** State of one server, or the reason why it did not answer. */
@@ -27,7 +27,7 @@ export type ServerView = Awaited<ReturnType<Database<TableSpecs>['queryServers']
 /** How long a server is skipped after a failed subscription. */
 const SKIP_MS = 5_000;
 
-/** The server from which the tables are read. */
+/** The upstream server: the one from which the tables are read. */
 interface Upstream<S extends TableSpecs> {
   readonly connection: ServerConnection;
   readonly feed: Feed<S>;
@@ -36,8 +36,8 @@ interface Upstream<S extends TableSpecs> {
 }
 
 /**
- * Client of a database with all its servers. Monitors the state of every server, and reads the tables from one that is
- * connected to its cluster. Switches to another server when this one is disconnected from its cluster, because it then
+ * Client of a clustered OVSDB database. Monitors the state of every server, and reads the tables from one that is
+ * connected to its cluster. Switches to another server if that server loses the connection, because it then
  * returns outdated data (ovsdb(7), "Understanding Cluster Consistency").
  */
 export class Database<S extends TableSpecs> {
@@ -45,20 +45,20 @@ export class Database<S extends TableSpecs> {
   /** Current content, which may be outdated; `read` waits for updates. */
   readonly replica: Replica<S>;
   /** Number of times that the client has switched to another server. */
-  moves = 0;
+  serverSwitches = 0;
   /** Number of full reads of the tables, including the first. */
   fullReads = 0;
   readonly #options: DatabaseOptions<S>;
   /** Servers that are skipped after a failed subscription. */
   readonly #skipped = new Map<ServerConnection, NodeJS.Timeout>();
   readonly #changes = new EventEmitter().setMaxListeners(0);
-  readonly #reads = new WeakMap<AbortSignal, Promise<Replica<S>>>();
+  readonly #readsBySignal = new WeakMap<AbortSignal, Promise<Replica<S>>>();
   #upstream: Upstream<S> | undefined;
   /** The server of the last successful subscription. */
   #lastConnection: ServerConnection | undefined;
   #position: Position | undefined;
   #subscriptionError: SourceError | undefined;
-  #monitorCount = 0;
+  #lastMonitorId = 0;
   #closed = false;
 
   constructor(options: DatabaseOptions<S>) {
@@ -68,11 +68,11 @@ export class Database<S extends TableSpecs> {
     for (const connection of this.connections) connection.start();
   }
 
-  get feedingServer(): string | undefined {
+  get upstreamServer(): string | undefined {
     return this.#upstream?.connection.server;
   }
 
-  /** Monotonic time at which the first read of the tables began; undefined after it has ended. */
+  /** Monotonic time at which the first read of the tables began. Undefined once that read has finished. */
   get loadingSince(): number | undefined {
     return this.#lastConnection ? undefined : this.#upstream?.startedAt;
   }
@@ -88,8 +88,8 @@ export class Database<S extends TableSpecs> {
    * `timeout`
    */
   read(signal: AbortSignal): Promise<Replica<S>> {
-    const reading = this.#reads.get(signal) ?? this.#read(signal);
-    this.#reads.set(signal, reading);
+    const reading = this.#readsBySignal.get(signal) ?? this.#read(signal);
+    this.#readsBySignal.set(signal, reading);
     return reading;
   }
 
@@ -110,7 +110,7 @@ export class Database<S extends TableSpecs> {
     }
   }
 
-  /** The first read of a large database takes longer than a cycle. Later reads only receive changes. */
+  /** Reports `unavailable` instead of `timeout` during the first read, which can take longer than a cycle. */
   #createTimeoutError(): SourceError {
     const since = this.loadingSince;
     if (since === undefined) return new SourceError('timeout', this.#describeFailure().message);
@@ -118,15 +118,15 @@ export class Database<S extends TableSpecs> {
     return new SourceError('unavailable', `${this.#options.database} is still loading after ${seconds} s`);
   }
 
-  /** Waits, up to the response timeout, for the first connection attempt to every server and for the tables. */
-  async settle(signal: AbortSignal): Promise<void> {
-    const limit = withTimeout(signal, this.#options.answerTimeoutMs);
+  /** Waits until every server has been tried once and the tables are loaded, but at most for `answerTimeoutMs`. */
+  async waitUntilReady(signal: AbortSignal): Promise<void> {
+    const deadline = withTimeout(signal, this.#options.answerTimeoutMs);
     const isSettling = () => this.connections.some(isConnecting) || this.#upstream?.feed.live === false;
-    while (!limit.aborted && isSettling()) await this.#nextChange(limit);
+    while (!deadline.aborted && isSettling()) await this.#nextChange(deadline);
   }
 
   async queryServers(signal: AbortSignal) {
-    await this.settle(signal);
+    await this.waitUntilReady(signal);
     return Promise.all(this.connections.map((connection) => this.#queryServer(connection)));
   }
 
@@ -174,7 +174,7 @@ export class Database<S extends TableSpecs> {
     if (this.#closed) return;
     const upstream = this.#upstream;
     if (upstream && !(isUsable(upstream.connection) && upstream.connection.session === upstream.feed.session))
-      this.#leave(upstream);
+      this.#dropUpstream(upstream);
     const connection = this.#upstream ? undefined : this.#chooseConnection();
     if (connection) void this.#subscribe(connection);
     this.#changes.emit('change');
@@ -182,13 +182,13 @@ export class Database<S extends TableSpecs> {
 
   #chooseConnection(): ServerConnection | undefined {
     const usable = this.connections.filter((connection) => isUsable(connection) && !this.#skipped.has(connection));
-    const avoided = this.#options.avoid?.() ?? [];
+    const avoided = this.#options.avoidedServers?.() ?? [];
     const preferred = usable.find(({ server }) => !avoided.includes(server));
     const mayFindPreferred = avoided.length > 0 && this.connections.some(isConnecting);
     return preferred ?? (mayFindPreferred ? undefined : usable[0]);
   }
 
-  #leave({ feed }: Upstream<S>): void {
+  #dropUpstream({ feed }: Upstream<S>): void {
     this.#position = feed.position;
     feed.stop();
     this.#upstream = undefined;
@@ -201,9 +201,9 @@ export class Database<S extends TableSpecs> {
       database,
       specs,
       replica: this.replica,
-      monitor: `rackwatch-${++this.#monitorCount}`,
+      monitor: `rackwatch-${++this.#lastMonitorId}`,
       onCanceled: () => {
-        this.#leave(upstream);
+        this.#dropUpstream(upstream);
         this.#selectUpstream();
       },
     });
@@ -211,13 +211,13 @@ export class Database<S extends TableSpecs> {
     this.#upstream = upstream;
     try {
       if (!(await feed.start())) this.fullReads++;
-      if (this.#lastConnection && this.#lastConnection !== connection) this.moves++;
+      if (this.#lastConnection && this.#lastConnection !== connection) this.serverSwitches++;
       this.#lastConnection = connection;
       this.#subscriptionError = undefined;
     } catch (error) {
       this.#subscriptionError = error as SourceError;
       if (connection.session === session) this.#skip(connection);
-      if (this.#upstream === upstream) this.#leave(upstream);
+      if (this.#upstream === upstream) this.#dropUpstream(upstream);
     }
     this.#selectUpstream();
   }

@@ -1,7 +1,7 @@
 import { SourceError } from '../../engine/errors.ts';
 import { isObject } from './messages.ts';
 
-/** A value of a row: an atom, an optional atom, a set or a map (RFC 7047 section 5.1). UUIDs are plain strings. */
+/** A column value: an atom, an optional atom, a set or a map (RFC 7047 section 5.1). UUIDs are plain strings. */
 export type Datum = Atom | undefined | ReadonlySet<Atom> | ReadonlyMap<Atom, Atom>;
 type Atom = string | number | boolean;
 type AtomKind = 'string' | 'number' | 'boolean';
@@ -11,8 +11,8 @@ export interface ColumnType {
   readonly shape: 'scalar' | 'optional' | 'set' | 'map';
   readonly key: AtomKind;
   readonly value?: AtomKind;
-  /** Whether `modify` contains a difference. For columns with at most one element, it contains the new value. */
-  readonly hasDifferences: boolean;
+  /** Whether a `modify` update contains a diff instead of the new value. False if the column's `max` is 1. */
+  readonly modifyIsDiff: boolean;
 }
 
 const EMPTY_SET: ReadonlySet<Atom> = new Set();
@@ -30,10 +30,10 @@ const atomKinds: Readonly<Record<string, AtomKind>> = {
 export function decodeColumnType(json: unknown): ColumnType {
   const { key: keyType, value, min = 1, max = 1 } = isObject(json) ? json : { key: json };
   const key = decodeAtomKind(keyType);
-  const hasDifferences = max !== 1;
-  if (value !== undefined) return { shape: 'map', key, value: decodeAtomKind(value), hasDifferences };
-  if (hasDifferences) return { shape: 'set', key, hasDifferences };
-  return { shape: min === 0 ? 'optional' : 'scalar', key, hasDifferences };
+  const modifyIsDiff = max !== 1;
+  if (value !== undefined) return { shape: 'map', key, value: decodeAtomKind(value), modifyIsDiff };
+  if (modifyIsDiff) return { shape: 'set', key, modifyIsDiff };
+  return { shape: min === 0 ? 'optional' : 'scalar', key, modifyIsDiff };
 }
 
 function decodeAtomKind(json: unknown): AtomKind {
@@ -43,7 +43,7 @@ function decodeAtomKind(json: unknown): AtomKind {
   return kind;
 }
 
-/** Default of columns that the server omits in `initial` or `insert`. */
+/** Returns the value of a column that the server omits in an `initial` or `insert` update. */
 export function defaultDatum({ shape, key }: ColumnType): Datum {
   if (shape === 'scalar') return defaultAtoms[key];
   if (shape === 'optional') return undefined;
@@ -64,12 +64,12 @@ export function decodeDatum(json: unknown, type: ColumnType): Datum {
 }
 
 /**
- * Applies a `modify` of one column. Sets receive the symmetric difference. In maps, a pair that already exists is
- * removed, and any other pair is added or replaced (ovsdb-server(7), section 4.1.14 "Update2 Notification"). Changes
- * sets and maps in place, so that the cost depends on the size of the change.
+ * Applies a `modify` update to one column (ovsdb-server(7) section 4.1.14). A set element or key-value pair in the
+ * diff is removed if it already exists. Otherwise it is added, or replaces the value of its key. Changes sets and maps
+ * in place, so that the cost depends only on the size of the diff.
  */
 export function applyDatum(current: Datum, json: unknown, type: ColumnType): Datum {
-  if (!type.hasDifferences) return decodeDatum(json, type);
+  if (!type.modifyIsDiff) return decodeDatum(json, type);
   if (type.shape === 'map') {
     const map = current === EMPTY_MAP ? new Map<Atom, Atom>() : (current as Map<Atom, Atom>);
     for (const [key, value] of decodeMap(json, type)) {
@@ -98,7 +98,7 @@ function decodeMap(json: unknown, { key, value }: ColumnType): ReadonlyMap<Atom,
   return map;
 }
 
-/** A set with one element is encoded as this element. */
+/** OVSDB can encode a set with one element as the bare element. */
 function elementsOf(json: unknown): readonly unknown[] {
   return Array.isArray(json) && json[0] === 'set' && Array.isArray(json[1]) ? json[1] : [json];
 }

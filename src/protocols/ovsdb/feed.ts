@@ -20,14 +20,14 @@ interface FeedOptions<S extends TableSpecs> {
   readonly specs: S;
   readonly replica: Replica<S>;
   readonly monitor: string;
-  /** Called if the server removes the monitor because its schema changed. */
+  /** Called if the server cancels the monitor because the database schema has changed. */
   readonly onCanceled: () => void;
 }
 
 /** Synchronises a replica with a server over one session. */
 export class Feed<S extends TableSpecs> {
   readonly session: Session;
-  /** Undefined if the replica needs a full read. */
+  /** Undefined if all rows must be downloaded again. */
   position: Position | undefined;
   /** Whether the replica is complete and receives updates. */
   live = false;
@@ -41,16 +41,16 @@ export class Feed<S extends TableSpecs> {
   }
 
   /**
-   * Monitors the selected tables. The server returns the difference if it still has the last transaction, otherwise all
-   * rows (ovsdb-server(7) section 4.1.15, `monitor_cond_since`).
-   * @returns whether the replica continued from its previous state
+   * Monitors the selected tables. The server returns only the changes since `position` if that transaction is still in
+   * its history, otherwise all rows (ovsdb-server(7) section 4.1.15, `monitor_cond_since`).
+   * @returns true if only the changes were needed
    */
   async start(): Promise<boolean> {
     const { database, monitor, replica, specs } = this.#options;
     const schema = decodeSchema(await this.session.request('get_schema', [database]));
     const plan = planTables(specs, schema);
     this.#schemaVersion = schema.version;
-    // After a schema change, existing rows may lack columns, so a full read is necessary.
+    // After a schema change, existing rows may lack columns, so all rows must be downloaded again.
     const since = this.position?.schemaVersion === schema.version ? this.position.transaction : NO_TRANSACTION;
     return this.session.request('monitor_cond_since', [database, monitor, encodeMonitorRequests(plan), since], {
       slow: true,
@@ -84,13 +84,13 @@ export class Feed<S extends TableSpecs> {
   }
 
   /**
-   * Changes the replica. The position stays undefined after an error or an incomplete transaction. This forces a full
-   * read, because changes must not be applied twice.
+   * Updates the replica and the position. The position stays undefined after an error or an incomplete transaction.
+   * This forces a download of all rows, because changes must not be applied twice.
    */
-  #update(transaction: string, more: boolean, change: () => void): void {
+  #update(transaction: string, more: boolean, applyChanges: () => void): void {
     this.position = undefined;
     try {
-      change();
+      applyChanges();
     } catch (error) {
       this.live = false;
       throw error;

@@ -4,17 +4,17 @@ import { incrementDepth } from '../json.ts';
 const QUOTE = 0x22;
 const BACKSLASH = 0x5c;
 const COMMA = 0x2c;
-const isOpening = (byte: number): boolean => byte === 0x7b || byte === 0x5b;
-const isClosing = (byte: number): boolean => byte === 0x7d || byte === 0x5d;
+const isOpeningBracket = (byte: number): boolean => byte === 0x7b || byte === 0x5b;
+const isClosingBracket = (byte: number): boolean => byte === 0x7d || byte === 0x5d;
 const isSpace = (byte: number): boolean => byte === 0x20 || byte === 0x0a || byte === 0x0d || byte === 0x09;
 
 /** Longer messages are split between rows, because parsing them at once would take several milliseconds. */
-const PART_BYTES = 2 ** 18;
+const SPLIT_THRESHOLD_BYTES = 2 ** 18;
 
 /**
  * Splits a byte stream into JSON values. OVSDB sends them without length or delimiter (RFC 7047 section 4), so a value
- * ends where its brackets are balanced. Works on bytes, because all relevant characters are ASCII, and chunks can end
- * anywhere.
+ * ends where its brackets are balanced. Scans bytes instead of text, because JSON syntax is ASCII and a chunk can end
+ * inside a UTF-8 character.
  */
 export class JsonFramer {
   readonly #maxBytes: number;
@@ -45,19 +45,19 @@ export class JsonFramer {
     const values: unknown[] = [];
     let start = 0;
     for (let index = 0; index < chunk.length; index++) {
-      if (!this.#endsValue(chunk[index] as number, this.#bufferedBytes + index - start)) continue;
+      if (!this.#scanByte(chunk[index] as number, this.#bufferedBytes + index - start)) continue;
       values.push(this.#takeValue(chunk.subarray(start, index + 1)));
       start = index + 1;
     }
     // Copies the rest, because the caller reuses the chunk's memory.
     if (start < chunk.length && (this.#depth > 0 || this.#bufferedBytes > 0))
-      this.#buffer(Buffer.from(chunk.subarray(start)));
-    if (this.#bufferedBytes > PART_BYTES && this.#splitter.canSplit) values.push(...this.#takePart());
+      this.#append(Buffer.from(chunk.subarray(start)));
+    if (this.#bufferedBytes > SPLIT_THRESHOLD_BYTES && this.#splitter.canSplit) values.push(...this.#takePart());
     return values;
   }
 
   /** Processes one byte, and returns whether it ends a value. `offset` is its position in the buffered message. */
-  #endsValue(byte: number, offset: number): boolean {
+  #scanByte(byte: number, offset: number): boolean {
     if (this.#inString) {
       if (this.#escaped) this.#escaped = false;
       else if (byte === BACKSLASH) this.#escaped = true;
@@ -65,14 +65,14 @@ export class JsonFramer {
       return false;
     }
     if (byte === QUOTE && this.#depth > 0) this.#inString = true;
-    else if (isOpening(byte)) this.#depth = incrementDepth(this.#depth);
-    else if (isClosing(byte) && this.#depth > 0) return --this.#depth === 0;
+    else if (isOpeningBracket(byte)) this.#depth = incrementDepth(this.#depth);
+    else if (isClosingBracket(byte) && this.#depth > 0) return --this.#depth === 0;
     else if (this.#depth === 0 && !isSpace(byte)) throw new SourceError('protocol', 'not a JSON-RPC stream');
     this.#splitter.process(byte, this.#depth, offset);
     return false;
   }
 
-  #buffer(chunk: Buffer): void {
+  #append(chunk: Buffer): void {
     this.#bufferedBytes += chunk.length;
     if (this.#returnedBytes + this.#bufferedBytes > this.#maxBytes)
       throw new SourceError('too_large', `a message exceeds ${this.#maxBytes} bytes`);
@@ -80,7 +80,7 @@ export class JsonFramer {
   }
 
   #takeValue(lastChunk: Buffer): unknown {
-    this.#buffer(lastChunk);
+    this.#append(lastChunk);
     const bytes = this.#chunks.length === 1 ? lastChunk : Buffer.concat(this.#chunks);
     this.#chunks = [];
     this.#bufferedBytes = 0;
@@ -99,54 +99,55 @@ export class JsonFramer {
 }
 
 /**
- * Brackets before the rows of a table in `{"id":1,"result":[true,"transaction",{"Table":{"uuid":{…},"uuid":{…}}}]}`.
+ * The brackets that are still open where the rows of a table begin, as in
+ * `{"id":1,"result":[true,"transaction",{"Table":{"uuid":{…},"uuid":{…}}}]}`.
  */
 const BRACKETS_BEFORE_ROWS = '{[{{';
 
 /** Finds positions between two rows at which a long message of an OVSDB monitor can be split. */
 class RowSplitter {
-  #brackets = '';
+  #openBrackets = '';
   #tablesStart = 0;
-  #nameStart = 0;
+  #tableNameStart = 0;
   #rowsStart = 0;
   /** Offset of the comma after the last complete row. */
-  #comma: number | undefined;
+  #lastRowComma: number | undefined;
 
   /**
    * Processes a byte outside of strings.
-   * @param depth number of open brackets after it
+   * @param depth number of open brackets after this byte
    */
   process(byte: number, depth: number, offset: number): void {
     if (depth > BRACKETS_BEFORE_ROWS.length) return;
     if (byte === COMMA) {
-      this.#comma = depth === 4 ? offset : undefined;
-      if (depth === 3) this.#nameStart = offset + 1;
-    } else if (isOpening(byte)) {
-      this.#brackets = this.#brackets.slice(0, depth - 1) + String.fromCharCode(byte);
-      this.#comma = undefined;
-      if (depth === 3) this.#tablesStart = this.#nameStart = offset + 1;
+      this.#lastRowComma = depth === 4 ? offset : undefined;
+      if (depth === 3) this.#tableNameStart = offset + 1;
+    } else if (isOpeningBracket(byte)) {
+      this.#openBrackets = this.#openBrackets.slice(0, depth - 1) + String.fromCharCode(byte);
+      this.#lastRowComma = undefined;
+      if (depth === 3) this.#tablesStart = this.#tableNameStart = offset + 1;
       if (depth === 4) this.#rowsStart = offset + 1;
     }
   }
 
   get canSplit(): boolean {
-    return this.#comma !== undefined && this.#brackets === BRACKETS_BEFORE_ROWS;
+    return this.#lastRowComma !== undefined && this.#openBrackets === BRACKETS_BEFORE_ROWS;
   }
 
   /**
-   * Splits after the last complete row. Both parts are valid messages, and the first has `more`. Undefined if the id or
-   * method is not in the first part.
+   * Splits after the last complete row. `part` is a complete message with `more: true`, and `rest` is the beginning of
+   * a message with the same header. Returns undefined if the header contains neither the id nor the method.
    */
   split(message: Buffer): { readonly part: string; readonly rest: Buffer } | undefined {
-    const comma = this.#comma;
+    const comma = this.#lastRowComma;
     const header = message.subarray(0, this.#tablesStart);
     // The keys of a JSON object can be in any order, so the id or method may follow the rows.
-    if (!/"id":\d|"method":/.test(header.toString('latin1'))) this.#brackets = '';
+    if (!/"id":\d|"method":/.test(header.toString('latin1'))) this.#openBrackets = '';
     if (comma === undefined || !this.canSplit) return undefined;
-    const tableName = message.subarray(this.#nameStart, this.#rowsStart);
-    this.#nameStart = this.#tablesStart;
+    const tableName = message.subarray(this.#tableNameStart, this.#rowsStart);
+    this.#tableNameStart = this.#tablesStart;
     this.#rowsStart = this.#tablesStart + tableName.length;
-    this.#comma = undefined;
+    this.#lastRowComma = undefined;
     return {
       part: `${message.toString('utf8', 0, comma)}}}],"more":true}`,
       rest: Buffer.concat([header, tableName, message.subarray(comma + 1)]),
@@ -162,7 +163,7 @@ function parse(text: string): unknown {
   }
 }
 
-/** Undefined unless the chunk is exactly one complete object. */
+/** Returns undefined unless the chunk is exactly one complete object. */
 function parseObject(chunk: Buffer): object | undefined {
   if (chunk[0] !== 0x7b || chunk.at(-1) !== 0x7d) return undefined;
   try {

@@ -28,7 +28,7 @@ export const encodeRequest = (id: number | string, method: string, params: reado
 export const encodeResponse = (id: unknown, result: unknown, error: unknown = null): string =>
   JSON.stringify({ id, result, error });
 
-/** Error codes for the messages of RFC 7047 section 3.1 and of the unixctl protocol. */
+/** Maps the error strings of OVSDB (RFC 7047 section 3.1) and of the unixctl protocol to error codes. */
 const errorCodes: readonly (readonly [RegExp, ErrorCode])[] = [
   [/^(unknown method|not supported)|is not a valid command/, 'unsupported'],
   [/^(not allowed|permission error)/, 'forbidden'],

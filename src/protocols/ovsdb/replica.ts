@@ -7,7 +7,7 @@ type Row = Readonly<Record<string, Datum>>;
 type JsonObject = Readonly<Record<string, unknown>>;
 type Tables = ReadonlyMap<string, { rows: Map<string, Row>; revision: number }>;
 
-/** Rows of a table by UUID. Changed rows are new objects. */
+/** Rows of a table by UUID. An update replaces a changed row with a new object. */
 export interface Table<R> {
   readonly rows: ReadonlyMap<string, R>;
   /** Increases with every change, so that derived results can be cached until it changes. */
@@ -21,8 +21,8 @@ export interface Table<R> {
 export type RowObserver = (table: string, before: Row | undefined, after: Row | undefined) => void;
 
 /**
- * Local copy of selected columns of a database, without I/O. `replace` sets all rows, and `apply` processes
- * `<table-updates2>` (ovsdb-server(7) section 4.1.14).
+ * Local copy of selected columns of a database. Does no I/O. `replace` sets all rows, and `apply` applies changes in
+ * the format `<table-updates2>` (ovsdb-server(7) section 4.1.14).
  */
 export class Replica<S extends TableSpecs> {
   readonly #tables: Tables;
@@ -41,32 +41,32 @@ export class Replica<S extends TableSpecs> {
     return this.#tables.get(name) as unknown as Table<RowOf<S[K]>>;
   }
 
-  /** Replaces all rows. With `more`, further calls with the same plan add rows; the tables change after the last. */
+  /** Replaces all rows. If `more` is set, buffers the rows until a call with the same plan and without `more`. */
   replace(plan: Plan, updates: unknown, more = false): void {
     if (this.#incoming?.plan !== plan) this.#incoming = { plan, tables: createTables(this.#tables.keys()) };
     const { tables } = this.#incoming;
-    changeRows(tables, plan, updates);
+    applyTableUpdates(tables, plan, updates);
     if (more) return;
     this.#incoming = undefined;
     this.#plan = plan;
-    const replaced = [...this.#tables].map(([name, table]) => ({ name, table, oldRows: table.rows }));
-    for (const { name, table } of replaced) {
+    const replacedTables = [...this.#tables].map(([name, table]) => ({ name, table, oldRows: table.rows }));
+    for (const { name, table } of replacedTables) {
       table.rows = tables.get(name)?.rows ?? new Map();
       table.revision++;
     }
-    for (const { name, oldRows, table } of replaced) {
+    for (const { name, oldRows, table } of replacedTables) {
       for (const [uuid, row] of table.rows) this.#observe(name, oldRows.get(uuid), row);
       for (const [uuid, row] of oldRows) if (!table.rows.has(uuid)) this.#observe(name, row, undefined);
     }
   }
 
   /**
-   * @throws SourceError `protocol` if the update does not match the rows. The replica then needs `replace` with all
-   * rows.
+   * @throws SourceError `protocol` if the update does not match the rows. The caller must then reload all rows
+   * with `replace`.
    */
   apply(updates: unknown): void {
     const changes: Parameters<RowObserver>[] = [];
-    changeRows(this.#tables, this.#plan, updates, (...change) => changes.push(change));
+    applyTableUpdates(this.#tables, this.#plan, updates, (...change) => changes.push(change));
     for (const change of changes) this.#observe(...change);
   }
 }
@@ -74,7 +74,7 @@ export class Replica<S extends TableSpecs> {
 const createTables = (names: Iterable<string>): Tables =>
   new Map([...names].map((name) => [name, { rows: new Map(), revision: 0 }]));
 
-function changeRows(tables: Tables, plan: Plan, updates: unknown, observe: RowObserver = () => {}): void {
+function applyTableUpdates(tables: Tables, plan: Plan, updates: unknown, observe: RowObserver = () => {}): void {
   for (const [name, rows] of Object.entries(asObject(updates))) {
     const table = tables.get(name);
     const tablePlan = plan.get(name);
@@ -83,7 +83,7 @@ function changeRows(tables: Tables, plan: Plan, updates: unknown, observe: RowOb
     table.revision++;
     for (const [uuid, change] of Object.entries(asObject(rows))) {
       const before = table.rows.get(uuid);
-      const after = changeRow(before, asObject(change), tablePlan);
+      const after = applyRowUpdate(before, asObject(change), tablePlan);
       if (after) table.rows.set(uuid, after);
       else table.rows.delete(uuid);
       observe(name, before, after);
@@ -91,8 +91,8 @@ function changeRows(tables: Tables, plan: Plan, updates: unknown, observe: RowOb
   }
 }
 
-/** Returns the row after a `<row-update2>`, undefined if it was deleted. */
-function changeRow(row: Row | undefined, change: JsonObject, plan: TablePlan): Row | undefined {
+/** Applies a `<row-update2>`. Returns the new row, or undefined if the row was deleted. */
+function applyRowUpdate(row: Row | undefined, change: JsonObject, plan: TablePlan): Row | undefined {
   const { initial, insert = initial, modify } = change;
   if (insert !== undefined) return decodeRow(asObject(insert), plan);
   if (!row) throw new SourceError('protocol', 'an update changes an unknown row');

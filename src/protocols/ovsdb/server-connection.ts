@@ -7,9 +7,9 @@ import { isObject } from './messages.ts';
 import { Replica } from './replica.ts';
 import {
   type DatabaseRow,
-  decodeServerAnswer,
+  decodeServerQueryResult,
   encodeServerQuery,
-  type ServerAnswer,
+  type ServerQueryResult,
   serverTables,
 } from './server-state.ts';
 import { Session } from './session.ts';
@@ -25,16 +25,16 @@ interface ConnectionOptions {
   readonly maxMessageBytes: number;
   /** Called when the session or the state of the server has changed. */
   readonly onChange: () => void;
-  /** Receives notifications except those of `_Server`. */
+  /** Receives all notifications except those of the `_Server` monitor. */
   readonly onNotification: (session: Session, method: string, params: readonly unknown[], more: boolean) => void;
 }
 
-const SERVER_MONITOR = 'server';
+const SERVER_MONITOR_ID = 'server';
 const IDLE_MS = 5_000;
 const MIN_RETRY_MS = 250;
 const MAX_RETRY_MS = 8_000;
 
-/** Connection to one database server. Keeps a session open, reconnects, and monitors its state in `_Server`. */
+/** Connection to one database server. Keeps a session open, reconnects, and monitors the `_Server` database. */
 export class ServerConnection {
   readonly server: string;
   /** Certificate of the latest connection; undefined without TLS. */
@@ -44,11 +44,11 @@ export class ServerConnection {
   readonly #options: ConnectionOptions;
   readonly #stop = new AbortController();
   #session: Session | undefined;
-  /** Undefined until the state of the server was received. */
-  #states: Replica<typeof serverTables> | undefined;
-  #probe: Promise<ServerAnswer> | undefined;
-  /** Number of responses without a pending request in earlier sessions. */
-  #strayResponses = 0;
+  /** Replica of `_Server`. Undefined until its rows have been received. */
+  #serverReplica: Replica<typeof serverTables> | undefined;
+  #pendingProbe: Promise<ServerQueryResult> | undefined;
+  /** Number of responses in earlier sessions that matched no pending request. */
+  #earlierStrayResponses = 0;
   /** `json` is the column `schema` of `_Server` at the time `version` was read. It changes with a schema conversion. */
   #schema: { readonly version: string | undefined; readonly json: string | undefined } | undefined;
 
@@ -58,20 +58,21 @@ export class ServerConnection {
   }
 
   /**
-   * Connects, and reconnects until `close`. Never connects if `close` follows at once, as in `rackwatch check`.
+   * Connects, and reconnects until `close`. Does not connect if `close` is called in the same tick, as
+   * `rackwatch check` does.
    */
   start(): void {
     queueMicrotask(() => void this.#run());
   }
 
-  /** The open session, after the state of the server was received. */
+  /** The open session. Undefined until the state of the server has been received. */
   get session(): Session | undefined {
-    return this.#states && this.#session;
+    return this.#serverReplica && this.#session;
   }
 
   /** Latest state of the server's copy of the database. */
   get state(): DatabaseRow | undefined {
-    return this.#states && this.#findRow(this.#states);
+    return this.#serverReplica && this.#findRow(this.#serverReplica);
   }
 
   /** Schema version of the server's copy of the database. */
@@ -80,22 +81,22 @@ export class ServerConnection {
   }
 
   get strayResponses(): number {
-    return this.#strayResponses + (this.#session?.strayResponses ?? 0);
+    return this.#earlierStrayResponses + (this.#session?.strayResponses ?? 0);
   }
 
   /**
-   * Queries the state of the server. Servers answer in order, so afterwards the replica contains everything that was
-   * committed before the query.
+   * Queries the state of the server. Servers answer in order, so all updates that were committed before the query
+   * have arrived when this resolves.
    * @throws SourceError if there is no response
    */
-  probe(): Promise<ServerAnswer> {
-    this.#probe ??= this.#queryState().finally(() => {
-      this.#probe = undefined;
+  probe(): Promise<ServerQueryResult> {
+    this.#pendingProbe ??= this.#queryState().finally(() => {
+      this.#pendingProbe = undefined;
     });
-    return this.#probe;
+    return this.#pendingProbe;
   }
 
-  /** Queries the server. Returns an error if its data may be outdated. */
+  /** Returns an error if the server does not respond or is disconnected from its cluster, so its data may be stale. */
   async checkConnected(): Promise<SourceError | undefined> {
     try {
       const { state } = await this.probe();
@@ -111,23 +112,23 @@ export class ServerConnection {
     this.#session?.close();
   }
 
-  async #queryState(): Promise<ServerAnswer> {
+  async #queryState(): Promise<ServerQueryResult> {
     const { database } = this.#options;
     const { session } = this;
     if (!session) throw this.failure ?? new SourceError('timeout', 'connection pending');
-    // For servers without a subscription to the tables, only `_Server` shows a schema conversion.
+    // If this session does not monitor the database, a schema conversion is only visible in `_Server`.
     const json = this.state?.schema;
     if (!this.#schema || this.#schema.json !== json) await this.#readSchema(session, json);
-    return decodeServerAnswer(await session.request('transact', encodeServerQuery(database)), database);
+    return decodeServerQueryResult(await session.request('transact', encodeServerQuery(database)), database);
   }
 
-  #findRow(states: Replica<typeof serverTables>): DatabaseRow | undefined {
-    return [...states.table('Database').rows.values()].find(({ name }) => name === this.#options.database);
+  #findRow(serverReplica: Replica<typeof serverTables>): DatabaseRow | undefined {
+    return [...serverReplica.table('Database').rows.values()].find(({ name }) => name === this.#options.database);
   }
 
   /**
    * Reads the schema (15 KiB) of each server, because schemas differ during a conversion, and a server can keep the old
-   * one. A server that is joining a cluster has none.
+   * one. A server that is joining a cluster has no schema yet.
    */
   async #readSchema(session: Session, json: string | undefined): Promise<void> {
     const schema = await session.request('get_schema', [this.#options.database]).catch((error: unknown) => {
@@ -148,10 +149,10 @@ export class ServerConnection {
         this.failure =
           error instanceof SourceError ? error : new SourceError(codeOf(error), 'no connection', { cause: error });
       }
-      this.#strayResponses = this.strayResponses;
+      this.#earlierStrayResponses = this.strayResponses;
       this.#session?.close();
       this.#session = undefined;
-      this.#states = undefined;
+      this.#serverReplica = undefined;
       this.#options.onChange();
       await delay(retryMs, this.#stop.signal);
       retryMs = Math.min(retryMs * 2, MAX_RETRY_MS);
@@ -160,7 +161,7 @@ export class ServerConnection {
 
   async #connect(): Promise<Session> {
     const { answerTimeoutMs, connect, maxMessageBytes, onChange, onNotification } = this.#options;
-    const states = new Replica(serverTables);
+    const serverReplica = new Replica(serverTables);
     const stream = await connect(withTimeout(this.#stop.signal, answerTimeoutMs));
     this.certificate = readCertificate(stream);
     const session = new Session(stream, {
@@ -170,32 +171,33 @@ export class ServerConnection {
       onNotification: (method, params, more) => {
         // The schema has changed.
         if (method === 'monitor_canceled') this.#schema = undefined;
-        if (params[0] !== SERVER_MONITOR) return onNotification(session, method, params, more);
-        if (method === 'update3') states.apply(params[2]);
+        if (params[0] !== SERVER_MONITOR_ID) return onNotification(session, method, params, more);
+        if (method === 'update3') serverReplica.apply(params[2]);
         onChange();
       },
     });
     this.#session = session;
-    await this.#monitorState(session, states);
-    // No await before `onChange`: a concurrent read would find the server connected but not yet selected, and fail.
-    this.#states = states;
+    await this.#monitorState(session, serverReplica);
+    // Do not await between here and `onChange`, which selects the server to replicate from. A concurrent read would
+    // find this server connected but not yet selected, and fail.
+    this.#serverReplica = serverReplica;
     this.failure = undefined;
     onChange();
     return session;
   }
 
   /**
-   * Monitors `_Server`, and asks to be notified of schema changes. By default, the server disconnects its clients at
-   * such a change (ovsdb-server(7) section 4.1.15).
+   * Monitors `_Server`, and asks to be notified of schema changes. By default, the server disconnects its clients
+   * when a schema changes (ovsdb-server(7) section 4.1.18).
    */
-  async #monitorState(session: Session, states: Replica<typeof serverTables>): Promise<void> {
+  async #monitorState(session: Session, serverReplica: Replica<typeof serverTables>): Promise<void> {
     await session.request('set_db_change_aware', [true]);
     const plan = planTables(serverTables, decodeSchema(await session.request('get_schema', ['_Server'])));
-    const params = ['_Server', SERVER_MONITOR, encodeMonitorRequests(plan), NO_TRANSACTION];
+    const params = ['_Server', SERVER_MONITOR_ID, encodeMonitorRequests(plan), NO_TRANSACTION];
     await session.request('monitor_cond_since', params, {
-      onResult: (result) => states.replace(plan, decodeMonitorReply(result).updates),
+      onResult: (result) => serverReplica.replace(plan, decodeMonitorReply(result).updates),
     });
-    const row = this.#findRow(states);
+    const row = this.#findRow(serverReplica);
     if (!row) throw new SourceError('not_found', `the server has no database ${this.#options.database}`);
     await this.#readSchema(session, row.schema);
   }

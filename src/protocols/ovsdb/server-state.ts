@@ -3,8 +3,8 @@ import { isObject } from './messages.ts';
 import { flag, maybeText, type RowOf, text } from './tables.ts';
 
 /**
- * Monitored columns of `_Server` (ovsdb-server(5)). Excludes `index`, which changes with every transaction. `schema` is
- * JSON and only changes with a conversion.
+ * Monitored columns of `_Server` (ovsdb-server(5)). Excludes `index`, which changes with every transaction. `schema`
+ * contains the schema as JSON, and only changes when the database is converted to another schema.
  */
 export const serverTables = {
   Database: {
@@ -25,9 +25,9 @@ export type DatabaseRow = RowOf<typeof serverTables.Database>;
 /** State of a server's copy of a database. */
 type ServerState = Omit<DatabaseRow, 'schema'>;
 
-export interface ServerAnswer {
+export interface ServerQueryResult {
   readonly state: ServerState;
-  /** Index of the last applied log entry; undefined for standalone databases. */
+  /** Index of the last applied Raft log entry; undefined for standalone databases. */
   readonly index: number | undefined;
 }
 
@@ -40,7 +40,7 @@ export const encodeServerQuery = (database: string): readonly unknown[] => [
 ];
 
 /** @throws SourceError `not_found` if the server does not have the database */
-export function decodeServerAnswer(result: unknown, database: string): ServerAnswer {
+export function decodeServerQueryResult(result: unknown, database: string): ServerQueryResult {
   const rows = Array.isArray(result) && isObject(result[0]) ? result[0]['rows'] : undefined;
   if (!Array.isArray(rows)) throw new SourceError('protocol', 'invalid response to the query of _Server');
   const row: unknown = rows[0];

@@ -10,16 +10,16 @@ export interface SessionOptions {
   /** Time without received data after which an echo is sent. */
   readonly idleMs: number;
   readonly maxMessageBytes: number;
-  /** Rows of long notifications arrive in parts, all but the last with `more`. */
+  /** Called once for each part of a long notification. `more` is true for all parts but the last. */
   readonly onNotification: (method: string, params: readonly unknown[], more: boolean) => void;
 }
 
 interface RequestOptions<T> {
-  /** Uses `SLOW_ANSWER_MS` as the timeout. */
+  /** Uses `SLOW_REQUEST_TIMEOUT_MS` as the timeout. */
   readonly slow?: boolean;
   /**
-   * Processes the result before the next message, which a promise cannot guarantee. Rows of long responses arrive in
-   * parts, all but the last with `more`. The request resolves to the return value for the last part.
+   * Runs before the next message is handled, which a promise callback cannot guarantee. Called once for each part of a
+   * long response; `more` is true for all parts but the last. The request resolves to the result of the last call.
    */
   readonly onResult: (result: unknown, more: boolean) => T;
 }
@@ -32,14 +32,14 @@ interface PendingRequest {
   readonly slow: boolean;
 }
 
-/** Timeout for responses that the server creates from a whole database. */
-const SLOW_ANSWER_MS = 60_000;
+/** Timeout for responses that can contain a whole database. */
+const SLOW_REQUEST_TIMEOUT_MS = 60_000;
 
 /** A JSON-RPC session over one stream. Cannot be reopened. */
 export class Session {
   /** Resolves with the reason when the session ends; never rejects. */
   readonly closed: Promise<SourceError>;
-  /** Number of responses without a pending request. */
+  /** Number of responses that matched no pending request. */
   strayResponses = 0;
   readonly #stream: Duplex;
   readonly #options: SessionOptions;
@@ -66,8 +66,8 @@ export class Session {
   }
 
   /**
-   * @throws SourceError the server's error; `timeout` without a response, which ends the session; or the error with
-   * which the session has ended
+   * @throws SourceError the server's error; `timeout` if there is no response, which also ends the session; or the
+   * error that ended the session
    */
   request<T = unknown>(
     method: string,
@@ -76,7 +76,7 @@ export class Session {
   ): Promise<T> {
     if (this.#endReason) return Promise.reject(this.#endReason);
     const id = ++this.#lastId;
-    const timeoutMs = slow ? SLOW_ANSWER_MS : this.#options.answerTimeoutMs;
+    const timeoutMs = slow ? SLOW_REQUEST_TIMEOUT_MS : this.#options.answerTimeoutMs;
     return new Promise((resolve, reject) => {
       const timer = setTimeout(() => this.#onTimeout(id, timeoutMs), timeoutMs).unref();
       const handleResult = (result: unknown, more: boolean) => {
@@ -116,10 +116,10 @@ export class Session {
 
   #handle(message: Message): void {
     if (message.kind === 'notification') this.#options.onNotification(message.method, message.params, message.more);
-    else if (message.kind === 'request') this.#answer(message);
+    else if (message.kind === 'request') this.#handleRequest(message);
     else this.#handleResponse(message);
     if (message.kind === 'request' || !message.more) return;
-    // Yields to the event loop before the next rows.
+    // Yields to the event loop before the next part of a long message.
     this.#stream.pause();
     setImmediate(() => this.#stream.resume());
   }
@@ -146,7 +146,7 @@ export class Session {
   }
 
   /** The server closes the connection if its echo is not answered (RFC 7047 section 4.1.11). */
-  #answer({ id, method, params }: Extract<Message, { kind: 'request' }>): void {
+  #handleRequest({ id, method, params }: Extract<Message, { kind: 'request' }>): void {
     this.#stream.write(method === 'echo' ? encodeResponse(id, params) : encodeResponse(id, null, 'unknown method'));
   }
 

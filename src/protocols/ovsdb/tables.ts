@@ -2,11 +2,11 @@ import { SourceError } from '../../engine/errors.ts';
 import { type ColumnType, type Datum, decodeColumnType } from './datum.ts';
 import { isObject } from './messages.ts';
 
-/** A selected column with its expected type. */
+/** A column to monitor, with its expected type. */
 export interface Column<T extends Datum> {
   readonly shape: ColumnType['shape'];
   readonly key: ColumnType['key'];
-  /** Value if the server's schema lacks the column. */
+  /** Value to use if the server's schema lacks the column. */
   readonly fallback: T;
 }
 
@@ -22,7 +22,7 @@ export const numbers: Column<ReadonlyMap<string, number>> = { shape: 'map', key:
 
 interface TableSpec {
   readonly columns: Readonly<Record<string, Column<Datum>>>;
-  /** Conditions of ovsdb-server(7) section 4.1.12, combined with OR. */
+  /** Only rows that match at least one of these conditions are monitored (ovsdb-server(7) section 4.1.12). */
   readonly where?: readonly (readonly [column: string, operator: string, value: unknown])[];
 }
 
@@ -54,7 +54,7 @@ export function decodeSchema(json: unknown): Schema {
   return { version: String(json['version']), tables };
 }
 
-/** Instructions for decoding the rows of a table of one server. */
+/** The monitored columns of a table, with the types that they have in the server's schema. */
 export interface TablePlan {
   readonly columns: readonly { readonly name: string; readonly type: ColumnType }[];
   /** A row with the fallback of every column. */
@@ -66,7 +66,7 @@ export type Plan = ReadonlyMap<string, TablePlan>;
 
 /**
  * Selects the columns that the server has. Missing tables and columns are omitted.
- * @throws SourceError `unsupported` if a column has another type than expected
+ * @throws SourceError `unsupported` if a column has an unexpected type
  */
 export function planTables(specs: TableSpecs, schema: Schema): Plan {
   const plan = new Map<string, TablePlan>();
@@ -84,14 +84,14 @@ export function planTables(specs: TableSpecs, schema: Schema): Plan {
   return plan;
 }
 
-/** Accepts a scalar instead of an optional column, because both have at most one value. */
+/** Accepts a scalar column where an optional one is expected, because both have at most one value. */
 function checkType(column: string, expected: Column<Datum>, { key, shape }: ColumnType): void {
-  const hasShape = expected.shape === shape || (expected.shape === 'optional' && shape === 'scalar');
-  if (!hasShape || expected.key !== key)
+  const shapeMatches = expected.shape === shape || (expected.shape === 'optional' && shape === 'scalar');
+  if (!shapeMatches || expected.key !== key)
     throw new SourceError('unsupported', `the column ${column} is a ${shape} of ${key} in this schema`);
 }
 
-/** Encodes `<monitor-cond-requests>`. Always names the columns, because the default adds `_version` to every row. */
+/** Encodes `<monitor-cond-requests>`. Lists the columns, because by default the server also sends `_version`. */
 export const encodeMonitorRequests = (plan: Plan): Readonly<Record<string, readonly unknown[]>> =>
   Object.fromEntries(
     [...plan].map(([table, { columns, where }]) => [

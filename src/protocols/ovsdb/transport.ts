@@ -24,10 +24,10 @@ export function parseRemote(text: string): Remote {
   return { kind: inet[1] as 'tcp' | 'ssl', host: (inet[2] ?? inet[3]) as string, port };
 }
 
-/** Removes `tcp:`, `ssl:` or `unix:` from an address. The result identifies a server of a database. */
+/** Removes `tcp:`, `ssl:` or `unix:` from an address. The result is used as the name of the database server. */
 export const serverOf = (text: string): string => text.slice(text.indexOf(':') + 1).replace(/^\/\//, '');
 
-const READ_BYTES = 64 * 1024;
+const READ_BUFFER_BYTES = 64 * 1024;
 
 /** Files for `ssl:`. They are read for every connection, so that they can be renewed. */
 export interface TlsFiles {
@@ -35,7 +35,7 @@ export interface TlsFiles {
   readonly authority: string;
   /** Only needed if the server requires a client certificate. */
   readonly client: { readonly certificate: string; readonly key: string } | undefined;
-  /** Accepted names in the server's certificate; if empty, every certificate of the CA is accepted. */
+  /** Accepted names in the server's certificate; if empty, any certificate signed by the CA is accepted. */
   readonly serverNames: readonly string[];
 }
 
@@ -58,20 +58,20 @@ export async function connect(remote: Remote, files: TlsFiles | undefined, signa
     return socket;
   } catch (error) {
     socket.destroy();
-    throw remote.kind === 'ssl' && isReset(error) ? plainPortError(error) : describeStreamError(error);
+    throw remote.kind === 'ssl' && isReset(error) ? noTlsOnPortError(error) : describeStreamError(error);
   }
 }
 
 /**
  * Uses one buffer for all reads, because allocating one for each small message, as streams do by default, costs more
- * than processing it. So listeners of `data` must copy what they keep.
+ * than processing it. Listeners of `data` must therefore copy any bytes that they keep.
  */
 function openSocket(remote: Remote, files: TlsFiles | undefined): net.Socket {
   const callback = (length: number, bytes: Uint8Array) => {
     socket.emit('data', Buffer.from(bytes.buffer, bytes.byteOffset, length));
     return true;
   };
-  const socket = createSocket(remote, files, { buffer: Buffer.allocUnsafeSlow(READ_BYTES), callback });
+  const socket = createSocket(remote, files, { buffer: Buffer.allocUnsafeSlow(READ_BUFFER_BYTES), callback });
   return socket;
 }
 
@@ -79,8 +79,8 @@ function createSocket(remote: Remote, files: TlsFiles | undefined, onread: net.O
   if (remote.kind === 'unix') return net.connect({ path: remote.path, onread });
   const { host, port } = remote;
   if (remote.kind === 'tcp') return net.connect({ host, port, noDelay: true, onread });
-  if (!files) throw new SourceError('tls', 'an ssl: address needs the keys under tls:');
-  // The types of Node lack `onread` for TLS.
+  if (!files) throw new SourceError('tls', 'an ssl: address requires the tls section in the configuration');
+  // Node's type definitions lack `onread` for TLS.
   const options = { host, port, minVersion: 'TLSv1.2' as const, onread, ...readTlsOptions(files) };
   return tls.connect(options);
 }
@@ -108,7 +108,7 @@ function checkNames(names: readonly string[], certificate: tls.PeerCertificate):
 const isReset = (error: unknown): boolean => (error as { code?: unknown }).code === 'ECONNRESET';
 
 /** ovsdb-server closes a connection to its `ptcp:` port that begins with a TLS handshake. */
-const plainPortError = (cause: unknown): SourceError =>
+const noTlsOnPortError = (cause: unknown): SourceError =>
   new SourceError(
     'tls',
     'the server closed the connection during the TLS handshake: if it does not use TLS, use tcp: instead of ssl:',
@@ -123,8 +123,8 @@ export function describeClose(stream: Duplex): SourceError {
 }
 
 /**
- * With TLS 1.3, the server checks the client certificate after the handshake has ended for the client. Its alert
- * arrives with the first read (RFC 8446 section 4.4.2.4).
+ * With TLS 1.3, the server checks the client certificate after the client has finished the handshake. A rejection
+ * therefore arrives as a TLS alert with the first read (RFC 8446 section 4.4.2.4), and is converted to an `auth` error.
  */
 export function describeStreamError(error: unknown): unknown {
   const code = String((error as { code?: unknown } | undefined)?.code ?? '');

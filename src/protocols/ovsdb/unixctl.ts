@@ -10,7 +10,7 @@ const MAX_RESPONSE_BYTES = 4 * 1024 * 1024;
 
 /**
  * Runs a command of a local daemon over its control socket, as ovs-appctl(8) does (JSON-RPC 1.0).
- * @param pattern path of the socket. `*` in the last part matches the pid in its name. The newest socket that accepts a
+ * @param pattern path of the socket. A `*` in the file name matches the pid. The newest socket that accepts a
  * connection is used.
  */
 export async function runUnixctl(
@@ -49,7 +49,7 @@ export async function readStartTime(pattern: string, signal: AbortSignal): Promi
  * Ignores the errors of a daemon that hangs or was killed. Rethrows all other errors, because a missing socket, for
  * example, can mean that the configuration is wrong.
  */
-export function ignoreStopped(error: unknown): undefined {
+export function ignoreStoppedDaemon(error: unknown): undefined {
   if (codeOf(error) !== 'timeout' && (error as { code?: unknown } | undefined)?.code !== 'ECONNREFUSED') throw error;
   return undefined;
 }
@@ -67,7 +67,7 @@ async function connectFirst(pattern: string, signal: AbortSignal): Promise<{ pat
   throw firstError;
 }
 
-/** Newest first. */
+/** Returns the matching paths, newest first. */
 function findSockets(pattern: string): readonly string[] {
   const [prefix = '', suffix, ...others] = basename(pattern).split('*');
   if (suffix === undefined) return [pattern];
@@ -79,7 +79,7 @@ function findSockets(pattern: string): readonly string[] {
   return sockets.sort((a, b) => b.time - a.time).map(({ path }) => path);
 }
 
-/** 0 if the socket has just been deleted. */
+/** Returns 0 if the socket has just been deleted. */
 const modifiedAt = (path: string): number => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
 
 function readFolder(folder: string): readonly string[] {

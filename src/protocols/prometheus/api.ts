@@ -9,7 +9,7 @@ export interface ApiOptions extends Omit<HttpOptions, 'endpoint' | 'maxBodyBytes
   readonly url: string;
 }
 
-/** Enough for the states of forty clusters over a day, or a thousand alerts. */
+/** Enough for one day of state history of forty clusters, or for a thousand alerts. */
 const MAX_BODY_BYTES = 8 * 1024 * 1024;
 
 /** Client of the HTTP API of Prometheus or Alertmanager. */

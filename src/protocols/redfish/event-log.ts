@@ -1,7 +1,7 @@
 import { expandPath, isExpanded, nextPageOf, type RedfishReader, type ReportError } from './reader.ts';
-import { keyOf, linkOf, listOf, numberOf, pathOf, type Resource, textOf } from './resource.ts';
+import { linkOf, listOf, numberOf, pathKeyOf, pathOf, type Resource, textOf } from './resource.ts';
 
-/** Number of entries in a log with `ok`, `warning`, `critical` or `unknown` severity. */
+/** Number of entries in one log that have one severity: `ok`, `warning`, `critical` or `unknown`. */
 export interface LogSeverity {
   readonly log: string;
   readonly severity: string;
@@ -11,16 +11,16 @@ export interface LogSeverity {
 const severities = ['ok', 'warning', 'critical'] as const;
 
 /** Logs are checked for new entries only this often, because each log needs at least one slow request. */
-const INTERVAL_MS = 300_000;
-/** Maximum number of requests for further entries per call of `read`. A long log takes several calls. */
-const REQUESTS_PER_CALL = 10;
+const POLL_INTERVAL_MS = 300_000;
+/** Limits for one call of `read`, which needs several calls to fetch all entries of a long log. */
+const MAX_REQUESTS_PER_CALL = 10;
 const MAX_CALL_MS = 3000;
 
 /** True for logs with hardware events, false for audit, lifecycle and task logs. */
 const isEventLog = (service: Resource): boolean =>
   /^(sel|log\d*$|event|system|iml|platformlog|activelog)/i.test(textOf(service, 'Id', 'Name') ?? '');
 
-/** Reads the event logs of managers and systems. Reports severities after the complete log was read. */
+/** Reads the event logs of managers and systems. Reports the severities of a log once it is fully read. */
 export class EventLogs {
   readonly #reader: RedfishReader;
   readonly #now: () => number;
@@ -40,11 +40,11 @@ export class EventLogs {
    */
   async read(owners: readonly Resource[], signal: AbortSignal, reportError: ReportError) {
     const startedAt = this.#now();
-    if (startedAt - this.#listedAt >= INTERVAL_MS) {
+    if (startedAt - this.#listedAt >= POLL_INTERVAL_MS) {
       this.#readableLogs = await this.#listLogs(owners, signal, reportError);
       this.#listedAt = startedAt;
     }
-    let remaining = REQUESTS_PER_CALL;
+    let remaining = MAX_REQUESTS_PER_CALL;
     const mayRequest = () => remaining-- > 0 && this.#now() - startedAt < MAX_CALL_MS;
     for (const log of this.#readableLogs) await log.continueRead(this.#reader, signal, reportError, mayRequest);
     const [first] = this.#readableLogs;
@@ -59,11 +59,11 @@ export class EventLogs {
         const path = linkOf(service, 'Entries');
         const firstPage = await this.#reader.read(path, signal, reportError);
         if (!firstPage || path === undefined) continue;
-        const log = this.#logsByPath.get(keyOf(path)) ?? new EventLog(this.#uniqueNameOf(service));
-        // Manager and system can share a log.
+        const log = this.#logsByPath.get(pathKeyOf(path)) ?? new EventLog(this.#uniqueNameOf(service));
+        // A manager and a system can share a log.
         if (logs.includes(log)) continue;
-        this.#logsByPath.set(keyOf(path), log);
-        log.startRead(firstPage, this.#reader.expands);
+        this.#logsByPath.set(pathKeyOf(path), log);
+        log.startRead(firstPage, this.#reader.usesExpand);
         logs.push(log);
       }
     }
@@ -73,12 +73,12 @@ export class EventLogs {
   /** Managers and systems can have logs with the same name. */
   #uniqueNameOf(service: Resource): string {
     const name = textOf(service, 'Id', 'Name') ?? '';
-    const sameNames = [...this.#logsByPath.values()].filter((log) => log.name.replace(/#\d+$/, '') === name).length;
-    return sameNames === 0 ? name : `${name}#${sameNames + 1}`;
+    const nameCount = [...this.#logsByPath.values()].filter((log) => log.name.replace(/#\d+$/, '') === name).length;
+    return nameCount === 0 ? name : `${name}#${nameCount + 1}`;
   }
 }
 
-/** A request for a page of a log, or for an entry that is only linked. */
+/** A request for a page of a log, or for an entry that its page only links to. */
 interface PendingRequest {
   readonly path: string;
   readonly isPage: boolean;
@@ -86,13 +86,13 @@ interface PendingRequest {
   readonly fallback?: readonly PendingRequest[];
 }
 
-/** One complete read of a log. */
+/** Progress of one pass over all entries of a log. */
 interface LogRead {
-  /** Entry count, first and last entry when the read started, to detect changes. */
-  readonly state: string;
+  /** The entry count, and the first and last entry of the first page. Used to detect changes of the log. */
+  readonly signature: string;
   readonly requests: PendingRequest[];
   readonly counts: Map<string, number>;
-  entries: number;
+  countedEntries: number;
 }
 
 class EventLog {
@@ -101,32 +101,32 @@ class EventLog {
   readonly name: string;
   /** Severity of entries that are read one by one. They do not change, so each is read once. */
   readonly #severityByPath = new Map<string, string>();
-  #current: LogRead | undefined;
-  /** `state` of the last complete read. */
-  #lastState = '';
-  /** Whether the request for a page failed. It is repeated after the next `startRead`. */
-  #hasFailed = false;
+  #currentRead: LogRead | undefined;
+  /** `signature` of the last complete read. */
+  #lastSignature = '';
+  /** A failed request for a page is retried after the next `startRead`. */
+  #hasPageFailed = false;
 
   constructor(name: string) {
     this.name = name;
   }
 
-  /** Processes the first page. Continues the current read unless the log was cleared. */
-  startRead(firstPage: Resource, expands: boolean): void {
+  /** Processes the first page. A read in progress continues unless the log was cleared or fits on this page. */
+  startRead(firstPage: Resource, usesExpand: boolean): void {
     const pageEntries = listOf(firstPage, 'Members');
     const entries = numberOf(firstPage, 'Members@odata.count') ?? pageEntries.length;
     if (entries < this.entries) this.#reset();
     this.entries = entries;
-    this.#hasFailed = false;
-    const state = JSON.stringify([entries, pageEntries[0], pageEntries.at(-1)]);
-    const isComplete = pageEntries.length >= entries && pageEntries.every(isExpanded);
-    if (!isComplete && (this.#current || state === this.#lastState)) return;
-    const current: LogRead = { state, requests: [], counts: new Map(), entries: 0 };
-    this.#current = current;
+    this.#hasPageFailed = false;
+    const signature = JSON.stringify([entries, pageEntries[0], pageEntries.at(-1)]);
+    const fitsOnFirstPage = pageEntries.length >= entries && pageEntries.every(isExpanded);
+    if (!fitsOnFirstPage && (this.#currentRead || signature === this.#lastSignature)) return;
+    const current: LogRead = { signature, requests: [], counts: new Map(), countedEntries: 0 };
+    this.#currentRead = current;
     this.#addPage(current, firstPage);
     const path = pathOf(firstPage);
     // Requests all entries at once if the BMC supports it.
-    if (!expands || path === undefined || current.entries > 0 || current.requests.length === 0) return;
+    if (!usesExpand || path === undefined || current.countedEntries > 0 || current.requests.length === 0) return;
     current.requests.push({ path: expandPath(path), isPage: true, fallback: current.requests.splice(0) });
   }
 
@@ -136,21 +136,21 @@ class EventLog {
     reportError: ReportError,
     mayRequest: () => boolean,
   ): Promise<void> {
-    const current = this.#current;
-    if (!current || this.#hasFailed) return;
-    while (current.requests.length > 0 && current.entries < this.entries) {
+    const current = this.#currentRead;
+    if (!current || this.#hasPageFailed) return;
+    while (current.requests.length > 0 && current.countedEntries < this.entries) {
       if (!mayRequest()) return;
       const request = current.requests[0] as PendingRequest;
       const { fallback, isPage, path } = request;
       const resource = await reader.read(path, signal, fallback ? () => undefined : reportError);
-      this.#hasFailed = !resource && !fallback && isPage;
-      if (this.#hasFailed) return;
+      this.#hasPageFailed = !resource && !fallback && isPage;
+      if (this.#hasPageFailed) return;
       current.requests.shift();
       this.#addResponse(current, request, resource);
     }
-    this.#current = undefined;
-    this.#lastState = current.state;
-    this.severities = current.entries < this.entries ? [] : this.#group(current);
+    this.#currentRead = undefined;
+    this.#lastSignature = current.signature;
+    this.severities = current.countedEntries < this.entries ? [] : this.#groupBySeverity(current);
   }
 
   #addResponse(current: LogRead, request: PendingRequest, resource: Resource | undefined): void {
@@ -160,7 +160,7 @@ class EventLog {
       // The severity of unreadable entries is unknown.
       const severity = severityOf(resource ?? {});
       if (resource) this.#severityByPath.set(request.path, severity);
-      count(current, severity);
+      countEntry(current, severity);
     }
   }
 
@@ -169,7 +169,7 @@ class EventLog {
     for (const entry of pageEntries) {
       const path = pathOf(entry);
       const severity = this.#severityByPath.get(path ?? '') ?? (isExpanded(entry) ? severityOf(entry) : undefined);
-      if (severity !== undefined) count(current, severity);
+      if (severity !== undefined) countEntry(current, severity);
       else if (path !== undefined) current.requests.push({ path, isPage: false });
     }
     const next = nextPageOf(page);
@@ -177,22 +177,22 @@ class EventLog {
   }
 
   /** Many BMCs return entries without a severity. These are counted as `unknown`. */
-  #group({ counts, entries }: LogRead): LogSeverity[] {
+  #groupBySeverity({ counts, countedEntries }: LogRead): LogSeverity[] {
     const known = severities.map((severity) => ({ log: this.name, severity, entries: counts.get(severity) ?? 0 }));
-    const unknown = entries - known.reduce((sum, group) => sum + group.entries, 0);
+    const unknown = countedEntries - known.reduce((sum, group) => sum + group.entries, 0);
     return unknown > 0 ? [...known, { log: this.name, severity: 'unknown', entries: unknown }] : known;
   }
 
   #reset(): void {
-    this.#current = undefined;
-    this.#lastState = '';
+    this.#currentRead = undefined;
+    this.#lastSignature = '';
     this.#severityByPath.clear();
     this.severities = [];
   }
 }
 
-function count(current: LogRead, severity: string): void {
-  current.entries++;
+function countEntry(current: LogRead, severity: string): void {
+  current.countedEntries++;
   current.counts.set(severity, (current.counts.get(severity) ?? 0) + 1);
 }
 

@@ -13,7 +13,7 @@ export class NotReadYetError extends SourceError {
 
 interface CachedResponse {
   readonly resource: Resource | undefined;
-  /** Number of the walk that received it. */
+  /** Sequence number of the walk that received the response. */
   readonly walk: number;
 }
 
@@ -25,9 +25,9 @@ export class PacedConnection implements Connection {
   readonly #connection: Connection;
   readonly #now: () => number;
   readonly #cache = new Map<string, CachedResponse>();
-  #walk = 0;
-  /** Number of the walk that last started over with the first resource. Responses from earlier walks are outdated. */
-  #firstWalk = 0;
+  #currentWalk = 0;
+  /** The latest walk that started again from the first resource. Responses from earlier walks are stale. */
+  #lastRestartWalk = 0;
   #deadline = Number.POSITIVE_INFINITY;
   #ranOutOfTime = false;
 
@@ -36,7 +36,7 @@ export class PacedConnection implements Connection {
     this.#now = now;
   }
 
-  /** @param deadline time after which no request may start, on the clock of `now` */
+  /** @param deadline value of `now()` after which only `required` resources are requested */
   startWalk(deadline: number): void {
     this.#deadline = deadline;
     this.#ranOutOfTime = false;
@@ -44,20 +44,20 @@ export class PacedConnection implements Connection {
 
   /** Called after a complete walk, or when the time has run out. */
   endWalk(): void {
-    this.#walk++;
+    this.#currentWalk++;
     if (this.#ranOutOfTime) return;
     const oldestWalk = Math.min(...[...this.#cache.values()].map(({ walk }) => walk));
     // If a single walk was sufficient, drops all responses, so that the next walk requests everything. Otherwise only
     // drops the responses for resources that no longer exist.
     for (const [path, { walk }] of this.#cache)
-      if (oldestWalk === this.#walk - 1 || walk < this.#firstWalk) this.#cache.delete(path);
-    this.#firstWalk = this.#walk;
+      if (oldestWalk === this.#currentWalk - 1 || walk < this.#lastRestartWalk) this.#cache.delete(path);
+    this.#lastRestartWalk = this.#currentWalk;
   }
 
   async get(path: string, signal: AbortSignal, options: { readonly required?: boolean } = {}) {
     const cached = this.#cache.get(path);
     if (!options.required) {
-      if (cached && cached.walk >= this.#firstWalk) return cached.resource;
+      if (cached && cached.walk >= this.#lastRestartWalk) return cached.resource;
       if (this.#now() >= this.#deadline) {
         this.#ranOutOfTime = true;
         if (cached) return cached.resource;
@@ -66,7 +66,7 @@ export class PacedConnection implements Connection {
     }
     this.#cache.delete(path);
     const resource = await this.#connection.get(path, signal, options);
-    this.#cache.set(path, { resource, walk: this.#walk });
+    this.#cache.set(path, { resource, walk: this.#currentWalk });
     return resource;
   }
 }

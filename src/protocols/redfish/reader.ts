@@ -10,7 +10,7 @@ export type ReportError = (path: string, error: unknown) => void;
 /** Whether an item of a collection contains the resource itself, not only a link to it. */
 export const isExpanded = (item: Resource): boolean => Object.keys(item).some((key) => !key.startsWith('@odata'));
 
-/** Path that requests a collection with its resources included. */
+/** Adds the query that makes the BMC embed the resources of a collection in the response. */
 export const expandPath = (path: string): string => `${path}?$expand=.($levels=1)`;
 
 /** Path of the next page of a collection. */
@@ -21,7 +21,7 @@ export const ROOT = '/redfish/v1/';
 /** A collection with more resources is truncated, and an error is reported. */
 const MAX_ITEMS = 512;
 const MAX_PAGES = 32;
-/** Maximum backoff, in walks (complete reads of the resource tree): one or two hours with the default settings. */
+/** Maximum backoff in walks (passes over the resource tree). This is one or two hours with the default settings. */
 const MAX_SKIPPED_WALKS = 128;
 
 /**
@@ -29,13 +29,12 @@ const MAX_SKIPPED_WALKS = 128;
  * and the timeout of the whole walk affect all resources.
  */
 export class RedfishReader {
-  /** Whether collections are requested with `$expand`. */
-  #expands = false;
+  #usesExpand = false;
   #isExpansionRejected = false;
   /** Backoff of failed requests, by path. The entry for `ROOT` disables `$expand` for all collections. */
   readonly #backoff = new Backoff();
-  /** Whether a collection has more items than Thermal or Power list, by path of the collection or its subsystem. */
-  readonly #isLongerByPath = new Map<string, boolean>();
+  /** Whether a collection has more items than the older Thermal or Power resource, by collection or subsystem path. */
+  readonly #hasMoreByPath = new Map<string, boolean>();
   readonly #connection: Pick<RedfishConnection, 'get'>;
   readonly #requestTimeoutMs: number;
 
@@ -45,16 +44,16 @@ export class RedfishReader {
   }
 
   /** Whether `$expand` is currently in use. */
-  get expands(): boolean {
-    return this.#expands;
+  get usesExpand(): boolean {
+    return this.#usesExpand;
   }
 
-  /** Called once per walk. Enables `$expand` unless the BMC has rejected it before or it has just failed. */
-  updateExpansion(isOffered: boolean): void {
+  /** Called once per walk. Enables `$expand` if the BMC advertises it, unless it was rejected or recently failed. */
+  updateExpansion(isAdvertised: boolean): void {
     // The previous walk succeeded with `$expand`.
-    if (this.#expands) this.#backoff.reset(ROOT);
+    if (this.#usesExpand) this.#backoff.reset(ROOT);
     this.#backoff.startWalk();
-    this.#expands = isOffered && !this.#isExpansionRejected && !this.#backoff.skips(ROOT);
+    this.#usesExpand = isAdvertised && !this.#isExpansionRejected && !this.#backoff.skips(ROOT);
   }
 
   /** Returns a resource; undefined if it is missing, not permitted or unreadable. */
@@ -80,7 +79,7 @@ export class RedfishReader {
     return resource && { '@odata.id': path, ...resource };
   }
 
-  /** Returns the resources on all pages of a collection. Requests each resource that is only linked. */
+  /** Returns the resources on all pages of a collection. Requests linked resources one by one. */
   async readCollection(path: string | undefined, signal: AbortSignal, reportError: ReportError): Promise<Resource[]> {
     const firstPage = path === undefined ? undefined : await this.#readFirstPage(path, signal, reportError);
     const readPage = (next: string) => this.read(next, signal, reportError);
@@ -93,59 +92,64 @@ export class RedfishReader {
   }
 
   /**
-   * Returns the resources of a collection if `$expand` includes more than `knownCount` of them, otherwise an empty
-   * list. Never requests single resources. A collection that was not longer is not requested again. Errors are only
-   * reported for a collection that was longer before.
+   * Reads a collection with `$expand`, and never requests single resources. Returns its resources if there are more
+   * than `knownCount`. Otherwise returns an empty list, and does not request the collection again. Errors are only
+   * reported if the collection has exceeded `knownCount` before.
    */
-  async readLongerCollection(
+  async readCollectionIfLonger(
     path: string | undefined,
     knownCount: number,
     signal: AbortSignal,
     reportError: ReportError,
   ): Promise<Resource[]> {
     if (path === undefined) return [];
-    const hadMore = this.#isLongerByPath.get(path);
-    if (hadMore === false || (!hadMore && (!this.#expands || this.#backoff.skips(path)))) return [];
+    const hadMore = this.#hasMoreByPath.get(path);
+    if (hadMore === false || (!hadMore && (!this.#usesExpand || this.#backoff.skips(path)))) return [];
     try {
       const firstPage = await this.get(expandPath(path), signal);
       const items = await this.#collectItems(firstPage, (next) => this.get(next, signal), reportError);
       const expanded = items.filter(isExpanded);
-      this.#isLongerByPath.set(path, expanded.length > knownCount);
+      this.#hasMoreByPath.set(path, expanded.length > knownCount);
       return expanded.length > knownCount ? expanded : [];
     } catch (error) {
       if (codeOf(error) === 'closed') throw error;
       if (hadMore) reportError(path, error);
-      else if (isRejection(error)) this.#isLongerByPath.set(path, false);
+      else if (isRejection(error)) this.#hasMoreByPath.set(path, false);
       else if (!(error instanceof NotReadYetError)) this.#backoff.increase(path);
       return [];
     }
   }
 
-  /** Whether `collection` of the subsystem at `owner` has more than `knownCount` resources. The result is cached. */
-  async hasMore(
-    owner: string | undefined,
+  /** Whether `collection` of the subsystem has more than `knownCount` resources. The result is cached. */
+  async hasMoreItems(
+    subsystemPath: string | undefined,
     collection: string,
     knownCount: number,
     signal: AbortSignal,
   ): Promise<boolean> {
-    if (owner === undefined || this.#backoff.skips(owner)) return false;
-    const hadMore = this.#isLongerByPath.get(owner);
+    if (subsystemPath === undefined || this.#backoff.skips(subsystemPath)) return false;
+    const hadMore = this.#hasMoreByPath.get(subsystemPath);
     if (hadMore !== undefined) return hadMore;
     try {
-      const path = linkOf((await this.get(owner, signal)) ?? {}, collection);
+      const path = linkOf((await this.get(subsystemPath, signal)) ?? {}, collection);
       const items = path === undefined ? [] : listOf((await this.get(path, signal)) ?? {}, 'Members');
-      this.#isLongerByPath.set(owner, items.length > knownCount);
+      this.#hasMoreByPath.set(subsystemPath, items.length > knownCount);
       return items.length > knownCount;
     } catch (error) {
       if (codeOf(error) === 'closed') throw error;
-      this.#backoff.increase(owner);
+      this.#backoff.increase(subsystemPath);
       return false;
     }
   }
 
   /** Returns the items on all pages of a collection, given its first page. Items can be plain links. */
-  async list(firstPage: Resource, path: string, signal: AbortSignal, reportError: ReportError): Promise<Resource[]> {
-    const expandedPage = this.#expands ? await this.#readFirstPage(path, signal, () => undefined) : undefined;
+  async listItems(
+    firstPage: Resource,
+    path: string,
+    signal: AbortSignal,
+    reportError: ReportError,
+  ): Promise<Resource[]> {
+    const expandedPage = this.#usesExpand ? await this.#readFirstPage(path, signal, () => undefined) : undefined;
     return this.#collectItems(expandedPage ?? firstPage, (next) => this.get(next, signal), reportError);
   }
 
@@ -158,7 +162,7 @@ export class RedfishReader {
     const items = new Map<unknown, Resource>();
     const keyOf = (item: Resource) => pathOf(item) ?? item;
     let page = firstPage;
-    for (let pages = 0; page && pages < MAX_PAGES && items.size < MAX_ITEMS; pages++) {
+    for (let pageCount = 0; page && pageCount < MAX_PAGES && items.size < MAX_ITEMS; pageCount++) {
       const remaining = MAX_ITEMS - items.size;
       const pageItems = listOf(page, 'Members');
       for (const item of pageItems.slice(0, remaining)) items.set(keyOf(item), item);
@@ -166,7 +170,7 @@ export class RedfishReader {
       const next = nextPageOf(page);
       page = next === undefined ? undefined : await readPage(next);
     }
-    // The last page of some BMCs links to itself.
+    // Only unread items count as truncation, because on some BMCs the last page links to itself.
     if (listOf(page ?? {}, 'Members').some((item) => !items.has(keyOf(item)))) {
       const message = `the collection is too long: only its first ${items.size} resources are read`;
       reportError(pathOf(firstPage ?? {}) ?? '', new SourceError('too_large', message));
@@ -175,7 +179,7 @@ export class RedfishReader {
   }
 
   async #readFirstPage(path: string, signal: AbortSignal, reportError: ReportError): Promise<Resource | undefined> {
-    if (!this.#expands || path.includes('?')) return this.read(path, signal, reportError);
+    if (!this.#usesExpand || path.includes('?')) return this.read(path, signal, reportError);
     let expandError: unknown;
     const expandedPage = await this.get(expandPath(path), signal).catch((error: unknown) => {
       expandError = error;
@@ -185,12 +189,12 @@ export class RedfishReader {
     if (isRejection(expandError) || (expandError === undefined && page)) this.#isExpansionRejected = true;
     else if (expandError !== undefined && !(expandError instanceof NotReadYetError)) this.#backoff.increase(ROOT);
     else return page;
-    this.#expands = false;
+    this.#usesExpand = false;
     return page;
   }
 }
 
-/** Some BMCs advertise `$expand` but return 400 or too much data. A timeout can be temporary. */
+/** Some BMCs advertise `$expand` but return 400 or too much data. A timeout is not a rejection: it can be temporary. */
 const isRejection = (error: unknown): boolean => ['protocol', 'too_large'].includes(codeOf(error));
 
 /** Exponential backoff for failed requests, counted in walks: retries after one walk, then two, four and so on. */

@@ -16,7 +16,7 @@ export const listOf = (resource: Resource, key: string): Resource[] => {
   return Array.isArray(value) ? value.filter(isResource) : [];
 };
 
-/** Accepts numbers in strings. */
+/** Also accepts numeric strings. */
 export const numberOf = (resource: Resource, key: string): number | undefined => {
   const value = resource[key];
   const number = typeof value === 'string' && /^-?\d+(\.\d+)?$/.test(value.trim()) ? Number(value) : value;
@@ -32,13 +32,13 @@ export const textOf = (resource: Resource, ...keys: string[]): string | undefine
   return undefined;
 };
 
-/** Target of a link (DSP0266 §9.6). */
+/** Returns the path that the link in property `key` points to (DSP0266 §9.6). */
 export const linkOf = (resource: Resource, key: string): string | undefined => pathOf(objectOf(resource, key));
 
 export const pathOf = (resource: Resource): string | undefined => textOf(resource, '@odata.id');
 
 /** Normalizes a path for comparisons, because links to one resource can differ in case and in a trailing slash. */
-export const keyOf = (path = ''): string => path.toLowerCase().replace(/\/+$/, '');
+export const pathKeyOf = (path = ''): string => path.toLowerCase().replace(/\/+$/, '');
 
 /** From best to worst (DSP2046, Resource.Health), in lower case. */
 export const healths = ['ok', 'warning', 'critical'] as const;
@@ -66,7 +66,7 @@ export const isAbsent = (resource: Resource): boolean => stateOf(resource) === '
 export const isInactive = (resource: Resource): boolean =>
   ['absent', 'disabled', 'unavailableoffline', 'standbyoffline'].includes(stateOf(resource));
 
-/** Like `healthOf`, but undefined instead of `ok` for an inactive unit, which must not count as working. */
+/** Like `healthOf`, but never `ok` for an inactive drive, fan or power supply, which must not count as working. */
 export const unitHealthOf = (unit: Resource): Health | undefined => {
   const health = healthOf(unit);
   return health === 'ok' && isInactive(unit) ? undefined : health;

@@ -6,10 +6,10 @@ export type Area = 'chassis' | 'sensors' | 'power' | 'systems' | 'managers';
 
 export type RedfishTree = Awaited<ReturnType<typeof walk>>;
 
-/** Reads the resources that change often, following links from the root, the only fixed path (DSP0266 §6.5). */
+/** Reads the resources that change often. Follows links from the root, which is the only fixed path (DSP0266 §6.5). */
 export async function walk(reader: RedfishReader, signal: AbortSignal) {
   const unreadable: { readonly area: Area; readonly path: string; readonly error: unknown }[] = [];
-  const reportErrorOf =
+  const errorReporterFor =
     (area: Area): ReportError =>
     (path, error) =>
       void unreadable.push({ area, path, error });
@@ -19,13 +19,13 @@ export async function walk(reader: RedfishReader, signal: AbortSignal) {
   const chassisPath = linkOf(root, 'Chassis') ?? `${ROOT}Chassis`;
   await requireReadable(reader, [chassisPath, linkOf(root, 'Systems'), linkOf(root, 'Managers')], signal);
   // Systems come first, because they contain the model and power state of the server, and later requests can be slow.
-  const systems = await reader.readCollection(linkOf(root, 'Systems'), signal, reportErrorOf('systems'));
-  const managers = await reader.readCollection(linkOf(root, 'Managers'), signal, reportErrorOf('managers'));
-  const allChassis = await reader.readCollection(chassisPath, signal, reportErrorOf('chassis'));
+  const systems = await reader.readCollection(linkOf(root, 'Systems'), signal, errorReporterFor('systems'));
+  const managers = await reader.readCollection(linkOf(root, 'Managers'), signal, errorReporterFor('managers'));
+  const allChassis = await reader.readCollection(chassisPath, signal, errorReporterFor('chassis'));
   const paths = [...allChassis.flatMap((resource) => pathOf(resource) ?? []), ...unreadable.map(({ path }) => path)];
   const chassis: ChassisTree[] = [];
   for (const resource of allChassis)
-    chassis.push(await readChassis(reader, withoutForeignLinks(resource, paths), signal, reportErrorOf));
+    chassis.push(await readChassis(reader, withoutForeignLinks(resource, paths), signal, errorReporterFor));
   return { root, chassis, systems, managers, unreadable };
 }
 
@@ -66,11 +66,11 @@ function withoutForeignLinks(chassis: Resource, paths: readonly string[]): Resou
   );
 }
 
-/** Whether a list in Thermal or Power has entries, and reports the health of each installed part. */
-const hasHealth = (entries: readonly Resource[]): boolean =>
+/** Whether a list in Thermal or Power is not empty and reports the health of every installed component. */
+const allReportHealth = (entries: readonly Resource[]): boolean =>
   entries.length > 0 && entries.every((entry) => isAbsent(entry) || healthOf(entry) !== undefined);
 
-/** A chassis with its related resources. Missing ones are empty. */
+/** A chassis with its related resources. A missing resource is an empty object or list. */
 export type ChassisTree = Awaited<ReturnType<typeof readChassis>>;
 
 /**
@@ -81,23 +81,23 @@ async function readChassis(
   reader: RedfishReader,
   chassis: Resource,
   signal: AbortSignal,
-  reportErrorOf: (area: Area) => ReportError,
+  errorReporterFor: (area: Area) => ReportError,
 ) {
-  const [reportSensorError, reportPowerError] = [reportErrorOf('sensors'), reportErrorOf('power')];
+  const [reportSensorError, reportPowerError] = [errorReporterFor('sensors'), errorReporterFor('power')];
   const thermal = (await reader.read(linkOf(chassis, 'Thermal'), signal, reportSensorError)) ?? {};
   const power = (await reader.read(linkOf(chassis, 'Power'), signal, reportPowerError)) ?? {};
-  const readSubsystem = async (older: Resource, key: string, list: string, reportError: ReportError) => {
+  const readSubsystem = async (legacy: Resource, key: string, list: string, reportError: ReportError) => {
     const path = linkOf(chassis, key);
-    const entries = listOf(older, list);
-    const isComplete = hasHealth(entries) && !(await reader.hasMore(path, list, entries.length, signal));
+    const entries = listOf(legacy, list);
+    const isComplete = allReportHealth(entries) && !(await reader.hasMoreItems(path, list, entries.length, signal));
     return isComplete ? undefined : reader.read(path, signal, reportError);
   };
-  const temperatures = listOf(thermal, 'Temperatures').length;
-  const knownSensors = temperatures + listOf(thermal, 'Fans').length;
+  const temperatureCount = listOf(thermal, 'Temperatures').length;
+  const knownSensorCount = temperatureCount + listOf(thermal, 'Fans').length;
   const sensorsPath = linkOf(chassis, 'Sensors');
   const sensors =
-    temperatures > 0
-      ? await reader.readLongerCollection(sensorsPath, knownSensors, signal, reportSensorError)
+    temperatureCount > 0
+      ? await reader.readCollectionIfLonger(sensorsPath, knownSensorCount, signal, reportSensorError)
       : await reader.readCollection(sensorsPath, signal, reportSensorError);
   const thermalSubsystem = await readSubsystem(thermal, 'ThermalSubsystem', 'Fans', reportSensorError);
   const powerSubsystem = await readSubsystem(power, 'PowerSubsystem', 'PowerSupplies', reportPowerError);

@@ -1,7 +1,7 @@
 import snmp, { type Session, type SocketModule, type Varbind } from 'net-snmp';
 import { raceAbort } from '../../engine/abort.ts';
 import { SourceError } from '../../engine/errors.ts';
-import { isOutsideTimeWindow, isTimeout, isTooBig, toSourceError, UnreadableLogin } from './errors.ts';
+import { isOutsideTimeWindow, isTimeout, isTooBig, toSourceError, UnreadableCredentialsError } from './errors.ts';
 import { connectSocket } from './socket.ts';
 import { compareOids, readValue, type SnmpValue } from './value.ts';
 
@@ -23,11 +23,11 @@ export interface SnmpOptions {
   readonly timeoutMs: number;
 }
 
-/** Rows by index, in the order of the agent. Missing values are absent. */
+/** Rows by index, in OID order. A row omits the columns for which the agent has no value. */
 export type Rows<C extends string> = ReadonlyMap<string, Readonly<Partial<Record<C, SnmpValue>>>>;
 
 /** Initial number of rows per GetBulk request (max-repetitions). */
-const REPETITIONS = 10;
+const INITIAL_MAX_REPETITIONS = 10;
 const MAX_ATTEMPTS = 3;
 /** More rows than any supported table has. */
 const MAX_ROWS = 20_000;
@@ -44,12 +44,12 @@ export class SnmpClient {
   readonly traffic = { requests: 0, retries: 0 };
   readonly #options: SnmpOptions;
   readonly #address: string;
-  #repetitions = REPETITIONS;
+  #maxRepetitions = INITIAL_MAX_REPETITIONS;
   #session: Session | undefined;
-  /** Whether the agent has answered in this session. If it has, a timeout only concerns one request. */
+  /** Whether the agent has answered in this session. If it has, a timeout only fails the current request. */
   #hasAnswered = false;
   /** Timeout error of the latest session in which the agent never responded. */
-  #unreachable: SourceError | undefined;
+  #unreachableError: SourceError | undefined;
   #lastRequest: Promise<unknown> = Promise.resolve();
   #isClosed = false;
 
@@ -69,20 +69,20 @@ export class SnmpClient {
     return values;
   }
 
-  /** Walks several columns with the same index in the same requests. Returns no rows for a missing table. */
+  /** Walks columns that share an index, requesting them together. Returns no rows if the table does not exist. */
   async walk<C extends string>(columns: Readonly<Partial<Record<C, string>>>, signal: AbortSignal): Promise<Rows<C>> {
     const rows = new Map<string, Partial<Record<C, SnmpValue>>>();
-    let unfinished = (Object.entries(columns) as [C, string][]).map(([name, oid]) => {
+    let pendingColumns = (Object.entries(columns) as [C, string][]).map(([name, oid]) => {
       return { name, prefix: `${oid}.`, lastOid: oid, indexes: new Set<string>() };
     });
-    while (unfinished.length > 0) {
-      const oids = unfinished.map(({ lastOid }) => lastOid);
+    while (pendingColumns.length > 0) {
+      const oids = pendingColumns.map(({ lastOid }) => lastOid);
       const response = await this.#request<readonly (readonly Varbind[])[]>(signal, (session, done) =>
-        session.getBulk(oids, 0, this.#repetitions, done),
+        session.getBulk(oids, 0, this.#maxRepetitions, done),
       );
       if (response.every((varbinds) => varbinds.length === 0))
         throw new SourceError('protocol', `${this.#address} returns empty tables`);
-      unfinished = unfinished.filter((column, index) => addValues(rows, column, response[index] ?? []));
+      pendingColumns = pendingColumns.filter((column, index) => addValues(rows, column, response[index] ?? []));
       if (rows.size > MAX_ROWS) throw new SourceError('too_large', `${this.#address} has more than ${MAX_ROWS} rows`);
     }
     return new Map([...rows].sort(([a], [b]) => compareOids(a, b)));
@@ -96,10 +96,10 @@ export class SnmpClient {
 
   /** Queues the request behind earlier ones, and sends it up to `MAX_ATTEMPTS` times. */
   #request<T>(signal: AbortSignal, send: Send<T>): Promise<T> {
-    const previous = this.#unreachable;
+    const errorWhenQueued = this.#unreachableError;
     const result = this.#lastRequest.then(() => {
       // If an earlier request in the queue has found the agent unreachable, the others fail at once.
-      if (this.#unreachable !== previous) throw this.#unreachable;
+      if (this.#unreachableError !== errorWhenQueued) throw this.#unreachableError;
       return this.#sendWithRetries(signal, send);
     });
     this.#lastRequest = result.catch(() => undefined);
@@ -115,8 +115,8 @@ export class SnmpClient {
         this.#hasAnswered = true;
         return response;
       } catch (error) {
-        const isRepeatable = this.#recover(error as Error);
-        if (isRepeatable && attempt < MAX_ATTEMPTS && !signal.aborted) {
+        const isRetryable = this.#recover(error as Error);
+        if (isRetryable && attempt < MAX_ATTEMPTS && !signal.aborted) {
           this.traffic.retries++;
           continue;
         }
@@ -127,9 +127,9 @@ export class SnmpClient {
     }
   }
 
-  /** Ends the session, because the agent may have been replaced or have recovered by the next request. */
+  /** Ends the session, because the agent may be replaced or may recover before the next request. */
   #handleTimeout(error: SourceError): void {
-    if (!this.#hasAnswered) this.#unreachable = error;
+    if (!this.#hasAnswered) this.#unreachableError = error;
     this.#endSession(error);
   }
 
@@ -151,9 +151,9 @@ export class SnmpClient {
   /** Returns whether to retry after this error. A timeout or tooBig error halves the rows per request. */
   #recover(error: Error): boolean {
     if (isTimeout(error) || isTooBig(error)) {
-      const isSmallest = this.#repetitions === 1;
-      if (this.#hasAnswered) this.#repetitions = Math.max(1, Math.floor(this.#repetitions / 2));
-      return isTimeout(error) || !isSmallest;
+      const wasAtMinimum = this.#maxRepetitions === 1;
+      if (this.#hasAnswered) this.#maxRepetitions = Math.max(1, Math.floor(this.#maxRepetitions / 2));
+      return isTimeout(error) || !wasAtMinimum;
     }
     if (error.name !== 'RequestFailedError') this.#endSession(error);
     return isOutsideTimeWindow(error);
@@ -164,8 +164,8 @@ export class SnmpClient {
     // Reads the credentials first, so that an error does not leave a socket open.
     const login = this.#readLogin();
     const dgramModule: SocketModule = await connectSocket(host, port, {
-      sent: () => this.traffic.requests++,
-      failure: (error) =>
+      onSend: () => this.traffic.requests++,
+      onError: (error) =>
         this.#endSession(new SourceError('connect', `nothing listens at ${this.#address}`, { cause: error })),
     });
     // Disables net-snmp's retries, because this client retries with smaller requests.
@@ -183,14 +183,14 @@ export class SnmpClient {
     return session;
   }
 
-  /** Reads the secrets, which can be files. @throws UnreadableLogin */
+  /** Reads the secrets, which can be stored in files. @throws UnreadableCredentialsError */
   #readLogin() {
     const { login } = this.#options;
     try {
       if ('community' in login) return { community: login.community() };
       return { user: toUser(login), context: login.context };
     } catch (error) {
-      throw new UnreadableLogin(this.#address, error);
+      throw new UnreadableCredentialsError(this.#address, error);
     }
   }
 
@@ -199,7 +199,7 @@ export class SnmpClient {
     const session = this.#session;
     this.#session = undefined;
     this.#hasAnswered = false;
-    this.#repetitions = REPETITIONS;
+    this.#maxRepetitions = INITIAL_MAX_REPETITIONS;
     session?.cancelRequests(error);
     session?.close();
   }

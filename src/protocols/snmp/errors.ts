@@ -10,7 +10,7 @@ interface SnmpError extends Error {
 const { ErrorStatus, ResponseInvalidCode } = snmp;
 
 /** A secret could not be read. No request was sent, so the state of the agent is unknown. */
-export class UnreadableLogin extends SourceError {
+export class UnreadableCredentialsError extends SourceError {
   constructor(address: string, cause: unknown) {
     super('auth', `the credentials for ${address} cannot be read`, { cause });
   }
@@ -21,7 +21,7 @@ export const isTooBig = ({ name, status }: SnmpError): boolean =>
 
 export const isTimeout = ({ name }: Error): boolean => name === 'RequestTimedOutError';
 
-/** The clock of the agent was reset, for example after its configuration was erased. A new session reads it again. */
+/** Occurs if the agent's clock was reset, for example by erasing its configuration. A new session resynchronises. */
 export const isOutsideTimeWindow = ({ code, message, name }: SnmpError): boolean =>
   name === 'ResponseInvalidError' && (code === ResponseInvalidCode.ENotInTimeWindow || /time window/i.test(message));
 

@@ -1,4 +1,4 @@
-/** Types for the used parts of net-snmp 3.29, which ships none. @types/net-snmp lacks the newer errors. */
+/** net-snmp 3.29 ships no types, and @types/net-snmp lacks the newer errors. Declares only the API that is used. */
 declare module 'net-snmp' {
   export interface Varbind {
     readonly oid: string;

@@ -4,8 +4,8 @@ import { connectUdp } from '../udp.ts';
 type Listener = (...parameters: never[]) => void;
 
 interface Handlers {
-  sent(): void;
-  failure(error: Error): void;
+  onSend(): void;
+  onError(error: Error): void;
 }
 
 /**
@@ -14,7 +14,7 @@ interface Handlers {
  */
 export async function connectSocket(host: string, port: number, handlers: Handlers): Promise<SocketModule> {
   const socket = await connectUdp(host, port);
-  socket.on('error', handlers.failure);
+  socket.on('error', handlers.onError);
   const wrapper = {
     ref: () => socket.ref(),
     unref: () => socket.unref(),
@@ -25,7 +25,7 @@ export async function connectSocket(host: string, port: number, handlers: Handle
     },
     // Ignores offset, length, port and host, because the socket is connected and sends the whole buffer.
     send: (bytes: Buffer, _offset: number, _length: number, _port: number, _host: string, done: Listener) => {
-      handlers.sent();
+      handlers.onSend();
       socket.send(bytes, done as (error: Error | null) => void);
     },
   };

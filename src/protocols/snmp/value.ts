@@ -15,7 +15,7 @@ export function readValue({ type, value }: Varbind): SnmpValue | undefined {
   return typeof value === 'number' || typeof value === 'string' || Buffer.isBuffer(value) ? value : undefined;
 }
 
-/** Big-endian, one to nine bytes: BER omits leading zeros, and adds one before a set sign bit. */
+/** Big-endian, one to nine bytes: BER omits leading zero bytes, but prepends one if the highest bit is set. */
 function toBigInt(bytes: Buffer): bigint {
   return bytes.reduce((sum, byte) => (sum << 8n) | BigInt(byte), 0n);
 }
@@ -56,7 +56,7 @@ export function toMac(value: SnmpValue | undefined): string {
 // IANAAddressFamilyNumbers.
 const [IPV4, IPV6] = [1, 2];
 
-/** Decodes an address family and its address. Some agents return the address as text. */
+/** Decodes an IP address that is prefixed with one byte for its family. Some agents return the address as text. */
 export function toAddress(value: SnmpValue | undefined): string {
   if (!Buffer.isBuffer(value)) return '';
   const [family, ...bytes] = value;

@@ -21,8 +21,8 @@ const signatureAlgorithms: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * Connects to unix sockets of a host through a shared SSH connection, with a forwarded stream for each (OpenSSH's
- * extension `streamlocal`, PROTOCOL section 2.4). Starts no program on the host.
+ * Connects to unix sockets of a host through a shared SSH connection, with one forwarded stream per socket
+ * (OpenSSH's extension `streamlocal`, PROTOCOL section 2.4). Starts no program on the host.
  */
 export class SshTunnel {
   readonly #access: SshAccess;
@@ -57,15 +57,15 @@ export class SshTunnel {
     return new Promise((resolve, reject) => {
       const client = new ssh2.Client();
       let unknownHostKey: string | undefined;
-      const forget = () => {
+      const resetClient = () => {
         this.#client = undefined;
       };
       client.on('ready', () => resolve(client));
       client.on('error', (error) => {
-        forget();
-        reject(explain(error, this.#access, unknownHostKey));
+        resetClient();
+        reject(explainConnectError(error, this.#access, unknownHostKey));
       });
-      client.on('close', forget);
+      client.on('close', resetClient);
       client.connect({
         ...connectConfig(this.#access),
         hostVerifier: (key: Buffer) => {
@@ -94,7 +94,7 @@ const connectConfig = ({ address, host_keys, key_file, port, user }: SshAccess):
   },
 });
 
-function explain(
+function explainConnectError(
   error: Error & { level?: string },
   { address, user }: SshAccess,
   unknownHostKey: string | undefined,

@@ -8,7 +8,7 @@ import { readCertificate, type ServerCertificate } from './server-certificate.ts
 /** Authentication of client and server. */
 export interface TlsOptions {
   readonly identity?: Identity | undefined;
-  /** CA certificates in PEM; default: the public ones. */
+  /** CA certificates in PEM; defaults to the public CAs that Node trusts. */
   readonly ca?: string | undefined;
   /** SHA-256 of the server's certificate. Replaces the verification of CA, name and validity period. */
   readonly pin?: string | undefined;
@@ -19,40 +19,40 @@ export interface TlsOptions {
 const CONNECT_TIMEOUT_MS = 5000;
 
 /**
- * Opens connections to `https://HOST:PORT`, `http://HOST:PORT` or `unix:///PATH`. With a pin, the fingerprint of the
- * certificate is checked and nothing else, because appliances and clusters use self-signed certificates with other
- * names, share them between hosts, and do not renew them.
+ * Opens connections to `https://HOST:PORT`, `http://HOST:PORT` or `unix:///PATH`. If `pin` is set, only the
+ * fingerprint of the certificate is checked. Appliances and clusters use self-signed certificates that do not match the
+ * host name, are shared between hosts, and are not renewed.
  */
 export function createConnector(
   endpoint: string,
   { ca, identity, onCertificate, pin }: TlsOptions = {},
 ): buildConnector.connector {
   const socketPath = socketPathOf(endpoint);
-  if (endpoint.startsWith('http:') && (pin !== undefined || identity !== undefined)) return refusePlain(endpoint);
+  if (endpoint.startsWith('http:') && (pin !== undefined || identity !== undefined)) return rejectPlainHttp(endpoint);
   if (socketPath !== undefined) return buildConnector({ socketPath, timeout: CONNECT_TIMEOUT_MS });
   const build = () =>
     buildConnector({
-      // Cached for all connections, because reading key and certificates takes as long as the handshake.
+      // Cached for all connections, because parsing the key and certificates takes as long as the handshake.
       secureContext: createSecureContext({
         ...(identity ? { cert: identity.certificate, key: identity.key } : {}),
         ...(ca === undefined ? {} : { ca }),
       }),
       rejectUnauthorized: pin === undefined,
       timeout: CONNECT_TIMEOUT_MS,
-      // The server sends no certificate when a session is resumed.
+      // Disables session resumption, because the server sends no certificate in a resumed session.
       maxCachedSessions: 0,
     });
-  const pinned = pin === undefined ? undefined : normalizeFingerprint(pin);
+  const normalizedPin = pin === undefined ? undefined : normalizeFingerprint(pin);
   let connect: buildConnector.connector | undefined;
   return (options, callback) => {
-    // Built here, so that an invalid certificate fails the connection instead of the creation of the client.
+    // Built lazily, so that an invalid certificate throws when connecting, not when the client is created.
     connect ??= build();
     connect(options, (...[error, socket]) => {
       if (error) return callback(error, null);
-      const fingerprint = pinned === undefined ? undefined : fingerprintOf(socket as TLSSocket);
-      if (fingerprint !== pinned) {
+      const fingerprint = normalizedPin === undefined ? undefined : fingerprintOf(socket as TLSSocket);
+      if (fingerprint !== normalizedPin) {
         socket.destroy();
-        const message = `the server's certificate (SHA-256 ${fingerprint}) is not the pinned one (${pinned})`;
+        const message = `the server's certificate (SHA-256 ${fingerprint}) is not the pinned one (${normalizedPin})`;
         return callback(new SourceError('tls', message), null);
       }
       const certificate = onCertificate && readCertificate(socket);
@@ -66,13 +66,13 @@ export function createConnector(
 export const socketPathOf = (endpoint: string): string | undefined =>
   endpoint.startsWith('unix://') ? endpoint.slice('unix://'.length) : undefined;
 
-/** Certificates are configured, so a connection without TLS would be insecure. */
-function refusePlain(endpoint: string): buildConnector.connector {
+/** Returns a connector that always fails, because plain HTTP would silently ignore the configured certificates. */
+function rejectPlainHttp(endpoint: string): buildConnector.connector {
   const error = new SourceError('protocol', `${endpoint} uses plain HTTP, but certificates are configured`);
   return (_options, callback) => setImmediate(callback, error, null);
 }
 
-/** Empty if the server sent no certificate. Must not throw, because it runs in a callback of a socket. */
+/** Returns an empty string if the server sent no certificate. Must not throw, because it runs in a socket callback. */
 function fingerprintOf(socket: TLSSocket): string {
   try {
     return normalizeFingerprint(socket.getPeerCertificate().fingerprint256 ?? '');

@@ -1,10 +1,10 @@
 import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 
-/** SHA-256 of a certificate in lower case hexadecimal without colons. */
+/** Converts a SHA-256 certificate fingerprint to lowercase hexadecimal without colons. */
 export const normalizeFingerprint = (fingerprint: string): string => fingerprint.replaceAll(':', '').toLowerCase();
 
-/** The first twelve digits, as the commands of LXD and Incus print them. */
+/** The first twelve digits, as the `lxc` and `incus` commands print them. */
 export const shortFingerprint = ({ fingerprint }: { readonly fingerprint: string }): string => fingerprint.slice(0, 12);
 
 /** SHA-256 of the first certificate in a PEM file. @throws an error that names the file */

@@ -10,8 +10,8 @@ export interface Identity {
 }
 
 /**
- * If certificate and key do not match, OpenSSL sends no certificate, and the server seems to reject it. So the files
- * are checked here.
+ * Reads and validates a client certificate and its key. If they did not match, OpenSSL would send no certificate, which
+ * would look as if the server had rejected it.
  * @throws if a file is unreadable or invalid, or they do not match
  */
 export function readIdentity(certificateFile: string, keyFile: string): Identity {
@@ -32,7 +32,7 @@ export function describeIdentity({ certificate }: Identity): string {
   return fault === undefined ? name : `${name}, ${fault}`;
 }
 
-/** Undefined if the certificate is within its validity period. */
+/** Returns a message if the certificate has expired or is not valid yet, otherwise undefined. */
 export function faultOfValidity(certificate: string): string | undefined {
   const { validFrom, validTo } = new X509Certificate(certificate);
   if (Date.now() > Date.parse(validTo)) return `expired on ${validTo}`;

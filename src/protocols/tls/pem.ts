@@ -1,6 +1,6 @@
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
 
-/** Returns a description of the fault, or undefined for valid certificates. Ignores the validity period. */
+/** Returns an error message, or undefined for valid certificates. Ignores the validity period. */
 export function faultOfCertificates(pem: string): string | undefined {
   const blocks = splitCertificates(pem);
   if (blocks.length > 0) return blocks.every(isCertificate) ? undefined : 'contains an unreadable certificate';
@@ -9,7 +9,7 @@ export function faultOfCertificates(pem: string): string | undefined {
   return pem.trim() === '' ? 'is empty' : 'contains no certificate in PEM';
 }
 
-/** Returns a description of the fault without secrets, or undefined for a valid private key. */
+/** Returns an error message, or undefined for a valid private key. The message contains no secrets. */
 export function faultOfKey(pem: string): string | undefined {
   if (/-----BEGIN ENCRYPTED PRIVATE KEY|^Proc-Type: .*ENCRYPTED/m.test(pem) || isEncryptedSsh(pem))
     return 'is protected by a passphrase: remove it with `openssl pkey` or `ssh-keygen -p`';
@@ -19,7 +19,7 @@ export function faultOfKey(pem: string): string | undefined {
   return pem.trim() === '' ? 'is empty' : 'contains no private key in PEM';
 }
 
-/** Returns a description if certificate and key do not match; undefined if they do or if one of them is invalid. */
+/** Returns an error message if certificate and key do not match, or undefined if they match or either is invalid. */
 export function faultOfPair(certificate: string, key: string): string | undefined {
   const certificateBlock = splitCertificates(certificate)[0];
   const privateKey = readKey(key);
@@ -55,12 +55,12 @@ function readKey(pem: string): KeyObject | undefined {
 }
 
 const sshHeader = '-----BEGIN OPENSSH PRIVATE KEY-----';
-/** Offset of the cipher's name: after the magic text with its final zero (OpenSSH, PROTOCOL.key), and a length. */
-const CIPHER_OFFSET = 'openssh-key-v1'.length + 1 + 4;
+/** The cipher name follows the NUL-terminated magic string and a 4-byte length (OpenSSH, PROTOCOL.key). */
+const CIPHER_NAME_OFFSET = 'openssh-key-v1'.length + 1 + 4;
 
 function isEncryptedSsh(pem: string): boolean {
   if (!pem.includes(sshHeader)) return false;
   const base64 = pem.slice(pem.indexOf(sshHeader) + sshHeader.length).replace(/-----END[\s\S]*$/, '');
   const bytes = Buffer.from(base64, 'base64');
-  return bytes.subarray(CIPHER_OFFSET, CIPHER_OFFSET + 4).toString('latin1') !== 'none';
+  return bytes.subarray(CIPHER_NAME_OFFSET, CIPHER_NAME_OFFSET + 4).toString('latin1') !== 'none';
 }

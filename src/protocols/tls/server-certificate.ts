@@ -6,11 +6,11 @@ export interface ServerCertificate {
   /** SHA-256. */
   readonly fingerprint: string;
   /** Expiry as Unix time in seconds. */
-  readonly end: number;
+  readonly expiresAt: number;
 }
 
 /**
- * Undefined without TLS or if the certificate is unreadable. Uses `getPeerCertificate`, because
+ * Returns undefined if the stream does not use TLS or the certificate is unreadable. Uses `getPeerCertificate`, because
  * `getPeerX509Certificate` returns the certificate only on the first call.
  */
 export function readCertificate(stream: Duplex | null): ServerCertificate | undefined {
@@ -18,7 +18,7 @@ export function readCertificate(stream: Duplex | null): ServerCertificate | unde
   try {
     const { fingerprint256, valid_to: validTo } = stream.getPeerCertificate();
     const end = Date.parse(validTo) / 1000;
-    return Number.isFinite(end) ? { fingerprint: normalizeFingerprint(fingerprint256), end } : undefined;
+    return Number.isFinite(end) ? { fingerprint: normalizeFingerprint(fingerprint256), expiresAt: end } : undefined;
   } catch {
     return undefined;
   }

@@ -5,15 +5,15 @@
  */
 
 /**
- * Highest status of a known command. Higher ones report an unknown, ambiguous or incomplete command (FRR lib/command.h,
- * CMD_*). A reply can contain text whatever its status, and status 0 does not imply valid JSON.
+ * CMD_WARNING (FRR lib/command.h). A higher status means that the command is unknown, ambiguous or incomplete.
+ * A reply can contain text whatever its status, and status 0 does not imply valid JSON.
  */
 export const WARNING_STATUS = 1;
 
 export interface VtyReply {
   readonly status: number;
   readonly text: string;
-  /** Size of the text on the wire. The text is empty if it exceeds the limit. */
+  /** Size of the text on the wire. `text` is empty if this exceeds the decoder's `maxBytes`. */
   readonly bytes: number;
 }
 
@@ -38,7 +38,7 @@ export class ReplyDecoder {
 
   /**
    * Returns the reply when it is complete.
-   * @throws Error if the data are invalid or continue after the end
+   * @throws Error if the trailer is invalid or more bytes follow it
    */
   push(chunk: Uint8Array): VtyReply | undefined {
     const rest = this.#trailer.length === 0 ? this.#takeText(chunk) : chunk;
@@ -51,7 +51,7 @@ export class ReplyDecoder {
     return { status: trailer[3] as number, text: utf8.decode(Buffer.concat(this.#chunks)), bytes: this.#bytes };
   }
 
-  /** Returns the bytes after the text. */
+  /** Stores the text at the start of the chunk, and returns the remaining bytes. */
   #takeText(chunk: Uint8Array): Uint8Array {
     const end = chunk.indexOf(0);
     const text = end < 0 ? chunk : chunk.subarray(0, end);

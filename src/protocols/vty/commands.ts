@@ -28,19 +28,19 @@ export interface Command {
 const command = (daemon: Daemon, text: string, options: { maxBytes?: number; since?: Version } = {}): Command =>
   ({ daemon, text, maxBytes: SAFE_REPLY_BYTES, ...options }) as Command;
 
-/** Reply size: 1 KiB. The sizes below also refer to the reply. */
+/** Reply size: 1 KiB. */
 export const showVersion = (daemon: Daemon): Command => command(daemon, 'show version');
 
-/** Size: 0.5 KiB. */
+/** Reply size: 0.5 KiB. */
 export const showWatchfrr: Command = command('watchfrr', 'show watchfrr');
 
-/** Size: 0.3 KiB per instance. Returns the number of peers, from which the size of other replies is estimated. */
+/** Reply size: 0.3 KiB per instance. Returns the number of peers, from which the size of other replies is estimated. */
 export const showBgpInstances: Command = command('bgpd', 'show bgp vrfs json');
 
-/** Maximum size of a peer in a summary of one address family, with a description of 80 characters. */
+/** Maximum size of a peer's entry in the summary of one address family, assuming a description of 80 characters. */
 export const SUMMARY_BYTES_PER_PEER = 640;
 
-/** Size: 0.5 KiB per peer. `vrf all` includes the default instance. */
+/** Reply size: 0.5 KiB per peer. `vrf all` includes the default instance. */
 export const showBgpSummary = (afi: Afi): Command =>
   command('bgpd', `show bgp vrf all ${afi} unicast summary json`, { maxBytes: 4 * 2 ** 20 });
 
@@ -51,14 +51,14 @@ export const showBgpEvpnSummary: Command = command('bgpd', 'show bgp vrf all l2v
   maxBytes: 4 * 2 ** 20,
 });
 
-/** Size: 4 to 6 KiB. Reads one peer, because the reply for all peers would be too long. */
+/** Reply size: 4 to 6 KiB. Reads one peer, because the reply for all peers would be too long. */
 export const showBgpNeighbor = (vrf: string, peer: string): Command =>
   command('bgpd', `show bgp vrf ${checkVrf(vrf)} neighbors ${checkPeer(peer)} json`);
 
 /** The reply contains the start time of bgpd. */
 export const showBgpRouter: Command = command('bgpd', 'show bgp router json', { since: [10, 0, 0] });
 
-/** Size: 1 KiB per path. Looks up exactly this prefix in the default instance. */
+/** Reply size: 1 KiB per path. Looks up exactly this prefix in the default instance. */
 export const showBgpPrefix = (prefix: string): Command =>
   command('bgpd', `show bgp ${afiOf(prefix)} unicast ${prefix} json`);
 
@@ -69,50 +69,50 @@ export const TABLE_BYTES_PER_PATH = 640;
 export const showBgpTable = (afi: Afi): Command =>
   command('bgpd', `show bgp ${afi} unicast json`, { maxBytes: 4 * 2 ** 20 });
 
-/** Size: 0.5 KiB. zebra walks its whole table for this command, which takes about 0.4 ms per thousand routes. */
+/** Reply size: 0.5 KiB. zebra walks its whole table for this command, which takes about 0.4 ms per thousand routes. */
 export const showRouteSummary = (afi: Afi, vrf = 'default'): Command =>
   command('zebra', `show ${ipKeyword(afi)} route ${vrf === 'default' ? '' : `vrf ${checkVrf(vrf)} `}summary json`);
 
-/** All VRFs. Older versions print a JSON document per VRF without its name. */
+/** All VRFs. Versions before 10.1 print one JSON document per VRF and omit the VRF name. */
 export const showAllRouteSummaries = (afi: Afi): Command =>
   command('zebra', `show ${ipKeyword(afi)} route vrf all summary json`, { since: [10, 1, 0] });
 
-/** Text, one line per VRF. */
+/** The reply is plain text, with one line per VRF. */
 export const showVrfs: Command = command('zebra', 'show vrf');
 
-/** Size: 1 KiB. */
+/** Reply size: 1 KiB. */
 export const showInterface = (name: string): Command => command('zebra', `show interface ${checkInterface(name)} json`);
 
-/** Size: 0.6 KiB per session. Requires `enable`. */
+/** Reply size: 0.6 KiB per session. Requires `enable`. */
 export const showBfdPeers: Command = command('bfdd', 'show bfd peers json', { maxBytes: 2 ** 20 });
 
-/** Size: 0.3 KiB per session. Requires `enable`. */
+/** Reply size: 0.3 KiB per session. Requires `enable`. */
 export const showBfdCounters: Command = command('bfdd', 'show bfd peers counters json', { maxBytes: 2 ** 20 });
 
-/** Size: 1 KiB per virtual router, with at most 255 per interface. */
+/** Reply size: 1 KiB per virtual router, with at most 255 per interface. */
 export const showVrrp: Command = command('vrrpd', 'show vrrp json', { maxBytes: 2 ** 20 });
 
-/** Size: 1 KiB per interface. */
+/** Reply size: 1 KiB per interface. */
 export const showOspfInterfaces: Command = command('ospfd', 'show ip ospf vrf all interface json', {
   maxBytes: 2 ** 20,
 });
 
-/** Size: 0.2 KiB per neighbour. */
+/** Reply size: 0.2 KiB per neighbour. */
 export const showPimNeighbors: Command = command('pimd', 'show ip pim vrf all neighbor json');
 
-/** Size: 0.1 KiB per configured cache. Requires the RPKI module of bgpd. */
+/** Reply size: 0.1 KiB per configured cache. Requires the RPKI module of bgpd. */
 export const showRpkiCaches: Command = command('bgpd', 'show rpki cache-server json');
 
 /** State of the RPKI caches. FRR only lists them while at least one is connected. */
 export const showRpkiConnections: Command = command('bgpd', 'show rpki cache-connection json');
 
-/** Daemons that require `enable` for show commands. Other connections stay unprivileged and cannot change anything. */
+/** Daemons that require `enable` for show commands. Connections to the others stay unprivileged and read-only. */
 export const needsEnable: ReadonlySet<Daemon> = new Set(['bfdd']);
 
 /** FRR would parse a name that equals or abbreviates one of these keywords as the keyword. */
 const keywords = ['graceful-restart', 'json', 'all', 'brief', 'vrf', 'detail', 'description', 'summary'];
 
-// Interface names have at most 15 bytes (Linux IFNAMSIZ), names of VRFs in FRR at most 36.
+// Interface names have at most 15 bytes (Linux IFNAMSIZ), and VRF names in FRR at most 36.
 const safeName = /^[A-Za-z0-9][A-Za-z0-9._@:-]{0,35}$/;
 
 function checkName(name: string, kind: string): string {
@@ -123,7 +123,7 @@ function checkName(name: string, kind: string): string {
 
 const checkVrf = (name: string): string => checkName(name, 'VRF');
 const checkInterface = (name: string): string => checkName(name, 'interface');
-/** Address, or interface of an unnumbered peer. */
+/** A peer is named by its IP address, or by its interface if it is unnumbered. */
 const checkPeer = (name: string): string => (isIP(name) ? name : checkName(name, 'peer'));
 
 const ipKeyword = (afi: Afi): string => (afi === 'ipv4' ? 'ip' : 'ipv6');

@@ -4,7 +4,7 @@ import { withTimeout } from '../with-timeout.ts';
 import { encodeCommand, ReplyDecoder, type VtyReply } from './codec.ts';
 
 interface VtyOptions {
-  /** Name of the daemon for messages. */
+  /** Name of the daemon, for error messages. */
   readonly name: string;
   dial(signal: AbortSignal): Promise<Duplex>;
   /** Runs commands on every new connection before other requests. An error closes the connection. */
@@ -29,12 +29,12 @@ interface SentRequest {
 }
 
 const DIAL_TIMEOUT_MS = 5_000;
-const INITIAL_MAX_BYTES = 64 * 1024;
+const MAX_INIT_REPLY_BYTES = 64 * 1024;
 /** Time that `close` waits for the current reply. */
 const CLOSE_WAIT_MS = 1_500;
 
 /**
- * The only connection to a daemon. Sends one command at a time.
+ * A connection to one daemon, shared by all collectors. Sends one command at a time.
  * FRR 10.2.0 to 10.3.1 crash if a client disconnects during a large reply. So after a timeout, the reply is still read
  * and discarded, and no other command is sent until it has ended.
  */
@@ -46,7 +46,7 @@ export class VtyConnection {
   #sentRequest: SentRequest | undefined;
   #isOpening = false;
   /** Last signal to which an abort listener was added. All commands of a cycle share one signal and listener. */
-  #listenedSignal: AbortSignal | undefined;
+  #lastSignal: AbortSignal | undefined;
   #onReplyEnd: (() => void) | undefined;
 
   constructor(options: VtyOptions) {
@@ -58,7 +58,7 @@ export class VtyConnection {
     if (this.#closing.signal.aborted) return Promise.reject(this.#error('closed', 'is closed'));
     if (this.#sentRequest?.timedOut) return Promise.reject(this.#createTimeoutError(this.#sentRequest));
     if (signal.aborted) return Promise.reject(this.#error('timeout', `timed out before ${text} was sent`));
-    this.#listenTo(signal);
+    this.#addAbortListener(signal);
     return new Promise((resolve, reject) => {
       this.#queue.push({ text, maxBytes, signal, resolve, reject });
       this.#sendNext();
@@ -84,16 +84,16 @@ export class VtyConnection {
     });
   }
 
-  #listenTo(signal: AbortSignal): void {
-    if (this.#listenedSignal === signal) return;
-    this.#listenedSignal = signal;
+  #addAbortListener(signal: AbortSignal): void {
+    if (this.#lastSignal === signal) return;
+    this.#lastSignal = signal;
     signal.addEventListener('abort', () => this.#onTimeout(signal), { once: true });
   }
 
   /**
-   * Rejects the requests of a timed out cycle. If one of them was sent, all queued requests are rejected as well. They
-   * are also rejected if the initialization is still waiting for a reply, but the initialization continues: a daemon
-   * that is stopping or hangs accepts connections, but does not answer.
+   * Rejects the requests of a cycle that timed out. Rejects the whole queue if the daemon has not yet answered a
+   * command of that cycle or of `initialize`. In the latter case `initialize` keeps waiting, because a daemon that is
+   * stopping or hung accepts connections but does not answer.
    */
   #onTimeout(signal: AbortSignal): void {
     const sentRequest = this.#sentRequest;
@@ -122,7 +122,7 @@ export class VtyConnection {
     try {
       const stream = await this.#options.dial(withTimeout(this.#closing.signal, DIAL_TIMEOUT_MS));
       this.#useStream(stream);
-      await this.#options.initialize?.((text) => this.#runInitial(stream, text));
+      await this.#options.initialize?.((text) => this.#runInitCommand(stream, text));
     } catch (error) {
       const failure = this.#toSourceError(error);
       for (const request of this.#queue.splice(0)) request.reject(failure);
@@ -133,10 +133,10 @@ export class VtyConnection {
     }
   }
 
-  #runInitial(stream: Duplex, text: string): Promise<VtyReply> {
+  #runInitCommand(stream: Duplex, text: string): Promise<VtyReply> {
     return new Promise((resolve, reject) => {
       if (this.#stream !== stream) return reject(this.#error('connect', 'closed the connection'));
-      this.#send(stream, { text, maxBytes: INITIAL_MAX_BYTES, resolve, reject });
+      this.#send(stream, { text, maxBytes: MAX_INIT_REPLY_BYTES, resolve, reject });
     });
   }
 

@@ -14,8 +14,8 @@ const MIN_RETRY_MS = 5;
 const MAX_RETRY_MS = 320;
 
 /**
- * Connects to a vty. FRR has a listen backlog of 5, so a connection can fail with EAGAIN while it is busy, and is then
- * retried.
+ * Connects to the vty socket of a daemon. Retries on EAGAIN, which can occur while the daemon is busy, because FRR has
+ * a listen backlog of only 5.
  */
 export async function dialVty(address: VtyAddress, signal: AbortSignal): Promise<Duplex> {
   for (let retryMs = MIN_RETRY_MS; ; retryMs = Math.min(retryMs * 2, MAX_RETRY_MS)) {

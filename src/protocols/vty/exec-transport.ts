@@ -23,7 +23,7 @@ interface PendingCommand {
 
 interface Cycle {
   readonly commands: Map<string, PendingCommand>;
-  /** Commands for the next run. */
+  /** Commands for the next vtysh run. */
   queue: PendingCommand[];
 }
 
@@ -118,8 +118,8 @@ export class ExecTransport implements Transport {
 
   /** Settles the commands up to the first that fails; returns the commands for the next run. */
   async #runOnce(pending: readonly PendingCommand[], separator: string): Promise<readonly PendingCommand[]> {
-    // `show version` needs no command of its own, because its output is the separator.
-    const [versions, commands] = partition(pending, ({ command }) => command.text === SEPARATOR_COMMAND);
+    // A requested `show version` is not added to the arguments, because the separator already is its output.
+    const [versionCommands, commands] = partition(pending, ({ command }) => command.text === SEPARATOR_COMMAND);
     const result = await this.#exec.run(buildVtyshArguments(commands.map(({ command }) => command.text)));
     const outcome = splitOutput(result, separator, commands.length);
     if (!outcome) {
@@ -129,17 +129,17 @@ export class ExecTransport implements Transport {
     }
     const { failure, replies } = outcome;
     const build = this.#build as Build;
-    for (const { resolve } of versions) resolve({ status: 0, text: separator, build });
+    for (const { resolve } of versionCommands) resolve({ status: 0, text: separator, build });
     for (const [index, text] of replies.entries()) commands[index]?.resolve({ status: 0, text, build });
     const [failed, ...rest] = commands.slice(replies.length);
     if (!failure || !failed) return [];
     failed.reject(failure);
-    // If a daemon does not run, all its commands fail; otherwise only the command at which vtysh stopped.
-    const [sameDaemon, remaining] = partition(
+    // If the daemon is not running, its other commands fail too. Otherwise they are left for the next run.
+    const [alsoFailed, remaining] = partition(
       rest,
       ({ command }) => command.daemon === failed.command.daemon && codeOf(failure) === 'connect',
     );
-    for (const { reject } of sameDaemon) reject(failure);
+    for (const { reject } of alsoFailed) reject(failure);
     return remaining;
   }
 
@@ -165,7 +165,7 @@ function createPendingCommand(command: Command): PendingCommand {
     reject = onError;
   });
   const pending: PendingCommand = { command, reply, resolve, reject, isRequested: false, hasFailed: false };
-  // Also prevents an unhandled rejection, because commands of the previous cycle may have no caller.
+  // This handler also prevents an unhandled rejection: a command repeated from the previous cycle may have no caller.
   reply.catch(() => {
     pending.hasFailed = true;
   });

@@ -2,8 +2,8 @@ import { SourceError } from '../../engine/errors.ts';
 import { parseJson as parse } from '../json.ts';
 
 /**
- * Helpers for FRR's JSON. Fields that are missing or have an unexpected type are unknown, never 0. An unexpected type
- * of a list or object is an error, because otherwise its content would seem to be gone.
+ * Helpers for FRR's JSON. A number or string that is missing or has the wrong type becomes undefined, never 0.
+ * `readObject` and `readList` throw for a wrong type, because an empty result would look as if all items were gone.
  */
 export type JsonObject = Readonly<Record<string, unknown>>;
 
@@ -24,10 +24,10 @@ export const firstLine = (text: string): string => (text.trim().split('\n', 1)[0
 const isObject = (value: unknown): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** An empty object for other types. */
+/** Returns an empty object if the value is not an object. */
 export const objectOf = (value: unknown): JsonObject => (isObject(value) ? value : {});
 
-/** An empty list for other types. */
+/** Returns an empty list if the value is not a list. */
 export const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 
 export const objectIn = (object: unknown, key: string): JsonObject => objectOf(objectOf(object)[key]);
@@ -35,8 +35,8 @@ export const objectIn = (object: unknown, key: string): JsonObject => objectOf(o
 export const listIn = (object: unknown, key: string): readonly unknown[] => listOf(objectOf(object)[key]);
 
 /**
- * An empty object if the value is missing.
- * @param name name of the value for the error
+ * Returns an empty object if the value is missing.
+ * @param name name of the value in the error message
  * @throws SourceError protocol for other types
  */
 export function readObject(value: unknown, name: string): JsonObject {
@@ -46,7 +46,7 @@ export function readObject(value: unknown, name: string): JsonObject {
 }
 
 /**
- * An empty list if the value is missing. FRR prints an empty object for some empty lists.
+ * Returns an empty list if the value is missing. FRR prints an empty object for some empty lists.
  * @throws SourceError protocol for other types
  */
 export function readList(value: unknown, name: string): readonly unknown[] {
@@ -62,25 +62,25 @@ export function numberIn(object: unknown, key: string): number | undefined {
   return typeof value === 'number' && Number.isFinite(value) ? value : undefined;
 }
 
-/** FRR counts in 32 bits. After an underflow, values are slightly below 2^32, or negative. */
+/** FRR uses 32-bit integers for counts. After an underflow, values are slightly below 2^32, or negative. */
 const MAX_COUNT = 2 ** 31;
 
-/** A gauge, such as the number of prefixes; undefined after an underflow. */
+/** Reads a gauge, such as the number of prefixes. Returns undefined if it has underflowed. */
 export function countIn(object: unknown, key: string): number | undefined {
   const value = numberIn(object, key);
   return value === undefined || value < 0 || value > MAX_COUNT ? undefined : value;
 }
 
-/** A counter, which can exceed 2^31. Undefined if it is negative, above 2^53, or exactly 2^32 - 1. */
-export function totalIn(object: unknown, key: string): number | undefined {
+/** Reads a counter, which can exceed 2^31. Returns undefined if it is negative, above 2^53, or exactly 2^32 - 1. */
+export function counterIn(object: unknown, key: string): number | undefined {
   const value = numberIn(object, key);
   return value === undefined || value < 0 || value > Number.MAX_SAFE_INTEGER || value === 2 ** 32 - 1
     ? undefined
     : value;
 }
 
-/** An AS number: a number, or a string in dot notation (RFC 5396), which depends on `bgp as-notation`. */
-export function asNumberIn(object: unknown, key: string): number | undefined {
+/** Reads an AS number. FRR prints a number or a string in dot notation (RFC 5396), depending on `bgp as-notation`. */
+export function asnIn(object: unknown, key: string): number | undefined {
   const value = objectOf(object)[key];
   if (typeof value === 'number') return Number.isInteger(value) && value >= 0 && value < 2 ** 32 ? value : undefined;
   const [, high = '0', low] = /^(?:(\d{1,10})\.)?(\d{1,10})$/.exec(typeof value === 'string' ? value : '') ?? [];
@@ -90,7 +90,7 @@ export function asNumberIn(object: unknown, key: string): number | undefined {
   return isValid ? number : undefined;
 }
 
-/** Undefined for empty strings. */
+/** Returns undefined for an empty string. */
 export function textIn(object: unknown, key: string): string | undefined {
   const value = objectOf(object)[key];
   return typeof value === 'string' && value !== '' ? value : undefined;

@@ -8,7 +8,7 @@ import { type Build, parseBuild } from './version.ts';
 interface VtySockets {
   readonly daemons: readonly Daemon[];
   dial(daemon: Daemon, signal: AbortSignal): Promise<Duplex>;
-  /** Closes shared resources of the streams. */
+  /** Releases anything that the streams from `dial` share. */
   close?(): Promise<void>;
 }
 

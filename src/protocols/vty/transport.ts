@@ -10,8 +10,8 @@ export interface Reply extends Pick<VtyReply, 'status' | 'text'> {
 /** Sends commands to a router: one at a time, and without disconnecting during a reply. */
 export interface Transport {
   /**
-   * Whether all commands of a cycle run in one vtysh. Replies are then not cached, because repeating the commands of
-   * the previous cycle is cheaper than starting another vtysh for an occasional command.
+   * Whether all commands of a cycle run in one vtysh process. If so, the caller does not cache replies: running a
+   * command in every cycle is cheaper than starting an extra vtysh whenever its cached reply expires.
    */
   readonly runsCommandsTogether: boolean;
   isConfigured(daemon: Daemon): boolean;

@@ -5,7 +5,7 @@ export type Version = readonly [major: number, minor: number, patch: number];
 
 export interface Build {
   readonly version: Version;
-  /** As printed by the router. */
+  /** Version string as printed by the router, such as `10.4-dev`. */
   readonly name: string;
   /** Operating system, such as `Linux(6.1.0)`. Empty before 8.3. */
   readonly os: string;
@@ -13,7 +13,7 @@ export interface Build {
 
 /**
  * Parses the first line of `show version`: `FRRouting 8.4.4 (frr01) on Linux(6.1.0).`, and before 8.3 `FRRouting 8.1
- * (frr01).` The host name in brackets can contain any character.
+ * (frr01).` The host name in parentheses can contain any character.
  */
 export function parseBuild(text: string): Build {
   // A shell may print other lines first.

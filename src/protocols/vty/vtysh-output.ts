@@ -38,7 +38,7 @@ export function splitOutput(
   separator: string,
   commandCount: number,
 ): VtyshOutcome | undefined {
-  if (code !== 0 && stdout === '') throw describeFailure(code, stdout, stderr);
+  if (code !== 0 && stdout === '') throw createVtyshError(code, stdout, stderr);
   if (!stdout.startsWith(separator)) return undefined;
   const replies = stdout.slice(separator.length).split(separator);
   const lastOutput = replies.pop() as string;
@@ -47,16 +47,16 @@ export function splitOutput(
     return { replies };
   }
   if (replies.length >= commandCount) throw new SourceError('protocol', 'vtysh failed after its last command');
-  return { replies, failure: describeFailure(code, lastOutput, stderr) };
+  return { replies, failure: createVtyshError(code, lastOutput, stderr) };
 }
 
-function describeFailure(code: number, stdout: string, stderr: string): SourceError {
-  // vtysh prints this warning at every start without a configuration file.
+function createVtyshError(code: number, stdout: string, stderr: string): SourceError {
+  // vtysh prints this warning at every start if it has no configuration file.
   const errors = stderr.replaceAll(/^% Can't open configuration file .*$/gm, '').trim();
   const text = firstLine(errors || stdout) || `vtysh exited with ${code}`;
   if (/not running|failed to connect to any daemons/i.test(errors)) return new SourceError('connect', text);
   if (/unknown command|ambiguous|incomplete/i.test(stdout)) return new SourceError('unsupported', text);
-  // Error messages of daemons start with %. They get the code `protocol`, as over a socket, where they arrive as
-  // replies that are not JSON.
+  // A daemon's error messages start with %. They get the code `protocol` for consistency with the socket transport,
+  // where they fail to parse as JSON.
   return new SourceError(stdout.startsWith('%') ? 'protocol' : 'unavailable', text);
 }

@@ -31,19 +31,19 @@ const MAX_REFUSAL_BYTES = 64 * 1024;
  */
 export function openWebSocket(options: WebSocketOptions, signal: AbortSignal): Promise<WebSocket | Refusal> {
   return new Promise((resolve, reject) => {
-    if (signal.aborted) return reject(explain(signal.reason, options));
+    if (signal.aborted) return reject(toSourceError(signal.reason, options));
     const socket = createSocket(options);
     const settle = (finish: () => void) => {
       signal.removeEventListener('abort', onAbort);
       finish();
     };
     const onAbort = () => {
-      settle(() => reject(explain(signal.reason, options)));
+      settle(() => reject(toSourceError(signal.reason, options)));
       socket.terminate();
     };
     signal.addEventListener('abort', onAbort, { once: true });
-    // Never removed, so that late errors of an abandoned socket do not end the process.
-    socket.on('error', (error) => settle(() => reject(explain(error, options))));
+    // Never removed, so that late errors of an abandoned socket do not crash the process.
+    socket.on('error', (error) => settle(() => reject(toSourceError(error, options))));
     socket.once('open', () => {
       socket.pause();
       settle(() => resolve(socket));
@@ -51,7 +51,7 @@ export function openWebSocket(options: WebSocketOptions, signal: AbortSignal): P
     socket.once('unexpected-response', (request, response) =>
       readRefusal(request, response, options.path).then(
         (refusal) => settle(() => resolve(refusal)),
-        (error) => settle(() => reject(explain(error, options))),
+        (error) => settle(() => reject(toSourceError(error, options))),
       ),
     );
   });
@@ -95,7 +95,7 @@ async function readRefusal(request: ClientRequest, response: IncomingMessage, pa
   }
 }
 
-function explain(error: unknown, { endpoint, path }: WebSocketOptions): SourceError {
+function toSourceError(error: unknown, { endpoint, path }: WebSocketOptions): SourceError {
   if (error instanceof SourceError) return error;
   const code = codeOf(error);
   if (code === 'timeout') return new SourceError(code, `${endpoint}: opening ${path} timed out`, { cause: error });

@@ -1,5 +1,5 @@
 /** Time without progress after which a BMC loses its slot. */
-const MAX_PAUSE_MS = 100;
+const STALL_TIMEOUT_MS = 100;
 
 /**
  * Limits the number of BMCs that are read concurrently, because a running cycle needs much more memory than its result.
@@ -16,7 +16,7 @@ export class Admission {
 
   /**
    * Waits for a free slot. Returns the function that releases it.
-   * @param progress counter that increases with each step of the caller
+   * @param progress returns a counter that increases while the caller makes progress
    */
   async enter(progress: () => number): Promise<() => void> {
     if (this.#freeSlots > 0) this.#freeSlots--;
@@ -32,7 +32,7 @@ export class Admission {
       const currentProgress = progress();
       if (currentProgress === lastProgress) release();
       lastProgress = currentProgress;
-    }, MAX_PAUSE_MS).unref();
+    }, STALL_TIMEOUT_MS).unref();
     return release;
   }
 

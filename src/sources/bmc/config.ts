@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import { z } from 'zod';
-import { passwordKeys, serverKeys } from '../../config/http-access.ts';
+import { passwordKeys, serverTrustKeys } from '../../config/http-access.ts';
 import { secretFile } from '../../config/secret.ts';
 
 const flag = (description: string) => z.boolean().optional().describe(description);
@@ -37,9 +37,9 @@ const loginKeys = {
     .enum(['basic', 'session'])
     .optional()
     .describe('Redfish: `basic` (default) creates no session on the BMC; `session` logs in once.'),
-  ca_file: serverKeys.ca_file.describe('Redfish: CA certificate (PEM) for the certificate of the BMC.'),
-  server_certificate: serverKeys.server_certificate.describe('Redfish: pinned certificate (PEM) of the BMC.'),
-  server_fingerprint: serverKeys.server_fingerprint.describe(
+  ca_file: serverTrustKeys.ca_file.describe('Redfish: CA certificate (PEM) for the certificate of the BMC.'),
+  server_certificate: serverTrustKeys.server_certificate.describe('Redfish: pinned certificate (PEM) of the BMC.'),
+  server_fingerprint: serverTrustKeys.server_fingerprint.describe(
     'Redfish: SHA-256 fingerprint of the pinned certificate of the BMC.',
   ),
   plain_http: flag('Redfish: `true` uses HTTP without TLS and sends the password unencrypted.'),
@@ -52,7 +52,7 @@ const withDefault = (key: z.ZodOptional<z.ZodBoolean>, value: boolean) =>
     .default(value)
     .describe(key.description ?? '');
 
-const defaultKeys = {
+const loginKeysWithDefaults = {
   ...loginKeys,
   protocol: loginKeys.protocol.unwrap().default('ipmi').describe('`ipmi` or `redfish`.'),
   keep_session: loginKeys.keep_session
@@ -66,7 +66,7 @@ const defaultKeys = {
   plain_http: withDefault(loginKeys.plain_http, false),
 };
 
-function isRange(text: string): boolean {
+function isCidr(text: string): boolean {
   const [address = '', prefix = '', ...rest] = text.split('/');
   const family = isIP(address);
   return rest.length === 0 && family !== 0 && /^\d+$/.test(prefix) && Number(prefix) <= (family === 6 ? 128 : 32);
@@ -74,7 +74,7 @@ function isRange(text: string): boolean {
 
 export const bmcConfig = z
   .strictObject({
-    defaults: z.strictObject(defaultKeys).prefault({}).describe('Defaults for all targets.'),
+    defaults: z.strictObject(loginKeysWithDefaults).prefault({}).describe('Defaults for all targets.'),
     targets: z
       .array(
         z.strictObject({
@@ -90,12 +90,12 @@ export const bmcConfig = z
         modules: z
           .record(
             z.string().regex(/^[a-z][a-z0-9_-]*$/, 'not a name: lower case letters, digits, _ and -'),
-            z.strictObject(defaultKeys),
+            z.strictObject(loginKeysWithDefaults),
           )
           .default({})
           .describe('Credentials by name for `/probe?source=bmc&module=NAME`. `default` is used without `module`.'),
         allow: z
-          .array(z.string().refine(isRange, 'not a range of addresses: 10.0.2.0/24 or 2001:db8::/64'))
+          .array(z.string().refine(isCidr, 'not a range of addresses: 10.0.2.0/24 or 2001:db8::/64'))
           .default([])
           .describe('Additional address ranges that can be probed. Credentials are never sent to other addresses.'),
         members: z

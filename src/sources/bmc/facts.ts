@@ -9,7 +9,7 @@ export interface BmcFacts {
   readonly address: string;
   readonly reachable: boolean;
   readonly powerOn: boolean;
-  /** Faults of the whole chassis: `cooling`, `power_overload`. */
+  /** Active faults of the whole chassis, such as `cooling` or `power_overload`. */
   readonly chassisFaults: readonly string[];
   /** Whether the chassis is or was open. */
   readonly isIntruded: boolean;
@@ -21,13 +21,13 @@ export interface BmcFacts {
   readonly fans: readonly FanFacts[];
   /** Whether all sensors were readable. If false, a fan that is not in `fans` may still exist. */
   readonly fansComplete: boolean;
-  /** Asserted states of redundancy sensors, named as in the IPMI specification: `fully_redundant`. */
+  /** Asserted states of redundancy sensors, named as in the IPMI specification, e.g. `fully_redundant`. */
   readonly redundancies: readonly { readonly sensor: string; readonly kind: string; readonly state: string }[];
-  /** Asserted states of discrete sensors, named as in the IPMI specification: `uncorrectable_ecc`. */
+  /** Asserted states of discrete sensors, named as in the IPMI specification, e.g. `uncorrectable_ecc`. */
   readonly sensorStates: readonly SensorStateFacts[];
-  /** Whether the BMC has a discrete sensor for chassis intrusion, asserted or not. It duplicates `isIntruded`. */
+  /** Whether the BMC has a discrete intrusion sensor, asserted or not. That sensor reports the same as `isIntruded`. */
   readonly hasIntrusionSensor: boolean;
-  /** Whether an event log has a new critical entry within the last hour. */
+  /** Whether a critical event was logged within the last hour. */
   readonly hasNewCriticalEvent: boolean;
   /** Whether a memory event was logged within the last hour. IPMI reports memory errors only in the event log. */
   readonly hasNewMemoryEvent: boolean;
@@ -35,7 +35,7 @@ export interface BmcFacts {
   readonly airCelsius: number;
   /** Worst state of the temperatures, fans, voltages and other readings. */
   readonly worstSensorState: HealthState;
-  /** Drives, memory, processors and other parts with a health state. */
+  /** Drives, memory, processors and other components with a health state. */
   readonly components: readonly Component[];
   /** Whether all components were readable. */
   readonly componentsComplete: boolean;
@@ -46,15 +46,15 @@ interface SensorStateFacts {
   /** Number of the sensor in the BMC. */
   readonly number: string;
   readonly states: readonly string[];
-  /** Whether the sensor also reports the presence of its part. */
-  readonly hasPresence: boolean;
+  /** Whether the sensor supports the state `presence_detected`. */
+  readonly reportsPresence: boolean;
 }
 
 interface FanFacts {
   readonly name: string;
   /** Number of the sensor in the BMC. */
   readonly number: string;
-  /** Whether the BMC reports a speed of the fan. If `health` is missing, a speed of 0 counts as no speed. */
+  /** Whether the BMC reports a speed for the fan. If `health` is missing, a speed of 0 counts as no speed. */
   readonly hasSpeed: boolean;
   /** Missing if the BMC does not report it. */
   readonly health?: HealthState;

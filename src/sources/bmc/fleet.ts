@@ -1,6 +1,6 @@
 import { BlockList, isIP } from 'node:net';
 import { SourceError } from '../../engine/errors.ts';
-import type { Discovered, TargetSpec } from '../../engine/source.ts';
+import type { DiscoveredAddress, TargetSpec } from '../../engine/source.ts';
 import { normalizeHost } from '../../protocols/address.ts';
 import type { BmcConfig, BmcTargetConfig } from './config.ts';
 import type { BmcTarget } from './target.ts';
@@ -8,7 +8,7 @@ import type { BmcTarget } from './target.ts';
 type Fleet = BmcConfig['fleet'];
 type OpenTarget = (login: BmcConfig['defaults'], target: BmcTargetConfig) => TargetSpec<BmcTarget>;
 
-/** Maximum number of probed BMCs with an open session. The least recently probed one is closed. */
+/** Maximum number of probed BMCs with an open session. Beyond it, the least recently probed one is closed. */
 const MAX_OPEN_BMCS = 2000;
 
 /**
@@ -18,14 +18,14 @@ const MAX_OPEN_BMCS = 2000;
 export class ProbedBmcs {
   readonly #fleet: Fleet;
   readonly #openTarget: OpenTarget;
-  readonly #allowed = new BlockList();
+  readonly #allowedRanges = new BlockList();
   readonly #targets = new Map<string, TargetSpec<BmcTarget>>();
 
   constructor(fleet: Fleet, openTarget: OpenTarget) {
     this.#fleet = fleet;
     this.#openTarget = openTarget;
     for (const { address, family, prefix } of fleet.allow.map(parseRange))
-      this.#allowed.addSubnet(address, prefix, family);
+      this.#allowedRanges.addSubnet(address, prefix, family);
   }
 
   /** @throws SourceError forbidden, not_found */
@@ -33,14 +33,14 @@ export class ProbedBmcs {
     const address = normalizeHost(host);
     const key = `${module} ${address}`;
     const spec = this.#targets.get(key) ?? this.#create(address, module);
-    // A Map keeps the order of insertion, so the last used one moves to the end.
+    // A Map keeps insertion order, so reinserting a target marks it as the most recently used.
     this.#targets.delete(key);
     this.#targets.set(key, spec);
     this.#evict();
     return spec;
   }
 
-  discover(): readonly Discovered[] {
+  discover(): readonly DiscoveredAddress[] {
     return this.#fleet.members;
   }
 
@@ -52,15 +52,15 @@ export class ProbedBmcs {
   #create(address: string, module: string): TargetSpec<BmcTarget> {
     const login = Object.hasOwn(this.#fleet.modules, module) ? this.#fleet.modules[module] : undefined;
     if (!login) throw new SourceError('not_found', `bmc has no module "${module}" under fleet.modules`);
-    const listed = this.#fleet.members.find((member) => normalizeHost(member.address) === address);
-    if (!listed && !this.#isAllowed(address)) throw new SourceError('forbidden', describeRefusal(address));
-    return this.#openTarget(login, { member: listed?.member ?? address, address: listed?.address ?? address });
+    const entry = this.#fleet.members.find((member) => normalizeHost(member.address) === address);
+    if (!entry && !this.#isAllowed(address)) throw new SourceError('forbidden', describeRefusal(address));
+    return this.#openTarget(login, { member: entry?.member ?? address, address: entry?.address ?? address });
   }
 
   #isAllowed(address: string): boolean {
     const family = isIP(address);
-    // Addresses with a zone are local to this host and not part of a range.
-    return family !== 0 && !address.includes('%') && this.#allowed.check(address, family === 6 ? 'ipv6' : 'ipv4');
+    // An IPv6 address with a zone id (`%eth0`) only has a meaning on this host, so no range includes it.
+    return family !== 0 && !address.includes('%') && this.#allowedRanges.check(address, family === 6 ? 'ipv6' : 'ipv4');
   }
 
   #evict(): void {

@@ -18,8 +18,8 @@ export const bmc = defineSource<typeof bmcConfig, BmcTarget, BmcFacts>({
   name: 'bmc',
   profile: {
     title: 'BMC',
-    healthy: { hardware: 'All hardware is healthy.' },
-    silenceAlert: () => 'BmcSilent',
+    healthyTexts: { hardware: 'All hardware is healthy.' },
+    unreachableAlert: () => 'BmcSilent',
     dashboards: { supply: 'rackwatch-hardware', fan: 'rackwatch-hardware', component: 'rackwatch-hardware' },
   },
   configSchema: bmcConfig,
@@ -36,27 +36,27 @@ export const bmc = defineSource<typeof bmcConfig, BmcTarget, BmcFacts>({
   collectors: [availability, sensors, powerSupplies, power, chassis, eventLogs, components],
 });
 
-/** Maximum number of BMCs that are read concurrently. Slow BMCs do not count, see `Admission`. */
-const MAX_CONCURRENT = 32;
+/** Maximum number of BMCs that are read concurrently. A slow BMC loses its slot, see `Admission`. */
+const MAX_CONCURRENT_BMCS = 32;
 
 /** Creates one target per BMC. Targets are read in the background, so that an unreachable BMC delays no others. */
 function open({ defaults, fleet, targets, timeout }: BmcConfig & TargetSettings, { clock }: Io): OpenSource<BmcTarget> {
   const shared = { clock, pool: new InventoryPool(), cycleMs: timeout };
-  const admission = new Admission(MAX_CONCURRENT);
+  const admission = new Admission(MAX_CONCURRENT_BMCS);
   const specOf = (name: string, client: BmcTarget): TargetSpec<BmcTarget> => ({
     name,
     client,
-    admit: () => admission.enter(() => countProgress(client.bmc)),
+    acquireSlot: () => admission.enter(() => countProgress(client.bmc)),
   });
-  const opened = targets.map((target) => openTarget(defaults, target, shared));
-  const specs = opened.map((client) => ({ ...specOf(client.member, client), background: true }));
-  const probed = new ProbedBmcs(fleet, (login, target) => specOf(target.address, openTarget(login, target, shared)));
+  const clients = targets.map((target) => openTarget(defaults, target, shared));
+  const specs = clients.map((client) => ({ ...specOf(client.member, client), background: true }));
+  const probes = new ProbedBmcs(fleet, (login, target) => specOf(target.address, openTarget(login, target, shared)));
   return {
     targets: () => specs,
-    probe: (address, module) => probed.probe(address, module),
-    discover: () => probed.discover(),
+    probe: (address, module) => probes.probe(address, module),
+    discover: () => probes.discover(),
     close: async () => {
-      await Promise.all([...opened.map(({ bmc }) => bmc.close()), probed.close()]);
+      await Promise.all([...clients.map(({ bmc }) => bmc.close()), probes.close()]);
     },
   };
 }

@@ -2,7 +2,7 @@ import type { Clock } from '../../engine/clock.ts';
 
 const WINDOW_MS = 3_600_000;
 
-/** Increase of a counter over its lowest value in the last hour, which also works after the counter was cleared. */
+/** Tracks how far a counter is above its minimum of the last hour. This also works after a reset of the counter. */
 export class RecentIncrease {
   readonly #clock: Pick<Clock, 'monotonic'>;
   #samples: readonly { readonly atMs: number; readonly count: number }[] = [];

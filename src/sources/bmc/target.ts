@@ -17,7 +17,7 @@ export interface BmcTarget {
   /** Configured address or name without port. */
   readonly address: string;
   readonly bmc: Bmc;
-  /** Track the critical entries and the memory entries that were added to the event logs within the last hour. */
+  /** Increase in the number of critical events and of memory events in the event logs within the last hour. */
   readonly criticalEvents: RecentIncrease;
   readonly memoryEvents: RecentIncrease;
   /** Whether the configured user and password are a vendor's default. Sends no request to the BMC. */
@@ -26,8 +26,8 @@ export interface BmcTarget {
 
 export type BmcCollector = Collector<BmcTarget, BmcFacts>;
 
-/** Wraps `reportItemError` to record whether a list is complete. Both callbacks set `isComplete` to false. */
-export function trackMissing(reportItemError: ReportItemError) {
+/** Tracks whether a collector has read all items of a list. Both returned callbacks set `isComplete` to false. */
+export function trackCompleteness(reportItemError: ReportItemError) {
   const state = {
     isComplete: true,
     reportMissing: () => {
@@ -41,8 +41,7 @@ export function trackMissing(reportItemError: ReportItemError) {
   return state;
 }
 
-/** Shared by all BMCs of a source. */
-interface Shared {
+interface SharedContext {
   readonly clock: Clock;
   readonly pool: InventoryPool;
   /** Timeout of a cycle. */
@@ -52,7 +51,7 @@ interface Shared {
 const MAX_BODY_BYTES = 4 * 1024 * 1024;
 
 /** Default logins from manuals, as `user password`. */
-const vendorLogins = new Set([
+const vendorDefaultLogins = new Set([
   'ADMIN ADMIN', // Supermicro, until 2020
   'root calvin', // Dell
   'USERID PASSW0RD', // IBM, Lenovo
@@ -67,7 +66,7 @@ const vendorLogins = new Set([
 ]);
 
 /** Creates the client for a target, whose settings override the defaults. @throws if a setting or file is missing */
-export function openTarget(defaults: BmcConfig['defaults'], target: BmcTargetConfig, shared: Shared): BmcTarget {
+export function openTarget(defaults: BmcConfig['defaults'], target: BmcTargetConfig, shared: SharedContext): BmcTarget {
   const login = { ...defaults, ...omitUndefined(target) };
   const { address, member } = target;
   if (login.user === undefined) throw new Error(`BMC of ${member}: user is missing`);
@@ -82,13 +81,13 @@ export function openTarget(defaults: BmcConfig['defaults'], target: BmcTargetCon
     bmc: open({ ...login, address, user, secret }, shared),
     criticalEvents: new RecentIncrease(shared.clock),
     memoryEvents: new RecentIncrease(shared.clock),
-    hasVendorLogin: () => vendorLogins.has(`${user} ${secret.reveal()}`),
+    hasVendorLogin: () => vendorDefaultLogins.has(`${user} ${secret.reveal()}`),
   };
 }
 
 type Login = Omit<BmcTargetConfig, 'user' | 'member'> & { readonly user: string; readonly secret: Secret };
 
-function openIpmi(login: Login, { clock, pool }: Shared): Bmc {
+function openIpmi(login: Login, { clock, pool }: SharedContext): Bmc {
   const bmcKey = login.bmc_key_file;
   return new IpmiBmc({
     transport: udpTransport(login.address, login.port),
@@ -110,7 +109,7 @@ function openIpmi(login: Login, { clock, pool }: Shared): Bmc {
   });
 }
 
-function openRedfish(login: Login, { clock, cycleMs }: Shared): Bmc {
+function openRedfish(login: Login, { clock, cycleMs }: SharedContext): Bmc {
   const host = login.address.includes(':') ? `[${login.address}]` : login.address;
   const port = login.port === undefined ? '' : `:${login.port}`;
   return new RedfishBmc({

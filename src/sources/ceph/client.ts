@@ -1,6 +1,6 @@
 import { loadHttpOptions } from '../../config/http-access.ts';
 import type { Clock } from '../../engine/clock.ts';
-import { yieldNow } from '../../engine/event-loop.ts';
+import { yieldIfNeeded } from '../../engine/event-loop.ts';
 import { listOsdSockets, sendAdminCommand } from '../../protocols/ceph/admin-socket/connection.ts';
 import {
   type Cluster,
@@ -8,7 +8,7 @@ import {
   countCommits,
   decodeCluster,
   isAwaitingOsdReports,
-  isDecoded,
+  isDecodedFamily,
 } from '../../protocols/ceph/manager/cluster.ts';
 import { decodeDaemons } from '../../protocols/ceph/manager/daemons.ts';
 import { HttpTextClient } from '../../protocols/ceph/manager/http-text.ts';
@@ -20,10 +20,10 @@ import { type CephSettings, loadMonitors } from './config.ts';
 import { type CycleData, type Freshness, FreshnessTracker } from './freshness-tracker.ts';
 import { type ClusterMetrics, combineMetrics, type ManagerMetrics } from './monitor-data/combine.ts';
 import { type MonitorData, type MonitorReader, openMonitorReader } from './monitor-data/reader.ts';
-import { findRemoved, joinMonitors } from './monitor-join.ts';
+import { findRemovedMonitors, joinMonitors } from './monitor-join.ts';
 import { readPerfCounters } from './perf-counters.ts';
 
-/** Result of one cycle. */
+/** Everything that one cycle has read from the managers, monitors and ceph-exporters. */
 export interface Reading {
   readonly managers: readonly ManagerAnswer[];
   readonly monitors: readonly ProbedMonitor[];
@@ -32,15 +32,15 @@ export interface Reading {
   /** Error of each exporter that was queried, or undefined if it answered. */
   readonly exporters: Awaited<ReturnType<typeof readPerfCounters>>['exporters'];
   readonly freshness: Freshness;
-  /** Responses of a monitor in this cycle, even without a quorum; undefined without a monitor key. */
+  /** Responses of a monitor in this cycle, even without a quorum; undefined unless `monitor_keyring` is set. */
   readonly receivedMonitorData: MonitorData | undefined;
   /** The same responses, but only if the monitor has a quorum. */
   readonly monitorData: MonitorData | undefined;
-  /** Number of differences between the metrics of the active manager and the data of the monitors, by subject. */
+  /** Number of values on which the active manager and the monitors disagree, by subject, such as `osd_up`. */
   readonly differences: ReadonlyMap<string, number>;
   /** Undefined if no monitor with a quorum was read and the managers' metrics are missing or too old. */
   readonly metrics: ClusterMetrics | undefined;
-  /** Latest decoded metrics, however old. Used to look up names, which do not change. */
+  /** Latest decoded metrics, regardless of their age. Used to look up names, which do not change. */
   readonly lastCluster: Cluster | undefined;
 }
 
@@ -51,8 +51,8 @@ interface ManagerPage {
   readonly samples: Samples;
 }
 
-/** Share of the cycle's timeout for HTTP requests, so that a hanging manager does not delay the whole cycle. */
-const HTTP_TIMEOUT_SHARE = 2 / 3;
+/** Fraction of the cycle's timeout for HTTP requests, so that a hanging manager does not delay the whole cycle. */
+const HTTP_TIMEOUT_FRACTION = 2 / 3;
 
 /** Reads a cluster through all of its managers and monitors. Only keeps the latest metrics. */
 export class CephClient {
@@ -63,10 +63,10 @@ export class CephClient {
   readonly #freshness: FreshnessTracker;
   readonly #managers: Managers;
   readonly #monitors: MonitorProbe;
-  /** Undefined without a monitor key. */
+  /** Undefined unless `monitor_keyring` is set. */
   readonly #monitorReader: MonitorReader | undefined;
-  /** Whether to query standby managers again: in the first cycle, and after outdated or contradictory data. */
-  #refreshStandbys = true;
+  /** True in the first cycle and after outdated or contradictory data. Standby managers are then queried again. */
+  #shouldQueryStandbys = true;
   /** The collectors of a cycle have the same signal and share one reading. */
   readonly #readings = new WeakMap<AbortSignal, Promise<Reading>>();
   #managerMetrics: ManagerMetrics | undefined;
@@ -86,9 +86,9 @@ export class CephClient {
   }
 
   /**
-   * Calls with the same signal share one reading. They resolve one after the other, so that the collectors of a large
-   * cluster do not block the event loop together. Unreachable daemons are part of the result, so the promise only
-   * rejects after an unexpected error.
+   * Calls with the same signal share one reading. They resolve one after the other, so that other work can run between
+   * the collectors of a large cluster. Unreachable daemons are part of the result, so the promise only rejects after
+   * an unexpected error.
    */
   async read(signal: AbortSignal): Promise<Reading> {
     let reading = this.#readings.get(signal);
@@ -97,7 +97,7 @@ export class CephClient {
       this.#readings.set(signal, reading);
     }
     await reading;
-    await yieldNow();
+    await yieldIfNeeded();
     return reading;
   }
 
@@ -106,8 +106,8 @@ export class CephClient {
    * not answer.
    */
   async queryOsds(command: string, signal: AbortSignal): Promise<ReadonlyMap<string, unknown>> {
-    const { admin_sockets: folder } = this.#settings;
-    const sockets = folder === undefined ? [] : await listOsdSockets(folder);
+    const { admin_sockets: directory } = this.#settings;
+    const sockets = directory === undefined ? [] : await listOsdSockets(directory);
     const answers = await Promise.all(
       [...sockets].map(async ([osd, path]) => {
         const answer = await sendAdminCommand(path, command, signal).catch(() => undefined);
@@ -122,9 +122,9 @@ export class CephClient {
   }
 
   async #read(signal: AbortSignal): Promise<Reading> {
-    const httpSignal = withTimeout(signal, Math.floor(this.#settings.timeout * HTTP_TIMEOUT_SHARE));
+    const httpSignal = withTimeout(signal, Math.floor(this.#settings.timeout * HTTP_TIMEOUT_FRACTION));
     const [managers, probedMonitors, receivedMonitorData] = await Promise.all([
-      this.#managers.read(httpSignal, this.#clock.monotonic(), this.#refreshStandbys),
+      this.#managers.read(httpSignal, this.#clock.monotonic(), this.#shouldQueryStandbys),
       this.#monitors.run(signal),
       this.#monitorReader?.read(signal),
     ]);
@@ -135,7 +135,7 @@ export class CephClient {
       queryOsds: (command) => this.queryOsds(command, httpSignal),
     });
     const monitorAddresses = listMonitorAddresses(receivedMonitorData, this.#managerMetrics, pages);
-    const removedMonitors = findRemoved(probedMonitors, monitorAddresses);
+    const removedMonitors = findRemovedMonitors(probedMonitors, monitorAddresses);
     const monitors = probedMonitors.filter((monitor) => !removedMonitors.includes(monitor));
     const freshness = this.#freshness.evaluate({
       nowMs: this.#clock.monotonic(),
@@ -143,11 +143,11 @@ export class CephClient {
       exporters: perfCounters.commits,
       monitorCount: monitorAddresses.length,
     });
-    this.#refreshStandbys = freshness.reasons.size + freshness.conflicts.size > 0;
-    const selected = pages.find(({ manager }) => manager === freshness.selected);
-    if (selected) {
-      const samples = mergeSamples([selected.samples, ...perfCounters.samples]);
-      const bodies = [selected.body, ...perfCounters.bodies];
+    this.#shouldQueryStandbys = freshness.reasons.size + freshness.conflicts.size > 0;
+    const selectedPage = pages.find(({ manager }) => manager === freshness.selected);
+    if (selectedPage) {
+      const samples = mergeSamples([selectedPage.samples, ...perfCounters.samples]);
+      const bodies = [selectedPage.body, ...perfCounters.bodies];
       this.#managerMetrics = { bodies, samples, cluster: decodeCluster(samples) };
     }
     const monitorData = freshness.areMonitorsTrusted ? receivedMonitorData : undefined;
@@ -162,7 +162,7 @@ export class CephClient {
       lastCluster: this.#lastCluster,
       ...combined,
       exporters: perfCounters.exporters,
-      managers: managers.map((answer) => markSilentStandby(answer, freshness)),
+      managers: managers.map((answer) => markKnownStandby(answer, freshness)),
     };
   }
 
@@ -180,7 +180,7 @@ async function parsePages(managers: readonly ManagerAnswer[]): Promise<readonly 
   const pages = await Promise.all(
     managers
       .filter((answer) => answer.state === 'active')
-      .map(async ({ body, manager }) => ({ manager, body, samples: await parseSamples(body, isDecoded) })),
+      .map(async ({ body, manager }) => ({ manager, body, samples: await parseSamples(body, isDecodedFamily) })),
   );
   return pages.filter(({ samples }) => !isAwaitingOsdReports(samples));
 }
@@ -207,7 +207,7 @@ function toCycleData(
       };
     }),
     ports: managers.flatMap(({ manager, state }) =>
-      state === 'active' ? [] : [{ manager, answers: state === 'standby' }],
+      state === 'active' ? [] : [{ manager, respondsAsStandby: state === 'standby' }],
     ),
     banners: monitors.map(({ monitor, reachable }) => ({
       monitor: monitor.label,
@@ -221,19 +221,19 @@ function toCycleData(
   };
 }
 
-/** Addresses of the cluster's monitors according to a monitor, else the last selected manager, else any manager. */
+/** Addresses of all monitors. Prefers a monitor's list, then that of the last selected manager, then the longest. */
 function listMonitorAddresses(
   monitorData: MonitorData | undefined,
   lastMetrics: ManagerMetrics | undefined,
   pages: readonly ManagerPage[],
 ): readonly (string | undefined)[] {
-  const lists = pages.map(({ samples }) => decodeDaemons(samples).mons).toSorted((a, b) => b.length - a.length);
-  const mons = monitorData?.answers.quorum?.mons ?? lastMetrics?.cluster.daemons.mons ?? lists[0] ?? [];
+  const monLists = pages.map(({ samples }) => decodeDaemons(samples).mons).toSorted((a, b) => b.length - a.length);
+  const mons = monitorData?.answers.quorum?.mons ?? lastMetrics?.cluster.daemons.mons ?? monLists[0] ?? [];
   return mons.map(({ address }) => address);
 }
 
-/** A standby may not listen on its port. It still counts as a standby if the active manager reports it. */
-const markSilentStandby = (answer: ManagerAnswer, { silentStandbys }: Freshness): ManagerAnswer =>
+/** A standby does not always listen on its port. It still counts as a standby if the active manager reports it. */
+const markKnownStandby = (answer: ManagerAnswer, { silentStandbys }: Freshness): ManagerAnswer =>
   answer.state === 'unavailable' && silentStandbys.includes(answer.manager)
     ? { manager: answer.manager, state: 'standby', code: answer.code }
     : answer;

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { duration } from '../../config/duration.ts';
-import { checkAccess, identityKeys, passwordKeys, serverKeys } from '../../config/http-access.ts';
+import { checkAccess, identityKeys, passwordKeys, serverTrustKeys } from '../../config/http-access.ts';
 import { SourceError } from '../../engine/errors.ts';
 import { listAt } from '../../engine/list-at.ts';
 import type { TargetSettings } from '../../engine/source.ts';
@@ -17,7 +17,7 @@ import { readText } from '../../protocols/text-file.ts';
 
 const httpUrl = () => z.url({ protocol: /^https?$/, error: 'not a URL such as http://10.0.0.11:9283' });
 
-const monitorAddress = () =>
+const addressSchema = () =>
   z.string().transform((text, context): readonly MonitorAddress[] => {
     try {
       return parseMonitor(text);
@@ -27,12 +27,12 @@ const monitorAddress = () =>
     }
   });
 
-const monitor = () =>
+const monitorSchema = () =>
   z.union(
     [
-      monitorAddress().transform((addresses): Monitor => ({ label: labelOf(addresses), addresses })),
+      addressSchema().transform((addresses): Monitor => ({ label: labelOf(addresses), addresses })),
       z
-        .strictObject({ name: z.string().min(1), addresses: z.array(monitorAddress()).min(1) })
+        .strictObject({ name: z.string().min(1), addresses: z.array(addressSchema()).min(1) })
         .transform(({ name, addresses }): Monitor => ({ label: name, addresses: addresses.flat() })),
     ],
     { error: ({ input }) => (Array.isArray(input) ? 'put the brackets in quotes: "[v2:…,v1:…]"' : undefined) },
@@ -44,8 +44,8 @@ function labelOf(addresses: readonly MonitorAddress[]): string {
   return port === 3300 || port === 6789 ? host : formatAddress({ host, port });
 }
 
-/** Properties of a pool that managers do not report, and that are otherwise read with a monitor key. */
-const pool = () =>
+/** Properties of a pool that managers do not report. With `monitor_keyring`, they are read from the monitors. */
+const poolSchema = () =>
   z.strictObject({
     size: z.int().min(1).optional().describe('Number of copies, or of data and coding chunks.'),
     min_size: z.int().min(1).optional().describe('Minimum number of copies for IO.'),
@@ -64,9 +64,9 @@ export const cephConfig = z
       ),
     ...passwordKeys,
     ...identityKeys,
-    ...serverKeys,
+    ...serverTrustKeys,
     monitors: z
-      .array(monitor())
+      .array(monitorSchema())
       .default([])
       .describe(
         'Addresses of all monitors: `10.0.0.11` (default ports), `[v2:10.0.0.11:3300,v1:10.0.0.11:6789]` as in `mon_host`, or ' +
@@ -117,13 +117,13 @@ export const cephConfig = z
         'Directory of the admin sockets, such as `/var/run/ceph`, if rackwatch runs on a Ceph host. Enables latency histograms.',
       ),
     pools: z
-      .record(z.string(), pool())
+      .record(z.string(), poolSchema())
       .default({})
       .describe(
         'Settings of pools by name, for values that the managers do not report: `lxd-ssd: { min_size: 2, device_class: ssd }`. ' +
           'They override reported values.',
       ),
-    pool_defaults: pool()
+    pool_defaults: poolSchema()
       .prefault({})
       .describe('Defaults for pools for which the managers do not report a value: `{ failure_domain: host }`.'),
     frozen_after: duration()
@@ -154,23 +154,23 @@ export type CephSettings = CephConfig & TargetSettings;
 
 /** Monitors from the configuration, or from the configured ceph.conf. @throws SourceError if the file contains none */
 export function loadMonitors({ monitors, conf }: CephConfig): readonly Monitor[] {
-  if (conf === undefined) return joinAddresses(monitors);
+  if (conf === undefined) return mergeByLabel(monitors);
   const monHost = readMonHost(readText(conf));
   if (monHost === undefined) throw new SourceError('not_found', `${conf}: no mon_host in [global]`);
-  const listed = splitMonitors(monHost).map((text) => {
+  const confMonitors = splitMonitors(monHost).map((text) => {
     const addresses = parseMonitor(text);
     return { label: labelOf(addresses), addresses };
   });
-  return joinAddresses(listed);
+  return mergeByLabel(confMonitors);
 }
 
-/** Merges entries of one monitor: without brackets or quotes, `v2:10.0.0.11:3300,v1:10.0.0.11:6789` gives two. */
-function joinAddresses(monitors: readonly Monitor[]): readonly Monitor[] {
+/** Without brackets or quotes, `v2:10.0.0.11:3300,v1:10.0.0.11:6789` is parsed as two entries for one monitor. */
+function mergeByLabel(monitors: readonly Monitor[]): readonly Monitor[] {
   const byLabel = new Map<string, MonitorAddress[]>();
   for (const { addresses, label } of monitors) listAt(byLabel, label).push(...addresses);
   return [...byLabel].map(([label, addresses]) => ({ label, addresses }));
 }
 
-/** Member of a Ceph host, by default the host's name. Empty if `host` is undefined, which omits the label. */
+/** Maps a Ceph host to its member, by default of the same name. Returns '' (no label) if `host` is undefined. */
 export const memberOf = ({ members }: Pick<CephSettings, 'members'>, host: string | undefined): string =>
   host === undefined ? '' : (members.get(host) ?? host);

@@ -15,30 +15,30 @@ import {
 } from './quorum-rules.ts';
 
 /** Reasons why the managers' metrics are outdated. A manager keeps serving its last metrics, including HEALTH_OK. */
-export const staleReasons = {
+export const staleReasonTexts = {
   no_manager: 'no manager serves metrics',
   no_quorum: 'too few monitors are reachable for a quorum, or they no longer commit anything',
   quorum_unclear: 'too few monitors are reachable for a quorum, but it is too early to conclude that it is lost',
   frozen: "the active manager's collection counter has stopped",
 } as const;
 
-export type StaleReason = keyof typeof staleReasons;
+export type StaleReason = keyof typeof staleReasonTexts;
 
-/** Contradictions between observations. The data are still exposed, from the selected source. */
-export const conflicts = {
+/** Contradictions between managers, monitors and connection probes. The data of the selected daemon are exposed. */
+export const conflictDescriptions = {
   several_active: 'several managers claim to be active; the one with an increasing collection counter is used',
   monitors_unreachable: 'rackwatch reaches too few monitors for a quorum, but the cluster works',
   other_active: 'the monitors report another active manager',
 } as const;
 
-export type Conflict = keyof typeof conflicts;
+export type Conflict = keyof typeof conflictDescriptions;
 
 export type Evaluation = ReturnType<typeof evaluate>;
 
 export function evaluate(observations: Observations, settings: EvaluationSettings) {
   const { banners, monitor, pages, ports } = observations;
   const { frozenAfterMs, hadLostQuorum, selected } = settings;
-  // The configuration can contain monitors that were replaced.
+  // Prefers the cluster's count, because the configuration can contain monitors that were replaced.
   const monitorCount = settings.monitorCount || banners.length;
   const majority = majorityOf(monitorCount);
   const lostForMs = timeWithoutMajority(banners, monitorCount, majority ?? 0);
@@ -65,7 +65,7 @@ export function evaluate(observations: Observations, settings: EvaluationSetting
   if (reportedManagers.size > 1) foundConflicts.add('other_active');
   const currentPage = reasons.size === 0 ? page : undefined;
   return {
-    /** Manager whose page is used; undefined if there is no page. */
+    /** Manager whose page (its response at /metrics) is used; undefined if no manager serves metrics. */
     selected: page?.manager,
     quorum,
     /** Whether the response of a monitor proves a quorum. The response then has precedence over all managers. */
@@ -83,47 +83,47 @@ export function evaluate(observations: Observations, settings: EvaluationSetting
 }
 
 /**
- * Prefers the manager that the monitors report as active, then one whose collection counter has increased. So that
- * values do not alternate, the manager of the last cycle is only replaced by one whose counter has increased.
+ * Prefers the manager that the monitors report as active, then one whose collection counter has increased. Only a
+ * manager whose counter has increased replaces the manager of the last cycle, so that values do not flap.
  */
 function selectPage(
   pages: readonly PageObservation[],
-  selected: string | undefined,
+  lastSelected: string | undefined,
   activeManager: string | undefined,
 ): PageObservation | undefined {
-  const current = pages.find(({ manager }) => manager === selected);
-  const others = pages.filter((page) => page !== current);
+  const previous = pages.find(({ manager }) => manager === lastSelected);
+  const others = pages.filter((page) => page !== previous);
   const active = others.find((page) => page.activeManager !== undefined && page.activeManager === activeManager);
-  if (!current) return active ?? others.find(({ hasIncreased }) => hasIncreased) ?? others[0];
-  if (current.activeManager !== activeManager && active?.hasIncreased) return active;
-  return others.find((other) => isSuperseded(current, other)) ?? current;
+  if (!previous) return active ?? others.find(({ hasIncreased }) => hasIncreased) ?? others[0];
+  if (previous.activeManager !== activeManager && active?.hasIncreased) return active;
+  return others.find((other) => isSuperseded(previous, other)) ?? previous;
 }
 
 const majorityOf = (monitors: number): number | undefined =>
   monitors === 0 ? undefined : Math.floor(monitors / 2) + 1;
 
-/** Counts two addresses of one manager once: their counters differ by at most one collection. */
+/** Counts distinct managers. Pages with the same active manager and counters at most 1 apart are from one manager. */
 function countManagers(pages: readonly PageObservation[]): number {
   const distinct: PageObservation[] = [];
   for (const page of pages) {
-    const isKnown = distinct.some(
+    const isDuplicate = distinct.some(
       ({ activeManager, collections = 0 }) =>
         activeManager === page.activeManager && Math.abs(collections - (page.collections ?? 0)) <= 1,
     );
-    if (!isKnown) distinct.push(page);
+    if (!isDuplicate) distinct.push(page);
   }
   return distinct.length;
 }
 
-/** Unreachable monitors, except those that the manager still lists in the quorum well after they became unreachable. */
+/** Unreachable monitors. Omits a monitor that the manager still lists in the quorum after twice `reportDelayMs`. */
 const findAbsentMonitors = (banners: readonly BannerObservation[], page: PageObservation | undefined): string[] =>
   banners.flatMap(({ monitor, reachable, unchangedMs }) => {
     const isInQuorum = page?.quorum?.includes(monitor) && unchangedMs >= 2 * reportDelayMs(page);
     return reachable || isInQuorum ? [] : [monitor];
   });
 
-/** Managers that do not answer count as standbys if the active manager reports enough standbys for all of them. */
+/** Returns the managers that do not answer if the active manager reports enough standbys to account for them all. */
 function findSilentStandbys({ standbys = 0 }: PageObservation, ports: readonly PortObservation[]): string[] {
-  const silent = ports.flatMap(({ answers, manager }) => (answers ? [] : [manager]));
-  return standbys - (ports.length - silent.length) >= silent.length ? silent : [];
+  const unreachable = ports.flatMap(({ respondsAsStandby, manager }) => (respondsAsStandby ? [] : [manager]));
+  return standbys - (ports.length - unreachable.length) >= unreachable.length ? unreachable : [];
 }

@@ -11,16 +11,16 @@ import type { PoolLayout } from './pool-layout.ts';
 
 /** Facts of a Ceph cluster. `undefined` and missing fields are unknown. */
 export interface CephFacts {
-  /** Always present. If it is not empty, all other data are outdated and are dropped after `stale_after`. */
+  /** Why the other facts are outdated; they are dropped after `stale_after`. Always present, and empty if current. */
   readonly staleReasons: readonly StaleReason[];
-  /** Always present: whether the monitors have a quorum, and contradictions between managers and monitors. */
+  /** Whether the monitors have a quorum. Always present, like `conflicts`. */
   readonly quorum: Evaluation['quorum'];
   readonly conflicts: readonly Conflict[];
   readonly health: {
     readonly status: Health['status'];
-    /** Raised checks that are not muted. */
+    /** Active health checks that are not muted. */
     readonly checks: readonly CephCheckFacts[];
-    /** Raised checks that are muted. */
+    /** Active health checks that are muted. */
     readonly muted?: readonly CephCheckFacts[];
     /** Flags that are set, such as noout. Some, such as pauserd, are only known from the monitors. */
     readonly flags: readonly string[];
@@ -35,7 +35,7 @@ export interface CephFacts {
   readonly fullRatios: { readonly nearfull?: number | undefined; readonly full?: number | undefined };
   readonly pools: readonly CephPoolFacts[];
   readonly mons: {
-    /** Majority of the monitors; undefined while their number is unknown. */
+    /** Number of monitors required for a quorum; undefined while the total is unknown. */
     readonly majority: number | undefined;
     readonly mons: readonly CephMonitorFacts[];
   };
@@ -50,7 +50,7 @@ export interface CephFacts {
    */
   readonly exporters: readonly { readonly exporter: string; readonly member: string; readonly up: boolean }[];
   /** Admin sockets of daemons, such as `osd.3`, according to the exporters; absent unless all exporters answer. */
-  readonly sockets: readonly { readonly daemon: string; readonly member: string; readonly answers: boolean }[];
+  readonly sockets: readonly { readonly daemon: string; readonly member: string; readonly isSocketUp: boolean }[];
   readonly mdss: readonly (Pick<CephMonitorFacts, 'name' | 'member'> & Pick<MdsDaemon, 'filesystem' | 'rank'>)[];
   /** All file systems, including those without an active MDS. */
   readonly filesystems: readonly string[];
@@ -59,7 +59,7 @@ export interface CephFacts {
   readonly unreported: readonly UnreportedValue[];
 }
 
-/** A raised health check. `summary` and `details` are only known if the monitors are read with a key. */
+/** An active health check. `summary` and `details` are only known if `monitor_keyring` is set. */
 export interface CephCheckFacts extends HealthCheck {
   readonly summary?: string;
   /** One sentence for each affected item, such as an OSD. */
@@ -67,19 +67,19 @@ export interface CephCheckFacts extends HealthCheck {
 }
 
 export interface CephOsdFacts extends Pick<Osd, 'id' | 'up' | 'in' | 'sizeBytes' | 'usedBytes' | 'pgs'> {
-  /** Member on which it runs; empty if unknown. */
+  /** Member on which the OSD runs; empty if unknown. */
   readonly member: string;
   /** Ceph's name of the host; absent if unknown. */
   readonly host?: string;
   readonly deviceClass: string;
-  /** CRUSH bucket of each type, such as its rack; only known from the monitors. */
+  /** CRUSH location: the name of the OSD's bucket by bucket type, such as `rack`. Only known from the monitors. */
   readonly place?: ReadonlyMap<string, string>;
 }
 
 export interface CephPoolFacts
   extends PoolLayout,
     Pick<Pool, 'name' | 'redundancy' | 'storedBytes' | 'usedBytes' | 'availableBytes' | 'pgs'> {
-  /** Usage of the quota for bytes or objects, whichever is higher; undefined without a quota. */
+  /** Used fraction of the byte or object quota, whichever is higher; undefined without a quota. */
   readonly usedQuota?: number | undefined;
   /** Numbers of placement groups by state. `undersizedPgs` counts those with too few copies. */
   readonly inactivePgs: number | undefined;
@@ -91,7 +91,7 @@ export interface CephMonitorFacts {
   readonly name: string;
   readonly member: string;
   readonly host?: string;
-  /** Whether it answered rackwatch; undefined if it is not configured. */
+  /** Whether the monitor answered rackwatch; undefined if it is not configured. */
   readonly reachable: boolean | undefined;
   /** Whether it is in the quorum; undefined without current data. */
   readonly inQuorum: boolean | undefined;

@@ -8,7 +8,7 @@ interface Commits {
 
 /** Data of one cycle. */
 export interface CycleData extends Pick<Observations, 'ports' | 'monitor'> {
-  /** Monotonic clock. */
+  /** Current time on the monotonic clock. */
   readonly nowMs: number;
   readonly pages: readonly (Pick<PageObservation, 'manager' | 'activeManager' | 'standbys' | 'quorum' | 'collections'> &
     Commits)[];
@@ -23,8 +23,8 @@ export interface Freshness extends Evaluation {
   readonly freshAtMs: number | undefined;
 }
 
-/** Number of intervals between increases that a counter keeps. Their median is used, so one outlier has no effect. */
-const PERIODS = 5;
+/** A counter keeps this many periods (times between two increases). Using their median ignores a single outlier. */
+const MAX_PERIODS = 5;
 
 interface Counter {
   readonly value: number;
@@ -33,7 +33,7 @@ interface Counter {
   readonly periods: readonly number[];
 }
 
-/** Tracks collection and commit counters across cycles to decide whether the data are current. Does no I/O. */
+/** Tracks managers' collection counters and monitors' Paxos commits to detect outdated data. Does no I/O. */
 export class FreshnessTracker {
   readonly #frozenAfterMs: number;
   readonly #collections = new Map<string, Counter>();
@@ -62,7 +62,7 @@ export class FreshnessTracker {
       selected: last?.selected,
       hadLostQuorum: last?.reasons.has('no_quorum') ?? false,
     });
-    // Keeps the selected manager while there is no page, because it may only be slow.
+    // Keeps the selected manager while no manager serves metrics, because it may just be slow.
     this.#last = { ...evaluation, selected: evaluation.selected ?? last?.selected };
     if (evaluation.reasons.size === 0) this.#freshAtMs = nowMs;
     return { ...evaluation, freshAtMs: this.#freshAtMs };
@@ -105,16 +105,16 @@ export class FreshnessTracker {
 }
 
 /**
- * @param isResetIncrease whether a decrease, which indicates a restart, counts as an increase. True for a manager,
+ * @param resetIsIncrease whether a decrease, which indicates a restart, counts as an increase. True for a manager,
  * which has collected since the restart. False for a monitor, which may have had no quorum since the restart.
  */
-function updateCounter(last: Counter | undefined, value: number, nowMs: number, isResetIncrease: boolean): Counter {
+function updateCounter(last: Counter | undefined, value: number, nowMs: number, resetIsIncrease: boolean): Counter {
   if (!last) return { value, changedAtMs: nowMs, hasIncreased: false, periods: [] };
   if (value === last.value) return last;
-  if (value < last.value) return { value, changedAtMs: nowMs, hasIncreased: isResetIncrease, periods: last.periods };
+  if (value < last.value) return { value, changedAtMs: nowMs, hasIncreased: resetIsIncrease, periods: last.periods };
   const period = (nowMs - last.changedAtMs) / (value - last.value);
-  // The time before the first observed increase is only a part of a period.
-  const periods = last.hasIncreased ? [...last.periods, period].slice(-PERIODS) : last.periods;
+  // The time before the first observed increase is not a full period.
+  const periods = last.hasIncreased ? [...last.periods, period].slice(-MAX_PERIODS) : last.periods;
   return { value, changedAtMs: nowMs, hasIncreased: true, periods };
 }
 

@@ -21,8 +21,8 @@ export const ceph = defineSource({
   name: 'ceph',
   profile: {
     title: 'Ceph',
-    healthy: { storage: 'Ceph is healthy.' },
-    silenceAlert: () => 'CephSilent',
+    healthyTexts: { storage: 'Ceph is healthy.' },
+    unreachableAlert: () => 'CephSilent',
     hasAnswered: ({ mons }: Partial<CephFacts>) => mons?.mons.some(({ reachable }) => reachable) ?? false,
     dashboards: {
       osd: 'rackwatch-ceph',

@@ -1,4 +1,4 @@
-/** Object in LXD that an RBD image belongs to. */
+/** The LXD instance or custom volume that an RBD image belongs to. */
 export interface LxdVolume {
   readonly kind: 'container' | 'virtual-machine' | 'custom';
   readonly project: string;

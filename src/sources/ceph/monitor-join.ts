@@ -10,7 +10,7 @@ export function joinMonitors(monitors: readonly ProbedMonitor[], daemons: readon
     /** Name in the cluster, or the configured one until a manager has reported it. */
     name: daemon?.id ?? probed?.monitor.label ?? '',
     host: daemon?.host,
-    /** Undefined if it is not configured. */
+    /** Result of the connection probe; undefined if the monitor is not configured. */
     probed,
     /** Latest data that the cluster reported about this monitor; undefined if it never listed the monitor. */
     daemon,
@@ -26,27 +26,27 @@ function findDaemon(
   const byName = daemons.find(({ id }) => id === probed.monitor.label);
   if (byName) return byName;
   const hosts = new Set(hostsOf(probed));
-  const sharing = monitors.filter((monitor) => hostsOf(monitor).some((host) => hosts.has(host)));
+  const monitorsAtAddress = monitors.filter((monitor) => hostsOf(monitor).some((host) => hosts.has(host)));
   const byAddress = daemons.filter(({ address }) => address !== undefined && hosts.has(address));
-  return sharing.length === 1 && byAddress.length === 1 ? byAddress[0] : undefined;
+  return monitorsAtAddress.length === 1 && byAddress.length === 1 ? byAddress[0] : undefined;
 }
 
 /** Configured host, which can be a name, and the addresses at which it was reached. */
-const hostsOf = ({ monitor, peers }: ProbedMonitor): readonly string[] => [
+const hostsOf = ({ monitor, resolvedAddresses }: ProbedMonitor): readonly string[] => [
   ...monitor.addresses.map(({ host }) => host),
-  ...peers,
+  ...resolvedAddresses,
 ];
 
 /**
  * Returns configured monitors that do not answer because they were removed from the cluster. MicroCeph, for example,
- * leaves them in its ceph.conf. Returns nothing unless `listed` has the address of at least one configured monitor.
- * @param listed addresses of the monitors of the cluster
+ * leaves them in its ceph.conf. Returns [] if no configured monitor has an address in `monmapHosts`.
+ * @param monmapHosts monitor addresses that the cluster reports
  */
-export function findRemoved(
+export function findRemovedMonitors(
   monitors: readonly ProbedMonitor[],
-  listed: readonly (string | undefined)[],
+  monmapHosts: readonly (string | undefined)[],
 ): readonly ProbedMonitor[] {
-  const isListed = ({ monitor }: ProbedMonitor) => monitor.addresses.some(({ host }) => listed.includes(host));
+  const isListed = ({ monitor }: ProbedMonitor) => monitor.addresses.some(({ host }) => monmapHosts.includes(host));
   if (!monitors.some(isListed)) return [];
   return monitors.filter(
     (probed) =>

@@ -1,6 +1,6 @@
 /**
- * Ceph's families that `families: core` always exposes: those that Ceph's dashboards and alert rules use (ceph-mixin of
- * 16.2.15), and related ones.
+ * Ceph metric families that are always exposed with the setting `families: core`. The list has the families that Ceph's
+ * dashboards and alert rules use (ceph-mixin of 16.2.15), and related ones.
  */
 export const coreFamilies: readonly string[] = [
   'ceph_health_status',
@@ -71,7 +71,7 @@ export const coreFamilies: readonly string[] = [
 export const corePrefixes: readonly string[] = ['ceph_osd_flag_'];
 
 /**
- * Prefixes of performance counters, some four hundred families. ceph-exporter and the managers of Ceph 16 expose
+ * Name prefixes of the performance counters (about 400 families). ceph-exporter and the managers of Ceph 16 expose
  * them. Managers of later releases only do so if they are configured to.
  */
 export const counterPrefixes: readonly string[] = [
@@ -88,18 +88,18 @@ export const counterPrefixes: readonly string[] = [
   ...['ceph_rocksdb_', 'ceph_throttle_', 'ceph_trackedop_'],
 ];
 
-const core = new Set(coreFamilies);
+const coreFamilySet = new Set(coreFamilies);
 
 /**
  * Whether `families: core` exposes a family. Excludes only known performance counters, so that new families of later
  * releases are exposed. `max_series` limits their number.
  */
-export const isCore = (family: string): boolean =>
-  core.has(family) ||
+export const isCoreFamily = (family: string): boolean =>
+  coreFamilySet.has(family) ||
   corePrefixes.some((prefix) => family.startsWith(prefix)) ||
   !counterPrefixes.some((prefix) => family.startsWith(prefix));
 
-/** Families that a manager keeps exposing with old values after it has lost its monitors. */
+/** Families that a manager keeps exposing with old values after it has lost contact with the monitors. */
 export const healthFamilies: ReadonlySet<string> = new Set([
   'ceph_health_status',
   'ceph_health_detail',

@@ -12,21 +12,20 @@ export interface PageObservation {
   readonly quorum?: readonly string[] | undefined;
   /** Collection counter: how often the manager has collected its metrics. */
   readonly collections?: number | undefined;
-  /** Time since the collection counter increased or was first seen; undefined without a counter. */
+  /** Time since the collection counter last increased or was first seen; undefined if the page has no counter. */
   readonly unchangedMs?: number | undefined;
   /** Whether the counter has ever increased since rackwatch first read it. */
   readonly hasIncreased: boolean;
-  /** Whether the counter has increased since the last cycle. True without a counter. */
+  /** Whether the counter has increased since the last cycle. True if the page has no counter. */
   readonly isIncreasing: boolean;
   /** Time between two collections; undefined until it is measured. */
   readonly periodMs?: number | undefined;
 }
 
-/** A manager that serves no metrics. */
+/** Result of a request to a manager that serves no metrics. */
 export interface PortObservation {
   readonly manager: string;
-  /** Whether it responds like a standby. */
-  readonly answers: boolean;
+  readonly respondsAsStandby: boolean;
 }
 
 /** Whether a monitor sends its banner when rackwatch connects. */
@@ -37,7 +36,7 @@ export interface BannerObservation {
   readonly unchangedMs: number;
 }
 
-/** `ceph_paxos_commit` of a monitor on a current page. */
+/** Progress of a monitor's counter `ceph_paxos_commit`, read from a page that is not outdated. */
 export interface CommitObservation {
   readonly monitor: string;
   /** Time without an increase, excluding the time for which the page itself did not change. */
@@ -46,7 +45,7 @@ export interface CommitObservation {
   readonly hasIncreased: boolean;
 }
 
-/** Response of a monitor that is read with a key. */
+/** Response of the monitor to which rackwatch has logged in with `monitor_keyring`. */
 export interface MonitorObservation {
   /** Names of the monitors in its quorum; empty if it has none. */
   readonly quorum: readonly string[];
@@ -60,7 +59,7 @@ export interface Observations {
   readonly ports: readonly PortObservation[];
   readonly banners: readonly BannerObservation[];
   readonly commits: readonly CommitObservation[];
-  /** Undefined without a key, and if no monitor responds. */
+  /** Undefined if `monitor_keyring` is not set or no monitor responds. */
   readonly monitor: MonitorObservation | undefined;
 }
 
@@ -69,7 +68,7 @@ export interface EvaluationSettings {
   readonly frozenAfterMs: number;
   /** Number of monitors according to the cluster; 0 until it was reported. */
   readonly monitorCount: number;
-  /** Manager that was selected in the last cycle. */
+  /** Manager whose page was used in the last cycle. */
   readonly selected?: string | undefined;
   /** Whether the quorum was lost in the last cycle. Pages are then outdated until the manager collects again. */
   readonly hadLostQuorum: boolean;

@@ -1,7 +1,7 @@
 import { codeOf, type ErrorCode } from '../../engine/errors.ts';
 import { decodePerfDump } from '../../protocols/ceph/admin-socket/osd-counters.ts';
-import { causeOf, notMetrics, requireOk } from '../../protocols/ceph/manager/cause.ts';
-import { countCommits, isDecoded } from '../../protocols/ceph/manager/cluster.ts';
+import { explainFetchError, notMetricsError, requireOk } from '../../protocols/ceph/manager/cause.ts';
+import { countCommits, isDecodedFamily } from '../../protocols/ceph/manager/cluster.ts';
 import { metricsUrl } from '../../protocols/ceph/manager/managers.ts';
 import { PERF_COUNTER_FAMILY } from '../../protocols/ceph/manager/osds.ts';
 import { mergeSamples, parseSamples, type Samples } from '../../protocols/ceph/manager/samples.ts';
@@ -21,13 +21,13 @@ interface PerfCounterAccess {
 
 interface ExporterAnswer {
   readonly url: string;
-  readonly text?: { readonly body: Buffer; readonly samples: Samples };
+  readonly metrics?: { readonly body: Buffer; readonly samples: Samples };
   readonly failure?: ExporterFailure;
 }
 
 /**
- * Reads the exporters if the managers have no performance counters, and the local admin sockets if the exporters have
- * none either. In the result, `exporters` maps the URL of each queried exporter to its failure, if any.
+ * Reads performance counters from the ceph-exporters if the managers have none. Falls back to the local admin sockets.
+ * In the result, `exporters` maps the URL of each queried exporter to its failure, if any.
  */
 export async function readPerfCounters(
   managers: readonly { readonly samples: Samples }[],
@@ -35,12 +35,13 @@ export async function readPerfCounters(
 ) {
   const isNeeded = managers.length > 0 && !managers.some(({ samples }) => samples.has(PERF_COUNTER_FAMILY));
   const answers = await Promise.all((isNeeded ? exporters : []).map((url) => readExporter(url, fetch)));
-  const samples = answers.flatMap(({ text }) => text?.samples ?? []);
-  if (isNeeded && !samples.some((text) => text.has(PERF_COUNTER_FAMILY))) samples.push(await readPerfDumps(queryOsds));
+  const samples = answers.flatMap(({ metrics }) => metrics?.samples ?? []);
+  if (isNeeded && !samples.some((byFamily) => byFamily.has(PERF_COUNTER_FAMILY)))
+    samples.push(await readPerfDumps(queryOsds));
   return {
     exporters: new Map(answers.map(({ failure, url }) => [url, failure])),
-    commits: answers.flatMap(({ text }) => (text ? [{ commits: countCommits(text.samples) }] : [])),
-    bodies: answers.flatMap(({ text }) => text?.body ?? []),
+    commits: answers.flatMap(({ metrics }) => (metrics ? [{ commits: countCommits(metrics.samples) }] : [])),
+    bodies: answers.flatMap(({ metrics }) => metrics?.body ?? []),
     samples,
   };
 }
@@ -51,10 +52,10 @@ async function readExporter(url: string, fetch: PerfCounterAccess['fetch']): Pro
     requireOk(response);
     const { body } = response;
     // An exporter on a host without daemons can return an empty body.
-    if (body.length > 0 && !body.includes('ceph_')) throw notMetrics(body, 'a ceph-exporter');
-    return { url, text: { body, samples: await parseSamples(body, isDecoded) } };
+    if (body.length > 0 && !body.includes('ceph_')) throw notMetricsError(body, 'a ceph-exporter');
+    return { url, metrics: { body, samples: await parseSamples(body, isDecodedFamily) } };
   } catch (error) {
-    return { url, failure: { code: codeOf(error), cause: causeOf(error) } };
+    return { url, failure: { code: codeOf(error), cause: explainFetchError(error) } };
   }
 }
 

@@ -5,7 +5,7 @@ import type { MonitorData } from './monitor-data/reader.ts';
 
 /** Placement of the copies of a pool. Unknown values are undefined. */
 export interface PoolLayout extends Omit<CrushRule, 'name' | 'roots'> {
-  /** Copies of each object, or data and coding chunks. */
+  /** Number of copies of each object. With erasure coding, the number of data and coding chunks. */
   readonly size: number | undefined;
   /** Minimum number of copies for IO. If it is neither reported nor configured, Ceph's default for `size` is used. */
   readonly minSize: number | undefined;
@@ -29,7 +29,7 @@ export function reportedLayouts(monitorData: MonitorData | undefined): ReadonlyM
 }
 
 /**
- * Precedence: the entry under `pools`, then reported values, then `pool_defaults`. Managers only report the size.
+ * Precedence: the pool's entry in the setting `pools`, reported values, `pool_defaults`. Managers only report the size.
  * @param reported layout according to the monitors
  */
 export function resolveLayout(

@@ -1,23 +1,23 @@
 import type { BannerObservation, MonitorObservation, Observations, PageObservation } from './observations.ts';
 
 /** Default `scrape_interval` of managers, used until the actual one is known. */
-const USUAL_PERIOD_MS = 15_000;
+const DEFAULT_PERIOD_MS = 15_000;
 /** Maximum time without a collection while the period is unknown: three default scrape intervals of Prometheus. */
-const MAX_WAIT_MS = 180_000;
+const FALLBACK_MAX_UNCHANGED_MS = 180_000;
 /** Number of collections that may be missed, because one can be slow and one can fall between two reads. */
-const MISSED_PERIODS = 3;
-/** Monitors without a quorum close their sessions after 20 to 25 s, and answer until then. */
+const MAX_MISSED_PERIODS = 3;
+/** After losing the quorum, monitors keep answering for 20 to 25 s before they close their sessions. */
 const LOSS_DETECTION_MS = 30_000;
 /** Monitors send their counters to the manager every five seconds. */
-const REPORT_MS = 5_000;
+const REPORT_INTERVAL_MS = 5_000;
 
 /** Time without an increase after which the collection counter of a manager counts as stopped. */
 const maxUnchangedMs = ({ periodMs }: PageObservation, frozenAfterMs: number): number =>
-  Math.max(frozenAfterMs, periodMs === undefined ? MAX_WAIT_MS : MISSED_PERIODS * periodMs);
+  Math.max(frozenAfterMs, periodMs === undefined ? FALLBACK_MAX_UNCHANGED_MS : MAX_MISSED_PERIODS * periodMs);
 
 /** Maximum delay until a change in the cluster appears in the metrics of the manager. */
 export const reportDelayMs = (page: PageObservation | undefined): number =>
-  (page?.periodMs ?? USUAL_PERIOD_MS) + REPORT_MS;
+  (page?.periodMs ?? DEFAULT_PERIOD_MS) + REPORT_INTERVAL_MS;
 
 export const hasStopped = (page: PageObservation, frozenAfterMs: number): boolean =>
   page.unchangedMs !== undefined && page.unchangedMs >= maxUnchangedMs(page, frozenAfterMs);
@@ -29,12 +29,12 @@ export const hasStopped = (page: PageObservation, frozenAfterMs: number): boolea
 export function isSuperseded(current: PageObservation, other: PageObservation): boolean {
   if (current.unchangedMs === undefined || other.unchangedMs === undefined || !other.hasIncreased) return false;
   if (!current.hasIncreased) return true;
-  const period = other.periodMs ?? USUAL_PERIOD_MS;
+  const period = other.periodMs ?? DEFAULT_PERIOD_MS;
   return current.unchangedMs >= 2 * period && other.unchangedMs < Math.min(2 * period, current.unchangedMs);
 }
 
 /**
- * For how long fewer than a majority of the monitors have been reachable; undefined if a majority is reachable.
+ * Milliseconds since a majority of the monitors was last reachable; undefined if a majority is reachable now.
  * Monitors that are not configured count as reachable.
  */
 export function timeWithoutMajority(
@@ -49,8 +49,8 @@ export function timeWithoutMajority(
 }
 
 /**
- * Whether the response of a monitor proves a quorum. A monitor that has lost it keeps reporting it for about 20 s, so
- * if too few monitors are reachable, the response only counts after that time.
+ * Whether the response of a monitor proves a quorum. A monitor still reports a quorum for about 20 s after its loss.
+ * If too few monitors are reachable, the response therefore only counts after `LOSS_DETECTION_MS`.
  */
 export const provesQuorum = (monitor: MonitorObservation | undefined, lostForMs: number | undefined): boolean =>
   monitor !== undefined &&
@@ -58,11 +58,11 @@ export const provesQuorum = (monitor: MonitorObservation | undefined, lostForMs:
   (lostForMs === undefined || lostForMs >= LOSS_DETECTION_MS);
 
 interface QuorumContext {
-  /** The selected page. */
+  /** Metrics page of the selected manager. */
   readonly page: PageObservation | undefined;
   readonly monitorCount: number;
   readonly majority: number | undefined;
-  /** For how long fewer than a majority of the monitors have been reachable. */
+  /** Result of `timeWithoutMajority`. */
   readonly lostForMs: number | undefined;
   readonly areMonitorsTrusted: boolean;
   readonly frozenAfterMs: number;
@@ -76,7 +76,7 @@ interface QuorumState {
   readonly areMonitorsUnreachable?: boolean;
 }
 
-/** Uses the responses of the monitors first, then their commits, and finally whether rackwatch reaches them. */
+/** Determines whether there is a quorum. Precedence: the monitors' responses, their Paxos commits, reachability. */
 export function findQuorum(observations: Observations, context: QuorumContext): QuorumState {
   const { areMonitorsTrusted, frozenAfterMs, lostForMs, majority, monitorCount, page } = context;
   const { commits, monitor } = observations;
@@ -87,14 +87,14 @@ export function findQuorum(observations: Observations, context: QuorumContext): 
   const limitMs = page ? maxUnchangedMs(page, frozenAfterMs) : frozenAfterMs;
   if (commits.some(({ hasIncreased, increasedAgoMs }) => hasIncreased && increasedAgoMs < limitMs))
     return { quorum: 'yes' };
-  const stopped = commits.filter(({ unchangedMs }) => unchangedMs >= limitMs);
-  return { quorum: stopped.length >= majority ? 'no' : 'unknown' };
+  const stoppedCounters = commits.filter(({ unchangedMs }) => unchangedMs >= limitMs);
+  return { quorum: stoppedCounters.length >= majority ? 'no' : 'unknown' };
 }
 
 /**
- * Decides about the quorum if too few monitors are reachable. Commits after that loss prove a quorum. If no monitor
- * is reachable and no commits are known, a manager that still collects makes the quorum unknown, because collecting
- * needs a monitor. Increases seen shortly after the loss do not count, because they may have happened before it.
+ * Determines the quorum state if too few monitors are reachable. Commits after the loss of contact prove a quorum.
+ * If no monitor is reachable and no commits are known, the state is unknown while a manager still collects, because
+ * that requires a monitor. Counter increases are reported with a delay, so the first ones after the loss are ignored.
  */
 function findQuorumAfterLoss(
   { banners, commits }: Observations,

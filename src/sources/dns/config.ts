@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { instanceAccess, instanceRules } from '../../config/instance-rules.ts';
+import { instanceRules, lxdAccessSchema } from '../../config/instance-rules.ts';
 import { duplicateNameMessage, haveUniqueNames } from '../../config/services.ts';
 import { normalizeHost } from '../../protocols/address.ts';
 
@@ -34,11 +34,11 @@ const serverKeys = {
 };
 
 const hasServer = ({ instances, servers }: ServerGroup) => instances.length + servers.length > 0;
-const noServer = { message: 'configure instances or servers', path: ['instances'] };
+const noServerIssue = { message: 'configure instances or servers', path: ['instances'] };
 
 /**
- * Accepts one group or a list of groups. A server or anycast address may appear in only one group of a role, because
- * labels do not contain the group.
+ * Accepts one group of servers or a list of groups. A server or anycast address may appear only once in the list,
+ * because no metric label identifies the group.
  */
 const oneOrMany = <G extends z.ZodType<ServerGroup>>(group: G) =>
   z.union([group, z.array(group).min(1)]).refine((value) => {
@@ -52,7 +52,7 @@ const oneOrMany = <G extends z.ZodType<ServerGroup>>(group: G) =>
 
 type ServerGroup = z.output<z.ZodObject<typeof serverKeys>>;
 
-/** Groups with their configuration path: `authoritative`, or `authoritative.0` in a list. */
+/** Lists the groups and sets `group` to the configuration path, such as `authoritative` or `authoritative.0`. */
 export function groupsOf<G extends object>(path: string, value: G | G[] | undefined) {
   if (Array.isArray(value)) return value.map((group, index) => ({ ...group, group: `${path}.${index}` }));
   return value ? [{ ...value, group: path }] : [];
@@ -63,7 +63,7 @@ const authoritative = z
     zones: z.array(domain).min(1).describe('Zones whose SOA record rackwatch requests from every server.'),
     ...serverKeys,
   })
-  .refine(hasServer, noServer);
+  .refine(hasServer, noServerIssue);
 
 const resolvers = z
   .strictObject({
@@ -74,11 +74,11 @@ const resolvers = z
       .describe('Names with an invalid signature, which a validating resolver must reject.'),
     ...serverKeys,
   })
-  .refine(hasServer, noServer);
+  .refine(hasServer, noServerIssue);
 
 export const dnsConfig = z
   .strictObject({
-    lxd: instanceAccess('It only needs permission to list the instances.'),
+    lxd: lxdAccessSchema('It only needs permission to list the instances.'),
     authoritative: oneOrMany(authoritative).optional().describe('Authoritative servers, such as NSD.'),
     resolvers: oneOrMany(resolvers).optional().describe('Resolvers, such as unbound.'),
   })
@@ -108,5 +108,5 @@ export const dnsConfig = z
   });
 
 export type DnsConfig = z.output<typeof dnsConfig>;
-export type Authoritative = z.output<typeof authoritative>;
-export type Resolvers = z.output<typeof resolvers>;
+export type AuthoritativeGroup = z.output<typeof authoritative>;
+export type ResolverGroup = z.output<typeof resolvers>;

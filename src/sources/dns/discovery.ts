@@ -8,17 +8,17 @@ import { type FoundInstance, InstanceFinder } from '../../protocols/lxd/instance
 import { DnsClient, type DnsServer } from './server.ts';
 
 /** Rules to find the servers of one group. */
-export interface Search extends Pick<DnsServer, 'delegated' | 'group' | 'port' | 'role' | 'subjects'> {
+export interface DiscoveryGroup extends Pick<DnsServer, 'delegatedZones' | 'group' | 'port' | 'role' | 'subjects'> {
   readonly instances: z.output<typeof instanceRules>;
   readonly anycast: readonly string[];
 }
 
 /** Finds the DNS servers among the instances, and creates a client for each. */
 export class DnsDiscovery {
-  readonly #searches: readonly (Search & { readonly finder: InstanceFinder })[];
+  readonly #searches: readonly (DiscoveryGroup & { readonly finder: InstanceFinder })[];
   readonly #targets = new FoundTargets<DnsServer, DnsClient>(createTarget);
 
-  constructor(cluster: LxdCluster, searches: readonly Search[]) {
+  constructor(cluster: LxdCluster, searches: readonly DiscoveryGroup[]) {
     this.#searches = searches.map((search) => ({ ...search, finder: new InstanceFinder(cluster, search.instances) }));
   }
 
@@ -31,7 +31,9 @@ export class DnsDiscovery {
   }
 
   /** Returns the number of servers in each group. @throws SourceError */
-  async find(signal: AbortSignal): Promise<readonly (Pick<Search, 'group' | 'role'> & { readonly count: number })[]> {
+  async find(
+    signal: AbortSignal,
+  ): Promise<readonly (Pick<DiscoveryGroup, 'group' | 'role'> & { readonly count: number })[]> {
     const groups = await Promise.all(
       this.#searches.map(async (search) => {
         const instances = await search.finder.find(signal);
@@ -41,26 +43,26 @@ export class DnsDiscovery {
     // An instance that matches several groups of a role belongs to the first one.
     const servers = new Map<string, DnsServer>();
     for (const server of groups.flatMap((group) => group.servers))
-      if (!servers.has(nameOf(server))) servers.set(nameOf(server), server);
+      if (!servers.has(targetNameOf(server))) servers.set(targetNameOf(server), server);
     this.#targets.replace([...servers.values()]);
     return groups.map(({ group, role, servers: { length: count } }) => ({ group, role, count }));
   }
 }
 
-function createServer({ addresses, member, name, project }: FoundInstance, search: Search): DnsServer {
+function createServer({ addresses, member, name, project }: FoundInstance, search: DiscoveryGroup): DnsServer {
   const anycast = new Set(search.anycast.map(normalizeHost));
   const unicast = addresses.filter((address) => !anycast.has(normalizeHost(address)));
-  const { delegated, group, port, role, subjects } = search;
+  const { delegatedZones, group, port, role, subjects } = search;
   const address = unicast.find(isIPv4) ?? unicast[0] ?? '';
-  return { project, name, member, role, group, port, subjects, delegated, address };
+  return { project, name, member, role, group, port, subjects, delegatedZones, address };
 }
 
 /** Includes the role, because an instance can run both an authoritative server and a resolver. */
-const nameOf = ({ name, project, role }: DnsServer): string =>
+const targetNameOf = ({ name, project, role }: DnsServer): string =>
   `${role} ${project === '' ? name : `${project}/${name}`}`;
 
 export const createTarget = (server: DnsServer) => ({
-  name: nameOf(server),
+  name: targetNameOf(server),
   scope: 'server',
   client: new DnsClient(server),
 });

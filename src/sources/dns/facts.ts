@@ -3,7 +3,7 @@ import { defineFacts } from '../../engine/insight.ts';
 /** Facts of one server or anycast address. */
 export interface DnsFacts {
   readonly server: ServerFacts;
-  /** Serials by configured name of the zone. */
+  /** SOA serials by zone name, as written in the configuration. */
   readonly serials: ReadonlyMap<string, ZoneSerial>;
   /** For each signed zone, the signature that expires first. */
   readonly signatures: ReadonlyMap<string, Signature>;
@@ -13,16 +13,16 @@ export interface DnsFacts {
    */
   readonly delegations: ReadonlyMap<string, readonly string[]>;
   /** Whether the responses are correct, by zone or name. */
-  readonly correct: ReadonlyMap<string, boolean>;
+  readonly isCorrectByDomain: ReadonlyMap<string, boolean>;
   /** Number of running instances that match the rules, by group; only for the target `discovery`. */
-  readonly found: ReadonlyMap<string, number>;
+  readonly instanceCounts: ReadonlyMap<string, number>;
   /** Indexes of rules without a matching instance, by group; only for the target `discovery`. */
   readonly unmatchedRules: ReadonlyMap<string, readonly number[]>;
 }
 
 export interface ZoneVersion {
   readonly serial: number;
-  /** Time of the first observation in milliseconds since the epoch. */
+  /** Time at which the serial was first seen, in milliseconds since the epoch. */
   readonly sinceMs: number;
 }
 
@@ -57,12 +57,12 @@ export interface ServerFacts {
   readonly member: string;
   readonly role: ServerRole;
   /**
-   * Configuration path of its group, such as `authoritative.1`. Groups have different zones, or different versions of
-   * them.
+   * Configuration path of the server's group, such as `authoritative.1`. Different groups serve different zones, or
+   * different versions of a zone.
    */
   readonly group: string;
   /** Whether it has answered any query in this cycle. */
-  readonly answers: boolean;
+  readonly hasAnswered: boolean;
   /** Whether it answers over TCP. */
   readonly answersTcp?: boolean;
   /** Only for resolvers: whether it resolves names that are not cached. */

@@ -3,17 +3,17 @@ import { disambiguateNames } from '../../config/services.ts';
 import { defineSource, type OpenSource, type TargetSpec } from '../../engine/source.ts';
 import { answers } from './collectors/answers.ts';
 import { instances } from './collectors/instances.ts';
-import { type Authoritative, type DnsConfig, dnsConfig, groupsOf, type Resolvers } from './config.ts';
-import { createTarget, DnsDiscovery, type Search } from './discovery.ts';
+import { type AuthoritativeGroup, type DnsConfig, dnsConfig, groupsOf, type ResolverGroup } from './config.ts';
+import { createTarget, type DiscoveryGroup, DnsDiscovery } from './discovery.ts';
 import type { DnsFacts } from './facts.ts';
-import { type DnsClient, type DnsServer, namesOf, zonesOf } from './server.ts';
+import { type DnsClient, type DnsServer, nameSubjects, zoneSubjects } from './server.ts';
 
 export const dns = defineSource<typeof dnsConfig, DnsClient | DnsDiscovery, DnsFacts>({
   name: 'dns',
   profile: {
     title: 'DNS',
-    healthy: { services: 'All DNS servers answer.' },
-    silenceAlert: () => 'TargetSilent',
+    healthyTexts: { services: 'All DNS servers answer.' },
+    unreachableAlert: () => 'TargetSilent',
     dashboards: { dns: 'rackwatch-dns' },
   },
   configSchema: dnsConfig,
@@ -28,42 +28,43 @@ function open(config: DnsConfig): OpenSource<DnsClient | DnsDiscovery> {
   const authoritative = groupsOf('authoritative', config.authoritative);
   const resolvers = groupsOf('resolvers', config.resolvers);
   // The root zone has no parent that could delegate it.
-  const delegatedZones = ({ zones }: Authoritative) => zones.filter((zone) => zone !== '.');
+  const nonRootZones = ({ zones }: AuthoritativeGroup) => zones.filter((zone) => zone !== '.');
   const groups: readonly Group[] = [
     ...authoritative.map((group) => {
-      const delegated = resolvers.length > 0 ? delegatedZones(group) : [];
-      return { ...group, role: 'authoritative' as const, subjects: zonesOf(group), delegated };
+      const delegatedZones = resolvers.length > 0 ? nonRootZones(group) : [];
+      return { ...group, role: 'authoritative' as const, subjects: zoneSubjects(group), delegatedZones };
     }),
     ...resolvers.map((group) => {
-      const delegated = [...new Set(authoritative.flatMap(delegatedZones))];
-      return { ...group, role: 'resolver' as const, subjects: namesOf(group), delegated };
+      const delegatedZones = [...new Set(authoritative.flatMap(nonRootZones))];
+      return { ...group, role: 'resolver' as const, subjects: nameSubjects(group), delegatedZones };
     }),
   ];
-  const configured = disambiguateNames(groups.flatMap(listServers).map(createTarget), ({ server }) => server.member);
+  const staticTargets = disambiguateNames(groups.flatMap(listServers).map(createTarget), ({ server }) => server.member);
   const anycast = groups.flatMap((group) => group.anycast);
   const searches = groups.filter(({ instances }) => instances.length > 0).map((group) => ({ ...group, anycast }));
-  if (!lxd || searches.length === 0) return { targets: () => configured, close: async () => undefined };
+  if (!lxd || searches.length === 0) return { targets: () => staticTargets, close: async () => undefined };
   const cluster = openCluster(lxd);
   const discovery = new DnsDiscovery(cluster, searches);
   const permanentTargets: readonly TargetSpec<DnsClient | DnsDiscovery>[] = [
     { name: 'discovery', scope: 'discovery', client: discovery },
-    ...configured,
+    ...staticTargets,
   ];
   return { targets: () => [...permanentTargets, ...discovery.specs], close: () => cluster.close() };
 }
 
-type Group = (Authoritative | Resolvers) & Pick<Search, 'delegated' | 'group' | 'role' | 'subjects'>;
+type Group = (AuthoritativeGroup | ResolverGroup) &
+  Pick<DiscoveryGroup, 'delegatedZones' | 'group' | 'role' | 'subjects'>;
 
 /** Configured servers and anycast addresses of a group. */
-function listServers({ anycast, delegated, group, port, role, servers, subjects }: Group): readonly DnsServer[] {
+function listServers({ anycast, delegatedZones, group, port, role, servers, subjects }: Group): readonly DnsServer[] {
   const common = { group, subjects };
   return [
     ...servers.map(({ member = '', project = '', ...server }) => {
-      return { ...common, ...server, member, project, role, delegated };
+      return { ...common, ...server, member, project, role, delegatedZones: delegatedZones };
     }),
     ...anycast.map((address) => {
       const labels = { project: '', name: address, member: '', role: 'anycast' as const };
-      return { ...common, ...labels, address, port, delegated: [] };
+      return { ...common, ...labels, address, port, delegatedZones: [] };
     }),
   ];
 }

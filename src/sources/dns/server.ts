@@ -1,10 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import { askDns, askDnsByTcp, type TimedAnswer } from '../../protocols/dns/ask.ts';
-import type { DnsQuestion, Signature } from '../../protocols/dns/message.ts';
-import type { Authoritative, Resolvers } from './config.ts';
+import type { DnsQuestion, SignatureValidity } from '../../protocols/dns/message.ts';
+import type { AuthoritativeGroup, ResolverGroup } from './config.ts';
 import { newerBy, type ServerFacts, type ServerRole, type ZoneSerial, type ZoneVersion } from './facts.ts';
 
-/** A zone or name to query. `kind` determines the expected response. */
+/** A zone or name to query. `kind` determines the expected response: SERVFAIL for `bogus` (an invalid signature). */
 export interface Subject {
   readonly domain: string;
   readonly kind: 'zone' | 'name' | 'bogus';
@@ -16,12 +16,12 @@ export interface DnsServer {
   readonly member: string;
   readonly role: ServerRole;
   readonly group: string;
-  /** Empty until LXD reports one. */
+  /** Empty until LXD reports an address for the instance. */
   readonly address: string;
   readonly port: number;
   readonly subjects: readonly Subject[];
-  /** Zones whose DS records are compared with their keys. Empty without a resolver. */
-  readonly delegated: readonly string[];
+  /** Zones whose DS records in the parent zone are compared with their DNSKEYs. Empty if no resolver is configured. */
+  readonly delegatedZones: readonly string[];
 }
 
 export interface Reply extends Subject {
@@ -32,14 +32,14 @@ export interface Reply extends Subject {
 interface Delegation {
   /** DS records from the parent zone (resolver), or computed from the server's keys (authoritative server). */
   readonly records: readonly string[];
-  /** Signature of the DNSKEY records. It is made with a separate key, so it can expire before the zone's signatures. */
-  readonly signature: Signature | undefined;
+  /** Signature of the DNSKEY records. It uses a separate key, so it can expire before the zone's other signatures. */
+  readonly signature: SignatureValidity | undefined;
 }
 
-type Abilities = Pick<ServerFacts, 'answersTcp' | 'resolvesUncached'>;
+type Capabilities = Pick<ServerFacts, 'answersTcp' | 'resolvesUncached'>;
 
 /** How long delegations and successful tests of TCP and recursion are cached. Failures are retried in each cycle. */
-const MAX_AGE_MS = 60_000;
+const CACHE_MS = 60_000;
 /** How long earlier serials are kept. Longer than it takes to transfer a new version of a zone to all servers. */
 const HISTORY_MS = 10 * 60_000;
 
@@ -48,7 +48,7 @@ export class DnsClient {
   readonly server: DnsServer;
   readonly #serials = new Map<string, ZoneSerial>();
   readonly #delegations = new Map<string, Delegation & { readonly readAtMs: number }>();
-  #lastTest: { readonly abilities: Abilities; readonly testedAtMs: number } | undefined;
+  #lastTest: { readonly capabilities: Capabilities; readonly testedAtMs: number } | undefined;
 
   constructor(server: DnsServer) {
     this.server = server;
@@ -73,26 +73,26 @@ export class DnsClient {
     const answer = await askDns(this.server, question, signal);
     if (subject.kind !== 'name') return answer;
     for (const type of ['AAAA', 'MX', 'SRV', 'PTR'] as const) {
-      if (answer.code !== NOERROR || answer.records > 0) return answer;
+      if (answer.code !== NOERROR || answer.recordCount > 0) return answer;
       const otherAnswer = await askDns(this.server, { ...question, type }, signal);
-      if (otherAnswer.records > 0) return otherAnswer;
+      if (otherAnswer.recordCount > 0) return otherAnswer;
     }
     return answer;
   }
 
   /** Tests TCP and recursion. Never rejects. */
-  async testAbilities(signal: AbortSignal, nowMs: number): Promise<Abilities> {
-    if (this.#lastTest && isFresh(this.#lastTest.testedAtMs, nowMs)) return this.#lastTest.abilities;
+  async testCapabilities(signal: AbortSignal, nowMs: number): Promise<Capabilities> {
+    if (this.#lastTest && isFresh(this.#lastTest.testedAtMs, nowMs)) return this.#lastTest.capabilities;
     const [answersTcp, resolvesUncached] = await Promise.all([this.#testTcp(signal), this.#testRecursion(signal)]);
-    const abilities = { answersTcp, ...(resolvesUncached === undefined ? {} : { resolvesUncached }) };
-    this.#lastTest = answersTcp && resolvesUncached !== false ? { abilities, testedAtMs: nowMs } : undefined;
-    return abilities;
+    const capabilities = { answersTcp, ...(resolvesUncached === undefined ? {} : { resolvesUncached }) };
+    this.#lastTest = answersTcp && resolvesUncached !== false ? { capabilities, testedAtMs: nowMs } : undefined;
+    return capabilities;
   }
 
   async #testTcp(signal: AbortSignal): Promise<boolean> {
     const [subject] = this.server.subjects;
     if (!subject) return true;
-    // Without EDNS, which some servers ignore, and without recursion, because upstream servers may be slow.
+    // Disables EDNS because some servers ignore it, and recursion because upstream servers may be slow.
     const question = { ...questionOf(subject), edns: false, recurse: false };
     return askDnsByTcp(this.server, question, signal).then(
       () => true,
@@ -120,17 +120,17 @@ export class DnsClient {
     return isLocalName ? undefined : false;
   }
 
-  /** Delegations of signed zones by zone. Never rejects. */
+  /** Returns the DS records of signed zones, by zone name. Never rejects. */
   async readDelegations(signal: AbortSignal, nowMs: number): Promise<ReadonlyMap<string, Delegation>> {
     const recurse = this.server.role === 'resolver';
     const delegations = await Promise.all(
-      this.server.delegated.map(async (name) => {
+      this.server.delegatedZones.map(async (name) => {
         const cached = this.#delegations.get(name);
         if (cached && isFresh(cached.readAtMs, nowMs)) return [[name, cached] as const];
         const question = { name, type: recurse ? 'DS' : 'DNSKEY', recurse } as const;
         const {
           code,
-          delegations: records,
+          dsRecords: records,
           signature,
         } = await askDns(this.server, question, signal).catch(() => noAnswer);
         if (!records || !(code === NOERROR || (recurse && code === NXDOMAIN))) return [];
@@ -153,13 +153,13 @@ export class DnsClient {
   }
 }
 
-const isFresh = (timeMs: number, nowMs: number): boolean => nowMs >= timeMs && nowMs - timeMs < MAX_AGE_MS;
+const isFresh = (timeMs: number, nowMs: number): boolean => nowMs >= timeMs && nowMs - timeMs < CACHE_MS;
 
 function addHistory(current: ZoneVersion, { earlier = [], decreasedFrom, ...previous }: ZoneSerial): ZoneSerial {
   const highestSerial = decreasedFrom ?? previous.serial;
   if (newerBy(highestSerial, current.serial) > 0) return { ...current, decreasedFrom: highestSerial };
   const versions = [...earlier, previous];
-  // Also keeps the version that was served at the start of HISTORY_MS.
+  // Also keeps the version that was being served HISTORY_MS ago.
   const oldestIndex = versions.findLastIndex(({ sinceMs }) => sinceMs <= current.sinceMs - HISTORY_MS);
   return { ...current, earlier: versions.slice(Math.max(0, oldestIndex)) };
 }
@@ -172,7 +172,7 @@ const NOERROR = 0;
 const SERVFAIL = 2;
 const NXDOMAIN = 3;
 const REFUSED = 5;
-const noAnswer: Pick<TimedAnswer, 'authoritative' | 'code' | 'delegations' | 'signature'> = {
+const noAnswer: Pick<TimedAnswer, 'authoritative' | 'code' | 'dsRecords' | 'signature'> = {
   authoritative: false,
   code: SERVFAIL,
 };
@@ -181,13 +181,13 @@ export function isCorrect({ answer, kind }: Reply): boolean {
   if (!answer) return false;
   if (kind === 'bogus') return answer.code === SERVFAIL;
   if (answer.code !== NOERROR) return false;
-  return kind === 'zone' ? answer.authoritative && answer.serial !== undefined : answer.records > 0;
+  return kind === 'zone' ? answer.authoritative && answer.serial !== undefined : answer.recordCount > 0;
 }
 
-export const zonesOf = ({ zones }: Authoritative): readonly Subject[] =>
+export const zoneSubjects = ({ zones }: AuthoritativeGroup): readonly Subject[] =>
   zones.map((domain) => ({ domain, kind: 'zone' }));
 
-export const namesOf = ({ bogus_names, names }: Resolvers): readonly Subject[] => [
+export const nameSubjects = ({ bogus_names, names }: ResolverGroup): readonly Subject[] => [
   ...names.map((domain) => ({ domain, kind: 'name' as const })),
   ...bogus_names.map((domain) => ({ domain, kind: 'bogus' as const })),
 ];

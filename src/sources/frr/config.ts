@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { checkAccess } from '../../config/http-access.ts';
 import { hasCredentials, lxdAccessKeys } from '../../config/lxd-access.ts';
-import { hasValidPort, invalidPort } from '../../config/port.ts';
+import { hasValidPort, invalidPortMessage } from '../../config/port.ts';
 import { secretFile } from '../../config/secret.ts';
 import { daemons } from '../../protocols/vty/commands.ts';
 import type { VtyAddress } from '../../protocols/vty/dial.ts';
@@ -12,7 +12,7 @@ const path = z.string().regex(/^\//, 'not an absolute path');
 const vtyAddress = z
   .string()
   .regex(/^(\/.+|tcp:(\[[0-9a-fA-F:.]+\]|[^:[\]/\s]+):\d{1,5})$/, 'neither an absolute path nor tcp:HOST:PORT')
-  .refine(hasValidPort, invalidPort)
+  .refine(hasValidPort, invalidPortMessage)
   .transform((text): VtyAddress => {
     const match = /^tcp:\[?(.+?)\]?:(\d+)$/.exec(text);
     return match ? { host: match[1] as string, port: Number(match[2]) } : { path: text };
@@ -70,27 +70,27 @@ const router = z
 
 type LxdAccess = Partial<z.output<z.ZodObject<typeof lxdAccess>>>;
 
-/** Groups of alternative keys. If a router sets one key of a group, it inherits none of that group from `frr: lxd:`. */
-const alternatives = [
+/** If a router sets one key of a group, it inherits no key of that group from `sources.frr.lxd`. */
+const alternativeKeys = [
   ['ca_file', 'server_certificate', 'server_fingerprint'],
   ['certificate', 'key_file', 'token_file', 'token'],
 ] as const;
 
-/** Returns the LXD access keys of a router. Missing keys are taken from `frr: lxd:`. */
+/** Returns the LXD access keys of a router. Missing keys are taken from `sources.frr.lxd`. */
 export function mergeAccess(defaults: LxdAccess, access: LxdAccess): LxdAccess {
   const merged: LxdAccess = { ...defaults };
-  for (const keys of alternatives)
+  for (const keys of alternativeKeys)
     if (keys.some((key) => access[key] !== undefined)) for (const key of keys) delete merged[key];
   return { ...merged, ...Object.fromEntries(accessEntries(access)) };
 }
 
 export const hasAccessKeys = (access: LxdAccess): boolean => accessEntries(access).length > 0;
 
-/** Configured keys, without project and instance. */
+/** The access keys that are set, with their values. Omits `project` and `instance`. */
 const accessEntries = (access: LxdAccess) =>
   Object.entries(access).filter(([key, value]) => key in lxdAccess && value !== undefined);
 
-const peers = z.array(z.union([z.string().min(1), z.int().positive()])).default([]);
+const peerList = z.array(z.union([z.string().min(1), z.int().positive()])).default([]);
 
 export const frrConfig = z
   .strictObject({
@@ -106,9 +106,9 @@ export const frrConfig = z
       .describe('The routers, each with one type of access: lxd, sockets or ssh.'),
     roles: z
       .strictObject({
-        transit: peers.describe('Providers: AS numbers, peer groups, or names of peers.'),
-        host: peers.describe('Servers of the cluster, in the same format.'),
-        internal: peers.describe('Other routers, in the same format. Peers in the same AS are internal by default.'),
+        transit: peerList.describe('Providers: AS numbers, peer groups, or names of peers.'),
+        host: peerList.describe('Servers of the cluster, in the same format.'),
+        internal: peerList.describe('Other routers, in the same format. Peers in the same AS are internal by default.'),
       })
       .prefault({})
       .describe('Roles of peers. Unlisted peers have the role `internal` in the AS of the router, otherwise `other`.'),
@@ -152,7 +152,7 @@ export const frrConfig = z
     },
   });
 
-/** Includes `collectors`, a key that every source has, because the collector `bgp` reads it. */
+/** Adds the key `collectors`, which all sources have, because the collector `bgp` checks if `neighbors` is disabled. */
 export type FrrConfig = z.output<typeof frrConfig> & {
   readonly collectors: { readonly neighbors?: boolean | undefined };
 };

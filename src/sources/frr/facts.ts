@@ -17,14 +17,14 @@ export interface FrrFacts {
   readonly rolesComplete: boolean;
   /** Families that were ever negotiated: `default 192.0.2.1 ipv4/unicast`. Includes those in the state file. */
   readonly exchangedFamilies: Set<string>;
-  /** Peers that a listen range has created since the start of rackwatch, except providers: `default 192.0.2.9`. */
+  /** Peers from a `bgp listen range` seen since rackwatch started, except transit providers: `default 192.0.2.9`. */
   readonly dynamicPeers: ReadonlySet<string>;
   readonly bfdSessions: readonly FrrBfdSession[];
   readonly vrrp: readonly FrrVirtualRouter[];
   /** Whether all VRRP data were readable. */
   readonly vrrpComplete: boolean;
   /** VRF and name of each interface with a full OSPF adjacency: `default eth1`. */
-  readonly ospfAdjacent: readonly string[];
+  readonly ospfAdjacentInterfaces: readonly string[];
   readonly routes: FrrRoutes;
 }
 
@@ -32,7 +32,7 @@ export type PeerRole = 'transit' | 'host' | 'internal' | 'other';
 
 export interface FrrPeer {
   readonly vrf: string;
-  /** Address, or interface of an unnumbered session. */
+  /** Address of the peer, or the interface name for an unnumbered session. */
   readonly name: string;
   readonly remoteAs: number;
   readonly role: PeerRole;
@@ -44,9 +44,9 @@ export interface FrrPeer {
   readonly adminDown: boolean;
   /** Whether the router closed the session because of its prefix limit. */
   readonly limitHit: boolean;
-  /** Whether it was created by a listen range. */
+  /** Whether the peer was created by a `bgp listen range`. */
   readonly dynamic: boolean;
-  /** Expected address families, and whether each is established and negotiated. */
+  /** Whether each expected unicast family is established and negotiated. See `findExpectedFamilies`. */
   readonly families: Readonly<Partial<Record<Afi, boolean>>>;
   /** The same for families other than IPv4 and IPv6 unicast, by name: `l2vpn/evpn`. */
   readonly otherFamilies: Readonly<Record<string, boolean>>;

@@ -18,8 +18,8 @@ export const frr = defineSource<typeof frrConfig, RouterClient, FrrFacts>({
   name: 'frr',
   profile: {
     title: 'router',
-    healthy: { routing: 'All routing sessions are established.' },
-    silenceAlert: () => 'FrrRouterSilent',
+    healthyTexts: { routing: 'All routing sessions are established.' },
+    unreachableAlert: () => 'FrrRouterSilent',
     dashboards: { router: 'rackwatch-routing', 'virtual-router': 'rackwatch-routing', session: 'rackwatch-routing' },
   },
   configSchema: frrConfig,

@@ -6,7 +6,7 @@ export interface ProposedAs {
   readonly because: 'announces a default route' | 'is a public AS' | 'is a private AS';
 }
 
-/** Values for `roles` in the configuration: `transit` are providers, `host` are servers of the cluster. */
+/** Values for the setting `roles`. `transit` lists providers, and `host` lists servers of the cluster. */
 export interface ProposedRoles {
   readonly transit: readonly ProposedAs[];
   readonly host: readonly ProposedAs[];
@@ -14,7 +14,7 @@ export interface ProposedRoles {
 
 export const defaultRoutes = ['0.0.0.0/0', '::/0'];
 
-/** RFC 6996. */
+/** Private AS numbers are defined in RFC 6996. */
 const isPrivate = (as: number): boolean => (as >= 64512 && as <= 65534) || (as >= 4_200_000_000 && as <= 4_294_967_294);
 
 /**
@@ -50,7 +50,7 @@ function findDefaultRoutePeers(routes: FrrFacts['routes'] | undefined): Readonly
   return new Set(paths.filter(({ internal, valid }) => valid && !internal).map(({ peer }) => peer));
 }
 
-/** `transit: [64500] may be right: AS 64500 announces a default route`. */
+/** Returns a text such as `transit: [64500] may be right: AS 64500 announces a default route`. */
 export const describeProposal = (role: string, proposed: readonly ProposedAs[]): string =>
   `${role}: [${proposed.map(({ as }) => as).join(', ')}] may be right: ${proposed.map(describeAs).join(', ')}`;
 

@@ -1,28 +1,28 @@
 import { z } from 'zod';
-import { checkAccess, identityKeys, passwordKeys, serverKeys } from '../../config/http-access.ts';
+import { checkAccess, identityKeys, passwordKeys, serverTrustKeys } from '../../config/http-access.ts';
 import {
-  accessExample,
   checkServices,
   duplicateNameMessage,
   haveUniqueNames,
   instanceKeys,
+  lxdAccessExample,
   serviceKeys,
 } from '../../config/services.ts';
 
-const path = z.string().regex(/^\//, 'not an absolute path');
+const absolutePath = z.string().regex(/^\//, 'not an absolute path');
 
 /** Default paths in Debian. */
 export const defaultSockets = { socket: '/run/haproxy/admin.sock', master_socket: '/run/haproxy-master.sock' };
 
 /** Keys that are only allowed together with `metrics`. */
-const httpKeys = { ...passwordKeys, ...identityKeys, ...serverKeys };
+const httpKeys = { ...passwordKeys, ...identityKeys, ...serverTrustKeys };
 
 /** A load balancer, which is read from local sockets, a `stats socket` with a TCP port, or a metrics URL. */
-const balancer = z
+const balancerSchema = z
   .strictObject({
     ...serviceKeys,
-    socket: path.optional().describe(`\`stats socket\` on this host; default \`${defaultSockets.socket}\`.`),
-    master_socket: path
+    socket: absolutePath.optional().describe(`\`stats socket\` on this host; default \`${defaultSockets.socket}\`.`),
+    master_socket: absolutePath
       .optional()
       .describe(`Socket of the master process (-S) on this host; default \`${defaultSockets.master_socket}\`.`),
     address: z
@@ -44,14 +44,14 @@ const balancer = z
 export const haproxyConfig = z
   .strictObject({
     ...instanceKeys,
-    socket: path
+    socket: absolutePath
       .default(defaultSockets.socket)
       .describe('`stats socket` of haproxy.cfg. `level operator` or `admin` also provides the addresses of servers.'),
-    master_socket: path
+    master_socket: absolutePath
       .default(defaultSockets.master_socket)
       .describe('Socket of the master process (-S), which reports failed reloads and old workers. Optional.'),
     servers: z
-      .array(balancer)
+      .array(balancerSchema)
       .refine(haveUniqueNames, duplicateNameMessage)
       .prefault([])
       .describe('Load balancers that are not discovered.'),
@@ -60,7 +60,7 @@ export const haproxyConfig = z
   .meta({
     description: 'HAProxy: frontends, backends and their servers, on every load balancer.',
     example: {
-      lxd: accessExample,
+      lxd: lxdAccessExample,
       instances: [{ project: 'web', name: 'haproxy*' }],
     },
   });
@@ -68,17 +68,17 @@ export const haproxyConfig = z
 /** Only one type of access is allowed: local sockets, a TCP port or a metrics URL. */
 function checkAccessType(server: Readonly<Record<string, unknown>>, context: z.core.$RefinementCtx): void {
   const addIssue = (key: string, message: string) => context.addIssue({ code: 'custom', path: [key], message });
-  const types = [
+  const keysByAccessType = [
     ['socket', 'master_socket'],
     ['address', 'port'],
     ['metrics', ...Object.keys(httpKeys)],
   ];
   // The first configured key of each type. It is one of `httpKeys` only if `metrics` is missing.
-  const [first, second] = types.flatMap((keys) => keys.find((key) => server[key] !== undefined) ?? []);
+  const [first, second] = keysByAccessType.flatMap((keys) => keys.find((key) => server[key] !== undefined) ?? []);
   if (first !== undefined && second !== undefined) addIssue(second, `${first} and ${second} are mutually exclusive`);
   else if (first !== undefined && first in httpKeys) addIssue(first, `${first} needs metrics`);
   else if ((server['address'] === undefined) !== (server['port'] === undefined))
     addIssue(first ?? '', 'address and port must be set together');
 }
 
-export type BalancerConfig = z.output<typeof balancer>;
+export type BalancerConfig = z.output<typeof balancerSchema>;

@@ -1,18 +1,18 @@
 import { codeOf, describeError } from '../../engine/errors.ts';
-import { notMetrics, requireOk } from '../../protocols/ceph/manager/cause.ts';
+import { notMetricsError, requireOk } from '../../protocols/ceph/manager/cause.ts';
 import { HttpTextClient, type HttpTextOptions } from '../../protocols/ceph/manager/http-text.ts';
 import type { ControlChannel, Reply } from '../../protocols/control/channel.ts';
 import { withTimeout } from '../../protocols/with-timeout.ts';
 import { isMetricsText, usedFamilies } from './metrics-text.ts';
 
-/** HAProxy needs 30 ms for a thousand servers. */
+/** Leaves a wide margin: HAProxy responds in 30 ms with a thousand servers. */
 const TIMEOUT_MS = 5000;
 const MAX_BYTES = 16 * 2 ** 20;
 
 /** Excludes listeners and stick tables. HAProxy before 3.0 ignores the parameter `metrics`, which selects families. */
 const QUERY = `scope=global&scope=frontend&scope=backend&scope=server&metrics=${[...usedFamilies].join()}`;
 
-/** HAProxy's built-in Prometheus exporter. */
+/** Client for HAProxy's built-in Prometheus exporter. */
 export class HaproxyEndpoint implements ControlChannel {
   readonly #url: string;
   readonly #client: HttpTextClient;
@@ -27,7 +27,7 @@ export class HaproxyEndpoint implements ControlChannel {
       const response = await this.#client.fetch(this.#url, withTimeout(signal, TIMEOUT_MS));
       requireOk(response);
       const text = response.body.toString('utf8');
-      if (!isMetricsText(text)) throw notMetrics(response.body, 'HAProxy');
+      if (!isMetricsText(text)) throw notMetricsError(response.body, 'HAProxy');
       return { text };
     } catch (error) {
       if (signal.aborted || !['connect', 'timeout'].includes(codeOf(error))) throw error;

@@ -1,9 +1,9 @@
-import type { SearchFacts, Service } from '../../config/services.ts';
+import type { DiscoveryFacts, Service } from '../../config/services.ts';
 import { defineFacts } from '../../engine/insight.ts';
 
-export interface HaproxyFacts extends SearchFacts {
+export interface HaproxyFacts extends DiscoveryFacts {
   readonly service: Service;
-  /** Whether its socket answered in this cycle. */
+  /** Whether HAProxy responded in this cycle. */
   readonly answers: boolean;
   readonly servers: readonly BackendServer[];
   /** Frontends with their sessions. The one without a name is the whole process. */
@@ -27,15 +27,15 @@ export interface Frontend {
 export interface BackendServer {
   readonly backend: string;
   readonly name: string;
-  /** Without port; empty if HAProxy does not report it. */
+  /** IP address without the port; empty if HAProxy does not report it. */
   readonly address: string;
   readonly port?: number;
   /** Whether it receives requests, or would receive them as a backup. */
   readonly isUp: boolean;
   /** Whether an operator or the server's agent has set it to maintenance or drained it. */
   readonly isAdminDown?: boolean;
-  /** Whether its agent check fails, so that weight and state are the last ones that the agent returned. */
-  readonly isAgentSilent?: boolean;
+  /** If true, the server keeps the weight and state that its agent last returned. */
+  readonly isAgentCheckFailing?: boolean;
 }
 
 export const haproxyFacts = defineFacts<HaproxyFacts>('haproxy');

@@ -13,7 +13,7 @@ interface ColumnFamily {
 
 export const processGauge = (name: string, help: string) => gauge(name, { help, labels: serviceLabels });
 
-/** Values of `show info` with the names of HAProxy's exporter. */
+/** Maps keys of `show info` to metrics, which are named as in HAProxy's exporter. */
 export const processFamilies = [
   { key: 'CurrConns', metric: processGauge('haproxy_process_current_connections', 'Open connections.') },
   {
@@ -25,17 +25,17 @@ export const processFamilies = [
   },
 ];
 
-const MILLISECOND = 0.001;
+const MS_TO_SECONDS = 0.001;
 
-const family =
+const familyFactory =
   (kind: 'frontend' | 'backend') =>
   (name: string, column: string, help: string, factor = 1): ColumnFamily => {
     const type = name.endsWith('_total') ? 'counter' : 'gauge';
     const metric = { name: `haproxy_${kind}_${name}`, type, help, labels: [...serviceLabels, 'proxy'] } as const;
     return { metric, kind, column, factor };
   };
-const frontend = family('frontend');
-const backend = family('backend');
+const frontend = familyFactory('frontend');
+const backend = familyFactory('backend');
 
 export const columnFamilies: readonly ColumnFamily[] = [
   frontend('current_sessions', 'scur', 'Current sessions of the frontend.'),
@@ -54,8 +54,8 @@ export const columnFamilies: readonly ColumnFamily[] = [
   backend('backup_servers', 'bck', 'Backup servers that are available.'),
   backend('connection_errors_total', 'econ', 'Failed connections to servers.'),
   backend('response_errors_total', 'eresp', 'Invalid or aborted responses of servers.'),
-  backend('queue_time_average_seconds', 'qtime', 'Mean queue time of the last 1,024 requests.', MILLISECOND),
-  backend('response_time_average_seconds', 'rtime', 'Mean response time of the last 1,024 requests.', MILLISECOND),
+  backend('queue_time_average_seconds', 'qtime', 'Mean queue time of the last 1,024 requests.', MS_TO_SECONDS),
+  backend('response_time_average_seconds', 'rtime', 'Mean response time of the last 1,024 requests.', MS_TO_SECONDS),
 ];
 
 export const responseCodes = ['1xx', '2xx', '3xx', '4xx', '5xx', 'other'] as const;

@@ -18,17 +18,17 @@ export const haproxy = defineSource<typeof haproxyConfig, ServiceClient | Servic
   name: 'haproxy',
   profile: {
     title: 'HAProxy',
-    healthy: { services: 'All load balancers are working.' },
-    silenceAlert: () => 'HaproxyDown',
+    healthyTexts: { services: 'All load balancers are working.' },
+    unreachableAlert: () => 'HaproxyDown',
     dashboards: { balancer: 'rackwatch-haproxy', backend: 'rackwatch-haproxy' },
   },
   configSchema: haproxyConfig,
   defaults: { min_age: '15s' },
   open(config) {
-    const configured = config.servers.map((server) => ({ service: serviceOf(server), channel: openChannel(server) }));
+    const balancers = config.servers.map((server) => ({ service: serviceOf(server), channel: openChannel(server) }));
     return openServices(
       config,
-      configured,
+      balancers,
       haproxyProgram({ socket: config.socket, masterSocket: config.master_socket }),
     );
   },

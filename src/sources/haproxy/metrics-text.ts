@@ -3,11 +3,11 @@ import { parseSamples, type Samples } from '../../protocols/ceph/manager/samples
 import type { HaproxyRow, HaproxyStatus } from '../../protocols/control/haproxy-status.ts';
 import { columnFamilies, processFamilies } from './families.ts';
 
-/** Column of `show stat` that corresponds to a family. */
+/** Column of `show stat` that corresponds to a metric family. */
 type Column = Pick<(typeof columnFamilies)[number], 'kind' | 'column' | 'factor'>;
 
 const STATUS = 'status';
-const columns: ReadonlyMap<string, Column> = new Map<string, Column>([
+const columnsByFamily: ReadonlyMap<string, Column> = new Map<string, Column>([
   ...columnFamilies.map((family) => [family.metric.name, family] as const),
   ...(['frontend', 'backend', 'server'] as const).map(
     (kind) => [`haproxy_${kind}_status`, { kind, column: STATUS, factor: 1 }] as const,
@@ -16,15 +16,15 @@ const columns: ReadonlyMap<string, Column> = new Map<string, Column>([
   ['haproxy_frontend_http_responses_total', { kind: 'frontend', column: 'hrsp_', factor: 1 }],
 ]);
 
-const VERSION = 'haproxy_process_build_info';
-const processValues: readonly (readonly [key: string, family: string])[] = [
+const BUILD_INFO_FAMILY = 'haproxy_process_build_info';
+const infoKeysAndFamilies: readonly (readonly [key: string, family: string])[] = [
   ['Start_time_sec', 'haproxy_process_start_time_seconds'],
   ...processFamilies.map(({ key, metric }) => [key, metric.name] as const),
 ];
 
 export const usedFamilies: ReadonlySet<string> = new Set([
-  ...[VERSION, ...processValues.map(([, family]) => family)],
-  ...columns.keys(),
+  ...[BUILD_INFO_FAMILY, ...infoKeysAndFamilies.map(([, family]) => family)],
+  ...columnsByFamily.keys(),
 ]);
 
 /** Whether a text contains HAProxy's metrics instead of a response of its socket. */
@@ -37,7 +37,7 @@ export const isMetricsText = (text: string): boolean => /^# (HELP|TYPE) haproxy_
 export async function readMetricsText(text: string): Promise<HaproxyStatus> {
   const samples = await parseSamples(Buffer.from(text), (family) => usedFamilies.has(family));
   const rows = new Map<string, ParsedRow>();
-  for (const [family, { column, factor, kind }] of columns)
+  for (const [family, { column, factor, kind }] of columnsByFamily)
     for (const { labels, value } of samples.get(family) ?? []) {
       const { code = '', proxy = '', server = '', state } = labels;
       const key = JSON.stringify([kind, proxy, server]);
@@ -59,14 +59,14 @@ const toRow = ({ kind, name, numbers, proxy, status }: ParsedRow): HaproxyRow =>
   kind,
   name,
   proxy,
-  /** These metrics report disabled frontends as UP, so only DOWN is reliable. */
+  /** HAProxy's exporter reports disabled frontends as UP, so only DOWN is reliable. */
   text: (column) => (column !== STATUS || (kind === 'frontend' && status === 'UP') ? '' : status),
   number: (column) => (Number.isNaN(numbers.get(column)) ? undefined : numbers.get(column)),
 });
 
 function readInfo(samples: Samples): ReadonlyMap<string, string> {
-  const version = samples.get(VERSION)?.[0]?.labels['version'] ?? '';
-  const values = processValues.flatMap(([key, family]) => {
+  const version = samples.get(BUILD_INFO_FAMILY)?.[0]?.labels['version'] ?? '';
+  const values = infoKeysAndFamilies.flatMap(([key, family]) => {
     const value = samples.get(family)?.[0]?.value;
     return value === undefined || Number.isNaN(value) ? [] : [[key, String(value)] as const];
   });

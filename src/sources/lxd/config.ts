@@ -64,7 +64,7 @@ export const serverConfig = (server: ServerName) =>
     })
     .meta({
       description: `${serverTitles[server]}: the cluster, its instances, storage pools, projects and the hosts’ links.`,
-      // The example configuration only contains one type of server.
+      // Incus has no example, because the generated example configuration cannot contain both `lxd` and `incus`.
       ...(server === 'lxd' ? { example } : {}),
     });
 

@@ -3,18 +3,18 @@ import type { MemberJournal, RecentEvent } from '../../protocols/lxd/events/jour
 import type { Maintenance } from '../../protocols/lxd/maintenance.ts';
 import type { LimitFacts } from './limit-facts.ts';
 
-/** Facts of LXD or Incus, in the terms of LXD. Sizes are in bytes, and times in seconds since the epoch. */
+/** Facts of LXD or Incus; "LXD" stands for both. Sizes are in bytes, and times in seconds since the epoch. */
 export interface LxdFacts extends LimitFacts {
   readonly clustered: boolean;
   readonly serverVersion: string;
   /** `cluster.healing_threshold`; 0 if healing is disabled, missing if the configuration is unreadable. */
   readonly healingAfterSeconds: number;
   readonly members: readonly MemberFacts[];
-  /** Whether members have the states `evacuating` and `restoring` (extension cluster_evacuating_restoring). */
+  /** Whether the server reports `evacuating` and `restoring` (API extension cluster_evacuating_restoring). */
   readonly statesShowMaintenance: boolean;
-  /** Running evacuations and restores. */
+  /** Evacuations and restores that are in progress. */
   readonly maintenance: readonly MaintenanceFacts[];
-  /** Observed history of the members, which is lost when rackwatch restarts. */
+  /** History of each member since rackwatch started. */
   readonly histories: readonly HistoryFacts[];
   /** Latest events of members and instances, newest first. Their times are in milliseconds. */
   readonly recentEvents: readonly RecentEvent[];
@@ -27,32 +27,32 @@ export interface LxdFacts extends LimitFacts {
   /** Instances that stopped by themselves. Only known if rackwatch received the event. */
   readonly endedInstances: readonly EndedInstanceFacts[];
   readonly instances: readonly InstanceFacts[];
-  /** Set if instances are missing, because they are unreadable or the client may only see some projects. */
+  /** Set if `instances` is incomplete, because some are unreadable or the client is restricted to some projects. */
   readonly instancesPartial: true;
   /**
    * Memory usage including caches, in the order of `instances`; undefined for stopped instances. It is a separate fact,
    * because it changes more often than `instances`.
    */
   readonly memoryUsedBytes: readonly (number | undefined)[];
-  /** Memory usage of a member's running instances without page cache, from the target of the member. */
+  /** Memory usage of a member's running instances, excluding the page cache. Only on member targets. */
   readonly memoryWithoutCache: readonly MemoryFacts[];
   readonly projects: readonly ProjectFacts[];
   readonly placementGroups: readonly PlacementGroupFacts[];
   /** Whether `instances.placement.scriptlet` chooses the members of instances. */
   readonly placementScriptlet: true;
   readonly pools: readonly StoragePoolFacts[];
-  /** Unreadable storage pools, from the target of the member, or of the cluster for shared pools. */
+  /** Unreadable storage pools: local pools on member targets, shared pools on the target `cluster`. */
   readonly failedPools: readonly FailedPoolFacts[];
   readonly networks: readonly NetworkFacts[];
-  /** Peerings between OVN networks: created, pending, errored. */
+  /** Peerings between OVN networks, in the state created, pending or errored. */
   readonly networkPeers: readonly NetworkPeerFacts[];
-  /** From the target of the member. */
+  /** Only on member targets. */
   readonly host: HostFacts;
-  /** From the target of the member; missing on LXD 5.0. */
+  /** Only on member targets. LXD 5.0 does not report it. */
   readonly boot: BootFacts;
-  /** From the target of the member. */
+  /** Only on member targets. */
   readonly links: readonly LinkFacts[];
-  /** Names of all ports, bonds, VLANs and networks of a member, from its target. */
+  /** Names of all ports, bonds, VLANs and networks of a member. Only on member targets. */
   readonly devices: readonly string[];
   /** Whether `links` has every link that the configuration selects; false if one was unreadable. */
   readonly linksComplete: boolean;
@@ -66,8 +66,8 @@ export interface MemberFacts {
   readonly architecture?: string;
   readonly groups?: readonly string[];
   /**
-   * `scheduler.instance`: the member gets no instances automatically, or only those of its groups. Absent if it gets
-   * all.
+   * `scheduler.instance`. With `manual`, LXD never chooses the member for an instance. With `group`, it only does so
+   * if the instance targets one of the member's cluster groups. Absent for the default, `all`.
    */
   readonly scheduling?: 'manual' | 'group';
 }
@@ -82,7 +82,7 @@ export interface HistoryFacts extends MemberJournal {
 
 export interface OutageFacts {
   readonly member: string;
-  /** First missed heartbeat. Outages with less than a day between them count as one. */
+  /** Time of the first missed heartbeat. Outages with less than a day between them count as one. */
   readonly since: number;
 }
 
@@ -93,11 +93,11 @@ export interface EndedInstanceFacts {
 }
 
 export interface PastOutageFacts extends OutageFacts {
-  /** Last missed heartbeat. */
+  /** Time of the last missed heartbeat. */
   readonly until: number;
 }
 
-/** `evacuating` and `restoring` require Incus 6.20. On other servers, only operations show these phases. */
+/** `evacuating` and `restoring` require Incus 6.20. Other servers only show them as running operations. */
 export type MemberStatus = 'online' | 'offline' | 'evacuated' | 'evacuating' | 'restoring' | 'blocked';
 
 export interface ProjectFacts {
@@ -124,7 +124,7 @@ export interface StoragePoolFacts {
   readonly cephPool?: string;
   /** Custom volumes; only for the driver ceph. */
   readonly volumes?: readonly { readonly project: string; readonly name: string }[];
-  /** Whether all members share its data. */
+  /** Whether all members access the same data, as with Ceph. */
   readonly shared: boolean;
 }
 
@@ -134,7 +134,7 @@ export interface FailedPoolFacts {
   readonly member?: string;
 }
 
-/** A managed network. Addresses are as configured, so subnets include the host part: 10.100.0.1/24. */
+/** A managed network. Subnets include the host part, as in the configuration of LXD: 10.100.0.1/24. */
 export interface NetworkFacts {
   readonly project: string;
   readonly name: string;
@@ -205,11 +205,11 @@ export interface InstanceFacts {
   readonly member: string;
   /** In lower case: running, stopped, frozen, error (it is broken, or its member is offline), … */
   readonly state: string;
-  /** Set if the member of the instance does not answer: LXD then returns the name, but not the configuration. */
+  /** Set if LXD returned the instance without its configuration, because the instance's member does not answer. */
   readonly configUnknown?: true;
-  /** Last start on any member. */
+  /** Time at which the instance was last started, on any member. */
   readonly lastUsedAt?: number;
-  /** LXD does not start it because of `security.protection.start`, or because its project is a standby replica. */
+  /** Set if LXD refuses to start it: it has `security.protection.start`, or its project is a standby replica. */
   readonly startProtected?: true;
   readonly architecture?: string;
   /** Cluster group in which it was created. */
@@ -219,7 +219,7 @@ export interface InstanceFacts {
   readonly uuid?: string;
   readonly memoryLimitBytes?: number;
   readonly cpuLimit?: number;
-  /** `boot.autostart`; absent means "as before the host was shut down". */
+  /** `boot.autostart`; if absent, LXD restores the state from before the shutdown of the host. */
   readonly autostart?: boolean;
   /** `boot.autorestart` of Incus: the server restarts the instance if it stops by itself, up to ten times. */
   readonly autorestart?: true;
@@ -241,7 +241,7 @@ export interface InstanceFacts {
 export interface MemoryFacts {
   readonly project: string;
   readonly name: string;
-  /** Without page cache. */
+  /** Excluding the page cache. */
   readonly bytes: number;
 }
 
@@ -264,6 +264,7 @@ export interface LinkFacts {
   readonly addresses?: readonly string[];
   /** Physical ports: the ports of a bond, the ports of a VLAN's parent, or else the device itself. */
   readonly ports: readonly HostPortFacts[];
+  /** Number of ports in the bond. */
   readonly bondLegs?: number;
   readonly bondLegsUp?: number;
 }
@@ -279,6 +280,6 @@ export const lxdFacts = defineFacts<LxdFacts>('lxd', 'incus');
 
 type KnownFacts<T> = { readonly [K in keyof T]?: Exclude<T[K], undefined> };
 
-/** Omits unknown facts, because the types of facts do not allow undefined. */
+/** Omits properties whose value is undefined, which the types of facts do not allow. */
 export const knownFacts = <const T extends object>(facts: T): KnownFacts<T> =>
   Object.fromEntries(Object.entries(facts).filter(([, value]) => value !== undefined)) as KnownFacts<T>;

@@ -4,7 +4,7 @@ import { SourceError } from '../../engine/errors.ts';
 import type { Emit, Metric } from '../../engine/metric.ts';
 import {
   type Collector,
-  type Discovered,
+  type DiscoveredAddress,
   defineSource,
   type OpenSource,
   type TargetSpec,
@@ -43,10 +43,10 @@ function describeSampleFaults({ sampleFaults: { impossible, refused, trimmed } }
 }
 
 /**
- * Recommends fewer permissions if the identity can change everything. LXD only shows the server configuration to such
- * identities. Incus also shows it to viewers, but its warnings only to administrators.
+ * Recommends fewer permissions if rackwatch is an administrator, that is, if it can read both the server configuration
+ * and the warnings. LXD restricts the configuration to administrators, and Incus restricts the warnings.
  */
-async function adviseOnRights(
+async function adviseOnPermissions(
   client: LxdCluster,
   { api_extensions: extensions, config }: ServerInfo,
   signal: AbortSignal,
@@ -59,10 +59,10 @@ async function adviseOnRights(
 }
 
 const profile: Omit<SourceProfile, 'title'> = {
-  healthy: { members: 'All members are online.', instances: 'All expected instances are running.' },
-  // The target of a member belongs to no part, because the target `cluster` reports the state of members.
+  healthyTexts: { members: 'All members are online.', instances: 'All expected instances are running.' },
+  // Member targets affect no part of the verdict, because the target `cluster` reports the state of the members.
   partsOf: (target) => (target === 'cluster' ? ['members', 'instances'] : target === 'instances' ? ['instances'] : []),
-  silenceAlert: (target) => (target === 'cluster' || target === 'instances' ? 'ClusterSilent' : 'MemberSilent'),
+  unreachableAlert: (target) => (target === 'cluster' || target === 'instances' ? 'ClusterSilent' : 'MemberSilent'),
   dashboards: {
     server: 'rackwatch-server',
     voter: 'rackwatch-instances',
@@ -104,9 +104,9 @@ const defineServerSource = (server: ServerName, conflictsWith: ServerName) =>
       return {
         version: info.environment?.server_version,
         clockOffsetSeconds,
-        unreached: (await cluster?.tryEndpoints(signal)) ?? [],
+        unreached: (await cluster?.probeEndpoints(signal)) ?? [],
         advice: [
-          ...(cluster ? await adviseOnRights(cluster, info, signal) : []),
+          ...(cluster ? await adviseOnPermissions(cluster, info, signal) : []),
           ...('sampleFaults' in client ? describeSampleFaults(client) : []),
         ],
       };
@@ -150,20 +150,20 @@ function open(config: LxdConfig, server: ServerName): OpenSource<LxdCluster | Lx
     },
     maxBodyBytes: config.max_body_bytes,
   });
-  const shared: readonly TargetSpec<LxdCluster>[] = [
+  const clusterTargets: readonly TargetSpec<LxdCluster>[] = [
     { name: 'cluster', scope: 'cluster', client: cluster },
     { name: 'instances', scope: 'instances', client: cluster },
   ];
   const specs = new WeakMap<LxdMember, TargetSpec<LxdMember>>();
   return {
-    targets: () => [...shared, ...cluster.members.map((member) => specOf(member, specs))],
+    targets: () => [...clusterTargets, ...cluster.members.map((member) => specOf(member, specs))],
     discover: () => addressesOf(cluster.members),
     close: () => cluster.close(),
   };
 }
 
 /** Hosts of the members. Members that are read through a unix socket have no address. */
-function addressesOf(members: readonly LxdMember[]): readonly Discovered[] {
+function addressesOf(members: readonly LxdMember[]): readonly DiscoveredAddress[] {
   if (members.length === 0) throw new SourceError('unavailable', 'the members of the cluster are not known yet');
   return members.flatMap(({ name: member, url }) =>
     url.startsWith('https://') ? [{ member, address: new URL(url).hostname }] : [],

@@ -3,7 +3,7 @@ export interface LimitFacts {
   /** Only pools that report their size. */
   readonly poolUse: readonly PoolUseFacts[];
   readonly projectUse: readonly ProjectUseFacts[];
-  /** For each project, when the newest image with `auto_update` was stored. */
+  /** Upload time of the newest image with `auto_update` in each project. */
   readonly imageUpdates: readonly { readonly project: string; readonly at: number }[];
   readonly certificates: readonly CertificateFacts[];
   /** Oldest running operation of each type. */
@@ -14,9 +14,9 @@ export interface LimitFacts {
   readonly snapshotDeadlines: readonly SnapshotDeadlineFacts[];
   /** File systems of a member's running instances, from its `/1.0/metrics`. */
   readonly filesystems: readonly FilesystemFacts[];
-  /** Disk devices of containers with a quota. */
+  /** Container disk devices that have a quota. */
   readonly disks: readonly FilesystemFacts[];
-  /** Clock of a member minus that of rackwatch. */
+  /** Offset of a member's clock; positive if it is ahead of the clock of rackwatch. */
   readonly clock: { readonly member: string; readonly offsetSeconds: number };
 }
 
@@ -32,12 +32,12 @@ export interface PoolUseFacts {
 export interface ProjectUseFacts {
   readonly project: string;
   readonly resource: string;
-  /** Share of the limit. */
+  /** Usage of the resource divided by the project's limit. */
   readonly usedRatio: number;
 }
 
 export interface CertificateFacts {
-  /** `cluster`, `own`, `client`, `metrics`, `server`, `identity`. */
+  /** `cluster`, `own` (the client certificate of rackwatch), `client`, `metrics`, `server` or `identity`. */
   readonly kind: string;
   readonly name: string;
   readonly fingerprint: string;
@@ -59,6 +59,6 @@ export interface FilesystemFacts {
   readonly name: string;
   readonly mountOrDevice: string;
   readonly usedRatio: number;
-  /** Whether the size is that of the whole storage pool. */
+  /** Whether the file system reports the size of the whole storage pool as its own size. */
   readonly hasPoolSize?: boolean;
 }

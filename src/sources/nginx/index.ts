@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { checkAccess, identityKeys, loadHttpOptions, passwordKeys, serverKeys } from '../../config/http-access.ts';
+import { checkAccess, identityKeys, loadHttpOptions, passwordKeys, serverTrustKeys } from '../../config/http-access.ts';
 import {
   duplicateNameMessage,
   haveUniqueNames,
@@ -26,7 +26,7 @@ const nginxConfig = z
               .describe('URL of `stub_status`: `http://10.0.0.8/stub_status`.'),
             ...passwordKeys,
             ...identityKeys,
-            ...serverKeys,
+            ...serverTrustKeys,
           })
           .superRefine(checkAccess),
       )
@@ -52,7 +52,7 @@ const family = (name: string, type: MetricType, help: string): Metric<(typeof se
   labels: serviceLabels,
 });
 
-/** In the order of the numbers in the response, with the names of nginx-prometheus-exporter. */
+/** The order is that of the numbers in the response. The names are the same as in nginx-prometheus-exporter. */
 const families = [
   family('connections_active', 'gauge', 'Open connections, including idle ones.'),
   family('connections_accepted', 'counter', 'Accepted connections.'),
@@ -85,8 +85,8 @@ export const nginx = defineSource<typeof nginxConfig, NginxClient, object>({
   name: 'nginx',
   profile: {
     title: 'nginx',
-    healthy: { services: 'All web servers answer.' },
-    silenceAlert: () => 'TargetSilent',
+    healthyTexts: { services: 'All web servers answer.' },
+    unreachableAlert: () => 'TargetSilent',
     dashboards: {},
   },
   configSchema: nginxConfig,

@@ -1,7 +1,7 @@
-import type { SearchFacts, Service } from '../../config/services.ts';
+import type { DiscoveryFacts, Service } from '../../config/services.ts';
 import { defineFacts } from '../../engine/insight.ts';
 
-export interface NsdFacts extends SearchFacts {
+export interface NsdFacts extends DiscoveryFacts {
   readonly service: Service;
   /** Whether NSD's control channel answered in this cycle. */
   readonly answers: boolean;

@@ -1,6 +1,6 @@
 import {
+  createServiceClient,
   instancesCollector,
-  listedService,
   openServices,
   remoteControlConfig,
   type ServiceClient,
@@ -19,18 +19,18 @@ export const nsd = defineSource<typeof nsdConfig, ServiceClient | ServiceDiscove
   name: 'nsd',
   profile: {
     title: 'NSD',
-    healthy: { services: 'All name servers are working.' },
-    silenceAlert: () => 'NsdDown',
+    healthyTexts: { services: 'All name servers are working.' },
+    unreachableAlert: () => 'NsdDown',
     dashboards: { 'name-server': 'rackwatch-dns' },
   },
   configSchema: nsdConfig,
-  // NSD up to 4.14 logs each command.
+  // Reads only once a minute, because NSD up to 4.14 logs each command.
   defaults: { min_age: '60s', stale_after: '3m' },
   open(config) {
     const control = { commands: COMMANDS.map((command) => `NSDCT1 ${command}`), servername: 'nsd' };
-    const configured = config.servers.map((server) => listedService(server, control));
+    const configuredServers = config.servers.map((server) => createServiceClient(server, control));
     const script = COMMANDS.map((command) => `nsd-control ${command}`).join(' && ');
-    return openServices(config, configured, ['sh', '-c', script]);
+    return openServices(config, configuredServers, ['sh', '-c', script]);
   },
   collectors: [instancesCollector('nsd'), statistics],
 });

@@ -3,13 +3,13 @@
  * or tunnel address differ, so two hosts with the same system-id overwrite each other continuously.
  */
 export class ChassisWriters {
-  /** Latest hosts that have written the row of each chassis. */
+  /** The most recent hosts that wrote the row of each chassis, oldest first. */
   readonly #hosts = new Map<string, readonly string[]>();
 
   /** @param host the host name and tunnel addresses that the row has after an update */
   observe(chassis: string, host: string): void {
     const hosts = this.#hosts.get(chassis) ?? [];
-    if (hosts.at(-1) !== host) this.#hosts.set(chassis, [...hosts, host].slice(-MAX_HOSTS));
+    if (hosts.at(-1) !== host) this.#hosts.set(chassis, [...hosts, host].slice(-MAX_HISTORY_LENGTH));
   }
 
   /**
@@ -24,4 +24,4 @@ export class ChassisWriters {
   }
 }
 
-const MAX_HOSTS = 8;
+const MAX_HISTORY_LENGTH = 8;

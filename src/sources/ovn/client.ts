@@ -4,13 +4,19 @@ import { type ClusterStatus, parseClusterStatus } from '../../protocols/ovsdb/cl
 import { Database, type DatabaseOptions } from '../../protocols/ovsdb/database.ts';
 import type { RowOf, TableSpecs } from '../../protocols/ovsdb/tables.ts';
 import { connect, parseRemote, serverOf, type TlsFiles } from '../../protocols/ovsdb/transport.ts';
-import { ignoreStopped, readStartTime, runUnixctl } from '../../protocols/ovsdb/unixctl.ts';
+import { ignoreStoppedDaemon, readStartTime, runUnixctl } from '../../protocols/ovsdb/unixctl.ts';
 import { ChassisWriters } from './chassis-writers.ts';
 import type { OvnSettings } from './config.ts';
 import type { OvnFacts } from './facts.ts';
 import { GatewayMoves } from './gateway-moves.ts';
 import { type Northbound, northboundTables } from './northbound.ts';
-import { type Learned, learnedTables, type PortBinding, type Southbound, southboundTables } from './southbound.ts';
+import {
+  type LearnedAddresses,
+  learnedTables,
+  type PortBinding,
+  type Southbound,
+  southboundTables,
+} from './southbound.ts';
 
 export interface OvnClientOptions {
   readonly northbound: readonly string[];
@@ -25,27 +31,27 @@ export interface OvnClientOptions {
 const databaseNames = { northbound: 'OVN_Northbound', southbound: 'OVN_Southbound' } as const;
 export type DatabaseName = keyof typeof databaseNames;
 
-/** Model of a server that forwards requests (ovsdb(7), "Relay Service Model"). */
+/** Value of `model` for a server that relays a database (ovsdb(7), "Relay Service Model"). */
 export const RELAY = 'relay';
 
 export type NorthdStatus = NonNullable<Awaited<ReturnType<OvnClient['readNorthdStatus']>>>;
 
 type ChassisRow = RowOf<typeof southboundTables.Chassis>;
 
-interface OpenOptions extends Pick<DatabaseOptions<TableSpecs>, 'avoid' | 'maxLoadingWaitMs'> {
+interface OpenOptions extends Pick<DatabaseOptions<TableSpecs>, 'avoidedServers' | 'maxLoadingWaitMs'> {
   readonly observe?: (table: string, row: object) => void;
 }
 
 export type OvnCollector = Collector<OvnClient, OvnFacts, OvnSettings>;
 
-/** Live replicas of the configured databases. Never writes and never requests a lock. */
+/** Live replicas of the configured databases. The client never writes and never requests a lock. */
 export class OvnClient {
   readonly northbound: Database<typeof northboundTables> | undefined;
   readonly southbound: Database<typeof southboundTables> | undefined;
   readonly #options: OvnClientOptions;
   readonly #gatewayMoves: GatewayMoves;
   readonly #writers = new ChassisWriters();
-  #learned: Database<typeof learnedTables> | undefined;
+  #learnedAddresses: Database<typeof learnedTables> | undefined;
 
   constructor(options: OvnClientOptions) {
     this.#options = options;
@@ -65,12 +71,12 @@ export class OvnClient {
     return databases.filter(([, database]) => database);
   }
 
-  /** Undefined if no northbound server is configured. @throws SourceError as `Database.read` */
+  /** Returns undefined if no northbound server is configured. @throws SourceError from `Database.read` */
   async readNorthbound(signal: AbortSignal): Promise<Northbound | undefined> {
     return this.northbound?.read(signal);
   }
 
-  /** Undefined if no southbound server is configured. @throws SourceError as `Database.read` */
+  /** Returns undefined if no southbound server is configured. @throws SourceError from `Database.read` */
   async readSouthbound(signal: AbortSignal): Promise<Southbound | undefined> {
     return this.southbound?.read(signal);
   }
@@ -79,30 +85,31 @@ export class OvnClient {
    * Addresses that OVN has learned from traffic. There can be hundreds of thousands, so they are read last, over their
    * own connection, and only if a collector needs them.
    */
-  async readLearned(signal: AbortSignal): Promise<Learned | undefined> {
+  async readLearnedAddresses(signal: AbortSignal): Promise<LearnedAddresses | undefined> {
     await this.readSouthbound(signal);
-    // A large response blocks a server for seconds. A blocked leader would cause an election.
+    // A large response blocks a server for seconds. Avoid the server that provides the other tables, and the leader,
+    // because a blocked leader causes an election.
     const avoid = () => [
-      this.southbound?.feedingServer,
+      this.southbound?.upstreamServer,
       this.southbound?.connections.find(({ state }) => state?.leader)?.server,
     ];
-    this.#learned ??= this.#open('southbound', learnedTables, {
-      avoid,
+    this.#learnedAddresses ??= this.#open('southbound', learnedTables, {
+      avoidedServers: avoid,
       // Shorter than for the other tables, because the rest of the scrape has to wait as well.
       maxLoadingWaitMs: this.#options.answerTimeoutMs,
     });
-    return this.#learned?.read(signal);
+    return this.#learnedAddresses?.read(signal);
   }
 
   /** Whether any tables of the database are being read for the first time. */
   isLoading(name: DatabaseName): boolean {
-    const databases = name === 'southbound' ? [this.southbound, this.#learned] : [this.northbound];
+    const databases = name === 'southbound' ? [this.southbound, this.#learnedAddresses] : [this.northbound];
     return databases.some((database) => database?.loadingSince !== undefined);
   }
 
-  /** Latest known row of a chassis by its system-id. */
+  /** Returns the latest known Chassis row with this system-id. */
   async findChassis(name: string, signal: AbortSignal): Promise<ChassisRow | undefined> {
-    await this.southbound?.settle(signal);
+    await this.southbound?.waitUntilReady(signal);
     return [...(this.southbound?.replica.table('Chassis').rows.values() ?? [])].find((row) => row.name === name);
   }
 
@@ -111,17 +118,17 @@ export class OvnClient {
     return this.#gatewayMoves.count(logicalPort);
   }
 
-  /** Hosts that have alternately overwritten the row of a chassis since the last call: they share its system-id. */
+  /** Returns the hosts with the same system-id that have overwritten each other's Chassis row since the last call. */
   takeWriters(chassis: string): readonly string[] {
     return this.#writers.take(chassis);
   }
 
   /** The state of RAFT on this host; undefined without a control socket, and for a standalone database. */
   async readClusterStatus(database: DatabaseName, signal: AbortSignal): Promise<ClusterStatus | undefined> {
-    await this[database]?.settle(signal);
+    await this[database]?.waitUntilReady(signal);
     if (this[database]?.connections.some(({ state }) => state?.model === 'standalone')) return undefined;
     try {
-      const text = await this.#runControl(database, 'cluster/status', [databaseNames[database]], signal);
+      const text = await this.#runCommand(database, 'cluster/status', [databaseNames[database]], signal);
       return text === undefined ? undefined : parseClusterStatus(text);
     } catch (error) {
       // ovsdb-server only has the command for clustered databases.
@@ -134,9 +141,9 @@ export class OvnClient {
   async readNorthdStatus(signal: AbortSignal) {
     const { northd } = this.#options.unixctl;
     if (northd === undefined) return undefined;
-    const run = async (command: string) => (await this.#runControl('northd', command, [], signal))?.trim() ?? '';
+    const run = async (command: string) => (await this.#runCommand('northd', command, [], signal))?.trim() ?? '';
     /** `active`, `standby` or `paused`. */
-    const status = (await run('status').catch(ignoreStopped))?.replace(/^Status: /, '');
+    const status = (await run('status').catch(ignoreStoppedDaemon))?.replace(/^Status: /, '');
     if (status === undefined) return { status: 'silent' };
     const [nbStatus, sbStatus, startMs] = await Promise.all([
       run('nb-connection-status'),
@@ -150,7 +157,7 @@ export class OvnClient {
   close(): void {
     this.northbound?.close();
     this.southbound?.close();
-    this.#learned?.close();
+    this.#learnedAddresses?.close();
   }
 
   #observeChassis({ encaps: uuids, hostname, name }: ChassisRow): void {
@@ -159,7 +166,7 @@ export class OvnClient {
     this.#writers.observe(name, `${hostname} ${[...new Set(addresses)].toSorted().join()}`);
   }
 
-  async #runControl(socket: DatabaseName | 'northd', command: string, args: readonly string[], signal: AbortSignal) {
+  async #runCommand(socket: DatabaseName | 'northd', command: string, args: readonly string[], signal: AbortSignal) {
     const path = this.#options.unixctl[socket];
     const { answerTimeoutMs } = this.#options;
     return path === undefined ? undefined : runUnixctl(path, command, args, { answerTimeoutMs, signal });

@@ -1,18 +1,18 @@
 import { z } from 'zod';
 import { duration } from '../../config/duration.ts';
-import { hasValidPort, invalidPort } from '../../config/port.ts';
+import { hasValidPort, invalidPortMessage } from '../../config/port.ts';
 import type { TargetSettings } from '../../engine/source.ts';
 import { parseRemote, serverOf } from '../../protocols/ovsdb/transport.ts';
 
 /** Name of the single target that reads both the northbound and the southbound database. */
-export const DATABASES = 'ovn';
+export const DATABASES_TARGET = 'ovn';
 
 const invalidRemote = 'not an OVSDB server: ssl:HOST:PORT, tcp:HOST:PORT or unix:/PATH';
 
 const remote = z
   .string()
   .regex(/^(unix:\/.+|(tcp|ssl):(\[[0-9a-fA-F:.%a-z]+\]|[^[\]:\s]+):\d{1,5})$/, { error: invalidRemote, abort: true })
-  .refine(hasValidPort, { error: invalidPort, abort: true })
+  .refine(hasValidPort, { error: invalidPortMessage, abort: true })
   .refine(isRemote, invalidRemote);
 
 function isRemote(address: string): boolean {
@@ -24,7 +24,7 @@ function isRemote(address: string): boolean {
   }
 }
 
-/** Earlier releases accepted `tcp:HOST:PORT` together with `tcp://HOST:PORT`, so such a list must still load. */
+/** Merges `tcp:HOST:PORT` and `tcp://HOST:PORT` instead of rejecting the duplicate, as earlier releases allowed it. */
 const uniqueServers = (list: string[]): string[] =>
   list.filter((address, index) => list.map(serverOf).indexOf(serverOf(address)) === index);
 
@@ -71,7 +71,10 @@ export const ovnConfig = z
     vswitches: z
       .array(vswitch)
       .refine((list) => new Set(list.map(({ member }) => member)).size === list.length, 'a member is listed twice')
-      .refine((list) => list.every(({ member }) => member !== DATABASES), `the name ${DATABASES} is reserved`)
+      .refine(
+        (list) => list.every(({ member }) => member !== DATABASES_TARGET),
+        `the name ${DATABASES_TARGET} is reserved`,
+      )
       .default([])
       .describe('Open vSwitch databases of the members, for tunnels, errors and dropped packets.'),
     answer_timeout: duration()
@@ -117,5 +120,5 @@ export const ovnConfig = z
   });
 
 export type OvnConfig = z.output<typeof ovnConfig>;
-/** Includes the common settings that collectors use. */
+/** The configuration of OVN plus the settings that all sources have. */
 export type OvnSettings = OvnConfig & TargetSettings;

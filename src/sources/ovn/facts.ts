@@ -15,7 +15,7 @@ export interface OvnFacts {
   /** Names such as `lxd-net5`, or `other` for objects that LXD did not create. */
   readonly networks: readonly { readonly network: string }[];
   readonly addressPools: readonly AddressPoolFacts[];
-  /** Instance ports. The same object as in the last cycle if nothing has changed. */
+  /** Instance ports. The array is reused from the last cycle if no port has changed. */
   readonly ports: readonly PortFacts[];
   /** Virtual services (VIP, port and protocol) of load balancers that have health checks or no backends. */
   readonly virtualServices: readonly VirtualServiceFacts[];
@@ -26,9 +26,9 @@ export interface OvnFacts {
   readonly vswitch: VswitchFacts;
   /** BFD sessions between logical routers and their next hops. */
   readonly nextHops: readonly NextHopFacts[];
-  /** Time since which ovn-northd has not processed pending changes, in milliseconds since the epoch. */
-  readonly northdWaitsSinceMs: number;
-  /** Time at which ovn-northd processed the newest configuration, in seconds since the epoch. */
+  /** Time at which ovn-northd was first seen stalled, in milliseconds since the epoch. Absent if it has caught up. */
+  readonly northdStalledSinceMs: number;
+  /** Time at which ovn-northd last wrote a configuration to the southbound database, in seconds since the epoch. */
   readonly newestConfigAtSeconds: number;
   /** Tunnels of each member whose Open vSwitch is monitored. */
   readonly tunnels: readonly TunnelFacts[];
@@ -50,8 +50,8 @@ export interface VswitchFacts {
   /** Bridges to physical networks, from `ovn-bridge-mappings`. */
   readonly uplinks: readonly UplinkFacts[];
   /**
-   * Whether ovn-controller is connected to the southbound database, or `silent` if it hangs or was killed. Absent without
-   * its control socket.
+   * State of ovn-controller's connection to the southbound database, or `silent` if the process hangs or was killed.
+   * Absent if its control socket is not configured.
    */
   readonly controller?: ControllerState | undefined;
   /** Usage of the connection tracking table, for the datapath with the highest usage. */
@@ -127,7 +127,7 @@ interface RaftServerFacts {
 }
 
 export interface NorthdFacts {
-  /** `active`, `standby` (another one has the lock), `paused`, or `silent` if it hangs or was killed. */
+  /** `active`, `standby` (another northd has the lock), `paused`, or `silent` if it hangs or was killed. */
   readonly status: string;
   /** Whether it is connected to both databases. */
   readonly connected: boolean;
@@ -143,6 +143,7 @@ export interface DatabaseServerFacts {
   readonly leader?: boolean | undefined;
   /** `clustered`, `standalone` or `relay`. */
   readonly model?: string;
+  /** Index of the newest RAFT log entry that it has applied. */
   readonly index?: number | undefined;
 }
 
@@ -155,9 +156,9 @@ export interface ChassisFacts {
   readonly encapAddresses: readonly string[];
   /** Number of configuration changes that its ovn-controller has not confirmed; 0 if it is up to date. */
   readonly configLag?: number | undefined;
-  /** Whether the row is obsolete, because the host has another chassis that is up to date. */
+  /** Whether the row is obsolete, because the host has another chassis with a smaller `configLag`. */
   readonly stale?: boolean;
-  /** Time of the last confirmation in seconds since the epoch. */
+  /** Time at which its ovn-controller last confirmed a configuration, in seconds since the epoch. */
   readonly confirmedAtSeconds?: number | undefined;
   /** Hosts that overwrite its row alternately, because they have the same system-id. */
   readonly writers?: readonly string[];
@@ -170,7 +171,7 @@ export interface GatewayFacts {
   readonly logicalPort: string;
   /** Chassis that hosts the gateway now. Absent if there is none: the network then has no external connectivity. */
   readonly active?: { readonly chassis: string; readonly member: string };
-  /** Possible chassis in OVN's order of preference. */
+  /** Chassis that can host the gateway, in OVN's order of preference. */
   readonly candidates: readonly GatewayCandidate[];
 }
 

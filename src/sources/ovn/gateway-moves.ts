@@ -1,22 +1,21 @@
 import type { PortBinding } from './southbound.ts';
 
 /**
- * Counts how often each gateway moved to another chassis. Uses every update, so that moves between two scrapes are
- * included. A gateway that is unbound and then bound to the same chassis again has not moved.
+ * Counts how often each gateway moved to another chassis. Observes every database update, so it also counts moves
+ * between two scrapes. A gateway that is unbound and then bound to the same chassis again has not moved.
  */
 export class GatewayMoves {
   readonly #lastChassis = new Map<string, string>();
   readonly #counts = new Map<string, number>();
-  readonly #findName: (uuid: string) => string | undefined;
+  readonly #findChassisName: (uuid: string) => string | undefined;
 
-  /** @param findName maps the UUID of a chassis to its name. The UUID changes when the chassis registers again. */
-  constructor(findName: (uuid: string) => string | undefined) {
-    this.#findName = findName;
+  /** @param findChassisName maps a UUID to the name. Unlike the name, the UUID changes when a chassis re-registers. */
+  constructor(findChassisName: (uuid: string) => string | undefined) {
+    this.#findChassisName = findChassisName;
   }
 
-  /** Processes a row after an update. */
   observe({ type, logical_port, chassis }: PortBinding): void {
-    const name = type === 'chassisredirect' && chassis !== undefined ? this.#findName(chassis) : undefined;
+    const name = type === 'chassisredirect' && chassis !== undefined ? this.#findChassisName(chassis) : undefined;
     if (name === undefined) return;
     const previousName = this.#lastChassis.get(logical_port);
     this.#lastChassis.set(logical_port, name);

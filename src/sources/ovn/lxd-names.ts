@@ -1,20 +1,20 @@
-/** Network name for OVN objects that LXD and Incus did not create. */
-export const OTHER = 'other';
+/** Network name for OVN objects that neither LXD nor Incus created. */
+export const OTHER_NETWORK = 'other';
 
 /**
- * Derives the network from the name that LXD or Incus gave an object (network/driver_ovn.go): `lxd-net5-lr`,
- * `incus-net5-ls-int-lsp-router`, `lxd_net5_routes_ip4`, `incus_acl7_net5`. Returns `other` for other names.
+ * Derives the network from the name that LXD or Incus gave an object (their network/driver_ovn.go), such as
+ * `lxd-net5-lr`, `incus-net5-ls-int-lsp-router`, `lxd_net5_routes_ip4` or `incus_acl7_net5`. Defaults to `other`.
  */
 export function networkOf(name: string): string {
-  const id = /^(lxd|incus)-net(\d+)(?:-|$)/.exec(name) ?? /^(lxd|incus)_(?:acl\d+_)?net(\d+)(?:_|$)/.exec(name);
-  return id ? `${id[1]}-net${id[2]}` : OTHER;
+  const match = /^(lxd|incus)-net(\d+)(?:-|$)/.exec(name) ?? /^(lxd|incus)_(?:acl\d+_)?net(\d+)(?:_|$)/.exec(name);
+  return match ? `${match[1]}-net${match[2]}` : OTHER_NETWORK;
 }
 
-const instancePort = /^((?:lxd|incus)-net\d+)-instance-([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})-(.+)$/;
+const instancePortPattern = /^((?:lxd|incus)-net\d+)-instance-([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})-(.+)$/;
 
 /** Parses the name of an instance port. The device name can contain hyphens. */
 export function parseInstancePort(name: string): { network: string; instanceUuid: string; device: string } | undefined {
-  const [, network, instanceUuid, device] = instancePort.exec(name) ?? [];
+  const [, network, instanceUuid, device] = instancePortPattern.exec(name) ?? [];
   if (network === undefined || instanceUuid === undefined || device === undefined) return undefined;
   return { network, instanceUuid, device };
 }
@@ -22,17 +22,17 @@ export function parseInstancePort(name: string): { network: string; instanceUuid
 /** Whether a router port is the external port of a network that LXD or Incus created. */
 export const isExternalPort = (port: string): boolean => /^(lxd|incus)-net\d+-lr-lrp-ext$/.test(port);
 
-/** Value that LXD or Incus has stored in `external_ids`, such as `lxd_location`, `incus_location`. */
-export const lxdValue = (externalIds: ReadonlyMap<string, string>, key: string): string | undefined =>
+/** Reads `lxd_KEY` or `incus_KEY` from `external_ids`, for example `lxd_location`. */
+export const lxdExternalId = (externalIds: ReadonlyMap<string, string>, key: string): string | undefined =>
   externalIds.get(`lxd_${key}`) ?? externalIds.get(`incus_${key}`);
 
-/** Port groups of an ACL: `lxd_acl7` contains its rules, and `lxd_acl7_net5` exists if network 5 uses it. */
+/** The shared port group `lxd_acl7` holds the rules of ACL 7. `lxd_acl7_net5` exists if network 5 uses that ACL. */
 export const isSharedAcl = (group: string): boolean => /^(lxd|incus)_acl\d+$/.test(group);
 export const sharedAclOf = (group: string): string | undefined => /^((?:lxd|incus)_acl\d+)_net\d+$/.exec(group)?.[1];
 
 /**
- * Returns the configured member of a chassis, or else its short host name. LXD usually names members by the short
- * name, while Open vSwitch may have the fully qualified one.
+ * Returns the member that is configured for a chassis, or else the short host name of the chassis. LXD usually names
+ * members by their short host name, while Open vSwitch may use the fully qualified one.
  */
 export function memberOf(members: ReadonlyMap<string, string>, chassis: { name: string; hostname: string }): string {
   const { hostname, name } = chassis;

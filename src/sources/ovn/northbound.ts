@@ -2,9 +2,9 @@ import type { Replica } from '../../protocols/ovsdb/replica.ts';
 import { dictionary, integer, maybeFlag, maybeText, text, texts } from '../../protocols/ovsdb/tables.ts';
 
 /**
- * Monitored columns of OVN_Northbound (ovn-nb(5)). Data that are in both databases are read from the southbound one,
- * which contains the effective state and allows read-only access. Most objects are counted by the references to them,
- * without reading their rows.
+ * Monitored columns of OVN_Northbound (ovn-nb(5)). Data that exists in both databases is read from the southbound one,
+ * which contains the effective state and allows read-only access. For most object types, rackwatch counts the
+ * references instead of reading the rows.
  */
 export const northboundTables = {
   NB_Global: {
@@ -28,7 +28,7 @@ export const northboundTables = {
       other_config: dictionary,
     },
   },
-  // Only disabled ports, which are few.
+  // Monitors only disabled ports, which are rare.
   Logical_Switch_Port: { columns: { name: text, enabled: maybeFlag }, where: [['enabled', '==', false]] },
   Logical_Router: {
     columns: { name: text, nat: texts, static_routes: texts, policies: texts, load_balancer: texts },

@@ -10,7 +10,7 @@ import {
   texts,
 } from '../../protocols/ovsdb/tables.ts';
 
-/** Monitored columns of OVN_Southbound (ovn-sb(5)), without flows, which are most of the data. */
+/** Monitored columns of OVN_Southbound (ovn-sb(5)). Excludes logical flows, which make up most of the data. */
 export const southboundTables = {
   SB_Global: { columns: { nb_cfg: integer } },
   Chassis: {
@@ -44,6 +44,6 @@ export const learnedTables = {
   FDB: { columns: { dp_key: maybeInteger } },
 } as const;
 
-export type Learned = Replica<typeof learnedTables>;
+export type LearnedAddresses = Replica<typeof learnedTables>;
 export type Southbound = Replica<typeof southboundTables>;
 export type PortBinding = RowOf<typeof southboundTables.Port_Binding>;

@@ -2,26 +2,26 @@ import { z } from 'zod';
 import { secretEnv, secretFile } from '../../config/secret.ts';
 
 /**
- * A regular expression whose JSON is its source instead of `{}`. A reload compares the JSON of the configuration, and
- * `/config` shows it.
+ * A regular expression that serializes to its source text instead of `{}`. This is needed because a reload compares
+ * configurations as JSON, and `/config` shows that JSON.
  */
-class Pattern extends RegExp {
+class SerializableRegExp extends RegExp {
   toJSON(): string {
     return this.source;
   }
 }
 
-const pattern = () =>
+const patternSchema = () =>
   z.string().transform((text, context) => {
     try {
-      return new Pattern(text, 'i');
+      return new SerializableRegExp(text, 'i');
     } catch {
       context.addIssue('not a regular expression');
       return z.NEVER;
     }
   });
 
-const target = z
+const targetSchema = z
   .strictObject({
     name: z.string().min(1).describe('Value of the label `switch`.'),
     address: z.string().min(1).describe('Address or host name of the switch, without a port.'),
@@ -60,7 +60,7 @@ const target = z
 export const switchConfig = z
   .strictObject({
     targets: z
-      .array(target)
+      .array(targetSchema)
       .min(1)
       .refine(
         (targets) => new Set(targets.map(({ name }) => name)).size === targets.length,
@@ -68,7 +68,7 @@ export const switchConfig = z
       )
       .describe('The switches.'),
     roles: z
-      .record(z.string().regex(/^[a-z][a-z0-9_]*$/, 'not a role: lower case letters, digits and _'), pattern())
+      .record(z.string().regex(/^[a-z][a-z0-9_]*$/, 'not a role: lower case letters, digits and _'), patternSchema())
       .prefault({ wan: '^wan\\b', uplink: '^uplink\\b', bmc: '\\bbmc\\b' })
       .describe(
         'Roles of ports, each with a regular expression for the port description (`ifAlias`). The first match applies. ' +

@@ -15,19 +15,19 @@ export interface Interface {
   /** Description of the port; empty if the agent does not return it. */
   readonly ifAlias: string;
   readonly ifType: number | undefined;
-  readonly numbers: Readonly<Partial<Record<Column, number>>>;
+  readonly numericColumns: Readonly<Partial<Record<Column, number>>>;
 }
 
 export interface Interfaces {
   readonly all: readonly Interface[];
-  /** By `ifIndex`, which other tables use and which can change with a reboot. */
+  /** Keyed by `ifIndex`, which other tables refer to. An `ifIndex` can change when the switch reboots. */
   readonly byIndex: ReadonlyMap<string, Interface>;
   /** Number of missing rows at the end of each column. */
-  readonly missing: ReadonlyMap<Column, number>;
+  readonly missingRowCounts: ReadonlyMap<Column, number>;
 }
 
 const MAX_INVENTORY_AGE_MS = 3_600_000;
-/** Keys of the cached data that are read again after parts were added or removed. */
+/** Cache keys that are invalidated when hardware is added to or removed from the switch. */
 const inventoryKeys = ['entities', 'sensor limits', 'part readers', 'transceiver reader'];
 
 /** The client that the collectors of one switch receive. */
@@ -37,8 +37,8 @@ export class SwitchDevice {
   /** Whether the SNMPv2c community is sent unencrypted over the network. */
   readonly hasCleartextLogin: boolean;
   readonly #memo = new Memo();
-  #partsChangedAt: number | undefined;
-  #errors: ReadonlyMap<string, number> = new Map();
+  #inventoryChangedAt: number | undefined;
+  #errorCounts: ReadonlyMap<string, number> = new Map();
 
   constructor(name: string, snmp: SnmpClient, hasCleartextLogin = false) {
     this.name = name;
@@ -53,45 +53,48 @@ export class SwitchDevice {
       const candidates = findMissingRows(rows);
       const oids = candidates.map(({ oid }) => oid);
       const values = await this.snmp.get(oids, signal);
-      const absent = candidates.filter((_, position) => values[position] === undefined);
+      const nonexistentRows = candidates.filter((_, position) => values[position] === undefined);
       return describeInterfaces(rows, (index, table) =>
-        absent.some((row) => row.index === index && row.table === table),
+        nonexistentRows.some((row) => row.index === index && row.table === table),
       );
     });
   }
 
-  /** Number of damaged frames on each port since the last call. */
-  countNewErrors(all: readonly Interface[]): ReadonlyMap<string, number> {
-    const previous = this.#errors;
-    this.#errors = new Map(
-      all.flatMap(({ ifName, numbers }) => {
-        const count = numbers.dot3StatsFCSErrors ?? numbers.ifInErrors;
+  /** Returns the number of damaged frames that each port has received since the last call. */
+  countNewErrors(ports: readonly Interface[]): ReadonlyMap<string, number> {
+    const previous = this.#errorCounts;
+    this.#errorCounts = new Map(
+      ports.flatMap(({ ifName, numericColumns }) => {
+        const count = numericColumns.dot3StatsFCSErrors ?? numericColumns.ifInErrors;
         return count === undefined ? [] : [[ifName, count]];
       }),
     );
-    // A decrease means that the counter has restarted.
+    // A decrease means that the counter was reset.
     return new Map(
-      [...this.#errors].map(([port, count]) => [port, Math.max(0, count - (previous.get(port) ?? count))]),
+      [...this.#errorCounts].map(([port, count]) => [port, Math.max(0, count - (previous.get(port) ?? count))]),
     );
   }
 
-  /** ENTITY-MIB. Read again after an hour, and after parts were added or removed. */
+  /** Reads the hardware inventory (ENTITY-MIB). It is cached for an hour, or until hardware is added or removed. */
   entities(signal: AbortSignal): Promise<Rows<keyof typeof entityColumns>> {
     return this.#memo.perCycle(signal, 'entities', async () => {
       const changedAt = toNumber((await this.snmp.get([entLastChangeTime], signal))[0]);
-      if (changedAt !== this.#partsChangedAt) for (const key of inventoryKeys) this.#memo.forget(key);
-      this.#partsChangedAt = changedAt;
-      return this.remember('entities', () => this.snmp.walk(entityColumns, signal));
+      if (changedAt !== this.#inventoryChangedAt) for (const key of inventoryKeys) this.#memo.forget(key);
+      this.#inventoryChangedAt = changedAt;
+      return this.readCached('entities', () => this.snmp.walk(entityColumns, signal));
     });
   }
 
-  /** Caches data that only change with hardware or software. */
-  remember<T>(key: string, read: () => Promise<T>): Promise<T> {
+  /** Caches the result for an hour. Use it for data that only changes with the hardware or firmware. */
+  readCached<T>(key: string, read: () => Promise<T>): Promise<T> {
     return this.#memo.read(key, MAX_INVENTORY_AGE_MS, read);
   }
 
-  /** Reads a table at most once per cycle, even if several collectors need it. */
-  walkOnce<C extends string>(columns: Readonly<Partial<Record<C, string>>>, signal: AbortSignal): Promise<Rows<C>> {
+  /** Collectors that need the same table share one walk. */
+  walkOncePerCycle<C extends string>(
+    columns: Readonly<Partial<Record<C, string>>>,
+    signal: AbortSignal,
+  ): Promise<Rows<C>> {
     return this.#memo.perCycle(signal, JSON.stringify(columns), () => this.snmp.walk(columns, signal));
   }
 }
@@ -111,12 +114,16 @@ function describeInterfaces(rows: Rows<Column>, isAbsent: IsAbsent): Interfaces 
       }),
     );
     const ifName = names.get(index) ?? '';
-    return { index, ifName, ifAlias: toText(row.ifAlias), ifType: toNumber(row.ifType), numbers };
+    return { index, ifName, ifAlias: toText(row.ifAlias), ifType: toNumber(row.ifType), numericColumns: numbers };
   });
-  return { all, byIndex: new Map(all.map((port) => [port.index, port])), missing: countMissing(rows, isAbsent) };
+  return {
+    all,
+    byIndex: new Map(all.map((port) => [port.index, port])),
+    missingRowCounts: countMissing(rows, isAbsent),
+  };
 }
 
-/** Columns that all ports have, and that must therefore have the same length. */
+/** Every port has these columns, so they must all have the same number of rows. */
 const columnsByTable = {
   ifTable: ['ifAdminStatus', 'ifOperStatus', 'ifInDiscards', 'ifInErrors', 'ifOutDiscards', 'ifOutErrors'],
   ifXTable: ['ifName', 'ifHCInOctets', 'ifHCOutOctets', 'ifHighSpeed', 'ifAlias'],
@@ -127,9 +134,9 @@ const portsOf = (rows: Rows<Column>) =>
   [...rows].filter(([, { ifType }]) => ifType === undefined || ifType === ETHERNET);
 
 /**
- * Finds ports without a row in ifTable or ifXTable, and returns the OID of their name in that table. Requesting it
- * distinguishes a row that does not exist from a truncated table. Management ports can lack a row (RFC 2863 §3.1.1),
- * and some agents number the two tables differently.
+ * Finds ports without a row in ifTable or ifXTable, and returns the OID of each port's name in that table. A GET of
+ * this OID shows whether the row does not exist or the walk was truncated. Management ports can lack a row (RFC 2863
+ * §3.1.1), and some agents number the two tables differently.
  */
 const findMissingRows = (rows: Rows<Column>) =>
   portsOf(rows).flatMap(([index, row]) => {
@@ -141,14 +148,14 @@ const findMissingRows = (rows: Rows<Column>) =>
   });
 
 /**
- * Counts the ports after the last row of each column, because an agent that fails during a walk truncates the table
- * without an error. Ignores interfaces that are not ports, which can lack counters, and empty (unsupported) columns.
+ * Counts the ports that are missing at the end of each column. An agent that fails during a walk truncates the table
+ * without an error. Ignores empty (unsupported) columns, and non-Ethernet interfaces, which can lack counters.
  */
 function countMissing(rows: Rows<Column>, isAbsent: IsAbsent): ReadonlyMap<Column, number> {
   const ports = portsOf(rows).map(([index]) => index);
   const countAfterLast = (column: Column, expected: readonly string[]): readonly [Column, number] => {
-    const last = [...rows].findLast(([, row]) => row[column] !== undefined)?.[0];
-    return [column, last === undefined ? 0 : expected.filter((index) => compareOids(index, last) > 0).length];
+    const lastIndex = [...rows].findLast(([, row]) => row[column] !== undefined)?.[0];
+    return [column, lastIndex === undefined ? 0 : expected.filter((index) => compareOids(index, lastIndex) > 0).length];
   };
   return new Map(
     (['ifTable', 'ifXTable'] as const).flatMap((table) => {
@@ -158,8 +165,8 @@ function countMissing(rows: Rows<Column>, isAbsent: IsAbsent): ReadonlyMap<Colum
   );
 }
 
-/** Some agents return an error for a table that they lack, or that the user may not read. */
-export const unlessRejected = <T, F>(response: Promise<T>, fallback: F): Promise<T | F> =>
+/** Some agents return an error for a table that they do not implement, or that the SNMP user may not read. */
+export const fallbackIfRejected = <T, F>(response: Promise<T>, fallback: F): Promise<T | F> =>
   response.catch((error: unknown) => {
     if (['forbidden', 'unavailable'].includes(codeOf(error))) return fallback;
     throw error;

@@ -1,6 +1,6 @@
 import { defineFacts } from '../../engine/insight.ts';
 
-/** Facts of one switch. Missing fields are unknown. */
+/** Facts of one switch. A field is missing if its value is unknown. */
 export interface SwitchFacts {
   readonly ports: readonly SwitchPortFacts[];
   readonly neighbors: readonly NeighborFacts[];
@@ -8,7 +8,7 @@ export interface SwitchFacts {
   /** Power supplies, fans and temperature sensors with the state that the switch reports. */
   readonly parts: readonly SwitchPartFacts[];
   readonly transceivers: readonly TransceiverFacts[];
-  /** Whether the ring of a stack is open. */
+  /** Whether the ring of cables that connects stacked switches is interrupted. */
   readonly isRingOpen: boolean;
 }
 
@@ -16,7 +16,7 @@ export interface SwitchPortFacts {
   readonly ifName: string;
   /** Description of the port. */
   readonly ifAlias: string;
-  /** Configured role. */
+  /** Role from the configuration key `roles`, such as `wan` or `uplink`. */
   readonly role?: string;
   readonly isEnabled: boolean;
   readonly isUp: boolean;
@@ -33,13 +33,13 @@ export interface NeighborFacts {
   readonly protocol: 'lldp' | 'cdp';
   readonly name: string;
   readonly port: string;
-  /** MAC addresses of the device and its port, if they are used as ids. */
+  /** MAC addresses of the device and its port, if LLDP uses them as the chassis id or port id. */
   readonly hwaddrs: readonly string[];
 }
 
 export interface LagPortFacts {
   readonly ifName: string;
-  /** Name of the bundle; empty until the port has joined one. */
+  /** Name of the bundle (link aggregation group). Empty until the port has joined one. */
   readonly bundle: string;
   readonly isInSync: boolean;
   /** Identifies the LACP partner. It is the same for all ports of a bond, even on different switches. */
@@ -50,18 +50,18 @@ export interface SwitchPartFacts {
   readonly kind: 'supply' | 'fan' | 'temperature';
   readonly name: string;
   readonly health: 'ok' | 'warning' | 'failed' | 'absent' | 'unknown';
-  /** Temperature in °C for sensors. */
+  /** Temperature in °C. Only set for temperature sensors. */
   readonly reading?: number;
 }
 
-/** A reading of a transceiver: light in watts, or temperature in °C. */
+/** A reading of a transceiver: optical power in watts, or temperature in °C. */
 export interface TransceiverFacts {
   readonly ifName: string;
   readonly kind: 'received' | 'transmitted' | 'temperature';
-  /** Lane number in a module with several lanes; otherwise empty. */
+  /** Lane number. Empty unless the transceiver has several lanes. */
   readonly lane: string;
   readonly value: number;
-  /** Limits that the module specifies. */
+  /** Limits that the transceiver specifies. */
   readonly minimum?: number;
   readonly maximum?: number;
 }

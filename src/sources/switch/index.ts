@@ -21,19 +21,19 @@ export const networkSwitch = defineSource<typeof switchConfig, SwitchDevice, Swi
   name: 'switch',
   profile: {
     title: 'switch',
-    healthy: { network: 'All switches are healthy.' },
-    silenceAlert: () => 'SwitchDown',
+    healthyTexts: { network: 'All switches are healthy.' },
+    unreachableAlert: () => 'SwitchDown',
     dashboards: { 'switch-part': 'rackwatch-switch', port: 'rackwatch-switch' },
   },
   configSchema: switchConfig,
-  // Agents have low priority on the slow processors of switches.
+  // Switches respond slowly: their CPUs are weak, and the SNMP agent runs with low priority.
   defaults: { min_age: '60s', timeout: '50s', stale_after: '5m' },
   open({ targets }, { log }) {
-    const specs = targets.map((target) => ({ name: target.name, client: openDevice(target), background: true }));
-    for (const { client, name } of specs) if (client.hasCleartextLogin) log.warn({ target: name }, communityAdvice);
+    const switches = targets.map((target) => ({ name: target.name, client: openDevice(target), background: true }));
+    for (const { client, name } of switches) if (client.hasCleartextLogin) log.warn({ target: name }, communityAdvice);
     return {
-      targets: () => specs,
-      close: async () => void (await Promise.all(specs.map(({ client }) => client.snmp.close()))),
+      targets: () => switches,
+      close: async () => void (await Promise.all(switches.map(({ client }) => client.snmp.close()))),
     };
   },
   async describe({ client, signal }) {

@@ -1,6 +1,6 @@
 /**
- * Returns a unique name for each key. Appends the key to empty names, and to all but the first of several equal names,
- * so that each row gets its own series.
+ * Returns a unique name for each key. Appends the key to a name that is empty or already in use, so that each row gets
+ * its own series.
  */
 export function uniqueNames(names: Iterable<readonly [key: string, name: string]>): ReadonlyMap<string, string> {
   const nameByKey = new Map<string, string>();
@@ -13,16 +13,16 @@ export function uniqueNames(names: Iterable<readonly [key: string, name: string]
   return nameByKey;
 }
 
-const iosName = /^(?:Sw\d+, PS\w+|Switch#\d+, Fan#\d+|SW#\d+, Sensor#\d+)/i;
+const iosNamePrefix = /^(?:Sw\d+, PS\w+|Switch#\d+, Fan#\d+|SW#\d+, Sensor#\d+)/i;
 const trailingState =
   /(?:-state|[\s,:]+(?:[-(]\s*|is )?(?:normal|warning|critical|shut ?down|no (?:input|power|input power)|not ?(?:exist|present|functioning|powered|ok)|fail(?:ed|ure)?|faulty?|ok(?:ay)?|good|bad|green|yellow|red)\)?)$/i;
 
 /** Removes the state that IOS includes in a name (`Sw1, PS2 Faulty`), so that a fault does not change the label. */
-export const withoutState = (name: string): string => iosName.exec(name)?.[0] ?? name.replace(trailingState, '');
+export const withoutState = (name: string): string => iosNamePrefix.exec(name)?.[0] ?? name.replace(trailingState, '');
 
 /**
  * Finds the port in the name of a sensor: `Gi1/0/52 Receive Power Sensor`, `Ethernet1/36(celsius)`. The lane number
- * follows the port name (`Ethernet49/1`) or the word "lane". A word of only digits never counts as a port name.
+ * follows the port name (`Ethernet49/1`) or the word "lane". A plain number never counts as a port name.
  */
 export function findPort(name: string, ports: ReadonlySet<string>): { ifName: string; lane: string } | undefined {
   for (const word of name.split(/[ ()]/).filter((part) => /\D/.test(part))) {

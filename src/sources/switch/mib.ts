@@ -1,4 +1,4 @@
-/** OIDs from the MIBs. The columns in each constant are read together. "By interface" means indexed by interface. */
+/** OIDs from the MIBs. The columns in each constant are read together. */
 
 const ifEntry = '1.3.6.1.2.1.2.2.1';
 const ifXEntry = '1.3.6.1.2.1.31.1.1.1';
@@ -31,10 +31,10 @@ export const interfaceColumns = {
   dot3StatsDuplexStatus: `${dot3StatsEntry}.19`,
 } as const;
 
-/** CISCO-ERR-DISABLE-MIB, by interface and VLAN. */
+/** CISCO-ERR-DISABLE-MIB, indexed by interface and VLAN. */
 export const errDisableColumns = { cErrDisableIfStatusCause: `${cisco}.548.1.3.1.1.2` } as const;
 
-/** IEEE8023-LAG-MIB and CISCO-PAGP-MIB, by interface. CISCO-PAGP-MIB includes static channels (`mode on`). */
+/** IEEE8023-LAG-MIB and CISCO-PAGP-MIB, indexed by interface. The latter includes static bundles (`mode on`). */
 export const lagColumns = {
   pagpGroupIfIndex: `${cisco}.98.1.1.1.1.8`,
   selectedAggId: '1.2.840.10006.300.43.1.2.1.1.12',
@@ -45,7 +45,7 @@ export const lagColumns = {
   partnerKey: '1.2.840.10006.300.43.1.2.1.1.11',
 } as const;
 
-/** IF-MIB, ifStackTable, by the upper and the lower interface. */
+/** IF-MIB, ifStackTable, indexed by the upper and the lower interface. */
 export const ifStackColumns = { ifStackStatus: '1.3.6.1.2.1.31.1.2.1.3' } as const;
 
 /** LLDP-MIB, indexed by lldpLocPortNum, which may differ from ifIndex. */
@@ -54,7 +54,7 @@ export const lldpPortColumns = { id: '1.0.8802.1.1.2.1.3.7.1.3', description: '1
 /** BRIDGE-MIB: the interface of each bridge port. */
 export const bridgePortColumns = { ifIndex: '1.3.6.1.2.1.17.1.4.1.2' } as const;
 
-/** LLDP-MIB, by time, port and neighbour. */
+/** LLDP-MIB, indexed by time, port and neighbour. */
 export const lldpNeighborColumns = {
   chassisIdSubtype: '1.0.8802.1.1.2.1.4.1.1.4',
   chassis: '1.0.8802.1.1.2.1.4.1.1.5',
@@ -64,7 +64,7 @@ export const lldpNeighborColumns = {
   name: '1.0.8802.1.1.2.1.4.1.1.9',
 } as const;
 
-/** CISCO-CDP-MIB, by interface and neighbour. */
+/** CISCO-CDP-MIB, indexed by interface and neighbour. */
 export const cdpColumns = { name: `${cisco}.23.1.2.1.1.6`, port: `${cisco}.23.1.2.1.1.7` } as const;
 
 /** CISCO-ENVMON-MIB. Its indexes are unrelated to ifIndex and entPhysicalIndex. */
@@ -79,11 +79,11 @@ export const environmentColumns = {
   ciscoEnvMonSupplyState: `${cisco}.13.1.5.1.3`,
 } as const;
 
-/** CISCO-ENTITY-FRU-CONTROL-MIB, by entity. */
+/** CISCO-ENTITY-FRU-CONTROL-MIB, indexed by entity. */
 export const powerColumns = { cefcFRUPowerOperStatus: `${cisco}.117.1.1.2.1.2` } as const;
 export const fanTrayColumns = { cefcFanTrayOperStatus: `${cisco}.117.1.4.1.1.1` } as const;
 
-/** ENTITY-SENSOR-MIB (RFC 3433), by entity. CISCO-ENTITY-SENSOR-MIB has the same columns. */
+/** ENTITY-SENSOR-MIB (RFC 3433), indexed by entity. CISCO-ENTITY-SENSOR-MIB has the same columns. */
 const sensorColumnsOf = (entry: string) =>
   ({
     type: `${entry}.1`,
@@ -106,14 +106,14 @@ export const entityColumns = {
   class: `${entPhysicalEntry}.5`,
   name: `${entPhysicalEntry}.7`,
 } as const;
-/** Changes when a part is added or removed. */
+/** Changes when hardware is added or removed. */
 export const entLastChangeTime = '1.3.6.1.2.1.47.1.4.1.0';
 
-/** ENTITY-STATE-MIB (RFC 4268), by entity. */
+/** ENTITY-STATE-MIB (RFC 4268), indexed by entity. */
 export const entityStateColumns = { state: '1.3.6.1.2.1.131.1.1.1.3', alarm: '1.3.6.1.2.1.131.1.1.1.5' } as const;
 
 /** CISCO-PROCESS-MIB and CISCO-MEMORY-POOL-MIB, whose indexes are unrelated. */
-export const loadColumns = {
+export const cpuAndMemoryColumns = {
   cpmCPUTotal1minRev: `${cisco}.109.1.1.1.1.7`,
   cpmCPUTotal5minRev: `${cisco}.109.1.1.1.1.8`,
   poolName: `${cisco}.48.1.1.1.2`,
@@ -121,6 +121,6 @@ export const loadColumns = {
   ciscoMemoryPoolFree: `${cisco}.48.1.1.1.6`,
 } as const;
 
-/** CISCO-STACKWISE-MIB, by entity. Empty for switches that cannot be stacked. */
+/** CISCO-STACKWISE-MIB, indexed by entity. Empty for switches that cannot be stacked. */
 export const stackColumns = { number: `${cisco}.500.1.2.1.1.1`, cswSwitchState: `${cisco}.500.1.2.1.1.6` } as const;
 export const cswRingRedundant = `${cisco}.500.1.1.3.0`;

@@ -1,7 +1,7 @@
 import type { Metric, MetricType } from '../../engine/metric.ts';
 
-/** Defines a metric with the name of its MIB object, as in snmp_exporter, so that existing dashboards work. */
-export const native = <const L extends string>(
+/** Defines a metric that is named after its MIB object, as in snmp_exporter, so that existing dashboards work. */
+export const mibMetric = <const L extends string>(
   type: MetricType,
   name: string,
   labels: readonly L[],

@@ -1,9 +1,9 @@
-import type { SearchFacts, Service } from '../../config/services.ts';
+import type { DiscoveryFacts, Service } from '../../config/services.ts';
 import { defineFacts } from '../../engine/insight.ts';
 
-export interface UnboundFacts extends SearchFacts {
+export interface UnboundFacts extends DiscoveryFacts {
   readonly service: Service;
-  /** Whether its control channel answered in this cycle. */
+  /** Whether unbound responded on its control channel in this cycle. */
   readonly answers: boolean;
 }
 

@@ -1,6 +1,6 @@
 import { type StatisticFamily, statisticFamily } from '../../config/service-statistics.ts';
 
-/** Names of letsencrypt/unbound_exporter. */
+/** Uses the same metric names as letsencrypt/unbound_exporter. */
 const family = (name: string, ...rest: [statistic: string, help: string, label?: string, type?: 'untyped']) =>
   statisticFamily(`unbound_${name}`, ...rest);
 
@@ -10,7 +10,7 @@ const perThread = (name: string, statistic: string, help: string) =>
 /** https://nlnetlabs.nl/documentation/unbound/unbound-control/#statistic-counters */
 export const families: readonly StatisticFamily[] = [
   perThread('queries_total', 'num.queries', 'Queries from clients.'),
-  // Since 1.23, these queries are not included in requestlist.exceeded.
+  // Since unbound 1.23, these queries are not included in requestlist.exceeded.
   perThread('queries_discard_timeout_total', 'num.queries_discard_timeout', 'Queries dropped by `discard-timeout`.'),
   perThread('queries_wait_limit_total', 'num.queries_wait_limit', 'Queries dropped by `wait-limit`.'),
   perThread('queries_replyaddr_limit_total', 'num.queries_replyaddr_limit', 'Queries dropped by the replyaddr limit.'),
@@ -29,7 +29,7 @@ export const families: readonly StatisticFamily[] = [
   perThread(
     'request_list_overwritten_total',
     'requestlist.overwritten',
-    'Requests that newer ones replaced in the full request list.',
+    'Requests that were replaced by newer ones because the request list was full.',
   ),
   perThread('request_list_current_all', 'requestlist.current.all', 'Active requests, including internal ones.'),
   perThread('request_list_current_user', 'requestlist.current.user', 'Active requests of clients.'),
@@ -42,7 +42,7 @@ export const families: readonly StatisticFamily[] = [
   family('time_now_seconds', 'time.now', 'Current time of unbound, in seconds since the epoch.'),
   family('time_up_seconds_total', 'time.up', 'Time since unbound started.'),
   family('answer_rcodes_total', 'num.answer.rcode.*', 'Answers by response code.', 'rcode'),
-  // Without _total, as in unbound_exporter.
+  // The name has no `_total` suffix, to match unbound_exporter.
   family('answers_bogus', 'num.answer.bogus', 'Responses with invalid signatures.', undefined, 'untyped'),
   family('answers_secure_total', 'num.answer.secure', 'Responses with valid signatures.'),
   family('rrset_bogus_total', 'num.rrset.bogus', 'RRsets with invalid signatures.'),
@@ -59,9 +59,9 @@ export const families: readonly StatisticFamily[] = [
   family('query_tcpout_total', 'num.query.tcpout', 'Queries to other servers over TCP.'),
   family('query_udpout_total', 'num.query.udpout', 'Queries to other servers over UDP.'),
   family('unwanted_queries_total', 'unwanted.queries', 'Queries rejected by `access-control`.'),
-  family('unwanted_replies_total', 'unwanted.replies', 'Responses without a query, which can indicate an attack.'),
-  family('memory_caches_bytes', 'mem.cache.*', 'Memory of the caches.', 'cache'),
-  family('memory_modules_bytes', 'mem.mod.*', 'Memory of the modules.', 'module'),
+  family('unwanted_replies_total', 'unwanted.replies', 'Unsolicited responses, which can indicate an attack.'),
+  family('memory_caches_bytes', 'mem.cache.*', 'Memory used by each cache.', 'cache'),
+  family('memory_modules_bytes', 'mem.mod.*', 'Memory used by each module.', 'module'),
   family('msg_cache_count', 'msg.cache.count', 'Messages in the cache.'),
   family('rrset_cache_count', 'rrset.cache.count', 'RRsets in the cache.'),
 ];

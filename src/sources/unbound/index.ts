@@ -1,6 +1,6 @@
 import {
+  createServiceClient,
   instancesCollector,
-  listedService,
   openServices,
   remoteControlConfig,
   type ServiceClient,
@@ -11,7 +11,7 @@ import { statistics } from './collectors/statistics.ts';
 import type { UnboundFacts } from './facts.ts';
 
 /** Unlike `stats`, this command leaves the counters unchanged for other readers. */
-const STATISTICS = 'stats_noreset';
+const STATISTICS_COMMAND = 'stats_noreset';
 
 const unboundConfig = remoteControlConfig(8953, 'unbound: queries, cache, recursion and answers of every resolver.');
 
@@ -19,16 +19,16 @@ export const unbound = defineSource<typeof unboundConfig, ServiceClient | Servic
   name: 'unbound',
   profile: {
     title: 'unbound',
-    healthy: { services: 'All resolvers are working.' },
-    silenceAlert: () => 'UnboundDown',
+    healthyTexts: { services: 'All resolvers are working.' },
+    unreachableAlert: () => 'UnboundDown',
     dashboards: { 'name-server': 'rackwatch-dns' },
   },
   configSchema: unboundConfig,
   defaults: { min_age: '15s' },
   open(config) {
-    const control = { commands: [`UBCT1 ${STATISTICS}`], servername: 'unbound' };
-    const configured = config.servers.map((server) => listedService(server, control));
-    return openServices(config, configured, ['unbound-control', STATISTICS]);
+    const controlOptions = { commands: [`UBCT1 ${STATISTICS_COMMAND}`], servername: 'unbound' };
+    const configuredServices = config.servers.map((server) => createServiceClient(server, controlOptions));
+    return openServices(config, configuredServices, ['unbound-control', STATISTICS_COMMAND]);
   },
   collectors: [instancesCollector('unbound'), statistics],
 });

@@ -113,7 +113,7 @@ export const collectors: { readonly [S in keyof Facts]: Readonly<Partial<Record<
     routes: 'prefixes',
   },
   switch: { ports: 'interfaces', neighbors: 'neighbors', lagPorts: 'lags', parts: 'environment' },
-  dns: { server: 'answers', serials: 'answers', correct: 'answers', found: 'instances' },
+  dns: { server: 'answers', serials: 'answers', isCorrectByDomain: 'answers', instanceCounts: 'instances' },
   haproxy: { service: 'proxies', answers: 'proxies', servers: 'proxies', found: 'instances' },
   nsd: { service: 'statistics', answers: 'statistics', expired: 'statistics', found: 'instances' },
   unbound: { service: 'statistics', answers: 'statistics', found: 'instances' },

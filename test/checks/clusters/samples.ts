@@ -157,12 +157,14 @@ const routingSeries = (facts: FactsView): readonly Series[] =>
   ]);
 
 const serviceSeries = (facts: FactsView): readonly Series[] => [
-  ...each(facts, dnsFacts, ({ correct = new Map<string, boolean>(), server }) => {
+  ...each(facts, dnsFacts, ({ isCorrectByDomain = new Map<string, boolean>(), server }) => {
     if (!server) return [];
-    const { answers, member, name, role } = server;
+    const { hasAnswered, member, name, role } = server;
     return [
-      ['dns_up', { name, member, role }, answers],
-      ...[...correct].map(([zone, isRight]): Series => ['dns_answer_correct', { name, member, role, zone }, isRight]),
+      ['dns_up', { name, member, role }, hasAnswered],
+      ...[...isCorrectByDomain].map(
+        ([zone, isRight]): Series => ['dns_answer_correct', { name, member, role, zone }, isRight],
+      ),
     ];
   }),
   ...each(facts, haproxyFacts, ({ answers, servers = [], service }) => {

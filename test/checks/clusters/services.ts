@@ -103,8 +103,8 @@ const serviceOf = ({ member, name }: { readonly name: string; readonly member: s
 const answerOfDns = ({ answers, group, isRight, name, role, zones, ...server }: DnsServer): Answer<DnsFacts> => ({
   target: name,
   facts: {
-    server: { ...serviceOf({ name, ...server }), role, group, answers },
-    correct: new Map(answers ? [['example.net', isRight]] : []),
+    server: { ...serviceOf({ name, ...server }), role, group, hasAnswered: answers },
+    isCorrectByDomain: new Map(answers ? [['example.net', isRight]] : []),
     serials: new Map(
       answers ? [...zones].map(([zone, serial]) => [zone, { serial, sinceMs: (NOW_SECONDS - 86_400) * 1000 }]) : [],
     ),

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { listNotConfigured } from '../../../src/cli/alerts/not-configured.ts';
+import { listUnconfiguredSources } from '../../../src/cli/alerts/not-configured.ts';
 import { readShippedAlerts } from '../../../src/cli/alerts/shipped-alerts.ts';
 import { readShippedPanels } from '../../../src/cli/alerts/shipped-panels.ts';
-import { listSwitchedOff } from '../../../src/cli/alerts/switched-off.ts';
+import { listDisabledFeatures } from '../../../src/cli/alerts/switched-off.ts';
 import { parseConfig } from '../../../src/config/problems.ts';
 import { configSchema } from '../../../src/config/schema.ts';
 import { insights } from '../../../src/insights/index.ts';
@@ -33,7 +33,7 @@ test('resolves recording rules in alerts', () => {
 });
 
 const off = (text: string) =>
-  listSwitchedOff(parseConfig(configSchema(sources, insights), text, 'test'), sources, insights, () => alerts);
+  listDisabledFeatures(parseConfig(configSchema(sources, insights), text, 'test'), sources, insights, () => alerts);
 
 test('lists disabled collectors and insights with their alerts', () => {
   expect(off('sources: { frr: { routers: [{ name: a, sockets: /x }] } }')).toEqual([]);
@@ -64,7 +64,12 @@ test('lists nothing if the alerts are not installed', () => {
 });
 
 const withoutAny = (text: string) =>
-  listNotConfigured(parseConfig(configSchema(sources, insights), text, 'test'), sources, alerts, readShippedPanels());
+  listUnconfiguredSources(
+    parseConfig(configSchema(sources, insights), text, 'test'),
+    sources,
+    alerts,
+    readShippedPanels(),
+  );
 
 test('lists missing sources with their alerts and panels, but not the alternative to a configured one', () => {
   const found = withoutAny(

@@ -25,7 +25,7 @@ const router = (facts: object, { up = true, failure }: { up?: boolean; failure?:
     target: 'r1',
     up,
     snapshot: { facts: facts as Partial<FrrFacts> },
-    newest: { outcomes: [{ collector: 'bgp', failure }] },
+    lastCycle: { outcomes: [{ collector: 'bgp', failure }] },
   }) as never;
 
 const alerts = readShippedAlerts();

@@ -13,7 +13,11 @@ const names = ['a', 'b', 'c', 'd', 'e'];
 /** Output on a terminal while only the first target has responded. */
 function watch(isTTY: boolean): readonly string[] {
   const written: string[] = [];
-  const views = names.map((target) => ({ source: 'bmc', target, ...(target === 'a' ? { newest: {} as never } : {}) }));
+  const views = names.map((target) => ({
+    source: 'bmc',
+    target,
+    ...(target === 'a' ? { lastCycle: {} as never } : {}),
+  }));
   const end = showProgress({ views: () => views }, { isTTY, write: (text) => written.push(text) });
   vi.advanceTimersByTime(600);
   end();

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { isOk, type Report, type TargetReport } from '../../../src/cli/doctor/report.ts';
-import { renderReport, wantsColour } from '../../../src/cli/doctor/text.ts';
+import { renderReport, shouldUseColour } from '../../../src/cli/doctor/text.ts';
 
 const well: TargetReport = {
   source: 'lxd',
@@ -248,5 +248,5 @@ test.each([
   [{}, {}, false],
   [{ isTTY: false }, {}, false],
 ])('colour on %j with %j: %j', (stream, env, expected) => {
-  expect(wantsColour(stream, env)).toBe(expected);
+  expect(shouldUseColour(stream, env)).toBe(expected);
 });

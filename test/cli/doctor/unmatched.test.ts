@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { namesIn } from '../../../src/cli/alerts/metric-names.ts';
+import { metricNamesIn } from '../../../src/cli/alerts/metric-names.ts';
 import { readShippedAlerts } from '../../../src/cli/alerts/shipped-alerts.ts';
-import { alertsWithoutFamilies } from '../../../src/cli/doctor/unmatched/families.ts';
+import { alertsOnDroppedFamilies } from '../../../src/cli/doctor/unmatched/families.ts';
 import { listUnmatched } from '../../../src/cli/doctor/unmatched/index.ts';
 import { describeUnmatched } from '../../../src/cli/doctor/unmatched/line.ts';
 import { parseConfig } from '../../../src/config/problems.ts';
@@ -17,7 +17,7 @@ const view = (source: string, target: string, facts: object, { families = [] as 
     target,
     up,
     ageSeconds: 1,
-    newest: { outcomes: [] },
+    lastCycle: { outcomes: [] },
     snapshot: { facts, texts: [new Map(families.map((name) => [name, { series: 0 }]))] },
   }) as unknown as TargetView;
 
@@ -94,17 +94,24 @@ test('lists rules without an instance, and zones without a server', () => {
   dns:
     lxd: { endpoints: ["unix:///s"] }
     authoritative: { zones: [example.net, exmaple.org], instances: [{ name: ns* }, { name: dnss1 }] }\n`;
-  const server = { project: '', name: 'ns1', member: '', role: 'authoritative', group: 'authoritative', answers: true };
+  const server = {
+    project: '',
+    name: 'ns1',
+    member: '',
+    role: 'authoritative',
+    group: 'authoritative',
+    hasAnswered: true,
+  };
   const correct = new Map([
     ['example.net', true],
     ['exmaple.org', false],
   ]);
   const views = [
     view('dns', 'discovery', {
-      found: new Map([['authoritative', 1]]),
+      instanceCounts: new Map([['authoritative', 1]]),
       unmatchedRules: new Map([['authoritative', [1]]]),
     }),
-    view('dns', 'ns1', { server, correct }),
+    view('dns', 'ns1', { server, isCorrectByDomain: correct }),
     view('lxd', 'instances', { instances: [{ project: 'default', name: 'dns1' }] }),
   ];
   expect(report(yaml, views)).toEqual([
@@ -119,14 +126,14 @@ test('reports no missing link while a member does not respond', () => {
 });
 
 test('lists alerts that use excluded metrics', () => {
-  const [idle] = alertsWithoutFamilies(inputOf(lxd('keep_families: ["lxd_cpu_*"]')));
+  const [idle] = alertsOnDroppedFamilies(inputOf(lxd('keep_families: ["lxd_cpu_*"]')));
   expect(idle).toMatchObject({ source: 'lxd', intended: true, reason: expect.stringContaining('keep_families: ') });
   expect(idle?.alerts).toEqual(expect.arrayContaining(['MemberOffline', 'StoragePoolFull', 'CertificateExpiring']));
-  expect(alertsWithoutFamilies(inputOf(lxd('')))).toEqual([]);
+  expect(alertsOnDroppedFamilies(inputOf(lxd('')))).toEqual([]);
 });
 
 test('finds names in regular expressions of __name__ as well', () => {
-  const names = namesIn('max({__name__=~"(lxd|incus)_(instance|volume)_up\\\\.?", job="x"}) or ceph_osd_up');
+  const names = metricNamesIn('max({__name__=~"(lxd|incus)_(instance|volume)_up\\\\.?", job="x"}) or ceph_osd_up');
   for (const name of ['lxd_instance_up', 'incus_volume_up', 'ceph_osd_up']) expect(names.has(name), name).toBe(true);
   for (const name of ['lxd_instance_up_total', 'xlxd_instance_up', 'lxd_pool_up'])
     expect(names.has(name), name).toBe(false);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { listWithoutInput, samplesOnlyOnFault } from '../../../src/cli/doctor/without-input.ts';
+import { faultOnlyMetrics, listWithoutInput } from '../../../src/cli/doctor/without-input.ts';
 import { parseConfig } from '../../../src/config/problems.ts';
 import { configSchema } from '../../../src/config/schema.ts';
 import { factsView } from '../../../src/engine/insight.ts';
@@ -53,5 +53,5 @@ test('reports nothing for an unreachable source', () => {
 test('lists the metrics that only exist during a fault', () => {
   const all = [...sources.flatMap(({ collectors }) => collectors), ...insights].flatMap(({ metrics }) => metrics);
   const names = new Set(all.map(({ name }) => name));
-  expect([...samplesOnlyOnFault].filter((name) => !names.has(name))).toEqual([]);
+  expect([...faultOnlyMetrics].filter((name) => !names.has(name))).toEqual([]);
 });

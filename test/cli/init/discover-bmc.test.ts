@@ -1,7 +1,7 @@
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { expect, onTestFinished, test } from 'vitest';
-import { discoverBmcs, listAddresses } from '../../../src/cli/init/discover-bmc.ts';
+import { discoverBmcs, expandAddressRange } from '../../../src/cli/init/discover-bmc.ts';
 import { renderConfig } from '../../../src/cli/init/render.ts';
 import { RmcpServer } from '../../../src/demo/bmc/rmcp-server.ts';
 
@@ -10,13 +10,13 @@ test.each([
   ['192.0.2.254-255, 198.51.100.7', ['192.0.2.254', '192.0.2.255', '198.51.100.7']],
   ['192.0.2.9/30', ['192.0.2.8', '192.0.2.9', '192.0.2.10', '192.0.2.11']],
 ])('%s are addresses', (range, addresses) => {
-  expect(listAddresses(range)).toEqual(addresses);
+  expect(expandAddressRange(range)).toEqual(addresses);
 });
 
 test.each(['', 'abydos', '192.0.2', '192.0.2.300', '192.0.2.9-7', '192.0.2.0/33', '192.0.2.1-300', '10.0.0.0/8'])(
   '%j is not a range',
   (range) => {
-    expect(() => listAddresses(range)).toThrow(/invalid address range|more than 1024 addresses/);
+    expect(() => expandAddressRange(range)).toThrow(/invalid address range|more than 1024 addresses/);
   },
 );
 
@@ -48,7 +48,7 @@ test('finds BMCs without credentials, and identifies them by the UUID of their b
     ['00ff0000-0000-0001-8000-5ba2b3c4d5e6', 'abydos'],
     ['00112233-4455-6677-8899-aabbccddeeff', 'langara'],
   ]);
-  const addresses = listAddresses('127.0.0.2-5');
+  const addresses = expandAddressRange('127.0.0.2-5');
   expect(await discoverBmcs(addresses, members, AbortSignal.timeout(20_000), port)).toEqual([
     { address: '127.0.0.2', member: 'abydos' },
     { address: '127.0.0.3', member: 'langara' },

@@ -90,7 +90,7 @@ test('a sealed family accepts no more lines, and sealing twice has no effect', (
   family.add('m', '1');
   expect(textOf(family)).toBe('m 1\n');
   expect(textOf(family)).toBe('m 1\n');
-  expect(() => family.add('m{a="1"}', '1')).toThrow('after its cycle ended');
+  expect(() => family.add('m{a="1"}', '1')).toThrow('after the cycle');
 });
 
 test.each([

@@ -10,7 +10,7 @@ import { type DemoRack, startDemoRack } from '../../../src/demo/index.ts';
 import { allItems, type Item, itemKinds } from '../../../src/http/rack/item.ts';
 import { itemLinks, renderPanel } from '../../../src/http/rack/item-panel.ts';
 import { liveRoute } from '../../../src/http/rack/live.ts';
-import { drawRack } from '../../../src/http/rack/model.ts';
+import { buildRack } from '../../../src/http/rack/model.ts';
 import { buildServer } from '../../../src/http/server.ts';
 import { insights } from '../../../src/insights/index.ts';
 import { sources } from '../../../src/sources/index.ts';
@@ -69,7 +69,7 @@ test('shows state, findings and alerts of a part with their runbooks', () => {
   });
   const known = {
     ...{
-      rack: drawRack(app.facts(), verdict, app.serverMembers),
+      rack: buildRack(app.facts(), verdict, app.serverMembers),
       verdict,
       links: { dashboards: app.dashboards },
       nowMs: 0,
@@ -85,7 +85,7 @@ test('shows state, findings and alerts of a part with their runbooks', () => {
 
 test('every part links to an existing dashboard with valid variables', () => {
   const variables = new Map(built.map(([, { templating, uid }]) => [uid, templating.list.map(({ name }) => name)]));
-  const picture = drawRack(app.facts(), app.verdict(), app.serverMembers);
+  const picture = buildRack(app.facts(), app.verdict(), app.serverMembers);
   const drawn: readonly (Pick<Item, 'variables'> & { readonly kind: string })[] = [
     ...allItems(picture),
     { kind: 'server' },

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { judge } from '../../../src/checks/verdict.ts';
+import { computeVerdict } from '../../../src/checks/verdict.ts';
 import { allItems } from '../../../src/http/rack/item.ts';
-import { drawRack } from '../../../src/http/rack/model.ts';
+import { buildRack } from '../../../src/http/rack/model.ts';
 import { renderRack } from '../../../src/http/rack/rack-picture.ts';
 import { inputOf, verdictOf } from '../../checks/judging.ts';
 import { type ObservedCluster, viewOf } from '../../insights/targets.ts';
@@ -50,7 +50,7 @@ const sw = {
 
 function draw(observed: ObservedCluster) {
   const facts = viewOf(observed);
-  const rack = drawRack(facts, verdictOf(observed), {});
+  const rack = buildRack(facts, verdictOf(observed), {});
   const cards = rack.cards.map(({ rows, state, title, status }) => ({
     title,
     status,
@@ -98,7 +98,10 @@ test.each([
 const service = (name: string) => ({ project: 'infra', name, member: 'a' });
 const dns = (name: string, answers: boolean, correct = true) => ({
   target: name,
-  facts: { server: { ...service(name), role: 'resolver', answers }, correct: new Map([['example.net', correct]]) },
+  facts: {
+    server: { ...service(name), role: 'resolver', hasAnswered: answers },
+    isCorrectByDomain: new Map([['example.net', correct]]),
+  },
 });
 const backendServer = (name: string, isUp: boolean) => ({ backend: 'www', name, address: '', isUp });
 
@@ -169,7 +172,11 @@ test('accepted faults are drawn as ok', () => {
   const input = inputOf({ lxd, bmc: [{ target: 'a', facts: { member: 'a', powerOn: true, powerSupplies } }] });
   const draw = (untilMs: number) => {
     const acceptance = { check: 'BmcPsuFailed', thing: 'supply.a.2', untilMs };
-    const rack = drawRack(input.facts, judge(input, undefined, new Map([['BmcPsuFailed supply.a.2', acceptance]])), {});
+    const rack = buildRack(
+      input.facts,
+      computeVerdict(input, undefined, new Map([['BmcPsuFailed supply.a.2', acceptance]])),
+      {},
+    );
     return [rack.servers[0]?.state, allItems(rack).find(({ kind }) => kind === 'supply')?.state];
   };
   expect([draw(0), draw(1)]).toEqual([

@@ -6,7 +6,7 @@ import { defineFacts } from '../../../src/engine/insight.ts';
 import { expectationsConfig } from '../../../src/insights/expectations/config.ts';
 import { Expectations } from '../../../src/insights/expectations/expectations.ts';
 import { appendAcceptances } from '../../../src/insights/expectations/state-file.ts';
-import { listThings } from '../../../src/insights/expectations/things.ts';
+import { createLister } from '../../../src/insights/expectations/things.ts';
 import { temporaryFile } from '../../temporary.ts';
 
 interface BoxFacts {
@@ -17,7 +17,7 @@ interface BoxFacts {
 }
 const boxFacts = defineFacts<BoxFacts>('box');
 /** A box with slots and discs: the disc `a/1` is in the slot `a`. */
-const boxes = listThings(boxFacts, ({ discs, slots, wanted = [] }) => [
+const boxes = createLister(boxFacts, ({ discs, slots, wanted = [] }) => [
   slots && {
     kind: 'slot',
     things: slots.map((name) => ({ name, member: 'm1' })),
@@ -41,9 +41,9 @@ beforeEach(() => {
 
 const log = () => pino({}, { write: (line: string) => warned.push(line) });
 
-function start(settings: object = {}, keepsState = true): Expectations {
+function start(settings: object = {}, writesStateFile = true): Expectations {
   const config = expectationsConfig.parse({ state_file: file, ...settings });
-  return new Expectations({ config, keepsState, log: log(), listers: [boxes] });
+  return new Expectations({ config, writesStateFile: writesStateFile, log: log(), listers: [boxes] });
 }
 
 interface Box {
@@ -215,9 +215,9 @@ test('a reload with another state file writes the whole state to it, even if not
 test('a thing without data is not missing, also after the whole target was missing', () => {
   let unread: readonly string[] | 'others' = [];
   const listers = [
-    listThings(boxFacts, ({ slots = [] }) => [{ kind: 'slot', things: slots.map((name) => ({ name })), unread }]),
+    createLister(boxFacts, ({ slots = [] }) => [{ kind: 'slot', things: slots.map((name) => ({ name })), unread }]),
   ];
-  const it = new Expectations({ config: expectationsConfig.parse({}), keepsState: false, log: log(), listers });
+  const it = new Expectations({ config: expectationsConfig.parse({}), writesStateFile: false, log: log(), listers });
   expect(see(it, { b1: { facts: { slots: ['a', 'b'] } } })).toEqual([]);
   expect(see(it, { b1: { facts: { slots: [] } } })).toEqual(['box b1 slot a', 'box b1 slot b']);
   unread = ['b'];
@@ -231,12 +231,17 @@ test('a thing without data is not missing, also after the whole target was missi
 test('a source gets its saved data after a restart, and none of it is missing', async () => {
   const recalled = new Set<string>();
   const listers = [
-    listThings(boxFacts, ({ slots = [] }) => [
-      { kind: 'full_slot', things: slots.map((name) => ({ name })), unread: ['a', 'b'], recalled },
+    createLister(boxFacts, ({ slots = [] }) => [
+      { kind: 'full_slot', things: slots.map((name) => ({ name })), unread: ['a', 'b'], restoredNames: recalled },
     ]),
   ];
   const startBoth = () =>
-    new Expectations({ config: expectationsConfig.parse({ state_file: file }), keepsState: true, log: log(), listers });
+    new Expectations({
+      config: expectationsConfig.parse({ state_file: file }),
+      writesStateFile: true,
+      log: log(),
+      listers,
+    });
   const first = startBoth();
   see(first, { b1: { facts: { slots: ['a', 'b'] } }, b2: { facts: { slots: ['c'] } } });
   await first.close();
@@ -301,7 +306,7 @@ test('only time in which rackwatch ran counts towards forget_after, not clock ch
     const config = expectationsConfig.parse({ state_file: file });
     return new Expectations({
       config,
-      keepsState: true,
+      writesStateFile: true,
       log: log(),
       listers: [boxes],
       clock: { monotonic: () => ranMs },

@@ -47,7 +47,7 @@ const router = {
   vrrp: [{ vrid: 1, interface: 'v10', addresses: ['10.0.0.1'] }],
   vrrpComplete: true,
   bfdSessions: [bfd('192.0.2.1'), bfd('192.0.2.9'), bfd('fe80::aa', 'eth1')],
-  ospfAdjacent: ['default eth1'],
+  ospfAdjacentInterfaces: ['default eth1'],
 };
 
 test('a router: a stopped daemon exists, one that is no longer monitored does not', () => {

@@ -96,7 +96,7 @@ test('Ceph: daemons. An OSD that is down exists, a silent exporter does not', ()
 });
 
 test('Ceph: admin sockets that respond to exporters. Those of stopped daemons are covered by the daemon', () => {
-  const socket = (name: string, answers: boolean) => ({ daemon: name, member: 'abydos', answers });
+  const socket = (name: string, isSocketUp: boolean) => ({ daemon: name, member: 'abydos', isSocketUp });
   const sockets = [socket('osd.0', false), socket('osd.1', false), socket('mon.a', true), socket('client.rgw.x', true)];
   const osds = [...cluster.osds, { id: '1', member: 'abydos', up: true }];
   const [inventory] = listed(cephThings, 'ceph', { ...cluster, osds, sockets }).filter(
@@ -110,7 +110,7 @@ test('Ceph: admin sockets that respond to exporters. Those of stopped daemons ar
 });
 
 test('Ceph: the socket of a stopped daemon is not missing if it has none, as after a reboot', () => {
-  const sockets = [{ daemon: 'osd.1', member: 'abydos', answers: true }];
+  const sockets = [{ daemon: 'osd.1', member: 'abydos', isSocketUp: true }];
   const inventories = listed(cephThings, 'ceph', { ...cluster, sockets });
   expect(inventories.find(({ kind }) => kind === 'daemon_socket')).toMatchObject({
     things: [{ name: 'osd.1' }],

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { type Outlook, predict } from '../../../src/insights/next-failure/next-failure.ts';
+import { type FailureImpact, predictNextFailure } from '../../../src/insights/next-failure/next-failure.ts';
 import {
   describeMemberLoss,
   describeOsdLoss,
   describeRedundancy,
 } from '../../../src/insights/next-failure/next-failure-text.ts';
 
-const outlook: Outlook = {
+const outlook: FailureImpact = {
   rows: [
     { component: 'psu', member: 'abydos', current: 1, expected: 2, minimum: 1 },
     { component: 'ceph_mon', current: 1, expected: 3, minimum: 2 },
@@ -30,7 +30,7 @@ const outlook: Outlook = {
 };
 
 test('lists losses that the cluster does not survive, with counts and margins, the worst first', () => {
-  expect(predict(outlook)).toEqual({
+  expect(predictNextFailure(outlook)).toEqual({
     known: true,
     redundancy: [
       { component: 'ceph_mon', member: null, name: null, current: 1, expected: 3, minimum: 2, faults_tolerated: -1 },
@@ -48,7 +48,7 @@ test.each([
   ['no data', { rows: [], losses: [], osds: [] }, false],
   ['no faults', { rows: [], losses: [], osds: outlook.osds.slice(1) }, true],
 ])('%s: no losses, and whether all data is known', (_name, facts, known) => {
-  expect(predict(facts)).toEqual({ known, redundancy: [], member_loss: [], osd_loss: [] });
+  expect(predictNextFailure(facts)).toEqual({ known, redundancy: [], member_loss: [], osd_loss: [] });
 });
 
 test.each([

@@ -28,7 +28,7 @@ function openClient(
     endpoints: servers.map(({ port }) => ({ host: '127.0.0.1', port })),
     credentials: () => ({ entity: 'client.rackwatch', key: readKeyring(fakeKeyring, 'client.rackwatch') }),
     modes: ['secure', 'crc'],
-    loginMs: 30_000,
+    loginTimeoutMs: 30_000,
     hedgeMs: 30_000,
     maxFrameBytes: 1024 * 1024,
     keepaliveMs: 60_000,
@@ -152,7 +152,7 @@ describe('an invalid response', () => {
         isSilent ||= step === silentStep;
         if (!isSilent) send(bytes);
       };
-      await expect(openClient({ loginMs: 100 }, [firstMonitor()]).connect(timeout())).rejects.toMatchObject({
+      await expect(openClient({ loginTimeoutMs: 100 }, [firstMonitor()]).connect(timeout())).rejects.toMatchObject({
         code: 'timeout',
       });
     },

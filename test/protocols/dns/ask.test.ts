@@ -42,7 +42,7 @@ test('returns the response after invalid datagrams', async () => {
   const answer = await ask({
     udp: (query) => [Buffer.from('invalid'), respondToOtherQuery(query), createResponse(query, { code: 3 })],
   });
-  expect(answer).toMatchObject({ code: 3, authoritative: false, records: 0 });
+  expect(answer).toMatchObject({ code: 3, authoritative: false, recordCount: 0 });
   expect(server?.queries).toEqual({ udp: 1, tcp: 0 });
 });
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { delegationsFor, selectDelegations } from '../../../src/protocols/dns/delegation.ts';
+import { computeDsRecords, selectDsRecords } from '../../../src/protocols/dns/delegation.ts';
 
 /** RFC 4034, section 5.4, and RFC 4509, section 2.3. */
 const rsa =
@@ -16,7 +16,7 @@ test.each([
     '10771 14 4 72d7b62976ce06438e9c0bf319013cf801f09ecc84b8d7e9495f27e305c6a9b0563a9b5f4d288405c3008a946df983d6',
   ],
 ])('the DS records of a key of %s', (zone, flags, algorithm, key, expected) => {
-  expect(delegationsFor(zone, { flags, algorithm, key: Buffer.from(key, 'base64') })).toContain(expected);
+  expect(computeDsRecords(zone, { flags, algorithm, key: Buffer.from(key, 'base64') })).toContain(expected);
 });
 
 const record = (digestType: number) => ({ keyTag: 1, algorithm: 13, digestType, digest: Buffer.of(digestType) });
@@ -26,5 +26,5 @@ test.each([
   ['SHA-1 besides a better digest', [1, 2], ['1 13 2 02']],
   ['GOST, which no resolver supports', [3], []],
 ])('DS records that resolvers use: %s', (_name, digestTypes, expected) => {
-  expect(selectDelegations(digestTypes.map(record))).toEqual(expected);
+  expect(selectDsRecords(digestTypes.map(record))).toEqual(expected);
 });

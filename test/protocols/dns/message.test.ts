@@ -54,15 +54,15 @@ test('returns the signature of the zone that expires first', () => {
 
 test('decodes responses of NSD and unbound', () => {
   const zone = { serial: 2026112201, primary: 'ns1.lab.example' };
-  const zoneAnswer = { code: 0, authoritative: true, records: 1, ...zone, nsid: 'ns.lxd1' };
+  const zoneAnswer = { code: 0, authoritative: true, recordCount: 1, ...zone, nsid: 'ns.lxd1' };
   expect(decodeAnswer(zoneResponse, 0x1234, soa)).toEqual(zoneAnswer);
   expect(decodeAnswer(zoneResponse, 0x1234, { ...soa, name: 'LAB.example.' })).toEqual(zoneAnswer);
   expect(decodeAnswer(truncatedResponse, 0x1234, { name: 'big.lab.example', type: 'A', recurse: false })).toBe(
     'truncated',
   );
-  const refusedAnswer = { code: 5, authoritative: false, records: 0, nsid: 'ns.lxd1' };
+  const refusedAnswer = { code: 5, authoritative: false, recordCount: 0, nsid: 'ns.lxd1' };
   expect(decodeAnswer(refusedResponse, 0x1234, { ...soa, name: 'foreign.example' })).toEqual(refusedAnswer);
-  const resolverAnswer = { code: 0, authoritative: false, records: 1, nsid: 'resolver.lxd2' };
+  const resolverAnswer = { code: 0, authoritative: false, recordCount: 1, nsid: 'resolver.lxd2' };
   expect(decodeAnswer(resolverResponse, 0x1234, { name: 'www.lab.example', type: 'A', recurse: true })).toEqual(
     resolverAnswer,
   );

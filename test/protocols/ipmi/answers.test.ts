@@ -6,10 +6,10 @@ import { decodeCipherSuites } from '../../../src/protocols/ipmi/cipher-suite.ts'
 import { decodeDeviceId, manufacturerName } from '../../../src/protocols/ipmi/device-id.ts';
 import { decodeFru } from '../../../src/protocols/ipmi/fru.ts';
 import {
+  decodeHandshakeHeader,
   decodeOpenSessionResponse,
   decodeRakp2,
   decodeRakp4,
-  decodeSetupHeader,
 } from '../../../src/protocols/ipmi/handshake-messages.ts';
 import { decodeResponse, encodeRequest } from '../../../src/protocols/ipmi/message.ts';
 import { decodeLinear11, decodePowerReading } from '../../../src/protocols/ipmi/power.ts';
@@ -17,7 +17,7 @@ import { decodeRmcpPlus, decodeSessionless } from '../../../src/protocols/ipmi/r
 import { decodeSelEntry, decodeSelInfo, decodeSelTime } from '../../../src/protocols/ipmi/sel.ts';
 import { decodeSensorReading, decodeThresholds } from '../../../src/protocols/ipmi/sensor-value.ts';
 import { SequenceWindow } from '../../../src/protocols/ipmi/sequence-window.ts';
-import { describeStatus } from '../../../src/protocols/ipmi/status.ts';
+import { statusToError } from '../../../src/protocols/ipmi/status.ts';
 
 const hex = (text: string) => Buffer.from(text.replaceAll(' ', ''), 'hex');
 
@@ -211,7 +211,7 @@ test.each([
   [0x11, 'unsupported'],
   [0x77, 'protocol'],
 ])('status %i is %s', (status, code) => {
-  expect(describeStatus('RAKP 1', status).code).toBe(code);
+  expect(statusToError('RAKP 1', status).code).toBe(code);
 });
 
 test.each([
@@ -252,7 +252,7 @@ test('decoders of datagrams never throw', () => {
     decodeSessionless,
     decodeRmcpPlus,
     decodeResponse,
-    decodeSetupHeader,
+    decodeHandshakeHeader,
     decodeOpenSessionResponse,
     decodeRakp2,
     decodeRakp4,

@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { cipherSuites } from '../../../src/protocols/ipmi/cipher-suite.ts';
 import {
+  decodeHandshakeHeader,
   decodeOpenSessionResponse,
   decodeRakp2,
   decodeRakp4,
-  decodeSetupHeader,
   encodeOpenSessionRequest,
   encodeRakp1,
   encodeRakp3,
@@ -17,12 +17,12 @@ import {
   userKey,
 } from '../../../src/protocols/ipmi/handshake-messages.ts';
 import { decodeResponse, encodeRequest } from '../../../src/protocols/ipmi/message.ts';
-import { isAuthentic, open, seal } from '../../../src/protocols/ipmi/packet-cipher.ts';
+import { decryptPacket, encryptPacket, isAuthentic } from '../../../src/protocols/ipmi/packet-cipher.ts';
 import {
   decodeRmcpPlus,
   decodeSessionless,
+  encodeHandshakePacket,
   encodeSessionless,
-  encodeSetup,
   type RmcpPlusPacket,
 } from '../../../src/protocols/ipmi/rmcp.ts';
 
@@ -74,8 +74,8 @@ describe.each([3, 17] as const)('ipmitool with suite %i', (id) => {
 
   test('opens a session', () => {
     const request = encodeOpenSessionRequest(0, 2, CONSOLE_ID, suite);
-    expect(encodeSetup(0x10, request).toString('hex')).toBe(datagramAt(2).toString('hex'));
-    expect({ ...decodeSetupHeader(packet(3).payload), ...opened }).toEqual({
+    expect(encodeHandshakePacket(0x10, request).toString('hex')).toBe(datagramAt(2).toString('hex'));
+    expect({ ...decodeHandshakeHeader(packet(3).payload), ...opened }).toEqual({
       tag: 0,
       status: 0,
       consoleSessionId: CONSOLE_ID,
@@ -85,10 +85,10 @@ describe.each([3, 17] as const)('ipmitool with suite %i', (id) => {
   });
 
   test('exchanges RAKP 1 to 4', () => {
-    expect(encodeSetup(0x12, encodeRakp1(0, context)).toString('hex')).toBe(datagramAt(4).toString('hex'));
+    expect(encodeHandshakePacket(0x12, encodeRakp1(0, context)).toString('hex')).toBe(datagramAt(4).toString('hex'));
     expect(rakp2Code(context, kuid).toString('hex')).toBe(rakp2.keyExchangeCode.toString('hex'));
     const rakp3 = encodeRakp3(0, context.bmcSessionId, rakp3Code(context, kuid));
-    expect(encodeSetup(0x14, rakp3).toString('hex')).toBe(datagramAt(6).toString('hex'));
+    expect(encodeHandshakePacket(0x14, rakp3).toString('hex')).toBe(datagramAt(6).toString('hex'));
     const rakp4 = decodeRakp4(packet(7).payload);
     expect(rakp4Code(context, sessionIntegrityKey(context, kuid)).toString('hex')).toBe(rakp4.toString('hex'));
   });
@@ -103,9 +103,9 @@ describe.each([3, 17] as const)('ipmitool with suite %i', (id) => {
     for (const index of sent) {
       const recorded = packet(index);
       expect(isAuthentic(keys, recorded)).toBe(true);
-      const message = open(keys, recorded) as Buffer;
+      const message = decryptPacket(keys, recorded) as Buffer;
       const iv = recorded.payload.subarray(0, 16);
-      const again = seal(keys, context.bmcSessionId, recorded.sessionSequence, message, iv);
+      const again = encryptPacket(keys, context.bmcSessionId, recorded.sessionSequence, message, iv);
       expect(again.toString('hex')).toBe(datagramAt(index).toString('hex'));
     }
   });
@@ -113,7 +113,7 @@ describe.each([3, 17] as const)('ipmitool with suite %i', (id) => {
   test('decrypts every response, and one has the value that ipmitool printed', () => {
     const responses = received.map((index) => {
       expect(isAuthentic(keys, packet(index))).toBe(true);
-      return decodeResponse(open(keys, packet(index)) as Buffer);
+      return decodeResponse(decryptPacket(keys, packet(index)) as Buffer);
     });
     // ipmitool also sends commands that a USER cannot use.
     expect(responses.map((response) => response?.completionCode)).toEqual([0xd4, 0, 0xd4, 0xd4, 0, 0]);

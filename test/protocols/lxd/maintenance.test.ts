@@ -25,7 +25,7 @@ const readOperations = async (response: unknown) => {
     const decoded = decodeEvent(JSON.stringify(event));
     if (decoded) client.journal.add(decoded);
     const operations = await client.operations(AbortSignal.timeout(5000));
-    return { ids: [...client.journal.maintenanceIds], operations };
+    return { ids: [...client.journal.maintenanceOperationIds], operations };
   } finally {
     await client.close();
     await http.close();

@@ -116,7 +116,7 @@ test('continues from the last transaction on another server when the current one
   cluster.contents = { Port: { p9: { name: 'everything' } } };
   await servers[feeding]?.close();
   await eventually(async () => expect(await namesOf(database)).toEqual(['one', 'two']));
-  expect(database).toMatchObject({ moves: 1, fullReads: 1 });
+  expect(database).toMatchObject({ serverSwitches: 1, fullReads: 1 });
 });
 
 test('reads all rows again if the other server no longer has the last transaction', async () => {
@@ -246,7 +246,7 @@ test('handles a schema change', async () => {
   server.toMonitorsOf('OVN_Northbound', (monitor) => ({ id: null, method: 'monitor_canceled', params: [monitor] }));
   await eventually(async () => expect(await namesOf(database)).toEqual(['converted']));
   expect((await database.queryServers(deadline()))[0]?.schemaVersion).toBe('7.1.0');
-  expect(database.moves).toBe(0);
+  expect(database.serverSwitches).toBe(0);
   expect(server.connections).toBe(1);
 });
 

@@ -8,32 +8,32 @@ import {
   defaultDatum,
 } from '../../../src/protocols/ovsdb/datum.ts';
 
-const scalar: ColumnType = { shape: 'scalar', key: 'string', hasDifferences: false };
-const optionalFlag: ColumnType = { shape: 'optional', key: 'boolean', hasDifferences: false };
-const set: ColumnType = { shape: 'set', key: 'string', hasDifferences: true };
-const map: ColumnType = { shape: 'map', key: 'string', value: 'string', hasDifferences: true };
+const scalar: ColumnType = { shape: 'scalar', key: 'string', modifyIsDiff: false };
+const optionalFlag: ColumnType = { shape: 'optional', key: 'boolean', modifyIsDiff: false };
+const set: ColumnType = { shape: 'set', key: 'string', modifyIsDiff: true };
+const map: ColumnType = { shape: 'map', key: 'string', value: 'string', modifyIsDiff: true };
 
 // Types from the schemas of OVN 23.03.
 test.each([
-  ['string', { shape: 'scalar', key: 'string', hasDifferences: false }],
-  ['boolean', { shape: 'scalar', key: 'boolean', hasDifferences: false }],
-  [{ key: { type: 'string', enum: ['set', ['a', 'b']] } }, { shape: 'scalar', key: 'string', hasDifferences: false }],
+  ['string', { shape: 'scalar', key: 'string', modifyIsDiff: false }],
+  ['boolean', { shape: 'scalar', key: 'boolean', modifyIsDiff: false }],
+  [{ key: { type: 'string', enum: ['set', ['a', 'b']] } }, { shape: 'scalar', key: 'string', modifyIsDiff: false }],
   [
     { key: { type: 'integer', minInteger: 0 }, min: 0 },
-    { shape: 'optional', key: 'number', hasDifferences: false },
+    { shape: 'optional', key: 'number', modifyIsDiff: false },
   ],
   [
     { key: { type: 'uuid', refTable: 'ACL' }, min: 0, max: 'unlimited' },
-    { shape: 'set', key: 'string', hasDifferences: true },
+    { shape: 'set', key: 'string', modifyIsDiff: true },
   ],
   [
     { key: { type: 'uuid' }, min: 1, max: 'unlimited' },
-    { shape: 'set', key: 'string', hasDifferences: true },
+    { shape: 'set', key: 'string', modifyIsDiff: true },
   ],
   [{ key: 'string', value: 'string', min: 0, max: 'unlimited' }, { ...map }],
   [
     { key: 'string', value: 'integer', min: 0 },
-    { shape: 'map', key: 'string', value: 'number', hasDifferences: false },
+    { shape: 'map', key: 'string', value: 'number', modifyIsDiff: false },
   ],
 ])('reads the type %j', (json, type) => {
   expect(decodeColumnType(json)).toEqual(type);

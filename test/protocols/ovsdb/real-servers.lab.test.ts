@@ -6,7 +6,12 @@ import type { TableSpecs } from '../../../src/protocols/ovsdb/tables.ts';
 import type { TlsFiles } from '../../../src/protocols/ovsdb/transport.ts';
 import { OvnClient, type OvnClientOptions } from '../../../src/sources/ovn/client.ts';
 import { type Northbound, northboundTables } from '../../../src/sources/ovn/northbound.ts';
-import { type Learned, learnedTables, type Southbound, southboundTables } from '../../../src/sources/ovn/southbound.ts';
+import {
+  type LearnedAddresses,
+  learnedTables,
+  type Southbound,
+  southboundTables,
+} from '../../../src/sources/ovn/southbound.ts';
 import { freePort } from '../../free-port.ts';
 import { describeLab, run, until } from '../../labs/lab.ts';
 import {
@@ -79,7 +84,7 @@ describeLab('ovn', () => {
     // northd still writes one or two timestamps after the synchronisation.
     await vi.waitFor(() => expectSameRows('nb', northboundTables, northbound), { timeout: 60_000, interval: 500 });
     await vi.waitFor(() => expectSameRows('sb', southboundTables, southbound), { timeout: 60_000, interval: 500 });
-    const learned = (await client.readLearned(deadline())) as Learned;
+    const learned = (await client.readLearnedAddresses(deadline())) as LearnedAddresses;
     await expectSameRows('sb', learnedTables, learned);
     expect(client.northbound).toMatchObject({ fullReads: 1, strayResponses: 0 });
   });
@@ -151,7 +156,7 @@ describeLab('ovn', () => {
     const [first] = (await client.northbound?.queryServers(deadline())) ?? [];
     expect(first?.certificate).toEqual({
       fingerprint: fingerprint256.replaceAll(':', '').toLowerCase(),
-      end: Date.parse(validTo) / 1000,
+      expiresAt: Date.parse(validTo) / 1000,
     });
   });
 

@@ -3,7 +3,7 @@ import { createServer, type Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { ignoreStopped, readStartTime, runUnixctl } from '../../../src/protocols/ovsdb/unixctl.ts';
+import { ignoreStoppedDaemon, readStartTime, runUnixctl } from '../../../src/protocols/ovsdb/unixctl.ts';
 
 let folder: string;
 let servers: Server[];
@@ -60,14 +60,14 @@ test('reports the reason if no socket has a listener', async () => {
 
 test('a killed or hanging daemon has stopped, and a missing socket may be a wrong path', async () => {
   await leaveSocket('ovn-northd.111.ctl');
-  await expect(runStatus('ovn-northd.*.ctl').catch(ignoreStopped)).resolves.toBeUndefined();
-  await expect(runStatus('ovn-controller.*.ctl').catch(ignoreStopped)).rejects.toThrow(/no socket matches/);
-  await expect(runStatus('ovn-northd.ctl').catch(ignoreStopped)).rejects.toThrow(/ENOENT/);
+  await expect(runStatus('ovn-northd.*.ctl').catch(ignoreStoppedDaemon)).resolves.toBeUndefined();
+  await expect(runStatus('ovn-controller.*.ctl').catch(ignoreStoppedDaemon)).rejects.toThrow(/no socket matches/);
+  await expect(runStatus('ovn-northd.ctl').catch(ignoreStoppedDaemon)).rejects.toThrow(/ENOENT/);
   const hanging = createServer((socket) => socket.on('error', () => {}));
   await new Promise<void>((resolve) => hanging.listen(join(folder, 'hanging.ctl'), resolve));
   servers.push(hanging);
   const options = { answerTimeoutMs: 50, signal: AbortSignal.timeout(30_000) };
-  await expect(runUnixctl(join(folder, 'hanging.ctl'), 'status', [], options).catch(ignoreStopped)).resolves.toBe(
+  await expect(runUnixctl(join(folder, 'hanging.ctl'), 'status', [], options).catch(ignoreStoppedDaemon)).resolves.toBe(
     undefined,
   );
 });

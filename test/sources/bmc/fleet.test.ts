@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { configuredSources } from '../../../src/config/load.ts';
 import { parseConfig } from '../../../src/config/problems.ts';
 import { configSchema } from '../../../src/config/schema.ts';
-import { type BmcPart, startBmcs } from '../../../src/demo/bmc/index.ts';
+import { type SimulatedBmcs, startBmcs } from '../../../src/demo/bmc/index.ts';
 import { systemClock } from '../../../src/engine/clock.ts';
 import { codeOf } from '../../../src/engine/errors.ts';
 import type { TargetSpec } from '../../../src/engine/source.ts';
@@ -24,7 +24,7 @@ const allowed = {
   members: [{ member: 'abydos', address: 'localhost' }],
 };
 
-let simulation: BmcPart;
+let simulation: SimulatedBmcs;
 let pool: TargetPool;
 
 beforeAll(async () => {
@@ -100,7 +100,7 @@ test('one BMC is one target, in whatever form its address is written', async () 
   const names = ['127.0.0.1', '::ffff:127.0.0.1', '[::FFFF:7f00:1]'];
   const views = await Promise.all(names.map((name) => pool.probe('bmc', name, 'default', deadline())));
   // The same cycle, so the BMC was read only once.
-  expect(new Set(views.map(({ newest }) => newest)).size).toBe(1);
+  expect(new Set(views.map(({ lastCycle }) => lastCycle)).size).toBe(1);
   expect(views.map(({ target }) => target)).toEqual(['127.0.0.1', '127.0.0.1', '127.0.0.1']);
   expect((await pool.probe('bmc', 'LocalHost', 'default', deadline())).target).toBe('localhost');
 });

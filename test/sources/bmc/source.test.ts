@@ -4,7 +4,7 @@ import { configuredSources } from '../../../src/config/load.ts';
 import { parseConfig } from '../../../src/config/problems.ts';
 import { configSchema } from '../../../src/config/schema.ts';
 import { findSensor } from '../../../src/demo/bmc/board.ts';
-import { type BmcPart, startBmcs } from '../../../src/demo/bmc/index.ts';
+import { type SimulatedBmcs, startBmcs } from '../../../src/demo/bmc/index.ts';
 import { systemClock } from '../../../src/engine/clock.ts';
 import { factsView } from '../../../src/engine/insight.ts';
 import { TargetPool } from '../../../src/engine/target-pool.ts';
@@ -29,7 +29,7 @@ const withoutTraffic = (text: string) =>
     .join('\n');
 
 describe('three demo BMCs, one of them over Redfish', () => {
-  let part: BmcPart;
+  let part: SimulatedBmcs;
   let pool: TargetPool;
   let page = '';
 
@@ -44,8 +44,10 @@ describe('three demo BMCs, one of them over Redfish', () => {
     findSensor(orilla, 'FAN5').value = 400;
     pool = openPool({ ...part.config, timeout: '5m' });
     const views = await pool.read(performance.now() + 60_000);
-    expect(views.flatMap(({ newest }) => newest?.outcomes.filter(({ failure }) => failure) ?? [])).toEqual([]);
-    expect(views.flatMap(({ newest }) => newest?.outcomes.map(({ duplicates }) => duplicates) ?? [])).not.toContain(1);
+    expect(views.flatMap(({ lastCycle }) => lastCycle?.outcomes.filter(({ failure }) => failure) ?? [])).toEqual([]);
+    expect(
+      views.flatMap(({ lastCycle }) => lastCycle?.outcomes.map(({ duplicates }) => duplicates) ?? []),
+    ).not.toContain(1);
     page = Buffer.concat(expose(views.flatMap(({ snapshot }) => snapshot?.texts ?? []))).toString();
   });
 
@@ -89,8 +91,8 @@ test('a BMC that is down is reported immediately, and the others are read', asyn
     expect(page).toContain('bmc_up{member="dead",protocol="ipmi"} 0');
     expect(page).toContain('bmc_up{member="abydos",protocol="ipmi"} 1');
     expect(page).not.toMatch(/bmc_temperature_celsius\{member="dead"/);
-    const failures = views.flatMap(({ newest, target }) =>
-      target === 'dead' ? (newest?.outcomes.flatMap(({ failure }) => failure?.code ?? []) ?? []) : [],
+    const failures = views.flatMap(({ lastCycle, target }) =>
+      target === 'dead' ? (lastCycle?.outcomes.flatMap(({ failure }) => failure?.code ?? []) ?? []) : [],
     );
     expect(new Set(failures)).toEqual(new Set(['connect']));
   } finally {

@@ -21,7 +21,7 @@ const page = (changes: Partial<PageObservation> = {}): Part => ({
 });
 const oldPage = (changes: Partial<PageObservation> = {}) =>
   page({ unchangedMs: 61_000, isIncreasing: false, ...changes });
-const port = (manager: string, answers: boolean): Part => ({ ports: [{ manager, answers }] });
+const port = (manager: string, answers: boolean): Part => ({ ports: [{ manager, respondsAsStandby: answers }] });
 /** One monitor for each character, a, b, c …: `+` if it sends its banner. `seconds` is the time since this changed. */
 const banners = (states: string, seconds = 600): Part => ({
   banners: [...states].map((state, i) => ({

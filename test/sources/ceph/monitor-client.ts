@@ -15,7 +15,7 @@ export function openClient({ monitors }: CephLab, keyring: string, modes: readon
     }),
     ...{
       modes,
-      loginMs: 10_000,
+      loginTimeoutMs: 10_000,
       hedgeMs: 2000,
       maxFrameBytes: 2 ** 24,
       keepaliveMs: 10_000,

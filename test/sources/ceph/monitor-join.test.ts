@@ -1,12 +1,15 @@
 import { expect, test } from 'vitest';
 import type { MonDaemon } from '../../../src/protocols/ceph/manager/daemons.ts';
 import type { Monitor } from '../../../src/protocols/ceph/monitor/probe.ts';
-import { findRemoved, joinMonitors } from '../../../src/sources/ceph/monitor-join.ts';
+import { findRemovedMonitors, joinMonitors } from '../../../src/sources/ceph/monitor-join.ts';
 
 const monitor = (label: string, ...hosts: string[]): Monitor =>
   ({ label, addresses: hosts.map((host) => ({ host })) }) as unknown as Monitor;
 /** Resolved addresses of the host names in this test. */
-const peers: Readonly<Record<string, string>> = { 'abydos.example.net': '10.0.0.1', '2001:DB8:0::1': '2001:db8::1' };
+const resolvedAddresses: Readonly<Record<string, string>> = {
+  'abydos.example.net': '10.0.0.1',
+  '2001:DB8:0::1': '2001:db8::1',
+};
 const daemon = (id: string, address: string): MonDaemon =>
   ({ id, address, host: `host-${id}` }) as unknown as MonDaemon;
 
@@ -15,7 +18,7 @@ const join = (monitors: readonly Monitor[], mons: readonly MonDaemon[]) =>
     monitors.map((configured) => ({
       monitor: configured,
       reachable: [],
-      peers: configured.addresses.flatMap(({ host }) => peers[host] ?? []),
+      resolvedAddresses: configured.addresses.flatMap(({ host }) => resolvedAddresses[host] ?? []),
     })),
     mons,
   ).map(({ daemon: found, name, probed }) => [name, found?.id, probed?.monitor.label]);
@@ -59,11 +62,11 @@ test.each([
   ['none if the cluster lists other addresses for all', ['192.0.2.1', '192.0.2.2'], []],
   ['none whose address is a name', ['10.0.0.1', 'mon9.example.net'], []],
 ])('removed monitors: %s', (_, hosts, expected) => {
-  const monitors = hosts.map((host) => ({ monitor: monitor(host, host), reachable: [false], peers: [] }));
-  const removed = findRemoved(monitors, ['10.0.0.1', '10.0.0.2', undefined]);
+  const monitors = hosts.map((host) => ({ monitor: monitor(host, host), reachable: [false], resolvedAddresses: [] }));
+  const removed = findRemovedMonitors(monitors, ['10.0.0.1', '10.0.0.2', undefined]);
   expect(removed.map((probed) => probed.monitor.label)).toEqual(expected);
   expect(
-    findRemoved(
+    findRemovedMonitors(
       monitors.map((probed) => ({ ...probed, reachable: [true] })),
       ['10.0.0.1'],
     ),

@@ -72,7 +72,7 @@ export function watchCeph(
       Object.fromEntries(
         pool
           .views()
-          .flatMap((view) => view.newest?.outcomes ?? [])
+          .flatMap((view) => view.lastCycle?.outcomes ?? [])
           .flatMap(({ collector, failure }) => (failure ? [[collector, `${failure.code}: ${failure.message}`]] : [])),
       ),
     unreached: async () => (await pool.describe()).flatMap(({ unreached }) => unreached ?? []),

@@ -100,7 +100,7 @@ test.each<[string, object, readonly string[]]>([
   }).scrape();
   expect(failures).toEqual({});
   expect(page.value('dns_instances', { role: 'authoritative' })).toBe(expected.length);
-  expect(factsView(views).of(dnsFacts)[0]?.facts.found).toEqual(new Map([['authoritative', expected.length]]));
+  expect(factsView(views).of(dnsFacts)[0]?.facts.instanceCounts).toEqual(new Map([['authoritative', expected.length]]));
   expect(page.labelValues('dns_up', 'name')).toEqual(expected);
   if (expected.includes('ns2')) expect(page.value('dns_up', { name: 'ns2', member: 'm2', project: 'infra' })).toBe(0);
 });

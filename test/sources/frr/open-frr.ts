@@ -33,7 +33,7 @@ export function openFrr(config: object, { clock = systemClock }: { clock?: Clock
   return {
     async scrape() {
       const views = await pool.read(clock.monotonic() + 60_000);
-      const snapshots = views.flatMap(({ newest }) => newest ?? []);
+      const snapshots = views.flatMap(({ lastCycle }) => lastCycle ?? []);
       const text = Buffer.concat(expose(snapshots.flatMap(({ texts }) => texts))).toString('utf8');
       const outcomes = snapshots.flatMap((snapshot) => snapshot.outcomes.map((outcome) => ({ snapshot, outcome })));
       return {

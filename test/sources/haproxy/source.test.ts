@@ -186,7 +186,7 @@ www,b,UP,2,,,* L4CON,
       { name: 'www', isOpen: true, sessions: 2 },
     ],
   });
-  expect(balancer?.facts.servers?.map(({ isAgentSilent = false }) => isAgentSilent)).toEqual([false, true]);
+  expect(balancer?.facts.servers?.map(({ isAgentCheckFailing = false }) => isAgentCheckFailing)).toEqual([false, true]);
 });
 
 test('a master process that denies access does not affect data other than reloads', async () => {

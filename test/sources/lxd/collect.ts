@@ -29,8 +29,8 @@ export async function collectOnce(responses: Answers, settings = '', source: 'lx
           .map(({ facts, target }) => [target, facts]),
       ),
       failures: Object.fromEntries(
-        views.flatMap(({ newest, target }) =>
-          (newest?.outcomes ?? []).flatMap(({ collector, failure }) =>
+        views.flatMap(({ lastCycle, target }) =>
+          (lastCycle?.outcomes ?? []).flatMap(({ collector, failure }) =>
             failure ? [[`${target} ${collector}`, failure]] : [],
           ),
         ),

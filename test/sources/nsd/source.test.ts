@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { valuesOf } from '../../../src/config/service-statistics.ts';
+import { statisticsToSamples } from '../../../src/config/service-statistics.ts';
 import { readStatistics } from '../../../src/protocols/control/statistics.ts';
 import { readZoneStatus } from '../../../src/protocols/control/zone-status.ts';
 import { families } from '../../../src/sources/nsd/collectors/statistics.ts';
@@ -12,7 +12,7 @@ num.type.A=3
 53.10.in-addr.arpa.num.type.A=2
 size.db.mem=2888
 `;
-  const samples = valuesOf(families, readStatistics(text)).map(({ labels, metric, value }) => [
+  const samples = statisticsToSamples(families, readStatistics(text)).map(({ labels, metric, value }) => [
     metric.name,
     labels,
     value,

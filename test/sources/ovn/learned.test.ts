@@ -48,18 +48,18 @@ test('learned addresses are read from a server that is neither the leader nor th
   await client.southbound?.queryServers(deadline());
   await client.readSouthbound(deadline());
   const feedingServer = client.southbound?.connections.findIndex(
-    ({ server }) => server === client.southbound?.feedingServer,
+    ({ server }) => server === client.southbound?.upstreamServer,
   );
   expect(countRequests('MAC_Binding')).toEqual([0, 0, 0]);
   for (const server of servers) server.isSlow = true;
   const cycle = new AbortController();
-  const loading = expect(client.readLearned(cycle.signal)).rejects.toThrow(/is still loading/);
+  const loading = expect(client.readLearnedAddresses(cycle.signal)).rejects.toThrow(/is still loading/);
   await eventually(() => expect(client.isLoading('southbound')).toBe(true));
   cycle.abort();
   await loading;
   expect((await client.readSouthbound(deadline()))?.table('SB_Global').rows.size).toBe(0);
   for (const server of servers) server.release();
-  expect((await client.readLearned(deadline()))?.table('MAC_Binding').rows.size).toBe(0);
+  expect((await client.readLearnedAddresses(deadline()))?.table('MAC_Binding').rows.size).toBe(0);
   expect(client.isLoading('southbound')).toBe(false);
   expect(countRequests('MAC_Binding').reduce((sum, count) => sum + count)).toBe(1);
   expect([countRequests('MAC_Binding')[0], countRequests('MAC_Binding')[feedingServer ?? 0]]).toEqual([0, 0]);
@@ -67,6 +67,6 @@ test('learned addresses are read from a server that is neither the leader nor th
 
 test('if only one server responds, learned addresses are read from it', async () => {
   await Promise.all(servers.slice(1).map((server) => server.close()));
-  expect((await client.readLearned(deadline()))?.table('MAC_Binding').rows.size).toBe(0);
+  expect((await client.readLearnedAddresses(deadline()))?.table('MAC_Binding').rows.size).toBe(0);
   expect(countRequests('MAC_Binding')).toEqual([1, 0, 0]);
 });

@@ -43,10 +43,13 @@ export function createClient(contents: { northbound?: Rows; southbound?: Rows })
   const northbound = contents.northbound && createReplica(northboundTables, contents.northbound);
   const southbound = contents.southbound && createReplica(southboundTables, contents.southbound);
   const learned = contents.southbound && createReplica(learnedTables, contents.southbound);
-  const client: Pick<OvnClient, 'readNorthbound' | 'readSouthbound' | 'readLearned' | 'countMoves' | 'takeWriters'> = {
+  const client: Pick<
+    OvnClient,
+    'readNorthbound' | 'readSouthbound' | 'readLearnedAddresses' | 'countMoves' | 'takeWriters'
+  > = {
     readNorthbound: async () => northbound,
     readSouthbound: async () => southbound,
-    readLearned: async () => learned,
+    readLearnedAddresses: async () => learned,
     countMoves: () => 0,
     takeWriters: () => [],
   };

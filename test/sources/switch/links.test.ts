@@ -36,7 +36,7 @@ async function read(leaves: readonly Leaf[]): Promise<Partial<SwitchFacts> & { r
   });
   await app.scrape(app.deadline());
   const [view] = app.facts().of(switchFacts);
-  const outcomes = app.views().flatMap(({ newest }) => newest?.outcomes ?? []);
+  const outcomes = app.views().flatMap(({ lastCycle }) => lastCycle?.outcomes ?? []);
   await Promise.all([app.close(), agent.close()]);
   return { ...view?.facts, failed: outcomes.flatMap(({ collector, failure }) => (failure ? [collector] : [])) };
 }

@@ -106,9 +106,9 @@ describe('an interface table', () => {
       ...(index <= 4 ? [leaf(`${ifOperStatus}.${index}`, number(1))] : []),
     ]);
     const agent = await startAgent(rows);
-    const { missing } = await new SwitchDevice('sw01', agent.client).interfaces(deadline());
+    const { missingRowCounts } = await new SwitchDevice('sw01', agent.client).interfaces(deadline());
     await agent.close();
-    expect([...missing].filter(([, count]) => count > 0)).toEqual([['ifHCInOctets', 2]]);
+    expect([...missingRowCounts].filter(([, count]) => count > 0)).toEqual([['ifHCInOctets', 2]]);
   });
 
   test('with a repeated name has both ports', async () => {

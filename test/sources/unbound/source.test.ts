@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { valuesOf } from '../../../src/config/service-statistics.ts';
+import { statisticsToSamples } from '../../../src/config/service-statistics.ts';
 import { readStatistics } from '../../../src/protocols/control/statistics.ts';
 import { families } from '../../../src/sources/unbound/families.ts';
 import { unbound } from '../../../src/sources/unbound/index.ts';
@@ -17,7 +17,7 @@ num.query.tls.resume=1
 rubbish
 mem.cache.rrset=-1x
 `;
-  const samples = valuesOf(families, readStatistics(text)).map(({ labels, metric, value }) => [
+  const samples = statisticsToSamples(families, readStatistics(text)).map(({ labels, metric, value }) => [
     metric.name,
     labels,
     value,

@@ -1,24 +1,24 @@
 import type { SourceSettings } from '../../../engine/source.ts';
-import { patternOf, type SeriesBounds, SeriesLimit } from '../../../engine/text/series-limit.ts';
+import { globToRegExp, SeriesLimit, type SeriesLimitSettings } from '../../../engine/text/series-limit.ts';
 import { readsFamily } from '../../alerts/metric-names.ts';
 import type { DoctorInput } from '../input.ts';
 import type { AlertsThatCannotFire } from '../report.ts';
 import { type UnmatchedLine, unmatched } from './line.ts';
 
-const KEYS = ['keep_families', 'drop_families'] as const;
+const FILTER_KEYS = ['keep_families', 'drop_families'] as const;
 
 export const unmatchedFamilies = (input: DoctorInput): readonly UnmatchedLine[] =>
   Object.entries(input.config.sources).flatMap(([source, settings]) => {
     const known = familiesOf(source, input);
-    return KEYS.flatMap((key) =>
-      ((settings as SeriesBounds | undefined)?.[key] ?? []).flatMap((pattern, index) => {
-        const expression = patternOf(pattern);
-        if (known.length === 0 || known.some((family) => expression.test(family))) return [];
+    return FILTER_KEYS.flatMap((key) =>
+      ((settings as SeriesLimitSettings | undefined)?.[key] ?? []).flatMap((pattern, index) => {
+        const regex = globToRegExp(pattern);
+        if (known.length === 0 || known.some((family) => regex.test(family))) return [];
         const { did_you_mean: suggestion, ...line } = unmatched(
           `sources.${source}.${key}.${index}`,
           pattern,
           'no metric family matches',
-          prefixesLike(pattern, known),
+          suggestionCandidates(pattern, known),
         );
         return [{ ...line, did_you_mean: suggestion && pattern.endsWith('*') ? `${suggestion}*` : suggestion }];
       }),
@@ -26,11 +26,11 @@ export const unmatchedFamilies = (input: DoctorInput): readonly UnmatchedLine[] 
   });
 
 /** For "did you mean": cuts family names to as many words as the pattern has, so `lxd_cpuu_*` finds `lxd_cpu_`. */
-const prefixesLike = (pattern: string, known: readonly string[]): readonly string[] => {
+const suggestionCandidates = (pattern: string, known: readonly string[]): readonly string[] => {
   if (!pattern.endsWith('*')) return known;
-  const words = pattern.replace(/\*+$/, '').split('_').length;
+  const wordCount = pattern.replace(/\*+$/, '').split('_').length;
   return known.map((family) => {
-    const prefix = family.split('_').slice(0, words);
+    const prefix = family.split('_').slice(0, wordCount);
     return pattern.endsWith('_*') ? `${prefix.slice(0, -1).join('_')}_` : prefix.join('_');
   });
 };
@@ -40,22 +40,22 @@ function familiesOf(source: string, { sources, views }: DoctorInput): readonly s
   const targets = views.filter((view) => view.source === source && view.snapshot);
   if (targets.length === 0) return [];
   const declared = sources.find(({ name }) => name === source)?.collectors.flatMap(({ metrics }) => metrics) ?? [];
-  // Includes families that keep_families or drop_families hides; they have no series.
-  const exposed = targets.flatMap(({ snapshot }) =>
+  // Includes families that are dropped by keep_families or drop_families and so have no series.
+  const collected = targets.flatMap(({ snapshot }) =>
     (snapshot?.texts ?? []).flatMap((families) => [...families.keys()]),
   );
-  return [...new Set([...declared.map(({ name }) => name), ...exposed])];
+  return [...new Set([...declared.map(({ name }) => name), ...collected])];
 }
 
-/** Alerts that read families hidden by `keep_families` or `drop_families`. */
-export const alertsWithoutFamilies = (input: DoctorInput): readonly AlertsThatCannotFire[] =>
+/** Alerts that read families dropped by `keep_families` or `drop_families`. */
+export const alertsOnDroppedFamilies = (input: DoctorInput): readonly AlertsThatCannotFire[] =>
   Object.entries(input.config.sources).flatMap(([source, settings]): readonly AlertsThatCannotFire[] => {
-    const bounds = (settings ?? {}) as SourceSettings & SeriesBounds;
-    const keys = KEYS.filter((key) => (bounds[key] ?? []).length > 0);
+    const bounds = (settings ?? {}) as SourceSettings & SeriesLimitSettings;
+    const keys = FILTER_KEYS.filter((key) => (bounds[key] ?? []).length > 0);
     const limit = new SeriesLimit(bounds);
-    const hidden = familiesOf(source, input).filter((family) => !limit.exposes(family));
-    const alerts = input.alerts.filter(({ metrics }) => hidden.some((family) => readsFamily(metrics, family)));
+    const dropped = familiesOf(source, input).filter((family) => !limit.exposes(family));
+    const alerts = input.alerts.filter(({ metrics }) => dropped.some((family) => readsFamily(metrics, family)));
     if (keys.length === 0 || alerts.length === 0) return [];
-    const reason = `${keys.join(' and ')}: ${hidden.length} families are dropped`;
+    const reason = `${keys.join(' and ')}: ${dropped.length} families are dropped`;
     return [{ source, reason, alerts: alerts.map(({ name }) => name), intended: true }];
   });

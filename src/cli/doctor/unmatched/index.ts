@@ -1,12 +1,12 @@
 import type { DoctorInput } from '../input.ts';
 import { unmatchedFamilies } from './families.ts';
-import { unmatchedCorrections, unmatchedExpectations, unmatchedIgnores } from './insights.ts';
+import { unmatchedExpectations, unmatchedIgnoredRoutes, unmatchedRedundancyEntries } from './insights.ts';
 import type { UnmatchedLine } from './line.ts';
 import { unmatchedMembers } from './members.ts';
 import { unmatchedServices } from './services.ts';
 import { unmatchedLinks, unmatchedPools, unmatchedPortRoles, unmatchedPrefixes } from './sources.ts';
 
-const checks = [
+const finders = [
   unmatchedMembers,
   unmatchedLinks,
   unmatchedFamilies,
@@ -15,8 +15,8 @@ const checks = [
   unmatchedPortRoles,
   unmatchedServices,
   unmatchedExpectations,
-  unmatchedCorrections,
-  unmatchedIgnores,
+  unmatchedRedundancyEntries,
+  unmatchedIgnoredRoutes,
 ];
 
-export const listUnmatched = (input: DoctorInput): readonly UnmatchedLine[] => checks.flatMap((check) => check(input));
+export const listUnmatched = (input: DoctorInput): readonly UnmatchedLine[] => finders.flatMap((find) => find(input));

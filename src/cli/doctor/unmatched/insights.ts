@@ -15,7 +15,7 @@ const KEYS = ['source', 'target', 'kind', 'name'] as const;
 export function unmatchedExpectations({ config, facts, views }: DoctorInput): readonly UnmatchedLine[] {
   const { accepted, expected, state_file: file } = config.expectations;
   if (accepted.length + expected.length === 0) return [];
-  const present: readonly Thing[] = [
+  const presentThings: readonly Thing[] = [
     ...Object.keys(config.sources).map((name) => ({ source: 'rackwatch', target: '', kind: 'source', name })),
     ...views.map(({ source, target }) => ({ source, target: '', kind: 'target', name: target })),
     ...listers
@@ -24,22 +24,24 @@ export function unmatchedExpectations({ config, facts, views }: DoctorInput): re
         inventories.flatMap(({ kind, things }) => things.map(({ name }) => ({ source, target, kind, name }))),
       ),
   ];
-  const remembered = accepted.length > 0 && file !== undefined ? stateFiles(file).flatMap(thingsIn) : [];
+  const savedThings = accepted.length > 0 && file !== undefined ? stateFiles(file).flatMap(readSavedThings) : [];
   const isTargetDown = ({ source, target }: Pattern) =>
     views.some((view) => view.source === source && (target ?? view.target) === view.target && !view.up);
   return [
     ...expected.flatMap((pattern, index) =>
-      isTargetDown(pattern) ? [] : findMismatch(`expectations.expected.${index}`, pattern, present),
+      isTargetDown(pattern) ? [] : findMismatch(`expectations.expected.${index}`, pattern, presentThings),
     ),
-    // An accepted thing is usually gone: only a source, target or kind that does not exist is a mistake.
+    // The name is not checked, because an accepted thing usually no longer exists.
     ...accepted.flatMap(({ name, ...pattern }, index) =>
-      isTargetDown(pattern) ? [] : findMismatch(`expectations.accepted.${index}`, pattern, [...present, ...remembered]),
+      isTargetDown(pattern)
+        ? []
+        : findMismatch(`expectations.accepted.${index}`, pattern, [...presentThings, ...savedThings]),
     ),
   ];
 }
 
 /** Ignores an unreadable file: `serve` reports it at startup. */
-function thingsIn(file: string): readonly Thing[] {
+function readSavedThings(file: string): readonly Thing[] {
   try {
     return readState(file).things;
   } catch {
@@ -47,7 +49,7 @@ function thingsIn(file: string): readonly Thing[] {
   }
 }
 
-/** Filters the things by one key of the pattern after another, and reports the first key that matches none. */
+/** Applies the keys of the pattern one by one, and reports the first key that leaves no matching thing. */
 function findMismatch(path: string, pattern: Pattern, things: readonly Thing[]): readonly UnmatchedLine[] {
   let candidates = things;
   for (const key of KEYS) {
@@ -63,7 +65,7 @@ function findMismatch(path: string, pattern: Pattern, things: readonly Thing[]):
 }
 
 /** Prefixes of `insights.routes.ignore` that contain no announced route. */
-export function unmatchedIgnores({ config, facts, views }: DoctorInput): readonly UnmatchedLine[] {
+export function unmatchedIgnoredRoutes({ config, facts, views }: DoctorInput): readonly UnmatchedLine[] {
   const settings = config.insights['routes'];
   if (typeof settings !== 'object' || settings === null || !isFullyRead(views, 'frr')) return [];
   const { ignore = [] } = settings as Partial<Parameters<typeof planRoutes>[1]>;
@@ -78,7 +80,7 @@ export function unmatchedIgnores({ config, facts, views }: DoctorInput): readonl
 }
 
 /** Entries of `insights.redundancy.expected` that apply to no component. */
-export function unmatchedCorrections({ config, facts, nowMs }: DoctorInput): readonly UnmatchedLine[] {
+export function unmatchedRedundancyEntries({ config, facts, nowMs }: DoctorInput): readonly UnmatchedLine[] {
   const settings = config.insights['redundancy'];
   if (typeof settings !== 'object' || settings === null) return [];
   const { expected } = settings as Parameters<typeof redundancyRows>[2];

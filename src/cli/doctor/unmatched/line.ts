@@ -1,4 +1,4 @@
-import { nearest } from '../../../config/messages.ts';
+import { closestMatch } from '../../../config/messages.ts';
 
 /** A line of the configuration that matches nothing. */
 export interface UnmatchedLine {
@@ -12,7 +12,7 @@ export interface UnmatchedLine {
   readonly alerts: readonly string[];
 }
 
-/** @param known existing names, from which "did you mean" is chosen */
+/** @param known existing names; the most similar one becomes `did_you_mean` */
 export const unmatched = (
   path: string,
   value: string,
@@ -24,9 +24,9 @@ export const unmatched = (
   value,
   reason,
   alerts,
-  did_you_mean: nearest(value.replaceAll('*', ''), [...new Set(known)]) ?? null,
+  did_you_mean: closestMatch(value.replaceAll('*', ''), [...new Set(known)]) ?? null,
 });
 
-/** `sources.lxd.links.0.device: bond0.5O: no member has this device: did you mean bond0.50?` */
+/** For example `sources.lxd.links.0.device: bond0.5O: no member has this device: did you mean bond0.50?` */
 export const describeUnmatched = ({ did_you_mean: suggestion, path, reason, value }: UnmatchedLine): string =>
   `${path}: ${value}: ${reason}${suggestion === null ? '' : `: did you mean ${suggestion}?`}`;

@@ -9,53 +9,56 @@ import { type UnmatchedLine, unmatched } from './line.ts';
 export function unmatchedMembers({ config, facts }: DoctorInput): readonly UnmatchedLine[] {
   const members = knownList(facts, lxdFacts, 'members')?.map(({ name }) => name);
   if (!members) return [];
-  const keys = Object.keys(config.members).map((name) => ({ path: `members.${name}`, value: name }));
-  const unknown = [...keys, ...referencesIn(config)].filter(({ value }) => !members.includes(value));
+  const memberKeys = Object.keys(config.members).map((name) => ({ path: `members.${name}`, value: name }));
+  const unknown = [...memberKeys, ...listMemberReferences(config)].filter(({ value }) => !members.includes(value));
   return [
     ...unknown.map(({ path, value }) => unmatched(path, value, 'no member has this name', members)),
     ...unmatchedHosts(config.members, facts),
   ];
 }
 
-interface Reference {
+interface MemberReference {
   readonly path: string;
   readonly value: string;
 }
 
-function referencesIn({ insights, sources }: DoctorInput['config']): readonly Reference[] {
+function listMemberReferences({ insights, sources }: DoctorInput['config']): readonly MemberReference[] {
   const { survival } = insights as Readonly<Record<string, unknown>>;
   const { servers = {} } = (typeof survival === 'object' ? survival : {}) as { servers?: Record<string, string> };
   return [
-    ...findMemberKeys(sources, 'sources'),
-    ...findMemberKeys(insights, 'insights'),
+    ...findMemberValues(sources, 'sources'),
+    ...findMemberValues(insights, 'insights'),
     ...Object.entries(servers).map(([server, value]) => ({ path: `insights.survival.servers.${server}`, value })),
   ];
 }
 
-/** BMCs of a fleet may belong to servers outside the cluster. */
-const FLEET = 'sources.bmc.fleet';
+/** Not checked, because these BMCs may belong to servers outside the cluster. */
+const BMC_FLEET_PATH = 'sources.bmc.fleet';
 
-function findMemberKeys(value: unknown, path: string): readonly Reference[] {
-  if (typeof value !== 'object' || value === null || path === FLEET) return [];
+function findMemberValues(value: unknown, path: string): readonly MemberReference[] {
+  if (typeof value !== 'object' || value === null || path === BMC_FLEET_PATH) return [];
   return Object.entries(value).flatMap(([key, child]) =>
     key === 'member' && typeof child === 'string' && child !== ''
       ? [{ path: `${path}.member`, value: child }]
-      : findMemberKeys(child, `${path}.${key}`),
+      : findMemberValues(child, `${path}.${key}`),
   );
 }
 
 function unmatchedHosts(members: DoctorInput['config']['members'], facts: DoctorInput['facts']) {
-  const ceph = facts.of(cephFacts).flatMap((target) => {
+  const cephHosts = facts.of(cephFacts).flatMap((target) => {
     const { mgrs = [], mons, osds } = target.facts;
     return osds ? [...osds, ...mgrs, ...(mons?.mons ?? [])].map(({ host }) => host ?? '') : [];
   });
-  const chassis = (knownList(facts, ovnFacts, 'chassis') ?? []).flatMap(({ chassis, hostname = '' }) => [
+  const chassisNames = (knownList(facts, ovnFacts, 'chassis') ?? []).flatMap(({ chassis, hostname = '' }) => [
     chassis,
     hostname,
   ]);
-  const hostNames = { ceph_host: ['no host of Ceph', ceph], chassis: ['no chassis of OVN', chassis] } as const;
+  const namesByKey = {
+    ceph_host: ['no host of Ceph', cephHosts],
+    chassis: ['no chassis of OVN', chassisNames],
+  } as const;
   return Object.entries(members).flatMap(([member, aliases]) =>
-    Object.entries(hostNames).flatMap(([key, [subject, names]]) => {
+    Object.entries(namesByKey).flatMap(([key, [subject, names]]) => {
       const value = aliases[key];
       const known = names.filter((name) => name !== '');
       if (value === undefined || known.length === 0 || known.includes(value)) return [];

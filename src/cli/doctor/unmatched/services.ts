@@ -1,8 +1,8 @@
-import type { SearchFacts } from '../../../config/services.ts';
+import type { DiscoveryFacts } from '../../../config/services.ts';
 import type { FactsOf } from '../../../engine/insight.ts';
 import { knownList } from '../../../insights/known-list.ts';
 import type { InstanceRule } from '../../../protocols/lxd/instance-finder.ts';
-import { type Authoritative, type DnsConfig, groupsOf, type Resolvers } from '../../../sources/dns/config.ts';
+import { type AuthoritativeGroup, type DnsConfig, groupsOf, type ResolverGroup } from '../../../sources/dns/config.ts';
 import { type DnsFacts, dnsFacts } from '../../../sources/dns/facts.ts';
 import { haproxyFacts } from '../../../sources/haproxy/facts.ts';
 import { lxdFacts } from '../../../sources/lxd/facts.ts';
@@ -14,11 +14,11 @@ import { type UnmatchedLine, unmatched } from './line.ts';
 
 type Rules = readonly InstanceRule[];
 
-const programs: readonly FactsOf<SearchFacts>[] = [haproxyFacts, nsdFacts, unboundFacts];
+const serviceSources: readonly FactsOf<DiscoveryFacts>[] = [haproxyFacts, nsdFacts, unboundFacts];
 
-/** Instance rules that match no instance, and zones and names that no DNS server answers. */
+/** Entries of `instances` that match no instance, and DNS zones and names that no server answers correctly. */
 export const unmatchedServices = (input: DoctorInput): readonly UnmatchedLine[] => [
-  ...programs.flatMap((program) => unmatchedRulesOf(program, input)),
+  ...serviceSources.flatMap((serviceFacts) => unmatchedRulesOf(serviceFacts, input)),
   ...dnsGroups(input.config.sources['dns'] as DnsConfig | undefined).flatMap((group) => unmatchedDns(group, input)),
 ];
 
@@ -27,16 +27,17 @@ const dnsGroups = (config: DnsConfig | undefined) => [
   ...groupsOf('resolvers', config?.resolvers),
 ];
 
-function unmatchedRulesOf(program: FactsOf<SearchFacts>, input: DoctorInput): readonly UnmatchedLine[] {
-  const { source } = program;
+function unmatchedRulesOf(serviceFacts: FactsOf<DiscoveryFacts>, input: DoctorInput): readonly UnmatchedLine[] {
+  const { source } = serviceFacts;
   const { instances = [], servers = [] } = (input.config.sources[source] ?? {}) as {
     readonly instances?: Rules;
     readonly servers?: readonly unknown[];
   };
-  const unmatchedRules = input.facts.of(program).flatMap(({ facts }) => facts.unmatchedRules ?? []);
-  const hasNoService = unmatchedRules.length > 0 && unmatchedRules.length === instances.length && servers.length === 0;
+  const unmatchedIndexes = input.facts.of(serviceFacts).flatMap(({ facts }) => facts.unmatchedRules ?? []);
+  const hasNoService =
+    unmatchedIndexes.length > 0 && unmatchedIndexes.length === instances.length && servers.length === 0;
   const affectedAlerts = hasNoService ? alertsOfSource(source, input) : [];
-  return describeRules(`sources.${source}.instances`, instances, unmatchedRules, input, affectedAlerts);
+  return reportUnmatchedRules(`sources.${source}.instances`, instances, unmatchedIndexes, input, affectedAlerts);
 }
 
 const alertsOfSource = (source: string, { alerts, sources }: DoctorInput): readonly string[] => {
@@ -47,15 +48,15 @@ const alertsOfSource = (source: string, { alerts, sources }: DoctorInput): reado
   );
 };
 
-function describeRules(
+function reportUnmatchedRules(
   path: string,
   rules: Rules,
-  unmatchedRules: readonly number[],
+  unmatchedIndexes: readonly number[],
   input: DoctorInput,
   alerts: readonly string[] = [],
 ): readonly UnmatchedLine[] {
   const instances = knownList(input.facts, lxdFacts, 'instances') ?? [];
-  return unmatchedRules.flatMap((index) => {
+  return unmatchedIndexes.flatMap((index) => {
     const rule = rules[index];
     if (!rule) return [];
     const [key, value] = rule.name === undefined ? ['project', rule.project ?? ''] : ['name', rule.name];
@@ -78,19 +79,19 @@ const describeRule = (rule: InstanceRule): string =>
     .join(', ');
 
 function unmatchedDns(
-  group: (Authoritative | Resolvers) & { readonly group: string },
+  group: (AuthoritativeGroup | ResolverGroup) & { readonly group: string },
   input: DoctorInput,
 ): readonly UnmatchedLine[] {
   const path = `sources.dns.${group.group}`;
   const targets = input.facts.of(dnsFacts).map(({ facts }) => facts);
-  const unmatchedRules = targets.flatMap((facts) => facts.unmatchedRules?.get(group.group) ?? []);
-  const answering = targets.filter(
-    ({ server }) => server?.group === group.group && server.role !== 'anycast' && server.answers,
+  const unmatchedIndexes = targets.flatMap((facts) => facts.unmatchedRules?.get(group.group) ?? []);
+  const liveServers = targets.filter(
+    ({ server }) => server?.group === group.group && server.role !== 'anycast' && server.hasAnswered,
   );
   const lists = 'zones' in group ? { zones: group.zones } : { names: group.names, bogus_names: group.bogus_names };
   return [
-    ...describeRules(`${path}.instances`, group.instances, unmatchedRules, input),
-    ...Object.entries(lists).flatMap(([list, domains]) => unansweredDomains(`${path}.${list}`, domains, answering)),
+    ...reportUnmatchedRules(`${path}.instances`, group.instances, unmatchedIndexes, input),
+    ...Object.entries(lists).flatMap(([key, domains]) => unmatchedDomains(`${path}.${key}`, domains, liveServers)),
   ];
 }
 
@@ -100,10 +101,10 @@ const reasonsByKey: Readonly<Record<string, string>> = {
   bogus_names: 'no resolver refuses this name',
 };
 
-function unansweredDomains(path: string, domains: readonly string[], answering: readonly Partial<DnsFacts>[]) {
+function unmatchedDomains(path: string, domains: readonly string[], liveServers: readonly Partial<DnsFacts>[]) {
   const reason = reasonsByKey[path.replace(/.*\./, '')] ?? '';
   return domains.flatMap((domain, index) => {
-    const answers = answering.flatMap(({ correct }) => correct?.get(domain) ?? []);
+    const answers = liveServers.flatMap(({ isCorrectByDomain }) => isCorrectByDomain?.get(domain) ?? []);
     if (answers.length === 0 || answers.includes(true)) return [];
     return [unmatched(`${path}.${index}`, domain, reason)];
   });

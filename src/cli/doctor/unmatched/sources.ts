@@ -25,7 +25,7 @@ export function unmatchedLinks({ alerts, config, facts, sources }: DoctorInput):
     const metrics = sources
       .flatMap((source) => (source.name === name ? source.collectors : []))
       .flatMap((collector) => (collector.name === 'links' ? collector.metrics.map((metric) => metric.name) : []));
-    const alertsOf = (role: string) =>
+    const alertsForRole = (role: string) =>
       alertsUsing(
         metrics,
         alerts.filter(({ roles }) => roles.length === 0 || roles.includes(role)),
@@ -35,7 +35,7 @@ export function unmatchedLinks({ alerts, config, facts, sources }: DoctorInput):
       const isShadowed = devices.some((device) => matchesWildcard(link.device, device));
       const reason = isShadowed ? 'an earlier entry matches all of its devices' : 'no member has this device';
       const path = `sources.${name}.links.${index}.device`;
-      return [unmatched(path, link.device, reason, isShadowed ? [] : devices, alertsOf(link.role))];
+      return [unmatched(path, link.device, reason, isShadowed ? [] : devices, alertsForRole(link.role))];
     });
   });
 }
@@ -52,10 +52,10 @@ export function unmatchedPools({ config, facts }: DoctorInput): readonly Unmatch
 export function unmatchedPrefixes({ config, facts, views }: DoctorInput): readonly UnmatchedLine[] {
   const { prefixes = [] } = (config.sources['frr'] ?? {}) as Partial<FrrConfig>;
   if (!isFullyRead(views, 'frr')) return [];
-  const tables = facts.of(frrFacts).flatMap((router) => router.facts.routes ?? []);
-  const isAnnounced = (prefix: string) => tables.some(({ paths }) => (paths.get(prefix)?.length ?? 0) > 0);
+  const routeTables = facts.of(frrFacts).flatMap((router) => router.facts.routes ?? []);
+  const hasPath = (prefix: string) => routeTables.some(({ paths }) => (paths.get(prefix)?.length ?? 0) > 0);
   return prefixes.flatMap((prefix, index) => {
-    if (tables.length === 0 || isAnnounced(normalizePrefix(prefix))) return [];
+    if (routeTables.length === 0 || hasPath(normalizePrefix(prefix))) return [];
     return [unmatched(`sources.frr.prefixes.${index}`, prefix, 'no router has a path to this prefix')];
   });
 }

@@ -18,7 +18,7 @@ export function decodeCrushMap(answer: unknown) {
   const map = requireItem(answer, 'osd crush dump');
   const buckets = itemsAt(map, 'buckets');
   const locations = locateDevices(buckets);
-  const types = new Map(buckets.map((bucket) => [textAt(bucket, 'name') ?? '', textAt(bucket, 'type_name')]));
+  const bucketTypes = new Map(buckets.map((bucket) => [textAt(bucket, 'name') ?? '', textAt(bucket, 'type_name')]));
   return {
     /** By OSD number. */
     devices: indexItems(itemsAt(map, 'devices'), 'id', (device) => ({
@@ -30,15 +30,15 @@ export function decodeCrushMap(answer: unknown) {
         const [id, name] = [numberAt(rule, 'rule_id'), textAt(rule, 'rule_name')];
         return id === undefined || name === undefined
           ? []
-          : [[id, { name, ...readSteps(itemsAt(rule, 'steps'), types) }] as const];
+          : [[id, { name, ...readSteps(itemsAt(rule, 'steps'), bucketTypes) }] as const];
       }),
     ),
   };
 }
 
 /**
- * Returns the name of the enclosing bucket of each type: `{ host: 'node1', rack: 'r1', root: 'default' }`. Ignores shadow
- * buckets, which contain the devices of one class: `default~hdd`.
+ * Maps each device to its enclosing buckets by type, such as `{ host: 'node1', rack: 'r1', root: 'default' }`. Ignores
+ * shadow buckets such as `default~hdd`, which contain the devices of one class.
  */
 function locateDevices(allBuckets: readonly Item[]): ReadonlyMap<number, ReadonlyMap<string, string>> {
   const buckets = allBuckets.filter((bucket) => !textAt(bucket, 'name')?.includes('~'));
@@ -50,7 +50,7 @@ function locateDevices(allBuckets: readonly Item[]): ReadonlyMap<number, Readonl
   for (const id of parents.keys()) {
     if (id < 0) continue;
     const location = new Map<string, string>();
-    // The limit ends the loop if the received map has a cycle.
+    // The depth limit ends the loop if the received map has a cycle.
     let bucket = parents.get(id);
     for (let depth = 0; bucket && depth < 32; depth++) {
       location.set(textAt(bucket, 'type_name') ?? '', textAt(bucket, 'name') ?? '');
@@ -62,11 +62,12 @@ function locateDevices(allBuckets: readonly Item[]): ReadonlyMap<number, Readonl
 }
 
 /**
- * `take default~hdd, chooseleaf 0 host, emit` distributes copies over hosts. `take, choose 3 rack, chooseleaf 2 host,
- * emit` stores two copies in each of three racks, on different hosts. The failure domain is the type of the last step
- * that chooses several items. If that step chooses OSDs within several buckets, as in `choose 3 host, choose 2 osd` for
- * erasure coding, the failure domain is the type of these buckets, and each bucket holds several chunks. The same
- * applies if several `take` steps each choose OSDs, as for the sites of a stretch cluster.
+ * The failure domain of a rule is the bucket type of its last step that chooses several items. It is `host` for both
+ * `take default~hdd, chooseleaf 0 host, emit` and `take default, choose 3 rack, chooseleaf 2 host, emit`.
+ *
+ * If that step chooses OSDs within several buckets, as in `choose 3 host, choose 2 osd` for erasure coding, the failure
+ * domain is the type of these buckets, and each bucket holds several chunks. The same applies if several `take` steps
+ * each choose OSDs, as for the sites of a stretch cluster.
  */
 function readSteps(steps: readonly Item[], types: ReadonlyMap<string, string | undefined>): Omit<CrushRule, 'name'> {
   const takes = steps.flatMap((step, start) => {
@@ -89,11 +90,11 @@ function readChoices(
   siteType: string | undefined,
 ): Pick<CrushRule, 'failureDomain' | 'copiesPerDomain'> {
   const choices = steps.filter((step) => /^choose/.test(textAt(step, 'op') ?? ''));
-  const [domain = choices[0], parent] = choices.filter((step) => numberAt(step, 'num') !== 1).reverse();
-  if (!domain) return { failureDomain: undefined };
-  const copiesPerDomain = numberAt(domain, 'num') ?? 0;
-  const parentType = parent ? textAt(parent, 'type') : siteType;
-  return parentType !== undefined && copiesPerDomain > 1 && domain['type'] === 'osd'
+  const [domainStep = choices[0], parentStep] = choices.filter((step) => numberAt(step, 'num') !== 1).reverse();
+  if (!domainStep) return { failureDomain: undefined };
+  const copiesPerDomain = numberAt(domainStep, 'num') ?? 0;
+  const parentType = parentStep ? textAt(parentStep, 'type') : siteType;
+  return parentType !== undefined && copiesPerDomain > 1 && domainStep['type'] === 'osd'
     ? { failureDomain: parentType, copiesPerDomain }
-    : { failureDomain: textAt(domain, 'type') };
+    : { failureDomain: textAt(domainStep, 'type') };
 }

@@ -14,13 +14,13 @@ export function decodeManagers(answer: unknown) {
 /** File systems and metadata servers (`fs dump`). */
 export function decodeFileSystems(answer: unknown) {
   const dump = requireItem(answer, 'fs dump');
-  const maps = itemsAt(dump, 'filesystems').flatMap((fileSystem) => {
+  const mdsMaps = itemsAt(dump, 'filesystems').flatMap((fileSystem) => {
     const [id, map] = [numberAt(fileSystem, 'id'), itemAt(fileSystem, 'mdsmap')];
     const name = textAt(map, 'fs_name');
     return id === undefined || name === undefined ? [] : [{ id, name, map }];
   });
   return {
-    fileSystems: maps.map(({ id, name, map }) => ({
+    fileSystems: mdsMaps.map(({ id, name, map }) => ({
       id,
       name,
       /** Configured number of ranks. */
@@ -29,7 +29,7 @@ export function decodeFileSystems(answer: unknown) {
       dataPools: Array.isArray(map['data_pools']) ? map['data_pools'].filter((pool) => typeof pool === 'number') : [],
     })),
     mdss: [
-      ...maps.flatMap(({ name, map }) => entriesAt(map, 'info').flatMap(([, info]) => decodeMds(info, name))),
+      ...mdsMaps.flatMap(({ name, map }) => entriesAt(map, 'info').flatMap(([, info]) => decodeMds(info, name))),
       ...itemsAt(dump, 'standbys').flatMap((info) => decodeMds(info, undefined)),
     ],
   };
@@ -42,7 +42,7 @@ function decodeMds(info: Item, fileSystem: string | undefined) {
   const state = (textAt(info, 'state') ?? 'unknown').replace(/^up:/, '');
   // A standby holds no rank, although a standby-replay daemon reports the rank that it follows.
   const holdsRank = rank !== undefined && rank >= 0 && state !== 'standby-replay';
-  // Without a standby, a dead MDS keeps its rank and state. No health check reports it.
+  // Without a standby, a dead MDS keeps its rank and state and is only marked as laggy. No health check reports it.
   const isLaggy = info['laggy_since'] !== undefined;
   return [{ name, fileSystem, rank: holdsRank ? rank : undefined, state: isLaggy ? 'laggy' : state }];
 }
@@ -61,7 +61,7 @@ export function decodeMetadata(answer: unknown) {
   );
 }
 
-/** Number of daemons by kind and version (`versions`), without the sums over all kinds. */
+/** Number of daemons by kind and version (`versions`). Omits the `overall` totals. */
 export function decodeVersions(answer: unknown) {
   return Object.entries(requireItem(answer, 'versions')).flatMap(([kind, counts]) => {
     if (kind === 'overall' || typeof counts !== 'object' || counts === null) return [];

@@ -6,7 +6,7 @@ const statuses: Readonly<Record<string, 'ok' | 'warn' | 'error'>> = {
   HEALTH_ERR: 'error',
 };
 
-const MAX_DETAILS = 50;
+const MAX_DETAILS_PER_CHECK = 50;
 
 /** `health detail` */
 export function decodeHealth(answer: unknown) {
@@ -24,7 +24,7 @@ export function decodeHealth(answer: unknown) {
       /** Free text, never used as a label. `details` has a sentence for each affected item. */
       summary: textAt(itemAt(check, 'summary'), 'message') ?? '',
       details: itemsAt(check, 'detail')
-        .slice(0, MAX_DETAILS)
+        .slice(0, MAX_DETAILS_PER_CHECK)
         .flatMap((detail) => textAt(detail, 'message') ?? []),
     })),
   };

@@ -1,7 +1,8 @@
 import { SourceError } from '../../../engine/errors.ts';
 
-/* These functions validate responses: values of an unexpected type are undefined or left out. */
+/* Type-checked accessors for JSON responses. A value of an unexpected type is treated as missing. */
 
+/** A JSON object. */
 export type Item = Readonly<Record<string, unknown>>;
 
 export const isItem = (value: unknown): value is Item =>

@@ -3,14 +3,14 @@ import { type Item, itemAt, itemsAt, numberAt, requireItem, textAt, textsAt } fr
 export type OsdMapOsd = ReturnType<typeof decodeOsdMap>['osds'][number];
 export type OsdMapPool = ReturnType<typeof decodeOsdMap>['pools'][number];
 
-const ERASURE = 3;
+const POOL_TYPE_ERASURE = 3;
 
 /** `osd dump` */
 export function decodeOsdMap(answer: unknown) {
   const map = requireItem(answer, 'osd dump');
   const profiles = itemAt(map, 'erasure_code_profiles');
   return {
-    /** Without destroyed OSDs and OSDs that have never started; managers leave them out as well. */
+    /** Omits destroyed OSDs and OSDs that have never started, as the Ceph managers do. */
     osds: itemsAt(map, 'osds').flatMap((osd) => {
       const id = numberAt(osd, 'osd');
       if (id === undefined || isPlaceholder(osd)) return [];
@@ -30,7 +30,7 @@ export function decodeOsdMap(answer: unknown) {
           ruleId: numberAt(pool, 'crush_rule'),
           pgs: numberAt(pool, 'pg_num'),
           /** Undefined for replicated pools. */
-          erasure: numberAt(pool, 'type') === ERASURE ? chunksOf(profile) : undefined,
+          erasure: numberAt(pool, 'type') === POOL_TYPE_ERASURE ? chunksOf(profile) : undefined,
           quotaBytes: numberAt(pool, 'quota_max_bytes'),
           quotaObjects: numberAt(pool, 'quota_max_objects'),
         },

@@ -20,7 +20,7 @@ export function decodeQuorum(answer: unknown) {
 const hostOf = (address: string | undefined): string | undefined =>
   /^\[?([0-9a-fA-F.:]+?)\]?:\d+\/\d+$/.exec(address ?? '')?.[1];
 
-/** Clock offset of each monitor from the leader (`time-sync-status`). Only the leader measures it. */
+/** Clock skew of each monitor from the leader in seconds (`time-sync-status`). Only the leader measures it. */
 export function decodeClocks(answer: unknown): ReadonlyMap<string, number> {
   const skews = entriesAt(requireItem(answer, 'time-sync-status'), 'time_skew_status');
   return new Map(

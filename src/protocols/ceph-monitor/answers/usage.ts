@@ -2,7 +2,7 @@ import { entriesAt, indexItems, itemAt, itemsAt, itemsOf, numberAt, requireItem,
 
 const KIB = 1024;
 
-/** `df detail`. Monitors return the latest report of the managers. */
+/** Decodes `df detail`. The monitor answers with the figures that the active manager last reported. */
 export function decodeCapacity(answer: unknown) {
   const df = requireItem(answer, 'df');
   const stats = itemAt(df, 'stats');
@@ -21,7 +21,7 @@ export function decodeCapacity(answer: unknown) {
   };
 }
 
-/** `osd df`, by OSD number. The size is 0 until an OSD has started for the first time. */
+/** Decodes `osd df`, by OSD number. The size is 0 until an OSD has started for the first time. */
 export const decodeOsdUsage = (answer: unknown) =>
   indexItems(itemsAt(requireItem(answer, 'osd df'), 'nodes'), 'id', (node) => {
     const [size, used] = [numberAt(node, 'kb') || undefined, numberAt(node, 'kb_used')];
@@ -29,14 +29,14 @@ export const decodeOsdUsage = (answer: unknown) =>
     return { sizeBytes: size && size * KIB, usedBytes, pgs: numberAt(node, 'pgs') };
   });
 
-/** `osd perf`, by OSD number. */
+/** Decodes `osd perf`, by OSD number. */
 export const decodeOsdLatency = (answer: unknown) =>
   indexItems(itemsAt(itemAt(requireItem(answer, 'osd perf'), 'osdstats'), 'osd_perf_infos'), 'id', (info) => {
     const stats = itemAt(info, 'perf_stats');
     return { commitMs: numberAt(stats, 'commit_latency_ms'), applyMs: numberAt(stats, 'apply_latency_ms') };
   });
 
-/** `osd pool stats`: recovery rate by pool number. Ceph omits pools without recovery. */
+/** Decodes `osd pool stats`: recovery per second, by pool number. Ceph omits the rates if a pool is not recovering. */
 export const decodePoolActivity = (answer: unknown) =>
   indexItems(itemsOf(answer), 'pool_id', (pool) => {
     const rate = itemAt(pool, 'recovery_rate');
@@ -44,7 +44,7 @@ export const decodePoolActivity = (answer: unknown) =>
     return { bytes, objects: numberAt(rate, 'recovering_objects_per_sec') ?? 0 };
   });
 
-/** `status`: number of placement groups in each state. */
+/** Decodes `status`: the number of placement groups in each state. */
 export function decodePgStates(answer: unknown) {
   const map = itemAt(requireItem(answer, 'status'), 'pgmap');
   const byState = new Map<string, number>();

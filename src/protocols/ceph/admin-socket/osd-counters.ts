@@ -26,7 +26,7 @@ export function decodePerfDump(osd: string, dump: unknown): [family: string, sam
   );
 }
 
-/** Ceph calls the histogram axis "Latency (usec)", but a known load shows nanoseconds (test/sources/ceph). */
+/** The histogram axis is named "Latency (usec)", but is in nanoseconds, as measured in test/sources/ceph. */
 const NS_PER_SECOND = 1e9;
 
 const histogramNames = { read: 'op_r_latency_out_bytes_histogram', write: 'op_w_latency_in_bytes_histogram' } as const;

@@ -13,18 +13,18 @@ export function requireOk({ body, credentials, headers, status }: HttpResponse):
       'protocol',
       `it redirects to ${headers['location'] ?? 'nowhere'} (${status}): configure that address`,
     );
-  throw new SourceError('unavailable', explainSlowness(body) ?? `status ${status}`);
+  throw new SourceError('unavailable', explainSlowCollection(body) ?? `status ${status}`);
 }
 
 /** If collecting takes longer than `scrape_interval`, the manager returns an error by default (mgr/prometheus). */
-function explainSlowness(body: Buffer): string | undefined {
+function explainSlowCollection(body: Buffer): string | undefined {
   const [, seconds] = /Gathering data took ([\d.]+) seconds/.exec(body.toString('latin1', 0, 4096)) ?? [];
   const remedy = 'ceph config set mgr mgr/prometheus/scrape_interval, and ceph mgr fail';
   return seconds && `collecting takes ${seconds} s, longer than its scrape_interval: increase it (${remedy})`;
 }
 
-/** Error for a response that is not a metrics text. @param service such as `HAProxy` */
-export function notMetrics(body: Buffer, service: string): SourceError {
+/** @param service name of the expected service, such as `HAProxy` */
+export function notMetricsError(body: Buffer, service: string): SourceError {
   const isHtml = /^\s*<(!doctype|html|head|body)/i.test(body.toString('latin1', 0, 200));
   return new SourceError('protocol', `not the metrics of ${service}${isHtml ? ': HTML' : ''}`);
 }
@@ -43,7 +43,7 @@ const certificateErrors: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Describes in one sentence why the metrics could not be read. Contains no secrets. */
-export function causeOf(error: unknown): string {
+export function explainFetchError(error: unknown): string {
   for (let e = error, depth = 0; e instanceof Error && depth < 8; e = e.cause, depth++) {
     const code = 'code' in e ? String(e.code) : '';
     const explanation = certificateErrors.find(([pattern]) => pattern.test(code))?.[1];

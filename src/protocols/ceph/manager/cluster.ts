@@ -2,7 +2,7 @@ import { decodeDaemons, decodeSockets } from './daemons.ts';
 import { decodeClasses } from './device-classes.ts';
 import { decodeHealth, FLAG_FAMILY_PREFIX } from './health.ts';
 import { decodeImages, imageFamilyPrefixes } from './images.ts';
-import { indexBy, single } from './lookup.ts';
+import { indexBy, scalarValue } from './lookup.ts';
 import { decodeOsds } from './osds.ts';
 import { decodePools, PG_FAMILY_PREFIX, POOL_FAMILY_PREFIX, unnamedPools } from './pools.ts';
 import type { Samples } from './samples.ts';
@@ -10,7 +10,7 @@ import type { Samples } from './samples.ts';
 const COLLECT_COUNT_FAMILY = 'ceph_prometheus_collect_duration_seconds_count';
 const COMMIT_FAMILY = 'ceph_paxos_commit';
 
-const families = new Set([
+const decodedFamilies = new Set([
   ...['ceph_health_status', 'ceph_health_detail', 'ceph_daemon_health_metrics', 'ceph_daemon_socket_up'],
   ...['ceph_num_objects_degraded', 'ceph_num_objects_misplaced', 'ceph_num_objects_unfound'],
   ...['ceph_mon_metadata', 'ceph_mon_quorum_status', 'ceph_mgr_metadata', 'ceph_mgr_status'],
@@ -26,11 +26,11 @@ const families = new Set([
   ...['ceph_bluestore_txc_commit_lat_sum', 'ceph_bluestore_txc_commit_lat_count'],
 ]);
 
-const familyPrefixes = [FLAG_FAMILY_PREFIX, POOL_FAMILY_PREFIX, PG_FAMILY_PREFIX, ...imageFamilyPrefixes];
+const decodedFamilyPrefixes = [FLAG_FAMILY_PREFIX, POOL_FAMILY_PREFIX, PG_FAMILY_PREFIX, ...imageFamilyPrefixes];
 
-/** Whether `decodeCluster` reads the family. */
-export const isDecoded = (family: string): boolean =>
-  families.has(family) || familyPrefixes.some((prefix) => family.startsWith(prefix));
+/** Whether the functions in this file read the metric family. */
+export const isDecodedFamily = (family: string): boolean =>
+  decodedFamilies.has(family) || decodedFamilyPrefixes.some((prefix) => family.startsWith(prefix));
 
 /** Decoded metrics of a cluster. */
 export type Cluster = ReturnType<typeof decodeCluster>;
@@ -45,11 +45,14 @@ export function decodeCluster(samples: Samples) {
     daemons: decodeDaemons(samples),
     sockets: decodeSockets(samples),
     images: decodeImages(samples),
-    sizeBytes: single(samples, 'ceph_cluster_total_bytes'),
-    usedBytes: single(samples, 'ceph_cluster_total_used_raw_bytes'),
+    sizeBytes: scalarValue(samples, 'ceph_cluster_total_bytes'),
+    usedBytes: scalarValue(samples, 'ceph_cluster_total_used_raw_bytes'),
     classes: decodeClasses(samples, osds),
     /** Usage at which an OSD is nearfull or full. Managers expose these ratios since 20.2. */
-    ratios: { nearfull: single(samples, 'ceph_osd_nearfull_ratio'), full: single(samples, 'ceph_osd_full_ratio') },
+    ratios: {
+      nearfull: scalarValue(samples, 'ceph_osd_nearfull_ratio'),
+      full: scalarValue(samples, 'ceph_osd_full_ratio'),
+    },
   };
 }
 
@@ -70,14 +73,14 @@ export const countCommits = (samples: Samples): ReadonlyMap<string, number> =>
     }),
   );
 
-/** After this many collections, a manager has received reports of its OSDs. */
-const COLLECTIONS_UNTIL_REPORTS = 3;
+/** By the time a manager has collected its metrics this many times, the OSDs have reported to it. */
+const WARM_UP_COLLECTIONS = 3;
 
 /**
- * After a failover, the new manager has no reports of OSDs yet. At first it reports a capacity of 0, all placement
+ * After a failover, the new manager has no reports from OSDs yet. At first it reports a capacity of 0, all placement
  * groups as unknown, and counters of 0. After three collections, such values mean that no OSD is reachable.
  */
 export const isAwaitingOsdReports = (samples: Samples): boolean =>
-  single(samples, 'ceph_cluster_total_bytes') === 0 &&
-  (countCollections(samples) ?? COLLECTIONS_UNTIL_REPORTS) < COLLECTIONS_UNTIL_REPORTS &&
+  scalarValue(samples, 'ceph_cluster_total_bytes') === 0 &&
+  (countCollections(samples) ?? WARM_UP_COLLECTIONS) < WARM_UP_COLLECTIONS &&
   (samples.get('ceph_osd_up') ?? []).some(({ value }) => value === 1);

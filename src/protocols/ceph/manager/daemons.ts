@@ -33,7 +33,7 @@ export function decodeDaemons(samples: Samples) {
       return {
         id,
         host,
-        /** File system that the MDS serves or follows. Undefined for a general standby, whose `fs_id` is -1. */
+        /** File system that the MDS serves, also as standby-replay. Undefined for other standbys (`fs_id` -1). */
         filesystem: filesystems.get(labels['fs_id'] ?? ''),
         /** Undefined for a standby. */
         rank: rank >= 0 ? rank : undefined,
@@ -44,20 +44,20 @@ export function decodeDaemons(samples: Samples) {
 }
 
 /**
- * Admin sockets of daemons, reported by the ceph-exporter of their host. A daemon whose socket does not answer usually
- * hangs. Its counters are missing.
+ * Admin sockets of daemons, reported by the ceph-exporter of their host. If a socket does not respond, the daemon is
+ * usually hung, and its counters are missing.
  */
 export const decodeSockets = (samples: Samples) =>
   (samples.get('ceph_daemon_socket_up') ?? []).map(({ labels, value }) => ({
     /** Such as `osd.3`. */
     daemon: daemonOfSocket(labels['ceph_daemon'] ?? ''),
     host: labels['hostname'] || undefined,
-    answers: value === 1,
+    isSocketUp: value === 1,
   }));
 
 /**
- * Early releases of ceph-exporter use `ceph-osd.3`. Names of client sockets, such as those of RGW, end with the process
- * id and a memory address, which change at each start: `client.rgw.foo.2.94739968030880`.
+ * Removes the prefix that early releases of ceph-exporter add (`ceph-osd.3`). For clients such as RGW, also removes the
+ * process id and the memory address, which change at each start (`client.rgw.foo.2.94739968030880`).
  */
 const daemonOfSocket = (socket: string): string =>
   socket.replace(/^ceph-/, '').replace(/^(client\..+?)\.\d+\.\d+$/, '$1');

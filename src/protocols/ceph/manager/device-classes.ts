@@ -9,8 +9,9 @@ export interface ClassCapacity {
 }
 
 /**
- * Returns the capacity of each class, which monitors and, since Reef, managers report. Otherwise it sums the OSDs. An
- * OSD that is `in` but has no size then removes its class from the result, or all classes if its class is unknown.
+ * Returns the capacity of each device class. Monitors report it, and so do managers since Reef. Without these metrics,
+ * it is the sum over the OSDs. A class is then omitted if one of its OSDs is `in` but has no size. If the class of that
+ * OSD is unknown, the result is empty.
  */
 export function decodeClasses(samples: Samples, osds: readonly Osd[]): ReadonlyMap<string, ClassCapacity> {
   const sizes = indexBy(samples, 'ceph_cluster_by_class_total_bytes', 'device_class');
@@ -24,11 +25,11 @@ export function decodeClasses(samples: Samples, osds: readonly Osd[]): ReadonlyM
     );
   }
   const isIncomplete = (osd: Osd) => osd.in !== false && (osd.sizeBytes === undefined || osd.usedBytes === undefined);
-  const incomplete = new Set(osds.filter(isIncomplete).map(({ deviceClass }) => deviceClass));
+  const incompleteClasses = new Set(osds.filter(isIncomplete).map(({ deviceClass }) => deviceClass));
   const classes = new Map<string, ClassCapacity>();
-  if (incomplete.has(undefined)) return classes;
+  if (incompleteClasses.has(undefined)) return classes;
   for (const { deviceClass, sizeBytes, usedBytes = 0 } of osds) {
-    if (deviceClass === undefined || sizeBytes === undefined || incomplete.has(deviceClass)) continue;
+    if (deviceClass === undefined || sizeBytes === undefined || incompleteClasses.has(deviceClass)) continue;
     const sum = classes.get(deviceClass) ?? { sizeBytes: 0, usedBytes: 0 };
     classes.set(deviceClass, { sizeBytes: sum.sizeBytes + sizeBytes, usedBytes: sum.usedBytes + usedBytes });
   }

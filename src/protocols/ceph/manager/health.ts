@@ -1,12 +1,12 @@
-import { single } from './lookup.ts';
+import { scalarValue } from './lookup.ts';
 import type { Samples } from './samples.ts';
 
 export interface HealthCheck {
   /** Ceph's code, such as `OSD_DOWN`. */
   readonly name: string;
-  /** Monitors report the current severity, managers of release 18 the severity when the check was first raised. */
+  /** Monitors report the current severity. Managers of Ceph 18 keep the severity that the check first had. */
   readonly level: 'warn' | 'error';
-  /** Muted by an operator. Managers do not report this, so it is inferred for checks that are raised in HEALTH_OK. */
+  /** Muted by an operator. Managers do not report this, so a check counts as muted if the status is HEALTH_OK. */
   readonly muted?: boolean;
 }
 
@@ -17,7 +17,7 @@ const statuses = ['ok', 'warn', 'error'] as const;
 export type Health = ReturnType<typeof decodeHealth>;
 
 export function decodeHealth(samples: Samples) {
-  const status = single(samples, 'ceph_health_status');
+  const status = scalarValue(samples, 'ceph_health_status');
   return {
     status: status === undefined ? undefined : statuses[status],
     checks: decodeChecks(samples, status === 0),
@@ -28,9 +28,9 @@ export function decodeHealth(samples: Samples) {
         type === 'SLOW_OPS' && daemon !== undefined ? [[daemon, value] as const] : [],
       ),
     ),
-    degradedObjects: single(samples, 'ceph_num_objects_degraded'),
-    misplacedObjects: single(samples, 'ceph_num_objects_misplaced'),
-    unfoundObjects: single(samples, 'ceph_num_objects_unfound'),
+    degradedObjects: scalarValue(samples, 'ceph_num_objects_degraded'),
+    misplacedObjects: scalarValue(samples, 'ceph_num_objects_misplaced'),
+    unfoundObjects: scalarValue(samples, 'ceph_num_objects_unfound'),
   };
 }
 
@@ -52,7 +52,7 @@ function decodeChecks(samples: Samples, isOk: boolean): HealthCheck[] {
 function decodeFlags(samples: Samples): ReadonlyMap<string, boolean> {
   const flags = new Map<string, boolean>();
   for (const family of samples.keys()) {
-    const value = family.startsWith(FLAG_FAMILY_PREFIX) ? single(samples, family) : undefined;
+    const value = family.startsWith(FLAG_FAMILY_PREFIX) ? scalarValue(samples, family) : undefined;
     if (value !== undefined) flags.set(family.slice(FLAG_FAMILY_PREFIX.length), value === 1);
   }
   return flags;

@@ -2,7 +2,7 @@ import { HttpClient, type HttpOptions } from '../../http/client.ts';
 import type { HttpResponse } from '../../http/response.ts';
 import type { ServerCertificate } from '../../tls/server-certificate.ts';
 
-/** The largest known metrics text has 30 MB, for a thousand OSDs. Up to three copies of a body are in memory. */
+/** The largest known metrics text is 30 MB, for a thousand OSDs. Up to three copies of a body are in memory. */
 const MAX_BODY_BYTES = 48 * 1024 * 1024;
 
 /** Sends a GET request. Resolves for every HTTP status, and throws a SourceError if there is no complete response. */
@@ -15,7 +15,7 @@ export type HttpTextOptions = Partial<Omit<HttpOptions, 'endpoint'>>;
 export class HttpTextClient {
   /** Latest certificate of each server by origin; empty for servers without TLS. */
   readonly certificates = new Map<string, ServerCertificate>();
-  /** Whether certificates are pinned, so that their validity period is ignored. */
+  /** Whether a certificate fingerprint is pinned. If so, the certificate's validity period is ignored. */
   readonly isPinned: boolean;
   readonly #options: Omit<HttpOptions, 'endpoint'>;
   readonly #clients = new Map<string, HttpClient>();
@@ -28,14 +28,14 @@ export class HttpTextClient {
   /** Does not follow redirects: a standby manager redirects to the active one, which is also requested directly. */
   readonly fetch: FetchText = async (url, signal) => {
     const { origin, pathname, search } = new URL(url);
-    return this.#client(origin).request({ path: pathname + search, signal, headers: { accept: 'text/plain' } });
+    return this.#clientFor(origin).request({ path: pathname + search, signal, headers: { accept: 'text/plain' } });
   };
 
   async close(): Promise<void> {
     await Promise.all([...this.#clients.values()].map((client) => client.close()));
   }
 
-  #client(endpoint: string): HttpClient {
+  #clientFor(endpoint: string): HttpClient {
     let client = this.#clients.get(endpoint);
     if (!client) {
       const onCertificate = (certificate: ServerCertificate) => void this.certificates.set(endpoint, certificate);

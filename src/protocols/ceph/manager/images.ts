@@ -4,7 +4,7 @@ import type { Samples } from './samples.ts';
 /** Excludes the other `ceph_rbd_` families, which describe mirroring. */
 export const imageFamilyPrefixes: readonly string[] = ['ceph_rbd_read_', 'ceph_rbd_write_'];
 
-/** All releases report latencies in nanoseconds, although some HELP texts say msec (ceph#51090 and before). */
+/** All releases report latencies in nanoseconds, although some HELP texts say msec (up to ceph#51090). */
 const NS_PER_SECOND = 1e9;
 
 /** An RBD image with IO. Managers only list the pools in `mgr/prometheus/rbd_stats_pools`. */

@@ -1,6 +1,6 @@
 import type { Sample, Samples } from './samples.ts';
 
-/** Values of a family by label. Omits samples without the label, and NaN. */
+/** Values of a metric family, indexed by the value of `label`. Omits samples without the label, and NaN. */
 export function indexBy(samples: Samples, family: string, label: string): ReadonlyMap<string, number> {
   const index = new Map<string, number>();
   for (const { labels, value } of samples.get(family) ?? []) {
@@ -11,8 +11,8 @@ export function indexBy(samples: Samples, family: string, label: string): Readon
 }
 
 /**
- * Values of all families whose name starts with `prefix`, by key and by the rest of the name. Omits samples without a
- * key, and NaN.
+ * Groups the values of all families whose name starts with `prefix`: first by the result of `keyOf`, then by the family
+ * name without the prefix. Omits samples without a key, and NaN.
  */
 export function groupBy(
   samples: Samples,
@@ -33,7 +33,7 @@ export function groupBy(
 }
 
 /** Value of a family that has one sample without labels. */
-export function single(samples: Samples, family: string): number | undefined {
+export function scalarValue(samples: Samples, family: string): number | undefined {
   const value = samples.get(family)?.[0]?.value;
   return value === undefined || Number.isNaN(value) ? undefined : value;
 }

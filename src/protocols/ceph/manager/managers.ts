@@ -3,7 +3,7 @@ import { delay } from '../../../engine/clock.ts';
 import { codeOf, type ErrorCode, SourceError } from '../../../engine/errors.ts';
 import { clockOffsetOf } from '../../http/client.ts';
 import type { HttpResponse } from '../../http/response.ts';
-import { causeOf, notMetrics, requireOk } from './cause.ts';
+import { explainFetchError, notMetricsError, requireOk } from './cause.ts';
 import type { FetchText } from './http-text.ts';
 
 /**
@@ -28,7 +28,7 @@ export type ManagerAnswer =
       readonly cause: string;
     };
 
-/** Timeout of the other managers after the active one has answered. */
+/** Time that the other managers have left to answer after the active one has answered. */
 const GRACE_MS = 500;
 /** If no manager has answered as the active one after this time, the standbys are queried despite the cache. */
 const ACTIVE_TIMEOUT_MS = 1000;
@@ -36,13 +36,13 @@ const ACTIVE_TIMEOUT_MS = 1000;
 const STANDBY_MAX_AGE_MS = 55_000;
 
 /**
- * Reads the metrics of all managers. An empty response costs a standby as much as a full one costs the active manager,
- * so standbys are only queried once a minute while the active manager answers.
+ * Reads the metrics of all managers. Standbys are only queried once a minute while the active manager answers, because
+ * a standby's empty response is as expensive for Ceph as the active manager's full one.
  */
 export class Managers {
   readonly #managers: readonly string[];
   readonly #fetchText: FetchText;
-  readonly #standbys = new Map<string, { readonly answer: ManagerAnswer; readonly expiresAtMs: number }>();
+  readonly #standbyCache = new Map<string, { readonly answer: ManagerAnswer; readonly expiresAtMs: number }>();
 
   constructor(managers: readonly string[], fetchText: FetchText) {
     this.#managers = managers;
@@ -55,13 +55,13 @@ export class Managers {
    */
   async read(signal: AbortSignal, nowMs: number, refreshStandbys: boolean): Promise<readonly ManagerAnswer[]> {
     const cached = new Map<string, ManagerAnswer>();
-    for (const [manager, { answer, expiresAtMs }] of this.#standbys)
+    for (const [manager, { answer, expiresAtMs }] of this.#standbyCache)
       if (!refreshStandbys && nowMs < expiresAtMs) cached.set(manager, answer);
-    const answers = await this.#request(signal, cached);
+    const answers = await this.#query(signal, cached);
     for (const answer of answers) {
-      if (answer.state !== 'standby') this.#standbys.delete(answer.manager);
+      if (answer.state !== 'standby') this.#standbyCache.delete(answer.manager);
       else if (cached.get(answer.manager) !== answer)
-        this.#standbys.set(answer.manager, { answer, expiresAtMs: nowMs + STANDBY_MAX_AGE_MS });
+        this.#standbyCache.set(answer.manager, { answer, expiresAtMs: nowMs + STANDBY_MAX_AGE_MS });
     }
     return answers;
   }
@@ -70,14 +70,14 @@ export class Managers {
    * Queries all managers at once, because any of them can be the active one after a failover. Standbys with a cached
    * response are only queried if no other manager is active.
    */
-  async #request(signal: AbortSignal, cached: ReadonlyMap<string, ManagerAnswer>): Promise<readonly ManagerAnswer[]> {
-    const grace = new AbortController();
-    const deadline = AbortSignal.any([signal, grace.signal]);
+  async #query(signal: AbortSignal, cached: ReadonlyMap<string, ManagerAnswer>): Promise<readonly ManagerAnswer[]> {
+    const graceController = new AbortController();
+    const deadline = AbortSignal.any([signal, graceController.signal]);
     setMaxListeners(0, deadline);
     let timer: NodeJS.Timeout | undefined;
     const request = async (manager: string) => {
       const answer = await readManager(manager, this.#fetchText, deadline);
-      if (answer.state === 'active') timer ??= setTimeout(() => grace.abort(graceTimeout()), GRACE_MS);
+      if (answer.state === 'active') timer ??= setTimeout(() => graceController.abort(graceTimeoutError()), GRACE_MS);
       return answer;
     };
     const requests = new Map(
@@ -103,13 +103,13 @@ const hasActive = (answers: readonly Promise<ManagerAnswer>[]): Promise<boolean>
     void Promise.race([Promise.all(checks), delay(ACTIVE_TIMEOUT_MS)]).then(() => resolve(false));
   });
 
-const graceTimeout = (): SourceError => new SourceError('timeout', 'timed out after another manager had answered');
+const graceTimeoutError = (): SourceError => new SourceError('timeout', 'timed out after another manager had answered');
 
 async function readManager(manager: string, fetchText: FetchText, signal: AbortSignal): Promise<ManagerAnswer> {
   try {
     return { manager, ...classify(manager, await fetchText(metricsUrl(manager), signal)) };
   } catch (error) {
-    return { manager, state: 'unavailable', code: codeOf(error), cause: causeOf(error) };
+    return { manager, state: 'unavailable', code: codeOf(error), cause: explainFetchError(error) };
   }
 }
 
@@ -122,7 +122,7 @@ export const metricsUrl = (base: string): string => {
 
 /**
  * A standby returns 200 with an empty body, or redirects to the active manager if configured. An active manager that is
- * starting returns 503, or 200 with HTML, or refuses the connection. So only the body is conclusive.
+ * starting returns 503, or 200 with HTML, or refuses the connection. So the body must be checked as well.
  */
 function classify(manager: string, response: HttpResponse) {
   const { body, headers, status } = response;
@@ -131,7 +131,7 @@ function classify(manager: string, response: HttpResponse) {
     return { state: 'standby' } as const;
   requireOk(response);
   if (body.length === 0) return { state: 'standby' } as const;
-  if (!hasClusterMetrics(body)) throw notMetrics(body, 'a Ceph cluster');
+  if (!hasClusterMetrics(body)) throw notMetricsError(body, 'a Ceph cluster');
   if (body.at(-1) !== LINE_FEED) throw new SourceError('protocol', 'the response is truncated');
   return { state: 'active', body, clockOffsetSeconds: clockOffsetOf(response) } as const;
 }

@@ -8,8 +8,8 @@ export const PERF_COUNTER_FAMILY = 'ceph_osd_op_r_latency_count';
 export type Osd = ReturnType<typeof decodeOsds>[number];
 
 /**
- * Returns the OSDs that at least one of four families contains, because releases differ in the families that include
- * stopped OSDs (ceph#53993). OSDs with only other metrics, such as performance counters, are omitted.
+ * Returns every OSD that has metadata, an `up` or `in` state, or a size. Any of these is enough, because releases
+ * report different ones for stopped OSDs (ceph#53993). OSDs with only other metrics, such as counters, are omitted.
  */
 export function decodeOsds(samples: Samples) {
   const metadata = new Map((samples.get('ceph_osd_metadata') ?? []).map(({ labels }) => [osdOf(labels), labels]));
@@ -30,7 +30,7 @@ export function decodeOsds(samples: Samples) {
         sizeBytes,
         usedBytes: sizeBytes && values.get('osd_stat_bytes_used'),
         pgs: values.get('osd_numpg'),
-        /** Average of the last seconds as reported by the OSD; 0 when idle. */
+        /** Average over the last few seconds, as reported by the OSD; 0 when idle. */
         commitLatencySeconds: toSeconds(values.get('osd_commit_latency_ms')),
         applyLatencySeconds: toSeconds(values.get('osd_apply_latency_ms')),
         readLatency: latency('osd_op_r_latency'),

@@ -30,7 +30,7 @@ export function decodePools(samples: Samples) {
       storedBytes: value('stored'),
       /** Raw usage, with all copies. */
       usedBytes: value('bytes_used'),
-      /** User data that can be written before the first OSD of the pool's rule is full. */
+      /** User data that can be written before the first OSD of the pool's CRUSH rule is full. */
       availableBytes: value('max_avail'),
       /** From 0 to 1, although Ceph calls it a percentage. */
       usedRatio: value('percent_used'),

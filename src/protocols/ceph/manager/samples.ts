@@ -1,5 +1,5 @@
 import { isAscii } from 'node:buffer';
-import { yieldNow } from '../../../engine/event-loop.ts';
+import { yieldIfNeeded } from '../../../engine/event-loop.ts';
 import { wantedSections } from './sections.ts';
 
 export interface Sample {
@@ -7,11 +7,11 @@ export interface Sample {
   readonly value: number;
 }
 
-/** Samples by family. A family without samples has no entry. */
+/** Samples by the name of their metric family. A family without samples has no entry. */
 export type Samples = ReadonlyMap<string, readonly Sample[]>;
 
 /** Yields to the event loop after this many lines: parsing the metrics of a large cluster takes hundreds of ms. */
-const LINES_PER_TURN = 1024;
+const LINES_PER_YIELD = 1024;
 
 /** Name, labels and value. Label values can contain braces and spaces. */
 const samplePattern = /^([^\s{#][^\s{]*)(?=[\s{])(\{.*\})?\s*(\S+)/s;
@@ -19,7 +19,7 @@ const labelPattern = /\s*([^=\s]+)="((?:[^"\\]|\\.)*)",?/gsy;
 
 /**
  * Reads the samples of selected families from the Prometheus text format. Ignores invalid lines. Also ignores HELP and
- * TYPE lines, because managers repeat them with wrong types. A family can be split into several sections.
+ * TYPE lines, because managers repeat them with wrong types. The samples of a family need not be adjacent.
  * https://prometheus.io/docs/instrumenting/exposition_formats/#text-format-details
  */
 export async function parseSamples(body: Buffer, isWanted: (family: string) => boolean): Promise<Samples> {
@@ -29,7 +29,7 @@ export async function parseSamples(body: Buffer, isWanted: (family: string) => b
   const readLine = createLineReader();
   for (const { start, end } of wantedSections(body, isWanted)) {
     for (const [i, line] of body.toString(encoding, start, end).split('\n').entries()) {
-      if (i % LINES_PER_TURN === 0) await yieldNow();
+      if (i % LINES_PER_YIELD === 0) await yieldIfNeeded();
       const [family, sample] = readLine(line);
       if (!sample || !isWanted(family)) continue;
       const samples = families.get(family);
@@ -44,9 +44,9 @@ export async function parseSamples(body: Buffer, isWanted: (family: string) => b
 function createLineReader(): (line: string) => readonly [family: string, sample?: Sample] {
   const parsedLabels = new Map<string, Sample['labels'] | undefined>();
   return (line) => {
-    const [, family = '', labelText = '{}', number = ''] = samplePattern.exec(line) ?? [];
-    const value = Number(number.replace(/Inf$/, 'Infinity'));
-    if (family === '' || (Number.isNaN(value) && number !== 'NaN')) return [family];
+    const [, family = '', labelText = '{}', valueText = ''] = samplePattern.exec(line) ?? [];
+    const value = Number(valueText.replace(/Inf$/, 'Infinity'));
+    if (family === '' || (Number.isNaN(value) && valueText !== 'NaN')) return [family];
     if (!parsedLabels.has(labelText)) parsedLabels.set(labelText, parseLabels(labelText));
     const labels = parsedLabels.get(labelText);
     return labels ? [family, { labels, value }] : [family];
@@ -63,10 +63,10 @@ function parseLabels(text: string): Sample['labels'] | undefined {
   return rest.trim() === '' ? labels : undefined;
 }
 
-export function mergeSamples(sources: readonly Samples[]): Samples {
+export function mergeSamples(sampleSets: readonly Samples[]): Samples {
   const merged = new Map<string, readonly Sample[]>();
-  for (const source of sources) {
-    for (const [family, samples] of source) merged.set(family, merged.get(family)?.concat(samples) ?? samples);
+  for (const sampleSet of sampleSets) {
+    for (const [family, samples] of sampleSet) merged.set(family, merged.get(family)?.concat(samples) ?? samples);
   }
   return merged;
 }

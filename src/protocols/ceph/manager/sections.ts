@@ -1,7 +1,7 @@
 const LF = 10;
 const HASH = 35;
 const SPACE = 32;
-const BRACE = 123;
+const OPEN_BRACE = 123;
 
 /** Byte range of a metrics text; `end` is exclusive. */
 export interface Section {
@@ -20,7 +20,7 @@ export function* wantedSections(text: Buffer, isWanted: (family: string) => bool
     end = findComment(text, firstSample);
     if (firstSample === end) continue;
     const name = nameAt(text, firstSample);
-    if (isWanted(name) || name !== nameAt(text, lastLine(text, end))) yield { start, end };
+    if (isWanted(name) || name !== nameAt(text, lastLineStart(text, end))) yield { start, end };
   }
 }
 
@@ -40,11 +40,11 @@ function findComment(text: Buffer, start: number): number {
   return offset < 0 ? text.length : offset;
 }
 
-const lastLine = (text: Buffer, end: number): number => text.lastIndexOf(LF, end - 2) + 1;
+const lastLineStart = (text: Buffer, end: number): number => text.lastIndexOf(LF, end - 2) + 1;
 
 /** Returns the metric name of a sample line. */
 function nameAt(text: Buffer, start: number): string {
   let end = start;
-  while (end < text.length && text[end] !== BRACE && text[end] !== SPACE && text[end] !== LF) end++;
+  while (end < text.length && text[end] !== OPEN_BRACE && text[end] !== SPACE && text[end] !== LF) end++;
   return text.toString('latin1', start, end);
 }

@@ -11,7 +11,7 @@ export interface MonitorAddress {
 
 const defaultPorts = { v2: 3300, v1: 6789 } as const;
 
-/** Returns the monitors in a ceph.conf: `mon_host`, or, in older clusters, `mon_addr` of each monitor. */
+/** Returns `mon_host` from a ceph.conf. Falls back to the `mon_addr` of each monitor, which older clusters use. */
 export function readMonHost(conf: string): string | undefined {
   const sections = readSections(conf);
   const addresses = [...sections].flatMap(([name, keys]) =>
@@ -22,7 +22,7 @@ export function readMonHost(conf: string): string | undefined {
   );
 }
 
-/** Splits `mon_host` into one text per monitor. Separators are commas, semicolons and spaces outside of brackets. */
+/** Splits `mon_host` into one string per monitor. Separators are commas, semicolons and spaces outside of brackets. */
 export function splitMonitors(monHost: string): string[] {
   let depth = 0;
   let monitor = '';
@@ -52,7 +52,7 @@ const addressPattern = /^(?:(v1|v2|any):)?(?:\[([0-9a-fA-F:.]+)\]|([0-9a-zA-Z._-
 
 function parseAddress(text: string): MonitorAddress[] {
   const address = text.trim();
-  // Without a port, Ceph does not require brackets.
+  // Ceph accepts an IPv6 address without brackets if it has no port.
   const [, version, ipv6, name, portText] = addressPattern.exec(isIPv6(address) ? `[${address}]` : address) ?? [];
   const host = ipv6 ?? name;
   const port = Number(portText ?? 0);
@@ -60,20 +60,20 @@ function parseAddress(text: string): MonitorAddress[] {
   const messenger = version === 'v1' || version === 'v2' ? version : messengerOfPort(port);
   if (port === 0) {
     const messengers = messenger ? [messenger] : (['v2', 'v1'] as const);
-    return messengers.map((supported) => ({ host, port: defaultPorts[supported], messenger: supported }));
+    return messengers.map((protocol) => ({ host, port: defaultPorts[protocol], messenger: protocol }));
   }
   return [messenger ? { host, port, messenger } : { host, port }];
 }
 
 /**
- * Addresses for messenger v2. Some ceph.conf files only list v1: incus-deploy writes `[10.0.0.11]:6789`. A monitor on
- * the default port of v1 is assumed to listen on the default port of v2 as well.
+ * Addresses for messenger v2. Some ceph.conf files only list v1, such as `[10.0.0.11]:6789` from incus-deploy.
+ * A monitor on the default port of v1 is assumed to listen on the default port of v2 as well.
  */
 export function v2AddressesOf(addresses: readonly MonitorAddress[]): readonly MonitorAddress[] {
   const configured = addresses.filter(({ messenger }) => messenger !== 'v1');
   if (configured.length > 0) return configured;
-  const defaults = addresses.filter(({ port }) => port === defaultPorts.v1);
-  return defaults.map(({ host }) => ({ host, port: defaultPorts.v2, messenger: 'v2' }));
+  const onDefaultV1Port = addresses.filter(({ port }) => port === defaultPorts.v1);
+  return onDefaultV1Port.map(({ host }) => ({ host, port: defaultPorts.v2, messenger: 'v2' }));
 }
 
 function messengerOfPort(port: number): Messenger | undefined {

@@ -12,10 +12,10 @@ export interface Monitor {
 
 export interface ProbedMonitor {
   readonly monitor: Monitor;
-  /** In the order of the addresses. */
+  /** One entry for each of `monitor.addresses`, in the same order. */
   readonly reachable: readonly boolean[];
   /** All IP addresses at which the monitor has answered, for comparison with the addresses that the cluster reports. */
-  readonly peers: readonly string[];
+  readonly resolvedAddresses: readonly string[];
 }
 
 /**
@@ -28,18 +28,18 @@ const TIMEOUT_MS = 4000;
 const HEDGE_MS = 300;
 
 /**
- * Probes monitors with few connections. While all monitors are reachable, each cycle probes one working address and
- * rotates through the monitors, so the loss of two out of three monitors is detected within two cycles.
+ * Probes monitors, opening as few connections as possible. While all monitors are reachable, each cycle probes one
+ * working address, taking the monitors in turn. So the loss of two out of three monitors is detected within two cycles.
  * Addresses that failed in the last cycle are always probed. If the probe of the working address fails, all addresses
  * are probed, in every cycle until all monitors are reachable again.
  */
 export class MonitorProbe {
   readonly #monitors: readonly Monitor[];
-  /** The first address of each monitor, then the second of each. */
+  /** All addresses, interleaved: the first address of each monitor, then the second of each. */
   readonly #addresses: readonly MonitorAddress[];
   readonly #reachable = new Map<MonitorAddress, boolean>();
-  readonly #peers = new Map<MonitorAddress, string>();
-  /** Addresses in the order of the next probes; empty while a monitor is unreachable. */
+  readonly #resolvedAddresses = new Map<MonitorAddress, string>();
+  /** Working addresses in the order in which they will be probed; empty while a monitor is unreachable. */
   #queue: readonly MonitorAddress[] = [];
 
   constructor(monitors: readonly Monitor[]) {
@@ -54,7 +54,7 @@ export class MonitorProbe {
   async run(signal: AbortSignal): Promise<readonly ProbedMonitor[]> {
     const deadline = withTimeout(signal, TIMEOUT_MS);
     const probe = async (address: MonitorAddress) => {
-      const isReachable = await sendsBanner(address, deadline, (peer) => this.#peers.set(address, peer));
+      const isReachable = await probeBanner(address, deadline, (ip) => this.#resolvedAddresses.set(address, ip));
       this.#reachable.set(address, isReachable);
       return isReachable;
     };
@@ -71,7 +71,7 @@ export class MonitorProbe {
     return this.#monitors.map((monitor) => ({
       monitor,
       reachable: monitor.addresses.map(this.#isReachable),
-      peers: monitor.addresses.flatMap((address) => this.#peers.get(address) ?? []),
+      resolvedAddresses: monitor.addresses.flatMap((address) => this.#resolvedAddresses.get(address) ?? []),
     }));
   }
 
@@ -84,10 +84,10 @@ export class MonitorProbe {
   readonly #isReachable = (address: MonitorAddress): boolean => this.#reachable.get(address) ?? false;
 }
 
-async function sendsBanner(
+async function probeBanner(
   { host, port, messenger }: MonitorAddress,
   signal: AbortSignal,
-  onPeer: (ipAddress: string) => void,
+  onResolved: (ipAddress: string) => void,
 ): Promise<boolean> {
   let bytes: Buffer = Buffer.alloc(0);
   try {
@@ -99,7 +99,7 @@ async function sendsBanner(
       const received = decodeBanner(bytes);
       if (received === undefined) continue;
       const isExpected = messenger ? received === messenger : received !== 'unknown';
-      if (isExpected && socket.remoteAddress !== undefined) onPeer(socket.remoteAddress);
+      if (isExpected && socket.remoteAddress !== undefined) onResolved(socket.remoteAddress);
       return isExpected;
     }
   } catch {

@@ -4,7 +4,7 @@ import { codeOf, describeError, type ErrorCode, SourceError } from '../../../eng
 import { decodeEvent, type LxdEvent } from './event.ts';
 
 export interface FeedOptions {
-  /** Opens a stream at any available member. */
+  /** Opens an event stream from any available member. */
   readonly connect: (signal: AbortSignal) => Promise<WebSocket>;
   readonly onEvent: (event: LxdEvent) => void;
   /** Called after every successful connection, to catch up on the events that were missed before it. */
@@ -21,11 +21,11 @@ const refusalCodes: ReadonlySet<ErrorCode> = new Set(['auth', 'forbidden', 'unsu
 /** Receives LXD's events over one connection at a time, and reconnects until it is closed. */
 export class EventFeed {
   readonly #options: FeedOptions;
-  readonly #closing = new AbortController();
+  readonly #closeController = new AbortController();
   isConnected = false;
   /** Last connection error; undefined while connected and until the first attempt has ended. */
   failure: SourceError | undefined;
-  #running: Promise<void> | undefined;
+  #reconnectLoop: Promise<void> | undefined;
   #firstAttempt: Promise<void> | undefined;
   /** Whether the server has accepted an event stream of this client before. */
   #wasAccepted = false;
@@ -35,8 +35,8 @@ export class EventFeed {
   }
 
   /**
-   * Whether LXD denies this client access to events, which delays the next attempt. False if LXD granted access before:
-   * then the server is probably starting, and rejects all clients until it has read its database.
+   * Whether LXD denies this client access to events, which delays the next attempt. False if LXD granted access before,
+   * because a server that is starting rejects all clients until it has read its database.
    */
   get isRefused(): boolean {
     return !this.#wasAccepted && this.failure !== undefined && refusalCodes.has(this.failure.code);
@@ -45,31 +45,31 @@ export class EventFeed {
   /** Connects if necessary; resolves when the first attempt has succeeded or failed. */
   start(): Promise<void> {
     this.#firstAttempt ??= new Promise((resolve) => {
-      this.#running = this.#run(resolve);
+      this.#reconnectLoop = this.#run(resolve);
     });
     return this.#firstAttempt;
   }
 
   async close(): Promise<void> {
-    this.#closing.abort();
-    await this.#running;
+    this.#closeController.abort();
+    await this.#reconnectLoop;
   }
 
   async #run(onFirstAttempt: () => void): Promise<void> {
     const { connect, onConnected, onEvent } = this.#options;
-    const { signal } = this.#closing;
+    const { signal } = this.#closeController;
     let retryMs = MIN_RETRY_MS;
     while (!signal.aborted) {
       const startedAt = performance.now();
       try {
-        const ended = receiveEvents(await connect(signal), onEvent, signal);
-        // If the lists cannot be read now, the next scrape reads them.
+        const streamEnd = receiveEvents(await connect(signal), onEvent, signal);
+        // Errors are ignored, because the next scrape reads the same data again.
         if (!signal.aborted) void onConnected(signal).catch(() => undefined);
         this.isConnected = true;
         this.#wasAccepted = true;
         this.failure = undefined;
         onFirstAttempt();
-        this.failure = await ended;
+        this.failure = await streamEnd;
         // Only a connection that lasted for a while resets the backoff.
         if (performance.now() - startedAt > MAX_RETRY_MS) retryMs = MIN_RETRY_MS;
       } catch (error) {
@@ -90,7 +90,7 @@ const PING_INTERVAL_MS = 10_000;
 /** Allows for two unanswered pings. TCP would detect a lost peer much later. */
 const MAX_SILENCE_MS = 25_000;
 
-/** Resolves with the reason when the stream ends. Invalid messages and errors of `onEvent` end it. */
+/** Resolves with the reason when the stream ends. It also ends if a message is invalid or `onEvent` throws. */
 function receiveEvents(socket: WebSocket, onEvent: FeedOptions['onEvent'], signal: AbortSignal): Promise<SourceError> {
   return new Promise((resolve) => {
     let lastActivityAt = performance.now();

@@ -13,7 +13,7 @@ export type LxdEvent =
       /** Set for events about an instance, its snapshots or backups. */
       readonly instance?: { readonly project: string; readonly name: string };
       /**
-       * Whether a client requested the action. Missing for instances that stop by themselves, and for actions of an
+       * Set if a client requested the action. Missing if an instance stops by itself, or if the action is part of an
        * evacuation.
        */
       readonly requested?: true;
@@ -31,17 +31,17 @@ export type LxdEvent =
 /** Actions that only read data, or that access the console, files or programs of an instance. */
 const readOnlyActions = /^instance-(?:console|exec|file|log|metadata)|-retrieved$/;
 
-/** Whether the event can change the list or the state of an instance. */
-export const isChange = ({ action }: { readonly action: string }): boolean => !readOnlyActions.test(action);
+/** Whether the action can change the instance list or an instance's state. */
+export const canChangeInstance = ({ action }: { readonly action: string }): boolean => !readOnlyActions.test(action);
 
 const memberPath = /^\/1\.0\/cluster\/members\/([^/?]+)/;
 const instancePath = /^\/1\.0\/instances\/([^/?]+)(?:\/[^?]*)?(?:\?(.*))?$/;
 
-/** Undefined for events that rackwatch does not use. @throws SourceError protocol for invalid messages */
+/** Returns undefined for events that rackwatch does not use. @throws SourceError `protocol` for invalid messages */
 export function decodeEvent(text: string): LxdEvent | undefined {
   const { metadata, timestamp, type } = parse(text);
   const at = Date.parse(String(timestamp));
-  if (typeof type !== 'string' || !(at > 0)) throw invalidEvent();
+  if (typeof type !== 'string' || !(at > 0)) throw invalidEventError();
   if (!isObject(metadata)) return undefined;
   if (type === 'lifecycle') return decodeLifecycle(metadata, at);
   if (type !== 'operation' || typeof metadata['description'] !== 'string') return undefined;
@@ -90,11 +90,12 @@ function parse(text: string): Readonly<Record<string, unknown>> {
   } catch {
     // The error is dropped, because it quotes the text, and events of operations can contain secrets.
   }
-  if (!isObject(message)) throw invalidEvent();
+  if (!isObject(message)) throw invalidEventError();
   return message;
 }
 
 const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-const invalidEvent = (): SourceError => new SourceError('protocol', 'a message of /1.0/events is not an LXD event');
+const invalidEventError = (): SourceError =>
+  new SourceError('protocol', 'a message of /1.0/events is not an LXD event');

@@ -1,13 +1,13 @@
 import type { Maintenance } from '../maintenance.ts';
 import type { LxdEvent } from './event.ts';
 
-/** Times in milliseconds since the epoch; missing if not observed. */
+/** Maintenance history of a member, in milliseconds since the epoch. A time is missing if it was not observed. */
 export interface MemberJournal {
   /** Start of the evacuation with which the current maintenance began. */
   readonly startedAt?: number;
-  /** First observation of the current maintenance if its start was missed. */
+  /** Time at which rackwatch first saw the current maintenance. Used if it missed the start. */
   readonly seenAt?: number;
-  /** End of the last evacuation, restore or healing. */
+  /** End times of the last evacuation, restore and healing (automatic evacuation of an offline member). */
   readonly evacuatedAt?: number;
   readonly restoredAt?: number;
   readonly healedAt?: number;
@@ -15,7 +15,7 @@ export interface MemberJournal {
 
 /** Result of listing members and operations. */
 export interface Observation {
-  /** Time before the requests, in milliseconds since the epoch. */
+  /** Time just before the requests were sent, in milliseconds since the epoch. */
   readonly requestedAt: number;
   readonly members: readonly { readonly name: string; readonly evacuated: boolean }[];
   readonly maintenance: readonly Maintenance[];
@@ -24,14 +24,14 @@ export interface Observation {
 /** An event of an instance or member. */
 export interface RecentEvent {
   readonly at: number;
-  /** Name in LXD: `instance-started`. */
+  /** LXD's name of the action, such as `instance-started`. */
   readonly action: string;
   /** `PROJECT/NAME` of an instance, or the name of a member. */
   readonly subject: string;
 }
 
 /** Time at which an instance stopped, in milliseconds since the epoch. */
-export interface InstanceEnd {
+export interface InstanceStop {
   readonly project: string;
   readonly name: string;
   readonly at: number;
@@ -40,15 +40,15 @@ export interface InstanceEnd {
 type LifecycleEvent = Extract<LxdEvent, { readonly kind: 'lifecycle' }>;
 
 const MAX_RECENT_EVENTS = 50;
-const recentActions = /^cluster-member-|^instance-(?:created|deleted|migrated|restarted|shutdown|started|stopped)$/;
+const recordedActions = /^cluster-member-|^instance-(?:created|deleted|migrated|restarted|shutdown|started|stopped)$/;
 
-const memberActions: Readonly<Record<string, keyof MemberJournal>> = {
+const timeFieldByAction: Readonly<Record<string, keyof MemberJournal>> = {
   'cluster-member-evacuated': 'evacuatedAt',
   'cluster-member-restored': 'restoredAt',
   'cluster-member-healed': 'healedAt',
 };
 
-const endActions: readonly string[] = ['instance-shutdown', 'instance-stopped'];
+const stopActions: readonly string[] = ['instance-shutdown', 'instance-stopped'];
 /** Actions after which an earlier stop of the instance no longer matters. */
 const resetActions: readonly string[] = [
   'instance-started',
@@ -63,14 +63,14 @@ const resetActions: readonly string[] = [
  */
 export class Journal {
   /** Ids of operations that evacuate or restore a member and may still run. */
-  readonly maintenanceIds = new Set<string>();
+  readonly maintenanceOperationIds = new Set<string>();
   /** Number of events by action. */
-  readonly counts = new Map<string, number>();
+  readonly countsByAction = new Map<string, number>();
   readonly members = new Map<string, MemberJournal>();
   /** Latest events of members and instances, newest first. */
-  recent: readonly RecentEvent[] = [];
+  recentEvents: readonly RecentEvent[] = [];
   /** Instances that stopped by themselves and have not been started, renamed or deleted since. */
-  readonly ended = new Map<string, InstanceEnd>();
+  readonly selfStoppedInstances = new Map<string, InstanceStop>();
 
   add(event: LxdEvent): void {
     if (event.kind === 'lifecycle') {
@@ -80,8 +80,8 @@ export class Journal {
     const { at, id, maintenance, succeeded } = event;
     const { kind, member } = maintenance;
     this.#addMaintenance(maintenance);
-    if (id !== undefined) this.maintenanceIds.add(id);
-    // The start time is kept until the lists confirm the end, because they may be older than the event.
+    if (id !== undefined) this.maintenanceOperationIds.add(id);
+    // Only `observe` clears the start time, because the member and operation lists may be older than this event.
     if (succeeded) this.#update(member, kind === 'restoring' ? { restoredAt: at } : { evacuatedAt: at });
   }
 
@@ -91,7 +91,7 @@ export class Journal {
     const inMaintenance = new Set(maintenance.map(({ member }) => member));
     for (const { evacuated, name } of members) {
       const { restoredAt = 0, seenAt, startedAt = seenAt } = this.members.get(name) ?? {};
-      // Later events take precedence over the lists.
+      // Events after `requestedAt` take precedence over the observation.
       const hasEnded = startedAt !== undefined && startedAt < requestedAt && !evacuated && !inMaintenance.has(name);
       const evacuatedAgain = startedAt !== undefined && startedAt < restoredAt && restoredAt < requestedAt && evacuated;
       if (hasEnded || evacuatedAgain) this.#removeMaintenance(name);
@@ -104,19 +104,19 @@ export class Journal {
   #addLifecycle(event: LifecycleEvent): void {
     const { action, at, instance, member } = event;
     const subject = member ?? (instance && `${instance.project}/${instance.name}`);
-    if (subject !== undefined && recentActions.test(action))
-      this.recent = [{ at, action, subject }, ...this.recent].slice(0, MAX_RECENT_EVENTS);
-    this.counts.set(action, (this.counts.get(action) ?? 0) + 1);
-    const field = memberActions[action];
+    if (subject !== undefined && recordedActions.test(action))
+      this.recentEvents = [{ at, action, subject }, ...this.recentEvents].slice(0, MAX_RECENT_EVENTS);
+    this.countsByAction.set(action, (this.countsByAction.get(action) ?? 0) + 1);
+    const field = timeFieldByAction[action];
     if (field && member !== undefined) this.#update(member, { [field]: at });
-    if (instance) this.#updateEnded(event, instance);
+    if (instance) this.#updateSelfStopped(event, instance);
   }
 
-  #updateEnded({ action, at, requested }: LifecycleEvent, instance: Omit<InstanceEnd, 'at'>): void {
+  #updateSelfStopped({ action, at, requested }: LifecycleEvent, instance: Omit<InstanceStop, 'at'>): void {
     const key = JSON.stringify([instance.project, instance.name]);
-    const isEnd = endActions.includes(action);
-    if (isEnd && !requested) this.ended.set(key, { ...instance, at });
-    else if (isEnd || resetActions.includes(action)) this.ended.delete(key);
+    const isStop = stopActions.includes(action);
+    if (isStop && !requested) this.selfStoppedInstances.set(key, { ...instance, at });
+    else if (isStop || resetActions.includes(action)) this.selfStoppedInstances.delete(key);
   }
 
   #addMaintenance({ kind, member, startedAt }: Maintenance): void {

@@ -29,7 +29,7 @@ const certificateExpiry = gauge('bmc_certificate_expiry_timestamp_seconds', {
   labels: ['member', 'kind', 'name', 'fingerprint'],
 });
 
-/** Also succeeds if the BMC is down, to report `bmc_up` 0. The other collectors fail with the reason. */
+/** Succeeds even if the BMC is down, so that it can set `bmc_up` to 0. The other collectors report the error. */
 export const availability: BmcCollector = {
   name: 'availability',
   provesReachable: false,
@@ -51,7 +51,7 @@ export const availability: BmcCollector = {
     if (certificate) {
       const kind = certificate.isPinned ? 'pinned' : 'bmc';
       const fingerprint = shortFingerprint(certificate);
-      emit(certificateExpiry, { member, kind, name: address, fingerprint }, certificate.end);
+      emit(certificateExpiry, { member, kind, name: address, fingerprint }, certificate.expiresAt);
     }
     const traffic = bmc.traffic();
     emit(requests, { member }, traffic.requests);

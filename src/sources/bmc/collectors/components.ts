@@ -1,30 +1,30 @@
 import { type Emit, emitKnown, emitState, gauge, info, type Metric } from '../../../engine/metric.ts';
 import { type Component, type ComponentKind, componentHealthStates } from '../hardware/hardware.ts';
-import { type BmcCollector, trackMissing } from '../target.ts';
+import { type BmcCollector, trackCompleteness } from '../target.ts';
 
-const health = <const L extends string>(metric: string, label: L, part: string) => ({
+const healthGauge = <const L extends string>(metric: string, label: L, description: string) => ({
   label,
   metric: gauge(metric, {
-    help: `Health of ${part}: 1 for the current state, 0 for the others.`,
+    help: `Health of ${description}: 1 for the current state, 0 for the others.`,
     labels: ['member', label, 'id', 'state'],
   }),
 });
 
 /** For each kind of component: its health metric, and the label that holds the component's name. */
 const healthMetrics = {
-  drive: health('bmc_drive_health', 'drive', 'a drive'),
-  memory: health('bmc_memory_health', 'module', 'a memory module'),
-  processor: health('bmc_processor_health', 'processor', 'a processor'),
-  system: health('bmc_system_health', 'system', 'the server'),
-  chassis: health('bmc_chassis_health', 'chassis', 'a chassis and its components'),
-  controller: health('bmc_storage_controller_health', 'controller', 'a storage controller'),
-  volume: health('bmc_volume_health', 'volume', 'a volume of a storage controller'),
-  battery: health('bmc_battery_health', 'battery', 'a battery'),
-  manager: health('bmc_manager_health', 'manager', 'the BMC'),
-  pcie_device: health('bmc_pcie_device_health', 'device', 'a PCIe device'),
-  network_adapter: health('bmc_network_adapter_health', 'adapter', 'a network adapter'),
-  nic: health('bmc_nic_health', 'nic', 'a network port'),
-  redundancy: health('bmc_redundancy_health', 'redundancy', 'a redundant group of power supplies or fans'),
+  drive: healthGauge('bmc_drive_health', 'drive', 'a drive'),
+  memory: healthGauge('bmc_memory_health', 'module', 'a memory module'),
+  processor: healthGauge('bmc_processor_health', 'processor', 'a processor'),
+  system: healthGauge('bmc_system_health', 'system', 'the server'),
+  chassis: healthGauge('bmc_chassis_health', 'chassis', 'a chassis and its components'),
+  controller: healthGauge('bmc_storage_controller_health', 'controller', 'a storage controller'),
+  volume: healthGauge('bmc_volume_health', 'volume', 'a volume of a storage controller'),
+  battery: healthGauge('bmc_battery_health', 'battery', 'a battery'),
+  manager: healthGauge('bmc_manager_health', 'manager', 'the BMC'),
+  pcie_device: healthGauge('bmc_pcie_device_health', 'device', 'a PCIe device'),
+  network_adapter: healthGauge('bmc_network_adapter_health', 'adapter', 'a network adapter'),
+  nic: healthGauge('bmc_nic_health', 'nic', 'a network port'),
+  redundancy: healthGauge('bmc_redundancy_health', 'redundancy', 'a redundant group of power supplies or fans'),
 } as const satisfies Record<Exclude<ComponentKind, 'firmware'>, unknown>;
 const nicLink = gauge('bmc_nic_link_up', {
   help: '1 if the network port has a link, 0 if not.',
@@ -48,10 +48,10 @@ export const components: BmcCollector = {
   help: 'Health of drives, memory, CPUs, controllers, volumes, chassis and the system, if the BMC reports it.',
   metrics: [...Object.values(healthMetrics).map(({ metric }) => metric), nicLink, firmware, lifeLeft, driveInfo],
   async collect({ client: { bmc, member }, emit, reportItemError, signal }) {
-    const missing = trackMissing(reportItemError);
-    const found = await bmc.components(signal, missing.reportItemError, missing.reportMissing);
-    for (const component of found) emitComponent(emit, member, component);
-    return { components: found, componentsComplete: missing.isComplete };
+    const missing = trackCompleteness(reportItemError);
+    const componentList = await bmc.components(signal, missing.reportItemError, missing.reportMissing);
+    for (const component of componentList) emitComponent(emit, member, component);
+    return { components: componentList, componentsComplete: missing.isComplete };
   },
 };
 

@@ -9,10 +9,10 @@ const events = counter('bmc_sel_events_total', {
   labels: ['member', 'kind'],
 });
 
-/** Kinds whose counters start at 0, because Prometheus would see no increase if a counter first appeared with 1. */
+/** Counters of these event kinds start at 0, because Prometheus sees no increase if a series first appears with 1. */
 const faultKinds = ['memory', 'processor', 'power_supply', 'drive', 'fan', 'temperature', 'critical_interrupt'];
 
-const held = gauge('bmc_sel_held_entries', {
+const entriesByKind = gauge('bmc_sel_held_entries', {
   help: 'Current entries of the system event log by type of sensor and severity.',
   labels: ['member', 'kind', 'severity'],
 });
@@ -25,7 +25,7 @@ const logEntries = gauge('bmc_log_entries', {
 export const eventLogs: BmcCollector = {
   name: 'event-logs',
   help: 'Fill level of the system event log, and its events by type. rackwatch does not clear the log.',
-  metrics: [entries, freeBytes, events, held, logEntries],
+  metrics: [entries, freeBytes, events, entriesByKind, logEntries],
   async collect({ client: { bmc, criticalEvents, member, memoryEvents }, emit, reportItemError, signal }) {
     const log = await bmc.eventLog(signal, reportItemError);
     if (!log) return undefined;
@@ -34,18 +34,18 @@ export const eventLogs: BmcCollector = {
     for (const { entries: count, log: name, severity } of log.severities ?? [])
       emit(logEntries, { member, log: name, severity }, count);
     for (const { entries: count, kind, severity = 'unknown' } of log.held ?? [])
-      emit(held, { member, kind, severity }, count);
+      emit(entriesByKind, { member, kind, severity }, count);
     for (const kind of faultKinds) if (log.counts?.has(kind) === false) emit(events, { member, kind }, 0);
     for (const [kind, count] of log.counts ?? []) emit(events, { member, kind }, count);
-    const critical = countCritical(log);
+    const criticalCount = countCritical(log);
     return {
-      ...(critical === undefined ? {} : { hasNewCriticalEvent: criticalEvents.add(critical) > 0 }),
+      ...(criticalCount === undefined ? {} : { hasNewCriticalEvent: criticalEvents.add(criticalCount) > 0 }),
       ...(log.counts ? { hasNewMemoryEvent: memoryEvents.add(log.counts.get('memory') ?? 0) > 0 } : {}),
     };
   },
 };
 
-/** Kinds of IPMI events whose fault can end before the sensor is read again. Other faults show in the sensor state. */
+/** IPMI faults of these kinds can clear before the next sensor reading. Other faults show in the sensor state. */
 const transientKinds = ['processor', 'critical_interrupt'];
 
 function countCritical({ counts, severities }: EventLog): number | undefined {

@@ -1,7 +1,7 @@
 import { emitKnown, gauge } from '../../../engine/metric.ts';
-import { type BmcCollector, trackMissing } from '../target.ts';
+import { type BmcCollector, trackCompleteness } from '../target.ts';
 
-/** `id` is the identifier that the BMC assigns. All supplies of a server can have the same name in `psu`. */
+/** `id` is the identifier that the BMC assigns. It is needed because the name in `psu` is not always unique. */
 const labels = ['member', 'psu', 'id'] as const;
 
 /** The keys are properties of `PowerSupply`. */
@@ -35,12 +35,12 @@ export const powerSupplies: BmcCollector = {
   help: 'State of each power supply, and its power if the BMC reports it.',
   metrics: Object.values(metrics),
   async collect({ client: { bmc, member }, emit, reportItemError, signal }) {
-    const missing = trackMissing(reportItemError);
+    const missing = trackCompleteness(reportItemError);
     const supplies = await bmc.powerSupplies(signal, missing.reportItemError, missing.reportMissing);
     for (const supply of supplies) {
-      const values = { member, psu: supply.name, id: supply.id };
+      const labelValues = { member, psu: supply.name, id: supply.id };
       for (const [property, metric] of Object.entries(metrics))
-        emitKnown(emit, metric, values, supply[property as keyof typeof metrics]);
+        emitKnown(emit, metric, labelValues, supply[property as keyof typeof metrics]);
     }
     return { powerSupplies: supplies, powerSuppliesComplete: missing.isComplete };
   },

@@ -1,11 +1,11 @@
 import { type Emit, emitState, gauge } from '../../../engine/metric.ts';
 import type { BmcFacts } from '../facts.ts';
 import { healthStates, type Quantity, type SensorReport } from '../hardware/hardware.ts';
-import { type BmcCollector, trackMissing } from '../target.ts';
+import { type BmcCollector, trackCompleteness } from '../target.ts';
 
 const labels = ['member', 'sensor', 'number'] as const;
 
-const byQuantity = {
+const quantityMetrics = {
   temperature: gauge('bmc_temperature_celsius', { help: 'Temperature of a sensor.', labels }),
   fan_rpm: gauge('bmc_fan_speed_rpm', { help: 'Fan speed in revolutions per minute.', labels }),
   fan_ratio: gauge('bmc_fan_speed_ratio', { help: 'Fan speed as a ratio of full speed.', labels }),
@@ -16,7 +16,7 @@ const byQuantity = {
     labels,
   }),
 } as const satisfies Record<Exclude<Quantity, 'other'>, unknown>;
-const other = gauge('bmc_sensor_value', {
+const otherValue = gauge('bmc_sensor_value', {
   help: 'Reading of a sensor whose unit has no metric of its own.',
   labels: [...labels, 'unit'],
 });
@@ -45,36 +45,36 @@ const inlet = gauge('bmc_inlet_temperature_celsius', {
 export const sensors: BmcCollector = {
   name: 'sensors',
   help: 'All sensors with readings, thresholds and states.',
-  metrics: [...Object.values(byQuantity), inlet, other, thresholdValue, sensorState, discreteState, skipped],
+  metrics: [...Object.values(quantityMetrics), inlet, otherValue, thresholdValue, sensorState, discreteState, skipped],
   async collect({ client: { bmc, member }, emit, reportItemError, signal }) {
-    const missing = trackMissing(reportItemError);
+    const missing = trackCompleteness(reportItemError);
     const scan = await bmc.sensors(signal, missing.reportItemError);
     for (const sensor of scan.sensors) emitSensor(emit, member, sensor);
-    const inlets = scan.sensors.flatMap(({ isInlet, value }) => (isInlet && value !== undefined ? [value] : []));
-    if (inlets.length > 0) emit(inlet, { member }, Math.min(...inlets));
+    const inletValues = scan.sensors.flatMap(({ isInlet, value }) => (isInlet && value !== undefined ? [value] : []));
+    if (inletValues.length > 0) emit(inlet, { member }, Math.min(...inletValues));
     for (const [reason, count] of Object.entries(scan.skipped)) emit(skipped, { member, reason }, count);
     return {
       ...readFacts(scan.sensors),
-      ...airTemperature(scan.sensors, inlets),
+      ...airTemperature(scan.sensors, inletValues),
       fansComplete: missing.isComplete && !scan.skipped['failed'],
     };
   },
 };
 
-/** Reuses one object of labels for all thresholds and one for all states, because `emit` reads it immediately. */
+/** Reuses the label objects for thresholds and states. That is safe because `emit` reads the labels immediately. */
 function emitSensor(emit: Emit, member: string, report: SensorReport): void {
   const { name: sensor, number, quantity, unit = '', value } = report;
-  const id = { member, sensor, number };
+  const sensorLabels = { member, sensor, number };
   if (quantity && value !== undefined) {
-    if (quantity === 'other') emit(other, { member, sensor, number, unit }, value);
-    else emit(byQuantity[quantity], id, value);
+    if (quantity === 'other') emit(otherValue, { member, sensor, number, unit }, value);
+    else emit(quantityMetrics[quantity], sensorLabels, value);
   }
   const thresholdLabels = { member, sensor, number, threshold: '' };
   for (const [threshold, limit] of Object.entries(report.thresholds)) {
     thresholdLabels.threshold = threshold;
     emit(thresholdValue, thresholdLabels, limit);
   }
-  if (report.health) emitState(emit, sensorState, id, 'state', healthStates, report.health);
+  if (report.health) emitState(emit, sensorState, sensorLabels, 'state', healthStates, report.health);
   const stateLabels = { member, sensor, number, state: '' };
   for (const { isAsserted, name } of report.states) {
     stateLabels.state = name;
@@ -83,9 +83,9 @@ function emitSensor(emit: Emit, member: string, report: SensorReport): void {
 }
 
 /** Uses the sensor `System Temp` on boards without an inlet sensor. */
-function airTemperature(reports: readonly SensorReport[], inlets: readonly number[]): Partial<BmcFacts> {
-  const system = reports.find(({ name, quantity }) => quantity === 'temperature' && /^system\b/i.test(name))?.value;
-  const celsius = inlets.length > 0 ? Math.min(...inlets) : system;
+function airTemperature(reports: readonly SensorReport[], inletValues: readonly number[]): Partial<BmcFacts> {
+  const systemSensor = reports.find(({ name, quantity }) => quantity === 'temperature' && /^system\b/i.test(name));
+  const celsius = inletValues.length > 0 ? Math.min(...inletValues) : systemSensor?.value;
   return celsius === undefined ? {} : { airCelsius: Math.round(celsius) };
 }
 
@@ -99,9 +99,9 @@ function readFacts(reports: readonly SensorReport[]): Partial<BmcFacts> {
   );
   const worst = healths.toSorted((a, b) => healthStates.indexOf(b) - healthStates.indexOf(a))[0];
   return {
-    // Sensors without a speed report redundancy or presence, and are not fans.
+    // Fan sensors without a quantity only report redundancy or presence, so they do not count as fans.
     fans: reports.flatMap(({ health, kind, name, number, quantity, value = -1 }) =>
-      // If the BMC reports a health, a speed of 0 is not a fault, because fans may stop while the server is cool.
+      // A speed of 0 is valid if the BMC also reports a health state, because fans may stop while the server is cool.
       kind === 'fan' && quantity
         ? [{ name, number, ...(health ? { health } : {}), hasSpeed: health ? value >= 0 : value > 0 }]
         : [],
@@ -113,8 +113,8 @@ function readFacts(reports: readonly SensorReport[]): Partial<BmcFacts> {
     ),
     sensorStates: reports.flatMap(({ name: sensor, number, states }) => {
       const asserted = states.flatMap(({ isAsserted, name }) => (isAsserted ? [name] : []));
-      const hasPresence = states.some(({ name }) => name === 'presence_detected');
-      return asserted.length > 0 ? [{ sensor, number, states: asserted, hasPresence }] : [];
+      const reportsPresence = states.some(({ name }) => name === 'presence_detected');
+      return asserted.length > 0 ? [{ sensor, number, states: asserted, reportsPresence }] : [];
     }),
     hasIntrusionSensor: reports.some(({ states }) => states.some(({ name }) => name === 'general_chassis_intrusion')),
     ...(worst ? { worstSensorState: worst } : {}),

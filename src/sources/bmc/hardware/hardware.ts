@@ -28,7 +28,7 @@ export interface Bmc {
   /** Clock of the BMC minus local clock in whole seconds; undefined if the BMC's clock was never set. */
   clockOffsetSeconds(signal: AbortSignal): Promise<number | undefined>;
   traffic(): Traffic;
-  /** Latest certificate of a BMC with TLS. */
+  /** The last certificate that the BMC presented. Only for BMCs that use TLS. */
   certificate?(): BmcCertificate | undefined;
   close(): Promise<void>;
 }
@@ -73,7 +73,7 @@ export type Quantity = 'temperature' | 'fan_rpm' | 'fan_ratio' | 'voltage' | 'cu
 
 export interface SensorReport {
   readonly name: string;
-  /** Number of the sensor in the BMC. Unlike the id of the record, it does not change with firmware updates. */
+  /** Number of the sensor in the BMC. Unlike the id of the SDR record, it does not change with firmware updates. */
   readonly number: string;
   /** Identifier of the monitored component. In IPMI, it is the entity id and instance, such as `10.1`. */
   readonly entity?: string;
@@ -125,8 +125,8 @@ export interface PowerSupply {
 }
 
 /**
- * Omits the presence of all supplies if the BMC reports none as present, as some do while the server is off. This
- * cannot be true, because a reachable BMC gets power from one of them.
+ * Keeps only `id` and `name` if the BMC reports all supplies as absent, as some BMCs do while the server is off. Such a
+ * report cannot be true, because a reachable BMC gets power from one of the supplies.
  */
 export const omitImplausibleAbsence = (supplies: PowerSupply[]): PowerSupply[] =>
   supplies.some(({ isPresent }) => isPresent !== false) ? supplies : supplies.map(({ id, name }) => ({ id, name }));
@@ -134,11 +134,11 @@ export const omitImplausibleAbsence = (supplies: PowerSupply[]): PowerSupply[] =
 export interface EventLog {
   readonly entries: number;
   readonly freeBytes?: number;
-  /** Events by kind since the log was first read or cleared; missing until the end of the log was reached once. */
+  /** Events counted by kind, reset when the log is cleared. Missing until the end of the log has been reached once. */
   readonly counts?: ReadonlyMap<string, number>;
-  /** Current entries of an IPMI log; missing until all were read. */
+  /** Number of entries currently in an IPMI log, by kind and severity. Missing until all entries have been read. */
   readonly held?: readonly SelGroup[];
-  /** Entries of each Redfish log. */
+  /** Number of entries in each Redfish log, by severity. */
   readonly severities?: readonly LogSeverity[];
 }
 
@@ -177,7 +177,7 @@ export interface Component {
   readonly lifeLeftRatio?: number;
   /** Only for drives: model, serial number and slot. */
   readonly part?: Readonly<Partial<Record<'slot' | 'model' | 'serial' | 'media', string>>>;
-  /** Ids and names under which other lists of the BMC contain the same component. */
+  /** Ids and names of the same component in other Redfish collections. */
   readonly aliases?: readonly { readonly id: string; readonly name: string }[];
 }
 
@@ -204,7 +204,7 @@ export const withUniqueIds = <T extends { readonly id: string }>(
     (item, count) => ({ ...item, id: `${item.id}#${count}` }),
   );
 
-/** Appends the entity and a counter to the number of sensors that have the same name and number as an earlier one. */
+/** Appends the entity and a counter to `number` if a sensor has the same name and `number` as an earlier one. */
 export const withUniqueNumbers = (sensors: readonly SensorReport[]): SensorReport[] =>
   changeDuplicates(
     sensors,

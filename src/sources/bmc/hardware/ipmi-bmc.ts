@@ -8,7 +8,7 @@ import {
   decodeLinear11,
   decodePowerReading,
   getPowerReading,
-  readInputPower,
+  inputPowerRequest,
   supermicroPsuAddresses,
 } from '../../../protocols/ipmi/power.ts';
 import type { Ask } from '../../../protocols/ipmi/sdr-repository.ts';
@@ -31,7 +31,7 @@ import {
   type Traffic,
   withUniqueIds,
 } from './hardware.ts';
-import { isComponentSensor, isPowerSupplySensor, reportComponent, reportPowerSupply } from './ipmi-sensor.ts';
+import { isComponentSensor, isPowerSupplySensor, toComponent, toPowerSupply } from './ipmi-sensor.ts';
 import { type IpmiSensorOptions, IpmiSensorReader } from './ipmi-sensor-reader.ts';
 
 export interface IpmiBmcOptions extends Omit<IpmiClientOptions, keyof IpmiSensorOptions>, IpmiSensorOptions {
@@ -41,18 +41,18 @@ export interface IpmiBmcOptions extends Omit<IpmiClientOptions, keyof IpmiSensor
 
 /** Maximum number of sessions in which the FRU inventory is requested, because some boards never return it. */
 const MAX_FRU_READS = 3;
-/** Maximum time per cycle to read the entries that an event log had before the start of rackwatch. */
-const OLDER_EVENTS_MS = 5000;
+/** Maximum time per cycle for reading event log entries from before rackwatch started. */
+const OLD_EVENTS_TIMEOUT_MS = 5000;
 
 interface Device {
-  readonly session: number;
+  readonly sessionNumber: number;
   readonly id: DeviceId;
   readonly fru: FruInventory | undefined;
   /** Number of sessions in which the FRU inventory was requested. */
   readonly fruReads: number;
 }
 
-/** A BMC with IPMI. Its inventory is cached, so that a cycle costs one request per sensor and three more. */
+/** A BMC with IPMI. Its inventory is cached, so a cycle needs only one request per sensor plus three others. */
 export class IpmiBmc implements Bmc {
   readonly protocol = 'ipmi';
   readonly #client: IpmiClient;
@@ -62,7 +62,7 @@ export class IpmiBmc implements Bmc {
   #device: Device | undefined;
   #pendingDevice: Promise<Device> | undefined;
   /** Number of the last session in which the BMC did not support the power reading. */
-  #sessionWithoutPower = 0;
+  #sessionWithoutPowerReading = 0;
 
   constructor(options: IpmiBmcOptions) {
     this.#options = options;
@@ -105,22 +105,22 @@ export class IpmiBmc implements Bmc {
     const scan = await this.#sensors.read(signal);
     const isComplete = scan.isComplete(isPowerSupplySensor);
     if (!isComplete) reportMissing?.();
-    const all = scan.reports(isPowerSupplySensor).flatMap((sensor) => reportPowerSupply(sensor) ?? []);
-    const supplies = omitImplausibleAbsence(withUniqueIds(all, ({ name }) => name));
+    const reported = scan.reports(isPowerSupplySensor).flatMap((sensor) => toPowerSupply(sensor) ?? []);
+    const supplies = omitImplausibleAbsence(withUniqueIds(reported, ({ name }) => name));
     // PMBus addresses are matched to supplies by position, which is only correct if the list is complete.
     return this.#options.supermicroPmbus && isComplete ? this.#addInputPower(supplies, signal) : supplies;
   }
 
   async power(signal: AbortSignal): Promise<ServerPower> {
     const { sessionCount } = this.#client;
-    if (this.#sessionWithoutPower === sessionCount && sessionCount > 0) return {};
+    if (this.#sessionWithoutPowerReading === sessionCount && sessionCount > 0) return {};
     try {
       const reading = decodePowerReading(await this.#client.request(getPowerReading, signal));
       const { current: watts, minimum: minimumWatts, maximum: maximumWatts } = reading ?? {};
       return omitZeroWatts({ watts, minimumWatts, maximumWatts });
     } catch (error) {
       if (!isUnsupported(error)) throw error;
-      this.#sessionWithoutPower = this.#client.sessionCount;
+      this.#sessionWithoutPowerReading = this.#client.sessionCount;
       return {};
     }
   }
@@ -128,7 +128,7 @@ export class IpmiBmc implements Bmc {
   async eventLog(signal: AbortSignal): Promise<EventLog | undefined> {
     try {
       const { counts, held, info } = await this.#sel.read(this.#ask(signal), () =>
-        this.#ask(withTimeout(signal, OLDER_EVENTS_MS)),
+        this.#ask(withTimeout(signal, OLD_EVENTS_TIMEOUT_MS)),
       );
       const { entries, freeBytes } = info;
       return { entries, freeBytes, ...(counts ? { counts } : {}), ...(held ? { held } : {}) };
@@ -142,8 +142,8 @@ export class IpmiBmc implements Bmc {
   async components(signal: AbortSignal, _?: ReportItemError, reportMissing?: () => void): Promise<Component[]> {
     const scan = await this.#sensors.read(signal);
     if (scan.hasLostSensor(isComponentSensor)) reportMissing?.();
-    const all = scan.reports(isComponentSensor).flatMap((sensor) => reportComponent(sensor) ?? []);
-    return withUniqueIds(all, ({ kind, name }) => `${kind} ${name}`);
+    const components = scan.reports(isComponentSensor).flatMap((sensor) => toComponent(sensor) ?? []);
+    return withUniqueIds(components, ({ kind, name }) => `${kind} ${name}`);
   }
 
   async clockOffsetSeconds(signal: AbortSignal): Promise<number | undefined> {
@@ -169,7 +169,7 @@ export class IpmiBmc implements Bmc {
 
   async #readDevice(signal: AbortSignal): Promise<Device> {
     // Without an open session, the BMC may be down, so the cached identity is not used.
-    if (this.#client.isOpen && this.#device?.session === this.#client.sessionCount) return this.#device;
+    if (this.#client.isOpen && this.#device?.sessionNumber === this.#client.sessionCount) return this.#device;
     this.#pendingDevice ??= this.#identify(signal).finally(() => {
       this.#pendingDevice = undefined;
     });
@@ -181,33 +181,33 @@ export class IpmiBmc implements Bmc {
     const id = decodeDeviceId(await ask(getDeviceId));
     const { fru: cachedFru, fruReads = 0 } = this.#device?.id.firmware === id.firmware ? this.#device : {};
     const fru = cachedFru ?? (fruReads < MAX_FRU_READS ? await tryToReadFru(ask) : undefined);
-    this.#device = { session: this.#client.sessionCount, id, fru, fruReads: fruReads + 1 };
+    this.#device = { sessionNumber: this.#client.sessionCount, id, fru, fruReads: fruReads + 1 };
     return this.#device;
   }
 
   async #addInputPower(supplies: readonly PowerSupply[], signal: AbortSignal): Promise<PowerSupply[]> {
-    const withPower = [...supplies];
+    const updatedSupplies = [...supplies];
     for (const [index, address] of supermicroPsuAddresses.entries()) {
       const supply = supplies[index];
       if (!supply?.isPresent) continue;
       const inputWatts = await this.#readInputPower(address, signal);
-      if (inputWatts !== undefined) withPower[index] = { ...supply, inputWatts };
+      if (inputWatts !== undefined) updatedSupplies[index] = { ...supply, inputWatts };
     }
-    return withPower;
+    return updatedSupplies;
   }
 
   async #readInputPower(address: number, signal: AbortSignal): Promise<number | undefined> {
     try {
-      return decodeLinear11(await this.#client.request(readInputPower(address), signal));
+      return decodeLinear11(await this.#client.request(inputPowerRequest(address), signal));
     } catch (error) {
-      // A power supply that is not there, or has no PMBus, does not acknowledge its address (81h to 84h).
+      // A supply that is absent or has no PMBus does not acknowledge its address (completion codes 81h to 84h).
       if (error instanceof CompletionError && error.code !== 'forbidden') return undefined;
       throw error;
     }
   }
 }
 
-/** Whether the BMC lacks the function. Missing permissions are errors, because the operator can grant them. */
+/** A missing privilege does not count as unsupported. It is reported as an error, because the operator can grant it. */
 const isUnsupported = (error: unknown): boolean =>
   error instanceof CompletionError && ['unsupported', 'not_found'].includes(error.code);
 

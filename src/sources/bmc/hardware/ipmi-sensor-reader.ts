@@ -8,7 +8,7 @@ import type { Ask } from '../../../protocols/ipmi/sdr-repository.ts';
 import type { Sensor } from '../../../protocols/ipmi/sdr-sensor.ts';
 import { readSensor, readThresholds, type SensorValue, type Thresholds } from '../../../protocols/ipmi/sensor-value.ts';
 import { type SensorReport, type SensorScan, withUniqueNumbers } from './hardware.ts';
-import { reportSensor } from './ipmi-sensor.ts';
+import { toSensorReport } from './ipmi-sensor.ts';
 
 export interface IpmiSensorOptions {
   readonly clock: Clock;
@@ -32,32 +32,32 @@ const SCAN_TIMEOUT_MS = 600_000;
 /** The result of a scan that takes longer than this is cached for later callers. */
 const SLOW_SCAN_MS = 5000;
 
-export type IpmiScan = ReturnType<typeof describeScan>;
+export type IpmiScan = ReturnType<typeof createScanResult>;
 
 /**
- * Readings of all sensors from one scan. Reports are created for each caller, because they are many small objects, and
- * a resolved promise would keep them in memory.
- * @param values in the order of the inventory; undefined for sensors without a response
+ * Readings of all sensors from one scan. `SensorReport`s are created on demand, because they are many small objects
+ * that the resolved promise of the scan would otherwise keep in memory.
+ * @param values readings in the order of the inventory; undefined for sensors that did not answer
  */
-function describeScan(
+function createScanResult(
   { sensors, skipped }: Inventory,
   values: readonly (SensorValue | undefined)[],
   thresholds: ReadonlyMap<Sensor, Thresholds>,
-  readBefore: WeakSet<Sensor>,
+  answeredBefore: WeakSet<Sensor>,
 ) {
   type Matches = (sensor: Sensor) => boolean;
   const unread = sensors.filter((_, index) => !values[index]);
   const reports = (matches: Matches): SensorReport[] =>
     sensors.flatMap((sensor, index) => {
       const value = values[index];
-      return value && matches(sensor) ? [reportSensor(sensor, value, thresholds.get(sensor) ?? {})] : [];
+      return value && matches(sensor) ? [toSensorReport(sensor, value, thresholds.get(sensor) ?? {})] : [];
     });
   return {
     reports,
     /** Whether all matching sensors have answered. */
     isComplete: (matches: Matches) => !unread.some(matches),
     /** Whether a matching sensor did not answer although it has answered before. Some sensors never answer. */
-    hasLostSensor: (matches: Matches) => unread.some((sensor) => readBefore.has(sensor) && matches(sensor)),
+    hasLostSensor: (matches: Matches) => unread.some((sensor) => answeredBefore.has(sensor) && matches(sensor)),
     all: (): SensorScan => ({
       sensors: withUniqueNumbers(reports(() => true)),
       skipped: { ...skipped, failed: unread.length },
@@ -74,15 +74,14 @@ export class IpmiSensorReader {
   readonly #cache: InventoryCache;
   readonly #closed = new AbortController();
   #currentScan: Promise<IpmiScan> | undefined;
-  #cachedScan: { readonly scan: IpmiScan; readonly until: number } | undefined;
+  #cachedScan: { readonly scan: IpmiScan; readonly expiresAt: number } | undefined;
   #inventory: Inventory | undefined;
-  #inventoryAt = { session: 0, time: 0 };
+  #lastInventoryCheck = { session: 0, time: 0 };
   #thresholds = new Map<Sensor, Thresholds>();
-  #thresholdsAt = 0;
-  /** Sensors that have answered before. */
-  readonly #readBefore = new WeakSet<Sensor>();
+  #thresholdsClearedAt = 0;
+  readonly #answeredBefore = new WeakSet<Sensor>();
 
-  /** @param identify returns the device id, once per session */
+  /** @param identify returns the device id, which it requests only once per session */
   constructor(client: IpmiClient, identify: (signal: AbortSignal) => Promise<DeviceId>, options: IpmiSensorOptions) {
     this.#client = client;
     this.#identify = identify;
@@ -98,12 +97,12 @@ export class IpmiSensorReader {
   read(signal: AbortSignal): Promise<IpmiScan> {
     const { clock } = this.#options;
     const startedAt = clock.monotonic();
-    if (this.#cachedScan && startedAt < this.#cachedScan.until) return Promise.resolve(this.#cachedScan.scan);
+    if (this.#cachedScan && startedAt < this.#cachedScan.expiresAt) return Promise.resolve(this.#cachedScan.scan);
     this.#currentScan ??= this.#scanWithTimeout()
       .then((scan) => {
         const endedAt = clock.monotonic();
         const tookMs = endedAt - startedAt;
-        this.#cachedScan = tookMs > SLOW_SCAN_MS ? { scan, until: endedAt + tookMs } : undefined;
+        this.#cachedScan = tookMs > SLOW_SCAN_MS ? { scan, expiresAt: endedAt + tookMs } : undefined;
         return scan;
       })
       .finally(() => {
@@ -116,7 +115,7 @@ export class IpmiSensorReader {
     );
   }
 
-  /** Clears the timer after the scan. Otherwise each scan of thousands of BMCs would leave a timer for ten minutes. */
+  /** Clears the timer after the scan. With thousands of BMCs, ten-minute timers would otherwise pile up. */
   async #scanWithTimeout(): Promise<IpmiScan> {
     const timeout = new AbortController();
     const error = new SourceError('timeout', 'timed out while reading the sensors');
@@ -136,25 +135,25 @@ export class IpmiSensorReader {
     const inventory = await this.#readInventory(signal);
     const { sensors } = inventory;
     const values = new Array<SensorValue | undefined>(sensors.length).fill(undefined);
-    let failed = 0;
-    let next = 0;
-    const readNext = async () => {
-      while (next < sensors.length) {
-        const index = next++;
+    let failures = 0;
+    let nextIndex = 0;
+    const runWorker = async () => {
+      while (nextIndex < sensors.length) {
+        const index = nextIndex++;
         try {
           const sensor = sensors[index] as Sensor;
           values[index] = await this.#readSensor(sensor, signal);
-          this.#readBefore.add(sensor);
+          this.#answeredBefore.add(sensor);
         } catch (error) {
           // A timeout of one sensor only affects that sensor. If the BMC does not answer, the scan fails.
           if (!this.#client.isOpen || signal.aborted || codeOf(error) === 'forbidden') throw error;
-          failed++;
+          failures++;
         }
       }
     };
-    await Promise.all(Array.from({ length: this.#options.window }, readNext));
-    if (failed > 0 && failed === sensors.length) throw new SourceError('unavailable', 'no sensor could be read');
-    return describeScan(inventory, values, this.#thresholds, this.#readBefore);
+    await Promise.all(Array.from({ length: this.#options.window }, runWorker));
+    if (failures > 0 && failures === sensors.length) throw new SourceError('unavailable', 'no sensor could be read');
+    return createScanResult(inventory, values, this.#thresholds, this.#answeredBefore);
   }
 
   async #readSensor(sensor: Sensor, signal: AbortSignal): Promise<SensorValue> {
@@ -167,16 +166,16 @@ export class IpmiSensorReader {
   async #readInventory(signal: AbortSignal): Promise<Inventory> {
     const device = await this.#identify(signal);
     const now = this.#options.clock.monotonic();
-    const { session, time } = this.#inventoryAt;
+    const { session, time } = this.#lastInventoryCheck;
     const isRecent = session === this.#client.sessionCount && now - time < MAX_INVENTORY_AGE_MS;
     if (this.#inventory && isRecent) return this.#inventory;
     const inventory = await this.#cache.refresh(this.#ask(signal), device);
-    if (inventory !== this.#inventory || now - this.#thresholdsAt >= MAX_THRESHOLDS_AGE_MS) {
+    if (inventory !== this.#inventory || now - this.#thresholdsClearedAt >= MAX_THRESHOLDS_AGE_MS) {
       this.#thresholds = new Map();
-      this.#thresholdsAt = now;
+      this.#thresholdsClearedAt = now;
     }
     this.#inventory = inventory;
-    this.#inventoryAt = { session: this.#client.sessionCount, time: now };
+    this.#lastInventoryCheck = { session: this.#client.sessionCount, time: now };
     return inventory;
   }
 

@@ -1,5 +1,10 @@
-import { eventStates, isAmbiguous, sensorTypeName } from '../../../protocols/ipmi/event-states.ts';
-import { type Analog, type Sensor, type ThresholdName, thresholdNames } from '../../../protocols/ipmi/sdr-sensor.ts';
+import { eventStates, isBoardSpecific, sensorTypeName } from '../../../protocols/ipmi/event-states.ts';
+import {
+  type AnalogParameters,
+  type Sensor,
+  type ThresholdName,
+  thresholdNames,
+} from '../../../protocols/ipmi/sdr-sensor.ts';
 import { isThresholdSensor, type SensorValue, type Thresholds } from '../../../protocols/ipmi/sensor-value.ts';
 import {
   type Component,
@@ -37,40 +42,40 @@ const PRESENCE = 0x08;
 interface Unit {
   readonly quantity: Quantity;
   readonly unit: string;
-  toBase(value: number): number;
+  toBaseUnit(value: number): number;
 }
 
 const unchanged = (value: number): number => value;
 
-/** Unit codes of sensors (IPMI 2.0 §43.17, table 43-15). Others are exposed by number. */
+/** Unit codes of sensors (IPMI 2.0 §43.17, table 43-15). Other codes become the unit `ipmi_unit_CODE`. */
 const units: Readonly<Record<number, Unit>> = {
-  1: { quantity: 'temperature', unit: 'celsius', toBase: unchanged },
-  2: { quantity: 'temperature', unit: 'celsius', toBase: (fahrenheit) => ((fahrenheit - 32) * 5) / 9 },
-  3: { quantity: 'temperature', unit: 'celsius', toBase: (kelvin) => kelvin - 273.15 },
-  4: { quantity: 'voltage', unit: 'volts', toBase: unchanged },
-  5: { quantity: 'current', unit: 'amperes', toBase: unchanged },
-  6: { quantity: 'power', unit: 'watts', toBase: unchanged },
-  7: { quantity: 'other', unit: 'joules', toBase: unchanged },
-  11: { quantity: 'other', unit: 'lux', toBase: unchanged },
-  17: { quantity: 'other', unit: 'cubic_feet_per_minute', toBase: unchanged },
-  18: { quantity: 'fan_rpm', unit: 'rpm', toBase: unchanged },
-  19: { quantity: 'other', unit: 'hertz', toBase: unchanged },
+  1: { quantity: 'temperature', unit: 'celsius', toBaseUnit: unchanged },
+  2: { quantity: 'temperature', unit: 'celsius', toBaseUnit: (fahrenheit) => ((fahrenheit - 32) * 5) / 9 },
+  3: { quantity: 'temperature', unit: 'celsius', toBaseUnit: (kelvin) => kelvin - 273.15 },
+  4: { quantity: 'voltage', unit: 'volts', toBaseUnit: unchanged },
+  5: { quantity: 'current', unit: 'amperes', toBaseUnit: unchanged },
+  6: { quantity: 'power', unit: 'watts', toBaseUnit: unchanged },
+  7: { quantity: 'other', unit: 'joules', toBaseUnit: unchanged },
+  11: { quantity: 'other', unit: 'lux', toBaseUnit: unchanged },
+  17: { quantity: 'other', unit: 'cubic_feet_per_minute', toBaseUnit: unchanged },
+  18: { quantity: 'fan_rpm', unit: 'rpm', toBaseUnit: unchanged },
+  19: { quantity: 'other', unit: 'hertz', toBaseUnit: unchanged },
 };
 
 /** Inlet air has the entity id 37h (table 43-13), or 40h in DCMI. */
 const isInlet = ({ entityId, name, sensorType }: Sensor): boolean =>
   sensorType === TEMPERATURE && (entityId === 0x37 || entityId === 0x40 || isInletName(name));
 
-type Draft<T> = { -readonly [K in keyof T]: T[K] };
+type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 /**
  * Converts a sensor's value, states and thresholds to the protocol-independent format. Avoids object spread, because V8
  * would create a hidden class for each object and keep it until the next full garbage collection.
  */
-export function reportSensor(sensor: Sensor, value: SensorValue, thresholds: Thresholds): SensorReport {
+export function toSensorReport(sensor: Sensor, value: SensorValue, thresholds: Thresholds): SensorReport {
   const unit = sensor.analog && unitOf(sensor, sensor.analog);
   const health = healthOf(sensor, value);
-  const report: Draft<SensorReport> = {
+  const report: Mutable<SensorReport> = {
     name: sensor.name,
     number: sensor.lun === 0 ? String(sensor.number) : `${sensor.lun}.${sensor.number}`,
     entity: `${sensor.entityId}.${sensor.entityInstance}`,
@@ -83,28 +88,28 @@ export function reportSensor(sensor: Sensor, value: SensorValue, thresholds: Thr
   if (!unit) return report;
   report.quantity = unit.quantity;
   report.unit = unit.unit;
-  if (value.value !== undefined) report.value = unit.toBase(value.value);
+  if (value.value !== undefined) report.value = unit.toBaseUnit(value.value);
   return report;
 }
 
 function convertThresholds(thresholds: Thresholds, unit: Unit | undefined): SensorReport['thresholds'] {
-  const converted: Draft<SensorReport['thresholds']> = {};
+  const converted: Mutable<SensorReport['thresholds']> = {};
   if (!unit) return converted;
   for (const name of thresholdNames) {
     const value = thresholds[name];
-    if (value !== undefined) converted[thresholdLabels[name]] = unit.toBase(value);
+    if (value !== undefined) converted[thresholdLabels[name]] = unit.toBaseUnit(value);
   }
   return converted;
 }
 
-function unitOf(sensor: Sensor, analog: Analog): Unit {
+function unitOf(sensor: Sensor, analog: AnalogParameters): Unit {
   if (analog.isPercent) {
     const quantity = sensor.sensorType === FAN ? 'fan_ratio' : 'other';
-    return { quantity, unit: 'ratio', toBase: (percent) => percent / 100 };
+    return { quantity, unit: 'ratio', toBaseUnit: (percent) => percent / 100 };
   }
-  const isPlain = analog.modifierUse === 0 && analog.rate === 0;
-  const unit = isPlain ? units[analog.baseUnit] : undefined;
-  return unit ?? { quantity: 'other', unit: `ipmi_unit_${analog.baseUnit}`, toBase: unchanged };
+  const isSimpleUnit = analog.modifierUse === 0 && analog.rate === 0;
+  const unit = isSimpleUnit ? units[analog.baseUnit] : undefined;
+  return unit ?? { quantity: 'other', unit: `ipmi_unit_${analog.baseUnit}`, toBaseUnit: unchanged };
 }
 
 function healthOf(sensor: Sensor, { isAvailable, states }: SensorValue): HealthState | undefined {
@@ -113,20 +118,20 @@ function healthOf(sensor: Sensor, { isAvailable, states }: SensorValue): HealthS
   return isThresholdSensor(sensor) ? thresholdHealth(states) : discreteHealth(sensor, states);
 }
 
-/** Bits: lower noncritical, critical, nonrecoverable, upper noncritical, critical, nonrecoverable. */
+/** Bits 0 to 2 are the lower noncritical, critical and nonrecoverable thresholds. Bits 3 to 5 are the upper ones. */
 function thresholdHealth(states: number): HealthState {
   if ((states & 0b100100) !== 0) return 'nonrecoverable';
   if ((states & 0b010010) !== 0) return 'critical';
   return (states & 0b001001) !== 0 ? 'noncritical' : 'ok';
 }
 
-/** Worst asserted state; undefined for states that only the vendor can interpret. */
+/** Returns the health of the worst asserted state, or undefined if the meaning of the states is vendor-specific. */
 function discreteHealth(sensor: Sensor, states: number): HealthState | undefined {
-  const documented = eventStates(sensor.eventReadingType, sensor.sensorType);
-  if (documented.length === 0 || isAmbiguous(sensor.eventReadingType)) return undefined;
+  const standardStates = eventStates(sensor.eventReadingType, sensor.sensorType);
+  if (standardStates.length === 0 || isBoardSpecific(sensor.eventReadingType)) return undefined;
   if (isAbsent(sensor, states)) return 'absent';
   let worst = 0;
-  for (const [offset, { severity }] of documented.entries())
+  for (const [offset, { severity }] of standardStates.entries())
     if ((states >> offset) & 1) worst = Math.max(worst, healthStates.indexOf(severity ?? 'ok'));
   return healthStates[worst];
 }
@@ -157,7 +162,7 @@ export const isPowerSupplySensor = ({ eventReadingType, sensorType }: Sensor): b
   sensorType === POWER_SUPPLY && eventReadingType === SENSOR_SPECIFIC;
 
 /** Converts a discrete sensor of a power supply; undefined for other sensors. */
-export function reportPowerSupply(sensor: SensorReport): PowerSupply | undefined {
+export function toPowerSupply(sensor: SensorReport): PowerSupply | undefined {
   const { entity: id = '', health, kind, states } = sensor;
   if (kind !== 'power_supply') return undefined;
   // `PS1 Status` is the sensor of the power supply PS1.
@@ -165,18 +170,18 @@ export function reportPowerSupply(sensor: SensorReport): PowerSupply | undefined
   const presence = states.find((state) => state.name === 'presence_detected');
   if (!presence && health !== 'absent') return undefined;
   if (!presence?.isAsserted) return { name, id, isPresent: false };
-  const is = (...names: string[]) => states.some((state) => state.isAsserted && names.includes(state.name));
-  const isInputLost = is('input_lost', 'input_lost_or_out_of_range');
+  const hasState = (...names: string[]) => states.some((state) => state.isAsserted && names.includes(state.name));
+  const isInputLost = hasState('input_lost', 'input_lost_or_out_of_range');
   return {
     name,
     id,
     isPresent: true,
     // Supermicro's boards report a failure in addition to the lost input if the power cord is unplugged.
-    hasFailed: is('failure_detected') && !isInputLost,
-    isFailurePredicted: is('predictive_failure'),
+    hasFailed: hasState('failure_detected') && !isInputLost,
+    isFailurePredicted: hasState('predictive_failure'),
     isInputLost,
-    isInputOutOfRange: is('input_out_of_range'),
-    hasConfigurationError: is('configuration_error'),
+    isInputOutOfRange: hasState('input_out_of_range'),
+    hasConfigurationError: hasState('configuration_error'),
   };
 }
 
@@ -192,7 +197,7 @@ export const isComponentSensor = ({ sensorType }: Sensor): boolean =>
   sensorType === DRIVE || sensorType === MEMORY || sensorType === PROCESSOR;
 
 /** Converts a discrete sensor of a drive, memory module or processor; undefined for other sensors. */
-export function reportComponent(sensor: SensorReport): Component | undefined {
+export function toComponent(sensor: SensorReport): Component | undefined {
   const { entity: id = '', health, kind, name, quantity } = sensor;
   if (quantity || !health || (kind !== 'drive' && kind !== 'memory' && kind !== 'processor')) return undefined;
   return { kind, name, id, health: componentHealths[health] };

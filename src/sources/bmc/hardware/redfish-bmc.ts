@@ -21,25 +21,25 @@ import {
   throwItemError,
 } from './hardware.ts';
 import { ComponentWalk } from './redfish-component-walk.ts';
-import { reportPower, reportPowerSupplies } from './redfish-power.ts';
-import { reportSensors } from './redfish-sensors.ts';
+import { toPowerSupplies, toServerPower } from './redfish-power.ts';
+import { toSensorReports } from './redfish-sensors.ts';
 
 export interface RedfishBmcOptions extends RedfishOptions {
   /** Timeout of a cycle. */
   readonly cycleMs?: number;
-  /** Timeout of one request. Default: a quarter of a cycle. */
+  /** Timeout of one request. Default: a quarter of `cycleMs`, but at least 2 s. */
   readonly requestTimeoutMs?: number;
 }
 
 /** Other states, such as iLO's `Unknown` and `Reset`, are ignored. */
-const powerStates: Readonly<Record<string, boolean>> = {
+const isOnByPowerState: Readonly<Record<string, boolean>> = {
   on: true,
   paused: true,
   poweringoff: true,
   off: false,
   poweringon: false,
 };
-const intrusionStates: Readonly<Record<string, boolean>> = {
+const isIntrudedByState: Readonly<Record<string, boolean>> = {
   normal: false,
   hardwareintrusion: true,
   tamperingdetected: true,
@@ -47,20 +47,20 @@ const intrusionStates: Readonly<Record<string, boolean>> = {
 
 const DEFAULT_CYCLE_MS = 25_000;
 const MIN_REQUEST_TIMEOUT_MS = 2000;
-/** Fraction of the cycle timeout after which no request for a component may start. */
-const COMPONENTS_SHARE = 0.8;
-/** Fraction of the cycle timeout after which the walk of sensors, power and chassis may start no request. */
-const WALK_SHARE = 0.6;
+/** Fraction of the cycle timeout after which no more components are requested. */
+const COMPONENT_DEADLINE_RATIO = 0.8;
+/** Fraction of the cycle timeout after which no more sensor, power or chassis resources are requested. */
+const WALK_DEADLINE_RATIO = 0.6;
 
 /** A BMC with Redfish. Concurrent callers share one walk (a pass over its resource tree). */
 export class RedfishBmc implements Bmc {
   readonly protocol = 'redfish';
   readonly #connection: RedfishConnection;
   readonly #reader: RedfishReader;
-  readonly #paced: PacedConnection;
-  /** Reads the resources that are needed in every cycle. */
+  readonly #pacedConnection: PacedConnection;
+  /** Reads the resources that are needed in every cycle, through `#pacedConnection`. */
   readonly #pacedReader: RedfishReader;
-  readonly #components = new ComponentWalk();
+  readonly #componentWalk = new ComponentWalk();
   readonly #logs: EventLogs;
   readonly #clock: Clock;
   readonly #cycleMs: number;
@@ -75,8 +75,8 @@ export class RedfishBmc implements Bmc {
     const requestTimeoutMs =
       options.requestTimeoutMs ?? Math.max(MIN_REQUEST_TIMEOUT_MS, Math.round(this.#cycleMs / 4));
     this.#reader = new RedfishReader(this.#connection, requestTimeoutMs);
-    this.#paced = new PacedConnection(this.#connection, () => options.clock.monotonic());
-    this.#pacedReader = new RedfishReader(this.#paced, requestTimeoutMs);
+    this.#pacedConnection = new PacedConnection(this.#connection, () => options.clock.monotonic());
+    this.#pacedReader = new RedfishReader(this.#pacedConnection, requestTimeoutMs);
     this.#logs = new EventLogs(this.#reader, () => options.clock.monotonic());
   }
 
@@ -95,20 +95,20 @@ export class RedfishBmc implements Bmc {
 
   async sensors(signal: AbortSignal, reportItemError: ReportItemError = throwItemError): Promise<SensorScan> {
     // Voltages are part of the power resource.
-    const { chassis } = await this.#tree(signal, ['chassis', 'sensors', 'power'], reportItemError);
-    const { hasSeveralChassis, sensors } = reportSensors(chassis, this.#hasSeveralChassis);
+    const { chassis } = await this.#readTree(signal, ['chassis', 'sensors', 'power'], reportItemError);
+    const { hasSeveralChassis, sensors } = toSensorReports(chassis, this.#hasSeveralChassis);
     this.#hasSeveralChassis = hasSeveralChassis;
     return { sensors, skipped: {} };
   }
 
   async chassis(signal: AbortSignal, reportItemError: ReportItemError = throwItemError): Promise<Chassis> {
-    const { chassis, systems } = await this.#tree(signal, ['chassis', 'systems'], reportItemError);
+    const { chassis, systems } = await this.#readTree(signal, ['chassis', 'systems'], reportItemError);
     const lowerCaseOf = (resource: Resource, key: string) => textOf(resource, key)?.toLowerCase() ?? '';
     const isPowerOn = systems
-      .map((system) => powerStates[lowerCaseOf(system, 'PowerState')])
+      .map((system) => isOnByPowerState[lowerCaseOf(system, 'PowerState')])
       .find((state) => state !== undefined);
     const intrusions = chassis.flatMap(
-      (tree) => intrusionStates[lowerCaseOf(objectOf(tree.chassis, 'PhysicalSecurity'), 'IntrusionSensor')] ?? [],
+      (tree) => isIntrudedByState[lowerCaseOf(objectOf(tree.chassis, 'PhysicalSecurity'), 'IntrusionSensor')] ?? [],
     );
     return {
       ...(isPowerOn === undefined ? {} : { isPowerOn }),
@@ -118,20 +118,20 @@ export class RedfishBmc implements Bmc {
   }
 
   async powerSupplies(signal: AbortSignal, reportItemError: ReportItemError = throwItemError): Promise<PowerSupply[]> {
-    return reportPowerSupplies(await this.#tree(signal, ['chassis', 'power'], reportItemError));
+    return toPowerSupplies(await this.#readTree(signal, ['chassis', 'power'], reportItemError));
   }
 
   async power(signal: AbortSignal, reportItemError: ReportItemError = throwItemError): Promise<ServerPower> {
-    const tree = await this.#tree(signal, ['chassis', 'power'], reportItemError);
+    const tree = await this.#readTree(signal, ['chassis', 'power'], reportItemError);
     // Without all chassis, the total is unknown.
-    return tree.unreadable.some(({ area }) => area === 'chassis' || area === 'power') ? {} : reportPower(tree);
+    return tree.unreadable.some(({ area }) => area === 'chassis' || area === 'power') ? {} : toServerPower(tree);
   }
 
   async eventLog(
     signal: AbortSignal,
     reportItemError: ReportItemError = throwItemError,
   ): Promise<EventLog | undefined> {
-    const { managers, systems } = await this.#tree(signal, ['managers'], reportItemError);
+    const { managers, systems } = await this.#readTree(signal, ['managers'], reportItemError);
     return this.#logs.read([...managers, ...systems], signal, reportItemError);
   }
 
@@ -140,11 +140,11 @@ export class RedfishBmc implements Bmc {
     reportUnreadable(tree, ['systems'], reportItemError);
     const now = () => this.#clock.monotonic();
     // Leaves time for components even after a slow walk, so that they are read completely over several cycles.
-    const deadline = Math.min(now() + this.#cycleMs / 3, startedAt + COMPONENTS_SHARE * this.#cycleMs);
-    return this.#components.read(tree, this.#reader, signal, reportItemError, { now, deadline });
+    const deadline = Math.min(now() + this.#cycleMs / 3, startedAt + COMPONENT_DEADLINE_RATIO * this.#cycleMs);
+    return this.#componentWalk.read(tree, this.#reader, signal, reportItemError, { now, deadline });
   }
 
-  /** Requests the manager again, because the offset needs the time of the request, which a walk does not record. */
+  /** Reads the Manager resource again, because the offset depends on the request time, which a walk does not record. */
   async clockOffsetSeconds(signal: AbortSignal): Promise<number | undefined> {
     const { managers } = (await this.#walk(signal)).tree;
     const [path] = managers.flatMap((manager) => pathOf(manager) ?? []);
@@ -170,7 +170,7 @@ export class RedfishBmc implements Bmc {
   }
 
   /** Returns the tree, and reports the unreadable resources of these areas. */
-  async #tree(signal: AbortSignal, areas: readonly Area[], reportItemError: ReportItemError): Promise<RedfishTree> {
+  async #readTree(signal: AbortSignal, areas: readonly Area[], reportItemError: ReportItemError): Promise<RedfishTree> {
     const { tree } = await this.#walk(signal);
     reportUnreadable(tree, areas, reportItemError);
     return tree;
@@ -185,10 +185,10 @@ export class RedfishBmc implements Bmc {
   }
 
   async #startWalk(startedAt: number, signal: AbortSignal): Promise<WalkResult> {
-    this.#paced.startWalk(startedAt + WALK_SHARE * this.#cycleMs);
+    this.#pacedConnection.startWalk(startedAt + WALK_DEADLINE_RATIO * this.#cycleMs);
     const tree = await walk(this.#pacedReader, signal);
-    this.#paced.endWalk();
-    this.#reader.updateExpansion(this.#pacedReader.expands);
+    this.#pacedConnection.endWalk();
+    this.#reader.updateExpansion(this.#pacedReader.usesExpand);
     return { startedAt, tree };
   }
 }

@@ -1,46 +1,46 @@
 import { codeOf } from '../../../engine/errors.ts';
 import { isExpanded, type RedfishReader } from '../../../protocols/redfish/reader.ts';
-import { keyOf, listOf, pathOf, type Resource } from '../../../protocols/redfish/resource.ts';
+import { listOf, pathKeyOf, pathOf, type Resource } from '../../../protocols/redfish/resource.ts';
 import type { ChassisTree, RedfishTree } from '../../../protocols/redfish/walk.ts';
 import { type Component, type ComponentKind, type ReportItemError, withUniqueIds } from './hardware.ts';
 import {
   type ComponentRequest,
-  report,
-  reportRedundancies,
-  reportStorage,
+  redundancyComponents,
   requestsOfResource,
   requestsOfTree,
+  storageToComponents,
+  toComponents,
 } from './redfish-components.ts';
 import { mergeDuplicates } from './redfish-duplicates.ts';
-import { reportBatteries, reportNestedFaults } from './redfish-nested.ts';
+import { findBatteries, findNestedFaults } from './redfish-nested.ts';
 
 /** Components are cached for this time, because each memory module, processor, drive and volume needs a request. */
 const MAX_AGE_MS = 300_000;
 /** Maximum age of firmware versions. There are many, and they only change with an update. */
-const MAX_VERSIONS_AGE_MS = 3_600_000;
+const MAX_FIRMWARE_AGE_MS = 3_600_000;
 /** Unreadable and unhealthy components are read again sooner. */
 const RETRY_MS = 60_000;
 /** A cached component is dropped if its refresh is overdue by this time. */
-const STALE_MS = 1_800_000;
+const MAX_OVERDUE_MS = 1_800_000;
 
 interface Result {
   readonly readAt: number;
   readonly components: readonly Component[];
-  /** Further requests for parts of the resource. */
+  /** Requests for the resources that this one links to. */
   readonly requests: readonly ComponentRequest[];
   readonly error?: unknown;
 }
 
 /**
  * Reads components over several cycles, as many as time allows, starting with those that were never read. Caches
- * results for five minutes, so that slow boards are read completely and not only their first components.
+ * results for five minutes, so that all components of a slow board are eventually read.
  */
 export class ComponentWalk {
   #results = new Map<string, Result>();
-  /** Requests from the last walk in which all resources were readable. */
-  #requests: readonly ComponentRequest[] = [];
+  /** Result of `#rootRequests` in the last walk in which all resources were readable. */
+  #lastRootRequests: readonly ComponentRequest[] = [];
 
-  /** @param time no request starts after `deadline`, which is measured with `now` */
+  /** @param time no request starts once `now()` has reached `deadline` */
   async read(
     tree: RedfishTree,
     reader: RedfishReader,
@@ -49,23 +49,23 @@ export class ComponentWalk {
     time: { readonly now: () => number; readonly deadline: number },
   ): Promise<Component[]> {
     const results = new Map<string, Result>();
-    let queue = [...this.#firstRequests(tree)];
-    const slowKinds = new Set<ComponentRequest['kind']>();
+    let queue = [...this.#rootRequests(tree)];
+    const timedOutKinds = new Set<ComponentRequest['kind']>();
     while (queue.length > 0) {
       const pending = withoutCompleted(queue, results);
       queue = [];
       for (const request of pending.toSorted((a, b) => this.#readAt(a) - this.#readAt(b))) {
-        const mayRequest = !slowKinds.has(request.kind) && time.now() < time.deadline;
+        const mayRequest = !timedOutKinds.has(request.kind) && time.now() < time.deadline;
         const read = () => requestComponent(request, reader, signal, time.now());
         const result = await this.#readOrReuse(request, mayRequest, read, time.now());
         if (!result) continue;
-        results.set(keyOf(request.path), result);
+        results.set(pathKeyOf(request.path), result);
         queue.push(...result.requests);
         if (result.error === undefined) continue;
         reportItemError(request.path, result.error);
         // Other components of this kind may time out as well, so they are left to the next cycle.
-        const isNew = result !== this.#results.get(keyOf(request.path));
-        if (isNew && codeOf(result.error) === 'timeout') slowKinds.add(request.kind);
+        const isNew = result !== this.#results.get(pathKeyOf(request.path));
+        if (isNew && codeOf(result.error) === 'timeout') timedOutKinds.add(request.kind);
       }
     }
     this.#results = results;
@@ -80,10 +80,10 @@ export class ComponentWalk {
   }
 
   /** Requests for the components of the tree, including those of a system that is currently unreadable. */
-  #firstRequests(tree: RedfishTree): readonly ComponentRequest[] {
+  #rootRequests(tree: RedfishTree): readonly ComponentRequest[] {
     const requests = requestsOfTree(tree);
-    if (tree.unreadable.length > 0) return [...requests, ...this.#requests];
-    this.#requests = requests;
+    if (tree.unreadable.length > 0) return [...requests, ...this.#lastRootRequests];
+    this.#lastRootRequests = requests;
     return requests;
   }
 
@@ -94,16 +94,16 @@ export class ComponentWalk {
     read: () => Promise<Result>,
     now: number,
   ): Promise<Result | undefined> {
-    const cached = this.#results.get(keyOf(request.path));
+    const cached = this.#results.get(pathKeyOf(request.path));
     const age = now - this.#readAt(request);
-    const maxAge = request.kind === 'firmware' || request.kind === 'update' ? MAX_VERSIONS_AGE_MS : MAX_AGE_MS;
+    const maxAge = request.kind === 'firmware' || request.kind === 'update' ? MAX_FIRMWARE_AGE_MS : MAX_AGE_MS;
     const isDue = age >= (cached && isReadAndHealthy(cached) ? maxAge : RETRY_MS);
     if (isDue && mayRequest) return read();
-    return age < maxAge + STALE_MS ? cached : undefined;
+    return age < maxAge + MAX_OVERDUE_MS ? cached : undefined;
   }
 
   #readAt({ path }: ComponentRequest): number {
-    return this.#results.get(keyOf(path))?.readAt ?? Number.NEGATIVE_INFINITY;
+    return this.#results.get(pathKeyOf(path))?.readAt ?? Number.NEGATIVE_INFINITY;
   }
 }
 
@@ -116,7 +116,7 @@ async function requestComponent(
   try {
     const resource = await reader.get(request.path, signal);
     if (!resource) return { readAt, components: [], requests: [] };
-    if (request.isCollection) return { readAt, ...(await readComponents(request, resource, reader, signal)) };
+    if (request.isCollection) return { readAt, ...(await readCollection(request, resource, reader, signal)) };
     const { kind } = request;
     return { readAt, components: reportResource(kind, resource), requests: requestsOfResource(kind, resource) };
   } catch (error) {
@@ -125,7 +125,7 @@ async function requestComponent(
 }
 
 /** Converts the resources that the collection includes, and returns requests for those that it only links to. */
-async function readComponents(
+async function readCollection(
   { kind, path }: ComponentRequest,
   firstPage: Resource,
   reader: RedfishReader,
@@ -137,7 +137,7 @@ async function readComponents(
   const reportError = (_: string, reason: unknown) => {
     error = reason;
   };
-  for (const resource of await reader.list(firstPage, path, signal, reportError)) {
+  for (const resource of await reader.listItems(firstPage, path, signal, reportError)) {
     const resourcePath = pathOf(resource);
     if (isExpanded(resource)) {
       components.push(...reportResource(kind, resource));
@@ -149,14 +149,14 @@ async function readComponents(
 
 /** Converts the resources that the walk reads in every cycle: systems, chassis, managers and redundancy groups. */
 const reportTree = ({ chassis, managers, systems }: RedfishTree): Component[] => [
-  ...systems.flatMap((system) => reportWithParts('system', system)),
+  ...systems.flatMap((system) => reportWithNestedFaults('system', system)),
   ...chassis.flatMap((chassisTree) => [
-    ...reportWithParts('chassis', chassisTree.chassis),
-    ...reportBatteries(chassisTree.chassis),
-    ...reportNestedFaults('chassis', combineResources(chassisTree)),
+    ...reportWithNestedFaults('chassis', chassisTree.chassis),
+    ...findBatteries(chassisTree.chassis),
+    ...findNestedFaults('chassis', combineResources(chassisTree)),
   ]),
-  ...managers.flatMap((manager) => reportWithParts('manager', manager)),
-  ...chassis.flatMap(reportRedundancies),
+  ...managers.flatMap((manager) => reportWithNestedFaults('manager', manager)),
+  ...chassis.flatMap(redundancyComponents),
 ];
 
 /** Combines the thermal and power resources of a chassis in one resource with the path of the chassis. */
@@ -168,21 +168,21 @@ const combineResources = ({ chassis, power, subsystems, thermal }: ChassisTree):
   Subsystem: subsystems,
 });
 
-/** A component, and unhealthy parts within it that have no resource of their own. */
-const reportWithParts = (kind: ComponentKind, resource: Resource): Component[] => [
-  ...report(kind, resource),
-  ...reportNestedFaults(kind, resource),
+/** Returns the component, and its unhealthy subcomponents that have no resource of their own. */
+const reportWithNestedFaults = (kind: ComponentKind, resource: Resource): Component[] => [
+  ...toComponents(kind, resource),
+  ...findNestedFaults(kind, resource),
 ];
 
 const isReadAndHealthy = ({ components, error }: Result): boolean =>
   error === undefined && components.every(({ health = 'ok' }) => health === 'ok' || health === 'absent');
 
-/** Removes completed requests, and duplicates, because two lists can contain the same part. */
+/** Removes completed requests. Also removes duplicates, because two collections can link to the same resource. */
 function withoutCompleted(
   requests: readonly ComponentRequest[],
   results: ReadonlyMap<string, Result>,
 ): ComponentRequest[] {
-  const byPath = new Map(requests.map((request) => [keyOf(request.path), request]));
+  const byPath = new Map(requests.map((request) => [pathKeyOf(request.path), request]));
   return [...byPath].flatMap(([key, request]) => (results.has(key) ? [] : [request]));
 }
 
@@ -191,8 +191,8 @@ const sortKeyOf = (key: string): string => key.replace('/simplestorage/', '/~/')
 
 function reportResource(kind: ComponentRequest['kind'], resource: Resource): Component[] {
   if (kind === 'smart_storage' || kind === 'update') return [];
-  if (kind !== 'storage') return reportWithParts(kind, resource);
+  if (kind !== 'storage') return reportWithNestedFaults(kind, resource);
   const controllers = listOf(resource, 'StorageControllers');
-  const controllerParts = controllers.flatMap((controller) => reportNestedFaults('controller', controller));
-  return [...reportStorage(resource), ...controllerParts, ...reportBatteries(resource)];
+  const controllerFaults = controllers.flatMap((controller) => findNestedFaults('controller', controller));
+  return [...storageToComponents(resource), ...controllerFaults, ...findBatteries(resource)];
 }

@@ -25,32 +25,32 @@ export interface ComponentRequest {
   readonly isCollection?: true;
 }
 
-const single = (kind: ComponentRequest['kind'], path: string | undefined): ComponentRequest[] =>
+const requestOne = (kind: ComponentRequest['kind'], path: string | undefined): ComponentRequest[] =>
   path === undefined ? [] : [{ kind, path }];
-const collection = (kind: ComponentRequest['kind'], path: string | undefined): ComponentRequest[] =>
+const requestAll = (kind: ComponentRequest['kind'], path: string | undefined): ComponentRequest[] =>
   path === undefined ? [] : [{ kind, path, isCollection: true }];
 
 export const requestsOfTree = ({ chassis, root, systems }: RedfishTree): ComponentRequest[] => [
   ...systems.flatMap(requestsOfSystem),
   ...chassis.flatMap((tree) => [
     ...requestsOfChassis(tree.chassis),
-    // Only batteries, because the power supplies and fans of the subsystems are already read in every cycle.
-    ...tree.subsystems.flatMap((subsystem) => collection('battery', linkOf(subsystem, 'Batteries'))),
+    // Requests only batteries, because every cycle already reads the power supplies and fans of the subsystems.
+    ...tree.subsystems.flatMap((subsystem) => requestAll('battery', linkOf(subsystem, 'Batteries'))),
   ]),
-  ...single('update', linkOf(root, 'UpdateService')),
+  ...requestOne('update', linkOf(root, 'UpdateService')),
 ];
 
 const requestsOfSystem = (system: Resource): ComponentRequest[] => [
-  ...collection('memory', linkOf(system, 'Memory')),
-  ...collection('processor', linkOf(system, 'Processors')),
-  ...collection('storage', linkOf(system, 'Storage')),
-  ...collection('storage', linkOf(system, 'SimpleStorage')),
+  ...requestAll('memory', linkOf(system, 'Memory')),
+  ...requestAll('processor', linkOf(system, 'Processors')),
+  ...requestAll('storage', linkOf(system, 'Storage')),
+  ...requestAll('storage', linkOf(system, 'SimpleStorage')),
   // HPE's Gen9 and Gen10 list the drives of a Smart Array here, and their `Storage` is empty.
-  ...single('smart_storage', hpeLinkOf(system, 'SmartStorage')),
-  ...listOf(system, 'PCIeDevices').flatMap((link) => single('pcie_device', pathOf(link))),
-  ...collection('pcie_device', linkOf(system, 'PCIeDevices')),
-  ...collection('nic', linkOf(system, 'EthernetInterfaces')),
-  ...collection('network_adapter', hpeLinkOf(system, 'NetworkAdapters')),
+  ...requestOne('smart_storage', hpeLinkOf(system, 'SmartStorage')),
+  ...listOf(system, 'PCIeDevices').flatMap((link) => requestOne('pcie_device', pathOf(link))),
+  ...requestAll('pcie_device', linkOf(system, 'PCIeDevices')),
+  ...requestAll('nic', linkOf(system, 'EthernetInterfaces')),
+  ...requestAll('network_adapter', hpeLinkOf(system, 'NetworkAdapters')),
 ];
 
 const hpeLinkOf = (resource: Resource, name: string): string | undefined =>
@@ -60,61 +60,61 @@ const hpeLinkOf = (resource: Resource, name: string): string | undefined =>
 
 /** A chassis can list drives that are missing from the `Storage` of the system. */
 const requestsOfChassis = (chassis: Resource): ComponentRequest[] => [
-  ...collection('drive', linkOf(chassis, 'Drives')),
-  ...collection('pcie_device', linkOf(chassis, 'PCIeDevices') ?? hpeLinkOf(chassis, 'Devices')),
-  ...collection('network_adapter', linkOf(chassis, 'NetworkAdapters')),
-  ...listOf(objectOf(chassis, 'Links'), 'Drives').flatMap((link) => single('drive', pathOf(link))),
+  ...requestAll('drive', linkOf(chassis, 'Drives')),
+  ...requestAll('pcie_device', linkOf(chassis, 'PCIeDevices') ?? hpeLinkOf(chassis, 'Devices')),
+  ...requestAll('network_adapter', linkOf(chassis, 'NetworkAdapters')),
+  ...listOf(objectOf(chassis, 'Links'), 'Drives').flatMap((link) => requestOne('drive', pathOf(link))),
 ];
 
-/** Further requests for parts of a resource of this kind. */
+/** Requests for the resources that this resource links to, such as the drives of a storage subsystem. */
 export function requestsOfResource(kind: ComponentRequest['kind'], resource: Resource): ComponentRequest[] {
   const links = objectOf(resource, 'Links');
   if (kind === 'network_adapter')
-    // The older model has `NetworkPorts`.
-    return collection('nic', linkOf(resource, 'Ports') ?? linkOf(resource, 'NetworkPorts'));
-  if (kind === 'update') return collection('firmware', linkOf(resource, 'FirmwareInventory'));
+    // Older Redfish schemas have `NetworkPorts` instead of `Ports`.
+    return requestAll('nic', linkOf(resource, 'Ports') ?? linkOf(resource, 'NetworkPorts'));
+  if (kind === 'update') return requestAll('firmware', linkOf(resource, 'FirmwareInventory'));
   if (kind === 'smart_storage')
     return [
-      ...collection('storage', linkOf(links, 'ArrayControllers')),
-      ...collection('storage', linkOf(links, 'HostBusAdapters')),
+      ...requestAll('storage', linkOf(links, 'ArrayControllers')),
+      ...requestAll('storage', linkOf(links, 'HostBusAdapters')),
     ];
   if (kind !== 'storage') return [];
   // Some BMCs list controllers in both `StorageControllers` and `Controllers`.
-  const hasControllers = listOf(resource, 'StorageControllers').some(isExpanded);
+  const hasInlineControllers = listOf(resource, 'StorageControllers').some(isExpanded);
   return [
-    ...listOf(resource, 'Drives').flatMap((link) => single('drive', pathOf(link))),
-    ...collection('drive', linkOf(resource, 'Drives')),
-    ...collection('volume', linkOf(resource, 'Volumes')),
-    ...(hasControllers ? [] : collection('controller', linkOf(resource, 'Controllers'))),
+    ...listOf(resource, 'Drives').flatMap((link) => requestOne('drive', pathOf(link))),
+    ...requestAll('drive', linkOf(resource, 'Drives')),
+    ...requestAll('volume', linkOf(resource, 'Volumes')),
+    ...(hasInlineControllers ? [] : requestAll('controller', linkOf(resource, 'Controllers'))),
     // HPE's SmartStorage has different links for array controllers and host bus adapters.
-    ...collection('drive', linkOf(links, 'PhysicalDrives')),
-    ...collection('drive', linkOf(links, 'Drives')),
-    ...collection('volume', linkOf(links, 'LogicalDrives')),
-    ...listOf(links, 'Batteries').flatMap((link) => single('battery', pathOf(link))),
+    ...requestAll('drive', linkOf(links, 'PhysicalDrives')),
+    ...requestAll('drive', linkOf(links, 'Drives')),
+    ...requestAll('volume', linkOf(links, 'LogicalDrives')),
+    ...listOf(links, 'Batteries').flatMap((link) => requestOne('battery', pathOf(link))),
   ];
 }
 
 /** Converts a storage resource, and the controllers and devices that it includes, to components. */
-export function reportStorage(storage: Resource): Component[] {
-  const owner = idOf(pathOf(storage) ?? '');
-  const reportList = (kind: ComponentKind, key: string) =>
+export function storageToComponents(storage: Resource): Component[] {
+  const parentId = idOf(pathOf(storage) ?? '');
+  const convertList = (kind: ComponentKind, key: string) =>
     listOf(storage, key).flatMap((entry, index) => {
       const id = textOf(entry, 'MemberId', 'MemberID', 'Id', 'Name') ?? String(index);
-      return isExpanded(entry) ? report(kind, entry, `${owner}.${id}`) : [];
+      return isExpanded(entry) ? toComponents(kind, entry, `${parentId}.${id}`) : [];
     });
-  const controllers = reportList('controller', 'StorageControllers');
-  const devices = reportList('drive', 'Devices');
-  if (controllers.length === 0) return [...report('controller', storage, owner), ...devices];
-  // Without `HealthRollup`, because drives report their own faults.
+  const controllers = convertList('controller', 'StorageControllers');
+  const devices = convertList('drive', 'Devices');
+  if (controllers.length === 0) return [...toComponents('controller', storage, parentId), ...devices];
+  // Omits `HealthRollup`, because drives report their own faults.
   const Status = { Health: textOf(objectOf(storage, 'Status'), 'Health') };
-  const unhealthy = report('controller', { ...storage, Status }, owner).filter(isUnhealthy);
-  return [...controllers, ...unhealthy, ...devices];
+  const storageFaults = toComponents('controller', { ...storage, Status }, parentId).filter(isUnhealthy);
+  return [...controllers, ...storageFaults, ...devices];
 }
 
 /** Redundancy groups of power supplies and fans, which are part of the power and thermal resources. */
-export const reportRedundancies = ({ chassis, power, subsystems, thermal }: ChassisTree): Component[] => {
-  const owner = idOf(pathOf(chassis) ?? '');
-  // The id includes the purpose, so that it does not change while another list is unreadable.
+export const redundancyComponents = ({ chassis, power, subsystems, thermal }: ChassisTree): Component[] => {
+  const parentId = idOf(pathOf(chassis) ?? '');
+  // The id includes `power` or `cooling`, so that it stays the same while the other list is unreadable.
   const lists: (readonly [purpose: string, entries: readonly Resource[]])[] = [
     ['power', listOf(power, 'Redundancy')],
     ['cooling', listOf(thermal, 'Redundancy')],
@@ -124,11 +124,10 @@ export const reportRedundancies = ({ chassis, power, subsystems, thermal }: Chas
     ]),
   ];
   return lists.flatMap(([purpose, entries]) =>
-    entries.flatMap((entry, index) =>
-      isRedundant(entry)
-        ? report('redundancy', entry, `${owner}.${purpose}.${textOf(entry, 'MemberId', 'MemberID') ?? String(index)}`)
-        : [],
-    ),
+    entries.flatMap((entry, index) => {
+      const id = textOf(entry, 'MemberId', 'MemberID') ?? String(index);
+      return providesRedundancy(entry) ? toComponents('redundancy', entry, `${parentId}.${purpose}.${id}`) : [];
+    }),
   );
 };
 
@@ -136,26 +135,26 @@ export const reportRedundancies = ({ chassis, power, subsystems, thermal }: Chas
  * False for a group that is disabled, not redundant, or has only one unit. The BMC of a server with one power supply
  * may report a warning for such a group.
  */
-const isRedundant = (group: Resource): boolean =>
+const providesRedundancy = (group: Resource): boolean =>
   textOf(objectOf(group, 'Status'), 'State') !== 'Disabled' &&
   textOf(group, 'Mode', 'RedundancyType') !== 'NotRedundant' &&
   [...listOf(group, 'RedundancySet'), ...listOf(group, 'RedundancyGroup')].length !== 1;
 
 /** Converts a resource to a component. Returns an empty list if it has no health and no other property to expose. */
-export function report(
+export function toComponents(
   kind: ComponentKind,
   resource: Resource,
   id = idOf(pathOf(resource) ?? ''),
 ): (Component & { readonly serial?: string })[] {
-  const health = kind === 'drive' ? unitHealthOf(resource) : (healthOf(resource) ?? moduleHealthOf(resource));
-  const properties = { ...healthProperty(resource, health), ...kindProperties(kind, resource) };
+  const health = kind === 'drive' ? unitHealthOf(resource) : (healthOf(resource) ?? dimmHealthOf(resource));
+  const properties = { ...healthProperty(resource, health), ...kindSpecificProperties(kind, resource) };
   if (Object.keys(properties).length === 0) return [];
   const name = textOf(resource, 'DeviceLocator', 'Name', 'Id', 'Model') ?? 'unnamed';
   return [{ kind, name, id, ...omitUndefined({ serial: serialOf(textOf(resource, 'SerialNumber')) }), ...properties }];
 }
 
 /** Health by HPE's `DIMMStatus` (HpeMemoryExt). `MapOut` means that the server does not use the module. */
-const moduleHealths: Readonly<Record<string, Health>> = {
+const healthByDimmStatus: Readonly<Record<string, Health>> = {
   Degraded: 'warning',
   ConfigurationError: 'warning',
   DoesNotMatch: 'warning',
@@ -166,28 +165,27 @@ const moduleHealths: Readonly<Record<string, Health>> = {
 };
 
 /** Health of a memory module in an HPE server, where a failed module has no `Status`. */
-function moduleHealthOf(module: Resource): Health | undefined {
+function dimmHealthOf(module: Resource): Health | undefined {
   const { Hp, Hpe } = objectOf(module, 'Oem');
   const oem = [Hpe, Hp].find(isResource) ?? {};
-  return moduleHealths[textOf(oem, 'DIMMStatus') ?? ''];
+  return healthByDimmStatus[textOf(oem, 'DIMMStatus') ?? ''];
 }
 
 function healthProperty(resource: Resource, health: Health | undefined): Pick<Component, 'health'> {
   if (isAbsent(resource)) return { health: 'absent' };
   if (!health) return {};
-  const isPredicted = resource['FailurePredicted'] === true && health === 'ok';
-  return { health: isPredicted ? 'warning' : health };
+  const isFailurePredicted = resource['FailurePredicted'] === true && health === 'ok';
+  return { health: isFailurePredicted ? 'warning' : health };
 }
 
-/** Additional properties of components of this kind. */
-function kindProperties(kind: ComponentKind, resource: Resource): Partial<Component> {
+function kindSpecificProperties(kind: ComponentKind, resource: Resource): Partial<Component> {
   if (kind === 'nic') return omitUndefined({ isLinkUp: linkStateOf(resource) });
   if (kind === 'firmware') return isInstalled(resource) ? omitUndefined({ version: textOf(resource, 'Version') }) : {};
   if (kind !== 'drive' || isAbsent(resource)) return {};
-  const part = describeDrive(resource);
+  const details = describeDrive(resource);
   return omitUndefined({
     lifeLeftRatio: lifeLeftOf(resource),
-    part: Object.keys(part).length === 0 ? undefined : part,
+    part: Object.keys(details).length === 0 ? undefined : details,
   });
 }
 
@@ -196,17 +194,17 @@ const MAX_USED_PERCENT = 255;
 
 /** Returns the remaining life as a ratio; undefined for hard disks and drives whose wear the BMC cannot read. */
 function lifeLeftOf(drive: Resource): number | undefined {
-  const used = numberOf(drive, 'SSDEnduranceUtilizationPercentage') ?? Number.POSITIVE_INFINITY;
+  const usedPercent = numberOf(drive, 'SSDEnduranceUtilizationPercentage') ?? Number.POSITIVE_INFINITY;
   // iLO 4 returns values above the maximum for some drives.
-  const leftFromUsed = used > MAX_USED_PERCENT ? -1 : Math.max(0, 100 - used);
-  const left = numberOf(drive, 'PredictedMediaLifeLeftPercent') ?? leftFromUsed;
-  // Cisco's BMCs return 0 for hard disks, and Dell's for drives of other manufacturers.
+  const leftFromUsed = usedPercent > MAX_USED_PERCENT ? -1 : Math.max(0, 100 - usedPercent);
+  const leftPercent = numberOf(drive, 'PredictedMediaLifeLeftPercent') ?? leftFromUsed;
+  // Cisco BMCs return 0 for hard disks. Dell BMCs return 0 for drives that Dell has not certified.
   const dellDisk = objectOf(objectOf(objectOf(drive, 'Oem'), 'Dell'), 'DellPhysicalDisk');
-  const isInvalid = left < 0 || (left === 0 && textOf(dellDisk, 'Certified') === 'No');
-  return isInvalid || textOf(drive, 'MediaType') === 'HDD' ? undefined : left / 100;
+  const isInvalid = leftPercent < 0 || (leftPercent === 0 && textOf(dellDisk, 'Certified') === 'No');
+  return isInvalid || textOf(drive, 'MediaType') === 'HDD' ? undefined : leftPercent / 100;
 }
 
-/** Dell's list also contains previous and available versions. */
+/** Dell's firmware inventory also contains previous and available versions. */
 const isInstalled = (firmware: Resource): boolean => !/^(previous|available)-/i.test(textOf(firmware, 'Id') ?? '');
 
 function linkStateOf(port: Resource): boolean | undefined {
@@ -217,7 +215,7 @@ function linkStateOf(port: Resource): boolean | undefined {
 function describeDrive(drive: Resource): NonNullable<Component['part']> {
   const location = objectOf(objectOf(drive, 'PhysicalLocation'), 'PartLocation');
   const ordinal = numberOf(location, 'LocationOrdinalValue');
-  // In the older model, `Location` is a list.
+  // In older Redfish schemas, `Location` is a list.
   const olderLocation = textOf(drive, 'Location') ?? textOf(listOf(drive, 'Location')[0] ?? {}, 'Info');
   return omitUndefined({
     slot: textOf(location, 'ServiceLabel') ?? (ordinal === undefined ? olderLocation : String(ordinal)),

@@ -1,6 +1,6 @@
 import type { Component, ComponentHealth } from './hardware.ts';
 
-/** A component in one of the BMC's lists. */
+/** A component as it appears in one Redfish collection or array. A BMC can list the same component several times. */
 export interface ListedComponent extends Component {
   readonly serial?: string | undefined;
   /** Whether it comes from SimpleStorage, which duplicates the newer Storage without serial numbers. */
@@ -11,31 +11,31 @@ export interface ListedComponent extends Component {
 
 /**
  * Merges duplicates, because BMCs list drives and cards below chassis, system and storage. Keeps the entry with the
- * most fields, and gives it the worst health of all. Two entries of one list are never merged just for equal serials.
+ * most fields and gives it the worst health of the group. Within one list, equal serial numbers are not sufficient.
  */
-export function mergeDuplicates(all: readonly ListedComponent[]): Component[] {
+export function mergeDuplicates(components: readonly ListedComponent[]): Component[] {
   const groups: ListedComponent[][] = [];
-  for (const component of all) {
-    const group = groups.find((entries) => entries.every((entry) => isSamePart(component, entry)));
+  for (const component of components) {
+    const group = groups.find((entries) => entries.every((entry) => isSameComponent(component, entry)));
     if (group) group.push(component);
     else groups.push([component]);
   }
-  // SimpleStorage also lists the backplane as a drive, so its healthy entries are dropped if Storage covers them.
+  // SimpleStorage lists the backplane as a drive. Its healthy entries are dropped if Storage has the same subsystem.
   const isInNewerStorage = (component: ListedComponent) => {
-    const storage = component.kind === 'controller' ? component.id : listIdOf(component);
-    return all.some(({ id, isSimpleStorage }) => !isSimpleStorage && id.startsWith(`${storage}.`));
+    const storageId = component.kind === 'controller' ? component.id : parentIdOf(component);
+    return components.some(({ id, isSimpleStorage }) => !isSimpleStorage && id.startsWith(`${storageId}.`));
   };
   const isRelevant = (component: ListedComponent) =>
     !component.isSimpleStorage || isUnhealthy(component) || !isInNewerStorage(component);
   return groups.filter((group) => group.some(isRelevant)).map(merge);
 }
 
-function isSamePart(a: ListedComponent, b: ListedComponent): boolean {
+function isSameComponent(a: ListedComponent, b: ListedComponent): boolean {
   if (a.kind !== b.kind || a.kind === 'firmware' || a.path === b.path) return false;
   if (a.isSimpleStorage !== b.isSimpleStorage) return a.name === b.name;
   const hasSameId = a.id === b.id && a.name === b.name;
   if (a.serial !== undefined && b.serial !== undefined)
-    return a.serial === b.serial && (hasSameId || listIdOf(a) !== listIdOf(b));
+    return a.serial === b.serial && (hasSameId || parentIdOf(a) !== parentIdOf(b));
   // A faulty drive can lack its serial number in one of the lists.
   const [slot, otherSlot] = [a.part?.slot, b.part?.slot];
   if (hasSameId) return slot === undefined || otherSlot === undefined || slot === otherSlot;
@@ -46,25 +46,25 @@ function isSamePart(a: ListedComponent, b: ListedComponent): boolean {
 
 const isInChassis = ({ path }: ListedComponent): boolean => path.includes('/chassis/');
 
-const listIdOf = ({ id }: ListedComponent): string => id.slice(0, Math.max(0, id.lastIndexOf('.')));
+const parentIdOf = ({ id }: ListedComponent): string => id.slice(0, Math.max(0, id.lastIndexOf('.')));
 
 export const isUnhealthy = ({ health }: Component): boolean => health === 'warning' || health === 'critical';
 
 function merge(group: readonly ListedComponent[]): Component {
-  const [best, ...others] = group.toSorted((a, b) => completenessOf(b) - completenessOf(a)) as [
+  const [primary, ...others] = group.toSorted((a, b) => completenessOf(b) - completenessOf(a)) as [
     ListedComponent,
     ...ListedComponent[],
   ];
-  const { isSimpleStorage, path, serial, ...component } = best;
+  const { isSimpleStorage, path, serial, ...component } = primary;
   if (others.length === 0) return component;
   const health = healthsWorstFirst.find((candidate) => group.some((entry) => entry.health === candidate));
-  const aliases = others.flatMap(({ id, name }) => (id === best.id && name === best.name ? [] : [{ id, name }]));
+  const aliases = others.flatMap(({ id, name }) => (id === primary.id && name === primary.name ? [] : [{ id, name }]));
   return { ...component, ...(health ? { health } : {}), ...(aliases.length > 0 ? { aliases } : {}) };
 }
 
 const healthsWorstFirst: readonly ComponentHealth[] = ['critical', 'warning', 'ok', 'absent'];
 
-/** Counts the fields and prefers the newer Storage. Ignores the health, so that a fault does not change the result. */
+/** Number of fields, plus 100 unless from SimpleStorage. Ignores `health`, so that a fault does not change the id. */
 const completenessOf = ({ health: _, ...component }: ListedComponent): number =>
   (component.isSimpleStorage ? 0 : 100) + Object.keys(component).length + Object.keys(component.part ?? {}).length;
 

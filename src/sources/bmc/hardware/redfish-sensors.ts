@@ -19,9 +19,9 @@ import {
   withUniqueNumbers,
 } from './hardware.ts';
 
-const healths: Readonly<Record<string, HealthState>> = { ok: 'ok', warning: 'noncritical', critical: 'critical' };
+const stateByHealth: Readonly<Record<string, HealthState>> = { ok: 'ok', warning: 'noncritical', critical: 'critical' };
 
-/** Names of the thresholds in the older resources Thermal and Power (DSP2046, Thermal 1.x), and in the newer model. */
+/** Threshold names in the older Redfish model (Thermal and Power; DSP2046, Thermal 1.x) and the newer one (Sensors). */
 const thresholdNames: readonly (readonly [label: ThresholdLabel, older: string, newer: string])[] = [
   ['lower_nonrecoverable', 'LowerThresholdFatal', 'LowerFatal'],
   ['lower_critical', 'LowerThresholdCritical', 'LowerCritical'],
@@ -54,9 +54,9 @@ const readingTypes = {
 } as const satisfies Record<string, SensorType>;
 
 /** Percentages that are not fan speeds, such as utilisation or charge. */
-const shareType: SensorType = { kind: 'share', quantity: 'other', unit: 'ratio', factor: 0.01 };
+const percentageType: SensorType = { kind: 'share', quantity: 'other', unit: 'ratio', factor: 0.01 };
 
-const typesByUnit: Readonly<Record<string, string>> = {
+const readingTypeByUnit: Readonly<Record<string, string>> = {
   Cel: 'Temperature',
   '{rev}/min': 'Rotational',
   RPM: 'Rotational',
@@ -74,18 +74,18 @@ const unknownType: SensorType = { kind: 'other', quantity: 'other' };
 
 /**
  * Converts the sensors of all chassis. If several chassis have sensors, each sensor number starts with the chassis id.
- * @param hadSeveralChassis result of the previous call, so that numbers do not change while a chassis is unreadable
+ * @param hadSeveralChassis `hasSeveralChassis` of the last call, so that an unreadable chassis changes no numbers
  */
-export function reportSensors(
+export function toSensorReports(
   trees: readonly ChassisTree[],
   hadSeveralChassis: boolean,
 ): { readonly sensors: readonly SensorReport[]; readonly hasSeveralChassis: boolean } {
-  const reports = trees.map((tree) => ({
+  const byChassis = trees.map((tree) => ({
     id: textOf(tree.chassis, 'Id') ?? '',
-    sensors: selectMoreComplete(reportOlder(tree), reportNewer(tree)),
+    sensors: selectMoreComplete(sensorsOfOlderModel(tree), sensorsOfNewerModel(tree)),
   }));
-  const hasSeveralChassis = hadSeveralChassis || reports.filter(({ sensors }) => sensors.length > 0).length > 1;
-  const all = reports.flatMap(({ id, sensors }) =>
+  const hasSeveralChassis = hadSeveralChassis || byChassis.filter(({ sensors }) => sensors.length > 0).length > 1;
+  const all = byChassis.flatMap(({ id, sensors }) =>
     hasSeveralChassis ? sensors.map((sensor) => ({ ...sensor, number: `${id}.${sensor.number}` })) : sensors,
   );
   return { sensors: withUniqueNumbers(all), hasSeveralChassis };
@@ -98,42 +98,42 @@ function selectMoreComplete(allOlder: readonly SensorReport[], allNewer: readonl
     const older = allOlder.filter((sensor) => sensor.kind === kind);
     const newer = allNewer.filter((sensor) => sensor.kind === kind);
     if (newer.length > older.length) return newer;
-    if (newer.length === older.length && countKnown(newer) > countKnown(older)) return newer;
-    // If the older model only has speeds, the faulty fans of the newer model are added.
+    if (newer.length === older.length && countKnownFields(newer) > countKnownFields(older)) return newer;
+    // If the older model has no health for any fan, the faulty fans of the newer model are added.
     const lacksHealth = kind === 'fan' && older.every(({ health }) => health === undefined);
     return lacksHealth ? [...older, ...newer.filter(isFaulty)] : older;
   });
 }
 
-const countKnown = (reports: readonly SensorReport[]): number =>
+const countKnownFields = (reports: readonly SensorReport[]): number =>
   reports.filter(({ health }) => health !== undefined).length +
   reports.filter(({ value }) => value !== undefined).length;
 
 const isFaulty = ({ health }: SensorReport): boolean => health === 'noncritical' || health === 'critical';
 
-function reportOlder({ power, thermal }: ChassisTree): SensorReport[] {
+function sensorsOfOlderModel({ power, thermal }: ChassisTree): SensorReport[] {
   return [
     ...listOf(thermal, 'Temperatures').map((entry, index) => {
       const reading = numberOf(entry, 'ReadingCelsius') ?? numberOf(entry, 'CurrentReading');
-      return report(entry, readingTypes.Temperature, reading, `t${index}`);
+      return toReport(entry, readingTypes.Temperature, reading, `t${index}`);
     }),
     ...listOf(thermal, 'Fans').map((entry, index) => {
       const isPercent = /^(percent|%)/i.test(textOf(entry, 'ReadingUnits', 'Units') ?? '');
       const reading = numberOf(entry, 'Reading') ?? numberOf(entry, 'ReadingRPM') ?? numberOf(entry, 'CurrentReading');
-      return report(entry, readingTypes[isPercent ? 'Percent' : 'Rotational'], reading, `f${index}`);
+      return toReport(entry, readingTypes[isPercent ? 'Percent' : 'Rotational'], reading, `f${index}`);
     }),
     ...listOf(power, 'Voltages').map((entry, index) =>
-      report(entry, readingTypes.Voltage, numberOf(entry, 'ReadingVolts'), `v${index}`),
+      toReport(entry, readingTypes.Voltage, numberOf(entry, 'ReadingVolts'), `v${index}`),
     ),
   ];
 }
 
-function reportNewer({ fans, sensors }: ChassisTree): SensorReport[] {
+function sensorsOfNewerModel({ fans, sensors }: ChassisTree): SensorReport[] {
   const sensorReports = sensors.map((sensor, index) => {
     const type = typeOf(sensor);
-    return report(sensor, type ?? unknownType, type && numberOf(sensor, 'Reading'), `s${index}`);
+    return toReport(sensor, type ?? unknownType, type && numberOf(sensor, 'Reading'), `s${index}`);
   });
-  const fanReports = fans.map(reportFan);
+  const fanReports = fans.map(toFanReport);
   // If Sensors has the fan speeds, only faulty fans are added, because a speed sensor may not report the fault.
   const hasSpeeds = sensorReports.some(({ kind }) => kind === 'fan');
   return [...sensorReports, ...(hasSpeeds ? fanReports.filter(isFaulty) : fanReports)];
@@ -141,41 +141,41 @@ function reportNewer({ fans, sensors }: ChassisTree): SensorReport[] {
 
 /** Some Sensor resources have no ReadingType, only units (UCUM). */
 function typeOf(sensor: Resource): SensorType | undefined {
-  const type = textOf(sensor, 'ReadingType') ?? typesByUnit[textOf(sensor, 'ReadingUnits') ?? ''] ?? '';
+  const type = textOf(sensor, 'ReadingType') ?? readingTypeByUnit[textOf(sensor, 'ReadingUnits') ?? ''] ?? '';
   const isFan = textOf(sensor, 'PhysicalContext') === 'Fan' || /\bfan/i.test(textOf(sensor, 'Name') ?? '');
-  if (type === 'Percent' && !isFan) return shareType;
+  if (type === 'Percent' && !isFan) return percentageType;
   return (readingTypes as Readonly<Record<string, SensorType>>)[type];
 }
 
-function reportFan(fan: Resource, index: number): SensorReport {
+function toFanReport(fan: Resource, index: number): SensorReport {
   const speed = objectOf(fan, 'SpeedPercent');
   const rpm = numberOf(speed, 'SpeedRPM');
   return rpm === undefined
-    ? report(fan, readingTypes.Percent, numberOf(speed, 'Reading'), `f${index}`)
-    : report(fan, readingTypes.Rotational, rpm, `f${index}`);
+    ? toReport(fan, readingTypes.Percent, numberOf(speed, 'Reading'), `f${index}`)
+    : toReport(fan, readingTypes.Rotational, rpm, `f${index}`);
 }
 
-/** Dell's boards report this temperature, the lowest possible one, for sensors without a reading. */
+/** Dell's boards report this temperature, the minimum of a signed byte, for sensors without a reading. */
 const NO_READING_CELSIUS = -128;
 
-/** Lowest valid readings. Lower values mean that there is no reading. */
-const lowestReadings: Readonly<Partial<Record<Quantity, number>>> = {
+/** Lower values mean that there is no reading. */
+const minValidReadings: Readonly<Partial<Record<Quantity, number>>> = {
   temperature: NO_READING_CELSIUS + 1,
   fan_rpm: 0,
   fan_ratio: 0,
 };
 
-const isValid = (entry: Resource, quantity: Quantity, reading: number | undefined): reading is number =>
-  reading !== undefined && !isInactive(entry) && reading >= (lowestReadings[quantity] ?? Number.NEGATIVE_INFINITY);
+const isValidReading = (entry: Resource, quantity: Quantity, reading: number | undefined): reading is number =>
+  reading !== undefined && !isInactive(entry) && reading >= (minValidReadings[quantity] ?? Number.NEGATIVE_INFINITY);
 
-function report(
+function toReport(
   entry: Resource,
   { factor = 1, kind, quantity, unit }: SensorType,
   reading: number | undefined,
   fallbackNumber: string,
 ): SensorReport {
   const thresholds = isAbsent(entry) ? {} : thresholdsOf(entry, factor);
-  const reportedHealth = healths[(kind === 'fan' ? unitHealthOf(entry) : healthOf(entry)) ?? ''];
+  const reportedHealth = stateByHealth[(kind === 'fan' ? unitHealthOf(entry) : healthOf(entry)) ?? ''];
   const health = isFalseWarning(kind, reportedHealth, reading, thresholds) ? 'ok' : reportedHealth;
   const number = numberOf(entry, 'SensorNumber') ?? numberOf(entry, 'Number');
   return {
@@ -185,7 +185,7 @@ function report(
     quantity,
     ...(unit === undefined ? {} : { unit }),
     ...(isInlet(entry, quantity) ? { isInlet: true } : {}),
-    ...(isValid(entry, quantity, reading) ? { value: reading * factor } : {}),
+    ...(isValidReading(entry, quantity, reading) ? { value: reading * factor } : {}),
     ...(isAbsent(entry) ? { health: 'absent' as const } : health ? { health } : {}),
     thresholds,
     states: [],

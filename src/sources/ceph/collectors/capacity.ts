@@ -6,7 +6,7 @@ const clusterUsed = gauge('rackwatch_ceph_cluster_used_bytes', {
   help: 'Raw capacity in use: all copies and overhead.',
 });
 const clusterAvailable = gauge('rackwatch_ceph_cluster_available_bytes', { help: 'Raw capacity not in use.' });
-const clusterRatio = gauge('rackwatch_ceph_cluster_used_ratio', {
+const clusterUsedRatio = gauge('rackwatch_ceph_cluster_used_ratio', {
   help: 'Fraction of the raw capacity that is in use.',
 });
 
@@ -24,12 +24,12 @@ const classAvailable = gauge('rackwatch_ceph_device_class_available_bytes', {
   help: 'Unused raw capacity of a device class.',
   labels,
 });
-const classRatio = gauge('rackwatch_ceph_device_class_used_ratio', {
+const classUsedRatio = gauge('rackwatch_ceph_device_class_used_ratio', {
   help: 'Fraction of the raw capacity of a device class that is in use.',
   labels,
 });
 
-const threshold = gauge('rackwatch_ceph_full_ratio', {
+const fullRatio = gauge('rackwatch_ceph_full_ratio', {
   help: 'Ratio of used space at which an OSD counts as nearfull, backfillfull or full.',
   labels: ['threshold'],
 });
@@ -38,26 +38,26 @@ export const capacity: CephCollector = {
   name: 'capacity',
   help: 'Raw capacity of the cluster and of each device class, and the full ratios of OSDs.',
   metrics: [
-    ...[clusterSize, clusterUsed, clusterAvailable, clusterRatio],
-    ...[classSize, classUsed, classAvailable, classRatio, threshold],
+    ...[clusterSize, clusterUsed, clusterAvailable, clusterUsedRatio],
+    ...[classSize, classUsed, classAvailable, classUsedRatio, fullRatio],
   ],
   async collect({ client, emit, signal }) {
     const reading = await client.read(signal);
     const { classes, ratios, sizeBytes, usedBytes } = requireMetrics(reading).cluster;
     const thresholds = { ...ratios, ...reading.monitorData?.answers.osdMap?.ratios };
-    for (const [name, value] of Object.entries(thresholds)) emitKnown(emit, threshold, { threshold: name }, value);
+    for (const [name, value] of Object.entries(thresholds)) emitKnown(emit, fullRatio, { threshold: name }, value);
     emitKnown(emit, clusterSize, {}, sizeBytes);
     emitKnown(emit, clusterUsed, {}, usedBytes);
     if (sizeBytes && usedBytes !== undefined) {
       emit(clusterAvailable, {}, sizeBytes - usedBytes);
-      emit(clusterRatio, {}, usedBytes / sizeBytes);
+      emit(clusterUsedRatio, {}, usedBytes / sizeBytes);
     }
     for (const [deviceClass, { sizeBytes: size, usedBytes: used }] of classes) {
       const classLabels = { device_class: deviceClass };
       emit(classSize, classLabels, size);
       emit(classUsed, classLabels, used);
       emit(classAvailable, classLabels, size - used);
-      emit(classRatio, classLabels, used / size);
+      emit(classUsedRatio, classLabels, used / size);
     }
     return { fullRatios: thresholds };
   },

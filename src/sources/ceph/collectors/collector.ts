@@ -5,7 +5,7 @@ import { type OpenFamily, renderSeries, renderValue } from '../../../engine/text
 import type { SumAndCount } from '../../../protocols/ceph/manager/lookup.ts';
 import type { CephClient, Reading } from '../client.ts';
 import type { CephSettings } from '../config.ts';
-import { staleReasons } from '../evaluate.ts';
+import { staleReasonTexts } from '../evaluate.ts';
 import type { CephFacts } from '../facts.ts';
 import type { ClusterMetrics } from '../monitor-data/combine.ts';
 
@@ -14,7 +14,7 @@ export type CephCollector = Collector<CephClient, CephFacts, CephSettings>;
 /** @throws SourceError `unavailable` if there are no metrics, or if they are too old */
 export function requireMetrics({ freshness, managers, metrics }: Reading): ClusterMetrics {
   if (metrics) return metrics;
-  const reasons = [...freshness.reasons].map((reason) => staleReasons[reason]);
+  const reasons = [...freshness.reasons].map((reason) => staleReasonTexts[reason]);
   const causes = managers.map(
     (answer) => `${answer.manager}: ${answer.state === 'unavailable' ? answer.cause : answer.state}`,
   );
@@ -22,13 +22,13 @@ export function requireMetrics({ freshness, managers, metrics }: Reading): Clust
 }
 
 /**
- * Whether the health is known from the monitors or current data of a manager. Managers without a quorum, or that have
- * stopped collecting, keep reporting HEALTH_OK. While no manager answers, the last result is used until it is too old.
+ * Whether a monitor or a manager with current data reports the health. A manager keeps reporting HEALTH_OK after the
+ * quorum is lost or after it stops collecting. While no manager answers, the last result is used until it is too old.
  */
 export const isHealthKnown = ({ monitorData, freshness: { reasons } }: Reading): boolean =>
   monitorData !== undefined || [...reasons].every((reason) => reason === 'no_manager');
 
-/** A summary without quantiles: `rate(…_sum) / rate(…_count)` is the mean of a period. */
+/** A summary without quantiles: `rate(…_sum) / rate(…_count)` is the mean over a time range. */
 export const summary = <const L extends string>(
   name: string,
   spec: { readonly help: string; readonly labels: readonly L[] },
@@ -42,6 +42,6 @@ export function emitSummary<L extends string>(
 ): void {
   if (!value) return;
   const text = family(metric);
-  for (const part of ['sum', 'count'] as const)
-    text?.add(renderSeries({ ...metric, name: `${metric.name}_${part}` }, labels), renderValue(value[part]));
+  for (const suffix of ['sum', 'count'] as const)
+    text?.add(renderSeries({ ...metric, name: `${metric.name}_${suffix}` }, labels), renderValue(value[suffix]));
 }

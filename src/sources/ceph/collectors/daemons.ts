@@ -15,7 +15,7 @@ const fsRanks = gauge('rackwatch_ceph_filesystem_ranks', {
   help: 'Number of ranks of a file system that are held by an MDS.',
   labels: ['filesystem'],
 });
-const mdsStandbys = gauge('rackwatch_ceph_mds_standbys', { help: 'Standby MDS daemons.' });
+const mdsStandbys = gauge('rackwatch_ceph_mds_standbys', { help: 'Number of standby MDS daemons.' });
 
 export const daemons: CephCollector = {
   name: 'daemons',
@@ -28,16 +28,16 @@ export const daemons: CephCollector = {
     }
     const areStatesKnown = mgrs.length > 0 && mgrs.every(({ active }) => active !== undefined);
     if (areStatesKnown) emit(mgrStandbys, {}, mgrs.filter(({ active }) => !active).length);
-    const serving = mdss.filter(({ rank }) => rank !== undefined);
-    for (const { id, host, filesystem = '', rank = 0 } of serving) {
+    const rankedMdss = mdss.filter(({ rank }) => rank !== undefined);
+    for (const { id, host, filesystem = '', rank = 0 } of rankedMdss) {
       emit(mdsRank, { mds: id, member: memberOf(config, host), filesystem }, rank);
     }
     // Managers report the same rank for a standby-replay MDS as for the active one, so each rank is counted once.
-    const ranks = new Map(serving.map((mds) => [`${mds.filesystem}/${mds.rank}`, mds.filesystem]));
+    const filesystemByRank = new Map(rankedMdss.map((mds) => [`${mds.filesystem}/${mds.rank}`, mds.filesystem]));
     for (const filesystem of filesystems) {
-      emit(fsRanks, { filesystem }, [...ranks.values()].filter((name) => name === filesystem).length);
+      emit(fsRanks, { filesystem }, [...filesystemByRank.values()].filter((name) => name === filesystem).length);
     }
-    if (filesystems.length > 0) emit(mdsStandbys, {}, mdss.length - ranks.size);
+    if (filesystems.length > 0) emit(mdsStandbys, {}, mdss.length - filesystemByRank.size);
     return {
       filesystems,
       mgrs: mgrs.map(({ id, host, active }) => ({

@@ -1,6 +1,6 @@
 import { regroupText } from '../../../engine/text/regroup-text.ts';
 import { wantedSections } from '../../../protocols/ceph/manager/sections.ts';
-import { healthFamilies, isCore } from '../native-families.ts';
+import { healthFamilies, isCoreFamily } from '../native-families.ts';
 import { type CephCollector, isHealthKnown, requireMetrics } from './collector.ts';
 
 export const families: CephCollector = {
@@ -11,7 +11,9 @@ export const families: CephCollector = {
     const reading = await client.read(signal);
     const isKnown = isHealthKnown(reading);
     const isSelected = (name: string) =>
-      name.startsWith('ceph_') && (config.families === 'all' || isCore(name)) && (isKnown || !healthFamilies.has(name));
+      name.startsWith('ceph_') &&
+      (config.families === 'all' || isCoreFamily(name)) &&
+      (isKnown || !healthFamilies.has(name));
     for (const { bytes, replacedFamilies } of requireMetrics(reading).bodies) {
       const isExposed = (name: string) => isSelected(name) && !replacedFamilies.has(name);
       await regroupText(readSections(bytes, isExposed), { family, keep: isExposed });

@@ -2,21 +2,21 @@ import { type Emit, emitKnown, emitState, gauge, type Metric } from '../../../en
 import { shortFingerprint } from '../../../protocols/tls/fingerprint.ts';
 import type { CephClient, Reading } from '../client.ts';
 import { type CephSettings, memberOf } from '../config.ts';
-import { conflicts, staleReasons } from '../evaluate.ts';
+import { conflictDescriptions, staleReasonTexts } from '../evaluate.ts';
 import type { CephFacts } from '../facts.ts';
 import type { CephCollector } from './collector.ts';
 
-const fresh = gauge('rackwatch_ceph_data_fresh', { help: '1 if a manager or monitor provides current data.' });
-const stale = gauge('rackwatch_ceph_data_stale_state', {
+const dataFresh = gauge('rackwatch_ceph_data_fresh', { help: '1 if a manager or monitor provides current data.' });
+const staleState = gauge('rackwatch_ceph_data_stale_state', {
   help: 'Reasons why the metrics of the managers are out of date: 1 for each reason that applies.',
   labels: ['state'],
 });
-const age = gauge('rackwatch_ceph_data_age_seconds', { help: 'Time since the data from Ceph were last current.' });
-const quorum = gauge('rackwatch_ceph_quorum_state', {
-  help: 'State of the quorum according to all observations: yes, no or unknown.',
+const dataAge = gauge('rackwatch_ceph_data_age_seconds', { help: 'Time since the data from Ceph were last current.' });
+const quorumState = gauge('rackwatch_ceph_quorum_state', {
+  help: 'Whether the monitors have a quorum: yes, no or unknown.',
   labels: ['state'],
 });
-const conflict = gauge('rackwatch_ceph_witness_conflict_state', {
+const conflictState = gauge('rackwatch_ceph_witness_conflict_state', {
   help: 'Contradictions between managers and monitors: 1 for each contradiction that exists.',
   labels: ['state'],
 });
@@ -34,8 +34,8 @@ const certificateExpiry = gauge('ceph_certificate_expiry_timestamp_seconds', {
   labels: ['kind', 'name', 'fingerprint'],
 });
 
-const fromMonitors = gauge('rackwatch_ceph_monitors_asked', {
-  help: '1 if the monitor that rackwatch reads with its key has a quorum, so that its data are used.',
+const monitorDataUsed = gauge('rackwatch_ceph_monitors_asked', {
+  help: '1 if the monitor that rackwatch is logged in to is in a quorum, which is required to use its data.',
 });
 
 const managerStates = ['active', 'standby', 'unavailable'];
@@ -44,23 +44,26 @@ export const freshness: CephCollector = {
   name: 'freshness',
   provesReachable: false,
   help: 'Whether the data of the managers are current.',
-  metrics: [fresh, stale, age, quorum, conflict, fromMonitors, managerState, exporterUp, certificateExpiry],
+  metrics: [
+    ...[dataFresh, staleState, dataAge, quorumState, conflictState, monitorDataUsed],
+    ...[managerState, exporterUp, certificateExpiry],
+  ],
   async collect({ client, clock, config, emit, signal }) {
     const reading = await client.read(signal);
-    const { conflicts: foundConflicts, freshAtMs, quorum: quorumState, reasons } = reading.freshness;
+    const { conflicts: foundConflicts, freshAtMs, quorum, reasons } = reading.freshness;
     const isCurrent = reasons.size === 0 || reading.monitorData !== undefined;
-    emit(fresh, {}, isCurrent ? 1 : 0);
-    if (reading.receivedMonitorData) emit(fromMonitors, {}, reading.monitorData ? 1 : 0);
-    emitStates(emit, stale, Object.keys(staleReasons), reasons);
+    emit(dataFresh, {}, isCurrent ? 1 : 0);
+    if (reading.receivedMonitorData) emit(monitorDataUsed, {}, reading.monitorData ? 1 : 0);
+    emitStates(emit, staleState, Object.keys(staleReasonTexts), reasons);
     const ageSeconds = freshAtMs === undefined ? undefined : (clock.monotonic() - freshAtMs) / 1000;
-    emitKnown(emit, age, {}, reading.monitorData ? 0 : ageSeconds);
-    emitState(emit, quorum, {}, 'state', ['yes', 'no', 'unknown'], quorumState);
-    emitStates(emit, conflict, Object.keys(conflicts), foundConflicts);
+    emitKnown(emit, dataAge, {}, reading.monitorData ? 0 : ageSeconds);
+    emitState(emit, quorumState, {}, 'state', ['yes', 'no', 'unknown'], quorum);
+    emitStates(emit, conflictState, Object.keys(conflictDescriptions), foundConflicts);
     emitEndpoints(emit, reading);
     emitCertificates(emit, client);
     return {
       staleReasons: isCurrent ? [] : [...reasons],
-      quorum: quorumState,
+      quorum,
       conflicts: [...foundConflicts],
       managers: reading.managers.map(({ manager, state }) => ({ manager: addressOf(manager), state })),
       ...exporterFacts(reading, config),
@@ -85,7 +88,7 @@ function emitCertificates(emit: Emit, { http: { certificates, isPinned } }: Ceph
   const kind = isPinned ? 'pinned' : 'ceph';
   for (const [origin, certificate] of certificates) {
     const labels = { kind, name: addressOf(origin), fingerprint: shortFingerprint(certificate) };
-    emit(certificateExpiry, labels, certificate.end);
+    emit(certificateExpiry, labels, certificate.expiresAt);
   }
 }
 
@@ -93,20 +96,20 @@ function exporterFacts(reading: Reading, config: CephSettings): Partial<CephFact
   if (reading.exporters.size === 0) return {};
   const exporters = [...reading.exporters].map(([url, failure]) => ({
     exporter: addressOf(url),
-    member: memberAt(reading, config, url),
+    member: exporterMember(reading, config, url),
     up: failure === undefined,
   }));
-  // The list of sockets is only complete if all exporters answer and the managers' metrics are current.
+  // The list of admin sockets is only complete if all exporters answer and the managers' metrics are current.
   if (exporters.some(({ up }) => !up) || reading.freshness.reasons.size > 0) return { exporters };
   const { sockets = [] } = reading.metrics?.cluster ?? {};
   return {
     exporters,
-    sockets: sockets.map(({ answers, daemon, host }) => ({ daemon, answers, member: memberOf(config, host) })),
+    sockets: sockets.map(({ isSocketUp, daemon, host }) => ({ daemon, isSocketUp, member: memberOf(config, host) })),
   };
 }
 
 /** Finds the member of an exporter through the monitor that has the same address as the exporter's URL. */
-function memberAt({ lastCluster }: Reading, config: CephSettings, url: string): string {
+function exporterMember({ lastCluster }: Reading, config: CephSettings, url: string): string {
   const host = new URL(url).hostname.replace(/^\[(.*)\]$/, '$1');
   return memberOf(config, lastCluster?.daemons.mons.find(({ address }) => address === host)?.host);
 }

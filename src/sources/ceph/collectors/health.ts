@@ -6,25 +6,25 @@ import type { CephCheckFacts } from '../facts.ts';
 import { inactivePgsOf } from '../monitor-data/inactive-pgs.ts';
 import { type CephCollector, isHealthKnown, requireMetrics } from './collector.ts';
 
-const status = gauge('rackwatch_ceph_health_state', {
+const healthState = gauge('rackwatch_ceph_health_state', {
   help: 'Health of the cluster (ok, warn or error): 1 for the current state, 0 for the others.',
   labels: ['state'],
 });
-const check = gauge('rackwatch_ceph_health_check_active', {
+const checkActive = gauge('rackwatch_ceph_health_check_active', {
   help: '1 for each active health check that is not muted.',
   labels: ['check', 'level'],
 });
-const muted = gauge('rackwatch_ceph_health_check_muted', {
+const checkMuted = gauge('rackwatch_ceph_health_check_muted', {
   help: '1 if an active health check is muted, 0 if not.',
   labels: ['check', 'level'],
 });
 const recentCrash = gauge('rackwatch_ceph_recent_crash', { help: '1 if a daemon has an unacknowledged recent crash.' });
-const flag = gauge('rackwatch_ceph_flag_set', {
+const flagSet = gauge('rackwatch_ceph_flag_set', {
   help: '1 if a flag such as noout is set for all OSDs, 0 if not.',
   labels: ['flag'],
 });
 /** Flags that only monitors report. */
-const monitorFlags = ['full', 'pauserd', 'pausewr', 'nosnaptrim', 'notieragent', 'noautoscale'];
+const monitorOnlyFlags = ['full', 'pauserd', 'pausewr', 'nosnaptrim', 'notieragent', 'noautoscale'];
 const slowOps = gauge('rackwatch_ceph_daemon_slow_ops', {
   help: 'Operations of a daemon that take longer than osd_op_complaint_time.',
   labels: ['daemon', 'member'],
@@ -38,16 +38,16 @@ const unfound = gauge('rackwatch_ceph_objects_unfound', { help: 'Objects for whi
 export const health: CephCollector = {
   name: 'health',
   help: 'Health status, active health checks, flags, slow operations, and degraded, misplaced and unfound objects.',
-  metrics: [status, check, muted, recentCrash, flag, slowOps, degraded, misplaced, unfound],
+  metrics: [healthState, checkActive, checkMuted, recentCrash, flagSet, slowOps, degraded, misplaced, unfound],
   async collect({ client, config, emit, signal }) {
     const reading = await client.read(signal);
     const { cluster } = requireMetrics(reading);
     const { degradedObjects, misplacedObjects, unfoundObjects } = cluster.health;
     const { health: monitorHealth, osdMap } = reading.monitorData?.answers ?? {};
-    const isKnown = isHealthKnown(reading);
-    // Only monitors report whether a check is muted, and its messages.
-    const checks: readonly CephCheckFacts[] = isKnown ? (monitorHealth?.checks ?? cluster.health.checks) : [];
-    if (isKnown) {
+    const hasHealth = isHealthKnown(reading);
+    // Only monitors report the messages of a check and whether it is muted.
+    const checks: readonly CephCheckFacts[] = hasHealth ? (monitorHealth?.checks ?? cluster.health.checks) : [];
+    if (hasHealth) {
       emitHealth(emit, cluster.health, checks);
       const hosts = hostsByDaemon(cluster);
       for (const [daemon, count] of cluster.health.slowOps) {
@@ -55,18 +55,18 @@ export const health: CephCollector = {
       }
     }
     const flags = new Map(cluster.health.flags);
-    if (osdMap) for (const name of monitorFlags) flags.set(name, osdMap.flags.includes(name));
-    for (const [name, isSet] of flags) emit(flag, { flag: name }, isSet ? 1 : 0);
+    if (osdMap) for (const name of monitorOnlyFlags) flags.set(name, osdMap.flags.includes(name));
+    for (const [name, isSet] of flags) emit(flagSet, { flag: name }, isSet ? 1 : 0);
     emitKnown(emit, degraded, {}, degradedObjects);
     emitKnown(emit, misplaced, {}, misplacedObjects);
     emitKnown(emit, unfound, {}, unfoundObjects);
     return {
       health: {
-        status: isKnown ? cluster.health.status : undefined,
-        checks: checks.filter((raised) => !raised.muted),
-        muted: checks.filter((raised) => raised.muted),
+        status: hasHealth ? cluster.health.status : undefined,
+        checks: checks.filter((check) => !check.muted),
+        muted: checks.filter((check) => check.muted),
         flags: [...flags].flatMap(([name, isSet]) => (isSet ? [name] : [])),
-        ...(isKnown ? { slowOps: cluster.health.slowOps } : {}),
+        ...(hasHealth ? { slowOps: cluster.health.slowOps } : {}),
         unfoundObjects,
         inactivePgs: inactivePgsOf(reading.monitorData)?.total,
       },
@@ -74,15 +74,15 @@ export const health: CephCollector = {
   },
 };
 
-function emitHealth(emit: Emit, current: Health, checks: readonly CephCheckFacts[]): void {
-  if (current.status) emitState(emit, status, {}, 'state', ['ok', 'warn', 'error'], current.status);
+function emitHealth(emit: Emit, reported: Health, checks: readonly CephCheckFacts[]): void {
+  if (reported.status) emitState(emit, healthState, {}, 'state', ['ok', 'warn', 'error'], reported.status);
   for (const { level, muted: isMuted, name } of checks) {
-    if (!isMuted) emit(check, { check: name, level }, 1);
-    emitKnown(emit, muted, { check: name, level }, isMuted);
+    if (!isMuted) emit(checkActive, { check: name, level }, 1);
+    emitKnown(emit, checkMuted, { check: name, level }, isMuted);
   }
-  // Managers before 16.2.8 report no names of checks.
-  if (current.status === 'ok' || current.checks.length > 0)
-    emit(recentCrash, {}, current.checks.some(({ name }) => name === 'RECENT_CRASH') ? 1 : 0);
+  // Managers before 16.2.8 do not report which health checks are active.
+  if (reported.status === 'ok' || reported.checks.length > 0)
+    emit(recentCrash, {}, reported.checks.some(({ name }) => name === 'RECENT_CRASH') ? 1 : 0);
 }
 
 const hostsByDaemon = ({ osds, daemons }: Cluster): ReadonlyMap<string, string | undefined> =>

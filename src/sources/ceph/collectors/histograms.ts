@@ -36,8 +36,8 @@ export const histograms: CephCollector = {
   },
 };
 
-const bucket = { ...duration, name: `${duration.name}_bucket`, labels: [...labels, 'le'] as const };
-const count = { ...duration, name: `${duration.name}_count` };
+const bucketMetric = { ...duration, name: `${duration.name}_bucket`, labels: [...labels, 'le'] as const };
+const countMetric = { ...duration, name: `${duration.name}_count` };
 
 function writeHistogram(
   write: (series: string, value: number) => void,
@@ -45,8 +45,8 @@ function writeHistogram(
   histogram: NonNullable<ReturnType<typeof decodeHistogram>>,
 ): void {
   for (const [i, bound] of histogram.boundsSeconds.entries()) {
-    write(renderSeries(bucket, { ...labelValues, le: renderValue(bound) }), histogram.cumulative[i] as number);
+    write(renderSeries(bucketMetric, { ...labelValues, le: renderValue(bound) }), histogram.cumulative[i] as number);
   }
-  write(renderSeries(bucket, { ...labelValues, le: '+Inf' }), histogram.count);
-  write(renderSeries(count, labelValues), histogram.count);
+  write(renderSeries(bucketMetric, { ...labelValues, le: '+Inf' }), histogram.count);
+  write(renderSeries(countMetric, labelValues), histogram.count);
 }

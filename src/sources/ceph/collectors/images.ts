@@ -1,4 +1,4 @@
-import { yieldNow } from '../../../engine/event-loop.ts';
+import { yieldIfNeeded } from '../../../engine/event-loop.ts';
 import { counter, emitKnown } from '../../../engine/metric.ts';
 import { parseLxdVolume } from '../lxd-volume.ts';
 import { type CephCollector, emitSummary, requireMetrics, summary } from './collector.ts';
@@ -21,8 +21,8 @@ export const images: CephCollector = {
   metrics: [operations, bytes, latency],
   async collect({ client, emit, family, signal }) {
     const { cluster } = requireMetrics(await client.read(signal));
-    const joinedImages = cluster.images.map((image) => ({ ...image, volume: parseLxdVolume(image.image) }));
-    for (const { pool, namespace, image, volume, read, write } of joinedImages) {
+    const imagesWithVolume = cluster.images.map((image) => ({ ...image, volume: parseLxdVolume(image.image) }));
+    for (const { pool, namespace, image, volume, read, write } of imagesWithVolume) {
       const name = volume && volume.kind !== 'custom' ? volume.name : '';
       const imageLabels = { pool, namespace, image, project: volume?.project ?? '', name };
       for (const [operation, io] of [['read', read] as const, ['write', write] as const]) {
@@ -30,8 +30,8 @@ export const images: CephCollector = {
         emitKnown(emit, bytes, { ...imageLabels, operation }, io.bytes);
         emitSummary(family, latency, { ...imageLabels, operation }, io.latency);
       }
-      await yieldNow();
+      await yieldIfNeeded();
     }
-    return { images: joinedImages };
+    return { images: imagesWithVolume };
   },
 };

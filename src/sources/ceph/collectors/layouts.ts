@@ -3,7 +3,7 @@ import { reportedLayouts } from '../pool-layout.ts';
 import type { CephCollector } from './collector.ts';
 
 const copies = gauge('rackwatch_ceph_pool_copies', {
-  help: 'Copies of each object, or chunks of an erasure coded pool.',
+  help: 'Number of copies of each object, or of chunks if the pool is erasure coded.',
   labels: ['pool'],
 });
 const minCopies = gauge('rackwatch_ceph_pool_min_copies', {

@@ -5,7 +5,7 @@ import { type CephSettings, memberOf } from '../config.ts';
 import type { MonitorData } from '../monitor-data/reader.ts';
 import type { CephCollector } from './collector.ts';
 
-const difference = gauge('rackwatch_ceph_manager_differences', {
+const differenceCount = gauge('rackwatch_ceph_manager_differences', {
   help: 'Number of values that the active manager reports differently from the monitors.',
   labels: ['subject'],
 });
@@ -33,7 +33,7 @@ const mdsState = gauge('rackwatch_ceph_mds_state', {
   help: '1 for the current state of an MDS as Ceph names it, such as active, replay or standby-replay.',
   labels: ['mds', 'member', 'filesystem', 'state'],
 });
-const ranksWanted = gauge('rackwatch_ceph_filesystem_ranks_wanted', {
+const maxMds = gauge('rackwatch_ceph_filesystem_ranks_wanted', {
   help: 'Configured number of ranks of a file system (max_mds).',
   labels: ['filesystem'],
 });
@@ -48,11 +48,11 @@ const wear = gauge('rackwatch_ceph_device_wear_ratio', {
 const versions = gauge('rackwatch_ceph_daemons', { help: 'Daemons by type and version.', labels: ['kind', 'version'] });
 
 export const monitorData: CephCollector = {
-  name: 'truths', // released name of the configuration key
+  name: 'truths', // The name is a released configuration key and must not change.
   help: 'Quorum, clocks, health checks, placement groups, MDS, crashes, wear and versions, from the monitors with `monitor_keyring`.',
   metrics: [
-    ...[difference, leader, quorumAge, clockOffset, checkCount, pgs, pgState],
-    ...[mdsState, ranksWanted, crashes, wear, versions],
+    ...[differenceCount, leader, quorumAge, clockOffset, checkCount, pgs, pgState],
+    ...[mdsState, maxMds, crashes, wear, versions],
   ],
   isNeeded: (config) => config.monitor_keyring !== undefined,
   async collect({ client, config, emit, reportItemError, signal }) {
@@ -63,10 +63,10 @@ export const monitorData: CephCollector = {
     // Without a session, all commands fail for the same reason, which is reported once.
     if (firstError !== undefined && Object.keys(answers).length === 0) throw firstError;
     for (const [name, error] of failures) reportItemError(readCommands[name].prefix, error);
-    // Responses are only reliable if the monitor is in a quorum. If the quorum command failed, its error is reported.
+    // Responses are only reliable if the monitor is in a quorum. If the quorum query failed, its error is thrown.
     if (!data)
       throw failures.get('quorum') ?? new SourceError('unavailable', 'the connected monitor is not in a quorum');
-    for (const [subject, count] of differences) emit(difference, { subject }, count);
+    for (const [subject, count] of differences) emit(differenceCount, { subject }, count);
     const hosts = new Map(lastCluster?.daemons.mons.map(({ id, host }) => [id, host]));
     emitQuorum(emit, data, (mon) => memberOf(config, hosts.get(mon)));
     emitHealth(emit, data);
@@ -97,7 +97,7 @@ function emitDaemons(emit: Emit, { answers }: MonitorData, config: CephSettings)
     const member = memberOf(config, answers.mdsMetadata?.get(name)?.host);
     emit(mdsState, { mds: name, member, filesystem, state }, 1);
   }
-  for (const { name, ranks } of answers.filesystems?.fileSystems ?? []) emit(ranksWanted, { filesystem: name }, ranks);
+  for (const { name, ranks } of answers.filesystems?.fileSystems ?? []) emit(maxMds, { filesystem: name }, ranks);
   for (const [daemon, count] of answers.crashes ?? []) emit(crashes, { daemon }, count);
   for (const { daemons, host, wearRatio } of answers.devices ?? []) {
     for (const daemon of daemons) emitKnown(emit, wear, { daemon, member: memberOf(config, host) }, wearRatio);

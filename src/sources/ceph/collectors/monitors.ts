@@ -4,28 +4,28 @@ import { memberOf } from '../config.ts';
 import { joinMonitors } from '../monitor-join.ts';
 import { type CephCollector, isHealthKnown } from './collector.ts';
 
-const reachable = gauge('rackwatch_ceph_mon_reachable', {
+const monReachable = gauge('rackwatch_ceph_mon_reachable', {
   help: '1 if rackwatch can connect to the monitor on any of its addresses.',
   labels: ['mon', 'member'],
 });
 const addressReachable = gauge('rackwatch_ceph_mon_address_reachable', {
-  help: '1 if the monitor sends a valid banner on this address, 0 if not.',
+  help: '1 if the monitor answers with the Ceph protocol banner on this address, 0 if not.',
   labels: ['mon', 'member', 'address'],
 });
-const inQuorum = gauge('rackwatch_ceph_mon_in_quorum', {
+const monInQuorum = gauge('rackwatch_ceph_mon_in_quorum', {
   help: '1 if the monitor is in the quorum.',
   labels: ['mon', 'member'],
 });
 const monitorCount = gauge('rackwatch_ceph_mons', { help: 'Number of monitors that the cluster reports.' });
-const quorumSize = gauge('rackwatch_ceph_mons_in_quorum', { help: 'Monitors in the quorum.' });
-const reachableCount = gauge('rackwatch_ceph_mons_reachable', { help: 'Configured monitors that send their banner.' });
-const majority = gauge('rackwatch_ceph_mons_majority', { help: 'Monitors required for a quorum.' });
+const quorumSize = gauge('rackwatch_ceph_mons_in_quorum', { help: 'Number of monitors in the quorum.' });
+const reachableCount = gauge('rackwatch_ceph_mons_reachable', { help: 'Number of reachable configured monitors.' });
+const majority = gauge('rackwatch_ceph_mons_majority', { help: 'Number of monitors required for a quorum.' });
 
 export const monitors: CephCollector = {
   name: 'monitors',
   provesReachable: false,
   help: 'Whether rackwatch can reach each monitor, and whether the monitor is in the quorum.',
-  metrics: [reachable, addressReachable, inQuorum, monitorCount, quorumSize, reachableCount, majority],
+  metrics: [monReachable, addressReachable, monInQuorum, monitorCount, quorumSize, reachableCount, majority],
   async collect({ client, config, emit, signal }) {
     const reading = await client.read(signal);
     const { freshness, lastCluster } = reading;
@@ -34,12 +34,12 @@ export const monitors: CephCollector = {
       const member = memberOf(config, host);
       const isReachable = probed?.reachable.includes(true);
       const isInQuorum = isQuorumKnown ? daemon?.inQuorum : undefined;
-      emitKnown(emit, reachable, { mon: name, member }, isReachable);
+      emitKnown(emit, monReachable, { mon: name, member }, isReachable);
       for (const [i, address] of (probed?.monitor.addresses ?? []).entries()) {
         const addressLabels = { mon: name, member, address: formatAddress(address) };
         emitKnown(emit, addressReachable, addressLabels, probed?.reachable[i]);
       }
-      emitKnown(emit, inQuorum, { mon: name, member }, isInQuorum);
+      emitKnown(emit, monInQuorum, { mon: name, member }, isInQuorum);
       return {
         name,
         member,

@@ -7,7 +7,7 @@ import { type CephCollector, emitSummary, requireMetrics, summary } from './coll
 
 const labels = ['osd', 'member', 'device_class'] as const;
 
-/** Gauges by the property of an OSD that they expose. */
+/** The keys are the properties of `Osd` that the gauges expose. */
 const gauges = {
   up: gauge('rackwatch_ceph_osd_up', { help: '1 if the OSD is up, 0 if not.', labels }),
   in: gauge('rackwatch_ceph_osd_in', { help: '1 if the OSD is in and receives data, 0 if not.', labels }),
@@ -15,24 +15,24 @@ const gauges = {
   usedBytes: gauge('rackwatch_ceph_osd_used_bytes', { help: 'Used raw capacity of an OSD.', labels }),
   pgs: gauge('rackwatch_ceph_osd_pgs', { help: 'Placement groups on an OSD.', labels }),
   commitLatencySeconds: gauge('rackwatch_ceph_osd_commit_latency_seconds', {
-    help: 'Average time that an OSD took to commit a write in the last seconds.',
+    help: 'Average time that an OSD took to commit a write, over the last few seconds.',
     labels,
   }),
   applyLatencySeconds: gauge('rackwatch_ceph_osd_apply_latency_seconds', {
-    help: 'Average time that an OSD took to apply a write in the last seconds.',
+    help: 'Average time that an OSD took to apply a write, over the last few seconds.',
     labels,
   }),
 } as const;
-const ratio = gauge('rackwatch_ceph_osd_used_ratio', { help: "Used fraction of an OSD's raw capacity.", labels });
+const usage = gauge('rackwatch_ceph_osd_used_ratio', { help: "Used fraction of an OSD's raw capacity.", labels });
 const deviation = gauge('rackwatch_ceph_osd_deviation_ratio', {
   help: 'Relative difference between the usage of the OSD and that of its device class.',
   labels,
 });
-const operation = summary('rackwatch_ceph_osd_operation_latency_seconds', {
+const operationLatency = summary('rackwatch_ceph_osd_operation_latency_seconds', {
   help: 'Duration of client operations on an OSD, including replication, since the start of the OSD.',
   labels: [...labels, 'operation'],
 });
-const bluestore = summary('rackwatch_ceph_osd_bluestore_commit_latency_seconds', {
+const bluestoreLatency = summary('rackwatch_ceph_osd_bluestore_commit_latency_seconds', {
   help: 'Time BlueStore took to commit a transaction to the device, since the start of the OSD.',
   labels,
 });
@@ -40,7 +40,7 @@ const bluestore = summary('rackwatch_ceph_osd_bluestore_commit_latency_seconds',
 export const osds: CephCollector = {
   name: 'osds',
   help: 'State, capacity, placement groups and latency of each OSD.',
-  metrics: [...Object.values(gauges), ratio, deviation, operation, bluestore],
+  metrics: [...Object.values(gauges), usage, deviation, operationLatency, bluestoreLatency],
   async collect({ client, config, emit, family, reportItemError, signal }) {
     const reading = await client.read(signal);
     const { cluster } = requireMetrics(reading);
@@ -53,9 +53,9 @@ export const osds: CephCollector = {
         const member = memberOf(config, host);
         const osdLabels = { osd: id, member, device_class: deviceClass };
         emitOsd(emit, osdLabels, osd, cluster.classes.get(deviceClass));
-        emitSummary(family, bluestore, osdLabels, osd.bluestoreCommitLatency);
-        emitSummary(family, operation, { ...osdLabels, operation: 'read' }, osd.readLatency);
-        emitSummary(family, operation, { ...osdLabels, operation: 'write' }, osd.writeLatency);
+        emitSummary(family, bluestoreLatency, osdLabels, osd.bluestoreCommitLatency);
+        emitSummary(family, operationLatency, { ...osdLabels, operation: 'read' }, osd.readLatency);
+        emitSummary(family, operationLatency, { ...osdLabels, operation: 'write' }, osd.writeLatency);
         const place = devices?.get(Number(id))?.location;
         return {
           id,
@@ -78,13 +78,13 @@ function emitOsd(
   emit: Emit,
   osdLabels: Readonly<Record<(typeof labels)[number], string>>,
   osd: Osd,
-  deviceClass: ClassCapacity | undefined,
+  classCapacity: ClassCapacity | undefined,
 ): void {
   for (const property of Object.keys(gauges) as (keyof typeof gauges)[])
     emitKnown(emit, gauges[property], osdLabels, osd[property]);
   if (osd.sizeBytes === undefined || osd.usedBytes === undefined) return;
   const usedRatio = osd.usedBytes / osd.sizeBytes;
-  emit(ratio, osdLabels, usedRatio);
-  if (deviceClass?.usedBytes)
-    emit(deviation, osdLabels, usedRatio / (deviceClass.usedBytes / deviceClass.sizeBytes) - 1);
+  emit(usage, osdLabels, usedRatio);
+  if (classCapacity?.usedBytes)
+    emit(deviation, osdLabels, usedRatio / (classCapacity.usedBytes / classCapacity.sizeBytes) - 1);
 }

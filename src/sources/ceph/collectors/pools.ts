@@ -7,7 +7,7 @@ import { type CephCollector, requireMetrics } from './collector.ts';
 
 const labels = ['pool'] as const;
 
-/** Gauges by the property of a pool that they expose. */
+/** The keys are the properties of `Pool` that the gauges expose. */
 const gauges = {
   storedBytes: gauge('rackwatch_ceph_pool_stored_bytes', { help: 'User data in a pool, excluding copies.', labels }),
   usedBytes: gauge('rackwatch_ceph_pool_used_bytes', {
@@ -48,7 +48,7 @@ const pgStates = gauge('rackwatch_ceph_pool_pgs_state', {
   labels: ['pool', 'state'],
 });
 
-/** These states are exposed even with a count of 0, so that their alerts can resolve. Other states only above 0. */
+/** Exposed even with a count of 0, so that their alerts can resolve. Other states are omitted if their count is 0. */
 const alwaysExposedStates = new Set([
   ...['active', 'clean', 'degraded', 'undersized', 'remapped', 'recovering', 'backfilling'],
   ...['peering', 'down', 'incomplete', 'inconsistent', 'stale', 'unknown'],
@@ -77,7 +77,7 @@ export const pools: CephCollector = {
           usedBytes,
           availableBytes,
           pgs,
-          usedQuota: usedQuotaOf(pool),
+          usedQuota: usedQuotaRatioOf(pool),
           ...resolveLayout(pool, config, layouts.get(name)),
           ...(isFresh
             ? countFaultyPgs(pool)
@@ -101,10 +101,10 @@ function emitPool(emit: Emit, pool: Pool): void {
   }
 }
 
-/** Undefined if the monitors list no placement group of the pool, but their list is incomplete. */
+/** Returns undefined if the monitors' list of inactive placement groups is incomplete and has none of this pool. */
 function countInactivePgs(pool: string, { byPool, total }: InactivePgs): number | undefined {
-  const listed = [...byPool.values()].reduce((sum, count) => sum + count, 0);
-  return byPool.get(pool) ?? (listed < total ? undefined : 0);
+  const listedCount = [...byPool.values()].reduce((sum, count) => sum + count, 0);
+  return byPool.get(pool) ?? (listedCount < total ? undefined : 0);
 }
 
 function countFaultyPgs({ pgs, pgStates: states }: Pool) {
@@ -118,7 +118,7 @@ function countFaultyPgs({ pgs, pgStates: states }: Pool) {
   };
 }
 
-function usedQuotaOf({ objects, quotaBytes, quotaObjects, storedBytes }: Pool): number | undefined {
+function usedQuotaRatioOf({ objects, quotaBytes, quotaObjects, storedBytes }: Pool): number | undefined {
   const ratios = [
     ...(storedBytes !== undefined && quotaBytes ? [storedBytes / quotaBytes] : []),
     ...(objects !== undefined && quotaObjects ? [objects / quotaObjects] : []),

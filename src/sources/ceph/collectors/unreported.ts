@@ -5,7 +5,7 @@ import type { CephSettings } from '../config.ts';
 import type { UnreportedValue } from '../facts.ts';
 import type { CephCollector } from './collector.ts';
 
-interface Subject extends Omit<UnreportedValue, 'remedy'> {
+interface OptionalData extends Omit<UnreportedValue, 'remedy'> {
   isUnreported(cluster: Cluster, reading: Reading): boolean;
   remedy(config: CephSettings, reading: Reading): string;
 }
@@ -17,13 +17,13 @@ const prefixed = (...names: string[]): readonly string[] => names.map((name) => 
  * MicroCeph has none.
  */
 function perfCounterRemedy({ exporters }: CephSettings, reading: Reading): string {
-  const silent = [...reading.exporters].flatMap(([url, failure]) => (failure ? [new URL(url).host] : []));
-  if (silent.length > 0) return `start the ceph-exporter that does not answer: ${silent.join(', ')}`;
-  const missing = exporters.length > 0 ? 'the other ceph-exporters' : 'every ceph-exporter';
-  return `ceph config set mgr mgr/prometheus/exclude_perf_counters false (or list ${missing} under exporters:)`;
+  const unreachable = [...reading.exporters].flatMap(([url, failure]) => (failure ? [new URL(url).host] : []));
+  if (unreachable.length > 0) return `start the ceph-exporter that does not answer: ${unreachable.join(', ')}`;
+  const unlisted = exporters.length > 0 ? 'the other ceph-exporters' : 'every ceph-exporter';
+  return `ceph config set mgr mgr/prometheus/exclude_perf_counters false (or list ${unlisted} under exporters:)`;
 }
 
-const subjects: readonly Subject[] = [
+const optionalData: readonly OptionalData[] = [
   {
     subject: 'osd_usage',
     what: 'how full each OSD is, and how many placement groups it has',
@@ -64,7 +64,7 @@ const subjects: readonly Subject[] = [
     what: 'data that only the monitors have: details and mutes of health checks, placement of pools and whether they survive the loss of a host, clock offsets, crashes, device wear, versions',
     metrics: [
       ...prefixed('manager_differences', 'mon_leader', 'quorum_age_seconds', 'mon_clock_offset_seconds'),
-      // Excludes the placement groups, because managers report them as well, and the alert uses both.
+      // Omits the placement group metrics, because their alert also works with the managers' metrics.
       ...prefixed('health_check_count', 'mds_state', 'filesystem_ranks_wanted', 'crashes_new'),
       ...prefixed('device_wear_ratio', 'daemons', 'pool_copies', 'pool_min_copies', 'pool_layout_info'),
     ],
@@ -84,7 +84,7 @@ export const unreported: CephCollector = {
     const { metrics: clusterMetrics } = reading;
     // If there are no data at all, the other collectors report the failure.
     if (!clusterMetrics) return { unreported: [] };
-    const missing = subjects.filter(({ isUnreported }) => isUnreported(clusterMetrics.cluster, reading));
+    const missing = optionalData.filter(({ isUnreported }) => isUnreported(clusterMetrics.cluster, reading));
     return {
       unreported: missing.map(({ metrics, remedy, subject, what }) => ({
         subject,

@@ -1,4 +1,4 @@
-import { type Cluster, decodeCluster, isDecoded } from '../../../protocols/ceph/manager/cluster.ts';
+import { type Cluster, decodeCluster, isDecodedFamily } from '../../../protocols/ceph/manager/cluster.ts';
 import { parseSamples, type Samples } from '../../../protocols/ceph/manager/samples.ts';
 import { wantedSections } from '../../../protocols/ceph/manager/sections.ts';
 import { healthFamilies } from '../native-families.ts';
@@ -8,14 +8,14 @@ import { nativeOsds } from './native-osds.ts';
 import { nativePools } from './native-pools.ts';
 import type { MonitorData } from './reader.ts';
 
-/** Metrics of the active manager and, since Reef, of the ceph-exporter on each host. */
+/** Metrics of the active manager and, since Reef, of each host's ceph-exporter. `bodies` are the HTTP responses. */
 export interface ManagerMetrics {
   readonly bodies: readonly Buffer[];
   readonly samples: Samples;
   readonly cluster: Cluster;
 }
 
-/** Metrics of managers, exporters and monitors. The monitors' data replace the `replacedFamilies` of a body. */
+/** Metrics of managers, exporters and monitors. Data from the monitors replace the `replacedFamilies` of a body. */
 export interface ClusterMetrics {
   readonly bodies: readonly { readonly bytes: Buffer; readonly replacedFamilies: ReadonlySet<string> }[];
   readonly cluster: Cluster;
@@ -44,7 +44,7 @@ export async function combineMetrics(
       samples.length > 0 && (areMonitorsPreferred(name, monitorData) || !isFresh || !managerFamilies.has(name)),
   );
   const bytes = renderNativeText(families);
-  const samples = await parseSamples(bytes, isDecoded);
+  const samples = await parseSamples(bytes, isDecodedFamily);
   const replacedFamilies = new Set([...families.map(({ name }) => name), ...(isFresh ? [] : healthFamilies)]);
   const remainingSamples = [...managerSamples].filter(([family]) => !replacedFamilies.has(family));
   const metrics: ClusterMetrics = {
@@ -59,7 +59,7 @@ const toClusterMetrics = ({ bodies, cluster }: ManagerMetrics): ClusterMetrics =
   cluster,
 });
 
-/** Names of all families, including unparsed ones. */
+/** Names of all metric families in the responses, including families that rackwatch does not parse. */
 function listFamilies(bodies: readonly Buffer[]): ReadonlySet<string> {
   const names = new Set<string>();
   const addName = (name: string) => {
@@ -71,8 +71,8 @@ function listFamilies(bodies: readonly Buffer[]): ReadonlySet<string> {
 }
 
 /**
- * Whether monitors have better data of a family than managers. A manager is up to 15 s late, or permanently outdated if
- * it has lost the monitors, and reports the old host of a moved disk until the next failover.
+ * Whether monitors have better data for a family than managers. A manager lags by up to 15 s, or indefinitely if it is
+ * disconnected from the monitors. It also reports the old host of a moved disk until the next failover.
  */
 const areMonitorsPreferred = (family: string, { answers }: MonitorData): boolean =>
   (family === 'ceph_osd_metadata' && answers.osdMetadata !== undefined && answers.crushMap !== undefined) ||
@@ -81,24 +81,24 @@ const areMonitorsPreferred = (family: string, { answers }: MonitorData): boolean
   Object.values(comparedFamilies).includes(family);
 
 /**
- * Managers also report a rank for an MDS in replay or standby-replay; here only an active MDS has one. Omits dead MDS,
- * which keep their rank if there is no standby, and file systems that are stopped (`ceph fs set NAME down true`).
+ * Keeps the rank only for an active MDS; managers also report one in replay and standby-replay. Omits a dead MDS, which
+ * keeps its rank if there is no standby. Also omits stopped file systems (`ceph fs set NAME down true`).
  */
 function correctMdsRanks(cluster: Cluster, { answers: { filesystems, mdsMetadata } }: MonitorData): Cluster {
   if (!filesystems) return cluster;
   const hosts = new Map(cluster.daemons.mdss.map(({ id, host }) => [id, host]));
-  const alive = filesystems.mdss.filter(({ state }) => state !== 'laggy');
-  const mdss = alive.map(({ name, fileSystem, rank, state }) => ({
+  const liveMdss = filesystems.mdss.filter(({ state }) => state !== 'laggy');
+  const mdss = liveMdss.map(({ name, fileSystem, rank, state }) => ({
     id: name,
     host: mdsMetadata?.get(name)?.host ?? hosts.get(name),
     filesystem: fileSystem,
     rank: state === 'active' ? rank : undefined,
   }));
-  const running = filesystems.fileSystems.filter(({ ranks }) => ranks > 0).map(({ name }) => name);
-  return { ...cluster, daemons: { ...cluster.daemons, mdss, filesystems: running } };
+  const runningNames = filesystems.fileSystems.filter(({ ranks }) => ranks > 0).map(({ name }) => name);
+  return { ...cluster, daemons: { ...cluster.daemons, mdss, filesystems: runningNames } };
 }
 
-/** Families that both managers and monitors report, by the label `subject` of the differences metric. */
+/** Families that both managers and monitors report, by label `subject` of `rackwatch_ceph_manager_differences`. */
 const comparedFamilies: Readonly<Record<string, string>> = {
   health: 'ceph_health_status',
   quorum: 'ceph_mon_quorum_status',
@@ -110,12 +110,12 @@ const comparedFamilies: Readonly<Record<string, string>> = {
 function countDifferences(managerSamples: Samples, monitorSamples: Samples): ReadonlyMap<string, number> {
   return new Map(
     Object.entries(comparedFamilies).flatMap(([subject, family]) => {
-      const [reported, expected] = [managerSamples.get(family), monitorSamples.get(family)];
-      if (!reported || !expected) return [];
-      const values = new Map(expected.map(({ labels, value }) => [labels['ceph_daemon'], value]));
-      const different = reported.filter(({ labels, value }) => values.get(labels['ceph_daemon']) !== value).length;
-      const missing = expected.length - reported.filter(({ labels }) => values.has(labels['ceph_daemon'])).length;
-      return [[subject, different + Math.max(0, missing)] as const];
+      const [fromManager, fromMonitors] = [managerSamples.get(family), monitorSamples.get(family)];
+      if (!fromManager || !fromMonitors) return [];
+      const values = new Map(fromMonitors.map(({ labels, value }) => [labels['ceph_daemon'], value]));
+      const mismatches = fromManager.filter(({ labels, value }) => values.get(labels['ceph_daemon']) !== value).length;
+      const inBoth = fromManager.filter(({ labels }) => values.has(labels['ceph_daemon'])).length;
+      return [[subject, mismatches + Math.max(0, fromMonitors.length - inBoth)] as const];
     }),
   );
 }

@@ -7,13 +7,13 @@ export interface InactivePgs {
   readonly byPool: ReadonlyMap<string, number>;
 }
 
-/** Also works while an outage blocks the managers. Undefined if the monitors were not read or did not answer. */
+/** Does not depend on the managers, which can hang in an outage. Returns undefined without data from the monitors. */
 export function inactivePgsOf(monitorData: MonitorData | undefined): InactivePgs | undefined {
   const { health, osdMap, status } = monitorData?.answers ?? {};
   if (status?.total === undefined) return undefined;
-  const inactive = status.total - (status.byState.get('active') ?? 0);
-  // A placement group without any running OSD keeps its last state and is stale.
-  const total = Math.max(inactive, status.byState.get('stale') ?? 0);
+  const inactiveCount = status.total - (status.byState.get('active') ?? 0);
+  // A placement group without any running OSD keeps its last state, such as `active`, and is marked `stale`.
+  const total = Math.max(inactiveCount, status.byState.get('stale') ?? 0);
   const poolNames = new Map(osdMap?.pools.map(({ id, name }) => [String(id), name]));
   const { details = [] } = health?.checks.find(({ name }) => name === 'PG_AVAILABILITY') ?? {};
   const listedPgs = new Set(details.flatMap((detail) => /^pg (\d+\.[0-9a-f]+) /.exec(detail)?.[1] ?? []));

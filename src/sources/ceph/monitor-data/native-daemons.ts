@@ -2,22 +2,22 @@ import { textAt } from '../../../protocols/ceph-monitor/answers/json.ts';
 import { type NativeFamily, nativeFamily } from './native-family.ts';
 import type { MonitorData } from './reader.ts';
 
-const levels = { ok: 0, warn: 1, error: 2 } as const;
+const statusCodes = { ok: 0, warn: 1, error: 2 } as const;
 const severities = { warn: 'HEALTH_WARN', error: 'HEALTH_ERR' } as const;
 
-/** Health, quorum, monitors, managers and metadata servers. */
+/** Builds the metric families for health, quorum, monitors, managers and metadata servers from the monitors' data. */
 export function* nativeDaemons({ answers }: MonitorData): Generator<NativeFamily> {
   const { health, quorum, monMetadata } = answers;
   if (health?.status) {
-    yield nativeFamily('ceph_health_status', 'untyped', 'Cluster health status', [[{}, levels[health.status]]]);
+    yield nativeFamily('ceph_health_status', 'untyped', 'Cluster health status', [[{}, statusCodes[health.status]]]);
     const checks = health.checks.map(({ name, level }) => [{ name, severity: severities[level] }, 1] as const);
     yield nativeFamily('ceph_health_detail', 'gauge', 'healthcheck status by type (0=inactive, 1=active)', checks);
   }
   if (quorum) {
-    const members = quorum.mons.map(
+    const quorumSamples = quorum.mons.map(
       ({ name }) => [{ ceph_daemon: `mon.${name}` }, quorum.members.includes(name) ? 1 : 0] as const,
     );
-    yield nativeFamily('ceph_mon_quorum_status', 'gauge', 'Monitors in quorum', members);
+    yield nativeFamily('ceph_mon_quorum_status', 'gauge', 'Monitors in quorum', quorumSamples);
     const metadata = quorum.mons.map(({ name, address = '' }, rank) => {
       const { host = '', version = '' } = monMetadata?.get(name) ?? {};
       const labels = { ceph_daemon: `mon.${name}`, hostname: host, public_addr: address, rank: String(rank) };
@@ -25,11 +25,11 @@ export function* nativeDaemons({ answers }: MonitorData): Generator<NativeFamily
     });
     yield nativeFamily('ceph_mon_metadata', 'untyped', 'MON Metadata', metadata);
   }
-  yield* managers(answers);
-  yield* metadataServers(answers);
+  yield* managerFamilies(answers);
+  yield* mdsFamilies(answers);
 }
 
-function* managers({ managers: state, mgrMetadata }: MonitorData['answers']): Generator<NativeFamily> {
+function* managerFamilies({ managers: state, mgrMetadata }: MonitorData['answers']): Generator<NativeFamily> {
   if (!state || !mgrMetadata) return;
   const daemons = [...mgrMetadata.values()];
   const metadata = daemons.map(
@@ -37,15 +37,15 @@ function* managers({ managers: state, mgrMetadata }: MonitorData['answers']): Ge
       [{ ceph_daemon: `mgr.${id}`, hostname: host, ceph_version: version }, 1] as const,
   );
   yield nativeFamily('ceph_mgr_metadata', 'gauge', 'MGR metadata', metadata);
-  const active = daemons.map(
+  const statusSamples = daemons.map(
     ({ id }) => [{ ceph_daemon: `mgr.${id}` }, state.isAvailable && id === state.active ? 1 : 0] as const,
   );
-  yield nativeFamily('ceph_mgr_status', 'gauge', 'MGR status (0=standby, 1=active)', active);
+  yield nativeFamily('ceph_mgr_status', 'gauge', 'MGR status (0=standby, 1=active)', statusSamples);
 }
 
-function* metadataServers({ filesystems, mdsMetadata }: MonitorData['answers']): Generator<NativeFamily> {
-  if (!filesystems) return;
-  const { fileSystems, mdss } = filesystems;
+function* mdsFamilies({ filesystems: fsMap, mdsMetadata }: MonitorData['answers']): Generator<NativeFamily> {
+  if (!fsMap) return;
+  const { fileSystems, mdss } = fsMap;
   const fsMetadata = fileSystems.map(({ id, name, dataPools, metadataPool }) => {
     const pools = { data_pools: dataPools.join(','), metadata_pool: String(metadataPool ?? '') };
     return [{ ...pools, fs_id: String(id), name }, 1] as const;

@@ -3,7 +3,7 @@ import { renderSeries, renderValue } from '../../../engine/text/family-text.ts';
 
 type Labels = Readonly<Record<string, string>>;
 
-/** A family in the format of the manager's Prometheus module, created from the monitors' data. */
+/** A metric family in Ceph's native format (that of the manager's Prometheus module), built from the monitors' data. */
 export interface NativeFamily {
   readonly name: string;
   readonly type: MetricType;

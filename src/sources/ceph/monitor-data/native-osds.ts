@@ -17,7 +17,7 @@ export function* nativeOsds({ answers }: MonitorData): Generator<NativeFamily> {
   yield family('up', 'OSD status up', ({ up }) => (up ? 1 : 0));
   yield family('in', 'OSD status in', (osd) => (osd.in ? 1 : 0));
   yield family('weight', 'OSD status weight', ({ weight }) => weight);
-  yield metadata(answers);
+  yield metadataFamily(answers);
   for (const flag of flags) {
     const isSet = osdMap.flags.includes(flag) ? 1 : 0;
     yield nativeFamily(`ceph_osd_flag_${flag.replace('-', '_')}`, 'untyped', `OSD Flag ${flag}`, [[{}, isSet]]);
@@ -29,7 +29,7 @@ export function* nativeOsds({ answers }: MonitorData): Generator<NativeFamily> {
   yield family('apply_latency_ms', 'OSD stat apply_latency_ms', ({ id }) => osdLatency?.get(id)?.applyMs);
 }
 
-function metadata({ osdMap, osdMetadata, crushMap }: MonitorData['answers']): NativeFamily {
+function metadataFamily({ osdMap, osdMetadata, crushMap }: MonitorData['answers']): NativeFamily {
   const samples = (osdMap?.osds ?? []).map(({ id }) => {
     const { host = '', version = '', labels = {} } = osdMetadata?.get(String(id)) ?? {};
     const osdLabels = {

@@ -3,14 +3,14 @@ import type { OsdMapPool } from '../../../protocols/ceph-monitor/answers/osd-map
 import { type NativeFamily, nativeFamily } from './native-family.ts';
 import type { MonitorData } from './reader.ts';
 
-/** Values of `df` that managers expose with the same name. */
+/** Pool statistics of `ceph df` that managers expose as `ceph_pool_NAME`. */
 const dfStatNames = [
   ...['max_avail', 'avail_raw', 'stored', 'stored_raw', 'objects', 'dirty', 'bytes_used', 'percent_used'],
   ...['rd', 'rd_bytes', 'wr', 'wr_bytes', 'compress_bytes_used', 'compress_under_bytes'],
 ];
 const counterNames = new Set(['rd', 'rd_bytes', 'wr', 'wr_bytes']);
 
-/** Pools and total capacity. Placement group states are missing, because `status` does not list them by pool. */
+/** Builds the pool and capacity metrics. Omits placement group states, because `ceph status` has none by pool. */
 export function* nativePools(monitorData: MonitorData, hasCurrentUsage: boolean): Generator<NativeFamily> {
   const { osdMap } = monitorData.answers;
   if (osdMap) yield* poolSettings(osdMap.pools);
@@ -34,12 +34,12 @@ function* poolSettings(pools: readonly OsdMapPool[]): Generator<NativeFamily> {
 }
 
 function* poolUsage({ capacity, poolActivity, status }: MonitorData['answers']): Generator<NativeFamily> {
-  const single = (name: string, help: string, value: number | undefined) =>
+  const clusterGauge = (name: string, help: string, value: number | undefined) =>
     nativeFamily(name, 'gauge', help, [[{}, value]]);
   if (capacity) {
-    yield single('ceph_cluster_total_bytes', 'DF total_bytes', capacity.sizeBytes);
-    yield single('ceph_cluster_total_used_bytes', 'DF total_used_bytes', capacity.usedDataBytes);
-    yield single('ceph_cluster_total_used_raw_bytes', 'DF total_used_raw_bytes', capacity.usedBytes);
+    yield clusterGauge('ceph_cluster_total_bytes', 'DF total_bytes', capacity.sizeBytes);
+    yield clusterGauge('ceph_cluster_total_used_bytes', 'DF total_used_bytes', capacity.usedDataBytes);
+    yield clusterGauge('ceph_cluster_total_used_raw_bytes', 'DF total_used_raw_bytes', capacity.usedBytes);
     for (const [name, key] of [['total_bytes', 'sizeBytes'] as const, ['total_used_raw_bytes', 'usedBytes'] as const]) {
       const samples = capacity.classes.map((usage) => [{ device_class: usage.name }, usage[key]] as const);
       yield nativeFamily(`ceph_cluster_by_class_${name}`, 'gauge', `DF ${name}`, samples);
@@ -57,7 +57,7 @@ function* poolUsage({ capacity, poolActivity, status }: MonitorData['answers']):
     yield nativeFamily(`ceph_pool_${name}`, 'gauge', `OSD pool stats: ${name}`, samples);
   }
   if (!status) return;
-  yield single('ceph_num_objects_degraded', 'Number of degraded objects', status.degradedObjects);
-  yield single('ceph_num_objects_misplaced', 'Number of misplaced objects', status.misplacedObjects);
-  yield single('ceph_num_objects_unfound', 'Number of unfound objects', status.unfoundObjects);
+  yield clusterGauge('ceph_num_objects_degraded', 'Number of degraded objects', status.degradedObjects);
+  yield clusterGauge('ceph_num_objects_misplaced', 'Number of misplaced objects', status.misplacedObjects);
+  yield clusterGauge('ceph_num_objects_unfound', 'Number of unfound objects', status.unfoundObjects);
 }

@@ -21,12 +21,12 @@ export interface MonitorData {
 const MAX_ANSWER_BYTES = 64 * 1024 * 1024;
 /** Monitors close connections that are idle for five minutes. */
 const KEEPALIVE_MS = 10_000;
-const SILENCE_MS = 30_000;
+const IDLE_TIMEOUT_MS = 30_000;
 /** If a login takes longer than this, the next monitor is tried in parallel. */
 const HEDGE_MS = 500;
 /** Cache time for the responses of commands that are marked `stable`. */
-const STABLE_MS = 60_000;
-/** Shares of the cycle's timeout for a command, so that a hanging manager does not delay the cycle. */
+const STABLE_CACHE_MS = 60_000;
+/** Command timeouts as fractions of the cycle's timeout, so that a hanging manager does not delay the cycle. */
 const MONITOR_TIMEOUT_SHARE = 0.6;
 const MANAGER_TIMEOUT_SHARE = 0.4;
 
@@ -42,11 +42,11 @@ export function openMonitorReader(
     endpoints: [...new Map(addresses.map((address) => [formatAddress(address), address])).values()],
     credentials: () => ({ entity: user, key: readKeyring(readKeyringFile(keyring), user) }),
     modes,
-    loginMs: timeout,
+    loginTimeoutMs: timeout,
     hedgeMs: HEDGE_MS,
     maxFrameBytes: MAX_ANSWER_BYTES,
     keepaliveMs: KEEPALIVE_MS,
-    silenceMs: SILENCE_MS,
+    silenceMs: IDLE_TIMEOUT_MS,
     now,
   });
   return new MonitorReader(client, timeout, now);
@@ -76,8 +76,8 @@ export class MonitorReader {
 
   /** Never rejects: errors are part of the result. */
   async read(signal: AbortSignal): Promise<MonitorData> {
-    const limit = (share: number) => withTimeout(signal, Math.floor(this.#timeoutMs * share));
-    const [monitorSignal, managerSignal] = [limit(MONITOR_TIMEOUT_SHARE), limit(MANAGER_TIMEOUT_SHARE)];
+    const signalFor = (share: number) => withTimeout(signal, Math.floor(this.#timeoutMs * share));
+    const [monitorSignal, managerSignal] = [signalFor(MONITOR_TIMEOUT_SHARE), signalFor(MANAGER_TIMEOUT_SHARE)];
     const answers: Record<string, unknown> = {};
     const failures = new Map<ReadCommandName, unknown>();
     await Promise.all(
@@ -100,8 +100,8 @@ export class MonitorReader {
   }
 
   async #run(name: ReadCommandName, signal: AbortSignal): Promise<unknown> {
-    const stable = this.#stableAnswers.get(name);
-    if (stable && this.#now() - stable.atMs < STABLE_MS) return stable.answer;
+    const cached = this.#stableAnswers.get(name);
+    if (cached && this.#now() - cached.atMs < STABLE_CACHE_MS) return cached.answer;
     const answer = decode(name, await this.#client.run(name, signal));
     if ('stable' in readCommands[name]) this.#stableAnswers.set(name, { atMs: this.#now(), answer });
     return answer;

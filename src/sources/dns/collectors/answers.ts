@@ -6,7 +6,7 @@ import type { DnsFacts } from '../facts.ts';
 import { type DnsClient, isCorrect, type Reply } from '../server.ts';
 
 const serverLabels = ['project', 'name', 'member', 'role'] as const;
-/** A response is for a zone or for a domain name; the other label is absent. */
+/** A query is for a zone or a domain name, so only one of the labels `zone` and `domain` is set. */
 const subjectLabels = [...serverLabels, 'zone', 'domain'] as const;
 
 const serverGauge = (name: string, help: string) => gauge(name, { help, labels: serverLabels });
@@ -47,18 +47,19 @@ export const answers: Collector<DnsClient, DnsFacts> = {
   async collect({ client, clock, emit, signal }) {
     const { address, group, member, name, project, role } = client.server;
     if (address === '') throw new SourceError('not_found', `LXD reports no address for ${name}`);
-    const [replies, abilities, delegations] = await Promise.all([
+    const [replies, capabilities, delegations] = await Promise.all([
       client.queryAll(signal),
-      client.testAbilities(signal, clock.now()),
+      client.testCapabilities(signal, clock.now()),
       client.readDelegations(signal, clock.now()),
     ]);
-    const answers = replies.flatMap(({ answer }) => answer ?? []);
-    const nsid = answers.find((answer) => answer.nsid !== undefined)?.nsid;
+    const responses = replies.flatMap(({ answer }) => answer ?? []);
+    const isUp = responses.length > 0;
+    const nsid = responses.find((answer) => answer.nsid !== undefined)?.nsid;
     const labels = { project, name, member, role };
-    emit(up, labels, answers.length > 0 ? 1 : 0);
-    emitKnown(emit, tcp, labels, abilities.answersTcp);
-    emitKnown(emit, recursion, labels, abilities.resolvesUncached);
-    if (answers.length > 0) emit(serverInfo, { ...labels, address, nsid: nsid ?? '' }, 1);
+    emit(up, labels, isUp ? 1 : 0);
+    emitKnown(emit, tcp, labels, capabilities.answersTcp);
+    emitKnown(emit, recursion, labels, capabilities.resolvesUncached);
+    if (isUp) emit(serverInfo, { ...labels, address, nsid: nsid ?? '' }, 1);
     for (const reply of replies) emitReply(reply, labels, emit);
     const serials = replies.flatMap(({ answer, domain }) =>
       answer?.serial === undefined
@@ -66,17 +67,17 @@ export const answers: Collector<DnsClient, DnsFacts> = {
         : [[domain, { ...client.recordSerial(domain, answer.serial, clock.now()), primary: answer.primary }] as const],
     );
     return {
-      server: { ...labels, group, ...abilities, answers: answers.length > 0, ...(nsid === undefined ? {} : { nsid }) },
+      server: { ...labels, group, ...capabilities, hasAnswered: isUp, ...(nsid === undefined ? {} : { nsid }) },
       serials: new Map(serials),
       signatures: new Map(
         replies.flatMap(({ answer, domain }) => {
           const signatures = [answer?.signature, delegations.get(domain)?.signature];
-          const first = findFirstToExpire(signatures.filter((signature) => signature !== undefined));
-          return first ? [[domain, first] as const] : [];
+          const firstToExpire = findFirstToExpire(signatures.filter((signature) => signature !== undefined));
+          return firstToExpire ? [[domain, firstToExpire] as const] : [];
         }),
       ),
       delegations: new Map([...delegations].map(([zone, { records }]) => [zone, records])),
-      correct: new Map(replies.map((reply) => [reply.domain, isCorrect(reply)])),
+      isCorrectByDomain: new Map(replies.map((reply) => [reply.domain, isCorrect(reply)])),
     };
   },
 };

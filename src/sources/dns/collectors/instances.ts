@@ -17,6 +17,9 @@ export const instances: Collector<DnsDiscovery, DnsFacts> = {
     const groups = await client.find(signal);
     for (const role of new Set(groups.map((group) => group.role)))
       emit(instanceCount, { role }, client.specs.filter((spec) => spec.client.server.role === role).length);
-    return { found: new Map(groups.map(({ count, group }) => [group, count])), unmatchedRules: client.unmatchedRules };
+    return {
+      instanceCounts: new Map(groups.map(({ count, group }) => [group, count])),
+      unmatchedRules: client.unmatchedRules,
+    };
   },
 };

@@ -10,7 +10,7 @@ const labelNames = ['router', 'local', 'peer', 'vrf', 'interface', 'multihop', '
 
 const sessionGauge = (name: string, help: string) => gauge(name, { help, labels: labelNames });
 
-const count = frrExporterGauge('frr_bfd_peer_count', ['router'], 'Number of BFD sessions in any state.');
+const sessionCount = frrExporterGauge('frr_bfd_peer_count', ['router'], 'Number of BFD sessions in any state.');
 /** Keyed by the property of `BfdSession` that has the value. */
 const sessionMetrics = {
   up: sessionGauge('frr_bfd_peer_state', '1 if the BFD session is up, 0 if not.'),
@@ -40,7 +40,7 @@ export const bfd: FrrCollector = {
   name: 'bfd',
   provesReachable: false,
   help: 'BFD sessions, and their counters once a minute. Reading them requires the vty command `enable`.',
-  metrics: [count, ...Object.values(sessionMetrics), ...Object.values(sessionCounters), packets],
+  metrics: [sessionCount, ...Object.values(sessionMetrics), ...Object.values(sessionCounters), packets],
   async collect({ client, signal, emit, reportItemError }) {
     const { router } = client;
     const peers = await router.readJsonIfRunning(showBfdPeers, signal);
@@ -57,7 +57,7 @@ export const bfd: FrrCollector = {
       .catch((error: unknown) => void reportItemError('counters of the sessions', error));
     const { sessions, unread } = parseBfdSessions(peers, counters);
     for (const { item, error } of unread) reportItemError(item, error);
-    emit(count, { router: client.name }, sessions.length + unread.length);
+    emit(sessionCount, { router: client.name }, sessions.length + unread.length);
     for (const session of sessions) {
       const { local, multihop, name: bfd_name, peer, vrf } = session;
       const addresses = { local, peer, vrf, interface: session.interface };
@@ -68,7 +68,7 @@ export const bfd: FrrCollector = {
       emitKnown(emit, packets, { ...labels, direction: 'received' }, session.counters.packetsReceived);
       emitKnown(emit, packets, { ...labels, direction: 'sent' }, session.counters.packetsSent);
     }
-    // With an incomplete list, the unread sessions would count as missing.
+    // Returns no facts if a session is unreadable, because it would be reported as missing.
     return unread.length === 0 ? { bfdSessions: sessions } : undefined;
   },
 };

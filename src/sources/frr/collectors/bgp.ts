@@ -1,4 +1,4 @@
-import { yieldNow } from '../../../engine/event-loop.ts';
+import { yieldIfNeeded } from '../../../engine/event-loop.ts';
 import { listAt } from '../../../engine/list-at.ts';
 import { counter, type Emit, emitKnown, emitState, emitValues, gauge } from '../../../engine/metric.ts';
 import type { FrrFacts } from '../facts.ts';
@@ -32,7 +32,7 @@ const startTime = gauge('frr_bgp_start_time_seconds', {
   help: 'Start time of bgpd according to the clock of the router, in seconds since the epoch.',
 });
 
-const state = familyGauge(
+const familyState = familyGauge(
   'frr_bgp_peer_state',
   'State of the address family: 1 if established and negotiated, 2 if administratively shut down, otherwise 0.',
 );
@@ -100,13 +100,13 @@ const queueDepth = gauge('frr_bgp_peer_queue_depth', {
 });
 
 /** Number of peers after which the collector yields to the event loop. */
-const PEERS_AT_ONCE = 100;
+const PEERS_PER_BATCH = 100;
 
 export const bgp: FrrCollector = {
   name: 'bgp',
   help: 'BGP instances, sessions and prefixes of all address families and VRFs.',
   metrics: [
-    ...[...Object.values(instanceMetrics), startTime, state, policyMissing, negotiated],
+    ...[...Object.values(instanceMetrics), startTime, familyState, policyMissing, negotiated],
     ...[...Object.values(messageCounters), ...Object.values(establishedMetrics)],
     ...[sessionState, ...Object.values(sessionMetrics), establishedAt, queueDepth],
   ],
@@ -116,7 +116,7 @@ export const bgp: FrrCollector = {
     const view = await client.bgp.readView(signal);
     const neighbors = config.collectors.neighbors === false ? undefined : await client.bgp.readNeighbors(signal);
     for (const { item, error } of view.unread) reportItemError(item, error);
-    if (view.startFailure) reportItemError('start of bgpd', view.startFailure);
+    if (view.startTimeError) reportItemError('start of bgpd', view.startTimeError);
     emitKnown(emit, startTime, { router: client.name }, view.startedAt);
     for (const { family, instances } of view.families) {
       const { afi, safi } = family;
@@ -125,19 +125,19 @@ export const bgp: FrrCollector = {
         emitValues(emit, instanceMetrics, labels, instance);
       }
     }
-    const peers = listPeerFamilies(view, neighbors, config.roles, client.exchangedFamilies);
-    for (const [index, entry] of peers.entries()) {
-      if (index % PEERS_AT_ONCE === 0) await yieldNow();
+    const peerFamilies = listPeerFamilies(view, neighbors, config.roles, client.exchangedFamilies);
+    for (const [index, entry] of peerFamilies.entries()) {
+      if (index % PEERS_PER_BATCH === 0) await yieldIfNeeded();
       emitPeer(emit, client.name, entry, clock.now());
       if (entry.peer.dynamic && entry.role !== 'transit') client.dynamicPeers.add(entry.id);
     }
-    await yieldNow();
+    await yieldIfNeeded();
     return {
       bgpInstances: listInstances(view),
-      peers: toPeerFacts(peers),
+      peers: toPeerFacts(peerFamilies),
       peersComplete: view.unread.length === 0,
       // False until all peers' details are read. If they are disabled or unreadable, the summary determines the role.
-      rolesComplete: peers.every(
+      rolesComplete: peerFamilies.every(
         ({ instance, neighbor, peer }) => !neighbors || neighbor || neighbors.isUnreadable(instance.vrf, peer),
       ),
       exchangedFamilies: client.exchangedFamilies,
@@ -154,17 +154,17 @@ function listInstances({ families }: BgpView): FrrFacts['bgpInstances'] {
 }
 
 function emitPeer(emit: Emit, router: string, entry: PeerFamily, nowMs: number): void {
-  const { isExpected, isFirst, isNegotiated, isUp, peer } = entry;
+  const { isExpected, isFirstFamily, isNegotiated, isUp, peer } = entry;
   const labels = createPeerLabels(router, entry);
-  if (isExpected) emit(state, labels, peer.adminDown ? 2 : Number(isUp));
+  if (isExpected) emit(familyState, labels, peer.adminDown ? 2 : Number(isUp));
   emitKnown(emit, negotiated, labels, isNegotiated);
   emitValues(emit, messageCounters, labels, peer);
   if (peer.state === 'Established') {
     emitValues(emit, establishedMetrics, labels, peer);
     emit(policyMissing, labels, entry.lacksRoutesAndPolicy ? 1 : 0);
   }
-  // A session is in the summary of each of its families, but emitted once.
-  if (!isFirst) return;
+  // A session appears once for each address family. Its own metrics are only emitted for the first one.
+  if (!isFirstFamily) return;
   emitState(emit, sessionState, labels, 'state', sessionStates, peer.state);
   emitValues(emit, sessionMetrics, labels, peer);
   emitKnown(emit, queueDepth, { ...labels, direction: 'received' }, peer.queueIn);

@@ -1,16 +1,16 @@
 import { emitKnown, gauge, info } from '../../../engine/metric.ts';
 import type { FrrCollector } from '../router/client.ts';
 
-const version = info('frr_info', { labels: ['router', 'version'], help: 'Version of FRR.' });
-const status = gauge('frr_status_up', {
+const versionInfo = info('frr_info', { labels: ['router', 'version'], help: 'Version of FRR.' });
+const zebraUp = gauge('frr_status_up', {
   labels: ['router', 'version', 'os'],
   help: '1 if zebra answers.',
 });
-const up = gauge('frr_daemon_up', {
+const daemonUp = gauge('frr_daemon_up', {
   labels: ['router', 'daemon'],
   help: '1 if the daemon runs and responds to watchfrr, 0 if not.',
 });
-const reading = gauge('frr_configuration_reading', {
+const readingConfig = gauge('frr_configuration_reading', {
   labels: ['router'],
   help: '1 while a daemon reads its configuration, according to watchfrr.',
 });
@@ -18,21 +18,21 @@ const reading = gauge('frr_configuration_reading', {
 export const daemons: FrrCollector = {
   name: 'daemons',
   help: 'Version, and state of the daemons according to watchfrr.',
-  metrics: [version, status, up, reading],
+  metrics: [versionInfo, zebraUp, daemonUp, readingConfig],
   async collect({ client, signal, emit }) {
     const { name: router } = client;
     const watchdog = await client.router.readWatchdog(signal);
-    for (const daemon of watchdog?.daemons ?? []) emit(up, { router, daemon: daemon.name }, daemon.up ? 1 : 0);
-    emitKnown(emit, reading, { router }, watchdog?.readingConfiguration);
+    for (const daemon of watchdog?.daemons ?? []) emit(daemonUp, { router, daemon: daemon.name }, daemon.up ? 1 : 0);
+    emitKnown(emit, readingConfig, { router }, watchdog?.readingConfiguration);
     const zebra = await client.router.checkDaemon('zebra', signal).catch((error: unknown) => {
       // If zebra is down, the collector still exposes the data of watchfrr.
       if (!watchdog) throw error;
     });
-    const { name, os } = zebra ?? (await client.router.readBuild('watchfrr', signal));
-    emit(version, { router, version: name }, 1);
+    const { name: version, os } = zebra ?? (await client.router.readBuild('watchfrr', signal));
+    emit(versionInfo, { router, version }, 1);
     // With vtysh, a response to `show version` does not prove that zebra works.
-    const isDown = watchdog?.daemons.some((daemon) => daemon.name === 'zebra' && !daemon.up) ?? false;
-    if (zebra && !isDown) emit(status, { router, version: name, os }, 1);
-    return { version: name, ...(watchdog ? { daemons: watchdog.daemons } : {}) };
+    const isZebraDown = watchdog?.daemons.some((daemon) => daemon.name === 'zebra' && !daemon.up) ?? false;
+    if (zebra && !isZebraDown) emit(zebraUp, { router, version, os }, 1);
+    return { version, ...(watchdog ? { daemons: watchdog.daemons } : {}) };
   },
 };

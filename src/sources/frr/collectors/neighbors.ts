@@ -1,5 +1,5 @@
 import { codeOf } from '../../../engine/errors.ts';
-import { yieldNow } from '../../../engine/event-loop.ts';
+import { yieldIfNeeded } from '../../../engine/event-loop.ts';
 import { counter, type Emit, emitKnown, emitValues, gauge, info } from '../../../engine/metric.ts';
 import type { FrrConfig } from '../config.ts';
 import type { BgpNeighbor } from '../router/bgp-neighbor.ts';
@@ -57,24 +57,24 @@ const sessionMetrics = {
   ),
 } as const;
 
-const age = gauge('frr_bgp_peer_details_age_seconds', {
+const detailsAge = gauge('frr_bgp_peer_details_age_seconds', {
   labels: ['router'],
   help: 'Age of the oldest peer details that rackwatch exposes for the router.',
 });
-const missing = gauge('frr_bgp_peers_without_details', {
+const peersWithoutDetails = gauge('frr_bgp_peers_without_details', {
   labels: ['router'],
   help: 'Peers with unknown details: not requested yet, or unreadable.',
 });
 
 /** Number of peers after which the collector yields to the event loop. */
-const PEERS_AT_ONCE = 100;
+const PEERS_PER_BATCH = 100;
 
 export const neighbors: FrrCollector = {
   name: 'neighbors',
   help: 'Details of BGP peers: negotiated families, messages by type, limits, last notification. Each cycle reads some of the peers.',
   metrics: [
     ...[peerInfo, messages, accepted, ...Object.values(limitMetrics), rejected],
-    ...[lastNotification, ...Object.values(sessionMetrics), age, missing],
+    ...[lastNotification, ...Object.values(sessionMetrics), detailsAge, peersWithoutDetails],
   ],
   async collect({ client, config, emit, reportItemError, signal }) {
     if (!(await client.router.isEnabled('bgpd', signal))) return undefined;
@@ -82,18 +82,18 @@ export const neighbors: FrrCollector = {
     const allDetails = await client.bgp.readNeighbors(signal);
     let count = 0;
     for (const entry of eachPeer(view)) {
-      if (count++ % PEERS_AT_ONCE === 0) await yieldNow();
-      const { instance, isFirst, peer } = entry;
+      if (count++ % PEERS_PER_BATCH === 0) await yieldIfNeeded();
+      const { instance, isFirstFamily, peer } = entry;
       const labels = createPeerLabels(client.name, entry);
       const details = allDetails.find(instance.vrf, peer);
       if (details) emitDetails(emit, labels, entry, details);
-      // Also exposed if the details are unreadable: name and AS are known without them, and usually give the role.
-      if (isFirst && (details || allDetails.isUnreadable(instance.vrf, peer)))
+      // Also emitted if the details are unreadable, because name and AS are usually enough to determine the role.
+      if (isFirstFamily && (details || allDetails.isUnreadable(instance.vrf, peer)))
         emit(peerInfo, { ...labels, ...describePeer(entry, details?.neighbor, config.roles) }, 1);
     }
-    emitKnown(emit, age, { router: client.name }, allDetails.oldestAgeSeconds);
-    emit(missing, { router: client.name }, allDetails.missing);
-    // Peers whose name cannot be used safely in a command are counted but not reported: that error is permanent.
+    emitKnown(emit, detailsAge, { router: client.name }, allDetails.oldestAgeSeconds);
+    emit(peersWithoutDetails, { router: client.name }, allDetails.missing);
+    // Does not report `unsupported`, which is permanent: for example, a peer name that is unsafe in a command.
     for (const [name, error] of allDetails.failures)
       if (codeOf(error) !== 'unsupported') reportItemError(`peer ${name}`, error);
     return undefined;
@@ -114,14 +114,14 @@ const describePeer = ({ instance, peer }: PeerEntry, neighbor: BgpNeighbor | und
 function emitDetails(
   emit: Emit,
   labels: ReturnType<typeof createPeerLabels>,
-  { family, isFirst, peer }: PeerEntry,
+  { family, isFirstFamily, peer }: PeerEntry,
   { isCurrent, neighbor }: PeerDetails,
 ): void {
   const isEstablished = isCurrent && peer.state === 'Established';
-  const details = neighbor.families.get(family.key);
-  if (isEstablished && details?.negotiated) emitKnown(emit, accepted, labels, details.accepted);
-  if (details) emitValues(emit, limitMetrics, labels, details);
-  if (!isFirst) return;
+  const familyDetails = neighbor.families.get(family.key);
+  if (isEstablished && familyDetails?.negotiated) emitKnown(emit, accepted, labels, familyDetails.accepted);
+  if (familyDetails) emitValues(emit, limitMetrics, labels, familyDetails);
+  if (!isFirstFamily) return;
   if (isEstablished) emitValues(emit, sessionMetrics, labels, neighbor);
   for (const [kind, count] of neighbor.messages) {
     emitKnown(emit, messages, { ...labels, direction: 'received', kind }, count.received);

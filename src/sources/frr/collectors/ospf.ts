@@ -2,7 +2,7 @@ import { type Emit, emitKnown, gauge } from '../../../engine/metric.ts';
 import { showOspfInterfaces } from '../../../protocols/vty/commands.ts';
 import { countIn, isSet, type JsonObject, readObject, textIn } from '../../../protocols/vty/json.ts';
 import type { FrrCollector } from '../router/client.ts';
-import { readPart } from './read-part.ts';
+import { readItem } from './read-part.ts';
 
 const labelNames = ['router', 'vrf', 'iface', 'area'] as const;
 
@@ -23,22 +23,22 @@ export const ospf: FrrCollector = {
   metrics: [neighbors, adjacencies],
   async collect({ client, signal, emit, reportItemError }) {
     const vrfs = readObject(await client.router.readJsonIfRunning(showOspfInterfaces, signal), 'the VRFs');
-    const ospfAdjacent: string[] = [];
+    const ospfAdjacentInterfaces: string[] = [];
     let isComplete = true;
-    const reportPart = (part: string, error: unknown) => {
+    const reportFailure = (item: string, error: unknown) => {
       isComplete = false;
-      reportItemError(part, error);
+      reportItemError(item, error);
     };
     for (const [vrf, instance] of Object.entries(vrfs)) {
-      const interfaces = await readPart(`VRF ${vrf}`, reportPart, () => listInterfaces(instance));
+      const interfaces = await readItem(`VRF ${vrf}`, reportFailure, () => listInterfaces(instance));
       for (const [iface, value] of interfaces ?? [])
-        await readPart(`VRF ${vrf}, interface ${iface}`, reportPart, () => {
+        await readItem(`VRF ${vrf}, interface ${iface}`, reportFailure, () => {
           const details = readObject(value, 'the interface');
           emitInterface(emit, { router: client.name, vrf, iface }, details);
-          if (countIn(details, 'nbrAdjacentCount')) ospfAdjacent.push(`${vrf} ${iface}`);
+          if (countIn(details, 'nbrAdjacentCount')) ospfAdjacentInterfaces.push(`${vrf} ${iface}`);
         });
     }
-    return isComplete ? { ospfAdjacent } : undefined;
+    return isComplete ? { ospfAdjacentInterfaces } : undefined;
   },
 };
 

@@ -11,12 +11,12 @@ import type { Neighbors } from '../router/neighbor-reader.ts';
 /** A peer in one address family, with its details and state. */
 export type PeerFamily = ReturnType<typeof listPeerFamilies>[number];
 
-/** @param exchanged families that were ever negotiated, as in `findExpectedFamilies` */
+/** @param everNegotiated see `findExpectedFamilies` */
 export function listPeerFamilies(
   view: BgpView,
   neighbors: Neighbors | undefined,
   roles: FrrConfig['roles'],
-  exchanged: Set<string>,
+  everNegotiated: Set<string>,
 ) {
   const entries = Array.from(eachPeer(view), (entry) => {
     const { family, instance, peer } = entry;
@@ -31,7 +31,7 @@ export function listPeerFamilies(
       lacksRoutesAndPolicy: lacksRoutesAndPolicy(peer, family, neighbor, role),
     };
   });
-  const isExpected = findExpectedFamilies(entries, exchanged);
+  const isExpected = findExpectedFamilies(entries, everNegotiated);
   return entries.map((entry) => ({
     ...entry,
     isExpected: isExpected(entry),
@@ -40,7 +40,7 @@ export function listPeerFamilies(
   }));
 }
 
-/** Role according to the configuration, otherwise `internal` for peers in the same AS. */
+/** Returns the configured role. The default is `internal` for a peer in the same AS, and `other` for all others. */
 export function roleOf(
   { name, remoteAs }: BgpPeer,
   peerGroup: string | undefined,
@@ -57,7 +57,7 @@ export function roleOf(
 /**
  * Whether no routes are exchanged because of a missing policy. FRR reports a missing policy for each direction, and
  * some peers intentionally send or receive nothing. So this is only true for a peer that neither sends nor receives
- * routes, or for a provider that sends none.
+ * routes, or for a transit provider that sends none.
  */
 export function lacksRoutesAndPolicy(
   { lacksPolicy, prefixesReceived, prefixesSent, state }: BgpPeer,
@@ -73,26 +73,27 @@ type Negotiation = Pick<PeerEntry, 'family' | 'id' | 'peer'> & { readonly isNego
 
 /**
  * Determines the address families that peers are expected to use. A peer group often has more families than each of its
- * peers uses, and FRR activates IPv4 for every peer unless `no bgp default ipv4-unicast` is set. If a peer has a single
- * family, it is expected. If it has several, the families that were ever negotiated are expected. If none was, all are
- * expected, except IPv4 for a peer with an IPv6 address.
- * @param exchanged families that were ever negotiated, in the format of the state file:
+ * peers uses, and FRR activates IPv4 for every peer unless `no bgp default ipv4-unicast` is set. A peer must use:
+ * - its only family, if it has just one,
+ * - otherwise, its families that were ever negotiated,
+ * - if there are none, all its families, except IPv4 for a peer with an IPv6 address.
+ * @param everNegotiated families that were ever negotiated, in the format of the state file:
  * `default 192.0.2.1 ipv4/unicast`; this function adds the negotiated families of `entries`
  */
 export function findExpectedFamilies(
   entries: readonly Negotiation[],
-  exchanged: Set<string>,
+  everNegotiated: Set<string>,
 ): (entry: Negotiation) => boolean {
   const nameOf = ({ family, id }: Negotiation) => `${id} ${familyName(family)}`;
-  const families = new Map<string, string[]>();
+  const familiesByPeer = new Map<string, string[]>();
   for (const entry of entries) {
-    listAt(families, entry.id).push(nameOf(entry));
-    if (entry.isNegotiated) exchanged.add(nameOf(entry));
+    listAt(familiesByPeer, entry.id).push(nameOf(entry));
+    if (entry.isNegotiated) everNegotiated.add(nameOf(entry));
   }
   return (entry) => {
-    const names = families.get(entry.id) ?? [];
-    if (names.length < 2 || exchanged.has(nameOf(entry))) return true;
-    if (names.some((name) => exchanged.has(name))) return false;
+    const names = familiesByPeer.get(entry.id) ?? [];
+    if (names.length < 2 || everNegotiated.has(nameOf(entry))) return true;
+    if (names.some((name) => everNegotiated.has(name))) return false;
     return !isIPv6(entry.peer.name) || entry.family.key !== unicast('ipv4').key;
   };
 }

@@ -3,9 +3,9 @@ import { showPimNeighbors } from '../../../protocols/vty/commands.ts';
 import { readObject, textIn } from '../../../protocols/vty/json.ts';
 import type { FrrCollector } from '../router/client.ts';
 import { frrExporterGauge } from './labels.ts';
-import { readPart } from './read-part.ts';
+import { readItem } from './read-part.ts';
 
-const count = frrExporterGauge('frr_pim_neighbor_count_total', ['router', 'vrf'], 'PIM neighbors.');
+const neighborCount = frrExporterGauge('frr_pim_neighbor_count_total', ['router', 'vrf'], 'PIM neighbors.');
 const uptime = gauge('frr_pim_neighbor_uptime_seconds', {
   labels: ['router', 'vrf', 'iface', 'neighbor'],
   help: 'Time since the PIM neighbor was detected.',
@@ -16,11 +16,11 @@ export const pim: FrrCollector = {
   help: 'PIM neighbors for IPv4, if pimd runs.',
   // Sends no request if the daemon does not run, so it can succeed for an unreachable router.
   provesReachable: false,
-  metrics: [count, uptime],
+  metrics: [neighborCount, uptime],
   async collect({ client, signal, emit, reportItemError }) {
     const vrfs = readObject(await client.router.readJsonIfRunning(showPimNeighbors, signal), 'the VRFs');
     for (const [vrf, interfaces] of Object.entries(vrfs))
-      await readPart(`VRF ${vrf}`, reportItemError, () =>
+      await readItem(`VRF ${vrf}`, reportItemError, () =>
         emitNeighbors(emit, { router: client.name, vrf }, interfaces),
       );
     return undefined;
@@ -31,7 +31,7 @@ function emitNeighbors(emit: Emit, labels: Readonly<Record<'router' | 'vrf', str
   const neighbors = Object.entries(readObject(interfaces, 'the interfaces')).flatMap(([iface, entries]) =>
     Object.entries(readObject(entries, iface)).map(([neighbor, details]) => ({ iface, neighbor, details })),
   );
-  emit(count, labels, neighbors.length);
+  emit(neighborCount, labels, neighbors.length);
   for (const { iface, neighbor, details } of neighbors)
     emitKnown(emit, uptime, { ...labels, iface, neighbor }, toSeconds(textIn(details, 'upTime')));
 }

@@ -3,7 +3,7 @@ import { type Afi, afis, showAllRouteSummaries, showRouteSummary, showVrfs } fro
 import { countIn, readList, readObject, textIn } from '../../../protocols/vty/json.ts';
 import type { FrrCollector, RouterClient } from '../router/client.ts';
 import { frrExporterGauge } from './labels.ts';
-import { readPart } from './read-part.ts';
+import { readItem } from './read-part.ts';
 
 const tableLabels = ['router', 'afi', 'vrf'] as const;
 const protocolLabels = ['router', 'afi', 'route_type', 'vrf'] as const;
@@ -31,9 +31,9 @@ export const routes: FrrCollector = {
   async collect({ client, signal, emit, reportItemError }) {
     if (!(await client.router.isEnabled('zebra', signal))) return undefined;
     for (const afi of afis) {
-      const tables = await readPart(afi, reportItemError, () => listTables(client, afi, signal));
+      const tables = await readItem(afi, reportItemError, () => listTables(client, afi, signal));
       for (const [vrf, read] of tables ?? []) {
-        const table = await readPart(`${afi}, VRF ${vrf}`, reportItemError, read);
+        const table = await readItem(`${afi}, VRF ${vrf}`, reportItemError, read);
         if (!table) continue;
         const labels = { router: client.name, afi, vrf };
         emitValues(emit, tableMetrics, labels, table);
@@ -47,17 +47,17 @@ export const routes: FrrCollector = {
 
 /** Routes of a VRF and address family in zebra's table. */
 type RouteSummary = ReturnType<typeof parseRouteSummary>;
-type Tables = readonly (readonly [vrf: string, read: () => RouteSummary | Promise<RouteSummary>])[];
+type TableReaders = readonly (readonly [vrf: string, read: () => RouteSummary | Promise<RouteSummary>])[];
 
-/** FRR before 10.1 omits the VRF names in the summary of all VRFs, so there each table is read separately. */
-async function listTables({ router }: RouterClient, afi: Afi, signal: AbortSignal): Promise<Tables> {
+/** Reads each table separately on FRR before 10.1, which omits the VRF names in the summary of all VRFs. */
+async function listTables({ router }: RouterClient, afi: Afi, signal: AbortSignal): Promise<TableReaders> {
   const readCached = <T>(key: string, read: () => Promise<T>) => router.readCached('zebra', key, signal, read);
   if (await router.supports(showAllRouteSummaries(afi), signal)) {
     const json = await readCached(`${afi} routes`, () => router.readJson(showAllRouteSummaries(afi), signal));
     return Object.entries(readObject(json, 'the VRFs')).map(([vrf, table]) => [vrf, () => parseRouteSummary(table)]);
   }
-  const names = ['default', ...parseVrfs(await readCached('VRFs', () => router.readText(showVrfs, signal)))];
-  return names.map((vrf) => {
+  const vrfs = ['default', ...parseVrfs(await readCached('VRFs', () => router.readText(showVrfs, signal)))];
+  return vrfs.map((vrf) => {
     const read = async () => parseRouteSummary(await router.readJson(showRouteSummary(afi, vrf), signal));
     return [vrf, () => readCached(`${afi} routes of ${vrf}`, read)];
   });

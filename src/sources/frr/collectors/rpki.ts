@@ -36,7 +36,7 @@ export const rpki: FrrCollector = {
       return [];
     });
     if (caches.length === 0) return undefined;
-    // FRR lists no caches here until one is connected.
+    // The list of connections is empty until a cache is connected.
     const connections = await readEntries(showRpkiConnections, 'connections');
     const connected = new Set(connections.filter((cache) => textIn(cache, 'state') === 'connected').map(keyOf));
     for (const cache of caches) {

@@ -6,23 +6,23 @@ import { type Device, parseDevice, parseVrrp, type VrrpRouter, vrrpStates } from
 
 const labelNames = ['router', 'proto', 'vrid', 'interface', 'subinterface'] as const;
 
-const routerGauge = (name: string, help: string) => gauge(name, { help, labels: labelNames });
-const routerCounter = (name: string, help: string) => counter(name, { help, labels: labelNames });
+const vrrpGauge = (name: string, help: string) => gauge(name, { help, labels: labelNames });
+const vrrpCounter = (name: string, help: string) => counter(name, { help, labels: labelNames });
 
 const state = gauge('frr_vrrp_state', {
   labels: [...labelNames, 'state'],
   help: 'State of the virtual router (RFC 5798): 1 for the current state, 0 for the others.',
 });
-const carrier = routerGauge('frr_vrrp_carrier', '1 if the interface of the virtual router has a carrier.');
+const carrier = vrrpGauge('frr_vrrp_carrier', '1 if the interface of the virtual router has a carrier.');
 /** Keyed by the property of `VrrpRouter` that has the value. */
 const metrics = {
-  priority: routerGauge('frr_vrrp_priority', 'Configured priority.'),
-  effectivePriority: routerGauge('frr_vrrp_effective_priority', 'Priority in the advertisements.'),
-  transitions: routerCounter('frr_vrrp_state_transitions_total', 'State changes of the virtual router.'),
-  advertisementsSent: routerCounter('frr_vrrp_advertisements_sent_total', 'Advertisements sent.'),
-  advertisementsReceived: routerCounter('frr_vrrp_advertisements_received_total', 'Advertisements received.'),
-  gratuitousArpSent: routerCounter('frr_vrrp_gratuitous_arp_sent_total', 'Gratuitous ARP packets sent.'),
-  neighborAdvertisementsSent: routerCounter(
+  priority: vrrpGauge('frr_vrrp_priority', 'Configured priority.'),
+  effectivePriority: vrrpGauge('frr_vrrp_effective_priority', 'Priority in the advertisements.'),
+  transitions: vrrpCounter('frr_vrrp_state_transitions_total', 'State changes of the virtual router.'),
+  advertisementsSent: vrrpCounter('frr_vrrp_advertisements_sent_total', 'Advertisements sent.'),
+  advertisementsReceived: vrrpCounter('frr_vrrp_advertisements_received_total', 'Advertisements received.'),
+  gratuitousArpSent: vrrpCounter('frr_vrrp_gratuitous_arp_sent_total', 'Gratuitous ARP packets sent.'),
+  neighborAdvertisementsSent: vrrpCounter(
     'frr_vrrp_neighbor_advertisements_sent_total',
     'Unsolicited neighbour advertisements sent.',
   ),
@@ -50,22 +50,22 @@ async function readDevices(
   routers: readonly VrrpRouter[],
   signal: AbortSignal,
 ): Promise<ReadonlyMap<string, Device | undefined>> {
-  const names = [...new Set(routers.map((virtualRouter) => virtualRouter.interface))];
+  const interfaces = [...new Set(routers.map((virtualRouter) => virtualRouter.interface))];
   if (!(await router.isEnabled('zebra', signal))) return new Map();
-  const masters = new Set(
+  const masterInterfaces = new Set(
     routers.filter(({ state }) => state === 'Master').map((virtualRouter) => virtualRouter.interface),
   );
   const readDevice = async (name: string) => {
     const read = async () => parseDevice(await router.readJson(showInterface(name), signal), name);
     const key = `carrier of ${name}`;
-    if (!masters.has(name)) return router.readCached('zebra', key, signal, read);
-    // Not cached for a master, because FRR reports Master for a router without a carrier, even a former backup.
+    if (!masterInterfaces.has(name)) return router.readCached('zebra', key, signal, read);
+    // Not cached in the state Master, because FRR also reports that state after a backup has lost its carrier.
     router.invalidate('zebra', key);
     return read();
   };
-  // Releases before 8.1 do not support the command, and zebra may be down: then only the state from vrrpd counts.
+  // Fails if zebra is down or FRR is older than 8.1. The carrier is then unknown, and only the VRRP state is used.
   const readIfPossible = (name: string) => readDevice(name).catch(() => undefined);
-  return new Map(await Promise.all(names.map(async (name) => [name, await readIfPossible(name)] as const)));
+  return new Map(await Promise.all(interfaces.map(async (name) => [name, await readIfPossible(name)] as const)));
 }
 
 function emitRouter(emit: Emit, router: string, virtualRouter: VrrpRouter, hasCarrier: boolean | undefined): void {

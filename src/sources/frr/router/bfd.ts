@@ -1,5 +1,6 @@
 import { SourceError } from '../../../engine/errors.ts';
 import {
+  counterIn,
   excerpt,
   isSet,
   type JsonObject,
@@ -7,17 +8,16 @@ import {
   readList,
   readObject,
   textIn,
-  totalIn,
 } from '../../../protocols/vty/json.ts';
-import { parsePart, type Unread } from './unread.ts';
+import { tryParseItem, type UnparsedItem } from './unread.ts';
 
 /** A BFD session (RFC 5880). A session that was never up may have no local address and interface. */
 export type BfdSession = ReturnType<typeof parseSession>;
 type BfdCounters = ReturnType<typeof parseCounters>;
 
 /**
- * Parses `show bfd peers counters json`. The key identifies the session in both commands.
- * @throws SourceError protocol unless it is a list of sessions
+ * Parses `show bfd peers counters json`. Returns the counters by session key (`keyOf`).
+ * @throws SourceError with code `protocol` if the response is not a list of sessions
  */
 export const parseBfdCounters = (counters: unknown): ReadonlyMap<string, BfdCounters> =>
   new Map(
@@ -29,12 +29,12 @@ export const parseBfdCounters = (counters: unknown): ReadonlyMap<string, BfdCoun
 
 /**
  * Parses `show bfd peers json` and adds the counters if available.
- * @throws SourceError protocol unless it is a list
+ * @throws SourceError with code `protocol` if the response is not a list
  */
 export function parseBfdSessions(peers: unknown, counters: ReadonlyMap<string, BfdCounters> | undefined) {
-  const unread: Unread[] = [];
+  const unread: UnparsedItem[] = [];
   const sessions = readList(peers, 'the sessions').flatMap((value, index) =>
-    parsePart(unread, `session ${index + 1}`, () => {
+    tryParseItem(unread, `session ${index + 1}`, () => {
       const session = readObject(value, 'the session');
       return parseSession(session, counters?.get(keyOf(session)));
     }),
@@ -53,7 +53,7 @@ function parseSession(session: JsonObject, counters: BfdCounters | undefined) {
     vrf: textIn(session, 'vrf') ?? 'default',
     /** Empty for a session that was never up, unless the configuration names the interface. */
     interface: textIn(session, 'interface') ?? '',
-    /** Usually empty; set for seamless BFD (RFC 7880), for example. Two sessions may differ in nothing else. */
+    /** Usually empty, but set for seamless BFD (RFC 7880), for example. Two sessions may differ only in name. */
     name: textIn(session, 'bfd-name') ?? '',
     multihop: isSet(session, 'multihop'),
     up: status === 'up',
@@ -68,8 +68,8 @@ const keyOf = (session: JsonObject): string =>
   JSON.stringify(['peer', 'local', 'vrf', 'interface', 'bfd-name', 'multihop'].map((field) => session[field]));
 
 const parseCounters = (session: JsonObject) => ({
-  wentUp: totalIn(session, 'session-up'),
-  wentDown: totalIn(session, 'session-down'),
-  packetsReceived: totalIn(session, 'control-packet-input'),
-  packetsSent: totalIn(session, 'control-packet-output'),
+  wentUp: counterIn(session, 'session-up'),
+  wentDown: counterIn(session, 'session-down'),
+  packetsReceived: counterIn(session, 'control-packet-input'),
+  packetsSent: counterIn(session, 'control-packet-output'),
 });

@@ -1,4 +1,5 @@
 import {
+  counterIn,
   countIn,
   isSet,
   type JsonObject,
@@ -7,10 +8,9 @@ import {
   objectOf,
   readObject,
   textIn,
-  totalIn,
 } from '../../../protocols/vty/json.ts';
 
-/** RFC 4271 section 4.1, RFC 2918 (route refresh), and FRR's dynamic capability. */
+/** Field prefixes in `messageStats` by message type: RFC 4271 section 4.1, RFC 2918, and FRR's dynamic capability. */
 const messageFields: Readonly<Record<string, string>> = {
   open: 'opens',
   notification: 'notifications',
@@ -28,7 +28,7 @@ const rejectionFields: Readonly<Record<string, string>> = {
   invalid_next_hop: 'invalidNextHop',
 };
 
-/** Values that only the detailed view of a peer contains. */
+/** Details of a peer that only `show bgp neighbors` reports. */
 export type BgpNeighbor = NonNullable<ReturnType<typeof parseBgpNeighbor>>;
 
 /**
@@ -45,10 +45,10 @@ export function parseBgpNeighbor(json: unknown, peer: string) {
   return {
     peerGroup: textIn(neighbor, 'peerGroup'),
     description: textIn(neighbor, 'nbrDesc'),
-    remoteRouterId: readKnown(neighbor, 'remoteRouterId', '0.0.0.0'),
+    remoteRouterId: knownTextIn(neighbor, 'remoteRouterId', '0.0.0.0'),
     /** Address of the peer; link-local for an unnumbered session. */
-    address: readKnown(neighbor, 'bgpNeighborAddr', 'none') ?? readKnown(neighbor, 'hostForeign', 'Unknown'),
-    localAddress: readKnown(neighbor, 'hostLocal', 'Unknown'),
+    address: knownTextIn(neighbor, 'bgpNeighborAddr', 'none') ?? knownTextIn(neighbor, 'hostForeign', 'Unknown'),
+    localAddress: knownTextIn(neighbor, 'hostLocal', 'Unknown'),
     holdTimeSeconds: holdTimeMs && holdTimeMs / 1000,
     roundTripSeconds: roundTripMs && roundTripMs / 1000,
     messages: parseMessages(objectIn(neighbor, 'messageStats')),
@@ -59,7 +59,7 @@ export function parseBgpNeighbor(json: unknown, peer: string) {
 }
 
 /** @param placeholder text that FRR prints for an unknown value */
-function readKnown(neighbor: JsonObject, key: string, placeholder: string): string | undefined {
+function knownTextIn(neighbor: JsonObject, key: string, placeholder: string): string | undefined {
   const text = textIn(neighbor, key);
   return text === placeholder ? undefined : text;
 }
@@ -69,7 +69,7 @@ const parseMessages = (stats: JsonObject) =>
   new Map(
     Object.entries(messageFields).map(([kind, field]) => [
       kind,
-      { received: totalIn(stats, `${field}Recv`), sent: totalIn(stats, `${field}Sent`) },
+      { received: counterIn(stats, `${field}Recv`), sent: counterIn(stats, `${field}Sent`) },
     ]),
   );
 
@@ -85,7 +85,7 @@ function parseFamilies(neighbor: JsonObject) {
 
 function parseFamily(family: JsonObject, capability: unknown, isEstablished: boolean) {
   const warningPercent = numberIn(family, 'prefixAllowedWarningThresh');
-  // If the peer announces no families, FRR uses the configured ones, which then have an update group.
+  // If the peer announces no families, FRR uses the configured ones. They then have an update group (`subGroupId`).
   const isExchanged = isSet(capability, 'advertisedAndReceived') || numberIn(family, 'subGroupId') !== undefined;
   return {
     /** Whether the family is exchanged in the session; undefined while the session is not established. */
@@ -100,8 +100,8 @@ function parseFamily(family: JsonObject, capability: unknown, isEstablished: boo
 
 /**
  * Last notification (RFC 4271 section 4.5), without its text, which the peer controls. `lastErrorCodeSubcode` has four
- * hexadecimal digits and, like `lastResetDueTo`, outlasts the session. It is only reliable if `lastResetDueTo` names a
- * notification: after a lost link or a `clear bgp`, it is unrelated to the last reset.
+ * hexadecimal digits. FRR keeps it and `lastResetDueTo` after the session ends. The code is only reliable if
+ * `lastResetDueTo` names a notification. After a lost link or a `clear bgp`, it is unrelated to the last reset.
  */
 function parseNotification(neighbor: JsonObject) {
   const [, code, subcode] = /^([0-9a-f]{2})([0-9a-f]{2})$/i.exec(textIn(neighbor, 'lastErrorCodeSubcode') ?? '') ?? [];
@@ -119,7 +119,7 @@ function parseNotification(neighbor: JsonObject) {
 function parseRejections(stats: JsonObject): ReadonlyMap<string, number> {
   return new Map(
     Object.entries(rejectionFields).flatMap(([reason, field]) => {
-      const count = totalIn(stats, field);
+      const count = counterIn(stats, field);
       return count === undefined ? [] : [[reason, count] as const];
     }),
   );

@@ -26,17 +26,17 @@ const FAMILY_COUNT = 3;
 type Summaries = Pick<BgpView, 'families' | 'unread'>;
 
 /**
- * Reads BGP data in parts of limited size: a summary per address family, and the details of some peers in each cycle.
+ * Reads BGP data in small responses: a summary per address family, and the details of some peers in each cycle.
  */
 export class BgpReader {
   readonly #router: Router;
   readonly #now: () => number;
   readonly #memo = new Memo();
   readonly #neighbors: NeighborReader;
-  /** Number of peers in the previous cycle. */
+  /** Number of peers in the largest address family in the previous cycle. */
   #peerCount = 0;
-  /** Time of the last check that found no other families. */
-  #foundNoOthersAt = Number.NEGATIVE_INFINITY;
+  /** Time of the last check that found only IPv4 and IPv6 unicast. */
+  #foundOnlyUnicastAt = Number.NEGATIVE_INFINITY;
   #startedAt: number | undefined;
 
   constructor(router: Router, options: { neighborsPerCycle: number; now: () => number }) {
@@ -59,8 +59,8 @@ export class BgpReader {
 
   async #readSummaries(signal: AbortSignal): Promise<BgpView> {
     const bytes = await this.#estimateBytes(signal);
-    const reads = [...afis.map((afi) => this.#readUnicast(afi, signal, bytes)), this.#readOthers(signal, bytes)];
-    const [start, summaries] = await Promise.all([this.#readStart(signal), Promise.all(reads)]);
+    const reads = [...afis.map((afi) => this.#readUnicast(afi, signal, bytes)), this.#readOtherFamilies(signal, bytes)];
+    const [start, summaries] = await Promise.all([this.#readStartTime(signal), Promise.all(reads)]);
     const { families, unread } = mergeSummaries(summaries);
     if (families.length === 0 && unread[0]) throw unread[0].error;
     const peerCounts = families.map(({ instances }) => instances.reduce((sum, { peers }) => sum + peers.length, 0));
@@ -86,11 +86,11 @@ export class BgpReader {
   }
 
   /**
-   * Reads the families other than IPv4 and IPv6 unicast. The reply repeats these two, so a router without other
-   * families is only asked every `RECHECK_MS`. If the reply may be too large for this version, only EVPN is read.
+   * Reads the families other than IPv4 and IPv6 unicast. The reply also contains these two, so a router without other
+   * families is only queried every `RECHECK_MS`. Reads only EVPN if the reply may be too large for this FRR version.
    */
-  async #readOthers(signal: AbortSignal, bytes: number): Promise<Summaries> {
-    if (this.#now() - this.#foundNoOthersAt < RECHECK_MS) return { families: [], unread: [] };
+  async #readOtherFamilies(signal: AbortSignal, bytes: number): Promise<Summaries> {
+    if (this.#now() - this.#foundOnlyUnicastAt < RECHECK_MS) return { families: [], unread: [] };
     try {
       const maxBytes = await this.#router.maxReplyBytes('bgpd', signal);
       const summaries =
@@ -98,16 +98,16 @@ export class BgpReader {
           ? parseFamily(EVPN, await this.#router.readJson(showBgpEvpnSummary, signal, bytes))
           : parseOtherFamilies(await this.#router.readJson(showBgpSummaries, signal, bytes * FAMILY_COUNT));
       if (summaries.families.every(({ instances }) => instances.length === 0) && summaries.unread.length === 0)
-        this.#foundNoOthersAt = this.#now();
+        this.#foundOnlyUnicastAt = this.#now();
       return summaries;
     } catch (error) {
       if (codeOf(error) !== 'unsupported') return unreadSummary('other address families', error);
-      this.#foundNoOthersAt = this.#now();
+      this.#foundOnlyUnicastAt = this.#now();
       return { families: [], unread: [] };
     }
   }
 
-  async #readStart(signal: AbortSignal): Promise<Pick<BgpView, 'startedAt' | 'startFailure'>> {
+  async #readStartTime(signal: AbortSignal): Promise<Pick<BgpView, 'startedAt' | 'startTimeError'>> {
     if (!(await this.#router.supports(showBgpRouter, signal))) return {};
     try {
       const startedAt = numberIn(await this.#router.readJson(showBgpRouter, signal), 'bgpStartedAt');
@@ -117,7 +117,7 @@ export class BgpReader {
       return { startedAt: this.#startedAt };
     } catch (error) {
       if (!['protocol', 'unsupported'].includes(codeOf(error))) throw error;
-      return { startFailure: error };
+      return { startTimeError: error };
     }
   }
 }

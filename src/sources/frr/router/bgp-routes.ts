@@ -9,16 +9,16 @@ export interface BgpPath {
   readonly nexthops: readonly string[];
   readonly valid: boolean;
   readonly best: boolean;
-  /** Whether the path is kept during a restart of the peer (RFC 4724), which may no longer announce it. */
+  /** Whether the path is only retained because the peer is in a graceful restart (RFC 4724). */
   readonly stale: boolean;
 }
 
-/** Parses a path of `show bgp … PREFIX json`, or of the complete table, which has other field names. */
+/** Parses a path of `show bgp … PREFIX json`, or of the complete table. The two use different field names. */
 function parsePath(path: unknown): BgpPath {
   const peer = objectIn(path, 'peer');
-  const name = textIn(peer, 'interface') ?? textIn(peer, 'peerId') ?? textIn(path, 'peerId') ?? '';
+  const peerName = textIn(peer, 'interface') ?? textIn(peer, 'peerId') ?? textIn(path, 'peerId') ?? '';
   return {
-    peer: /^(\(unspec\)|::|0\.0\.0\.0)$/.test(name) ? '' : name,
+    peer: /^(\(unspec\)|::|0\.0\.0\.0)$/.test(peerName) ? '' : peerName,
     internal: (textIn(peer, 'type') ?? textIn(path, 'pathFrom')) === 'internal',
     nexthops: parseNexthops(listIn(path, 'nexthops')),
     valid: isSet(path, 'valid'),

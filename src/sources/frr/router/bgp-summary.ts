@@ -1,6 +1,7 @@
 import { SourceError } from '../../../engine/errors.ts';
 import {
-  asNumberIn,
+  asnIn,
+  counterIn,
   countIn,
   excerpt,
   isSet,
@@ -9,9 +10,8 @@ import {
   objectIn,
   readObject,
   textIn,
-  totalIn,
 } from '../../../protocols/vty/json.ts';
-import { parsePart, type Unread } from './unread.ts';
+import { tryParseItem, type UnparsedItem } from './unread.ts';
 
 /** RFC 4271 section 8.2.2. */
 export const sessionStates = ['Idle', 'Connect', 'Active', 'OpenSent', 'OpenConfirm', 'Established'] as const;
@@ -19,18 +19,18 @@ export const sessionStates = ['Idle', 'Connect', 'Active', 'OpenSent', 'OpenConf
 /** A BGP instance in one address family. */
 export type BgpInstance = ReturnType<typeof parseInstance>;
 
-/** One peer in one address family. Values of the session are the same in every family. */
+/** One peer in one address family. Session values, such as the state, are the same in every family. */
 export type BgpPeer = ReturnType<typeof parsePeer>;
 
 /**
- * Parses `show bgp vrf all … summary json` of one address family: instances by VRF. Instances without the family are
- * empty objects.
- * @throws SourceError protocol unless it is an object
+ * Parses `show bgp vrf all … summary json` of one address family. The reply maps each VRF to its BGP instance, or to
+ * an empty object if the instance does not have the family.
+ * @throws SourceError protocol if the reply is not an object
  */
 export function parseBgpSummary(json: unknown) {
-  const unread: Unread[] = [];
+  const unread: UnparsedItem[] = [];
   const instances = Object.entries(readObject(json, 'the summary')).flatMap(([vrf, value]) =>
-    parsePart(unread, `VRF ${vrf}`, () => {
+    tryParseItem(unread, `VRF ${vrf}`, () => {
       const fields = readObject(value, 'the instance');
       return Object.keys(fields).length > 0 ? [parseInstance(vrf, fields, unread)] : [];
     }).flat(),
@@ -38,67 +38,69 @@ export function parseBgpSummary(json: unknown) {
   return { instances, unread };
 }
 
-function parseInstance(vrf: string, instance: JsonObject, unread: Unread[]) {
-  const localAs = asNumberIn(instance, 'as');
-  if (localAs === undefined) throw invalid(`its AS is not a number: ${excerpt(instance['as'])}`);
+function parseInstance(vrf: string, instance: JsonObject, unread: UnparsedItem[]) {
+  const localAs = asnIn(instance, 'as');
+  if (localAs === undefined) throw protocolError(`its AS is not a number: ${excerpt(instance['as'])}`);
   const entries = Object.entries(readObject(instance['peers'], 'peers'));
   const peers = entries.flatMap(([name, peer]) =>
-    parsePart(unread, `VRF ${vrf}, peer ${name}`, () => parsePeer(name, readObject(peer, 'the peer'))),
+    tryParseItem(unread, `VRF ${vrf}, peer ${name}`, () => parsePeer(name, readObject(peer, 'the peer'))),
   );
-  // Peers with the same link-local address on different interfaces have the same key, and parsing keeps only one.
-  const missing = (countIn(instance, 'totalPeers') ?? 0) - entries.length;
-  if (missing > 0) unread.push({ item: `VRF ${vrf}`, error: invalid(`${missing} peers have duplicate names`) });
+  // Peers with the same link-local address on different interfaces have the same key, so only one is parsed.
+  const duplicateCount = (countIn(instance, 'totalPeers') ?? 0) - entries.length;
+  if (duplicateCount > 0)
+    unread.push({ item: `VRF ${vrf}`, error: protocolError(`${duplicateCount} peers have duplicate names`) });
   return {
     vrf,
     localAs,
     /** Increases with every changed route. */
-    tableVersion: totalIn(instance, 'tableVersion'),
+    tableVersion: counterIn(instance, 'tableVersion'),
     ribCount: countIn(instance, 'ribCount'),
-    ribMemory: totalIn(instance, 'ribMemory'),
+    ribMemory: counterIn(instance, 'ribMemory'),
     peerCount: countIn(instance, 'peerCount'),
-    peerMemory: totalIn(instance, 'peerMemory'),
+    peerMemory: counterIn(instance, 'peerMemory'),
     peerGroupCount: countIn(instance, 'peerGroupCount'),
-    peerGroupMemory: totalIn(instance, 'peerGroupMemory'),
+    peerGroupMemory: counterIn(instance, 'peerGroupMemory'),
     peers,
   };
 }
 
-const invalid = (message: string): SourceError => new SourceError('protocol', message);
+const protocolError = (message: string): SourceError => new SourceError('protocol', message);
 
 function parsePeer(name: string, peer: JsonObject) {
-  // `Idle (Admin)`, `Idle (PfxCt)`: the first word is the state.
-  const [shownState = '', reason] = (textIn(peer, 'state') ?? '').split(' ');
-  if (shownState === '') throw invalid(`it has no valid state: ${excerpt(peer['state'])}`);
+  // A reason can follow the state, as in `Idle (Admin)` and `Idle (PfxCt)`.
+  const [reportedState = '', reason] = (textIn(peer, 'state') ?? '').split(' ');
+  if (reportedState === '') throw protocolError(`it has no valid state: ${excerpt(peer['state'])}`);
   const peerState = textIn(peer, 'peerState');
-  // During a graceful restart the neighbour is disconnected, and only its routes are kept (RFC 4724).
-  const state = shownState === 'Established' && peerState === 'NSF passive' ? 'Active' : shownState;
-  const remoteAs = asNumberIn(peer, 'remoteAs');
-  if (remoteAs === undefined) throw invalid(`its AS is not a number: ${excerpt(peer['remoteAs'])}`);
+  // FRR can report `Established` during a graceful restart (RFC 4724), although the peer is disconnected.
+  const state = reportedState === 'Established' && peerState === 'NSF passive' ? 'Active' : reportedState;
+  const remoteAs = asnIn(peer, 'remoteAs');
+  if (remoteAs === undefined) throw protocolError(`its AS is not a number: ${excerpt(peer['remoteAs'])}`);
   // For a peer that is down, `peerUptimeMsec` is the downtime.
-  const uptimeMs = state === 'Established' ? totalIn(peer, 'peerUptimeMsec') : undefined;
+  const uptimeMs = state === 'Established' ? counterIn(peer, 'peerUptimeMsec') : undefined;
   return {
-    /** Its address, or the interface of an unnumbered session. */
+    /** Address of the peer, or the interface of an unnumbered session. */
     name,
     remoteAs,
     /** One of `sessionStates`. */
     state,
     adminDown: reason === '(Admin)' || peerState === 'Admin',
-    /** Shut down by this router, because the peer sent more prefixes than allowed. */
+    /** Whether this router shut the session down because the peer sent more prefixes than allowed. */
     limitHit: reason === '(PfxCt)' || peerState === 'PfxCt',
     /**
-     * eBGP without a routing policy in one direction or both, for which FRR exchanges no routes (RFC 8212). Undefined
-     * for a passive peer, whose missing policy only appears in its details.
+     * Whether an eBGP session lacks an import or export policy, so that FRR exchanges no routes in that direction
+     * (RFC 8212). Undefined for a passive peer, because only `show bgp neighbors` reports its missing policy.
      */
     lacksPolicy: peerState === 'Passive' ? undefined : peerState === 'Policy',
     uptimeSeconds: uptimeMs && uptimeMs / 1000,
-    messagesReceived: totalIn(peer, 'msgRcvd'),
-    messagesSent: totalIn(peer, 'msgSent'),
+    messagesReceived: counterIn(peer, 'msgRcvd'),
+    messagesSent: counterIn(peer, 'msgSent'),
     queueIn: countIn(peer, 'inq'),
     queueOut: countIn(peer, 'outq'),
     prefixesReceived: countIn(peer, 'pfxRcd'),
     prefixesSent: countIn(peer, 'pfxSnt'),
-    established: totalIn(peer, 'connectionsEstablished'),
-    dropped: totalIn(peer, 'connectionsDropped'),
+    /** How often the session was established since bgpd started. `dropped` counts how often it was lost. */
+    established: counterIn(peer, 'connectionsEstablished'),
+    dropped: counterIn(peer, 'connectionsDropped'),
     description: textIn(peer, 'desc'),
     hostname: textIn(peer, 'hostname'),
     unnumbered: textIn(peer, 'idType') === 'interface',

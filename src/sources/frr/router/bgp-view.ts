@@ -1,8 +1,8 @@
 import type { Afi } from '../../../protocols/vty/commands.ts';
 import type { BgpInstance, BgpPeer } from './bgp-summary.ts';
-import type { Unread } from './unread.ts';
+import type { UnparsedItem } from './unread.ts';
 
-/** An address family (RFC 4760) with the labels of frr_exporter: `ipv4` and `unicast`, `l2vpn` and `evpn`. */
+/** An address family (RFC 4760), named as in the labels of frr_exporter: `ipv4`/`unicast`, `l2vpn`/`evpn`. */
 export interface BgpFamily {
   readonly afi: string;
   readonly safi: string;
@@ -14,15 +14,16 @@ export const unicast = (afi: Afi): BgpFamily => ({ afi, safi: 'unicast', key: `$
 
 export const familyName = ({ afi, safi }: BgpFamily): string => `${afi}/${safi}`;
 
+/** The BGP summaries of a router in one cycle. */
 export interface BgpView {
   /** BGP instances, one per VRF, of each configured address family. */
   readonly families: readonly { readonly family: BgpFamily; readonly instances: readonly BgpInstance[] }[];
-  /** Start of bgpd in seconds since the epoch on the router's clock; FRR 10 and later. */
+  /** Start time of bgpd in seconds since the epoch, by the router's clock. Requires FRR 10 or later. */
   readonly startedAt?: number | undefined;
   /** Error if the start time should be available but could not be read. */
-  readonly startFailure?: unknown;
-  /** Invalid parts of the summaries. */
-  readonly unread: readonly Unread[];
+  readonly startTimeError?: unknown;
+  /** Items of the summaries that could not be parsed. */
+  readonly unread: readonly UnparsedItem[];
 }
 
 /** A peer of a BGP instance in one address family. */
@@ -32,18 +33,18 @@ export interface PeerEntry {
   readonly family: BgpFamily;
   readonly instance: BgpInstance;
   readonly peer: BgpPeer;
-  /** Whether this is the first entry of the session, which can be in several families. */
-  readonly isFirst: boolean;
+  /** True only for the first entry of a peer. A peer has one entry for each of its address families. */
+  readonly isFirstFamily: boolean;
 }
 
 export function* eachPeer({ families }: Pick<BgpView, 'families'>): Generator<PeerEntry> {
-  const visited = new Set<string>();
+  const seenIds = new Set<string>();
   for (const { family, instances } of families) {
     for (const instance of instances) {
       for (const peer of instance.peers) {
         const id = peerId(instance.vrf, peer.name);
-        yield { id, family, instance, peer, isFirst: !visited.has(id) };
-        visited.add(id);
+        yield { id, family, instance, peer, isFirstFamily: !seenIds.has(id) };
+        seenIds.add(id);
       }
     }
   }

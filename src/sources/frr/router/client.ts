@@ -20,9 +20,9 @@ export function createRouterClient(
     router,
     bgp: new BgpReader(router, { neighborsPerCycle, now }),
     routes: new RouteReader(router, prefixes, now),
-    /** Address families that were ever negotiated, including those from the state file: `VRF PEER ipv4/unicast`. */
+    /** Address families that were ever negotiated, as `VRF PEER ipv4/unicast`. Includes those in the state file. */
     exchangedFamilies: new Set<string>(),
-    /** All dynamic peers (`bgp listen range`) seen so far, except those with the role `transit`. */
+    /** All dynamic peers (`bgp listen range`) seen so far, except upstream providers (role `transit`). */
     dynamicPeers: new Set<string>(),
   };
 }

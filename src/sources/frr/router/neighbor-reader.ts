@@ -5,7 +5,7 @@ import type { BgpPeer } from './bgp-summary.ts';
 import { type BgpView, eachPeer, peerId } from './bgp-view.ts';
 import type { Router } from './router.ts';
 
-/** Known details of all peers at the end of a cycle. */
+/** Cached details (`show bgp neighbors`) of all peers at the end of a cycle. */
 export type Neighbors = Awaited<ReturnType<NeighborReader['read']>>;
 export type PeerDetails = NonNullable<ReturnType<Neighbors['find']>>;
 
@@ -13,12 +13,12 @@ interface Session {
   readonly vrf: string;
   /** The peer in the BGP summary. */
   readonly peer: BgpPeer;
-  /** Received prefixes of all families. */
+  /** Number of received prefixes in all address families. */
   readonly prefixCount: number;
 }
 
 interface CachedNeighbor extends Session {
-  /** The details of the same peer. */
+  /** Details of the peer from `show bgp neighbors`. */
   readonly neighbor: BgpNeighbor;
   readonly readAt: number;
 }
@@ -31,16 +31,16 @@ const isSameSession = (earlier: BgpPeer, later: BgpPeer): boolean =>
   (earlier.uptimeSeconds ?? 0) <= (later.uptimeSeconds ?? 0);
 
 /**
- * Reads the details of some peers in each cycle. Starts with changed sessions, then continues with the oldest details.
- * Details are due after one minute, or after five minutes if the number of prefixes is unchanged. Details are kept
- * until they are read again or the peer disappears, so that series have no gaps.
+ * Reads the details of up to `neighborsPerCycle` peers in each cycle: first those whose session has changed, then those
+ * with the oldest details. Details are refreshed after one minute, or after five if the number of prefixes is
+ * unchanged. They stay cached until they are refreshed or the peer disappears, so that series have no gaps.
  */
 export class NeighborReader {
   readonly #router: Router;
   readonly #neighborsPerCycle: number;
   readonly #now: () => number;
   readonly #cache = new Map<string, CachedNeighbor>();
-  /** Time of the last failed attempt by peer. */
+  /** Time of the last failed read, keyed by peer ID. */
   readonly #failedAt = new Map<string, number>();
 
   constructor(router: Router, { neighborsPerCycle, now }: { neighborsPerCycle: number; now: () => number }) {
@@ -49,7 +49,7 @@ export class NeighborReader {
     this.#now = now;
   }
 
-  /** Reads some peers. Errors are reported and only affect their peer. */
+  /** Reads the peers that are due. An error only affects its peer, and is returned in `failures`. */
   async read(view: BgpView, signal: AbortSignal) {
     const sessions = new Map<string, Session>();
     for (const { id, instance, peer } of eachPeer(view)) {
@@ -58,21 +58,21 @@ export class NeighborReader {
     }
     for (const id of this.#cache.keys()) if (!sessions.has(id)) this.#cache.delete(id);
     for (const id of this.#failedAt.keys()) if (!sessions.has(id)) this.#failedAt.delete(id);
-    /** Errors of this cycle by peer. */
+    /** Errors of this cycle, keyed by peer ID. */
     const failures = new Map<string, unknown>();
     const dueSessions = this.#selectDueSessions(sessions);
     await Promise.all(dueSessions.map(([id, session]) => this.#readNeighbor(id, session, signal, failures)));
     const oldestReadAt = Math.min(...[...this.#cache.values()].map(({ readAt }) => readAt));
     return {
       /**
-       * Returns the latest details of a peer. Unless `isCurrent`, they are from an earlier session, and their
+       * Returns the latest details of a peer. If `isCurrent` is false, they are from an earlier session, and their
        * negotiated values are no longer valid.
        */
       find: (vrf: string, peer: BgpPeer) => {
         const cached = this.#cache.get(peerId(vrf, peer.name));
         return cached && { neighbor: cached.neighbor, isCurrent: isSameSession(cached.peer, peer) };
       },
-      /** Whether reading the details of a peer has failed, so that callers do not wait for them. */
+      /** Whether reading the details of a peer has failed. Callers should then not wait for them. */
       isUnreadable: (vrf: string, peer: BgpPeer) => this.#failedAt.has(peerId(vrf, peer.name)),
       oldestAgeSeconds: this.#cache.size === 0 ? undefined : (this.#now() - oldestReadAt) / 1000,
       /** Number of peers without details. */
@@ -115,7 +115,7 @@ export class NeighborReader {
       if (neighbor) this.#cache.set(id, { ...session, neighbor, readAt: this.#now() });
     } catch (error) {
       failures.set(id, error);
-      // Other errors, such as timeouts, do not show that the details of this peer are unreadable.
+      // Other errors, such as timeouts, are not specific to this peer, so they do not mark it as unreadable.
       if (['unsupported', 'protocol'].includes(codeOf(error))) this.#failedAt.set(id, this.#now());
     }
   }

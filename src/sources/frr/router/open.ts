@@ -9,16 +9,16 @@ import { SocketTransport } from '../../../protocols/vty/socket-transport.ts';
 import type { Transport } from '../../../protocols/vty/transport.ts';
 import { hasAccessKeys, type LxdConfig, mergeAccess, type RouterConfig } from '../config.ts';
 
-/** LXD clusters with router instances. Routers without their own access keys share one client. */
+/** Clients for the LXD clusters in which routers run. Routers without their own connection settings share one. */
 export class RouterClusters {
   readonly #clusters: LxdCluster[] = [];
-  #shared: LxdCluster | undefined;
+  #defaultCluster: LxdCluster | undefined;
 
   /** @throws if a certificate is unreadable */
   open(defaults: LxdConfig, access: LxdConfig): LxdCluster {
     if (hasAccessKeys(access)) return this.#add(mergeAccess(defaults, access));
-    this.#shared ??= this.#add(defaults);
-    return this.#shared;
+    this.#defaultCluster ??= this.#add(defaults);
+    return this.#defaultCluster;
   }
 
   #add(access: LxdConfig): LxdCluster {

@@ -12,46 +12,46 @@ import type { BgpInstance } from './bgp-summary.ts';
 import { type BgpView, unicast } from './bgp-view.ts';
 import type { Router } from './router.ts';
 
-/** Tables up to this number of paths are read completely, which needs 120 KiB and 2 ms CPU time of bgpd. */
+/** Tables with up to this many paths are read completely. The reply has 120 KiB and costs bgpd 2 ms of CPU time. */
 const SMALL_TABLE_PATHS = 190;
 
 /** Maximum number of prefixes that are read separately per cycle. */
 const PREFIXES_PER_CYCLE = 100;
 
-interface Table {
-  /** Values of the summary that change with the table. */
+interface CachedTable {
+  /** Values of the BGP summary that change with the table. */
   readonly fingerprint: string;
   readonly readAt: number;
   readonly routes: ReadonlyMap<string, readonly BgpPath[]>;
 }
 
 /**
- * Reads BGP paths with requests whose responses stay small. Small tables are read completely after a change, and every
+ * Reads BGP paths without causing large responses. Small tables are read completely after a change, and at least every
  * five minutes. From larger tables, only the requested prefixes are read, `PREFIXES_PER_CYCLE` in each cycle. A full
  * Internet table is never read.
  */
 export class RouteReader {
   readonly #router: Router;
-  readonly #configured: readonly string[];
+  readonly #configuredPrefixes: readonly string[];
   readonly #now: () => number;
-  readonly #tables = new Map<Afi, Table>();
+  readonly #tables = new Map<Afi, CachedTable>();
   /** Paths to prefixes that were read separately. */
-  readonly #paths = new Map<string, readonly BgpPath[]>();
-  #requested: readonly string[];
+  readonly #pathsByPrefix = new Map<string, readonly BgpPath[]>();
+  #requestedPrefixes: readonly string[];
   /** Index of the prefix with which the next cycle starts. */
-  #next = 0;
+  #nextIndex = 0;
 
-  /** @param configured prefixes that are always read */
-  constructor(router: Router, configured: readonly string[], now: () => number) {
+  /** @param configuredPrefixes are read in addition to those passed to `request` */
+  constructor(router: Router, configuredPrefixes: readonly string[], now: () => number) {
     this.#router = router;
     this.#now = now;
-    this.#configured = configured.map(normalizePrefix);
-    this.#requested = selectValid(this.#configured);
+    this.#configuredPrefixes = configuredPrefixes.map(normalizePrefix);
+    this.#requestedPrefixes = uniqueValidPrefixes(this.#configuredPrefixes);
   }
 
   /** Sets the prefixes to read in addition to the configured ones. Ignores invalid prefixes. */
   readonly request = (prefixes: readonly string[]): void => {
-    this.#requested = selectValid([...this.#configured, ...prefixes]);
+    this.#requestedPrefixes = uniqueValidPrefixes([...this.#configuredPrefixes, ...prefixes]);
   };
 
   async read({ families }: BgpView, signal: AbortSignal) {
@@ -67,38 +67,38 @@ export class RouteReader {
       for (const [prefix, paths] of table) routes.set(prefix, paths);
       complete.add(afi);
     }
-    const incomplete = this.#requested.filter((prefix) => !complete.has(afiOf(prefix)));
-    await this.#readPrefixes(incomplete, signal);
-    for (const [prefix, paths] of this.#paths) routes.set(prefix, paths);
+    const remainingPrefixes = this.#requestedPrefixes.filter((prefix) => !complete.has(afiOf(prefix)));
+    await this.#readPrefixes(remainingPrefixes, signal);
+    for (const [prefix, paths] of this.#pathsByPrefix) routes.set(prefix, paths);
     return { complete, routes };
   }
 
-  async #readTable(afi: Afi, instance: BgpInstance, bytes: number, signal: AbortSignal): Promise<Table['routes']> {
+  async #readTable(afi: Afi, instance: BgpInstance, expectedBytes: number, signal: AbortSignal) {
     const cached = this.#tables.get(afi);
     const fingerprint = createFingerprint(instance);
     const readAt = this.#now();
     const isCurrent = cached?.fingerprint === fingerprint && readAt - cached.readAt < this.#router.maxAges.unchangedMs;
     if (isCurrent) return cached.routes;
-    const routes = parseTable(await this.#router.readJson(showBgpTable(afi), signal, bytes));
+    const routes = parseTable(await this.#router.readJson(showBgpTable(afi), signal, expectedBytes));
     this.#tables.set(afi, { fingerprint, readAt, routes });
     return routes;
   }
 
   async #readPrefixes(prefixes: readonly string[], signal: AbortSignal): Promise<void> {
     const requested = new Set(prefixes);
-    for (const prefix of this.#paths.keys()) if (!requested.has(prefix)) this.#paths.delete(prefix);
-    const start = prefixes.length > PREFIXES_PER_CYCLE ? this.#next % prefixes.length : 0;
-    const selected = [...prefixes.slice(start), ...prefixes.slice(0, start)].slice(0, PREFIXES_PER_CYCLE);
-    this.#next = start + selected.length;
+    for (const prefix of this.#pathsByPrefix.keys()) if (!requested.has(prefix)) this.#pathsByPrefix.delete(prefix);
+    const start = prefixes.length > PREFIXES_PER_CYCLE ? this.#nextIndex % prefixes.length : 0;
+    const batch = [...prefixes.slice(start), ...prefixes.slice(0, start)].slice(0, PREFIXES_PER_CYCLE);
+    this.#nextIndex = start + batch.length;
     await Promise.all(
-      selected.map(async (prefix) => {
-        this.#paths.set(prefix, parsePrefixPaths(await this.#router.readJson(showBgpPrefix(prefix), signal)));
+      batch.map(async (prefix) => {
+        this.#pathsByPrefix.set(prefix, parsePrefixPaths(await this.#router.readJson(showBgpPrefix(prefix), signal)));
       }),
     );
   }
 }
 
-const selectValid = (prefixes: readonly string[]): string[] => [...new Set(prefixes)].filter(isPrefix);
+const uniqueValidPrefixes = (prefixes: readonly string[]): string[] => [...new Set(prefixes)].filter(isPrefix);
 
 function isPrefix(text: string): boolean {
   try {
@@ -108,14 +108,14 @@ function isPrefix(text: string): boolean {
   }
 }
 
-/** Changes with the table: `tableVersion` increases with a new best path; the peers' values show other changes. */
+/** `tableVersion` only increases with a new best path, so the peers' values are included to detect other changes. */
 const createFingerprint = ({ peers, ribCount, tableVersion }: BgpInstance): string =>
   JSON.stringify([
     ...[tableVersion, ribCount],
     ...peers.map((peer) => [peer.name, peer.state, peer.established, peer.prefixesReceived]),
   ]);
 
-/** Adds the prefixes received from all peers to the table entries, which include the router's own paths. */
+/** Sum of the prefixes received from all peers and `ribCount`, which accounts for the router's own paths. */
 const estimatePathCount = ({ peers, ribCount }: BgpInstance): number | undefined =>
   ribCount === undefined
     ? undefined

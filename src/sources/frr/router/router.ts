@@ -17,7 +17,7 @@ interface MaxAges {
 const MAX_AGES: MaxAges = { defaultMs: 55_000, unchangedMs: 295_000 };
 const NO_CACHE: MaxAges = { defaultMs: 0, unchangedMs: 0 };
 
-/** A router with any type of connection. Only sends commands that are safe in its version, each once per cycle. */
+/** Runs commands on a router over any transport, each at most once per cycle and only if safe in its FRR version. */
 export class Router {
   readonly #transport: Transport;
   readonly #replies = new Memo();
@@ -33,8 +33,8 @@ export class Router {
   }
 
   /**
-   * Checks that a daemon works, and returns its version. Sends `show version` unless the daemon is connected and up
-   * according to watchfrr, which tests it every five seconds.
+   * Checks that a daemon works, and returns its version. Skips `show version` if the daemon is already connected and
+   * watchfrr reports it as up. watchfrr tests each daemon every five seconds.
    * @throws SourceError
    */
   async checkDaemon(daemon: Daemon, signal: AbortSignal): Promise<Build> {
@@ -54,7 +54,7 @@ export class Router {
     return memo.read(key, defaultMs, read);
   }
 
-  /** Makes the next `readCached` with this key read again. */
+  /** Drops the data that `readCached` has stored under this key. */
   invalidate(daemon: Daemon, key: string): void {
     this.#caches.get(daemon)?.memo.forget(key);
   }
@@ -86,7 +86,7 @@ export class Router {
   }
 
   /**
-   * @param expectedBytes estimated size of the reply if it grows with the router
+   * @param expectedBytes estimated size of the reply, for replies that grow with the number of peers or routes
    * @throws SourceError unsupported if this version of FRR cannot send such a large reply safely
    */
   async readJson(command: Command, signal: AbortSignal, expectedBytes = 0): Promise<unknown> {
@@ -154,10 +154,10 @@ export function parseWatchdog(text: string) {
   const daemons = Array.from(lines, ([, name = '', state]) => ({ name, up: state === 'Up' }));
   // An empty list would mean that no daemon is configured.
   if (daemons.length === 0) throw new SourceError('protocol', `watchfrr reports no daemon: ${firstLine(text)}`);
-  const reading = /^ ?Reading Configuration: (\S+)/m.exec(text)?.[1];
+  const readingFlag = /^ ?Reading Configuration: (\S+)/m.exec(text)?.[1];
   return {
     daemons,
     /** Whether a daemon is currently reading its configuration (FRR 10 and later). */
-    readingConfiguration: reading === undefined ? undefined : reading !== 'no',
+    readingConfiguration: readingFlag === undefined ? undefined : readingFlag !== 'no',
   };
 }

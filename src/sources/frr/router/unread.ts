@@ -1,13 +1,13 @@
 import type { SourceError } from '../../../engine/errors.ts';
 
-/** An invalid part of a response: its name and its error. */
-export interface Unread {
+/** An item of a response, such as a peer, that could not be parsed. */
+export interface UnparsedItem {
   readonly item: string;
   readonly error: SourceError;
 }
 
-/** Parses a part of a response. If it is invalid, adds its error to `unread` and returns [] for `flatMap`. */
-export function parsePart<T>(unread: Unread[], item: string, parse: () => T): readonly T[] {
+/** Parses an item of a response. If it is invalid, adds its error to `unread` and returns [] for `flatMap`. */
+export function tryParseItem<T>(unread: UnparsedItem[], item: string, parse: () => T): readonly T[] {
   try {
     return [parse()];
   } catch (error) {

@@ -1,5 +1,6 @@
 import { SourceError } from '../../../engine/errors.ts';
 import {
+  counterIn,
   excerpt,
   isSet,
   type JsonObject,
@@ -9,9 +10,8 @@ import {
   readList,
   readObject,
   textIn,
-  totalIn,
 } from '../../../protocols/vty/json.ts';
-import { parsePart, type Unread } from './unread.ts';
+import { tryParseItem, type UnparsedItem } from './unread.ts';
 
 /** RFC 5798 section 6.4. */
 export const vrrpStates = ['Initialize', 'Backup', 'Master'];
@@ -21,18 +21,18 @@ export type VrrpRouter = ReturnType<typeof parseFamily>[number];
 
 /**
  * Parses `show vrrp json`. Omits address families without a virtual address.
- * @throws SourceError protocol unless it is a list
+ * @throws SourceError protocol if the reply is not a list
  */
 export function parseVrrp(json: unknown) {
-  const unread: Unread[] = [];
+  const unread: UnparsedItem[] = [];
   const routers = readList(json, 'the virtual routers').flatMap((value, index) => {
     const item = `virtual router ${index + 1}`;
-    return parsePart(unread, item, () => {
+    return tryParseItem(unread, item, () => {
       const router = readObject(value, 'the virtual router');
       const vrid = numberIn(router, 'vrid');
       if (vrid === undefined) throw new SourceError('protocol', `its vrid is not a number: ${excerpt(router['vrid'])}`);
       return (['v4', 'v6'] as const).flatMap((proto) =>
-        parsePart(unread, `${item}, ${proto}`, () => parseFamily(vrid, proto, router)).flat(),
+        tryParseItem(unread, `${item}, ${proto}`, () => parseFamily(vrid, proto, router)).flat(),
       );
     }).flat();
   });
@@ -57,14 +57,14 @@ function parseFamily(vrid: number, proto: 'v4' | 'v6', router: JsonObject) {
       state,
       /** Disabled in the configuration. */
       shutdown: isSet(router, 'shutdown'),
-      /** Configured priority; FRR 10 and later. */
+      /** Configured priority. Requires FRR 10 or later. */
       priority: numberIn(family, 'priority') ?? numberIn(router, 'priority'),
       effectivePriority: numberIn(family, 'effectivePriority'),
-      transitions: totalIn(stats, 'transitions'),
-      advertisementsSent: totalIn(stats, 'adverTx'),
-      advertisementsReceived: totalIn(stats, 'adverRx'),
-      gratuitousArpSent: totalIn(stats, 'garpTx'),
-      neighborAdvertisementsSent: totalIn(stats, 'neighborAdverTx'),
+      transitions: counterIn(stats, 'transitions'),
+      advertisementsSent: counterIn(stats, 'adverTx'),
+      advertisementsReceived: counterIn(stats, 'adverRx'),
+      gratuitousArpSent: counterIn(stats, 'garpTx'),
+      neighborAdvertisementsSent: counterIn(stats, 'neighborAdverTx'),
       addresses,
     },
   ];

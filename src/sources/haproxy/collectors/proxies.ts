@@ -12,18 +12,18 @@ const proxyLabels = [...serviceLabels, 'proxy'] as const;
 const statusGauge = (name: string, help: string) => gauge(name, { help, labels: [...proxyLabels, 'state'] });
 
 const up = processGauge('haproxy_up', '1 if HAProxy answers on its socket, 0 if not.');
-const build = info('haproxy_process_build_info', {
+const buildInfo = info('haproxy_process_build_info', {
   help: 'Version of HAProxy.',
   labels: [...serviceLabels, 'version'],
 });
-const started = processGauge(
+const startTime = processGauge(
   'haproxy_process_start_time_seconds',
   'Start time of the worker process, in seconds since the epoch.',
 );
 const failedReloads = processGauge('haproxy_failed_reloads', 'Failed reloads since the last successful one.');
 const oldWorkers = processGauge('haproxy_old_workers', 'Old workers that still have connections after a reload.');
 const frontendResponses = counter('haproxy_frontend_http_responses_total', {
-  help: 'HTTP responses to clients by class of their code, including those of HAProxy itself.',
+  help: 'HTTP responses to clients by status class, including those that HAProxy generates itself.',
   labels: [...proxyLabels, 'code'],
 });
 const frontendStatus = statusGauge(
@@ -34,7 +34,7 @@ const backendStatus = statusGauge(
   'haproxy_backend_status',
   'State of the backend: 1 for the current state, 0 for the others.',
 );
-const serverStatus = statusGauge('haproxy_backend_agg_server_status', 'Servers of the backend by their state.');
+const serverStatus = statusGauge('haproxy_backend_agg_server_status', 'Number of backend servers in each state.');
 
 /** If HAProxy does not answer, the collector succeeds and exposes `haproxy_up` 0. */
 export const proxies: Collector<ServiceClient, HaproxyFacts> = {
@@ -42,7 +42,8 @@ export const proxies: Collector<ServiceClient, HaproxyFacts> = {
   scope: 'service',
   help: 'Frontends, backends, and their servers by state: `show stat`.',
   metrics: [
-    ...[up, build, started, failedReloads, oldWorkers, frontendResponses, frontendStatus, backendStatus, serverStatus],
+    ...[up, buildInfo, startTime, failedReloads, oldWorkers],
+    ...[frontendResponses, frontendStatus, backendStatus, serverStatus],
     ...processFamilies.map(({ metric }) => metric),
     ...columnFamilies.map(({ metric }) => metric),
   ],
@@ -70,8 +71,8 @@ export const proxies: Collector<ServiceClient, HaproxyFacts> = {
 };
 
 function emitProcess(status: HaproxyStatus, service: Service, emit: Emit): void {
-  emit(build, { ...service, version: status.info.get('Version') ?? '' }, 1);
-  emitKnown(emit, started, service, toNumber(status.info.get('Start_time_sec')));
+  emit(buildInfo, { ...service, version: status.info.get('Version') ?? '' }, 1);
+  emitKnown(emit, startTime, service, toNumber(status.info.get('Start_time_sec')));
   emitKnown(emit, failedReloads, service, status.failedReloads);
   emitKnown(emit, oldWorkers, service, status.oldWorkers);
   for (const { key, metric } of processFamilies) emitKnown(emit, metric, service, toNumber(status.info.get(key)));
@@ -95,29 +96,29 @@ function emitProxy(row: HaproxyRow, service: Service, emit: Emit): void {
 }
 
 /** The same server states as in HAProxy's exporter. */
-const states = ['UP', 'DOWN', 'MAINT', 'DRAIN', 'NOLB'] as const;
+const serverStates = ['UP', 'DOWN', 'MAINT', 'DRAIN', 'NOLB'] as const;
 
 /**
- * `UP 1/3` is about to go down, `MAINT (via …)` follows another server, and `no check` counts as up. Undefined for
- * unknown states.
+ * Ignores suffixes, as in `UP 1/3` (about to go down) and `MAINT (via …)` (tracks another server). `no check` counts as
+ * up. Returns undefined for unknown states.
  */
-function stateOf(server: HaproxyRow): (typeof states)[number] | undefined {
-  const [word] = server.text('status').split(' ');
-  return word === 'no' ? 'UP' : states.find((state) => state === word);
+function stateOf(server: HaproxyRow): (typeof serverStates)[number] | undefined {
+  const [firstWord] = server.text('status').split(' ');
+  return firstWord === 'no' ? 'UP' : serverStates.find((state) => state === firstWord);
 }
 
 function emitServers(servers: readonly HaproxyRow[], service: Service, emit: Emit): void {
-  const backends = new Map<string, Map<string, number>>();
+  const countsByProxy = new Map<string, Map<string, number>>();
   for (const server of servers) {
-    const counts = backends.get(server.proxy) ?? new Map<string, number>(states.map((state) => [state, 0]));
+    const counts = countsByProxy.get(server.proxy) ?? new Map<string, number>(serverStates.map((state) => [state, 0]));
     const state = stateOf(server);
-    backends.set(server.proxy, state ? counts.set(state, (counts.get(state) ?? 0) + 1) : counts);
+    countsByProxy.set(server.proxy, state ? counts.set(state, (counts.get(state) ?? 0) + 1) : counts);
   }
-  for (const [proxy, counts] of backends)
+  for (const [proxy, counts] of countsByProxy)
     for (const [state, count] of counts) emit(serverStatus, { ...service, proxy, state }, count);
 }
 
-/** `STOP` and `PAUSED` refuse connections, and so does `DOWN` in HAProxy's exporter. With `FULL`, clients wait. */
+/** False for `STOP`, `PAUSED` and the exporter's `DOWN`. True for `FULL`, where clients wait but are not refused. */
 function acceptsConnections(frontend: HaproxyRow): boolean | undefined {
   const status = frontend.text('status');
   return status === '' ? undefined : !['STOP', 'PAUSED', 'DOWN'].includes(status);
@@ -146,8 +147,8 @@ const isUnresolved = (server: HaproxyRow): boolean => server.text('status') === 
 
 /**
  * Whether the server is a slot of a `server-template` that is unused because DNS returns fewer addresses. If no slot
- * has an address, the service is missing in DNS, and its slots are not spare. If the domain names are unknown, a slot
- * without any session counts as spare while the backend works.
+ * has an address, the service is missing in DNS, and its slots are not spare. If the DNS names of the slots are
+ * unknown, a slot counts as spare if it has never had a session and the backend is not down.
  */
 function isSpare(server: HaproxyRow, { domains, rows }: HaproxyStatus): boolean {
   if (!isUnresolved(server)) return false;
@@ -162,7 +163,7 @@ function isSpare(server: HaproxyRow, { domains, rows }: HaproxyStatus): boolean 
 }
 
 /** Results of failed agent checks. While the next check runs, the last result starts with `* `. */
-const failedCheck = /^(\* )?(SOCKERR|L\dTOUT|L\dCON|L\dRSP)$/;
+const failedAgentStatus = /^(\* )?(SOCKERR|L\dTOUT|L\dCON|L\dRSP)$/;
 
 /** Returns an empty list for a server in an unknown state. */
 function readServer(server: HaproxyRow): readonly BackendServer[] {
@@ -179,7 +180,7 @@ function readServer(server: HaproxyRow): readonly BackendServer[] {
       address: normalizeHost(server.text('addr').replace(/:\d+$/, '')),
       ...(port === undefined ? {} : { port: Number(port) }),
       ...(isAdminDown ? { isAdminDown } : {}),
-      ...(failedCheck.test(server.text('agent_status')) ? { isAgentSilent: true } : {}),
+      ...(failedAgentStatus.test(server.text('agent_status')) ? { isAgentCheckFailing: true } : {}),
     },
   ];
 }

@@ -20,20 +20,20 @@ export function emitBackends(
   network: Readonly<Record<'project' | 'network', string>>,
   backends: readonly BackendHealth[],
 ): void {
-  const addresses = new Map<string, Map<string, BackendHealth>>();
+  const backendsByVip = new Map<string, Map<string, BackendHealth>>();
   for (const health of backends) {
     const key = `${health.vip} ${health.protocol}`;
-    const byBackend = addresses.get(key) ?? new Map<string, BackendHealth>();
+    const byBackend = backendsByVip.get(key) ?? new Map<string, BackendHealth>();
     // Backends with the same target address and port count once, because they would have the same labels.
-    addresses.set(key, byBackend.set(health.backend, health));
+    backendsByVip.set(key, byBackend.set(health.backend, health));
   }
-  for (const byBackend of addresses.values()) {
-    const checked = [...byBackend.values()].filter(({ status }) => states.includes(status));
-    for (const { backend, protocol, status, vip } of checked)
+  for (const byBackend of backendsByVip.values()) {
+    const checkedBackends = [...byBackend.values()].filter(({ status }) => states.includes(status));
+    for (const { backend, protocol, status, vip } of checkedBackends)
       emitState(emit, backendState, { ...network, vip, protocol, backend }, 'state', states, status);
-    const [first] = checked;
+    const [first] = checkedBackends;
     if (!first) continue;
-    const failed = checked.filter(({ status }) => status !== 'online').length;
-    emit(online, { ...network, vip: first.vip, protocol: first.protocol }, byBackend.size - failed);
+    const failedCount = checkedBackends.filter(({ status }) => status !== 'online').length;
+    emit(online, { ...network, vip: first.vip, protocol: first.protocol }, byBackend.size - failedCount);
   }
 }

@@ -42,7 +42,7 @@ export const buckets: ClusterCollector = {
 /** Includes `not_found`, because a pool can be deleted after it was listed. */
 const hasNoBuckets = (error: unknown): boolean => ['unsupported', 'not_found'].includes(codeOf(error));
 
-/** Most types of pools do not support buckets, which only the error of this request shows. */
+/** Returns [] if the pool does not support buckets. Most types do not, and only this request's error reveals it. */
 async function listBuckets(client: LxdCluster, pool: string, signal: AbortSignal): Promise<readonly StorageBucket[]> {
   const path = `/1.0/storage-pools/${encodeURIComponent(pool)}/buckets?recursion=1&all-projects=true`;
   try {

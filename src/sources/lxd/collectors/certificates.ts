@@ -12,7 +12,7 @@ const expiry = gauge('lxd_certificate_expiry_timestamp_seconds', {
   labels: ['kind', 'name', 'fingerprint'],
 });
 
-/** Up to this lifetime, a cluster certificate is assumed to be renewed automatically by ACME (`acme.domain`). */
+/** A cluster certificate with at most this lifetime is assumed to be renewed by ACME (`acme.domain`). */
 const MAX_ACME_LIFETIME_MS = 100 * 86_400_000;
 
 export const certificates: ClusterCollector = {
@@ -22,7 +22,7 @@ export const certificates: ClusterCollector = {
   metrics: [expiry],
   async collect({ client, config, emit, reportItemError, signal }) {
     const facts = new Map<string, CertificateFacts>();
-    const add = (kind: string, givenName: string, pem: string) => {
+    const addCertificate = (kind: string, givenName: string, pem: string) => {
       try {
         const { fingerprint256, validFrom, validTo } = new X509Certificate(pem);
         const isAcme = kind === 'cluster' && Date.parse(validTo) - Date.parse(validFrom) <= MAX_ACME_LIFETIME_MS;
@@ -38,25 +38,25 @@ export const certificates: ClusterCollector = {
       }
     };
     const { info } = await client.topology(signal);
-    if (info.environment?.certificate) add('cluster', '', info.environment.certificate);
-    if (client.clientCertificate !== undefined) add('own', '', client.clientCertificate);
+    if (info.environment?.certificate) addCertificate('cluster', '', info.environment.certificate);
+    if (client.clientCertificate !== undefined) addCertificate('own', '', client.clientCertificate);
     const deadline = withTimeout(signal, itemTimeoutMs(config));
-    const list = <T>(item: string, path: string): Promise<readonly T[]> =>
+    const readList = <T>(item: string, path: string): Promise<readonly T[]> =>
       client.getCached<readonly T[]>(path, deadline).catch((error: unknown) => {
-        // The path is missing behind a proxy that only allows some paths.
+        // Ignores 404, which can come from a proxy that only forwards some API paths.
         if (codeOf(error) !== 'not_found') reportItemError(item, error);
         return [];
       });
     const [trusted, identities] = await Promise.all([
-      list<TrustedCertificate>('trust store', '/1.0/certificates?recursion=1'),
+      readList<TrustedCertificate>('trust store', '/1.0/certificates?recursion=1'),
       client.hasExtension('access_management_tls')
-        ? list<AuthIdentity>('identities', '/1.0/auth/identities?recursion=1')
+        ? readList<AuthIdentity>('identities', '/1.0/auth/identities?recursion=1')
         : [],
     ]);
-    for (const { certificate, name, type } of trusted) add(type, name, certificate);
+    for (const { certificate, name, type } of trusted) addCertificate(type, name, certificate);
     const trustedPems = new Set(trusted.map(({ certificate }) => certificate.trim()));
     for (const { name, tls_certificate: pem } of identities)
-      if (pem && !trustedPems.has(pem.trim())) add('identity', name, pem);
+      if (pem && !trustedPems.has(pem.trim())) addCertificate('identity', name, pem);
     return { certificates: [...facts.values()] };
   },
 };

@@ -10,8 +10,8 @@ const lifecycleEvents = counter('rackwatch_lifecycle_events_total', {
   labels: ['action'],
 });
 
-/** Actions with their own label value. https://documentation.ubuntu.com/lxd/latest/reference/events/ lists all. */
-const actions: readonly string[] = [
+/** All other actions count as `other`. Full list: https://documentation.ubuntu.com/lxd/latest/reference/events/ */
+const labelledActions: readonly string[] = [
   'cluster-member-added',
   'cluster-member-evacuated',
   'cluster-member-healed',
@@ -37,7 +37,7 @@ const actions: readonly string[] = [
 ];
 
 /** Maximum time that the first scrape waits for the connection. */
-const MAX_WAIT_MS = 3000;
+const MAX_CONNECT_WAIT_MS = 3000;
 
 export const events: ClusterCollector = {
   name: 'events',
@@ -46,19 +46,22 @@ export const events: ClusterCollector = {
   metrics: [connected, lifecycleEvents],
   async collect({ client, emit, signal }) {
     const { events: feed, journal } = client;
-    const started = feed.start();
-    // Without this request, the collector would succeed for an unreachable cluster, which would count as up.
+    const connectAttempt = feed.start();
+    // Without this request, the collector would succeed for an unreachable cluster and report it as up.
     await client.topology(signal);
-    await Promise.race([started, delay(MAX_WAIT_MS, signal)]);
+    await Promise.race([connectAttempt, delay(MAX_CONNECT_WAIT_MS, signal)]);
     if (feed.isRefused && feed.failure) throw feed.failure;
     emit(connected, {}, feed.isConnected ? 1 : 0);
     let otherCount = 0;
-    for (const [action, count] of journal.counts) if (!actions.includes(action)) otherCount += count;
-    for (const action of actions) emit(lifecycleEvents, { action }, journal.counts.get(action) ?? 0);
+    for (const [action, count] of journal.countsByAction) if (!labelledActions.includes(action)) otherCount += count;
+    for (const action of labelledActions) emit(lifecycleEvents, { action }, journal.countsByAction.get(action) ?? 0);
     emit(lifecycleEvents, { action: 'other' }, otherCount);
     return {
-      recentEvents: journal.recent,
-      endedInstances: [...journal.ended.values()].map(({ at, ...instance }) => ({ ...instance, endedAt: at / 1000 })),
+      recentEvents: journal.recentEvents,
+      endedInstances: [...journal.selfStoppedInstances.values()].map(({ at, ...instance }) => ({
+        ...instance,
+        endedAt: at / 1000,
+      })),
     };
   },
 };

@@ -10,13 +10,13 @@ import { itemTimeoutMs, type MemberCollector } from './collector.ts';
 
 const labels = ['member'] as const;
 
-const cpus = gauge('lxd_cluster_member_cpus', { help: 'Logical CPUs of the host.', labels });
+const cpuCount = gauge('lxd_cluster_member_cpus', { help: 'Logical CPUs of the host.', labels });
 const memoryTotal = gauge('lxd_cluster_member_memory_total_bytes', { help: 'Total memory of the host.', labels });
 const memoryUsed = gauge('lxd_cluster_member_memory_used_bytes', {
   help: 'Used memory of the host, without page cache and buffers.',
   labels,
 });
-const load = gauge('lxd_cluster_member_load_average', {
+const loadAverage = gauge('lxd_cluster_member_load_average', {
   help: 'Load average of the host over 1, 5 and 15 minutes.',
   labels: ['member', 'window'],
 });
@@ -28,7 +28,7 @@ export const hosts: MemberCollector = {
   name: 'hosts',
   help: 'CPU count, memory and load of the host of each member.',
   scope: 'member',
-  metrics: [cpus, memoryTotal, memoryUsed, load, uptime],
+  metrics: [cpuCount, memoryTotal, memoryUsed, loadAverage, uptime],
   async collect({ client, clock, config, emit, reportItemError, signal }) {
     await client.checkReachable(signal);
     const deadline = withTimeout(signal, itemTimeoutMs(config));
@@ -48,10 +48,10 @@ export const hosts: MemberCollector = {
     if (resourcesResult.status === 'rejected') reportItemError('resources of the member', resourcesResult.reason);
     const member = client.name;
     const loads = state?.load_averages ?? loadsOf(resources);
-    for (const [index, window] of windows.entries()) emitKnown(emit, load, { member, window }, loads[index]);
+    for (const [index, window] of windows.entries()) emitKnown(emit, loadAverage, { member, window }, loads[index]);
     emitKnown(emit, uptime, { member }, state?.uptime);
     const host = readHost(member, state, resources);
-    emitKnown(emit, cpus, { member }, host.cpus);
+    emitKnown(emit, cpuCount, { member }, host.cpus);
     emitKnown(emit, memoryTotal, { member }, host.memoryTotalBytes);
     emitKnown(emit, memoryUsed, { member }, host.memoryUsedBytes);
     client.memoryTotalBytes = host.memoryTotalBytes ?? client.memoryTotalBytes;
@@ -78,17 +78,17 @@ const loadPerCpu = (load: number | undefined, cpus: number): Pick<HostFacts, 'lo
 
 type SystemState = MemberState['sysinfo'];
 
-/** Undefined if the server lacks the API extension cluster_member_state (5.0) or is standalone. */
+/** Returns undefined if the server is standalone or, like LXD 5.0, lacks the API extension cluster_member_state. */
 async function readState(client: LxdMember, clock: Clock, signal: AbortSignal): Promise<SystemState | undefined> {
   const path = `/1.0/cluster/members/${encodeURIComponent(client.name)}/state`;
   const request = async () => ({ at: clock.monotonic(), state: await client.get<MemberState>(path, signal) });
   const isUnsupported = (error: unknown) =>
     ['unsupported', 'not_found'].includes(codeOf(error)) ||
-    // Standalone servers return this error. The collector then depends on `/1.0/resources`.
+    // Standalone servers return this error. The collector then only uses `/1.0/resources`.
     (codeOf(error) === 'unavailable' && !client.cluster.isClustered);
   try {
-    const failureAge = (error: unknown) => (isUnsupported(error) ? maxAge.list : 0);
-    const { at: readAt, state } = await client.memo.read(path, maxAge.list, request, failureAge);
+    const errorTtlMs = (error: unknown) => (isUnsupported(error) ? maxAge.list : 0);
+    const { at: readAt, state } = await client.memo.read(path, maxAge.list, request, errorTtlMs);
     const { uptime, ...rest } = state.sysinfo;
     return uptime === undefined ? rest : { ...rest, uptime: uptime + Math.floor((clock.monotonic() - readAt) / 1000) };
   } catch (error) {

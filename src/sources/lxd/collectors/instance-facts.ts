@@ -6,9 +6,9 @@ import { type InstanceFacts, knownFacts, type NicFacts } from '../facts.ts';
 const vmDefaults = ['1', '1GiB'] as const;
 
 /**
- * Converts the configuration and state of an instance to base units.
+ * Derives the facts of an instance from its configuration and state, with limits in bytes and CPUs.
  * @param standaloneName name of the server, because standalone servers report the location "none"
- * @param memoryOf memory of a member in bytes, for limits in percent
+ * @param memoryOf returns the total memory of a member in bytes, to resolve limits given in percent
  */
 export function readInstanceFacts(
   instance: Instance,
@@ -16,8 +16,8 @@ export function readInstanceFacts(
   memoryOf: (member: string) => number | undefined,
 ): InstanceFacts {
   const config = instance.expanded_config ?? {};
-  const isVm = instance.type === 'virtual-machine' && instance.expanded_config;
-  const [cpus, memory] = isVm ? vmDefaults : [];
+  const usesVmDefaults = instance.type === 'virtual-machine' && instance.expanded_config;
+  const [defaultCpus, defaultMemory] = usesVmDefaults ? vmDefaults : [];
   const readText = (key: string) => config[key] || undefined;
   const isEnabled = (key: string) => parseBoolean(config[key]) || undefined;
   const devices = Object.values(instance.expanded_devices ?? {});
@@ -42,10 +42,10 @@ export function readInstanceFacts(
       uuid: config['volatile.uuid'],
       evacuateOrigin: config['volatile.evacuate.origin'],
       evacuate: readText('cluster.evacuate'),
-      hasLocalDevice: devices.some(isLocal) || undefined,
+      hasLocalDevice: devices.some(preventsMigration) || undefined,
       parentBridges: parentBridges.length > 0 ? parentBridges : undefined,
-      memoryLimitBytes: parseBytes(config['limits.memory'] || memory, memoryOf(member)),
-      cpuLimit: parseCpus(config['limits.cpu'] || cpus),
+      memoryLimitBytes: parseBytes(config['limits.memory'] || defaultMemory, memoryOf(member)),
+      cpuLimit: parseCpus(config['limits.cpu'] || defaultCpus),
       autorestart: isEnabled('boot.autorestart'),
       // `last-state` (Incus 6.21 and later) means the same as an unset key.
       autostart: config['boot.autostart'] === 'last-state' ? undefined : parseBoolean(config['boot.autostart']),
@@ -59,8 +59,8 @@ function readNics({ expanded_config: config, expanded_devices: devices, state }:
     const hwaddr = settings['hwaddr'] ?? config?.[`volatile.${device}.hwaddr`];
     const nic = Object.values(state?.network ?? {}).find((link) => hwaddr !== undefined && link.hwaddr === hwaddr);
     const addresses = (nic?.addresses ?? []).filter(({ scope }) => scope === 'global').map(({ address }) => address);
-    const routes = [settings['ipv4.routes.external'], settings['ipv6.routes.external']];
-    const externalRoutes = routes.flatMap((list) => list?.split(',') ?? []).map((route) => route.trim());
+    const routeLists = [settings['ipv4.routes.external'], settings['ipv6.routes.external']];
+    const externalRoutes = routeLists.flatMap((list) => list?.split(',') ?? []).map((route) => route.trim());
     const network = settings['network'] ?? settings['parent'];
     return [{ device, addresses, externalRoutes, ...knownFacts({ network, hwaddr }) }];
   });
@@ -78,9 +78,9 @@ const isOnParentBridge = ({ nictype, type }: Readonly<Record<string, string>>): 
 
 /**
  * Whether LXD would not migrate the instance because of this device (`CanMigrate` of lxd/device). Ignores disks in
- * storage pools and devices on a bridge, for which the answer depends on the pool or bridge.
+ * storage pools and devices on a bridge, because the result would depend on the pool or bridge.
  */
-function isLocal(device: Readonly<Record<string, string>>): boolean {
+function preventsMigration(device: Readonly<Record<string, string>>): boolean {
   switch (device['type']) {
     case 'nic':
       return !device['network'] && device['nictype'] !== 'ovn' && !isOnParentBridge(device);

@@ -1,10 +1,10 @@
 import { codeOf } from '../../../engine/errors.ts';
-import { yieldNow } from '../../../engine/event-loop.ts';
+import { yieldIfNeeded } from '../../../engine/event-loop.ts';
 import { type Emit, emitKnown, emitState, gauge, info } from '../../../engine/metric.ts';
 import type { Instance, Project, ServerInfo } from '../../../protocols/lxd/api.ts';
 import type { LxdCluster } from '../../../protocols/lxd/cluster.ts';
 import { parseBoolean, parseTimestamp } from '../../../protocols/lxd/limits.ts';
-import { newestTime, snapshotDeadline } from '../../../protocols/lxd/snapshot-schedule.ts';
+import { newestCreatedAt, snapshotDeadline } from '../../../protocols/lxd/snapshot-schedule.ts';
 import type { InstanceFacts } from '../facts.ts';
 import type { FilesystemFacts, SnapshotDeadlineFacts } from '../limit-facts.ts';
 import { type ClusterCollector, itemTimeoutMs } from './collector.ts';
@@ -15,7 +15,7 @@ const states = ['running', 'stopped', 'frozen', 'error'] as const;
 
 const metrics = {
   instanceInfo: info('lxd_instance_info', {
-    help: 'Instances of all projects, running or not, and the member that each is on.',
+    help: 'Instances of all projects, running or not, with the member that hosts them.',
     labels: [...labels, 'member', 'kind', 'architecture', 'os', 'release'],
   }),
   instanceState: gauge('lxd_instance_state', {
@@ -51,7 +51,7 @@ const metrics = {
     labels,
   }),
   created: gauge('lxd_instance_created_timestamp_seconds', {
-    help: 'Unix time at which the instance was created.',
+    help: 'Creation time of the instance, in seconds since the epoch.',
     labels,
   }),
   lastUsed: gauge('lxd_instance_last_used_timestamp_seconds', {
@@ -73,13 +73,15 @@ export const instances: ClusterCollector = {
     const snapshotDeadlines: SnapshotDeadlineFacts[] = [];
     const response: unknown = await client.projects(signal).catch(() => undefined);
     const projects = Array.isArray(response) ? (response as readonly Project[]) : undefined;
-    const standby = new Set(projects?.filter(({ replica_mode: mode }) => mode === 'standby').map(({ name }) => name));
+    const standbyProjects = new Set(
+      projects?.filter(({ replica_mode: mode }) => mode === 'standby').map(({ name }) => name),
+    );
     let isPartial = await isRestrictedClient(client, server, projects, signal);
     const reportMissing = (item: string, error: unknown) => {
       isPartial = true;
       reportItemError(item, error);
     };
-    const listed = await client.instances.read(client, {
+    const listedInstances = await client.instances.read(client, {
       signal,
       timeoutMs: itemTimeoutMs(config),
       onFailure: (project, error) => reportMissing(`project ${project}`, error),
@@ -89,13 +91,13 @@ export const instances: ClusterCollector = {
       },
     });
     const { instances: schedules } = client.schedules;
-    const configs = new Map(listed.map((instance) => [keyOf(instance), instance.expanded_config ?? {}]));
+    const configs = new Map(listedInstances.map((instance) => [keyOf(instance), instance.expanded_config ?? {}]));
     schedules.update(configs, clock.now() / 1000);
-    for (const instance of listed) {
+    for (const instance of listedInstances) {
       try {
         const instanceFacts: InstanceFacts = {
           ...readInstanceFacts(instance, serverName, (member) => client.memoryTotalBytes(member)),
-          ...(standby.has(instance.project) ? { startProtected: true } : {}),
+          ...(standbyProjects.has(instance.project) ? { startProtected: true } : {}),
         };
         emitInstance(emit, instance, instanceFacts);
         const { member, name, project } = instanceFacts;
@@ -107,13 +109,13 @@ export const instances: ClusterCollector = {
       } catch (error) {
         reportMissing(`instance ${keyOf(instance)}`, error);
       }
-      await yieldNow();
+      await yieldIfNeeded();
     }
     return {
       instances: facts,
       memoryUsedBytes,
       snapshotDeadlines,
-      disks: listed.flatMap(readDisks),
+      disks: listedInstances.flatMap(readDisks),
       ...(isPartial ? { instancesPartial: true } : {}),
     };
   },
@@ -157,14 +159,14 @@ function emitInstance(emit: Emit, instance: Instance, facts: InstanceFacts): voi
 
 const keyOf = ({ name, project }: Instance): string => `${project}/${name}`;
 
-/** Returns the time by which the next snapshot must exist. */
+/** Returns the time after which the next scheduled snapshot is overdue. */
 function emitSnapshots(emit: Emit, instance: Instance, scheduledSince: number): number | undefined {
-  // The state was unreadable.
+  // `snapshots` is missing if the state of the instance could not be read.
   if (instance.snapshots === undefined) return undefined;
   const instanceLabels = { project: instance.project, name: instance.name };
-  const newestAt = newestTime(instance.snapshots ?? []);
+  const newestAt = newestCreatedAt(instance.snapshots ?? []);
   emitKnown(emit, metrics.newestSnapshot, instanceLabels, newestAt);
-  emitKnown(emit, metrics.newestBackup, instanceLabels, newestTime(instance.backups ?? []));
+  emitKnown(emit, metrics.newestBackup, instanceLabels, newestCreatedAt(instance.backups ?? []));
   // `snapshots` is null if there are none, or if the member is unreachable. In the second case, the status is Error.
   if (instance.status !== 'Error') emit(metrics.snapshots, instanceLabels, instance.snapshots?.length ?? 0);
   const config = instance.expanded_config ?? {};

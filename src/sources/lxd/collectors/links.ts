@@ -32,20 +32,20 @@ export const links: MemberCollector = {
     const networks = await client.list<Network>('/1.0/networks', signal);
     // Devices without a name cannot be selected.
     const devices = networks.map(({ name }) => name).filter((name) => typeof name === 'string');
-    const selected = devices.flatMap((device) => {
+    const selectedLinks = devices.flatMap((device) => {
       const role = config.links.find((entry) => matchesWildcard(entry.device, device))?.role;
       return role === undefined ? [] : [{ device, role }];
     });
     const timeoutMs = itemTimeoutMs(config);
     const reader = createDeviceReader(client, withTimeout(signal, timeoutMs), reportItemError);
     const facts = await readEach({
-      items: selected,
+      items: selectedLinks,
       signal,
       timeoutMs,
       read: (link) => readLink(emit, client.name, link, reader),
       onFailure: ({ device }, error) => reportItemError(`link ${device}`, error),
     });
-    return { links: facts, linksComplete: facts.length === selected.length, devices };
+    return { links: facts, linksComplete: facts.length === selectedLinks.length, devices };
   },
 };
 
@@ -79,7 +79,7 @@ function createDeviceReader(
   };
 }
 
-/** Reports a listed device as down if it does not exist, such as a bridge on a member that Incus has evacuated. */
+/** Reports a device as down if the API lists it but cannot find it, such as a bridge on an evacuated Incus member. */
 async function readLink(
   emit: Emit,
   member: string,
@@ -113,23 +113,22 @@ async function emitLink(
   const ports = await findPorts(device, reader);
   const bytesPerSecond = await sumSpeeds(ports, reader);
   if (bytesPerSecond !== undefined) emit(speed, linkLabels, bytesPerSecond);
-  const common = { ...linkLabels, ...addressesOf(state), up: isUp, ports };
-  if (!state.bond) return common;
-  const legCount = ports.length;
-  const legsUpCount = ports.filter((port) => port.up).length;
-  emit(bondLegs, linkLabels, legCount);
-  emit(bondLegsUp, linkLabels, legsUpCount);
-  return { ...common, bondLegs: legCount, bondLegsUp: legsUpCount };
+  const linkFacts = { ...linkLabels, ...addressesOf(state), up: isUp, ports };
+  if (!state.bond) return linkFacts;
+  const portCount = ports.length;
+  const upPortCount = ports.filter((port) => port.up).length;
+  emit(bondLegs, linkLabels, portCount);
+  emit(bondLegsUp, linkLabels, upPortCount);
+  return { ...linkFacts, bondLegs: portCount, bondLegsUp: upPortCount };
 }
 
 function addressesOf({ addresses }: NetworkState): Pick<LinkFacts, 'addresses'> {
-  const global = (addresses ?? []).filter(({ scope }) => scope === 'global');
-  return global.length === 0 ? {} : { addresses: global.map(({ address, netmask }) => `${address}/${netmask}`) };
+  const globalAddresses = (addresses ?? []).filter(({ scope }) => scope === 'global');
+  const cidrs = globalAddresses.map(({ address, netmask }) => `${address}/${netmask}`);
+  return cidrs.length === 0 ? {} : { addresses: cidrs };
 }
 
-/**
- * Physical ports of a device: those of the lower device for a VLAN, the ports of a bond, otherwise the device itself.
- */
+/** Resolves VLANs and bonds recursively to their physical ports. Any other device is its own port. */
 async function findPorts(device: string, reader: DeviceReader): Promise<readonly HostPortFacts[]> {
   const state = await reader.state(device).catch((error: unknown) => {
     if (codeOf(error) === 'not_found') return undefined;

@@ -66,13 +66,13 @@ export const members: ClusterCollector = {
  * omit this role for the leader, although the leader is also a voter.
  */
 function readRoles({ roles }: ClusterMember): readonly string[] {
-  const renamed = (roles ?? []).map((role) => (role === 'database-voter' ? 'database' : role));
-  return renamed.includes('database-leader') ? [...new Set([...renamed, 'database'])] : renamed;
+  const legacyRoles = (roles ?? []).map((role) => (role === 'database-voter' ? 'database' : role));
+  return legacyRoles.includes('database-leader') ? [...new Set([...legacyRoles, 'database'])] : legacyRoles;
 }
 
 /** LXD never evacuates to a member with `scheduler.instance: group`, even if the instance has a matching group. */
 function readScheduling({ config }: ClusterMember, server: ServerName): MemberFacts['scheduling'] {
-  const configured = config?.['scheduler.instance'];
-  if (configured === 'group') return server === 'lxd' ? 'manual' : 'group';
-  return configured === 'manual' ? 'manual' : undefined;
+  const schedulerSetting = config?.['scheduler.instance'];
+  if (schedulerSetting === 'group') return server === 'lxd' ? 'manual' : 'group';
+  return schedulerSetting === 'manual' ? 'manual' : undefined;
 }

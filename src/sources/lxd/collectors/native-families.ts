@@ -3,8 +3,8 @@ export interface NativeRules {
   readonly prefix: string;
   /** Whether the cluster-wide metrics are taken from this member. All members return the same values for them. */
   readonly isClusterMetricsMember: boolean;
-  /** Whether only some scrapes include the daemon's own families, as with Incus before 6.18. */
-  readonly isIntermittent: boolean;
+  /** Whether some responses lack the daemon's own metric families, as with Incus before 6.18. */
+  readonly daemonMetricsHaveGaps: boolean;
   /** Whether each member counts only its own operations and warnings (LXD 5.21.3, 6.2 and later). */
   readonly countsByMember: boolean;
 }
@@ -15,35 +15,34 @@ const replacedFamilies =
 
 /** Families about the whole cluster, which every member returns. */
 const clusterFamilies = /^(operations_total|warnings_total|project_resources_total)$/;
-const countFamilies = /^(operations_total|warnings_total)$/;
+const operationAndWarningFamilies = /^(operations_total|warnings_total)$/;
 
-/** Families about the daemon. */
 const daemonFamilies = /^(go_|(uptime_seconds|operations_total|warnings_total)$)/;
 
-/** IncusOS adds metrics of node_exporter, which concern the host. */
+/** Host metrics that IncusOS adds from node_exporter. */
 const hostFamilies = /^node_(?!exporter_build_info$|scrape_)/;
 
-/** `of-member` families get the label `member`, `of-cluster` families do not, and `none` families are dropped. */
-export type FamilyScope = 'of-member' | 'of-cluster' | 'none';
+/** A family is exposed with the label `member` ('member'), exposed without it ('cluster'), or dropped ('none'). */
+export type FamilyScope = 'member' | 'cluster' | 'none';
 
 /**
- * Selects the exposed families, and whether they get the label `member`. Excludes metrics of other processes about
- * themselves (`go_*`, `process_*`, `promhttp_*`), which would be mistaken for those of rackwatch.
+ * Drops the runtime metrics of other processes (`go_*`, `process_*`, `promhttp_*`), because they would be mistaken for
+ * those of rackwatch.
  */
 export function scopeOfFamily(
   family: string,
-  { countsByMember, isIntermittent, isClusterMetricsMember, prefix }: NativeRules,
+  { countsByMember, daemonMetricsHaveGaps, isClusterMetricsMember, prefix }: NativeRules,
 ): FamilyScope {
-  if (!family.startsWith(prefix)) return hostFamilies.test(family) ? 'of-member' : 'none';
+  if (!family.startsWith(prefix)) return hostFamilies.test(family) ? 'member' : 'none';
   const name = family.slice(prefix.length);
-  if (replacedFamilies.test(name) || (isIntermittent && daemonFamilies.test(name))) return 'none';
-  if (countsByMember && countFamilies.test(name)) return 'of-member';
-  if (clusterFamilies.test(name)) return isClusterMetricsMember ? 'of-cluster' : 'none';
-  return 'of-member';
+  if (replacedFamilies.test(name) || (daemonMetricsHaveGaps && daemonFamilies.test(name))) return 'none';
+  if (countsByMember && operationAndWarningFamilies.test(name)) return 'member';
+  if (clusterFamilies.test(name)) return isClusterMetricsMember ? 'cluster' : 'none';
+  return 'member';
 }
 
 /** Additional labels of instance families in LXD 5.0 to 6.9 and Incus 6 and 7. */
-const instanceLabels: readonly (readonly [RegExp, readonly string[]])[] = [
+const extraLabelsByFamily: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^cpu_seconds_total$/, ['cpu', 'mode']],
   [/^(disk|network)_/, ['device']],
   [/^filesystem_/, ['device', 'fstype', 'mountpoint']],
@@ -55,12 +54,12 @@ const commonLabels = ['name', 'project', 'type', 'state'];
 
 /**
  * Returns the allowed labels of an instance family. LXD does not escape label values, so the name of a disk in an
- * instance can add forged labels. Returns undefined for other and unknown families, which allows all labels.
+ * instance can inject labels. Returns undefined for all other families, which means that any label is allowed.
  */
 export const allowedLabelsOf =
   (prefix: string) =>
   (family: string): readonly string[] | undefined => {
     if (!family.startsWith(prefix)) return undefined;
-    const extraLabels = instanceLabels.find(([families]) => families.test(family.slice(prefix.length)))?.[1];
+    const extraLabels = extraLabelsByFamily.find(([families]) => families.test(family.slice(prefix.length)))?.[1];
     return extraLabels && [...commonLabels, ...extraLabels];
   };

@@ -4,7 +4,7 @@ import type { FilesystemFacts } from '../limit-facts.ts';
 
 /** Memory usage of running instances, from `/1.0/metrics` of their member. Omits instances with missing values. */
 export function readInstanceMemory(text: Buffer, metricPrefix: string): MemoryFacts[] {
-  const readFamily = (part: string) => readSamples(text, `${metricPrefix}memory_${part}_bytes`);
+  const readFamily = (field: string) => readSamples(text, `${metricPrefix}memory_${field}_bytes`);
   const [free, cached, shared] = ['MemFree', 'Cached', 'Shmem'].map(readFamily);
   return [...readFamily('MemTotal')].flatMap(([key, { name, project, value: total }]) => {
     const findValue = (values?: ReturnType<typeof readFamily>) => values?.get(key)?.value ?? Number.NaN;
@@ -42,18 +42,18 @@ interface InstanceSample {
 }
 
 /**
- * Returns the samples that directly follow the `# TYPE` line of the family, by their labels. A guest can forge lines
- * through names that it controls, such as those of disks. If there are two `# TYPE` lines, one of them is forged, and
- * the family is ignored.
+ * Returns the samples that directly follow the `# TYPE` line of the family, keyed by their labels. A guest can inject
+ * lines through names that it controls, such as disk names. If there are two `# TYPE` lines, one of them is injected,
+ * and the family is ignored.
  */
 function readSamples(text: Buffer, family: string): ReadonlyMap<string, InstanceSample> {
   const samples = new Map<string, InstanceSample>();
-  const heading = `# TYPE ${family} gauge\n`;
-  const headingAt = text.indexOf(heading);
-  if (headingAt < 0 || text.includes(heading, headingAt + 1)) return samples;
-  const sampleStart = Buffer.from(`${family}{`);
-  let position = headingAt + heading.length;
-  while (text.subarray(position, position + sampleStart.length).equals(sampleStart)) {
+  const typeLine = `# TYPE ${family} gauge\n`;
+  const typeLineIndex = text.indexOf(typeLine);
+  if (typeLineIndex < 0 || text.includes(typeLine, typeLineIndex + 1)) return samples;
+  const samplePrefix = Buffer.from(`${family}{`);
+  let position = typeLineIndex + typeLine.length;
+  while (text.subarray(position, position + samplePrefix.length).equals(samplePrefix)) {
     const lineFeed = text.indexOf('\n', position);
     const end = lineFeed < 0 ? text.length : lineFeed;
     const line = text.toString('utf8', position, end);

@@ -9,77 +9,77 @@ import type { LxdConfig } from '../config.ts';
 import type { MemoryFacts } from '../facts.ts';
 import type { FilesystemFacts } from '../limit-facts.ts';
 import { itemTimeoutMs, type MemberCollector } from './collector.ts';
-import { allowedLabelsOf, type FamilyScope, scopeOfFamily } from './native-families.ts';
+import { allowedLabelsOf, type FamilyScope, type NativeRules, scopeOfFamily } from './native-families.ts';
 import { readInstanceFilesystems, readInstanceMemory } from './native-instances.ts';
 
-const impossible = gauge('rackwatch_impossible_samples', {
-  help: 'Native samples of the member with an impossible value, dropped in the newest collection.',
+const impossibleSamples = gauge('rackwatch_impossible_samples', {
+  help: 'Samples of `/1.0/metrics` that were dropped in the last collection because their value was impossible.',
   labels: ['source', 'member'],
 });
 
-const refused = gauge('rackwatch_refused_samples', {
-  help: 'Invalid lines in the native metrics of the member, dropped in the newest collection.',
+const refusedSamples = gauge('rackwatch_refused_samples', {
+  help: 'Lines of `/1.0/metrics` that were dropped in the last collection because they were invalid.',
   labels: ['source', 'member'],
 });
 
-const trimmed = gauge('rackwatch_trimmed_samples', {
-  help: 'Native samples from which the newest collection removed an unknown label.',
+const trimmedSamples = gauge('rackwatch_trimmed_samples', {
+  help: 'Samples of `/1.0/metrics` from which an unknown label was removed in the last collection.',
   labels: ['source', 'member'],
 });
 
 /**
- * Exposes the native metrics with the label `member`. LXD 5.0.2 prints each sample twice if a project has no running
- * instance on the member; duplicates are dropped.
+ * Exposes the server's own ("native") metrics from `/1.0/metrics` and adds the label `member`. Drops duplicates,
+ * because LXD 5.0.2 prints each sample twice if a project has no running instance on the member.
  */
 export const native: MemberCollector = {
   name: 'native',
   help: 'Native metrics of `/1.0/metrics` with the additional label `member`.',
   scope: 'member',
-  metrics: [impossible, refused, trimmed],
+  metrics: [impossibleSamples, refusedSamples, trimmedSamples],
   async collect(input) {
     const { client, emit, signal } = input;
-    const texts = new NativeTexts(input);
+    const relay = new NativeRelay(input);
     try {
-      await texts.add(signal);
+      await relay.forward(signal);
     } catch (error) {
       if (codeOf(error) !== 'forbidden') throw error;
-      await emitByProject(input, texts);
+      await emitByProject(input, relay);
     }
-    if (await lacksInstances(client, texts, signal)) await emitMissingInstances(input, texts);
+    if (await lacksInstances(client, relay, signal)) await emitMissingInstances(input, relay);
     const labels = { source: client.cluster.server, member: client.name };
-    emit(impossible, labels, texts.impossible);
-    emit(refused, labels, texts.refused);
-    emit(trimmed, labels, texts.trimmed);
-    client.sampleFaults = { refused: texts.refused, trimmed: texts.trimmed, impossible: texts.impossible };
-    return { filesystems: texts.filesystems, memoryWithoutCache: texts.memory };
+    emit(impossibleSamples, labels, relay.impossible);
+    emit(refusedSamples, labels, relay.refused);
+    emit(trimmedSamples, labels, relay.trimmed);
+    client.sampleFaults = { refused: relay.refused, trimmed: relay.trimmed, impossible: relay.impossible };
+    return { filesystems: relay.filesystems, memoryWithoutCache: relay.memory };
   },
 };
 
-/** A metrics-only identity cannot list instances, so for it, only an empty response shows that some are missing. */
-async function lacksInstances({ cluster, name }: LxdMember, texts: NativeTexts, signal: AbortSignal): Promise<boolean> {
-  if (texts.hasInstances) return false;
-  return cluster.canListInstances ? cluster.runsInstances(name, signal) : texts.series === 0;
+/** A metrics-only identity cannot list instances. In that case, only an empty response counts as lacking them. */
+async function lacksInstances({ cluster, name }: LxdMember, relay: NativeRelay, signal: AbortSignal): Promise<boolean> {
+  if (relay.hasInstances) return false;
+  return cluster.canListInstances ? cluster.expectsInstanceMetrics(name, signal) : relay.seriesCount === 0;
 }
 
 /**
  * For restricted certificates, Incus filters the response of `/1.0/metrics`, and some releases only return the samples
  * of instances if the request names their project.
  */
-async function emitMissingInstances(input: CollectInput<LxdMember, LxdConfig>, texts: NativeTexts): Promise<void> {
+async function emitMissingInstances(input: CollectInput<LxdMember, LxdConfig>, relay: NativeRelay): Promise<void> {
   let cause: unknown;
-  await emitByProject(input, texts).catch((error: unknown) => {
+  await emitByProject(input, relay).catch((error: unknown) => {
     cause = error;
   });
-  if (texts.hasInstances) return;
+  if (relay.hasInstances) return;
   const message = '/1.0/metrics has no instances: is the certificate restricted to projects?';
   const failure = new SourceError('forbidden', message, { cause });
-  if (texts.series === 0) throw failure;
+  if (relay.seriesCount === 0) throw failure;
   input.reportItemError('instances', failure);
 }
 
-/** Adds a member's responses of `/1.0/metrics` to the output and counts dropped samples. */
-class NativeTexts {
-  series = 0;
+/** Reads `/1.0/metrics` of a member, forwards the samples to rackwatch's output and counts dropped samples. */
+class NativeRelay {
+  seriesCount = 0;
   impossible = 0;
   refused = 0;
   trimmed = 0;
@@ -92,18 +92,19 @@ class NativeTexts {
     this.#input = input;
   }
 
-  async add(signal: AbortSignal, project?: string): Promise<void> {
+  async forward(signal: AbortSignal, project?: string): Promise<void> {
     const { client, family } = this.#input;
     const { cluster, name: member } = client;
     const text = await client.metrics(signal, project);
     const prefix = `${cluster.server}_`;
     const isNative = (name: string) => name.startsWith(prefix);
-    const rules = {
+    const rules: NativeRules = {
       prefix,
       isClusterMetricsMember: cluster.clusterMetricsMember === member,
-      // Older Incus omits daemon families from some scrapes (lxc/incus#2534). An unrelated extension marks the fix.
-      isIntermittent: cluster.server === 'incus' && !cluster.hasExtension('network_hwaddr_pattern'),
-      // This extension was added in the same release as the counts per member.
+      // Older Incus omits daemon families from some scrapes (lxc/incus#2534). Releases with the fix are detected by an
+      // unrelated API extension.
+      daemonMetricsHaveGaps: cluster.server === 'incus' && !cluster.hasExtension('network_hwaddr_pattern'),
+      // This extension was added in the release that began to count operations and warnings per member.
       countsByMember: cluster.hasExtension('metrics_api_requests'),
     };
     const selectNative = (scope: FamilyScope) => (name: string) =>
@@ -115,22 +116,23 @@ class NativeTexts {
       forbiddenLabels: ['member'],
     };
     const memberOptions = { ...clusterOptions, labels: { member } };
-    // Invalid samples appear in each pass, but are only counted in the first one.
-    this.refused += await this.#read(text, { ...memberOptions, keep: selectNative('of-member'), onlyCounts: true });
+    // The text is parsed up to three times. Invalid lines are only counted the first time.
+    this.refused += await this.#emit(text, { ...memberOptions, keep: selectNative('member'), onlyCounts: true });
     if (rules.isClusterMetricsMember)
-      await this.#read(text, { ...clusterOptions, keep: selectNative('of-cluster'), onlyCounts: true });
+      await this.#emit(text, { ...clusterOptions, keep: selectNative('cluster'), onlyCounts: true });
     // No `onlyCounts` here: metrics of the host, such as temperatures and clock offsets, can be negative.
-    const isOfHost = (name: string) => !isNative(name) && scopeOfFamily(name, rules) === 'of-member';
-    if (text.includes('\nnode_')) await this.#read(text, { ...memberOptions, keep: isOfHost });
-    // Detects samples of instances: only they have another label before `project`.
+    const isHostFamily = (name: string) => !isNative(name) && scopeOfFamily(name, rules) === 'member';
+    if (text.includes('\nnode_')) await this.#emit(text, { ...memberOptions, keep: isHostFamily });
+    // Only samples of instances have another label before `project`.
     this.hasInstances ||= text.includes('",project="');
     this.memory.push(...readInstanceMemory(text, prefix));
     this.filesystems.push(...readInstanceFilesystems(text, prefix));
   }
 
-  async #read(text: Buffer, options: RegroupOptions): Promise<number> {
+  /** Returns the number of invalid lines. */
+  async #emit(text: Buffer, options: RegroupOptions): Promise<number> {
     const { impossible, refused, series, skipped, trimmed } = await regroupText([text], options);
-    this.series += series;
+    this.seriesCount += series;
     this.impossible += impossible;
     this.trimmed += trimmed;
     return refused + skipped;
@@ -138,7 +140,7 @@ class NativeTexts {
 }
 
 /** Restricted certificates cannot read the metrics of all projects at once, only those of one project at a time. */
-async function emitByProject(input: CollectInput<LxdMember, LxdConfig>, texts: NativeTexts): Promise<void> {
+async function emitByProject(input: CollectInput<LxdMember, LxdConfig>, relay: NativeRelay): Promise<void> {
   const { client, config, reportItemError, signal } = input;
   const projects = await client.get<Project[]>('/1.0/projects', signal, { recursion: 1 });
   const deadline = withTimeout(signal, itemTimeoutMs(config));
@@ -146,7 +148,7 @@ async function emitByProject(input: CollectInput<LxdMember, LxdConfig>, texts: N
   let readCount = 0;
   for (const { name } of projects) {
     try {
-      await texts.add(deadline, name);
+      await relay.forward(deadline, name);
       readCount++;
     } catch (error) {
       if (codeOf(error) !== 'forbidden') failures.push({ name, error });

@@ -4,7 +4,7 @@ import type { Network, NetworkListener } from '../../../protocols/lxd/network-ap
 import type { ListedNetwork } from '../../../protocols/lxd/network-list.ts';
 import { knownFacts, type ListenerFacts, type NetworkFacts, type NetworkFamilyFacts } from '../facts.ts';
 
-/** https://documentation.ubuntu.com/lxd/latest/reference/networks/ lists the keys of each type. */
+/** https://documentation.ubuntu.com/lxd/latest/reference/networks/ lists the keys of each network type. */
 export function readNetworkFacts({ forwards, loadBalancers, network, project }: ListedNetwork): NetworkFacts {
   const config = network.config ?? {};
   return {
@@ -32,7 +32,7 @@ const hasDhcp = ({ config, type }: Network): boolean =>
   readSetting(config?.['ipv4.address']) !== undefined &&
   parseBoolean(config?.['ipv4.dhcp']) !== false;
 
-/** `10.0.0.10-10.0.0.99,10.0.0.200-10.0.0.220` */
+/** Parses address ranges such as `10.0.0.10-10.0.0.99,10.0.0.200-10.0.0.220`. */
 const readRanges = (text = ''): [first: string, last: string][] =>
   text.split(',').flatMap((range) => {
     const [first = '', last = ''] = range.trim().split('-');

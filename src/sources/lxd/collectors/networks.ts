@@ -2,7 +2,7 @@ import { type Emit, emitKnown, emitState, gauge, info } from '../../../engine/me
 import type { LxdCluster } from '../../../protocols/lxd/cluster.ts';
 import type { NetworkIntegration, NetworkPeer } from '../../../protocols/lxd/network-api.ts';
 import { type ListedNetwork, listNetworks } from '../../../protocols/lxd/network-list.ts';
-import { projectsWith } from '../../../protocols/lxd/project-lists.ts';
+import { projectsWithFeature } from '../../../protocols/lxd/project-lists.ts';
 import { readEach } from '../../../protocols/lxd/read-each.ts';
 import { withTimeout } from '../../../protocols/with-timeout.ts';
 import type { NetworkFacts } from '../facts.ts';
@@ -17,7 +17,7 @@ const networkInfo = info('lxd_network_info', {
   labels: [...labels, 'kind', 'uplink'],
 });
 const up = gauge('lxd_network_up', { help: '1 if the network is active, 0 if not.', labels });
-const forwardCount = gauge('lxd_network_forwards', { help: 'Forwards of the network.', labels });
+const forwardCount = gauge('lxd_network_forwards', { help: 'Number of network forwards.', labels });
 const loadBalancerCount = gauge('lxd_network_load_balancers', { help: 'Load balancers of the network.', labels });
 
 const peerStates = ['created', 'pending', 'errored'] as const;
@@ -38,18 +38,18 @@ export const networks: ClusterCollector = {
   async collect({ client, config, emit, reportItemError, signal }) {
     const facts: NetworkFacts[] = [];
     const timeoutMs = itemTimeoutMs(config);
-    const integrations = emitIntegrations(client, emit, signal, timeoutMs).catch((error: unknown) =>
+    const integrationsPromise = emitIntegrations(client, emit, signal, timeoutMs).catch((error: unknown) =>
       reportItemError('network integrations', error),
     );
     const networksByProject = await readEach({
-      items: await projectsWith(client, 'networks', signal),
+      items: await projectsWithFeature(client, 'networks', signal),
       signal,
       timeoutMs,
       read: (project, deadline) => listNetworks(client, project, deadline),
       onFailure: (project, error) => reportItemError(`networks of project ${project}`, error),
     });
-    const listed = networksByProject.flat();
-    for (const entry of listed) {
+    const listedNetworks = networksByProject.flat();
+    for (const entry of listedNetworks) {
       const item = `network ${entry.project}/${entry.network.name}`;
       if (entry.failure) reportItemError(item, entry.failure);
       try {
@@ -58,8 +58,8 @@ export const networks: ClusterCollector = {
         reportItemError(item, error);
       }
     }
-    await integrations;
-    const networkPeers = listed.flatMap(({ network, peers, project }) =>
+    await integrationsPromise;
+    const networkPeers = listedNetworks.flatMap(({ network, peers, project }) =>
       (peers ?? []).map(({ name, status }) => ({ project, network: network.name, name, state: status.toLowerCase() })),
     );
     return { networks: facts, networkPeers };
@@ -87,7 +87,7 @@ function emitPeer(emit: Emit, networkLabels: Readonly<Record<'project' | 'networ
 }
 
 async function emitIntegrations(client: LxdCluster, emit: Emit, signal: AbortSignal, timeoutMs: number): Promise<void> {
-  // Connects before the timeout of the list starts.
+  // Connects first, so that the connection time does not count towards `timeoutMs`.
   await client.topology(signal);
   if (!client.hasExtension('network_integrations')) return;
   const path = '/1.0/network-integrations?recursion=1';

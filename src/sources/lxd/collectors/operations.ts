@@ -5,9 +5,12 @@ import { maintenanceOf } from '../../../protocols/lxd/maintenance.ts';
 import type { HistoryFacts } from '../facts.ts';
 import { type ClusterCollector, groupBy } from './collector.ts';
 
-const running = gauge('lxd_operations_running', { help: 'Operations in progress.', labels: ['member', 'description'] });
+const runningCount = gauge('lxd_operations_running', {
+  help: 'Operations in progress.',
+  labels: ['member', 'description'],
+});
 
-const oldest = gauge('lxd_operations_oldest_start_timestamp_seconds', {
+const oldestStartTime = gauge('lxd_operations_oldest_start_timestamp_seconds', {
   help: 'Start of the oldest running operation with this description, in seconds since the epoch.',
   labels: ['member', 'description'],
 });
@@ -16,7 +19,7 @@ export const operations: ClusterCollector = {
   name: 'operations',
   help: 'Running operations by description and member. They also show evacuations and restores.',
   scope: 'cluster',
-  metrics: [running, oldest],
+  metrics: [runningCount, oldestStartTime],
   async collect({ client, emit, signal }) {
     const runningOperations = (await client.operations(signal)).filter((operation) => operation.class !== 'token');
     const groups = groupBy(runningOperations, ({ description, location = '' }) => ({
@@ -25,11 +28,11 @@ export const operations: ClusterCollector = {
     }));
     const facts = [];
     for (const { items, labels } of groups) {
-      emit(running, labels, items.length);
+      emit(runningCount, labels, items.length);
       const startTimes = items.flatMap((operation) => parseTimestamp(operation.created_at) ?? []);
       if (startTimes.length === 0) continue;
       const startedAt = Math.min(...startTimes);
-      emit(oldest, labels, startedAt);
+      emit(oldestStartTime, labels, startedAt);
       facts.push({ ...labels, startedAt });
     }
     return {
@@ -43,6 +46,7 @@ export const operations: ClusterCollector = {
   },
 };
 
+/** Times of each member's last maintenance, converted from milliseconds to seconds. */
 const readHistories = ({ journal }: LxdCluster): HistoryFacts[] =>
   [...journal.members].map(([member, times]) => ({
     member,

@@ -22,10 +22,10 @@ export const projects: ClusterCollector = {
   scope: 'cluster',
   metrics: [limit, usage],
   async collect({ client, config, emit, reportItemError, signal }) {
-    const listed = await client.projects(signal);
+    const listedProjects = await client.projects(signal);
     const projectUse: ProjectUseFacts[] = [];
     await readEach({
-      items: listed,
+      items: listedProjects,
       signal,
       timeoutMs: itemTimeoutMs(config),
       hasAnswered: true,
@@ -46,15 +46,15 @@ export const projects: ClusterCollector = {
       reportItemError('placement groups', error);
       return [];
     });
-    return { placementGroups, projectUse, projects: listed.map(readProject) };
+    return { placementGroups, projectUse, projects: listedProjects.map(readProject) };
   },
 };
 
 const hasLimits = ({ config }: Project): boolean => Object.keys(config ?? {}).some((key) => key.startsWith('limits.'));
 
 /**
- * LXD 5.21 and 6 cannot compute the usage of a project that uses the profiles of `default`, if one of them defines the
- * root disk. `lxc project info` fails as well. The error is only reported for projects with limits.
+ * LXD 5.21 and 6 cannot compute the usage of a project that uses the profiles of `default`, if such a profile defines
+ * the root disk. `lxc project info` fails as well. The error is only reported for projects with limits.
  */
 const isMissingRootDisk = (error: unknown): boolean => /Failed getting root disk device/.test(describeError(error));
 

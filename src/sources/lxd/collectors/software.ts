@@ -1,7 +1,7 @@
 import { gauge, info } from '../../../engine/metric.ts';
 import type { MemberCollector } from './collector.ts';
 
-const versions = info('lxd_cluster_member_software_info', {
+const softwareInfo = info('lxd_cluster_member_software_info', {
   help: 'Versions of server, kernel and operating system of the member.',
   labels: ['member', 'version', 'kernel', 'os'],
 });
@@ -14,15 +14,15 @@ export const software: MemberCollector = {
   name: 'software',
   help: 'Versions of server, kernel and operating system, and the clock of each member.',
   scope: 'member',
-  metrics: [versions, clockOffset],
+  metrics: [softwareInfo, clockOffset],
   async collect({ client, emit, signal }) {
     await client.checkReachable(signal);
-    const { clockOffsetSeconds, info: server } = await client.describe(signal);
+    const { clockOffsetSeconds, info: server } = await client.getCachedServerInfo(signal);
     const member = client.name;
-    // For certificates of type metrics, the server omits the environment and only returns "untrusted".
+    // The server omits `environment` if the client certificate is of type metrics, which it reports as "untrusted".
     if (server.environment) {
       const { kernel_version: kernel = '', os_name, os_version, server_version: version } = server.environment;
-      emit(versions, { member, version, kernel, os: [os_name, os_version].filter(Boolean).join(' ') }, 1);
+      emit(softwareInfo, { member, version, kernel, os: [os_name, os_version].filter(Boolean).join(' ') }, 1);
     }
     if (clockOffsetSeconds === undefined) return undefined;
     emit(clockOffset, { member }, clockOffsetSeconds);

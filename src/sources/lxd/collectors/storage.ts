@@ -4,10 +4,10 @@ import type { CollectInput } from '../../../engine/source.ts';
 import { maxAge } from '../../../protocols/lxd/ages.ts';
 import type { FullStorageVolume, PoolResources, StoragePool } from '../../../protocols/lxd/api.ts';
 import type { MemberContext } from '../../../protocols/lxd/member.ts';
-import { failureAge, isPoolError, listPools, withUnloadablePools } from '../../../protocols/lxd/pool-list.ts';
+import { isPoolError, listPools, poolErrorTtlMs, withPerPoolFallback } from '../../../protocols/lxd/pool-list.ts';
 import { readEach } from '../../../protocols/lxd/read-each.ts';
-import { newestTime } from '../../../protocols/lxd/snapshot-schedule.ts';
-import { listMemberVolumes, listSharedVolumes, volumeExtension } from '../../../protocols/lxd/volume-list.ts';
+import { newestCreatedAt } from '../../../protocols/lxd/snapshot-schedule.ts';
+import { fullVolumeExtension, listMemberVolumes, listSharedVolumes } from '../../../protocols/lxd/volume-list.ts';
 import type { LxdConfig } from '../config.ts';
 import type { FailedPoolFacts, LxdFacts } from '../facts.ts';
 import type { PoolUseFacts } from '../limit-facts.ts';
@@ -48,25 +48,25 @@ export const sharedStorage: ClusterCollector = {
     const { client, signal } = input;
     await client.topology(signal);
     const pools = await listPools(client, signal);
-    const shared = pools.filter((pool) => client.isShared(pool));
+    const sharedPools = pools.filter((pool) => client.isShared(pool));
     const usage = await emitPools(input, {
       cluster: client,
-      pools: shared,
+      pools: sharedPools,
       member: '',
-      readResources: (path, deadline) => client.getCached(path, deadline, maxAge.list, failureAge),
-      listVolumes: (pool, deadline) => listSharedVolumes(client, pool, deadline),
+      readResources: (path, itemSignal) => client.getCached(path, itemSignal, maxAge.list, poolErrorTtlMs),
+      listVolumes: (pool, itemSignal) => listSharedVolumes(client, pool, itemSignal),
     });
     const facts = pools.map((pool) => ({
       name: pool.name,
       driver: pool.driver,
-      shared: shared.includes(pool),
-      ...(pool.driver === 'ceph' ? describeCeph(pool) : {}),
+      shared: sharedPools.includes(pool),
+      ...(pool.driver === 'ceph' ? cephPoolFacts(pool) : {}),
     }));
     return { pools: facts, ...usage };
   },
 };
 
-const describeCeph = ({ config, name, used_by: urls = [] }: StoragePool) => ({
+const cephPoolFacts = ({ config, name, used_by: urls = [] }: StoragePool) => ({
   ...(config ? { cephPool: config['ceph.osd.pool_name'] ?? name } : {}),
   volumes: urls.flatMap((url) => {
     const [, volume, query = ''] = /\/volumes\/custom\/([^/?]+)(?:\?(.*))?$/.exec(url) ?? [];
@@ -84,14 +84,14 @@ export const localStorage: MemberCollector = {
   async collect(input) {
     const { client, signal } = input;
     await client.checkReachable(signal);
-    const pools = await withUnloadablePools(client, client.list('/1.0/storage-pools', signal), signal);
-    const local = pools.filter((pool) => !client.cluster.isShared(pool));
+    const pools = await withPerPoolFallback(client, client.list('/1.0/storage-pools', signal), signal);
+    const localPools = pools.filter((pool) => !client.cluster.isShared(pool));
     return emitPools(input, {
       cluster: client.cluster,
-      pools: local,
+      pools: localPools,
       member: client.name,
-      readResources: (path, deadline) => client.memo.read(path, maxAge.list, () => client.get(path, deadline)),
-      listVolumes: (pool, deadline) => listMemberVolumes(client, pool, deadline),
+      readResources: (path, itemSignal) => client.memo.read(path, maxAge.list, () => client.get(path, itemSignal)),
+      listVolumes: (pool, itemSignal) => listMemberVolumes(client, pool, itemSignal),
     });
   },
 };
@@ -118,28 +118,28 @@ async function emitUsage(
 ): Promise<Pick<LxdFacts, 'failedPools' | 'poolUse'>> {
   const failedPools: FailedPoolFacts[] = [];
   const poolUse: PoolUseFacts[] = [];
-  const location = member === '' ? {} : { member };
+  const memberField = member === '' ? {} : { member };
   await readEach({
     items: pools,
     signal,
     timeoutMs: itemTimeoutMs(config),
-    // For shared pools, `topology` has just succeeded. A list of pools may be cached, so it is no proof of an answer.
+    // Only the collector of shared pools has just had a response (`topology`). A member's pool list may be cached.
     hasAnswered: member === '',
-    async read({ driver, name: pool, status }, deadline) {
+    async read({ driver, name: pool, status }, itemSignal) {
       // For a directory that is not mounted, the server would report the size of the parent file system.
       if (status === 'Unavailable') throw new SourceError('unavailable', 'the server reports it as unavailable');
       const path = `/1.0/storage-pools/${encodeURIComponent(pool)}/resources`;
-      const resources = await readResources(path, deadline).catch(ignoreMissing);
+      const resources = await readResources(path, itemSignal).catch(ignoreMissing);
       // Some drivers without a size, such as cephobject, report 0.
       if (!resources?.space.total) return;
       emitPool(emit, { pool, driver, member }, resources);
-      const usedRatio = Math.max(ratioOf(resources.space), ratioOf(resources.inodes));
-      poolUse.push({ name: pool, driver, ...location, usedRatio });
+      const usedRatio = Math.max(usedRatioOf(resources.space), usedRatioOf(resources.inodes));
+      poolUse.push({ name: pool, driver, ...memberField, usedRatio });
     },
     onFailure({ driver, name: pool }, error) {
       if (isPoolError(error)) {
         emit(up, { pool, driver, member }, 0);
-        failedPools.push({ name: pool, ...location });
+        failedPools.push({ name: pool, ...memberField });
       }
       reportItemError(`storage pool ${pool}`, error);
     },
@@ -147,7 +147,7 @@ async function emitUsage(
   return { failedPools, poolUse };
 }
 
-const ratioOf = ({ total, used = 0 }: { readonly used?: number; readonly total: number } = { total: 0 }): number =>
+const usedRatioOf = ({ total, used = 0 }: { readonly used?: number; readonly total: number } = { total: 0 }): number =>
   total > 0 ? used / total : 0;
 
 /** Ignores the errors of pools that do not report their size, or that do not exist on this member. */
@@ -172,22 +172,22 @@ async function emitVolumes(
   { config, emit, reportItemError, signal }: Input,
   { cluster, listVolumes, member, pools }: PoolOptions,
 ): Promise<void> {
-  if (!cluster.hasExtension(volumeExtension)) return;
+  if (!cluster.hasExtension(fullVolumeExtension)) return;
   // On a standalone server, the label `member` is empty, as in the metrics of the collector `volumes`.
-  const location = cluster.isClustered ? member : '';
+  const memberLabel = cluster.isClustered ? member : '';
   await readEach({
-    // For unmounted Ceph volumes, the server would count all objects.
+    // Skips Ceph pools, because the server counts all objects of an unmounted volume to calculate its usage.
     items: pools.filter(({ driver }) => driver !== 'ceph'),
     signal,
     timeoutMs: itemTimeoutMs(config),
     hasAnswered: true,
-    async read({ name: pool }, deadline) {
-      for (const { backups, name: volume, project = 'default', state } of await listVolumes(pool, deadline)) {
-        const volumeLabels = { project, pool, volume, member: location };
+    async read({ name: pool }, itemSignal) {
+      for (const { backups, name: volume, project = 'default', state } of await listVolumes(pool, itemSignal)) {
+        const volumeLabels = { project, pool, volume, member: memberLabel };
         // The server omits unknown values and reports 0 for volumes without a size.
         if (state?.usage?.used) emit(volumeUsed, volumeLabels, state.usage.used);
         if (state?.usage?.total) emit(volumeSize, volumeLabels, state.usage.total);
-        emitKnown(emit, newestVolumeBackup, volumeLabels, newestTime(backups ?? []));
+        emitKnown(emit, newestVolumeBackup, volumeLabels, newestCreatedAt(backups ?? []));
       }
     },
     onFailure: ({ name }, error) => reportItemError(`volumes of storage pool ${name}`, error),

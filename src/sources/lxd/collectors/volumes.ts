@@ -4,7 +4,7 @@ import { parseTimestamp } from '../../../protocols/lxd/limits.ts';
 import { isConnectionError } from '../../../protocols/lxd/member.ts';
 import { listPools } from '../../../protocols/lxd/pool-list.ts';
 import { readEach } from '../../../protocols/lxd/read-each.ts';
-import { newestTime, snapshotDeadline } from '../../../protocols/lxd/snapshot-schedule.ts';
+import { newestCreatedAt, snapshotDeadline } from '../../../protocols/lxd/snapshot-schedule.ts';
 import { listSnapshots, splitPools } from '../../../protocols/lxd/volume-list.ts';
 import type { SnapshotDeadlineFacts } from '../limit-facts.ts';
 import { type ClusterCollector, itemTimeoutMs } from './collector.ts';
@@ -16,7 +16,7 @@ const newestSnapshot = gauge('lxd_volume_newest_snapshot_timestamp_seconds', {
   help: 'Time of the newest snapshot of the volume, in seconds since the epoch.',
   labels,
 });
-const deadline = gauge('lxd_volume_snapshot_deadline_timestamp_seconds', {
+const deadlineGauge = gauge('lxd_volume_snapshot_deadline_timestamp_seconds', {
   help: 'Time by which the volume must have a new scheduled snapshot, in seconds since the epoch.',
   labels,
 });
@@ -25,19 +25,19 @@ export const volumes: ClusterCollector = {
   name: 'volumes',
   help: 'Snapshots of custom volumes and their schedules. Requires the API extension storage_volumes_created_at, which LXD 5.0 lacks.',
   scope: 'cluster',
-  metrics: [snapshotCount, newestSnapshot, deadline],
+  metrics: [snapshotCount, newestSnapshot, deadlineGauge],
   async collect({ client, clock, config, emit, reportItemError, signal }) {
     const { info, members } = await client.topology(signal);
     if (!info.api_extensions.includes('storage_volumes_created_at')) return undefined;
-    const parts = await readEach({
+    const volumeLists = await readEach({
       items: splitPools(client, await listPools(client, signal), members),
       signal,
       timeoutMs: itemTimeoutMs(config),
       hasAnswered: true,
-      read: async (part, itemDeadline) =>
-        (await listSnapshots(client, part, itemDeadline)).map((volume) => ({
+      read: async (poolPart, itemSignal) =>
+        (await listSnapshots(client, poolPart, itemSignal)).map((volume) => ({
           volume,
-          volumeLabels: labelsOf(part.pool.name, volume),
+          volumeLabels: labelsOf(poolPart.pool.name, volume),
         })),
       onFailure({ member, pool }, error) {
         // The member's own target already reports that the member does not answer.
@@ -45,20 +45,22 @@ export const volumes: ClusterCollector = {
         reportItemError(`volumes of storage pool ${pool.name}${member ? ` on ${member.name}` : ''}`, error);
       },
     });
-    const entries = new Map(parts.flat().map((entry) => [JSON.stringify(Object.values(entry.volumeLabels)), entry]));
+    const entries = new Map(
+      volumeLists.flat().map((entry) => [JSON.stringify(Object.values(entry.volumeLabels)), entry]),
+    );
     const configs = new Map([...entries].map(([key, { volume }]) => [key, volume.config ?? {}]));
     const { volumes: schedules } = client.schedules;
     schedules.update(configs, clock.now() / 1000);
     const snapshotDeadlines: SnapshotDeadlineFacts[] = [];
     for (const [key, { volume, volumeLabels }] of entries) {
       emit(snapshotCount, volumeLabels, volume.snapshots?.length ?? 0);
-      const newestAt = newestTime(volume.snapshots ?? []);
+      const newestAt = newestCreatedAt(volume.snapshots ?? []);
       emitKnown(emit, newestSnapshot, volumeLabels, newestAt);
-      const validSince = schedules.validSince(key, newestAt !== undefined);
-      const times = [newestAt, parseTimestamp(volume.created_at), validSince];
-      const dueAt = snapshotDeadline(volume.config ?? {}, times);
+      const scheduleValidSince = schedules.validSince(key, newestAt !== undefined);
+      const startTimes = [newestAt, parseTimestamp(volume.created_at), scheduleValidSince];
+      const dueAt = snapshotDeadline(volume.config ?? {}, startTimes);
       if (dueAt === undefined) continue;
-      emit(deadline, volumeLabels, dueAt);
+      emit(deadlineGauge, volumeLabels, dueAt);
       const { member, pool, project, volume: name } = volumeLabels;
       snapshotDeadlines.push({ project, name, pool, deadline: dueAt, ...(member === '' ? {} : { member }) });
     }

@@ -19,8 +19,8 @@ export const warnings: ClusterCollector = {
   metrics: [warningCount],
   async collect({ client, clock, emit, signal }) {
     const serverWarnings = await client.warnings(signal);
-    const open = serverWarnings.filter(({ status }) => status === 'new');
-    const groups = groupBy(open, ({ location, project, severity, type }) => ({
+    const openWarnings = serverWarnings.filter(({ status }) => status === 'new');
+    const groups = groupBy(openWarnings, ({ location, project, severity, type }) => ({
       member: location,
       project,
       warning: type,

@@ -1,4 +1,4 @@
-import { type StatisticFamily, statisticFamily, valuesOf } from '../../../config/service-statistics.ts';
+import { type StatisticFamily, statisticFamily, statisticsToSamples } from '../../../config/service-statistics.ts';
 import { type ServiceClient, serviceLabels } from '../../../config/services.ts';
 import { emitKnown, gauge } from '../../../engine/metric.ts';
 import type { Collector } from '../../../engine/source.ts';
@@ -25,7 +25,7 @@ const validCatalog = gauge('nsd_catalog_valid', {
   labels: [...serviceLabels, 'zone'],
 });
 
-/** The names are those of NSD's own metrics endpoint, which Debian enables since 4.12. */
+/** The names are the same as on NSD's own metrics endpoint, which Debian's package has enabled since NSD 4.12. */
 const family = (name: string, ...rest: [statistic: string, help: string, label?: string]) =>
   statisticFamily(`nsd_${name}`, ...rest);
 
@@ -45,11 +45,11 @@ export const families: readonly StatisticFamily[] = [
   family('answers_truncated_total', 'num.truncated', 'Truncated responses.'),
   family('size_db_in_mem_bytes', 'size.db.mem', 'Memory used by the zone data.'),
   family('size_xfrd_in_mem_bytes', 'size.xfrd.mem', 'Memory used by the process that transfers zones.'),
-  // A `zonestats` name stands for one or several zones, and can contain dots.
+  // `*` is the `zonestats` name from nsd.conf. It can contain dots, and several zones can share it.
   family('zonestats_queries_total', '*.num.queries', 'Queries by `zonestats` name of nsd.conf.', 'zone'),
 ];
 
-/** A missing response is a result (`nsd_up` is 0), not an error of the collector. */
+/** If NSD does not answer, the collector still succeeds and sets `nsd_up` to 0. */
 export const statistics: Collector<ServiceClient, NsdFacts> = {
   name: 'statistics',
   scope: 'service',
@@ -62,7 +62,7 @@ export const statistics: Collector<ServiceClient, NsdFacts> = {
       log.info({ reason: silence }, 'NSD does not answer');
       return { service, answers: false };
     }
-    for (const { labels, metric, value } of valuesOf(families, readStatistics(text)))
+    for (const { labels, metric, value } of statisticsToSamples(families, readStatistics(text)))
       emit(metric, { ...service, ...labels }, value);
     const zones = readZoneStatus(text);
     for (const { isValidCatalog, serials, state, zone } of zones) {

@@ -1,7 +1,7 @@
 import { gauge } from '../../../engine/metric.ts';
 import type { OvnCollector } from '../client.ts';
-import { networkOf, OTHER } from '../lxd-names.ts';
-import type { Learned, Southbound } from '../southbound.ts';
+import { networkOf, OTHER_NETWORK } from '../lxd-names.ts';
+import type { LearnedAddresses, Southbound } from '../southbound.ts';
 import { increment } from './networks.ts';
 import { createRevisionCache } from './revision-cache.ts';
 
@@ -20,7 +20,7 @@ export const bindings: OvnCollector = {
   metrics: [macBindings, fdbEntries],
   isNeeded: ({ southbound }) => southbound.length > 0,
   async collect({ client, emit, signal }) {
-    const learned = await client.readLearned(signal);
+    const learned = await client.readLearnedAddresses(signal);
     const southbound = await client.readSouthbound(signal);
     if (!southbound || !learned) return undefined;
     const tables = [learned.table('MAC_Binding'), learned.table('FDB'), southbound.table('Datapath_Binding')];
@@ -37,7 +37,7 @@ type Counts = ReadonlyMap<string, { readonly macs: number; readonly fdb: number 
 
 const readCached = createRevisionCache<Counts>();
 
-function countBindings(southbound: Southbound, learned: Learned): Counts {
+function countBindings(southbound: Southbound, learned: LearnedAddresses): Counts {
   const datapaths = [...southbound.table('Datapath_Binding').rows.values()];
   const networkByKey = new Map<number | undefined, string>(
     datapaths.map(({ external_ids, tunnel_key }) => [tunnel_key, networkOf(external_ids.get('name') ?? '')]),
@@ -45,7 +45,8 @@ function countBindings(southbound: Southbound, learned: Learned): Counts {
   const macs = new Map<string, number>();
   const fdb = new Map<string, number>();
   for (const { logical_port } of learned.table('MAC_Binding').rows.values()) increment(macs, networkOf(logical_port));
-  for (const { dp_key } of learned.table('FDB').rows.values()) increment(fdb, networkByKey.get(dp_key) ?? OTHER);
+  for (const { dp_key } of learned.table('FDB').rows.values())
+    increment(fdb, networkByKey.get(dp_key) ?? OTHER_NETWORK);
   const networks = [...networkByKey.values(), ...macs.keys(), ...fdb.keys()];
   return new Map(networks.map((network) => [network, { macs: macs.get(network) ?? 0, fdb: fdb.get(network) ?? 0 }]));
 }

@@ -4,7 +4,7 @@ import type { OvnCollector } from '../client.ts';
 import type { ChassisFacts } from '../facts.ts';
 import { memberOf } from '../lxd-names.ts';
 import type { Southbound, southboundTables } from '../southbound.ts';
-import { addFullNames } from './member-names.ts';
+import { withFqdnMembers } from './member-names.ts';
 import { createRevisionCache } from './revision-cache.ts';
 
 const chassisGauge = (name: string, help: string) => gauge(name, { help, labels: ['chassis', 'member'] });
@@ -35,7 +35,7 @@ export const chassis: OvnCollector = {
   async collect({ client, config, emit, signal }) {
     const southbound = await client.readSouthbound(signal);
     if (!southbound) return undefined;
-    const members = addFullNames(southbound, config.members);
+    const members = withFqdnMembers(southbound, config.members);
     const chassisFacts = readChassis(southbound, members);
     emitEncaps(emit, southbound, new Map(chassisFacts.map(({ chassis: name, member }) => [name, member])));
     for (const { chassis: name, confirmedAtSeconds, member, ...facts } of chassisFacts) {
@@ -46,15 +46,15 @@ export const chassis: OvnCollector = {
     }
     return {
       chassis: chassisFacts.map((facts) => {
-        const writers = nameWriters(client.takeWriters(facts.chassis), members);
+        const writers = writerNames(client.takeWriters(facts.chassis), members);
         return writers.length > 0 ? { ...facts, writers } : facts;
       }),
     };
   },
 };
 
-/** Names the hosts that overwrite one Chassis row: by member, or by tunnel address if all have one name (clones). */
-function nameWriters(writers: readonly string[], members: ReadonlyMap<string, string>): readonly string[] {
+/** Returns the member names of the hosts, or their tunnel addresses if all have the same name, as clones do. */
+function writerNames(writers: readonly string[], members: ReadonlyMap<string, string>): readonly string[] {
   const hosts = writers.map((writer) => writer.split(' '));
   const names = new Set(hosts.map(([hostname = '']) => memberOf(members, { name: '', hostname })));
   return [...(names.size > 1 ? names : new Set(hosts.map(([, addresses = '']) => addresses)))];
@@ -78,41 +78,41 @@ const isRemote = ({ external_ids, other_config }: RowOf<typeof southboundTables.
 
 function readChassis(southbound: Southbound, members: ReadonlyMap<string, string>): readonly ChassisFacts[] {
   const chassisFacts = readRows(southbound, members);
-  const obsolete = findObsolete(chassisFacts, southbound);
-  return chassisFacts.map((facts) => (obsolete.has(facts.chassis) ? { ...facts, member: '', stale: true } : facts));
+  const staleIds = selectStale(chassisFacts, southbound);
+  return chassisFacts.map((facts) => (staleIds.has(facts.chassis) ? { ...facts, member: '', stale: true } : facts));
 }
 
 const readCached = createRevisionCache<ReadonlySet<string>>();
 
-/** Returns the system-ids of obsolete chassis. */
+/** Returns the system-ids of stale chassis. */
 export function findStaleChassis(southbound: Southbound, members: ReadonlyMap<string, string>): ReadonlySet<string> {
   const tables = (['Chassis', 'Chassis_Private', 'SB_Global', 'Port_Binding'] as const).map((name) =>
     southbound.table(name),
   );
-  return readCached(southbound, tables, () => findObsolete(readRows(southbound, members), southbound));
+  return readCached(southbound, tables, () => selectStale(readRows(southbound, members), southbound));
 }
 
 /**
- * If a host has several chassis, for example after a change of its system-id, those with a larger lag are obsolete. A
- * chassis with instance ports is never obsolete: ports move to the new system-id, so such a chassis belongs to another
+ * If a host has several chassis, for example after a change of its system-id, those with a larger lag are stale. A
+ * chassis with instance ports is never stale: ports move to the new system-id, so such a chassis belongs to another
  * host with the same name.
  */
-function findObsolete(chassisFacts: readonly ChassisFacts[], southbound: Southbound): ReadonlySet<string> {
+function selectStale(chassisFacts: readonly ChassisFacts[], southbound: Southbound): ReadonlySet<string> {
   const minLags = new Map<string, number>();
   for (const { configLag: lag, member } of chassisFacts)
     if (lag !== undefined) minLags.set(member, Math.min(lag, minLags.get(member) ?? lag));
-  const behind = chassisFacts.filter(
+  const laggingChassis = chassisFacts.filter(
     ({ configLag: lag = 0, member }) => member !== '' && lag > (minLags.get(member) ?? lag),
   );
-  if (behind.length === 0) return new Set();
+  if (laggingChassis.length === 0) return new Set();
   const ports = [...southbound.table('Port_Binding').rows.values()].filter(({ type }) => type === '');
   const uuidsWithPorts = new Set(ports.map((port) => port.chassis));
   const uuids = new Map([...southbound.table('Chassis').rows].map(([uuid, { name }]) => [name, uuid]));
-  return new Set(behind.map(({ chassis: name }) => name).filter((name) => !uuidsWithPorts.has(uuids.get(name))));
+  return new Set(laggingChassis.map(({ chassis }) => chassis).filter((name) => !uuidsWithPorts.has(uuids.get(name))));
 }
 
 function readRows(southbound: Southbound, members: ReadonlyMap<string, string>): readonly ChassisFacts[] {
-  const [global] = southbound.table('SB_Global').rows.values();
+  const [sbGlobal] = southbound.table('SB_Global').rows.values();
   const encaps = southbound.table('Encap').rows;
   const confirmations = new Map([...southbound.table('Chassis_Private').rows.values()].map((row) => [row.name, row]));
   const rows = [...southbound.table('Chassis').rows.values()].filter((row) => !isRemote(row));
@@ -123,8 +123,8 @@ function readRows(southbound: Southbound, members: ReadonlyMap<string, string>):
       member: memberOf(members, { hostname, name }),
       hostname,
       encapAddresses: [...uuids].flatMap((uuid) => encaps.get(uuid)?.ip ?? []),
-      // After the northbound database was recreated, its counter starts at 0, so a chassis can be ahead for a moment.
-      configLag: global && confirmation && Math.max(0, global.nb_cfg - confirmation.nb_cfg),
+      // After the northbound database was recreated, `nb_cfg` restarts at 0, so a chassis can briefly be ahead.
+      configLag: sbGlobal && confirmation && Math.max(0, sbGlobal.nb_cfg - confirmation.nb_cfg),
       confirmedAtSeconds: confirmation?.nb_cfg_timestamp ? confirmation.nb_cfg_timestamp / 1000 : undefined,
     };
   });

@@ -17,7 +17,7 @@ const connected = serverGauge(
   '1 if the server reports contact with the majority of its cluster, 0 if not.',
 );
 const leader = serverGauge('ovn_db_leader', '1 if the server reports that it is the leader of its cluster, 0 if not.');
-const index = serverGauge('ovn_db_index', 'Index of the newest log entry that the server has applied.');
+const logIndex = serverGauge('ovn_db_index', 'Index of the newest log entry that the server has applied.');
 const serverInfo = info('ovn_db_info', {
   help: 'Cluster id, model and schema version of the database server.',
   labels: ['db', 'server', 'cid', 'model', 'schema_version'],
@@ -26,16 +26,19 @@ const certificateExpiry = gauge('ovn_certificate_expiry_timestamp_seconds', {
   help: 'Expiry of the TLS certificate of a database server, in seconds since the epoch.',
   labels: ['kind', 'name', 'fingerprint'],
 });
-const servers = databaseGauge('ovn_db_servers', 'Configured servers of the database, excluding relays.');
+const serverCount = databaseGauge('ovn_db_servers', 'Configured servers of the database, excluding relays.');
 const serversConnected = databaseGauge(
   'ovn_db_servers_connected',
   'Servers of the database that answer and are in contact with the majority.',
 );
 const loading = databaseGauge('ovn_db_loading', '1 while rackwatch reads the database for the first time.');
-const feeding = serverGauge('ovn_db_feeding', '1 if rackwatch reads the database from this server, 0 if not.');
+const upstream = serverGauge('ovn_db_feeding', '1 if rackwatch reads the database from this server, 0 if not.');
 /** The keys are properties of `Database`. */
 const databaseCounters = {
-  moves: databaseCounter('ovn_db_feed_moves_total', 'Times that rackwatch switched to another database server.'),
+  serverSwitches: databaseCounter(
+    'ovn_db_feed_moves_total',
+    'Times that rackwatch switched to another database server.',
+  ),
   fullReads: databaseCounter(
     'ovn_db_full_reads_total',
     'Full reads of the database: the first one, and whenever rackwatch cannot resume from its last transaction.',
@@ -51,8 +54,8 @@ export const databases: OvnCollector = {
   provesReachable: false,
   help: 'Database servers: availability, connection to the cluster, leader and log index.',
   metrics: [
-    ...[up, connected, leader, index, serverInfo, certificateExpiry, servers, serversConnected],
-    ...[loading, feeding, ...Object.values(databaseCounters)],
+    ...[up, connected, leader, logIndex, serverInfo, certificateExpiry, serverCount, serversConnected],
+    ...[loading, upstream, ...Object.values(databaseCounters)],
   ],
   async collect({ client, emit, log, signal }) {
     const collectDatabase = async (db: DatabaseName, database: Database<TableSpecs>) => {
@@ -64,7 +67,7 @@ export const databases: OvnCollector = {
       }
       const relays = new Set(views.filter((view) => isRelay(client, db, view)));
       const clusterServers = views.filter((view) => !relays.has(view));
-      emit(servers, { db }, clusterServers.length);
+      emit(serverCount, { db }, clusterServers.length);
       emit(serversConnected, { db }, clusterServers.filter(({ answer }) => answer?.state.connected).length);
       emit(loading, { db }, client.isLoading(db) ? 1 : 0);
       emitValues(emit, databaseCounters, { db }, database);
@@ -79,13 +82,17 @@ function emitServer(emit: Emit, db: DatabaseName, view: ServerView): void {
   const labels = { db, server };
   emit(up, labels, answer ? 1 : 0);
   if (certificate)
-    emit(certificateExpiry, { kind: 'ovn', name: server, fingerprint: shortFingerprint(certificate) }, certificate.end);
-  emit(feeding, labels, view.feeding ? 1 : 0);
+    emit(
+      certificateExpiry,
+      { kind: 'ovn', name: server, fingerprint: shortFingerprint(certificate) },
+      certificate.expiresAt,
+    );
+  emit(upstream, labels, view.feeding ? 1 : 0);
   if (!answer) return;
   const { cid = '', model } = answer.state;
   emit(connected, labels, answer.state.connected ? 1 : 0);
   if (model !== RELAY) emit(leader, labels, answer.state.leader ? 1 : 0);
-  emitKnown(emit, index, labels, answer.index);
+  emitKnown(emit, logIndex, labels, answer.index);
   emit(serverInfo, { ...labels, cid, model, schema_version: schemaVersion }, 1);
 }
 

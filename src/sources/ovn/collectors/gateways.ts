@@ -4,7 +4,7 @@ import type { OvnSettings } from '../config.ts';
 import type { GatewayCandidate, GatewayFacts } from '../facts.ts';
 import { isExternalPort, memberOf, networkOf } from '../lxd-names.ts';
 import type { Southbound } from '../southbound.ts';
-import { addFullNames } from './member-names.ts';
+import { withFqdnMembers } from './member-names.ts';
 import { createRevisionCache } from './revision-cache.ts';
 
 const candidateLabels = ['network', 'chassis', 'member'] as const;
@@ -38,7 +38,7 @@ export const gateways: OvnCollector = {
   async collect({ client, config, emit, signal }) {
     const southbound = await client.readSouthbound(signal);
     if (!southbound) return undefined;
-    const members = addFullNames(southbound, config.members);
+    const members = withFqdnMembers(southbound, config.members);
     const tables = (['Port_Binding', 'HA_Chassis_Group', 'HA_Chassis', 'Chassis'] as const).map((name) =>
       southbound.table(name),
     );
@@ -50,17 +50,18 @@ export const gateways: OvnCollector = {
 
 const readCached = createRevisionCache<readonly GatewayFacts[]>();
 
-function emitGateway(emit: Emit, { active: current, candidates, network }: GatewayFacts, moveCount: number): void {
+function emitGateway(emit: Emit, gateway: GatewayFacts, moveCount: number): void {
+  const { active: activeChassis, candidates, network } = gateway;
   for (const candidate of candidates) {
     const labels = { network, chassis: candidate.chassis, member: candidate.member ?? '' };
-    emit(active, labels, candidate.chassis === current?.chassis ? 1 : 0);
+    emit(active, labels, candidate.chassis === activeChassis?.chassis ? 1 : 0);
     emit(priority, labels, candidate.priority);
   }
-  const currentCandidate = candidates.find(({ chassis }) => chassis === current?.chassis);
-  if (current && !currentCandidate) emit(active, { network, ...current }, 1);
-  // Several chassis can share the highest priority, because `ovn-nbctl lrp-set-gateway-chassis` has the default 0.
-  if (candidates[0]) emit(onPreferred, { network }, currentCandidate?.priority === candidates[0].priority ? 1 : 0);
-  emit(unbound, { network }, current ? 0 : 1);
+  const activeCandidate = candidates.find(({ chassis }) => chassis === activeChassis?.chassis);
+  if (activeChassis && !activeCandidate) emit(active, { network, ...activeChassis }, 1);
+  // Several chassis can share the highest priority, because `ovn-nbctl lrp-set-gateway-chassis` defaults to 0.
+  if (candidates[0]) emit(onPreferred, { network }, activeCandidate?.priority === candidates[0].priority ? 1 : 0);
+  emit(unbound, { network }, activeChassis ? 0 : 1);
   emit(moves, { network }, moveCount);
 }
 
@@ -93,7 +94,7 @@ function readCandidates(
   const candidates = [...uuids].flatMap((uuid): GatewayCandidate[] => {
     const row = southbound.table('HA_Chassis').rows.get(uuid);
     const chassis = southbound.table('Chassis').rows.get(row?.chassis ?? '');
-    // northd stores the name, so it is also available for chassis that are no longer registered.
+    // northd copies the name to `external_ids`, so it is still known after the chassis has unregistered.
     const name = chassis?.name ?? row?.external_ids.get('chassis-name');
     if (!row || name === undefined) return [];
     return [{ chassis: name, priority: row.priority, ...(chassis && { member: memberOf(members, chassis) }) }];

@@ -1,24 +1,23 @@
 import { emitValues, gauge } from '../../../engine/metric.ts';
 import type { OvnCollector } from '../client.ts';
-import { isSharedAcl, lxdValue, networkOf, sharedAclOf } from '../lxd-names.ts';
+import { isSharedAcl, lxdExternalId, networkOf, sharedAclOf } from '../lxd-names.ts';
 import { type Northbound, northboundTables } from '../northbound.ts';
 import { createRevisionCache } from './revision-cache.ts';
 
-const countOf = (objects: string, help: string) => gauge(`ovn_network_${objects}`, { help, labels: ['network'] });
+const countGauge = (objects: string, help: string) => gauge(`ovn_network_${objects}`, { help, labels: ['network'] });
 
-/** Number of objects by type. */
 const countMetrics = {
-  routers: countOf('routers', 'Logical routers of the network.'),
-  switches: countOf('switches', 'Logical switches of the network.'),
-  loadBalancers: countOf('load_balancers', 'OVN load balancers of the network.'),
-  loadBalancerVips: countOf('load_balancer_vips', 'Addresses and ports that the load balancers listen on.'),
-  staticRoutes: countOf('static_routes', 'Static routes on the routers of the network.'),
-  policies: countOf('policies', 'Routing policies on the routers of the network.'),
-  dhcpOptions: countOf('dhcp_options', 'DHCP option sets of the network, one per address family.'),
-  qosRules: countOf('qos_rules', 'QoS rules on the switches of the network.'),
-  dnsRecords: countOf('dns_records', 'DNS record sets on the switches of the network.'),
-  addressSets: countOf('address_sets', 'Address sets of the network.'),
-  portGroups: countOf('port_groups', 'Port groups of the network.'),
+  routers: countGauge('routers', 'Logical routers of the network.'),
+  switches: countGauge('switches', 'Logical switches of the network.'),
+  loadBalancers: countGauge('load_balancers', 'OVN load balancers of the network.'),
+  loadBalancerVips: countGauge('load_balancer_vips', 'Addresses and ports that the load balancers listen on.'),
+  staticRoutes: countGauge('static_routes', 'Static routes on the routers of the network.'),
+  policies: countGauge('policies', 'Routing policies on the routers of the network.'),
+  dhcpOptions: countGauge('dhcp_options', 'DHCP option sets of the network, one per address family.'),
+  qosRules: countGauge('qos_rules', 'QoS rules on the switches of the network.'),
+  dnsRecords: countGauge('dns_records', 'DNS record sets on the switches of the network.'),
+  addressSets: countGauge('address_sets', 'Address sets of the network.'),
+  portGroups: countGauge('port_groups', 'Port groups of the network.'),
 } as const;
 const aclCount = gauge('ovn_network_acls', {
   help: 'Active access rules of the network by action.',
@@ -38,7 +37,7 @@ export const networks: OvnCollector = {
     const northbound = await client.readNorthbound(signal);
     if (!northbound) return undefined;
     const tables = tableNames.map((name) => northbound.table(name));
-    const tallies = readCached(client, tables, () => countNetworks(northbound));
+    const tallies = readCached(client, tables, () => countObjectsByNetwork(northbound));
     for (const { aclsByAction, counts, natByKind, network } of tallies) {
       emitValues(emit, countMetrics, { network }, counts);
       for (const [action, count] of aclsByAction) emit(aclCount, { network, action }, count);
@@ -48,7 +47,7 @@ export const networks: OvnCollector = {
   },
 };
 
-/** Inputs of the cache. Excludes NB_Global, which changes whenever any table does, and the uncounted ports. */
+/** Tables that invalidate the cache. NB_Global changes with every other table, and ports are not counted here. */
 const tableNames = (Object.keys(northboundTables) as (keyof typeof northboundTables)[]).filter(
   (name) => name !== 'NB_Global' && name !== 'Logical_Switch_Port',
 );
@@ -71,7 +70,7 @@ const createTally = (network: string) => ({
 });
 
 /** Counts the objects of each network. The name that LXD gave an object identifies its network. */
-function countNetworks(northbound: Northbound): readonly Tally[] {
+function countObjectsByNetwork(northbound: Northbound): readonly Tally[] {
   const tallies = new Map<string, Tally>();
   /** Returns the tally of the network to which an object with this name belongs. */
   const tallyFor = (name: string): Tally => {
@@ -102,7 +101,7 @@ function countNetworks(northbound: Northbound): readonly Tally[] {
   }
   for (const { name } of rowsOf('Address_Set')) tallyFor(name).counts.addressSets++;
   for (const { external_ids } of rowsOf('DHCP_Options'))
-    tallyFor(lxdValue(external_ids, 'switch') ?? '').counts.dhcpOptions++;
+    tallyFor(lxdExternalId(external_ids, 'switch') ?? '').counts.dhcpOptions++;
   return [...tallies.values()];
 }
 

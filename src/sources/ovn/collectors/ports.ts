@@ -2,9 +2,9 @@ import { gauge } from '../../../engine/metric.ts';
 import type { OvnCollector } from '../client.ts';
 import type { OvnSettings } from '../config.ts';
 import { isMisplaced, type PortFacts, type PortState } from '../facts.ts';
-import { lxdValue, memberOf, parseInstancePort } from '../lxd-names.ts';
+import { lxdExternalId, memberOf, parseInstancePort } from '../lxd-names.ts';
 import type { PortBinding, Southbound } from '../southbound.ts';
-import { addFullNames } from './member-names.ts';
+import { withFqdnMembers } from './member-names.ts';
 import { createRevisionCache } from './revision-cache.ts';
 
 const states: readonly PortState[] = ['up', 'down', 'disabled'];
@@ -30,7 +30,7 @@ export const ports: OvnCollector = {
     const tables = [southbound.table('Port_Binding'), southbound.table('Chassis'), disabledPorts ?? { revision: 0 }];
     const { countsByNetwork, portFacts } = readCached(client, tables, () => {
       const disabledNames = new Set([...(disabledPorts?.rows.values() ?? [])].map(({ name }) => name));
-      return readPorts(southbound, disabledNames, addFullNames(southbound, config.members));
+      return readPorts(southbound, disabledNames, withFqdnMembers(southbound, config.members));
     });
     for (const [network, counts] of countsByNetwork) {
       for (const state of states) emit(portCount, { network, state }, counts[state]);
@@ -65,16 +65,16 @@ function readPorts(southbound: Southbound, disabled: ReadonlySet<string>, member
 }
 
 interface CachedPort {
-  /** Facts from the row itself; undefined unless it is an instance port. */
+  /** Facts that only depend on the Port_Binding row; undefined unless it is an instance port. */
   readonly rowFacts: PortFacts | undefined;
-  /** Facts including binding and disabled state. */
+  /** `rowFacts` plus the port's chassis, its member and whether it is disabled. */
   facts?: PortFacts;
 }
 
 /** The key is the row object. A changed row is a new object, so entries never become outdated. */
 const portCache = new WeakMap<PortBinding, CachedPort>();
 
-/** Returns the previous object if nothing has changed. */
+/** Returns the same object as the last call for this row if the facts have not changed. */
 function readPort(
   row: PortBinding,
   binding: Required<Pick<PortFacts, 'chassis' | 'member'>> | undefined,
@@ -93,5 +93,5 @@ function readRow(row: PortBinding): PortFacts | undefined {
   const port = row.type === '' ? parseInstancePort(row.logical_port) : undefined;
   if (!port) return undefined;
   const state = row.up === undefined ? undefined : row.up ? 'up' : 'down';
-  return { ...port, state, location: lxdValue(row.external_ids, 'location') };
+  return { ...port, state, location: lxdExternalId(row.external_ids, 'location') };
 }

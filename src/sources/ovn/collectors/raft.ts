@@ -6,7 +6,7 @@ const serverLabels = ['db', 'server'] as const;
 const peerLabels = ['db', 'server', 'peer'] as const;
 const roles = ['leader', 'follower', 'candidate'];
 /** Maps each membership state to the prefix of the field `Status` in `cluster/status`. */
-const memberships = {
+const membershipPrefixes = {
   member: 'cluster member',
   joining: 'joining',
   leaving: 'leaving',
@@ -73,10 +73,10 @@ export const raft: OvnCollector = {
   provesReachable: false,
   isNeeded: ({ unixctl }) => Object.values(unixctl).some((path) => path !== undefined),
   async collect({ client, emit, reportItemError, signal }) {
-    const readCluster = async (db: DatabaseName) => {
+    const collectCluster = async (db: DatabaseName) => {
       const status = await client.readClusterStatus(db, signal);
       if (!status) return [];
-      // Uses the configured name of the server if there is one, as in the metrics of the databases.
+      // Prefers the configured address of the server, so that the label matches that of the `ovn_db_*` metrics.
       const connection = client[db]?.connections.find(({ state }) => state?.sid === status.serverId);
       const labels = { db, server: connection?.server ?? status.address };
       emitCluster(emit, labels, status);
@@ -84,7 +84,7 @@ export const raft: OvnCollector = {
     };
     const [northd, ...clusters] = await Promise.all([
       client.readNorthdStatus(signal).catch((error: unknown) => reportItemError('ovn-northd', error)),
-      ...databaseNames.map((db) => readCluster(db).catch((error: unknown) => reportItemError(db, error))),
+      ...databaseNames.map((db) => collectCluster(db).catch((error: unknown) => reportItemError(db, error))),
     ]);
     const raftServers = clusters.flatMap((servers) => servers ?? []);
     if (northd) emitNorthd(emit, northd);
@@ -103,7 +103,7 @@ export const raft: OvnCollector = {
 };
 
 const membershipOf = ({ status }: ClusterStatus): string =>
-  Object.entries(memberships).find(([, text]) => status.startsWith(text))?.[0] ?? status;
+  Object.entries(membershipPrefixes).find(([, text]) => status.startsWith(text))?.[0] ?? status;
 
 function emitNorthd(emit: Emit, { connected, startedAt, status }: NorthdStatus): void {
   if (!connected) return;
@@ -115,7 +115,7 @@ function emitNorthd(emit: Emit, { connected, startedAt, status }: NorthdStatus):
 function emitCluster(emit: Emit, labels: { db: string; server: string }, status: ClusterStatus): void {
   emitValues(emit, serverMetrics, labels, status);
   emitState(emit, role, labels, 'role', roles, status.role);
-  emitState(emit, membership, labels, 'status', Object.keys(memberships), membershipOf(status));
+  emitState(emit, membership, labels, 'status', Object.keys(membershipPrefixes), membershipOf(status));
   const leaderIndex = status.role === 'leader' ? status.peers.find(({ self }) => self)?.matchIndex : undefined;
   for (const { address: peer, lastMessageAgeSeconds, matchIndex } of status.peers.filter(({ self }) => !self)) {
     emitKnown(emit, peerMessageAge, { ...labels, peer }, lastMessageAgeSeconds);

@@ -20,13 +20,13 @@ export const tunnels: VswitchCollector = {
   metrics: [up, flaps],
   isNeeded: ({ vswitches }) => vswitches.length > 0,
   async collect({ client, emit, signal }) {
-    const ports = listTunnels(await client.read(signal));
-    const peers = await Promise.all(ports.map(({ chassis }) => client.findPeer(chassis, signal)));
+    const tunnelInterfaces = listTunnels(await client.read(signal));
+    const peers = await Promise.all(tunnelInterfaces.map(({ chassis }) => client.findPeer(chassis, signal)));
     const tunnelFacts: TunnelFacts[] = [];
-    for (const [index, { bfd, name, remote }] of ports.entries()) {
+    for (const [index, { bfd, name, remoteAddress }] of tunnelInterfaces.entries()) {
       const peer = peers[index];
       if (peer?.isStale) continue;
-      const labels = { member: client.member, peer: peer?.member ?? remote, interface: name };
+      const labels = { member: client.member, peer: peer?.member ?? remoteAddress, interface: name };
       const state = bfd.get('state');
       tunnelFacts.push(state === undefined ? labels : { ...labels, up: state === 'up' });
       if (state === undefined) continue;
@@ -42,11 +42,11 @@ export const tunnels: VswitchCollector = {
 function listTunnels(vswitch: Vswitch) {
   const interfaces = vswitch.table('Interface').rows;
   return [...vswitch.table('Port').rows.values()].flatMap(({ external_ids, interfaces: uuids }) => {
-    const [, chassis, remote] = /^(.+)@([^%]+)/.exec(external_ids.get('ovn-chassis-id') ?? '') ?? [];
-    if (chassis === undefined || remote === undefined) return [];
+    const [, chassis, remoteAddress] = /^(.+)@([^%]+)/.exec(external_ids.get('ovn-chassis-id') ?? '') ?? [];
+    if (chassis === undefined || remoteAddress === undefined) return [];
     return [...uuids].flatMap((uuid) => {
       const row = interfaces.get(uuid);
-      return row ? [{ chassis, remote, name: row.name, bfd: row.bfd_status }] : [];
+      return row ? [{ chassis, remoteAddress, name: row.name, bfd: row.bfd_status }] : [];
     });
   });
 }

@@ -101,7 +101,7 @@ function maxConnectionsRatio(datapaths: readonly Datapath[]): number | undefined
   return ratios.length === 0 ? undefined : Math.max(...ratios);
 }
 
-const directions = { received: 'rx', sent: 'tx' } as const;
+const directionPrefixes = { received: 'rx', sent: 'tx' } as const;
 
 function emitInterfaces(emit: Emit, member: string, vswitch: Vswitch): void {
   const rows = [...vswitch.table('Interface').rows.values()];
@@ -110,10 +110,10 @@ function emitInterfaces(emit: Emit, member: string, vswitch: Vswitch): void {
     if (external_ids.has('iface-id') || type === 'patch') continue;
     if (link_state !== undefined && admin_state === 'up')
       emit(interfaceUp, { member, interface: name }, link_state === 'up' ? 1 : 0);
-    for (const [direction, prefix] of Object.entries(directions)) {
+    for (const [direction, prefix] of Object.entries(directionPrefixes)) {
       const labels = { member, interface: name, direction };
-      for (const [value, metric] of Object.entries(interfaceCounters))
-        emitKnown(emit, metric, labels, statistics.get(`${prefix}_${value}`));
+      for (const [statistic, metric] of Object.entries(interfaceCounters))
+        emitKnown(emit, metric, labels, statistics.get(`${prefix}_${statistic}`));
     }
   }
 }

@@ -4,12 +4,12 @@ import { Database } from '../../../protocols/ovsdb/database.ts';
 import type { Replica } from '../../../protocols/ovsdb/replica.ts';
 import { dictionary, maybeText, numbers, text, texts } from '../../../protocols/ovsdb/tables.ts';
 import { connect, parseRemote, serverOf, type TlsFiles } from '../../../protocols/ovsdb/transport.ts';
-import { ignoreStopped, runUnixctl } from '../../../protocols/ovsdb/unixctl.ts';
+import { ignoreStoppedDaemon, runUnixctl } from '../../../protocols/ovsdb/unixctl.ts';
 import type { OvnSettings } from '../config.ts';
 import type { ControllerState, OvnFacts } from '../facts.ts';
 import { type Datapath, parseComputations, parseDatapaths, parseFlowLimits } from './status.ts';
 
-/** Monitored columns of the database Open_vSwitch (ovs-vswitchd.conf.db(5)) of each chassis. */
+/** Monitored columns of the Open_vSwitch database (ovs-vswitchd.conf.db(5)) on each chassis. */
 export const vswitchTables = {
   Open_vSwitch: { columns: { ovs_version: maybeText, external_ids: dictionary } },
   Bridge: { columns: { name: text, ports: texts } },
@@ -36,16 +36,16 @@ interface VswitchOptions {
   readonly tls: TlsFiles | undefined;
   readonly answerTimeoutMs: number;
   readonly maxMessageBytes: number;
-  /** Control sockets of ovs-vswitchd and ovn-controller, if the member is the host of rackwatch. */
+  /** Control sockets of ovs-vswitchd and ovn-controller. Only set if rackwatch runs on this member. */
   readonly vswitchd: string | undefined;
   readonly controller: string | undefined;
-  /** Returns the data of a chassis in the OVN databases by its system-id; undefined if unknown. */
+  /** Looks up a chassis in the southbound database by its system-id. Returns undefined if it is not found. */
   readonly findPeer: (chassis: string, signal: AbortSignal) => Promise<ChassisPeer | undefined>;
 }
 
 interface ChassisPeer {
   readonly member: string;
-  /** Whether the host has a newer chassis, so that tunnels to this chassis do not work. */
+  /** True if a newer chassis has replaced this one on the same host. Tunnels to a stale chassis do not work. */
   readonly isStale: boolean;
 }
 
@@ -73,7 +73,7 @@ export class VswitchClient {
     });
   }
 
-  /** @throws SourceError as `Database.read` */
+  /** @throws SourceError in the same cases as `Database.read`. */
   read(signal: AbortSignal): Promise<Vswitch> {
     return this.#database.read(signal);
   }
@@ -83,7 +83,7 @@ export class VswitchClient {
     return row?.ovs_version;
   }
 
-  /** Undefined without a control socket. */
+  /** Returns undefined if the control socket of ovs-vswitchd is not configured. */
   async readDatapaths(signal: AbortSignal): Promise<readonly Datapath[] | undefined> {
     const { vswitchd } = this.#options;
     if (vswitchd === undefined) return undefined;
@@ -102,20 +102,20 @@ export class VswitchClient {
     );
   }
 
-  /** Undefined without a control socket. */
+  /** Returns undefined if the control socket of ovn-controller is not configured. */
   async readControllerStatus(signal: AbortSignal) {
     const { controller } = this.#options;
     if (controller === undefined) return undefined;
     const run = (command: string) => this.#runControl(controller, command, [], signal);
     const answers = await Promise.all([
       run('connection-status'),
-      // OVN 21.06 and later.
+      // Requires OVN 21.06 or later.
       run('inc-engine/show-stats').catch(ignoreCommandError),
-    ]).catch(ignoreStopped);
-    const [connection, engine = ''] = answers ?? [];
+    ]).catch(ignoreStoppedDaemon);
+    const [connection, engineStats = ''] = answers ?? [];
     const state: ControllerState =
       connection === undefined ? 'silent' : connection.trim() === 'connected' ? 'connected' : 'disconnected';
-    return { state, ...parseComputations(engine) };
+    return { state, ...parseComputations(engineStats) };
   }
 
   close(): void {
@@ -129,7 +129,7 @@ export class VswitchClient {
 
 const parseCount = (text: string): number | undefined => (/^\d+$/.test(text.trim()) ? Number(text) : undefined);
 
-/** Ignores errors of the command, but not of the connection. */
+/** Ignores a failed command, but rethrows connection errors and timeouts. */
 function ignoreCommandError(error: unknown): undefined {
   if (['timeout', 'connect', 'closed'].includes(codeOf(error))) throw error;
   return undefined;

@@ -1,6 +1,6 @@
-/** A datapath of Open vSwitch, parsed from the text output of the control socket of ovs-vswitchd. */
+/** An Open vSwitch datapath, parsed from the output of ovs-vswitchd control commands. */
 export interface Datapath {
-  /** `system@ovs-system` in the kernel, `netdev@ovs-netdev` in user space. */
+  /** `system@ovs-system` for the kernel datapath, `netdev@ovs-netdev` for the userspace datapath. */
   readonly name: string;
   readonly lookups: { readonly hit: number; readonly missed: number; readonly lost: number } | undefined;
   readonly flows: number | undefined;
@@ -9,7 +9,7 @@ export interface Datapath {
   readonly connectionLimit: number | undefined;
 }
 
-/** Parses `dpctl/show` (ovs-dpctl(8)): a name with a colon, followed by indented lines. */
+/** Parses `dpctl/show` (ovs-dpctl(8)). Each datapath starts with a `NAME:` line, followed by indented lines. */
 export function parseDatapaths(text: string): readonly Pick<Datapath, 'name' | 'lookups' | 'flows'>[] {
   return splitSections(text, /^(\S+@\S+):$/).map(({ name, body }) => {
     const [, hit, missed, lost] = /^ +lookups: hit:(\d+) missed:(\d+) lost:(\d+)/m.exec(body) ?? [];
@@ -21,7 +21,7 @@ export function parseDatapaths(text: string): readonly Pick<Datapath, 'name' | '
   });
 }
 
-/** Parses `upcall/show`: current flow limit of ovs-vswitchd by datapath. */
+/** Parses `upcall/show`. Returns the current flow limit of each datapath. */
 export const parseFlowLimits = (text: string): ReadonlyMap<string, number> =>
   new Map(
     splitSections(text, /^(\S+@\S+):$/).flatMap(({ body, name }) => {
@@ -30,15 +30,15 @@ export const parseFlowLimits = (text: string): ReadonlyMap<string, number> =>
     }),
   );
 
-/** Names of the engine node for logical flows in different releases of OVN. */
-const flowNodes = ['logical_flow_output', 'lflow_output'];
+/** The logical flow node of ovn-controller's incremental processing engine. Its name depends on the OVN release. */
+const flowNodeNames = ['logical_flow_output', 'lflow_output'];
 
 /**
- * Parses `inc-engine/show-stats`. Returns the number of full recomputations and of incremental updates of the most
- * expensive node, which processes logical flows.
+ * Parses `inc-engine/show-stats`. Returns the number of full recomputations and incremental updates of the logical flow
+ * node, which is the most expensive one.
  */
 export function parseComputations(text: string) {
-  const stats = splitSections(text, /^Node: (\S+)$/).find(({ name }) => flowNodes.includes(name))?.body ?? '';
+  const stats = splitSections(text, /^Node: (\S+)$/).find(({ name }) => flowNodeNames.includes(name))?.body ?? '';
   return {
     recomputed: findNumber(stats, /^- recompute: +(\d+)/m),
     updated: findNumber(stats, /^- compute: +(\d+)/m),

@@ -9,8 +9,8 @@ const belongsToInstance = ({ external_ids, name }: Interface): boolean =>
   external_ids.has('iface-id') || /^(veth|tap)[0-9a-f]{8}$/.test(name);
 
 /**
- * Interfaces that Open vSwitch cannot open. Excludes instance interfaces, because a power failure of the host leaves
- * them behind.
+ * Interfaces that Open vSwitch cannot open. Excludes instance interfaces, because they stay in the database after the
+ * host loses power.
  */
 export const findFailedInterfaces = (vswitch: Vswitch): VswitchFacts['failedInterfaces'] =>
   [...vswitch.table('Interface').rows.values()].flatMap((row) =>
@@ -31,15 +31,15 @@ export function readUplinks(vswitch: Vswitch): readonly UplinkFacts[] {
   });
 }
 
-/** Types of physical interfaces according to ovs-vswitchd.conf.db(5). */
-const physicalTypes = ['', 'system', 'dpdk', 'afxdp', 'afxdp-nonpmd'];
+/** See ovs-vswitchd.conf.db(5). */
+const physicalInterfaceTypes = ['', 'system', 'dpdk', 'afxdp', 'afxdp-nonpmd'];
 
 function readPorts(vswitch: Vswitch, bridge: string): UplinkFacts['ports'] {
   const ports = [...vswitch.table('Bridge').rows.values()].find(({ name }) => name === bridge)?.ports ?? [];
   const interfaces = [...ports].flatMap((uuid) => [...(vswitch.table('Port').rows.get(uuid)?.interfaces ?? [])]);
   return interfaces.flatMap((uuid) => {
     const row = vswitch.table('Interface').rows.get(uuid);
-    if (!row || belongsToInstance(row) || !physicalTypes.includes(row.type)) return [];
+    if (!row || belongsToInstance(row) || !physicalInterfaceTypes.includes(row.type)) return [];
     const isDown = row.admin_state === 'down' || row.link_state === 'down';
     return [{ name: row.name, works: row.error === undefined && !isDown }];
   });

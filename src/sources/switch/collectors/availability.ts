@@ -1,7 +1,7 @@
 import { codeOf, describeError } from '../../../engine/errors.ts';
 import { counter, emitKnown, gauge, info } from '../../../engine/metric.ts';
 import type { TargetSettings } from '../../../engine/source.ts';
-import { UnreadableLogin } from '../../../protocols/snmp/errors.ts';
+import { UnreadableCredentialsError } from '../../../protocols/snmp/errors.ts';
 import { toNumber, toText } from '../../../protocols/snmp/value.ts';
 import { withTimeout } from '../../../protocols/with-timeout.ts';
 import type { SwitchCollector, SwitchDevice } from '../device.ts';
@@ -25,10 +25,10 @@ const retries = counter('switch_retries_total', {
   labels: ['switch'],
 });
 
-/** Share of the cycle's timeout for the first request. */
-const TIMEOUT_SHARE = 0.7;
+/** Fraction of the cycle timeout that the availability request may take. */
+const TIMEOUT_FRACTION = 0.7;
 
-/** Also succeeds if the switch is down, to report `switch_up` 0. The other collectors fail with the reason. */
+/** Succeeds even if the switch is down, so that it can set `switch_up` to 0. The other collectors report the error. */
 export const availability: SwitchCollector<TargetSettings> = {
   name: 'availability',
   provesReachable: false,
@@ -39,12 +39,12 @@ export const availability: SwitchCollector<TargetSettings> = {
     let isUp = false;
     try {
       // Times out before the end of the cycle, so that the result is reported.
-      const system = await readSystem(snmp, withTimeout(signal, TIMEOUT_SHARE * timeout));
+      const system = await readSystem(snmp, withTimeout(signal, TIMEOUT_FRACTION * timeout));
       emit(switchInfo, { ...labels, system_name: system.name, version: system.version }, 1);
       emitKnown(emit, uptime, labels, system.uptimeSeconds);
       isUp = true;
     } catch (error) {
-      if (codeOf(error) === 'closed' || error instanceof UnreadableLogin) throw error;
+      if (codeOf(error) === 'closed' || error instanceof UnreadableCredentialsError) throw error;
       log.debug({ code: codeOf(error), reason: describeError(error) }, 'the switch is down');
     }
     emit(up, labels, isUp ? 1 : 0);

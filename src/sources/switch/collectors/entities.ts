@@ -2,17 +2,17 @@ import { emitKnown, emitState, gauge } from '../../../engine/metric.ts';
 import { toNumber } from '../../../protocols/snmp/value.ts';
 import type { SwitchCollector } from '../device.ts';
 import { powerColumns } from '../mib.ts';
-import { native } from '../native.ts';
-import { nameEntities } from '../parts/entities.ts';
+import { mibMetric } from '../native.ts';
+import { uniqueEntityNames } from '../parts/entities.ts';
 import { readSensors } from '../parts/sensors.ts';
 
-const powerStatus = native(
+const powerStatus = mibMetric(
   'gauge',
   'cefcFRUPowerOperStatus',
   ['switch', 'entPhysicalName', 'cefcFRUPowerOperStatus'],
   'Power state of a module: 1 for the current state, 0 for the others.',
 );
-// CISCO-ENTITY-FRU-CONTROL-MIB, PowerOperType, starting at 1.
+// CISCO-ENTITY-FRU-CONTROL-MIB, PowerOperType. The first state has the value 1.
 const powerStates = [
   ...['offEnvOther', 'on', 'offAdmin', 'offDenied', 'offEnvPower', 'offEnvTemp', 'offEnvFan', 'failed'],
   ...['onButFanFail', 'offCooling', 'offConnectorRating', 'onButInlinePowerFail'],
@@ -31,9 +31,11 @@ export const entities: SwitchCollector = {
   help: 'Power supplies, modules and sensors, labelled with their names in ENTITY-MIB.',
   metrics: [powerStatus, sensorValue, sensorFaulty],
   async collect({ client, emit, signal }) {
-    const modules = await client.walkOnce(powerColumns, signal);
+    const modules = await client.walkOncePerCycle(powerColumns, signal);
     const sensors = await readSensors(client, signal);
-    const names = nameEntities(await client.entities(signal), [...new Set([...modules.keys(), ...sensors.keys()])]);
+    const names = uniqueEntityNames(await client.entities(signal), [
+      ...new Set([...modules.keys(), ...sensors.keys()]),
+    ]);
     for (const [index, { cefcFRUPowerOperStatus }] of modules) {
       const status = toNumber(cefcFRUPowerOperStatus);
       const labels = { switch: client.name, entPhysicalName: names.get(index) ?? index };

@@ -1,51 +1,51 @@
 import { type Emit, emitKnown, gauge, type Metric } from '../../../engine/metric.ts';
 import type { Rows } from '../../../protocols/snmp/client.ts';
 import { toNumber } from '../../../protocols/snmp/value.ts';
-import { type SwitchCollector, unlessRejected } from '../device.ts';
+import { fallbackIfRejected, type SwitchCollector } from '../device.ts';
 import type { SwitchPartFacts } from '../facts.ts';
 import { environmentColumns } from '../mib.ts';
-import { native } from '../native.ts';
-import { nameEnvironment, readParts } from '../parts/parts.ts';
+import { mibMetric } from '../native.ts';
+import { environmentPartNames, readParts } from '../parts/parts.ts';
 
-const states = 'State: 1 normal, 2 warning, 3 critical, 4 shutdown, 5 not present, 6 not functioning.';
+const stateHelp = 'State: 1 normal, 2 warning, 3 critical, 4 shutdown, 5 not present, 6 not functioning.';
 const temperatureLabels = ['switch', 'ciscoEnvMonTemperatureStatusDescr'] as const;
 
-/** Metrics of CISCO-ENVMON-MIB by kind of part. Their last label is the name of the part. */
-const metrics = {
+/** Metrics of CISCO-ENVMON-MIB. The last label of each is the name of the temperature sensor, fan or power supply. */
+const metricsByKind = {
   temperature: [
-    native('gauge', 'ciscoEnvMonTemperatureStatusValue', temperatureLabels, 'Temperature in °C.'),
-    native('gauge', 'ciscoEnvMonTemperatureThreshold', temperatureLabels, 'Temperature limit in °C.'),
-    native('gauge', 'ciscoEnvMonTemperatureState', temperatureLabels, states),
+    mibMetric('gauge', 'ciscoEnvMonTemperatureStatusValue', temperatureLabels, 'Temperature in °C.'),
+    mibMetric('gauge', 'ciscoEnvMonTemperatureThreshold', temperatureLabels, 'Temperature limit in °C.'),
+    mibMetric('gauge', 'ciscoEnvMonTemperatureState', temperatureLabels, stateHelp),
   ],
-  fan: [native('gauge', 'ciscoEnvMonFanState', ['switch', 'ciscoEnvMonFanStatusDescr'], states)],
-  supply: [native('gauge', 'ciscoEnvMonSupplyState', ['switch', 'ciscoEnvMonSupplyStatusDescr'], states)],
+  fan: [mibMetric('gauge', 'ciscoEnvMonFanState', ['switch', 'ciscoEnvMonFanStatusDescr'], stateHelp)],
+  supply: [mibMetric('gauge', 'ciscoEnvMonSupplyState', ['switch', 'ciscoEnvMonSupplyStatusDescr'], stateHelp)],
 } as const satisfies Record<SwitchPartFacts['kind'], readonly Metric[]>;
 
-/** Not exposed for parts with an unknown state. */
-const healthy = gauge('switch_part_healthy', {
-  help: '1 if the switch reports that the power supply, fan or temperature is ok, 0 if not.',
+/** Not exposed for an empty slot or an unknown state. */
+const partHealthy = gauge('switch_part_healthy', {
+  help: '1 if the switch reports that the power supply, fan or temperature sensor is healthy, 0 if not.',
   labels: ['switch', 'kind', 'part'],
 });
 
 export const environment: SwitchCollector = {
   name: 'environment',
   help: 'Power supplies, fans and temperatures, from the MIB that the switch supports.',
-  metrics: [...Object.values(metrics).flat(), healthy],
+  metrics: [...Object.values(metricsByKind).flat(), partHealthy],
   async collect({ client, emit, signal }) {
-    const rows = await unlessRejected(client.walkOnce(environmentColumns, signal), new Map());
+    const rows = await fallbackIfRejected(client.walkOncePerCycle(environmentColumns, signal), new Map());
     emitEnvironment(emit, client.name, rows);
     const parts = await readParts(client, signal);
     for (const { health, kind, name } of parts)
       if (health !== 'unknown' && health !== 'absent')
-        emit(healthy, { switch: client.name, kind, part: name }, health === 'ok' ? 1 : 0);
+        emit(partHealthy, { switch: client.name, kind, part: name }, health === 'ok' ? 1 : 0);
     return { parts };
   },
 };
 
 function emitEnvironment(emit: Emit, switchName: string, rows: Rows<keyof typeof environmentColumns>): void {
-  for (const [kind, kindMetrics] of Object.entries(metrics) as [SwitchPartFacts['kind'], readonly Metric[]][])
-    for (const [index, name] of nameEnvironment(rows, kind))
-      for (const metric of kindMetrics) {
+  for (const [kind, metrics] of Object.entries(metricsByKind) as [SwitchPartFacts['kind'], readonly Metric[]][])
+    for (const [index, name] of environmentPartNames(rows, kind))
+      for (const metric of metrics) {
         const value = toNumber(rows.get(index)?.[metric.name as keyof typeof environmentColumns]);
         emitKnown(emit, metric, { switch: switchName, [metric.labels[1] as string]: name }, value);
       }

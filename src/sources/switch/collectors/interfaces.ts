@@ -6,11 +6,10 @@ import type { SwitchConfig } from '../config.ts';
 import type { Interface, Interfaces, SwitchCollector } from '../device.ts';
 import type { SwitchPortFacts } from '../facts.ts';
 import { errDisableColumns } from '../mib.ts';
-import { native } from '../native.ts';
+import { mibMetric } from '../native.ts';
 
-const labels = ['switch', 'ifName', 'ifAlias'] as const;
+const portLabels = ['switch', 'ifName', 'ifAlias'] as const;
 
-/** Metrics with the names of their MIB objects, as in snmp_exporter. */
 const portMetrics = (
   [
     ['gauge', 'ifAdminStatus', 'Configured state of the port: 1 up, 2 down, 3 testing.'],
@@ -29,9 +28,9 @@ const portMetrics = (
     ['counter', 'dot3StatsFCSErrors', 'Received frames with a wrong checksum.'],
     ['gauge', 'dot3StatsDuplexStatus', 'Duplex mode of the port: 1 unknown, 2 half, 3 full.'],
   ] as const
-).map(([type, name, help]) => ({ name, metric: native(type, name, labels, help) }));
+).map(([type, name, help]) => ({ name, metric: mibMetric(type, name, portLabels, help) }));
 
-const errDisabled = native(
+const errDisabled = mibMetric(
   'gauge',
   'cErrDisableIfStatusCause',
   ['switch', 'ifName', 'ifAlias', 'cErrDisableIfStatusVlanIndex'],
@@ -49,27 +48,29 @@ export const interfaces: SwitchCollector<SwitchConfig> = {
   metrics: [...portMetrics.map(({ metric }) => metric), errDisabled, portInfo, missingRows],
   async collect({ client, config: { roles }, emit, reportItemError, signal }) {
     const interfaceTable = await client.interfaces(signal);
-    const { all } = interfaceTable;
+    const { all: allPorts } = interfaceTable;
     const switchLabel = { switch: client.name };
-    for (const { ifAlias, ifName, numbers } of all)
+    for (const { ifAlias, ifName, numericColumns } of allPorts)
       for (const { metric, name } of portMetrics)
-        emitKnown(emit, metric, { ...switchLabel, ifName, ifAlias }, numbers[name]);
-    const newErrors = client.countNewErrors(all);
-    const ports = all.map((port) => describePort(port, roles, newErrors.get(port.ifName)));
+        emitKnown(emit, metric, { ...switchLabel, ifName, ifAlias }, numericColumns[name]);
+    const newErrors = client.countNewErrors(allPorts);
+    const ports = allPorts.map((port) => describePort(port, roles, newErrors.get(port.ifName)));
     for (const { ifName, role } of ports) if (role) emit(portInfo, { ...switchLabel, ifName, role }, 1);
-    for (const [column, rows] of interfaceTable.missing) {
-      emit(missingRows, { ...switchLabel, column }, rows);
-      if (rows > 0)
-        reportItemError(column, new SourceError('protocol', `the column is truncated: ${rows} ports are missing`));
+    for (const [column, count] of interfaceTable.missingRowCounts) {
+      emit(missingRows, { ...switchLabel, column }, count);
+      if (count > 0)
+        reportItemError(column, new SourceError('protocol', `the column is truncated: ${count} ports are missing`));
     }
     const disabled = emitDisabled(emit, client.name, interfaceTable, await client.snmp.walk(errDisableColumns, signal));
-    // A port that is missing in a truncated table does not count as down.
-    const known = ports.filter((_, index) => all[index]?.numbers.ifOperStatus !== undefined);
-    return { ports: known.map((port) => (disabled.has(port.ifName) ? { ...port, isErrDisabled: true } : port)) };
+    // Omits ports that are missing from a truncated table, so that they do not count as down.
+    const portsWithStatus = ports.filter((_, index) => allPorts[index]?.numericColumns.ifOperStatus !== undefined);
+    return {
+      ports: portsWithStatus.map((port) => (disabled.has(port.ifName) ? { ...port, isErrDisabled: true } : port)),
+    };
   },
 };
 
-/** Emits the reason for each port that the switch has disabled, and returns their names. */
+/** Emits the cause for each err-disabled port, and returns the names of these ports. */
 function emitDisabled(
   emit: Emit,
   switchName: string,
@@ -93,7 +94,7 @@ const UP = 1;
 const HALF_DUPLEX = 2;
 
 function describePort(
-  { ifAlias, ifName, numbers }: Interface,
+  { ifAlias, ifName, numericColumns }: Interface,
   roles: SwitchConfig['roles'],
   newErrors: number | undefined,
 ): SwitchPortFacts {
@@ -101,9 +102,9 @@ function describePort(
   return {
     ifName,
     ifAlias,
-    isEnabled: numbers.ifAdminStatus === UP,
-    isUp: numbers.ifOperStatus === UP,
-    ...(numbers.dot3StatsDuplexStatus === HALF_DUPLEX ? { isHalfDuplex: true } : {}),
+    isEnabled: numericColumns.ifAdminStatus === UP,
+    isUp: numericColumns.ifOperStatus === UP,
+    ...(numericColumns.dot3StatsDuplexStatus === HALF_DUPLEX ? { isHalfDuplex: true } : {}),
     ...(newErrors ? { newErrors } : {}),
     ...(role === undefined ? {} : { role }),
   };

@@ -3,18 +3,18 @@ import type { SwitchCollector, SwitchDevice } from '../device.ts';
 import type { TransceiverFacts } from '../facts.ts';
 import { readHuaweiModules } from '../transceivers/huawei.ts';
 import { readPortSensors } from '../transceivers/sensors.ts';
-import { readPortTests, tableReaders } from '../transceivers/tables.ts';
+import { readCbsTransceivers, tableReaders } from '../transceivers/tables.ts';
 
-const lightLabels = ['switch', 'ifName', 'lane', 'direction'] as const;
+const powerLabels = ['switch', 'ifName', 'lane', 'direction'] as const;
 const moduleLabels = ['switch', 'ifName'] as const;
 
-const light = gauge('switch_optical_power_watts', {
+const opticalPower = gauge('switch_optical_power_watts', {
   help: 'Optical power that a transceiver receives or transmits, in watts (1 mW is 0 dBm).',
-  labels: lightLabels,
+  labels: powerLabels,
 });
-const lightLimit = gauge('switch_optical_power_limit_watts', {
+const opticalPowerLimit = gauge('switch_optical_power_limit_watts', {
   help: 'Minimum or maximum optical power that the transceiver specifies.',
-  labels: [...lightLabels, 'limit'],
+  labels: [...powerLabels, 'limit'],
 });
 const temperature = gauge('switch_transceiver_temperature_celsius', {
   help: 'Temperature of a transceiver.',
@@ -25,11 +25,11 @@ const temperatureLimit = gauge('switch_transceiver_temperature_limit_celsius', {
   labels: [...moduleLabels, 'limit'],
 });
 
-const readers = [readPortSensors, readHuaweiModules, ...tableReaders, readPortTests];
+const readers = [readPortSensors, readHuaweiModules, ...tableReaders, readCbsTransceivers];
 
-/** Uses the first reader with a result. The choice is cached for an hour. */
+/** Uses the first reader that finds transceivers. The choice of reader is cached for up to an hour. */
 async function readTransceivers(device: SwitchDevice, signal: AbortSignal): Promise<readonly TransceiverFacts[]> {
-  const reader = await device.remember('transceiver reader', async () => {
+  const reader = await device.readCached('transceiver reader', async () => {
     for (const candidate of readers) if ((await candidate(device, signal)).length > 0) return candidate;
     return undefined;
   });
@@ -41,19 +41,19 @@ async function readTransceivers(device: SwitchDevice, signal: AbortSignal): Prom
 export const transceivers: SwitchCollector = {
   name: 'transceivers',
   help: 'Optical power and temperature of transceivers, with the limits that each module specifies.',
-  metrics: [light, lightLimit, temperature, temperatureLimit],
+  metrics: [opticalPower, opticalPowerLimit, temperature, temperatureLimit],
   async collect({ client, emit, signal }) {
     const readings = await readTransceivers(client, signal);
     for (const { ifName, kind, lane, maximum, minimum, value } of readings) {
       const limits = Object.entries({ minimum, maximum });
-      const module = { switch: client.name, ifName };
+      const portLabels = { switch: client.name, ifName };
       if (kind === 'temperature') {
-        emit(temperature, module, value);
-        for (const [limit, celsius] of limits) emitKnown(emit, temperatureLimit, { ...module, limit }, celsius);
+        emit(temperature, portLabels, value);
+        for (const [limit, celsius] of limits) emitKnown(emit, temperatureLimit, { ...portLabels, limit }, celsius);
       } else {
-        const laser = { ...module, lane, direction: kind };
-        emit(light, laser, value);
-        for (const [limit, watts] of limits) emitKnown(emit, lightLimit, { ...laser, limit }, watts);
+        const laneLabels = { ...portLabels, lane, direction: kind };
+        emit(opticalPower, laneLabels, value);
+        for (const [limit, watts] of limits) emitKnown(emit, opticalPowerLimit, { ...laneLabels, limit }, watts);
       }
     }
     return { transceivers: readings };

@@ -8,13 +8,13 @@ import { type entityColumns, entityStateColumns } from '../mib.ts';
 export type Entities = Rows<keyof typeof entityColumns>;
 
 // ENTITY-MIB, PhysicalClass.
-const kinds: Readonly<Record<number, SwitchPartFacts['kind']>> = { 6: 'supply', 7: 'fan' };
+const kindsByClass: Readonly<Record<number, SwitchPartFacts['kind']>> = { 6: 'supply', 7: 'fan' };
 
 export const kindOf = (entities: Entities, index: string): SwitchPartFacts['kind'] | undefined =>
-  kinds[toNumber(entities.get(index)?.class) ?? 0];
+  kindsByClass[toNumber(entities.get(index)?.class) ?? 0];
 
-/** Returns unique entity names. An entity without a name gets its description, or else its parent's name (RFC 6933). */
-export function nameEntities(entities: Entities, indexes: readonly string[]): ReadonlyMap<string, string> {
+/** An entity without a name gets its description, or else its parent's name (RFC 6933). */
+export function uniqueEntityNames(entities: Entities, indexes: readonly string[]): ReadonlyMap<string, string> {
   const nameOf = (index: string, depth = 0): string => {
     const { description, name, parent } = entities.get(index) ?? {};
     return toText(name) || toText(description) || (depth < 8 && parent ? nameOf(String(parent), depth + 1) : '');
@@ -22,14 +22,14 @@ export function nameEntities(entities: Entities, indexes: readonly string[]): Re
   return uniqueNames(indexes.map((index) => [index, nameOf(index)]));
 }
 
-/** Power supplies and fans of ENTITY-MIB, with their state from ENTITY-STATE-MIB, which also has rows for ports. */
+/** Reads the state of power supplies and fans from ENTITY-STATE-MIB. Requests only their rows, not those of ports. */
 export async function readEntityStates(device: SwitchDevice, signal: AbortSignal): Promise<readonly SwitchPartFacts[]> {
   const entities = await device.entities(signal);
   const indexes = [...entities.keys()].filter((index) => kindOf(entities, index) !== undefined);
   const oids = Object.values(entityStateColumns).flatMap((column) => indexes.map((index) => `${column}.${index}`));
   const response = await device.snmp.get(oids, signal);
   const values = new Map(oids.map((oid, position) => [oid, response[position]]));
-  const names = nameEntities(entities, indexes);
+  const names = uniqueEntityNames(entities, indexes);
   return indexes.map((index) => ({
     kind: kindOf(entities, index) ?? 'fan',
     name: names.get(index) ?? index,
@@ -46,10 +46,10 @@ const CRITICAL_OR_MAJOR = 0x20 | 0x10;
 const MINOR_OR_WARNING = 0x08 | 0x04;
 
 function healthOf(state: SnmpValue | undefined, alarm: SnmpValue | undefined): SwitchPartFacts['health'] {
-  const [bits = 0, ...otherBytes] = Buffer.isBuffer(alarm) ? alarm : [];
+  const [alarmBits = 0, ...otherBytes] = Buffer.isBuffer(alarm) ? alarm : [];
   // EntityAlarmStatus fits in one byte. Some agents instead return the same string of digits for all parts.
   if (otherBytes.some(Boolean)) return 'unknown';
-  if (toNumber(state) === DISABLED || bits & CRITICAL_OR_MAJOR) return 'failed';
-  if (bits & MINOR_OR_WARNING) return 'warning';
+  if (toNumber(state) === DISABLED || alarmBits & CRITICAL_OR_MAJOR) return 'failed';
+  if (alarmBits & MINOR_OR_WARNING) return 'warning';
   return toNumber(state) === ENABLED ? 'ok' : 'unknown';
 }

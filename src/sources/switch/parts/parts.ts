@@ -1,10 +1,10 @@
 import type { Rows } from '../../../protocols/snmp/client.ts';
 import { type SnmpValue, toNumber, toText } from '../../../protocols/snmp/value.ts';
-import { type SwitchDevice, unlessRejected } from '../device.ts';
+import { fallbackIfRejected, type SwitchDevice } from '../device.ts';
 import type { SwitchPartFacts } from '../facts.ts';
 import { findPort, uniqueNames, withoutState } from '../labels.ts';
 import { environmentColumns } from '../mib.ts';
-import { type Entities, kindOf, nameEntities, readEntityStates } from './entities.ts';
+import { type Entities, kindOf, readEntityStates, uniqueEntityNames } from './entities.ts';
 import { readSensorLimits, readSensors } from './sensors.ts';
 import { environmentStates, type StateTable, stateTables } from './state-tables.ts';
 
@@ -14,14 +14,14 @@ type Reader = (device: SwitchDevice, signal: AbortSignal) => Promise<readonly Pa
 /** Ordered from the most reliable reader to the least. */
 const readers: readonly Reader[] = [
   readEntityStates,
-  async (device, signal) => listEnvironment(await device.walkOnce(environmentColumns, signal)),
+  async (device, signal) => parseEnvironment(await device.walkOncePerCycle(environmentColumns, signal)),
   ...stateTables.map(
     (table): Reader =>
       async (device, signal) =>
-        listTable(
+        parseTable(
           table,
-          await device.walkOnce(table.columns, signal),
-          table.isByEntity ? await device.entities(signal) : new Map(),
+          await device.walkOncePerCycle(table.columns, signal),
+          table.isIndexedByEntity ? await device.entities(signal) : new Map(),
         ),
   ),
   readStackUnits,
@@ -31,52 +31,52 @@ const readers: readonly Reader[] = [
 const kinds = ['temperature', 'fan', 'supply'] as const;
 
 /**
- * Power supplies, fans and temperatures of a switch. Each kind has one reader, which is selected once an hour and after
- * parts were added or removed.
+ * Reads the parts of a switch: its power supplies, fans and temperature sensors. One reader is selected for each kind
+ * of part. The selection is repeated every hour, and when hardware is added or removed.
  */
 export async function readParts(device: SwitchDevice, signal: AbortSignal): Promise<readonly Part[]> {
   // Reading the entities invalidates the cached choice of readers if parts have changed.
-  await unlessRejected(device.entities(signal), undefined);
-  const readerByKind = await device.remember('part readers', () => chooseReaders(device, signal));
+  await fallbackIfRejected(device.entities(signal), undefined);
+  const readerByKind = await device.readCached('part readers', () => chooseReaders(device, signal));
   const parts: Part[] = [];
   for (const [kind, read] of readerByKind)
     parts.push(...(await read(device, signal)).filter((part) => part.kind === kind));
   return parts;
 }
 
-/** Selects the reader with the highest share of known states for each kind, or the first of several equal ones. */
+/** For each kind, selects the reader that returns the highest fraction of known states. The first one wins a tie. */
 async function chooseReaders(device: SwitchDevice, signal: AbortSignal): Promise<ReadonlyMap<Part['kind'], Reader>> {
   const results: { readonly read: Reader; readonly parts: readonly Part[] }[] = [];
-  for (const read of readers) results.push({ read, parts: await unlessRejected(read(device, signal), []) });
+  for (const read of readers) results.push({ read, parts: await fallbackIfRejected(read(device, signal), []) });
   return new Map(
     kinds.flatMap((kind) => {
       const [best] = results
         .map(({ parts, read }) => ({ read, parts: parts.filter((part) => part.kind === kind) }))
         .filter(({ parts }) => parts.length > 0)
-        .map(({ parts, read }) => ({ read, knownShare: knownShareOf(parts) }))
-        .toSorted((a, b) => b.knownShare - a.knownShare);
+        .map(({ parts, read }) => ({ read, knownFraction: knownFractionOf(parts) }))
+        .toSorted((a, b) => b.knownFraction - a.knownFraction);
       return best ? [[kind, best.read] as const] : [];
     }),
   );
 }
 
-const knownShareOf = (parts: readonly Part[]): number =>
+const knownFractionOf = (parts: readonly Part[]): number =>
   parts.filter(({ health }) => health !== 'unknown').length / parts.length;
 
 type Row = Readonly<Partial<Record<keyof StateTable['columns'], SnmpValue>>>;
 
-const [EMPTY_BAY, DEFECTIVE] = [2, 3];
+const [EMPTY_SLOT, DEFECTIVE] = [2, 3];
 
-function listTable(table: StateTable, rows: Rows<keyof StateTable['columns']>, entities: Entities): readonly Part[] {
+function parseTable(table: StateTable, rows: Rows<keyof StateTable['columns']>, entities: Entities): readonly Part[] {
   const indexes = [...rows.keys()];
-  // SONiC does not index this table by entPhysicalIndex as the MIB requires, and lists only power supplies in it.
-  const isByEntity = table.isByEntity && indexes.some((index) => kindOf(entities, index) !== undefined);
-  const names = isByEntity
-    ? nameEntities(entities, indexes)
+  // SONiC violates the MIB: its power table is not indexed by entPhysicalIndex. It lists only power supplies there.
+  const isIndexedByEntity = table.isIndexedByEntity && indexes.some((index) => kindOf(entities, index) !== undefined);
+  const names = isIndexedByEntity
+    ? uniqueEntityNames(entities, indexes)
     : uniqueNames([...rows].map(([index, { name }]) => [index, withoutState(toText(name)) || index]));
   return [...rows].flatMap(([index, row]) => {
-    const kind = isByEntity ? kindOf(entities, index) : kindOfRow(table, row);
-    const isIncluded = kind !== undefined && (!isByEntity || kind === table.kind);
+    const kind = isIndexedByEntity ? kindOf(entities, index) : kindOfRow(table, row);
+    const isIncluded = kind !== undefined && (!isIndexedByEntity || kind === table.kind);
     return isIncluded ? [{ kind, name: names.get(index) ?? index, health: healthOf(table, row) }] : [];
   });
 }
@@ -87,32 +87,33 @@ const kindOfRow = ({ kind }: StateTable, { type }: Row): Part['kind'] | undefine
   typeof kind === 'string' ? kind : kind.find(([pattern]) => pattern.test(lowerCaseOf(type)))?.[1];
 
 function healthOf({ states }: StateTable, { presence, state }: Row): Part['health'] {
-  if (toNumber(presence) === EMPTY_BAY) return 'absent';
+  if (toNumber(presence) === EMPTY_SLOT) return 'absent';
   if (toNumber(presence) === DEFECTIVE) return 'failed';
-  const word = lowerCaseOf(state);
-  return states[word] ?? states[word.split(/[_ ]/)[0] ?? ''] ?? 'unknown';
+  const stateText = lowerCaseOf(state);
+  return states[stateText] ?? states[stateText.split(/[_ ]/)[0] ?? ''] ?? 'unknown';
 }
 
-/** Checks a temperature limit. For a sensor without one, some agents return 0 or an impossible value. */
+/** Some agents return 0 or an impossible temperature for a sensor that has no limit. */
 const isPlausibleLimit = (celsius: number): boolean => celsius > 0 && celsius < 200;
 
-/** Temperatures with a limit from ENTITY-SENSOR-MIB or CISCO-ENTITY-SENSOR-MIB, without those of transceivers. */
+/** Reads temperatures from (CISCO-)ENTITY-SENSOR-MIB. Skips transceivers and sensors that have no limit. */
 async function readTemperatures(device: SwitchDevice, signal: AbortSignal): Promise<readonly Part[]> {
   const sensors = await readSensors(device, signal);
   const limits = await readSensorLimits(device, signal);
-  const names = nameEntities(await device.entities(signal), [...sensors.keys()]);
+  const names = uniqueEntityNames(await device.entities(signal), [...sensors.keys()]);
   const ports = new Set((await device.interfaces(signal)).all.map(({ ifName }) => ifName));
   return [...sensors].flatMap(([index, { scale, unit, value }]) => {
     const name = names.get(index) ?? index;
-    const highest = (limits.get(index)?.highest ?? []).map((raw) => scale(raw) ?? 0).filter(isPlausibleLimit);
-    if (unit !== 'celsius' || value === undefined || highest.length === 0 || findPort(name, ports)) return [];
-    const exceeded = highest.filter((limit) => value >= limit).length;
-    const health = exceeded === 0 ? 'ok' : exceeded > 1 && exceeded === highest.length ? 'failed' : 'warning';
+    const maxima = (limits.get(index)?.highest ?? []).map((raw) => scale(raw) ?? 0).filter(isPlausibleLimit);
+    if (unit !== 'celsius' || value === undefined || maxima.length === 0 || findPort(name, ports)) return [];
+    const exceededCount = maxima.filter((limit) => value >= limit).length;
+    const health =
+      exceededCount === 0 ? 'ok' : exceededCount > 1 && exceededCount === maxima.length ? 'failed' : 'warning';
     return [{ kind: 'temperature', name, health, reading: value }];
   });
 }
 
-/** CISCOSB-Physicaldescription-MIB, rlPhdUnitEnvParamTable: one row for each switch of a stack. */
+/** CISCOSB-Physicaldescription-MIB, rlPhdUnitEnvParamTable: one row for each unit (switch of a stack). */
 const unitEntry = '1.3.6.1.4.1.9.6.1.101.53.15.1';
 const unitTemperature = {
   celsius: `${unitEntry}.10`,
@@ -131,7 +132,7 @@ const unitStates: typeof environmentStates = { ...environmentStates, 7: 'absent'
 
 /** Reads the parts of Cisco's small business switches (CBS), which have one row with all parts per stack unit. */
 async function readStackUnits(device: SwitchDevice, signal: AbortSignal): Promise<readonly Part[]> {
-  return [...(await device.walkOnce<string>(unitColumns, signal))].flatMap(([unit, row]): Part[] => {
+  return [...(await device.walkOncePerCycle<string>(unitColumns, signal))].flatMap(([unit, row]): Part[] => {
     const [reading = 0, warning = 0, critical = 0] = Object.keys(unitTemperature).map((name) => toNumber(row[name]));
     const health = critical > 0 && reading >= critical ? 'failed' : reading >= warning ? 'warning' : 'ok';
     const parts = unitParts.flatMap(({ column, kind, name }): Part[] => {
@@ -152,8 +153,8 @@ const columnsByKind = {
   supply: { name: 'supplyName', state: 'ciscoEnvMonSupplyState' },
 } as const satisfies Record<Part['kind'], Record<string, EnvironmentColumn>>;
 
-/** Names of parts of a kind in CISCO-ENVMON-MIB, by index. */
-export const nameEnvironment = (rows: Rows<EnvironmentColumn>, kind: Part['kind']): ReadonlyMap<string, string> =>
+/** Returns the CISCO-ENVMON-MIB names of the parts of one kind, keyed by row index. */
+export const environmentPartNames = (rows: Rows<EnvironmentColumn>, kind: Part['kind']): ReadonlyMap<string, string> =>
   uniqueNames(
     [...rows].flatMap(([index, row]) => {
       const name = row[columnsByKind[kind].name];
@@ -161,9 +162,9 @@ export const nameEnvironment = (rows: Rows<EnvironmentColumn>, kind: Part['kind'
     }),
   );
 
-const listEnvironment = (rows: Rows<EnvironmentColumn>): readonly Part[] =>
+const parseEnvironment = (rows: Rows<EnvironmentColumn>): readonly Part[] =>
   kinds.flatMap((kind) =>
-    [...nameEnvironment(rows, kind)].map(([index, name]) => {
+    [...environmentPartNames(rows, kind)].map(([index, name]) => {
       const row = rows.get(index);
       const health = environmentStates[toNumber(row?.[columnsByKind[kind].state]) ?? ''] ?? 'unknown';
       const reading = kind === 'temperature' ? toNumber(row?.ciscoEnvMonTemperatureStatusValue) : undefined;

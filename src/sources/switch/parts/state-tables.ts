@@ -11,14 +11,14 @@ export interface StateTable {
     readonly name?: string;
     /** Column with the type of the part, if the table has several kinds. */
     readonly type?: string;
-    /** Column with the presence: 1 present, 2 empty slot, 3 defective. */
+    /** Column that shows whether the part is installed: 1 present, 2 empty slot, 3 defective. */
     readonly presence?: string;
   };
-  /** Kind of all rows, or of rows whose column `type` matches a pattern. Other rows are ignored. */
+  /** One kind for all rows, or patterns that map the `type` column to a kind. Rows that match none are ignored. */
   readonly kind: Kind | readonly (readonly [type: RegExp, kind: Kind])[];
   /** Whether the row index is entPhysicalIndex. ENTITY-MIB then determines the name and kind of each part. */
-  readonly isByEntity?: true;
-  /** Health by value of the column `state`: a number, a text in lower case, or its first word. Others are unknown. */
+  readonly isIndexedByEntity?: true;
+  /** Maps the `state` column (a number, lower-case text or its first word) to the health. Defaults to `unknown`. */
   readonly states: Readonly<Record<string, Health>>;
 }
 
@@ -42,9 +42,9 @@ const stateColumn = (kind: Kind, column: string, states: States): StateTable => 
   states,
 });
 
-const namedTable = (kind: Kind, entry: string, name: number, state: number, states: States): StateTable => ({
+const namedTable = (kind: Kind, entry: string, nameCol: number, stateCol: number, states: States): StateTable => ({
   kind,
-  columns: { name: `${enterprises}.${entry}.${name}`, state: `${enterprises}.${entry}.${state}` },
+  columns: { name: `${enterprises}.${entry}.${nameCol}`, state: `${enterprises}.${entry}.${stateCol}` },
   states,
 });
 
@@ -55,7 +55,7 @@ const environmentTables = (base: string): readonly StateTable[] => [
 
 /** Tables for a column that contains the states of both power supplies and fans. */
 const entityTables = (column: string, states: States): readonly StateTable[] =>
-  (['supply', 'fan'] as const).map((kind) => ({ ...stateColumn(kind, column, states), isByEntity: true }));
+  (['supply', 'fan'] as const).map((kind) => ({ ...stateColumn(kind, column, states), isIndexedByEntity: true }));
 
 /** boxServicesItemState of FASTPATH: 4 is `powering`, 5 `nopower`, 6 `notpowering` and 7 `incompatible`. */
 const fastpathStates = { 2: 'ok', 1: 'absent', 3: 'failed', 4: 'ok', 5: 'failed', 6: 'failed', 7: 'failed' } as const;
@@ -82,17 +82,17 @@ const juniperStates: StateTable['states'] = {
 const dellStates = { 1: 'ok', 2: 'failed', 3: 'absent' } as const;
 /** The values of ifOperStatus, and `failed` (8). */
 const os10States = { 1: 'ok', 2: 'failed', 3: 'warning', 5: 'failed', 6: 'absent', 7: 'failed', 8: 'failed' } as const;
-/** `unsupport` (4) is a slot that the model lacks. */
+/** `unsupport` (4) means that the switch model does not have this slot. */
 const comwareStates = { 1: 'ok', 2: 'failed', 3: 'absent', 4: 'absent' } as const;
 
-const juniperUnits = {
+const juniperFruColumns = {
   name: `${enterprises}.2636.3.1.15.1.5`,
   type: `${enterprises}.2636.3.1.15.1.6`,
   state: `${enterprises}.2636.3.1.15.1.8`,
 };
 
 /** hh3cEntityExtErrorStatus. */
-const entityErrorStates: States = {
+const hh3cErrorStates: States = {
   2: 'ok',
   3: 'failed', // postFailure
   4: 'absent',
@@ -103,7 +103,7 @@ const entityErrorStates: States = {
 };
 const vossFanStates = { 2: 'ok', 3: 'failed', 4: 'absent' } as const;
 /** swPowerStatus. */
-const equipmentSupplyStates: States = {
+const dlinkSupplyStates: States = {
   0: 'absent', // other: the model does not have this slot
   1: 'failed', // lowVoltage
   2: 'failed', // overCurrent
@@ -117,20 +117,20 @@ const equipmentSupplyStates: States = {
 const alcatelStates = { 1: 'ok', 2: 'failed', 5: 'ok', 6: 'absent', 7: 'failed', 8: 'ok', 9: 'ok', 10: 'ok' } as const;
 
 /** entPhysicalDescr, which ends with the type of the sensor, and entPhysicalName. */
-const fortinetSensors = { type: entityColumns.description, name: entityColumns.name };
+const fortinetSensorColumns = { type: entityColumns.description, name: entityColumns.name };
 
-const mikrotikGauges = {
+const mikrotikColumns = {
   type: `${enterprises}.14988.1.1.3.100.1.2`,
   name: `${enterprises}.14988.1.1.3.100.1.2`,
   state: `${enterprises}.14988.1.1.3.100.1.3`,
 };
 
-/** Tables of all vendors. Earlier ones have precedence if several have the same share of known states. */
+/** Tables of all vendors. If several tables return the same fraction of known states, the first one is used. */
 export const stateTables: readonly StateTable[] = [
-  // CISCO-ENTITY-FRU-CONTROL-MIB: power supplies, also of SONiC, and fan trays.
+  // CISCO-ENTITY-FRU-CONTROL-MIB: power supplies and fan trays. SONiC also implements the power supply table.
   {
     kind: 'supply',
-    isByEntity: true,
+    isIndexedByEntity: true,
     columns: { state: powerColumns.cefcFRUPowerOperStatus },
     states: {
       1: FAILED_OR_UNPLUGGED, // offEnvOther, also for an empty slot
@@ -149,14 +149,14 @@ export const stateTables: readonly StateTable[] = [
   },
   {
     kind: 'fan',
-    isByEntity: true,
+    isIndexedByEntity: true,
     columns: { state: fanTrayColumns.cefcFanTrayOperStatus },
     states: { 2: 'ok', 3: 'failed', 4: 'warning' },
   },
   // JUNIPER-MIB, jnxFruTable. A supply with the state `present` (3) has no input power.
-  { columns: juniperUnits, kind: [[/^(7|18)$/, 'supply']], states: { ...juniperStates, 3: 'failed' } },
-  { columns: juniperUnits, kind: [[/^13$/, 'fan']], states: juniperStates },
-  // ARUBAWIRED-POWERSUPPLY-MIB and ARUBAWIRED-FAN-MIB, whose states are words.
+  { columns: juniperFruColumns, kind: [[/^(7|18)$/, 'supply']], states: { ...juniperStates, 3: 'failed' } },
+  { columns: juniperFruColumns, kind: [[/^13$/, 'fan']], states: juniperStates },
+  // ARUBAWIRED-POWERSUPPLY-MIB and ARUBAWIRED-FAN-MIB, which report states as text.
   namedTable('supply', '47196.4.1.1.3.11.2.1.1', 3, 4, {
     ok: 'ok',
     absent: 'absent',
@@ -220,7 +220,7 @@ export const stateTables: readonly StateTable[] = [
   stateColumn('fan', '1916.1.1.1.9.1.2', { 1: 'ok', 2: 'failed' }),
   // ALCATEL-IND1-CHASSIS-MIB: OmniSwitch with AOS 6, and with AOS 7 and 8.
   ...['6486.800', '6486.801'].flatMap((release): readonly StateTable[] => [
-    { ...stateColumn('supply', `${release}.1.1.1.1.1.1.1.2`, alcatelStates), isByEntity: true },
+    { ...stateColumn('supply', `${release}.1.1.1.1.1.1.1.2`, alcatelStates), isIndexedByEntity: true },
     stateColumn('fan', `${release}.1.1.1.3.1.1.11.1.2`, { 0: 'absent', 1: 'failed', 2: 'ok' }),
     stateColumn('temperature', `${release}.1.1.1.3.1.1.3.1.6`, { 2: 'absent', 3: 'ok', 4: 'warning', 5: 'failed' }),
   ]),
@@ -230,7 +230,7 @@ export const stateTables: readonly StateTable[] = [
     namedTable('fan', `${vendor}.5.1.1.2.1`, 3, 4, { 1: 'ok', 2: 'failed' }),
     namedTable('supply', `${vendor}.5.1.1.3.1`, 3, 6, { 1: 'ok', 2: 'failed', 3: 'absent' }),
   ]),
-  stateColumn('supply', '171.12.11.1.6.1.3', equipmentSupplyStates),
+  stateColumn('supply', '171.12.11.1.6.1.3', dlinkSupplyStates),
   stateColumn('fan', '171.12.11.1.7.1.3', { 0: 'absent', 1: 'ok', 2: 'failed', 3: 'ok', 4: 'ok', 5: 'ok', 6: 'ok' }),
   // FS-SYSTEM-MIB, and RUIJIE-SYSTEM-MIB, from which it is derived.
   ...['52642', '4881'].flatMap((vendor) => [
@@ -242,10 +242,10 @@ export const stateTables: readonly StateTable[] = [
   // HH3C-LswDEVM-MIB: Comware.
   stateColumn('supply', '25506.8.35.9.1.2.1.2', comwareStates),
   stateColumn('fan', '25506.8.35.9.1.1.1.2', comwareStates),
-  // HH3C-ENTITY-EXT-MIB: newer Comware, and older releases with another enterprise number. Empty slots can also have an
-  // error, so the tables above have precedence.
-  ...entityTables('25506.2.6.1.1.1.1.19', entityErrorStates),
-  ...entityTables('2011.10.2.6.1.1.1.1.19', entityErrorStates),
+  // HH3C-ENTITY-EXT-MIB: newer Comware, and older releases with another enterprise number. This MIB can also report an
+  // error for an empty slot, so the tables above take precedence.
+  ...entityTables('25506.2.6.1.1.1.1.19', hh3cErrorStates),
+  ...entityTables('2011.10.2.6.1.1.1.1.19', hh3cErrorStates),
   // HUAWEI-ENTITY-EXTENT-MIB.
   {
     kind: 'supply',
@@ -258,18 +258,18 @@ export const stateTables: readonly StateTable[] = [
     states: { 1: 'ok', 2: 'failed' },
   },
   ...entityTables('2011.5.25.31.1.1.1.1.2', { 2: 'failed', 3: 'ok', 4: 'absent' }),
-  // MIKROTIK-MIB: `psu1-state`, `fan-state` among other gauges.
-  { columns: mikrotikGauges, kind: [[/^psu\d*-state$/, 'supply']], states: { 0: 'ok', 1: FAILED_OR_UNPLUGGED } },
-  { columns: mikrotikGauges, kind: [[/^fan\d*-state$/, 'fan']], states: { 0: 'ok', 1: 'failed' } },
+  // MIKROTIK-MIB: the gauge table has rows such as `psu1-state` and `fan-state`.
+  { columns: mikrotikColumns, kind: [[/^psu\d*-state$/, 'supply']], states: { 0: 'ok', 1: FAILED_OR_UNPLUGGED } },
+  { columns: mikrotikColumns, kind: [[/^fan\d*-state$/, 'fan']], states: { 0: 'ok', 1: 'failed' } },
   // ENTITY-SENSOR-MIB of a FortiSwitch. The sensor of a supply is `unavailable` (2) without input power, which looks
   // like an empty slot.
   {
-    columns: { ...fortinetSensors, presence: sensorColumns.status, state: sensorColumns.value },
+    columns: { ...fortinetSensorColumns, presence: sensorColumns.status, state: sensorColumns.value },
     kind: [[/type: power supply$/, 'supply']],
     states: { 1: 'ok', 2: 'failed' },
   },
   {
-    columns: { ...fortinetSensors, state: sensorColumns.status },
+    columns: { ...fortinetSensorColumns, state: sensorColumns.status },
     kind: [[/type: fan$/, 'fan']],
     states: { 1: 'ok', 3: 'failed' },
   },

@@ -2,10 +2,10 @@ import type { Rows } from '../../../protocols/snmp/client.ts';
 import { toNumber, toText } from '../../../protocols/snmp/value.ts';
 import type { SwitchDevice } from '../device.ts';
 import type { TransceiverFacts } from '../facts.ts';
-import { nameEntities } from '../parts/entities.ts';
-import { dbm, describeReading, linear, type Unit } from './reading.ts';
+import { uniqueEntityNames } from '../parts/entities.ts';
+import { dbmToWatts, divideBy, toTransceiverFacts, type UnitConverter } from './reading.ts';
 
-/** HUAWEI-ENTITY-EXTENT-MIB, hwOpticalModuleInfoTable, by entity. Limits are in hundredths of dBm. */
+/** HUAWEI-ENTITY-EXTENT-MIB, hwOpticalModuleInfoTable, indexed by entity. Limits are in hundredths of dBm. */
 const entry = '1.3.6.1.4.1.2011.5.25.31.1.1.3.1';
 const columns = {
   temperature: `${entry}.5`,
@@ -28,34 +28,38 @@ export async function readHuaweiModules(
 ): Promise<readonly TransceiverFacts[]> {
   const rows = await device.snmp.walk(columns, signal);
   if (rows.size === 0) return [];
-  const names = nameEntities(await device.entities(signal), [...rows.keys()]);
+  const names = uniqueEntityNames(await device.entities(signal), [...rows.keys()]);
   return [...rows].flatMap(([index, row]) => {
     const ifName = names.get(index) ?? index;
-    const light = (['received', 'transmitted'] as const).flatMap((kind) => {
+    const powerReadings = (['received', 'transmitted'] as const).flatMap((kind) => {
       const [minimum, maximum] = [row[`${kind}Min`], row[`${kind}Max`]].map((limit) => {
         const value = toNumber(limit);
-        return value === undefined ? undefined : dbm(100)(value);
+        return value === undefined ? undefined : dbmToWatts(100)(value);
       });
-      return wattsOf(kind, row).flatMap((watts, laser, all) => {
-        const lane = all.length > 1 ? String(laser + 1) : '';
-        return describeReading({ ifName, kind, lane }, watts, minimum, maximum);
+      return wattsOf(kind, row).flatMap((watts, laneIndex, lanes) => {
+        const lane = lanes.length > 1 ? String(laneIndex + 1) : '';
+        return toTransceiverFacts({ ifName, kind, lane }, watts, minimum, maximum);
       });
     });
-    return [...light, ...describeReading({ ifName, kind: 'temperature', lane: '' }, toNumber(row.temperature))];
+    return [
+      ...powerReadings,
+      ...toTransceiverFacts({ ifName, kind: 'temperature', lane: '' }, toNumber(row.temperature)),
+    ];
   });
 }
 
 /**
- * Returns the optical power of each lane in watts. The module's value is in hundredths of dBm (as in the MIB) or in
- * microwatts. The lane values are in dBm if the first is a hundredth of the module's value, else in hundredths of dBm.
+ * Returns the optical power of each lane in watts. The units vary between switches. The value for the whole module is
+ * in hundredths of dBm (as the MIB specifies) or in microwatts. The per-lane values are in dBm if the first one times
+ * 100 equals the module's value. Otherwise they are in hundredths of dBm.
  */
 function wattsOf(kind: 'received' | 'transmitted', row: Row): readonly number[] {
   const value = toNumber(row[kind]);
   if (value === undefined || value === NO_READING) return [];
   const lanes = toText(row[`${kind}Lanes`]).split(',').map(Number.parseFloat);
-  const [first = Number.NaN] = lanes;
-  if (!Number.isNaN(first)) return lanes.map(dbm(Math.abs(100 * first - value) <= 1 ? 1 : 100));
-  const isNegative = [row.received, row.transmitted].some((light) => (toNumber(light) ?? 0) < NO_READING);
-  const unit: Unit = isNegative ? dbm(100) : linear(1e6);
+  const [firstLane = Number.NaN] = lanes;
+  if (!Number.isNaN(firstLane)) return lanes.map(dbmToWatts(Math.abs(100 * firstLane - value) <= 1 ? 1 : 100));
+  const hasNegativeValue = [row.received, row.transmitted].some((power) => (toNumber(power) ?? 0) < NO_READING);
+  const unit: UnitConverter = hasNegativeValue ? dbmToWatts(100) : divideBy(1e6);
   return [unit(value)];
 }

@@ -1,33 +1,35 @@
 import type { SwitchDevice } from '../device.ts';
 import type { TransceiverFacts } from '../facts.ts';
 import { findPort } from '../labels.ts';
-import { nameEntities } from '../parts/entities.ts';
+import { uniqueEntityNames } from '../parts/entities.ts';
 import { readSensorLimits, readSensors } from '../parts/sensors.ts';
-import { dbm, describeReading, linear, type Unit } from './reading.ts';
+import { dbmToWatts, divideBy, toTransceiverFacts, type UnitConverter } from './reading.ts';
 
-const units: Readonly<Record<string, Unit>> = { dbm: dbm(1), watts: linear(1), celsius: linear(1) };
+const convertersByUnit: Readonly<Record<string, UnitConverter>> = {
+  dbm: dbmToWatts(1),
+  watts: divideBy(1),
+  celsius: divideBy(1),
+};
 
-/**
- * Sensors of ENTITY-SENSOR-MIB or CISCO-ENTITY-SENSOR-MIB with a port in their name: `Gi1/0/52 Receive Power Sensor`.
- */
+/** Reads the (CISCO-)ENTITY-SENSOR-MIB sensors that are named after a port: `Gi1/0/52 Receive Power Sensor`. */
 export async function readPortSensors(device: SwitchDevice, signal: AbortSignal): Promise<readonly TransceiverFacts[]> {
   const sensors = await readSensors(device, signal);
-  const names = nameEntities(await device.entities(signal), [...sensors.keys()]);
+  const names = uniqueEntityNames(await device.entities(signal), [...sensors.keys()]);
   const ports = new Set((await device.interfaces(signal)).all.map(({ ifName }) => ifName));
   const portSensors = [...sensors].flatMap(([index, sensor]) => {
     const name = names.get(index) ?? '';
-    const [kind, port, toBase] = [kindOf(name, sensor.unit), findPort(name, ports), units[sensor.unit]];
-    return kind && port && toBase ? [{ index, subject: { ...port, kind }, sensor, toBase }] : [];
+    const [kind, port, toBaseUnit] = [kindOf(name, sensor.unit), findPort(name, ports), convertersByUnit[sensor.unit]];
+    return kind && port && toBaseUnit ? [{ index, key: { ...port, kind }, sensor, toBaseUnit }] : [];
   });
   if (portSensors.length === 0) return [];
   const limits = await readSensorLimits(device, signal);
-  return portSensors.flatMap(({ index, subject, sensor: { scale, value }, toBase }) => {
-    const convert = (reading: number | undefined) => (reading === undefined ? undefined : toBase(reading));
+  return portSensors.flatMap(({ index, key, sensor: { scale, value }, toBaseUnit }) => {
+    const convert = (reading: number | undefined) => (reading === undefined ? undefined : toBaseUnit(reading));
     const convertLimits = (raw: readonly number[] = []) => raw.flatMap((limit) => convert(scale(limit)) ?? []);
     const { highest, lowest } = limits.get(index) ?? {};
     // Uses the warning limits, which are closer to normal values than the alarm limits.
     const [minimum, maximum] = [Math.max(...convertLimits(lowest)), Math.min(...convertLimits(highest))];
-    return describeReading(subject, convert(value), minimum, maximum);
+    return toTransceiverFacts(key, convert(value), minimum, maximum);
   });
 }
 

@@ -1,4 +1,4 @@
-import { valuesOf } from '../../../config/service-statistics.ts';
+import { statisticsToSamples } from '../../../config/service-statistics.ts';
 import { type Service, type ServiceClient, serviceLabels } from '../../../config/services.ts';
 import { gauge, type Metric } from '../../../engine/metric.ts';
 import type { Collector } from '../../../engine/source.ts';
@@ -19,11 +19,15 @@ const responseTime: Metric<(typeof serviceLabels)[number]> = {
   labels: serviceLabels,
 };
 
-const bucket = { ...responseTime, name: `${responseTime.name}_bucket`, labels: [...serviceLabels, 'le'] as const };
-const count = { ...responseTime, name: `${responseTime.name}_count` };
-const sum = { ...responseTime, name: `${responseTime.name}_sum` };
+const bucketMetric = {
+  ...responseTime,
+  name: `${responseTime.name}_bucket`,
+  labels: [...serviceLabels, 'le'] as const,
+};
+const countMetric = { ...responseTime, name: `${responseTime.name}_count` };
+const sumMetric = { ...responseTime, name: `${responseTime.name}_sum` };
 
-/** A missing response is a result (`unbound_up` is 0), not an error of the collector. */
+/** If unbound does not respond, the collector still succeeds and sets `unbound_up` to 0. */
 export const statistics: Collector<ServiceClient, UnboundFacts> = {
   name: 'statistics',
   scope: 'service',
@@ -37,17 +41,18 @@ export const statistics: Collector<ServiceClient, UnboundFacts> = {
       return { service, answers: false };
     }
     const values = readStatistics(text);
-    for (const { labels, metric, value } of valuesOf(families, values)) emit(metric, { ...service, ...labels }, value);
+    for (const { labels, metric, value } of statisticsToSamples(families, values))
+      emit(metric, { ...service, ...labels }, value);
     writeResponseTimes(values, service, family);
     return { service, answers: true };
   },
 };
 
-/** Range of the exposed buckets. */
-const MIN_SECONDS = 0.001;
-const MAX_SECONDS = 8;
+/** Only buckets whose upper bound is in this range are exposed. */
+const MIN_BUCKET_SECONDS = 0.001;
+const MAX_BUCKET_SECONDS = 8;
 
-/** unbound's buckets end at 1, 2, 4 … µs, and from one second at 1, 2, 4 … s. */
+/** The upper bounds of unbound's buckets are 1, 2, 4 … µs below one second, and then 1, 2, 4 … s. */
 function writeResponseTimes(values: ReadonlyMap<string, number>, service: Service, family: OpenFamily): void {
   const buckets = [...values].flatMap(([name, queries]) => {
     const [, start, end] = /^histogram\.(\d+\.\d+)\.to\.(\d+\.\d+)$/.exec(name) ?? [];
@@ -60,10 +65,10 @@ function writeResponseTimes(values: ReadonlyMap<string, number>, service: Servic
   for (const { end, queries, start } of buckets.sort((a, b) => a.end - b.end)) {
     totalQueries += queries;
     totalSeconds += (queries * (start + end)) / 2;
-    if (end >= MIN_SECONDS && end <= MAX_SECONDS)
-      write(renderSeries(bucket, { ...service, le: renderValue(end) }), totalQueries);
+    if (end >= MIN_BUCKET_SECONDS && end <= MAX_BUCKET_SECONDS)
+      write(renderSeries(bucketMetric, { ...service, le: renderValue(end) }), totalQueries);
   }
-  write(renderSeries(bucket, { ...service, le: '+Inf' }), totalQueries);
-  write(renderSeries(sum, service), totalSeconds);
-  write(renderSeries(count, service), totalQueries);
+  write(renderSeries(bucketMetric, { ...service, le: '+Inf' }), totalQueries);
+  write(renderSeries(sumMetric, service), totalSeconds);
+  write(renderSeries(countMetric, service), totalQueries);
 }

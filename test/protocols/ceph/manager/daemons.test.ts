@@ -10,6 +10,6 @@ test.each([
 ])('the socket %s belongs to %s, also after a restart', (socket, daemon) => {
   const labels = { ceph_daemon: socket, hostname: 'node-00' };
   expect(decodeSockets(new Map([['ceph_daemon_socket_up', [{ labels, value: 1 }]]]))).toEqual([
-    { daemon, host: 'node-00', answers: true },
+    { daemon, host: 'node-00', isSocketUp: true },
   ]);
 });

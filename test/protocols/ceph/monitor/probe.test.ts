@@ -41,9 +41,9 @@ test('reports the resolved address of a name, also if nothing responds', async (
   const port = await startMonitor({ bytes: bannerV2 });
   const probe = new MonitorProbe([{ label: 'a', addresses: [{ host: 'localhost', port }] }]);
   const run = async () => (await probe.run(AbortSignal.timeout(20_000)))[0];
-  expect(await run()).toMatchObject({ reachable: [true], peers: ['127.0.0.1'] });
+  expect(await run()).toMatchObject({ reachable: [true], resolvedAddresses: ['127.0.0.1'] });
   await monitors.pop()?.close();
-  expect(await run()).toMatchObject({ reachable: [false], peers: ['127.0.0.1'] });
+  expect(await run()).toMatchObject({ reachable: [false], resolvedAddresses: ['127.0.0.1'] });
 });
 
 test('a port without a listener is unreachable', async () => {

@@ -24,7 +24,7 @@ const m3 = (journal: Journal) => journal.members.get('m3');
 test('counts events by action', () => {
   const journal = new Journal();
   for (const action of ['instance-started', 'instance-stopped', 'instance-started']) journal.add(lifecycle(action));
-  expect([...journal.counts]).toEqual([
+  expect([...journal.countsByAction]).toEqual([
     ['instance-started', 2],
     ['instance-stopped', 1],
   ]);
@@ -115,11 +115,11 @@ test('keeps the last fifty events of members and instances, the newest first', (
   journal.add({ kind: 'lifecycle', action: 'instance-started', at: 1, instance: { project: 'infra', name: 'dns1' } });
   journal.add({ kind: 'lifecycle', action: 'config-updated', at: 2 });
   journal.add(lifecycle('cluster-member-evacuated', 3, 'm3'));
-  expect(journal.recent).toEqual([
+  expect(journal.recentEvents).toEqual([
     { at: 3, action: 'cluster-member-evacuated', subject: 'm3' },
     { at: 1, action: 'instance-started', subject: 'infra/dns1' },
   ]);
   for (let at = 4; at < 100; at++) journal.add(lifecycle('cluster-member-restored', at, 'm3'));
-  expect(journal.recent).toHaveLength(50);
-  expect(journal.recent[0]?.at).toBe(99);
+  expect(journal.recentEvents).toHaveLength(50);
+  expect(journal.recentEvents[0]?.at).toBe(99);
 });

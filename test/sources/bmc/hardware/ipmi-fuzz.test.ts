@@ -7,9 +7,9 @@ import { systemClock } from '../../../../src/engine/clock.ts';
 import { codeOf } from '../../../../src/engine/errors.ts';
 import { cipherSuites } from '../../../../src/protocols/ipmi/cipher-suite.ts';
 import { convertRaw, decodeFactors } from '../../../../src/protocols/ipmi/conversion.ts';
-import { decodeIdString, decodeTypedString } from '../../../../src/protocols/ipmi/id-string.ts';
+import { decodeIdString, decodeRecordName } from '../../../../src/protocols/ipmi/id-string.ts';
 import { decodeInventory } from '../../../../src/protocols/ipmi/inventory.ts';
-import { isAuthentic, open } from '../../../../src/protocols/ipmi/packet-cipher.ts';
+import { decryptPacket, isAuthentic } from '../../../../src/protocols/ipmi/packet-cipher.ts';
 import { decodeRmcpPlus } from '../../../../src/protocols/ipmi/rmcp.ts';
 import { IpmiBmc } from '../../../../src/sources/bmc/hardware/ipmi-bmc.ts';
 import { cases } from '../../../cases.ts';
@@ -23,7 +23,7 @@ test('a name from any bytes has no control characters', () => {
   fc.assert(
     fc.property(fc.nat(3), bytes(32, 1), (encoding, name) => {
       expect(decodeIdString(encoding, name)).not.toMatch(/\p{Cc}/u);
-      expect(decodeTypedString(name, 0)).not.toMatch(/\p{Cc}/u);
+      expect(decodeRecordName(name, 0)).not.toMatch(/\p{Cc}/u);
     }),
   );
 });
@@ -57,7 +57,7 @@ test('random packets are not authentic, and decrypting them does not throw', () 
       const packet = decodeRmcpPlus(Buffer.concat([Buffer.from(head), payload, trailer]));
       if (!packet) throw new Error('it is a whole packet');
       expect(isAuthentic(keys, packet)).toBe(false);
-      const message = open(keys, packet);
+      const message = decryptPacket(keys, packet);
       expect(message === undefined || message.length < payload.length).toBe(true);
     }),
   );

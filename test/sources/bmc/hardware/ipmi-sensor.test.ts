@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { decodeInventory } from '../../../../src/protocols/ipmi/inventory.ts';
-import { isPowerSupplySensor, reportSensor } from '../../../../src/sources/bmc/hardware/ipmi-sensor.ts';
+import { isPowerSupplySensor, toSensorReport } from '../../../../src/sources/bmc/hardware/ipmi-sensor.ts';
 
 /** A compact sensor record (IPMI 2.0 §43.2) of the BMC itself, with all states readable. */
 function record(name: string, sensorType: number, eventReadingType: number): Buffer {
@@ -18,7 +18,7 @@ const sensorsOf = (...records: Buffer[]) => decodeInventory(records, false);
 test('a sensor with the state "asserted" has no health, because the state can be good or bad', () => {
   const [sensor] = sensorsOf(record('Disk0 Fault', 0x0d, 3)).sensors;
   if (!sensor) throw new Error('no sensor');
-  const report = reportSensor(sensor, { isAvailable: true, states: 0b10 }, {});
+  const report = toSensorReport(sensor, { isAvailable: true, states: 0b10 }, {});
   expect(report.health).toBeUndefined();
   expect(report.states).toEqual([
     { name: 'state_deasserted', isAsserted: false },

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { supplyState } from '../../../../src/checks/hardware.ts';
+import { supplyStateText } from '../../../../src/checks/hardware.ts';
 import { link, ok, useRedfish, V } from '../../../fakes/bmc/redfish.ts';
 import { deadline } from '../../../fakes/bmc/simulated.ts';
 
@@ -136,7 +136,7 @@ test.each([
   ['OK', 0, 'works'],
 ])('a power supply with the health %s and an input of %d V %s', async (Health, LineInputVoltage, state) => {
   const { bmc } = await start(both([{ Name: 'PS1', LineInputVoltage, Status: { State: 'Enabled', Health } }], []));
-  expect((await bmc.powerSupplies(deadline())).map(supplyState)).toEqual([state]);
+  expect((await bmc.powerSupplies(deadline())).map(supplyStateText)).toEqual([state]);
 });
 
 test('two power supplies of one list are separate, even if the BMC returns the same serial number for both', async () => {

@@ -40,7 +40,7 @@ describe('trusts a BMC', () => {
     expect(await bmc.power(deadline())).toMatchObject({ watts: 212 });
     expect(bmc.certificate()).toEqual({
       fingerprint: fingerprintOfFile(path(certificate)),
-      end: Date.parse(new X509Certificate(file(certificate)).validTo) / 1000,
+      expiresAt: Date.parse(new X509Certificate(file(certificate)).validTo) / 1000,
       isPinned: trust.pin !== undefined,
     });
   });

@@ -13,7 +13,7 @@ test('the facts of a database contain all servers, including those that do not r
       { server: '10.0.0.11:6641', feeding: true, answer: { state, index: 7 } },
       { server: '10.0.0.12:6641', feeding: false },
     ],
-    moves: 0,
+    serverSwitches: 0,
     fullReads: 1,
     strayResponses: 0,
   };
@@ -40,11 +40,11 @@ test('a relay has no vote and no leader, even if it is silent; each server has i
         feeding: true,
         answer: { state: member, index: 7 },
         schemaVersion: '20.27.0',
-        certificate: { fingerprint: '0a1b2c3d4e5f6071', end: 2e9 },
+        certificate: { fingerprint: '0a1b2c3d4e5f6071', expiresAt: 2e9 },
       },
       { server: 'r:6642', feeding: false, ...relayAnswer },
     ],
-    moves: 0,
+    serverSwitches: 0,
     fullReads: 1,
     strayResponses: 0,
   };
