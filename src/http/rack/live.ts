@@ -55,6 +55,8 @@ export function liveRoute(server: FastifyInstance, render: () => Promise<string>
     viewer.on('close', () => removeViewer(viewer));
     viewer.on('error', () => removeViewer(viewer));
     viewers.add(viewer);
+    // Nothing was rendered while there were no viewers, so the last message may be hours old.
+    if (!timer) lastMessage = '';
     if (lastMessage !== '') send(viewer, lastMessage);
     if (timer) return reply;
     timer = setInterval(() => void tick(), TICK_MS).unref();

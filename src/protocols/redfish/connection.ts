@@ -14,7 +14,7 @@ export interface RedfishOptions extends TlsOptions {
   /** `https://HOST` or `https://HOST:PORT`. */
   readonly origin: string;
   readonly user: string;
-  /** Called for each request, or once per session. The value is not stored. */
+  /** Called for each request with `basic`, and for each login with `session`. The password is not stored. */
   readonly password: () => string;
   /** `basic` creates no session on the BMC; `session` logs in once, and logs out on close. */
   readonly authentication: 'basic' | 'session';
@@ -25,9 +25,9 @@ export interface RedfishOptions extends TlsOptions {
 /** Limit for the total size of all responses. All resources of a real board add up to a few megabytes. */
 const MAX_BYTES_PER_MINUTE = 64 * 1024 * 1024;
 
-const SESSIONS = '/redfish/v1/SessionService/Sessions';
+const SESSIONS_PATH = '/redfish/v1/SessionService/Sessions';
 /** Status codes for a resource that does not exist, or that needs more rights or a licence. */
-const missingStatuses: readonly number[] = [401, 403, 404, 405, 501];
+const inaccessibleStatuses: readonly number[] = [401, 403, 404, 405, 501];
 
 /** HTTPS connection to a BMC. Sends one request at a time. */
 export class RedfishConnection {
@@ -37,14 +37,14 @@ export class RedfishConnection {
   sessions = 0;
   readonly #options: RedfishOptions;
   readonly #http: HttpClient;
-  readonly #guard: LoginGuard;
+  readonly #loginGuard: LoginGuard;
   readonly #closed = new AbortController();
   #lastRequest: Promise<unknown> = Promise.resolve();
   #session: { token: string; location: string | undefined } | undefined;
 
   constructor(options: RedfishOptions) {
     this.#options = options;
-    this.#guard = new LoginGuard(options.clock);
+    this.#loginGuard = new LoginGuard(options.clock);
     this.#http = new HttpClient({
       ...options,
       endpoint: options.origin,
@@ -62,10 +62,10 @@ export class RedfishConnection {
   }
 
   /**
-   * Reads a resource; undefined if it is missing or access is denied. Both cases throw if the resource is `required`,
-   * which is meant for resources that link to all others, such as the service root.
-   * @throws SourceError `auth` and `forbidden` (required resources only), `connect`, `tls`, `timeout`, `protocol`,
-   * `too_large`, `unavailable`
+   * Reads a resource. Returns undefined if it is missing or access is denied. With `required`, the statuses 401, 403
+   * and 404 throw instead. Use it for resources that link to all others, such as the service root.
+   * @throws SourceError `auth`, `connect`, `tls`, `timeout`, `protocol`, `too_large`, `unavailable`; with `required`
+   * also `forbidden` and `unsupported`
    */
   get(path: string, signal: AbortSignal, { required = false } = {}): Promise<Resource | undefined> {
     // Many listeners on one signal are intended; Node would warn of a leak.
@@ -85,7 +85,7 @@ export class RedfishConnection {
   }
 
   async #get(path: string, signal: AbortSignal, required: boolean): Promise<Resource | undefined> {
-    this.#guard.enter();
+    this.#loginGuard.throwIfPaused();
     let response = await this.#request(path, signal);
     if (response.status === 401 && this.#session) {
       this.#session = undefined;
@@ -95,14 +95,16 @@ export class RedfishConnection {
     if (redirectPath !== undefined) response = await this.#request(redirectPath, signal);
     const { status, body } = response;
     if (status === 200) {
-      this.#guard.accepted();
+      this.#loginGuard.recordSuccess();
       return parse(path, body.toString('utf8'));
     }
     if (required && status === 401)
-      throw this.#rejectLogin(`the BMC rejects the configured user or password (401 to GET ${path})`);
+      throw this.#recordRejectedLogin(`the BMC rejects the configured user or password (401 to GET ${path})`);
     if (required && status === 403) throw new SourceError('forbidden', `GET ${path}: permission denied (403)`);
     if (required && status === 404) throw new SourceError('unsupported', `GET ${path}: not found (404)`);
-    if (missingStatuses.includes(status)) return undefined;
+    if (required && inaccessibleStatuses.includes(status))
+      throw new SourceError('unsupported', `GET ${path}: HTTP ${status}`);
+    if (inaccessibleStatuses.includes(status)) return undefined;
     throw new SourceError(status >= 500 || status === 429 ? 'unavailable' : 'protocol', `GET ${path}: HTTP ${status}`);
   }
 
@@ -118,15 +120,15 @@ export class RedfishConnection {
     return { 'x-auth-token': this.#session.token };
   }
 
-  /** DSP0266 §13.3.4: X-Auth-Token contains the token, and Location the address of the session. */
+  /** DSP0266 §13.3.4: X-Auth-Token contains the token, and Location contains the URL of the session. */
   async #logIn(signal: AbortSignal): Promise<{ token: string; location: string | undefined }> {
     const { password, user } = this.#options;
     const body = JSON.stringify({ UserName: user, Password: password() });
     const headers = { accept: 'application/json', 'content-type': 'application/json' };
-    const response = await this.#send({ method: 'POST', path: SESSIONS, headers, body, signal });
+    const response = await this.#send({ method: 'POST', path: SESSIONS_PATH, headers, body, signal });
     const token = response.headers['x-auth-token'];
     if (response.status === 401 || response.status === 403)
-      throw this.#rejectLogin(`the BMC rejects the configured user or password (${response.status})`);
+      throw this.#recordRejectedLogin(`the BMC rejects the configured user or password (${response.status})`);
     if (response.status >= 400) throw new SourceError('unavailable', `login failed: HTTP ${response.status}`);
     if (typeof token !== 'string') throw new SourceError('protocol', 'the response to the login has no X-Auth-Token');
     this.sessions++;
@@ -134,9 +136,9 @@ export class RedfishConnection {
     return { token, location: typeof location === 'string' ? location : undefined };
   }
 
-  #rejectLogin(message: string): SourceError {
+  #recordRejectedLogin(message: string): SourceError {
     const error = new SourceError('auth', message);
-    this.#guard.refused(error);
+    this.#loginGuard.recordRejection(error);
     return error;
   }
 
@@ -180,8 +182,8 @@ function parse(path: string, body: string): Resource {
     value = parseJson(body);
   } catch (error) {
     if (error instanceof SourceError) throw new SourceError(error.code, `GET ${path}: ${error.message}`);
-    const problem = /^\s*</.test(body) ? 'a web page' : 'not JSON';
-    throw new SourceError('protocol', `GET ${path}: the response is ${problem}`);
+    const description = /^\s*</.test(body) ? 'a web page' : 'not JSON';
+    throw new SourceError('protocol', `GET ${path}: the response is ${description}`);
   }
   if (!isResource(value)) throw new SourceError('protocol', `GET ${path}: the response is not a resource`);
   return value;

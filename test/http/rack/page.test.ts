@@ -1,6 +1,7 @@
 import { get } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import Fastify from 'fastify';
+import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { App } from '../../../src/app.ts';
@@ -122,6 +123,11 @@ test('renders updates once for all clients', async () => {
   const messages = await Promise.all(Array.from({ length: 20 }, look));
   expect(new Set(messages)).toEqual(new Set(['data: "picture 1"\n\n']));
   expect(rendered).toBe(1);
+  // A viewer who comes after all others have left gets no old picture.
+  server.server.closeAllConnections();
+  await eventually(async () => expect(await promisify(server.server.getConnections).call(server.server)).toBe(0));
+  await new Promise(setImmediate);
+  expect(await look()).not.toBe('data: "picture 1"\n\n');
   server.server.closeAllConnections();
   await server.close();
 });

@@ -34,6 +34,21 @@ describe('the inventory', () => {
     expect(reads).toBeGreaterThan(once);
   });
 
+  test('is read from the sensor device after the board has lost its repository', async () => {
+    const netFns = new Set<number>();
+    const { ask } = start((run) => (netFn, command, data, privilege) => {
+      netFns.add(netFn);
+      return run(netFn, command, data, privilege);
+    });
+    const cache = new InventoryCache();
+    const device = decodeDeviceId(await ask(getDeviceId));
+    await cache.refresh(ask, device);
+    netFns.clear();
+    // The simulated board has no records there.
+    await cache.refresh(ask, { ...device, hasSdrRepository: false, hasSensorDevice: true }).catch(() => undefined);
+    expect([...netFns]).toEqual([4]);
+  });
+
   test('continues if another client cancels the reservation', async () => {
     let cancellations = 3;
     const { ask } = start((run) => (netFn, command, data, privilege) => {
