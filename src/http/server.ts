@@ -13,10 +13,20 @@ import { limitRequests, requestLimits } from './request-limits.ts';
 import type { WebConfig } from './web-config.ts';
 import { applyWebConfig } from './web-protection.ts';
 
+function rejectSchema(): never {
+  throw new Error('routes must not have schemas');
+}
+
+/** No route has a schema, so Fastify need not load its schema compilers, which would slow down the start. */
+const serverOptions = {
+  ...requestLimits,
+  schemaController: { compilersFactory: { buildValidator: rejectSchema, buildSerializer: rejectSchema } },
+};
+
 export function buildServer(app: App, web?: WebConfig): FastifyInstance {
   const server = (web?.tls
-    ? Fastify({ ...requestLimits, https: web.tls })
-    : Fastify(requestLimits)) as unknown as FastifyInstance;
+    ? Fastify({ ...serverOptions, https: web.tls })
+    : Fastify(serverOptions)) as unknown as FastifyInstance;
   measureRequests(server, app);
   logRefusals(server, app.log);
   controlAccess(server, () => app.config.hosts);

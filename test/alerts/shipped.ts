@@ -27,14 +27,14 @@ interface RuleFile {
 /** End of the expression of a recording rule, which keeps the last values while scrapes fail (alerts/README.md). */
 const KEEP_LAST_VALUES = / or (\S+) and on \(cluster(?:, member)?\) \w+:rackwatch_scrapes:lost or .*$/s;
 
+const rules = listShipped('rules', '.yml').flatMap((file) => {
+  const { groups } = parse(readShipped(`rules/${file}`)) as RuleFile;
+  return groups.flatMap((group) => group.rules).map((rule) => ({ ...rule, file }));
+});
+
 /** Expression of each recording while scrapes succeed. */
 const recordings = new Map(
-  listShipped('rules', '.yml').flatMap((file) => {
-    const { groups } = parse(readShipped(`rules/${file}`)) as RuleFile;
-    return groups
-      .flatMap(({ rules }) => rules)
-      .flatMap(({ expr, record }) => (record ? [[record, expr.replace(KEEP_LAST_VALUES, '')] as const] : []));
-  }),
+  rules.flatMap(({ expr, record }) => (record ? [[record, expr.replace(KEEP_LAST_VALUES, '')] as const] : [])),
 );
 
 /** Replaces recordings with their expressions. If one uses its own last value, its name there becomes `itself`. */
@@ -44,10 +44,7 @@ export const resolveRecordings = (expr: string): string =>
     return definition === undefined ? name : `(${resolveRecordings(definition.replaceAll(name, 'itself'))})`;
   });
 
-export const alerts: readonly Alert[] = listShipped('rules', '.yml').flatMap((file) => {
-  const { groups } = parse(readShipped(`rules/${file}`)) as RuleFile;
-  return groups.flatMap(({ rules }) => rules).flatMap((rule) => (rule.alert ? [{ ...rule, file }] : []));
-});
+export const alerts: readonly Alert[] = rules.filter(({ alert }) => alert);
 
 export interface RuleTest {
   readonly name: string;
@@ -132,8 +129,8 @@ function readLabels(series: string): LabelSet {
 }
 
 /** Whether a firing source inhibits a target, as in Alertmanager: a missing label equals an empty one. */
-export function isMuted(target: LabelSet, source: LabelSet, rules = inhibitRules): boolean {
-  return rules.some(
+export function isMuted(target: LabelSet, source: LabelSet, inhibitions = inhibitRules): boolean {
+  return inhibitions.some(
     (rule) =>
       rule.source_matchers.every((matcher) => matches(matcher, source)) &&
       rule.target_matchers.every((matcher) => matches(matcher, target)) &&

@@ -5,6 +5,9 @@ import { temporaryFile } from '../temporary.ts';
 
 export const main = fileURLToPath(new URL('../../dist/main.js', import.meta.url));
 
+/** Saves a quarter of the CPU time of a process that ends after a few seconds. */
+export const shortRunFlags = ['--no-opt', '--liftoff-only', '--single-threaded-gc', '--min-semi-space-size=32'];
+
 export interface ProgramResult {
   readonly code: number | null;
   readonly stdout: string;
@@ -23,7 +26,7 @@ export function startRackwatch(...args: readonly string[]): {
   /** Output of both streams. */
   readonly output: () => string;
 } {
-  const child = spawn(process.execPath, [main, ...args], { stdio: ['ignore', 'pipe', 'pipe'] });
+  const child = spawn(process.execPath, [...shortRunFlags, main, ...args], { stdio: ['ignore', 'pipe', 'pipe'] });
   let stdout = '';
   let stderr = '';
   child.stdout.on('data', (chunk) => {

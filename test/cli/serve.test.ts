@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { until } from '../eventually.ts';
 import { httpOnSocket } from '../fakes/http-on-socket.ts';
 import { freePort } from '../free-port.ts';
-import { configFile, main, oneSource, rackwatch, startRackwatch } from './program.ts';
+import { configFile, main, oneSource, rackwatch, shortRunFlags, startRackwatch } from './program.ts';
 import { runCommand } from './run-command.ts';
 
 const urlIn = (output: string) => /"url":"([^"]+)"/.exec(output)?.[1];
@@ -132,7 +132,15 @@ test.each(['/dev/full', 'closed'])(
     const log = where === 'closed' ? 'pipe' : openSync(where, 'w');
     const child = spawn(
       process.execPath,
-      [main, 'serve', '--config', configFile(`log: { level: debug }\n${oneSource}`), '--listen', `127.0.0.1:${port}`],
+      [
+        ...shortRunFlags,
+        main,
+        'serve',
+        '--config',
+        configFile(`log: { level: debug }\n${oneSource}`),
+        '--listen',
+        `127.0.0.1:${port}`,
+      ],
       { stdio: ['ignore', 'ignore', log] },
     );
     const ended = new Promise((resolve) => child.on('exit', resolve));

@@ -10,7 +10,7 @@ import { insights } from '../../src/insights/index.ts';
 import { sources } from '../../src/sources/index.ts';
 import { alerts, alertsInMaintenance, type InhibitRule, isMuted, type LabelSet } from '../alerts/shipped.ts';
 import { buildCatalogue } from '../catalogue.ts';
-import { rackwatch } from '../cli/program.ts';
+import { rackwatch, shortRunFlags } from '../cli/program.ts';
 import { runCommand } from '../cli/run-command.ts';
 import { labelsOf } from '../promql.ts';
 import { temporaryFile } from '../temporary.ts';
@@ -110,7 +110,10 @@ test.each(withState)(
     const file = temporaryFile('state.json');
     copyFileSync(`${folder}${release}/state.json`, file);
     const [program, dist] = ['write-state.mjs', '../../dist'].map((path) => join(folder, path));
-    execFileSync(process.execPath, [program ?? '', dist ?? '', file], { stdio: 'pipe', timeout: 150_000 });
+    execFileSync(process.execPath, [...shortRunFlags, program ?? '', dist ?? '', file], {
+      stdio: 'pipe',
+      timeout: 150_000,
+    });
     const [released, current] = [read(release, 'state.json'), readFileSync(file, 'utf8')].map(presentThings);
     expect(released?.size).toBeGreaterThan(100);
     // Things that are not recognised are missing or have a new start.

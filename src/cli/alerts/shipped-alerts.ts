@@ -1,4 +1,4 @@
-import { type MetricNames, metricNamesIn, unionOfNames } from './metric-names.ts';
+import { type MetricNames, metricNamesIn } from './metric-names.ts';
 import { readShippedRules } from './shipped-rules.ts';
 
 export interface ShippedAlert {
@@ -21,9 +21,7 @@ export function readShippedAlerts(folder?: string): readonly ShippedAlert[] {
   return rules.flatMap(({ alert, expr }) => {
     if (!alert) return [];
     const expressions = withRecordings(expr, recordings);
-    return [
-      { name: alert, metrics: unionOfNames(expressions.map(metricNamesIn)), roles: expressions.flatMap(rolesIn) },
-    ];
+    return [{ name: alert, metrics: metricNamesIn(expressions.join('\n')), roles: expressions.flatMap(rolesIn) }];
   });
 }
 

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type MetricNames, metricNamesIn, unionOfNames } from './metric-names.ts';
+import { type MetricNames, metricNamesIn } from './metric-names.ts';
 
 export interface ShippedPanel {
   readonly dashboard: string;
@@ -26,7 +26,7 @@ export function readShippedPanels(folder = shippedFolder): readonly ShippedPanel
     .flatMap((file) => {
       const { panels, title } = JSON.parse(readFileSync(join(folder, file), 'utf8')) as Panel & { title: string };
       const allPanels = (panels ?? []).flatMap((panel) => [panel, ...(panel.panels ?? [])]);
-      const metricsOf = ({ targets = [] }: Panel) => unionOfNames(targets.map(({ expr = '' }) => metricNamesIn(expr)));
+      const metricsOf = ({ targets = [] }: Panel) => metricNamesIn(targets.map(({ expr }) => expr).join('\n'));
       // Titles have a prefix: `rackwatch / Ceph`.
       const dashboard = title.replace(/^.* \/ /, '');
       return allPanels.map((panel) => ({ dashboard, title: panel.title ?? '', metrics: metricsOf(panel) }));

@@ -28,7 +28,16 @@ export interface RuleFile {
 export const readShippedRules = (folder = shippedFolder): readonly RuleGroup[] =>
   readShippedRuleFiles(folder).flatMap(({ groups }) => groups);
 
+/** `doctor` needs the rules several times, and parsing them takes a quarter of a second. */
+const filesByFolder = new Map<string, readonly RuleFile[]>();
+
 export function readShippedRuleFiles(folder = shippedFolder): readonly RuleFile[] {
+  const files = filesByFolder.get(folder) ?? parseRuleFiles(folder);
+  filesByFolder.set(folder, files);
+  return files;
+}
+
+function parseRuleFiles(folder: string): readonly RuleFile[] {
   if (!existsSync(folder)) return [];
   // The `compat-` files are only for migrations from other exporters.
   const files = readdirSync(folder).filter((file) => file.endsWith('.yml') && !file.startsWith('compat-'));

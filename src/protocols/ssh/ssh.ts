@@ -1,5 +1,5 @@
 import type { Duplex } from 'node:stream';
-import ssh2, { type Client, type ConnectConfig } from 'ssh2';
+import type { Client, ConnectConfig } from 'ssh2';
 import { codeOf, SourceError } from '../../engine/errors.ts';
 import type { Secret } from '../secret.ts';
 
@@ -53,7 +53,9 @@ export class SshTunnel {
     client?.end();
   }
 
-  #connect(): Promise<Client> {
+  async #connect(): Promise<Client> {
+    // Most installations do not use SSH, and the library is slow to load.
+    const { default: ssh2 } = await import('ssh2');
     return new Promise((resolve, reject) => {
       const client = new ssh2.Client();
       let unknownHostKey: string | undefined;
