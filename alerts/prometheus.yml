@@ -3,14 +3,14 @@
 # Works with Prometheus 2.42 and later. Check the file with `promtool check config prometheus.yml`.
 global:
   scrape_interval: 15s
-  scrape_timeout: 12s # half a second before the timeout, rackwatch returns the data that it has
+  scrape_timeout: 12s # rackwatch returns partial results 0.5 s before this timeout
   evaluation_interval: 15s
   # Added to every alert. The inhibition rules in alertmanager.yml compare `cluster`, so use a different value for each
   # cluster.
   external_labels:
     cluster: rack1
 
-# Listed by name, because compat-ipmi-exporter.yml is only for migrations from ipmi_exporter.
+# Do not use a pattern: it would also load compat-ipmi-exporter.yml, which is only for migrations from ipmi_exporter.
 rule_files:
   - rules/rackwatch.yml
   - rules/lxd.yml
@@ -44,8 +44,8 @@ scrape_configs:
       - action: labeldrop
         regex: exporter
 
-  # BMCs that are listed under `bmc: fleet:`. Each is a separate target, so that they can be sharded across several
-  # Prometheus servers. Without a fleet, the list is empty.
+  # BMCs under `sources.bmc.fleet` in rackwatch.yaml. Each is a separate target, so that they can be sharded across several
+  # Prometheus servers. This job has no targets if `fleet` is not set.
   - job_name: bmc
     scrape_interval: 1m # reading the sensors of a BMC takes seconds
     scrape_timeout: 30s

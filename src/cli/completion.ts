@@ -74,7 +74,7 @@ function renderZsh(): string[] {
     '  shift words; (( CURRENT-- ))',
     '  case $command in',
     ...commandList.map(({ choices, name, optionNames }) => {
-      const firstArgument = choices.length > 0 ? [shellQuote(`1:what:(${choices.join(' ')})`)] : [];
+      const firstArgument = choices.length > 0 ? [shellQuote(`1:argument:(${choices.join(' ')})`)] : [];
       return `    ${name}) _arguments ${[...firstArgument, ...optionNames.map(optionSpecOf)].join(' ')} ;;`;
     }),
     '  esac',

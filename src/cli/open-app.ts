@@ -7,19 +7,19 @@ import { insights } from '../insights/index.ts';
 import { sources } from '../sources/index.ts';
 import { checkConfigFiles } from './check.ts';
 
-/** Creates the application. If that fails, the ConfigError lists every problem with its key and line. */
-export function openApp(file: string, options: Omit<AppOptions, 'sources' | 'insights'>): App {
+/** Creates the application. @throws ConfigError with key and line of each problem, if the configuration is the cause */
+export function openApp(configFile: string, options: Omit<AppOptions, 'sources' | 'insights'>): App {
   try {
     return new App({ ...options, sources, insights });
   } catch (error) {
-    const { problems } = checkConfigFiles(file);
+    const { problems } = checkConfigFiles(configFile);
     throw problems.length > 0 ? new ConfigError(problems) : error;
   }
 }
 
 /** For `serve --source`: processes that share a configuration each need their own state file. */
-export function pickSourcesAndStateFile(config: Config, names: readonly string[], file: string): Config {
-  const pickedConfig = pickSources(config, names, file);
+export function pickSourcesAndStateFile(config: Config, names: readonly string[], configFile: string): Config {
+  const pickedConfig = pickSources(config, names, configFile);
   const { expectations } = config;
   if (names.length === 0 || expectations.state_file === undefined) return pickedConfig;
   return {
@@ -29,9 +29,9 @@ export function pickSourcesAndStateFile(config: Config, names: readonly string[]
 }
 
 /** Returns the configuration with only the named sources, or unchanged if `names` is empty. */
-export function pickSources(config: Config, names: readonly string[], file: string): Config {
+export function pickSources(config: Config, names: readonly string[], configFile: string): Config {
   const unknown = names.filter((name) => !config.sources[name]);
-  if (unknown.length > 0) throw new Error(`source ${unknown.join(', ')} is not configured in ${file}`);
+  if (unknown.length > 0) throw new Error(`source ${unknown.join(', ')} is not configured in ${configFile}`);
   if (names.length === 0) return config;
   return { ...config, sources: Object.fromEntries(names.map((name) => [name, config.sources[name]])) };
 }

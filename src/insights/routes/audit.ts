@@ -3,16 +3,16 @@ import type { Destination, Plan } from './plan.ts';
 import { parsePrefix } from './prefix.ts';
 
 /** State of a prefix in one router's table. */
-interface DestinationAudit extends SuspectPrefix {
+interface DestinationAudit extends CheckedPrefix {
   /** One entry for each expected next hop. */
   readonly routes: readonly RouteAudit[];
   readonly nexthopCount: number;
 }
 
 /** A prefix in a router's table that `findUnexpectedRoutes` checks for unexpected routes. */
-interface SuspectPrefix {
+interface CheckedPrefix {
   readonly prefix: string;
-  /** Next hops in the table with which LXD must not announce the prefix. */
+  /** Next hops that the router has for this prefix, but that the plan does not allow. */
   readonly disallowedNexthops: readonly string[];
 }
 
@@ -21,7 +21,7 @@ export interface RouteAudit {
   readonly labels: { readonly router: string; readonly prefix: string; readonly nexthop: string };
   /** Whether the table has a path with this next hop. */
   readonly received: boolean;
-  /** Whether no usable path exists: there is none, or its next hop is unreachable. */
+  /** True if the table has no path with this next hop, or if the next hop is unreachable. */
   readonly missing: boolean;
 }
 
@@ -47,11 +47,11 @@ export function auditTable(plan: Plan, router: string, table: FrrRoutes, peers: 
     const destinationPaths = paths.get(text) ?? (complete.includes(family) ? [] : undefined);
     return destinationPaths && auditDestination(router, destination, destinationPaths);
   });
-  const suspects: SuspectPrefix[] = destinations.filter((destination) => destination !== undefined);
+  const prefixesToCheck: CheckedPrefix[] = destinations.filter((destination) => destination !== undefined);
   for (const [prefix, prefixPaths] of paths) {
-    if (!plan.isKnown(prefix)) suspects.push({ prefix, disallowedNexthops: findDisallowedNexthops(prefixPaths, []) });
+    if (!plan.isKnown(prefix)) prefixesToCheck.push({ prefix, disallowedNexthops: findDisallowedNexthops(prefixPaths, []) });
   }
-  return { destinations, unexpected: findUnexpectedRoutes(plan, suspects, peers) };
+  return { destinations, unexpected: findUnexpectedRoutes(plan, prefixesToCheck, peers) };
 }
 
 function auditDestination(
@@ -86,12 +86,12 @@ function findDisallowedNexthops(paths: Paths, allowed: readonly string[]): reado
  */
 function findUnexpectedRoutes(
   plan: Plan,
-  suspects: readonly SuspectPrefix[],
+  prefixesToCheck: readonly CheckedPrefix[],
   peers: FrrFacts['peers'],
 ): UnexpectedRoute[] {
   const hosts = new Set(peers.flatMap(({ name, role }) => (role === 'host' ? [name] : [])));
   const belongsToCluster = (nexthop: string) => plan.nexthops.has(nexthop) || hosts.has(nexthop);
-  return suspects.flatMap(({ prefix, disallowedNexthops }) => {
+  return prefixesToCheck.flatMap(({ prefix, disallowedNexthops }) => {
     if (!disallowedNexthops.some(belongsToCluster)) return [];
     // Parsed here because only a few prefixes reach this point.
     const parsed = parsePrefix(prefix);
@@ -105,14 +105,14 @@ function findUnexpectedRoutes(
  * such peers are only counted if there is no other next hop.
  */
 function countNexthops(paths: Paths): number {
-  const [origins, routers] = [new Set<string>(), new Set<string>()];
+  const [directNexthops, relayNexthops] = [new Set<string>(), new Set<string>()];
   for (const { internal, nexthops, peer, valid } of paths) {
     if (!valid) continue;
     for (const nexthop of nexthops) {
       // A link-local next hop is the peer itself, which has no other address on an unnumbered session.
-      const isRouter = internal && (nexthop === peer || nexthop.startsWith('fe80:'));
-      (isRouter ? routers : origins).add(nexthop);
+      const isRelay = internal && (nexthop === peer || nexthop.startsWith('fe80:'));
+      (isRelay ? relayNexthops : directNexthops).add(nexthop);
     }
   }
-  return origins.size || routers.size;
+  return directNexthops.size || relayNexthops.size;
 }

@@ -4,14 +4,14 @@ import { on, once } from 'node:events';
 import { connect, isIPv6 } from 'node:net';
 import { SourceError } from '../../engine/errors.ts';
 import { withTimeout } from '../with-timeout.ts';
-import { type DnsAnswer, type DnsQuestion, decodeAnswer, encodeQuestion } from './message.ts';
+import { type DnsResponse, type DnsQuestion, decodeResponse, encodeQuestion } from './message.ts';
 
 export interface DnsAddress {
   readonly address: string;
   readonly port: number;
 }
 
-export interface TimedAnswer extends DnsAnswer {
+export interface TimedAnswer extends DnsResponse {
   /** Response time, measured from sending the datagram or from opening the TCP connection. */
   readonly seconds: number;
 }
@@ -79,7 +79,7 @@ async function askByUdp(
     socket.send(encodeQuestion(id, question));
     for await (const [bytes] of messages) {
       try {
-        const answer = decodeAnswer(bytes, id, question);
+        const answer = decodeResponse(bytes, id, question);
         if (answer) return answer === 'truncated' ? answer : withDuration(sentAt, answer);
       } catch (error) {
         // The invalid datagram may be forged, so keep waiting for the real response.
@@ -116,7 +116,7 @@ async function askByTcp(
     for await (const chunk of socket) {
       received = Buffer.concat([received, chunk]);
       if (received.length < 2 || received.length < 2 + received.readUInt16BE(0)) continue;
-      const answer = decodeAnswer(received.subarray(2, 2 + received.readUInt16BE(0)), id, question);
+      const answer = decodeResponse(received.subarray(2, 2 + received.readUInt16BE(0)), id, question);
       if (answer && answer !== 'truncated') return withDuration(sentAt, answer);
       throw new SourceError('protocol', 'the TCP response is truncated or for another query');
     }
@@ -126,7 +126,7 @@ async function askByTcp(
   throw new SourceError('protocol', 'the connection was closed without a response');
 }
 
-const withDuration = (sentAt: number, answer: DnsAnswer): TimedAnswer => ({
+const withDuration = (sentAt: number, answer: DnsResponse): TimedAnswer => ({
   ...answer,
   seconds: (performance.now() - sentAt) / 1000,
 });

@@ -16,7 +16,7 @@ export interface SignatureValidity {
   readonly until: number;
 }
 
-export interface DnsAnswer {
+export interface DnsResponse {
   /**
    * 0 NOERROR, 2 SERVFAIL, 3 NXDOMAIN, 5 REFUSED, 16 BADVERS. The lower four bits are from the header, the upper eight
    * from EDNS. https://www.rfc-editor.org/rfc/rfc6891#section-6.1.3
@@ -29,7 +29,7 @@ export interface DnsAnswer {
   readonly serial?: number;
   /** Name of the primary server, from the same record. */
   readonly primary?: string;
-  /** The first signature to expire among those of the SOA or DNSKEY records. Absent if the zone is not signed. */
+  /** Validity period of the SOA or DNSKEY signature that expires first. Absent if the zone is not signed. */
   readonly signature?: SignatureValidity;
   /** DS records as text. A DS query returns them from the parent zone. For DNSKEY, they are computed from the keys. */
   readonly dsRecords?: readonly string[];
@@ -73,14 +73,14 @@ const createOptRecord = (requestSignatures: boolean): OptAnswer => ({
  * and may therefore be forged.
  * @throws SourceError `protocol` if the message is invalid
  */
-export function decodeAnswer(bytes: Buffer, id: number, question: DnsQuestion): DnsAnswer | 'truncated' | undefined {
+export function decodeResponse(bytes: Buffer, id: number, question: DnsQuestion): DnsResponse | 'truncated' | undefined {
   let message: DecodedPacket;
   try {
     message = decode(bytes);
   } catch (error) {
     throw new SourceError('protocol', 'the response is not a DNS message', { cause: error });
   }
-  if (decode.bytes > bytes.length) throw new SourceError('protocol', 'the response is truncated');
+  if (decode.bytes > bytes.length) throw new SourceError('protocol', 'the response ends in the middle of a record');
   if (message.type !== 'response' || message.id !== id || !matchesQuestion(message, question)) return undefined;
   if (message.flag_tc) return 'truncated';
   const records = (message.answers ?? []).filter(({ type }) => type === question.type);

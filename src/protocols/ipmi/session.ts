@@ -15,7 +15,7 @@ interface Call {
   readonly resolve: (data: Buffer) => void;
   readonly reject: (error: unknown) => void;
   readonly retry: RetryPolicy;
-  /** True for the probe and for Close Session. These calls skip the queue, and their timeout ends the session. */
+  /** True for the probe and for Close Session. They go to the front of the queue, and their timeout ends the session. */
   readonly isControl: boolean;
   attempts: number;
   sequence: number;
@@ -151,7 +151,7 @@ export class Session {
       `${formatCommand(call.request)}: no response to ${call.attempts} attempts`,
     );
     if (call.isControl) {
-      // Closes the session in case the BMC still receives requests and only its responses are lost.
+      // The BMC may still receive requests although its responses are lost. Close Session then frees its slot.
       this.#send(closeSessionRequest(this.#established.bmcSessionId), 0);
       this.end(error);
     } else if (this.#responseCount === call.responsesBefore) void this.#rejectAfterProbe(call, error);
@@ -229,8 +229,8 @@ export class Session {
   }
 
   /**
-   * Uses one listener for all calls with the same signal. In Node, a removed listener still references the next one, so
-   * with one listener per call, an old listener would retain all later calls until the next full garbage collection.
+   * Uses one listener for all calls with the same signal. Node keeps listeners in a linked list, and a removed listener
+   * still points to its successor. With a listener per call, this would retain all later calls until a full GC.
    */
   #addAbortListener(signal: AbortSignal): void {
     const existing = this.#abortListeners.find((listener) => listener.signal === signal);

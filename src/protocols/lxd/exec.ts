@@ -19,7 +19,7 @@ const REQUEST_TIMEOUT_MS = 30_000;
 const WAIT_SECONDS = 15;
 
 /**
- * Runs programs in an instance through LXD's API; members forward the requests. LXD records the output in files, which
+ * Runs programs in an instance through the API of any member. LXD records the output in files, which
  * rackwatch reads and deletes after the program has ended, so no WebSocket is necessary.
  */
 export class LxdExec {
@@ -33,7 +33,7 @@ export class LxdExec {
 
   /** Waits without a time limit until the program has ended. @throws SourceError */
   async run(argv: readonly string[]): Promise<{ code: number; stdout: string; stderr: string }> {
-    // `topology` finds a member that answers. This comes first because the POST request cannot be retried.
+    // The POST request cannot be retried, so a GET request first makes a reachable member the preferred endpoint.
     await this.#cluster.topology(requestTimeout()).catch(() => undefined);
     const { error, operation } = await this.#send({
       method: 'POST',
@@ -52,7 +52,7 @@ export class LxdExec {
     }
   }
 
-  /** @param path path of the operation, with a query if the instance is on another member */
+  /** @param path URL path of the operation, with a query string if the request was forwarded to another member */
   async #wait(path: string, [program = '']: readonly string[]): Promise<ExecOperation['metadata']> {
     const url = new URL(path, 'http://localhost');
     url.pathname += '/wait';
@@ -76,8 +76,8 @@ export class LxdExec {
     return output.toString('utf8');
   }
 
-  #send(command: LxdRequest): Promise<Reply> {
-    return this.#cluster.sendOnce((server) => server.send(command, requestTimeout()));
+  #send(request: LxdRequest): Promise<Reply> {
+    return this.#cluster.sendOnce((server) => server.send(request, requestTimeout()));
   }
 
   #withProject(path: string): string {

@@ -41,8 +41,8 @@ export interface PoolScope {
   readonly member?: LxdMember;
 }
 
-/** Returns one scope for each call of `listSnapshots`. Omits offline members, whose volumes cannot be read. */
-export function splitPools(
+/** Returns one scope per pool. With `storage_volume_full`, a local pool has one scope per online member. */
+export function poolScopes(
   cluster: LxdCluster,
   pools: readonly StoragePool[],
   members: readonly ClusterMember[],
@@ -56,7 +56,7 @@ export function splitPools(
 }
 
 /** Lists volumes with their snapshots. */
-export async function listSnapshots(
+export async function listVolumesWithSnapshots(
   cluster: LxdCluster,
   { member, pool }: PoolScope,
   signal: AbortSignal,

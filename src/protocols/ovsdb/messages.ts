@@ -10,14 +10,14 @@ export type Message = ReturnType<typeof decodeMessage>;
 export function decodeMessage(value: unknown) {
   if (!isObject(value)) throw new SourceError('protocol', 'a message is not a JSON object');
   const { id, method, params, result, error } = value;
-  /** Whether more rows of the same message follow. `JsonFramer` adds it when it splits a long message. */
+  /** Not part of JSON-RPC: `JsonFramer` splits long messages, and sets `more` on every part except the last. */
   const more = value['more'] === true;
   if (method === undefined) {
     if (id === undefined || id === null) throw new SourceError('protocol', 'a message is neither request nor response');
     return { kind: 'response', id, result, error: error ?? undefined, more } as const;
   }
   if (typeof method !== 'string' || !Array.isArray(params))
-    throw new SourceError('protocol', 'a request has no method or no parameters');
+    throw new SourceError('protocol', 'a message has an invalid method or invalid parameters');
   if (id === undefined || id === null) return { kind: 'notification', method, params, more } as const;
   return { kind: 'request', id, method, params } as const;
 }
@@ -37,7 +37,7 @@ const errorCodes: readonly (readonly [RegExp, ErrorCode])[] = [
 ];
 
 /** Converts the error of a response or of an operation: a string, or an object with `error` and `details`. */
-export function toPeerError(method: string, error: unknown): SourceError {
+export function toSourceError(method: string, error: unknown): SourceError {
   const { error: message, details } = isObject(error) ? error : { error };
   const text = String(message);
   const code = errorCodes.find(([pattern]) => pattern.test(text))?.[1] ?? 'protocol';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { codeOf } from '../../../src/engine/errors.ts';
-import { type DnsQuestion, decodeAnswer, encodeQuestion } from '../../../src/protocols/dns/message.ts';
+import { type DnsQuestion, decodeResponse, encodeQuestion } from '../../../src/protocols/dns/message.ts';
 
 const bytes = (hex: string) => Buffer.from(hex, 'hex');
 const soa: DnsQuestion = { name: 'lab.example', type: 'SOA', recurse: false };
@@ -40,7 +40,7 @@ test('decodes the extended bits of the response code', () => {
   // BADVERS is 16: a 1 in the upper bits, which are in the OPT record, and a 0 in the header.
   response[3] = 0;
   response[response.indexOf(bytes('00002904d0')) + 5] = 1;
-  expect(decodeAnswer(response, 0x1234, { ...soa, name: 'foreign.example' })).toMatchObject({ code: 16 });
+  expect(decodeResponse(response, 0x1234, { ...soa, name: 'foreign.example' })).toMatchObject({ code: 16 });
 });
 
 test('returns the signature of the zone that expires first', () => {
@@ -49,21 +49,21 @@ test('returns the signature of the zone that expires first', () => {
     `c00c002e00010000003c001c00060d020000003c${until}00000100126700${'ab'.repeat(9)}`;
   const question = '036c6162076578616d706c650000060001';
   const response = bytes(`123484000001000200000000${question}${signature('00000900')}${signature('00000800')}`);
-  expect(decodeAnswer(response, 0x1234, soa)).toMatchObject({ signature: { from: 0x100, until: 0x800 } });
+  expect(decodeResponse(response, 0x1234, soa)).toMatchObject({ signature: { from: 0x100, until: 0x800 } });
 });
 
 test('decodes responses of NSD and unbound', () => {
   const zone = { serial: 2026112201, primary: 'ns1.lab.example' };
   const zoneAnswer = { code: 0, authoritative: true, recordCount: 1, ...zone, nsid: 'ns.lxd1' };
-  expect(decodeAnswer(zoneResponse, 0x1234, soa)).toEqual(zoneAnswer);
-  expect(decodeAnswer(zoneResponse, 0x1234, { ...soa, name: 'LAB.example.' })).toEqual(zoneAnswer);
-  expect(decodeAnswer(truncatedResponse, 0x1234, { name: 'big.lab.example', type: 'A', recurse: false })).toBe(
+  expect(decodeResponse(zoneResponse, 0x1234, soa)).toEqual(zoneAnswer);
+  expect(decodeResponse(zoneResponse, 0x1234, { ...soa, name: 'LAB.example.' })).toEqual(zoneAnswer);
+  expect(decodeResponse(truncatedResponse, 0x1234, { name: 'big.lab.example', type: 'A', recurse: false })).toBe(
     'truncated',
   );
   const refusedAnswer = { code: 5, authoritative: false, recordCount: 0, nsid: 'ns.lxd1' };
-  expect(decodeAnswer(refusedResponse, 0x1234, { ...soa, name: 'foreign.example' })).toEqual(refusedAnswer);
+  expect(decodeResponse(refusedResponse, 0x1234, { ...soa, name: 'foreign.example' })).toEqual(refusedAnswer);
   const resolverAnswer = { code: 0, authoritative: false, recordCount: 1, nsid: 'resolver.lxd2' };
-  expect(decodeAnswer(resolverResponse, 0x1234, { name: 'www.lab.example', type: 'A', recurse: true })).toEqual(
+  expect(decodeResponse(resolverResponse, 0x1234, { name: 'www.lab.example', type: 'A', recurse: true })).toEqual(
     resolverAnswer,
   );
 });
@@ -73,23 +73,23 @@ test.each([
   ['another name', 0x1234, { ...soa, name: 'b.example' }],
   ['another type', 0x1234, { ...soa, type: 'A' as const }],
 ])('ignores the response to another query: %s', (_name, id, question) => {
-  expect(decodeAnswer(zoneResponse, id, question)).toBeUndefined();
+  expect(decodeResponse(zoneResponse, id, question)).toBeUndefined();
 });
 
 test('a returned query is not a response', () => {
-  expect(decodeAnswer(encodeQuestion(0x1234, soa), 0x1234, soa)).toBeUndefined();
+  expect(decodeResponse(encodeQuestion(0x1234, soa), 0x1234, soa)).toBeUndefined();
 });
 
 test('an NSID that is not text is returned in hexadecimal', () => {
   const response = Buffer.from(zoneResponse);
   response[response.length - 1] = 0x07;
-  expect(decodeAnswer(response, 0x1234, soa)).toMatchObject({ nsid: '6e732e6c786407' });
+  expect(decodeResponse(response, 0x1234, soa)).toMatchObject({ nsid: '6e732e6c786407' });
 });
 
 test('a truncated response and random bytes cause a protocol error or no response', () => {
   const read = (message: Buffer) => {
     try {
-      const answer = decodeAnswer(message, 0x1234, soa);
+      const answer = decodeResponse(message, 0x1234, soa);
       return answer === undefined ? 'nothing' : 'an answer';
     } catch (error) {
       return codeOf(error);

@@ -20,7 +20,7 @@ const MAX_AGE_MS = 300_000;
 const MAX_FIRMWARE_AGE_MS = 3_600_000;
 /** Unreadable and unhealthy components are read again sooner. */
 const RETRY_MS = 60_000;
-/** A cached component is dropped if its refresh is overdue by this time. */
+/** How long an expired component is still used while it cannot be refreshed. */
 const MAX_OVERDUE_MS = 1_800_000;
 
 interface Result {
@@ -32,15 +32,15 @@ interface Result {
 }
 
 /**
- * Reads components over several cycles, as many as time allows, starting with those that were never read. Caches
- * results for five minutes, so that all components of a slow board are eventually read.
+ * Each cycle reads as many components as its deadline allows, starting with those that were never read. Results are
+ * cached, by default for five minutes, so the next cycle continues with the remaining components.
  */
 export class ComponentWalk {
   #results = new Map<string, Result>();
-  /** Result of `#rootRequests` in the last walk in which all resources were readable. */
+  /** Root requests of the last tree that had no unreadable resources. */
   #lastRootRequests: readonly ComponentRequest[] = [];
 
-  /** @param time no request starts once `now()` has reached `deadline` */
+  /** @param time the clock, and the deadline after which no request is started */
   async read(
     tree: RedfishTree,
     reader: RedfishReader,
@@ -76,7 +76,7 @@ export class ComponentWalk {
         const isSimpleStorage = /\/simplestorage(\/|$)/.test(path);
         return result.components.map((component) => ({ ...component, path, isSimpleStorage }));
       });
-    return withUniqueIds([...reportTree(tree), ...mergeDuplicates(components)], ({ kind }) => kind);
+    return withUniqueIds([...treeToComponents(tree), ...mergeDuplicates(components)], ({ kind }) => kind);
   }
 
   /** Requests for the components of the tree, including those of a system that is currently unreadable. */
@@ -118,7 +118,7 @@ async function requestComponent(
     if (!resource) return { readAt, components: [], requests: [] };
     if (request.isCollection) return { readAt, ...(await readCollection(request, resource, reader, signal)) };
     const { kind } = request;
-    return { readAt, components: reportResource(kind, resource), requests: requestsOfResource(kind, resource) };
+    return { readAt, components: resourceToComponents(kind, resource), requests: requestsOfResource(kind, resource) };
   } catch (error) {
     return { readAt, components: [], requests: [], error };
   }
@@ -140,22 +140,22 @@ async function readCollection(
   for (const resource of await reader.listItems(firstPage, path, signal, reportError)) {
     const resourcePath = pathOf(resource);
     if (isExpanded(resource)) {
-      components.push(...reportResource(kind, resource));
+      components.push(...resourceToComponents(kind, resource));
       requests.push(...requestsOfResource(kind, resource));
     } else if (resourcePath !== undefined) requests.push({ kind, path: resourcePath });
   }
   return { components, requests, error };
 }
 
-/** Converts the resources that the walk reads in every cycle: systems, chassis, managers and redundancy groups. */
-const reportTree = ({ chassis, managers, systems }: RedfishTree): Component[] => [
-  ...systems.flatMap((system) => reportWithNestedFaults('system', system)),
+/** Converts the resources of a `RedfishTree`: systems, chassis, managers and redundancy groups. */
+const treeToComponents = ({ chassis, managers, systems }: RedfishTree): Component[] => [
+  ...systems.flatMap((system) => toComponentsWithNestedFaults('system', system)),
   ...chassis.flatMap((chassisTree) => [
-    ...reportWithNestedFaults('chassis', chassisTree.chassis),
+    ...toComponentsWithNestedFaults('chassis', chassisTree.chassis),
     ...findBatteries(chassisTree.chassis),
     ...findNestedFaults('chassis', combineResources(chassisTree)),
   ]),
-  ...managers.flatMap((manager) => reportWithNestedFaults('manager', manager)),
+  ...managers.flatMap((manager) => toComponentsWithNestedFaults('manager', manager)),
   ...chassis.flatMap(redundancyComponents),
 ];
 
@@ -169,7 +169,7 @@ const combineResources = ({ chassis, power, subsystems, thermal }: ChassisTree):
 });
 
 /** Returns the component, and its unhealthy subcomponents that have no resource of their own. */
-const reportWithNestedFaults = (kind: ComponentKind, resource: Resource): Component[] => [
+const toComponentsWithNestedFaults = (kind: ComponentKind, resource: Resource): Component[] => [
   ...toComponents(kind, resource),
   ...findNestedFaults(kind, resource),
 ];
@@ -189,9 +189,9 @@ function withoutCompleted(
 /** Sorts the drives of SimpleStorage after those of the newer Storage. */
 const sortKeyOf = (key: string): string => key.replace('/simplestorage/', '/~/');
 
-function reportResource(kind: ComponentRequest['kind'], resource: Resource): Component[] {
+function resourceToComponents(kind: ComponentRequest['kind'], resource: Resource): Component[] {
   if (kind === 'smart_storage' || kind === 'update') return [];
-  if (kind !== 'storage') return reportWithNestedFaults(kind, resource);
+  if (kind !== 'storage') return toComponentsWithNestedFaults(kind, resource);
   const controllers = listOf(resource, 'StorageControllers');
   const controllerFaults = controllers.flatMap((controller) => findNestedFaults('controller', controller));
   return [...storageToComponents(resource), ...controllerFaults, ...findBatteries(resource)];

@@ -39,7 +39,7 @@ const previousUpStates = new WeakMap<Router, string>();
 export const bfd: FrrCollector = {
   name: 'bfd',
   provesReachable: false,
-  help: 'BFD sessions, and their counters once a minute. Reading them requires the vty command `enable`.',
+  help: 'BFD sessions and their counters, which are read once a minute. This collector requires the vty command `enable`.',
   metrics: [sessionCount, ...Object.values(sessionMetrics), ...Object.values(sessionCounters), packets],
   async collect({ client, signal, emit, reportItemError }) {
     const { router } = client;
@@ -68,7 +68,7 @@ export const bfd: FrrCollector = {
       emitKnown(emit, packets, { ...labels, direction: 'received' }, session.counters.packetsReceived);
       emitKnown(emit, packets, { ...labels, direction: 'sent' }, session.counters.packetsSent);
     }
-    // Returns no facts if a session is unreadable, because it would be reported as missing.
+    // Returns no facts if a session cannot be parsed. Otherwise, that session would be reported as missing.
     return unread.length === 0 ? { bfdSessions: sessions } : undefined;
   },
 };

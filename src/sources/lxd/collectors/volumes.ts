@@ -5,7 +5,7 @@ import { isConnectionError } from '../../../protocols/lxd/member.ts';
 import { listPools } from '../../../protocols/lxd/pool-list.ts';
 import { readEach } from '../../../protocols/lxd/read-each.ts';
 import { newestCreatedAt, snapshotDeadline } from '../../../protocols/lxd/snapshot-schedule.ts';
-import { listSnapshots, splitPools } from '../../../protocols/lxd/volume-list.ts';
+import { listVolumesWithSnapshots, poolScopes } from '../../../protocols/lxd/volume-list.ts';
 import type { SnapshotDeadlineFacts } from '../limit-facts.ts';
 import { type ClusterCollector, itemTimeoutMs } from './collector.ts';
 
@@ -30,12 +30,12 @@ export const volumes: ClusterCollector = {
     const { info, members } = await client.topology(signal);
     if (!info.api_extensions.includes('storage_volumes_created_at')) return undefined;
     const volumeLists = await readEach({
-      items: splitPools(client, await listPools(client, signal), members),
+      items: poolScopes(client, await listPools(client, signal), members),
       signal,
       timeoutMs: itemTimeoutMs(config),
       hasAnswered: true,
       read: async (poolPart, itemSignal) =>
-        (await listSnapshots(client, poolPart, itemSignal)).map((volume) => ({
+        (await listVolumesWithSnapshots(client, poolPart, itemSignal)).map((volume) => ({
           volume,
           volumeLabels: labelsOf(poolPart.pool.name, volume),
         })),
