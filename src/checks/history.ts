@@ -41,7 +41,7 @@ export class VerdictHistory {
     this.#addState('cluster', verdict.state, nowMs);
     for (const { part, state } of verdict.parts) this.#addState(part, state, nowMs);
     // A part that no source monitors is in `parts` only while it has a finding. Afterwards, its state is unknown.
-    for (const part of verdict.unmonitoredParts) if (this.#spans.has(part)) this.#addState(part, 'unknown', nowMs);
+    for (const part of verdict.unwatched) if (this.#spans.has(part)) this.#addState(part, 'unknown', nowMs);
   }
 
   /** Sorted by time, oldest first. The last span lasts until now. */

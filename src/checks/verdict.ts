@@ -27,7 +27,7 @@ export interface PartVerdict {
   readonly findings: readonly DatedFinding[];
 }
 
-/** The state of the cluster and of its parts. */
+/** The state of the cluster and of its parts. `/api/verdict` returns it as it is, so its fields must keep their names. */
 export interface Verdict {
   readonly state: VerdictState;
   readonly sentence: string;
@@ -35,7 +35,7 @@ export interface Verdict {
   /** The parts that a configured source covers or that have a finding, in the order of `clusterParts`. */
   readonly parts: readonly PartVerdict[];
   /** The parts that no configured source covers. */
-  readonly unmonitoredParts: readonly ClusterPart[];
+  readonly unwatched: readonly ClusterPart[];
 }
 
 export const findingsOf = ({ parts }: Pick<Verdict, 'parts'>): readonly DatedFinding[] =>
@@ -66,7 +66,7 @@ export function computeVerdict(
     sentence: targets.length === 0 ? 'Nothing is watched.' : describeCluster(state, findings),
     sinceMs: previous?.state === state ? previous.sinceMs : nowMs,
     parts,
-    unmonitoredParts: clusterParts.filter((part) => !monitoredParts.has(part)),
+    unwatched: clusterParts.filter((part) => !monitoredParts.has(part)),
   };
 }
 

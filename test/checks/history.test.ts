@@ -19,7 +19,7 @@ const verdict = (state: VerdictState, ...findings: readonly DatedFinding[]): Ver
   sentence: '',
   sinceMs: 0,
   parts: [{ part: 'storage', state, sentence: '', sinceMs: 0, findings }],
-  unmonitoredParts: [],
+  unwatched: [],
 });
 
 test('lists started and ended faults, the newest first', () => {
@@ -44,7 +44,7 @@ test('keeps periods with one state, and a limited number of changes', () => {
 
 test('the state between two faults of a part without its own source is unknown', () => {
   const history = new VerdictHistory();
-  const unwatched: Verdict = { ...verdict('ok'), parts: [], unmonitoredParts: ['storage', 'routing'] };
+  const unwatched: Verdict = { ...verdict('ok'), parts: [], unwatched: ['storage', 'routing'] };
   history.add(verdict('degraded', finding('osd.1', 10)), 10);
   history.add(unwatched, 20);
   history.add(verdict('degraded', finding('osd.1', 30)), 30);

@@ -90,7 +90,7 @@ test('the cluster is only ok if all configured sources answer and report no faul
     'instances ok',
     'watching ok',
   ]);
-  expect(verdict.unmonitoredParts).toEqual(['services']);
+  expect(verdict.unwatched).toEqual(['services']);
 });
 
 test('information is shown, and makes no part degraded', () => {
@@ -107,7 +107,7 @@ test('a cluster without configured sources is unknown, not ok', () => {
 test('a part without a source is listed without a state', () => {
   const { ceph: _, bmc: __, ...rest } = healthy;
   const verdict = verdictOf(rest);
-  expect(verdict.unmonitoredParts).toEqual(['hardware', 'storage', 'services']);
+  expect(verdict.unwatched).toEqual(['hardware', 'storage', 'services']);
   expect(verdict.parts.map(({ part }) => part)).not.toContain('storage');
 });
 
@@ -116,7 +116,7 @@ test('data of other sources counts for a part without its own source', () => {
   const verdict = verdictOf({ lxd: withCluster({ networks })['lxd'] ?? [] });
   expect(bad(verdict)).toEqual({ network: 'degraded' });
   expect(verdict.sentence).toBe('Degraded: the network p/n is not started.');
-  expect(verdict.unmonitoredParts).not.toContain('network');
+  expect(verdict.unwatched).not.toContain('network');
 });
 
 test('a server without power is reported once: as a member, or as hardware if no cluster lists it', () => {

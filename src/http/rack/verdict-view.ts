@@ -20,7 +20,7 @@ export function renderVerdict(verdict: Verdict, { local, nowMs, prometheus }: Hi
     const bar = drawBar(prometheus?.get(part) ?? local.of(part), nowMs);
     return `<tr><th scope="row">${part}</th><td class="state ${state}">${mark(state)}${stateNames[state]}</td><td>${bar}</td><td>${escapeHtml(sentence)}</td></tr>`;
   });
-  const names = verdict.unmonitoredParts.join(', ');
+  const names = verdict.unwatched.join(', ');
   const unwatchedNote = names && `<p class="dim">Not monitored (no source configured): ${names}.</p>`;
   return `<h2 class="verdict ${verdict.state}">${mark(verdict.state)}${escapeHtml(verdict.sentence)} <small>${formatSince(verdict.sinceMs, nowMs)}</small></h2>
 <div class="scrollable"><table class="parts"><thead><tr><th scope="col">Part</th><th scope="col">State</th><th scope="col">Last 24 hours <small class="dim">${prometheus ? 'from Prometheus' : `rackwatch was started ${ago(local.of('cluster')[0]?.fromMs ?? nowMs, nowMs)}`}</small></th><th scope="col">Details</th></tr></thead><tbody>${rows.join('')}</tbody></table></div>${unwatchedNote}`;

@@ -49,6 +49,12 @@ test('the page of the reference cluster is small', async () => {
   expect(Buffer.byteLength(body)).toBeLessThan(200_000);
 });
 
+test('/api/verdict has its released fields', async () => {
+  const verdict = (await statusServer.inject('/api/verdict')).json<{ parts: readonly object[] }>();
+  expect(Object.keys(verdict)).toEqual(expect.arrayContaining(['state', 'sentence', 'sinceMs', 'parts', 'unwatched']));
+  expect(Object.keys(verdict.parts[0] ?? {})).toEqual(expect.arrayContaining(['part', 'state', 'sentence', 'sinceMs', 'findings']));
+});
+
 test.each([
   ['/?part=a&part=b', 400],
   ['/?without=abydos&without=orilla', 200],
