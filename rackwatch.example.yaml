@@ -526,7 +526,8 @@ sources:
       # VRRP state, priority and transitions by virtual router and address family, and the carrier of its
       # interface.
       # vrrp: true
-      # BFD sessions, and their counters once a minute. Reading them requires the vty command `enable`.
+      # BFD sessions and their counters, which are read once a minute. This collector requires the vty command
+      # `enable`.
       # bfd: true
       # OSPF neighbours for IPv4, if ospfd runs.
       # ospf: true

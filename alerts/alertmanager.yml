@@ -71,11 +71,6 @@ route:
 # `equal` treats a missing label as empty. So if the source alert sets a label that is listed in `equal`, target alerts
 # without that label are not muted.
 inhibit_rules:
-  # Without rackwatch, the state of the cluster is unknown. Mutes "resolved" notifications that only result from missing
-  # series.
-  - source_matchers: [alertname="RackwatchDown"]
-    target_matchers: [component=~"lxd|instances|network|ceph|ovn|frr|hardware|switch|routes|redundancy|survival|services"]
-    equal: [cluster]
   # While a member is down or in maintenance, mute warning and info alerts whose label `absent` names that member.
   - source_matchers: [alertname=~"MemberInMaintenance|MemberOffline|MemberHealedAway"]
     target_matchers: [severity=~"warning|info"]
@@ -171,9 +166,10 @@ inhibit_rules:
   - source_matchers: [alertname="NsdZoneExpired"]
     target_matchers: [alertname="DnsAnswerWrong"]
     equal: [cluster, project, name, zone]
-  # If all rackwatch replicas are down, mute the alerts about single replicas, collectors and targets.
+  # If all rackwatch replicas are down, mute the alerts about their scrapes. Alerts about the cluster continue to fire by
+  # themselves. They must not be muted, or the end of a fault that was repaired before the outage would never be sent.
   - source_matchers: [alertname="RackwatchDown"]
-    target_matchers: [alertname=~"Rackwatch(ReplicaDown|ScrapesFailing|ConfigReloadFailed|CollectorFailing|InsightFailing)|JoinIncomplete|AllSourcesSilent|TargetSilent"]
+    target_matchers: [alertname=~"RackwatchReplicaDown|RackwatchScrapesFailing"]
     equal: [cluster]
 
 receivers:

@@ -11,9 +11,9 @@ groups:
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
       - record: ceph:rackwatch_scrapes:down
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(ceph:rackwatch_scrapes:down[4m]))
-      # Scrapes are more than a minute apart. Alerts with `for: 1m` then wait 90 s longer, so that they need a second reading.
+      # Scrapes are more than a minute apart. Alerts with `for: 1m` then wait a minute longer, so that they need a second reading.
       - record: ceph:rackwatch_scrapes:slow
-        expr: max by (cluster) (count_over_time(up[5m30s]) and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
+        expr: min by (cluster) (count_over_time(up[5m30s]) and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
       - record: rackwatch_scrapes:ceph_daemon_slow_ops
         expr: max without (instance, replica, job) (rackwatch_ceph_daemon_slow_ops) or rackwatch_scrapes:ceph_daemon_slow_ops and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_daemon_slow_ops[5m]) and on (cluster) ceph:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ceph_data_fresh
@@ -80,7 +80,7 @@ groups:
           or (rackwatch_scrapes:ceph_monitors_reachable < rackwatch_scrapes:ceph_mons_majority) > 0
           unless on (cluster) (rackwatch_scrapes:ceph_quorum_state or rackwatch_scrapes:ceph_data_fresh == 1)
       - alert: CephQuorumLost
-        expr: rackwatch_scrapes:ceph_quorum_lost unless on (cluster) ceph:rackwatch_scrapes:slow or rackwatch_scrapes:ceph_quorum_lost and rackwatch_scrapes:ceph_quorum_lost offset 90s
+        expr: rackwatch_scrapes:ceph_quorum_lost unless on (cluster) ceph:rackwatch_scrapes:slow or rackwatch_scrapes:ceph_quorum_lost and rackwatch_scrapes:ceph_quorum_lost offset 1m
         for: 1m # monitors elect a new quorum within seconds
         keep_firing_for: 12m # the warnings that it mutes end later, because managers return after the monitors
         labels: { severity: critical, component: ceph }
@@ -196,7 +196,7 @@ groups:
           or max without (level) (rackwatch_scrapes:ceph_health_check_active{check="POOL_FULL"}) == 1
           unless on (cluster) (rackwatch_scrapes:ceph_health_check_active{check="OSD_FULL"} unless on (cluster) (rackwatch_scrapes:ceph_pool_quota_bytes_used >= 1 or rackwatch_scrapes:ceph_pool_quota_objects_used >= 1))
       - alert: CephWritesRefused
-        expr: rackwatch_scrapes:ceph_writes_refused unless on (cluster) ceph:rackwatch_scrapes:slow or rackwatch_scrapes:ceph_writes_refused and rackwatch_scrapes:ceph_writes_refused offset 90s
+        expr: rackwatch_scrapes:ceph_writes_refused unless on (cluster) ceph:rackwatch_scrapes:slow or rackwatch_scrapes:ceph_writes_refused and rackwatch_scrapes:ceph_writes_refused offset 1m
         for: 1m # none of these faults ends by itself
         keep_firing_for: 7m # longer than CephHealthError, which it mutes
         labels: { severity: critical, component: ceph }

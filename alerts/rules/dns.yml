@@ -9,9 +9,9 @@ groups:
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
       - record: dns:rackwatch_scrapes:down
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(dns:rackwatch_scrapes:down[4m]))
-      # Scrapes are more than a minute apart. Alerts with `for: 1m` then wait 90 s longer, so that they need a second reading.
+      # Scrapes are more than a minute apart. Alerts with `for: 1m` then wait a minute longer, so that they need a second reading.
       - record: dns:rackwatch_scrapes:slow
-        expr: max by (cluster) (count_over_time(up[5m30s]) and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
+        expr: min by (cluster) (count_over_time(up[5m30s]) and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
       - record: rackwatch_scrapes:dns_answer_correct
         expr: max without (instance, replica, job) (dns_answer_correct) or rackwatch_scrapes:dns_answer_correct and on (cluster) dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_answer_correct[5m]) and on (cluster) dns:rackwatch_scrapes:down
       - record: rackwatch_scrapes:dns_anycast_server_known_min10m
@@ -27,7 +27,7 @@ groups:
           max by (cluster, role, name) (rackwatch_scrapes:dns_up{role="anycast"}) == 0
           or max by (cluster, role) (rackwatch_scrapes:dns_up{role!="anycast"}) == 0
       - alert: DnsServiceDown
-        expr: rackwatch_scrapes:dns_service_down unless on (cluster) dns:rackwatch_scrapes:slow or rackwatch_scrapes:dns_service_down and rackwatch_scrapes:dns_service_down offset 90s
+        expr: rackwatch_scrapes:dns_service_down unless on (cluster) dns:rackwatch_scrapes:slow or rackwatch_scrapes:dns_service_down and rackwatch_scrapes:dns_service_down offset 1m
         for: 1m # a route moves to the next server within seconds
         keep_firing_for: 7m # the alerts that it mutes end later, because their data is read once a minute
         labels: { severity: critical, component: services }

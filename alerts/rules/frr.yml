@@ -11,9 +11,9 @@ groups:
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
       - record: frr:rackwatch_scrapes:down
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(frr:rackwatch_scrapes:down[4m]))
-      # Scrapes are more than a minute apart. Alerts with `for: 1m` then wait 90 s longer, so that they need a second reading.
+      # Scrapes are more than a minute apart. Alerts with `for: 1m` then wait a minute longer, so that they need a second reading.
       - record: frr:rackwatch_scrapes:slow
-        expr: max by (cluster) (count_over_time(up[5m30s]) and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
+        expr: min by (cluster) (count_over_time(up[5m30s]) and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
       - record: rackwatch_scrapes:bgpd_restarts30m
         expr: max by (cluster, router) (changes(frr_bgp_start_time_seconds[30m]) and frr_bgp_start_time_seconds or quantile without (vrf, afi, safi, local_as, peer, peer_as) (0.5, resets(frr_bgp_peer_message_received_total[30m]) and frr_bgp_peer_message_received_total)) or rackwatch_scrapes:bgpd_restarts30m and on (cluster) frr:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bgpd_restarts30m[5m]) and on (cluster) frr:rackwatch_scrapes:down
       - record: rackwatch_scrapes:frr_absent
@@ -53,7 +53,7 @@ groups:
       - record: rackwatch_scrapes:frr_transit_lost
         expr: max by (cluster, vrf, afi) (rackwatch_scrapes:frr_transit_up) == 0
       - alert: BgpTransitLost
-        expr: rackwatch_scrapes:frr_transit_lost unless on (cluster) frr:rackwatch_scrapes:slow or rackwatch_scrapes:frr_transit_lost and rackwatch_scrapes:frr_transit_lost offset 90s
+        expr: rackwatch_scrapes:frr_transit_lost unless on (cluster) frr:rackwatch_scrapes:slow or rackwatch_scrapes:frr_transit_lost and rackwatch_scrapes:frr_transit_lost offset 1m
         for: 1m # longer than a reset of a session
         keep_firing_for: 11m # longer than BgpTransitPeerDown, which it mutes
         labels: { severity: critical, component: frr }
@@ -97,9 +97,9 @@ groups:
       - record: rackwatch_scrapes:frr_vrrp_masters_wrong
         expr: rackwatch_scrapes:frr_vrrp_masters != 1
       - alert: VrrpMasterCount
-        expr: rackwatch_scrapes:frr_vrrp_masters_wrong unless on (cluster) frr:rackwatch_scrapes:slow or rackwatch_scrapes:frr_vrrp_masters_wrong and rackwatch_scrapes:frr_vrrp_masters_wrong offset 90s
+        expr: rackwatch_scrapes:frr_vrrp_masters_wrong unless on (cluster) frr:rackwatch_scrapes:slow or rackwatch_scrapes:frr_vrrp_masters_wrong and rackwatch_scrapes:frr_vrrp_masters_wrong offset 1m
         for: 1m # an election takes three to four advertisement intervals, which are seconds
-        keep_firing_for: 5m
+        keep_firing_for: 6m # includes the minute for a second reading after an outage of rackwatch
         labels: { severity: critical, component: frr }
         annotations:
           summary: Virtual router {{ $labels.vrid }} at {{ $labels.address }} has {{ $value }} masters

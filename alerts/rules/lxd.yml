@@ -14,9 +14,9 @@ groups:
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
       - record: lxd:rackwatch_scrapes:down
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(lxd:rackwatch_scrapes:down[4m]))
-      # Scrapes are more than a minute apart. Alerts with `for: 1m` then wait 90 s longer, so that they need a second reading.
+      # Scrapes are more than a minute apart. Alerts with `for: 1m` then wait a minute longer, so that they need a second reading.
       - record: lxd:rackwatch_scrapes:slow
-        expr: max by (cluster) (count_over_time(up[5m30s]) and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
+        expr: min by (cluster) (count_over_time(up[5m30s]) and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
       - record: rackwatch_scrapes:certificate_expiry_timestamp_seconds
         expr: max without (instance, replica, job) ({__name__=~"(lxd|incus|ovn|ceph|bmc)_certificate_expiry_timestamp_seconds"}) or rackwatch_scrapes:certificate_expiry_timestamp_seconds and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:certificate_expiry_timestamp_seconds[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:filesystem_used_ratio
@@ -124,7 +124,7 @@ groups:
       - record: rackwatch_scrapes:member_offline
         expr: max without (status) (rackwatch_scrapes:member_status{status="offline"}) == 1
       - alert: MemberOffline
-        expr: rackwatch_scrapes:member_offline unless on (cluster) lxd:rackwatch_scrapes:slow or rackwatch_scrapes:member_offline and rackwatch_scrapes:member_offline offset 90s
+        expr: rackwatch_scrapes:member_offline unless on (cluster) lxd:rackwatch_scrapes:slow or rackwatch_scrapes:member_offline and rackwatch_scrapes:member_offline offset 1m
         for: 1m # LXD itself waits for 20 s (cluster.offline_threshold)
         keep_firing_for: 12m # the alerts that it mutes end later, and would otherwise be sent after the recovery
         labels: { severity: critical, component: lxd, absent: "{{ $labels.member }}" }

@@ -9,9 +9,9 @@ groups:
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
       - record: ovn:rackwatch_scrapes:down
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(ovn:rackwatch_scrapes:down[4m]))
-      # Scrapes are more than a minute apart. Alerts with `for: 1m` then wait 90 s longer, so that they need a second reading.
+      # Scrapes are more than a minute apart. Alerts with `for: 1m` then wait a minute longer, so that they need a second reading.
       - record: ovn:rackwatch_scrapes:slow
-        expr: max by (cluster) (count_over_time(up[5m30s]) and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
+        expr: min by (cluster) (count_over_time(up[5m30s]) and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
       - record: rackwatch_scrapes:load_balancer_backend_state
         expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_load_balancer_backend_state"}) or rackwatch_scrapes:load_balancer_backend_state and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:load_balancer_backend_state[5m]) and on (cluster) ovn:rackwatch_scrapes:down
       - record: rackwatch_scrapes:load_balancer_backends_online
@@ -103,7 +103,7 @@ groups:
       - record: rackwatch_scrapes:ovn_db_no_quorum
         expr: rackwatch_scrapes:ovn_db_servers_connected == 0 and rackwatch_scrapes:ovn_db_servers > 0
       - alert: OvnDatabaseNoQuorum
-        expr: rackwatch_scrapes:ovn_db_no_quorum unless on (cluster) ovn:rackwatch_scrapes:slow or rackwatch_scrapes:ovn_db_no_quorum and rackwatch_scrapes:ovn_db_no_quorum offset 90s
+        expr: rackwatch_scrapes:ovn_db_no_quorum unless on (cluster) ovn:rackwatch_scrapes:slow or rackwatch_scrapes:ovn_db_no_quorum and rackwatch_scrapes:ovn_db_no_quorum offset 1m
         for: 1m # an election takes one to two election timers, which are seconds
         keep_firing_for: 12m # mutes warnings until servers and daemons have reconnected
         labels: { severity: critical, component: ovn }
@@ -123,9 +123,9 @@ groups:
           and rackwatch_scrapes:ovn_db_servers_connected == 0
           and rackwatch_scrapes:ovn_db_servers > 0
       - alert: OvnDatabaseNoLeader
-        expr: rackwatch_scrapes:ovn_db_no_leader unless on (cluster) ovn:rackwatch_scrapes:slow or rackwatch_scrapes:ovn_db_no_leader and rackwatch_scrapes:ovn_db_no_leader offset 90s
+        expr: rackwatch_scrapes:ovn_db_no_leader unless on (cluster) ovn:rackwatch_scrapes:slow or rackwatch_scrapes:ovn_db_no_leader and rackwatch_scrapes:ovn_db_no_leader offset 1m
         for: 1m # an election takes one to two election timers, which are seconds
-        keep_firing_for: 5m
+        keep_firing_for: 6m # includes the minute for a second reading after an outage of rackwatch
         labels: { severity: critical, component: ovn }
         annotations:
           summary: OVN's {{ $labels.db }} database has no leader

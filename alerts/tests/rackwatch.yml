@@ -78,7 +78,7 @@ tests:
               severity: 'critical'
             exp_annotations:
               summary: No scrape of rackwatch succeeds
-              description: For every rackwatch process, less than a quarter of the scrapes in the last three minutes have succeeded (at most 0%). Other alerts of this cluster may neither fire nor end. Start with systemctl status rackwatch, and the page of targets in Prometheus. With rackwatch's inhibition rules, this mutes 185 kinds of alert.
+              description: For every rackwatch process, less than a quarter of the scrapes in the last three minutes have succeeded (at most 0%). Other alerts of this cluster may neither fire nor end. Start with systemctl status rackwatch, and the page of targets in Prometheus.
               runbook_url: '/runbooks/RackwatchDown.md'
               dashboard_url: '/d/rackwatch-self'
               dashboard_panel: '10963'

@@ -21,13 +21,18 @@ const formats: Readonly<Record<string, (files: readonly RuleFile[]) => string>> 
       )
       .join('---\n'),
   mixin: (files) => {
-    const groupsWith = (key: 'alert' | 'record') =>
+    // kube-prometheus puts both lists into one file, in which group names must be unique.
+    const groupsWith = (key: 'alert' | 'record', suffix = '') =>
       groupsOf(files)
-        .map((group) => ({ ...group, rules: group.rules.filter((rule) => rule[key] !== undefined) }))
+        .map((group) => ({
+          ...group,
+          name: group.name + suffix,
+          rules: group.rules.filter((rule) => rule[key] !== undefined),
+        }))
         .filter((group) => group.rules.length > 0);
     const mixin = {
       prometheusAlerts: { groups: groupsWith('alert') },
-      prometheusRules: { groups: groupsWith('record') },
+      prometheusRules: { groups: groupsWith('record', '.rules') },
     };
     return `${JSON.stringify(mixin, null, 2)}\n`;
   },
@@ -111,6 +116,7 @@ const variables = [
 ]
   .map((label) => `{{ with $labels.${label} }}&var-${label}={{ . | urlquery }}{{ end }}`)
   .join('')
+  .replace('$labels.cluster', 'or $labels.cluster $externalLabels.cluster')
   // In alerts of findings, which have `thing`, `name` is a display name and not a value of the dashboard variable.
   .replace('{{ with $labels.name }}', '{{ with and (not $labels.thing) $labels.name }}');
 
@@ -142,7 +148,7 @@ function renameCluster(rule: Rule, label: string | undefined): Rule {
   if (!/^[a-zA-Z_]\w*$/.test(label)) throw new Error(`--cluster-label ${label}: not a valid label name`);
   const texts = Object.entries(rule.annotations ?? {}).map(([name, text]) => [
     name,
-    text.replaceAll(/(?<=\$labels\.)cluster\b|\bcluster(?==%q)/g, label),
+    text.replaceAll(/(?<=\$(?:labels|externalLabels)\.)cluster\b|\bcluster(?==%q)/g, label),
   ]);
   return {
     ...rule,

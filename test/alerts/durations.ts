@@ -6,7 +6,7 @@ import { resolveRecordings, secondsOf } from './shipped.ts';
 export const MAX_SCRAPE_SECONDS = 120;
 
 /** While rackwatch is down, its last values return for one evaluation at least this often, see alerts/README.md. */
-export const MAX_PAUSE_SECONDS = 300;
+const MAX_PAUSE_SECONDS = 300;
 
 /** Prometheus resends a resolved alert for this long. If the alert is muted for longer, nobody is notified of its end. */
 export const RESEND_SECONDS = 15 * 60;
@@ -53,17 +53,26 @@ export const countsEvents = (expr: string): boolean =>
 
 /** Whether the expression itself waits for a second reading if scrapes are more than a minute apart. */
 const waitsIfSlow = (expr: string): boolean =>
-  /^(\S+) unless on \(cluster\) \w+:rackwatch_scrapes:slow or \1 and \1 offset 90s$/.test(expr);
+  /^(\S+) unless on \(cluster\) \w+:rackwatch_scrapes:slow or \1 and \1 offset 1m$/.test(expr);
+
+const guardSecondsOf = (expr: string): number => (waitsIfSlow(expr) ? 60 : 0);
+
+/** The shortest `keep_firing_for` with which an alert continues while rackwatch is down, and after its return. */
+export const minKeepSeconds = (expr: string): number => MAX_PAUSE_SECONDS + guardSecondsOf(expr);
+
+/** Longest time from the first reading of a fault until its alert fires. */
+export const startSecondsOf = (alert: Timed): number => secondsOf(alert.for ?? '0s') + guardSecondsOf(alert.expr);
 
 /** The shortest `for` with which a single reading fires no alert. */
 export function minForSeconds(expr: string): number {
   // A comparison with time() has its own delay.
   if (countsEvents(expr) || expr.startsWith('time() - ')) return 0;
-  return Math.max(waitsIfSlow(expr) ? 60 : MAX_SCRAPE_SECONDS, windowSecondsOf(expr));
+  return Math.max(MAX_SCRAPE_SECONDS - guardSecondsOf(expr), windowSecondsOf(expr));
 }
 
 interface Timed {
   readonly expr: string;
+  readonly for?: string | undefined;
   readonly keep_firing_for?: string | undefined;
 }
 

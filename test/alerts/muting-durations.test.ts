@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { buildCatalogue } from '../catalogue.ts';
 import { labelsOf } from '../promql.ts';
-import { endSecondsOf, keepSecondsOf, MAX_SCRAPE_SECONDS, RESEND_SECONDS } from './durations.ts';
+import { endSecondsOf, keepSecondsOf, MAX_SCRAPE_SECONDS, RESEND_SECONDS, startSecondsOf } from './durations.ts';
 import { type Alert, alerts, inhibitRules, type LabelSet, matches, readMatcher } from './shipped.ts';
 
 const catalogue = buildCatalogue();
@@ -30,11 +30,24 @@ const mutedBy = (source: Alert): readonly Alert[] =>
       ),
     );
 
-/** No alert begins while rackwatch is down, so the end of RackwatchDown reveals no new one. */
+/** RackwatchDown lasts as long as the outage, so it may only mute alerts that describe the same outage. */
 const sources = alerts.filter((alert) => alert.alert !== 'RackwatchDown' && mutedBy(alert).length > 0);
 
 test('the alerts that mute others are found', () => {
   expect(sources.length).toBeGreaterThan(25);
+});
+
+const alertNamed = (name: string) => alerts.find(({ alert }) => alert === name) as Alert;
+
+test('RackwatchDown mutes no alert about the cluster, whose end would not be sent', () => {
+  const names = mutedBy(alertNamed('RackwatchDown')).map(({ alert }) => alert);
+  expect(names).toEqual(['RackwatchScrapesFailing', 'RackwatchReplicaDown']);
+});
+
+test('MemberOffline starts no later than the alerts that it mutes', () => {
+  const source = alertNamed('MemberOffline');
+  const earlier = mutedBy(source).filter((target) => startSecondsOf(target) < startSecondsOf(source));
+  expect(earlier.map(({ alert }) => alert)).toEqual([]);
 });
 
 describe.each(sources)('$alert', (source) => {

@@ -32,6 +32,8 @@ test('every format contains all rules', async () => {
   const { prometheusAlerts, prometheusRules } = JSON.parse(await print('--format', 'mixin'));
   expect(rulesOf(prometheusAlerts)).toEqual(shipped.filter(({ alert }) => alert));
   expect(rulesOf(prometheusRules)).toEqual(shipped.filter(({ record }) => record));
+  const groups: RuleGroup[] = [...prometheusAlerts.groups, ...prometheusRules.groups];
+  expect(new Set(groups.map(({ name }) => name)).size).toBe(groups.length);
 });
 
 test('Kubernetes accepts the size of each resource, and the names are different', async () => {
@@ -55,7 +57,9 @@ test('limits, durations, links and the cluster label can be changed', async () =
     expr: before?.expr.replace('> 0.8', '> 0.7').replaceAll('(cluster)', '(rack)'),
     annotations: {
       runbook_url: 'https://wiki.example.net/runbooks/CephOsdNearlyFull.md',
-      dashboard_url: expect.stringMatching(/^https:\/\/grafana\.example\.net\/d\/[\w-]+\?.*\$labels\.rack\b/),
+      dashboard_url: expect.stringMatching(
+        /^https:\/\/grafana\.example\.net\/d\/[\w-]+\?.*\$labels\.rack \$externalLabels\.rack\b/,
+      ),
     },
   });
   const unquoted = rules.map(({ expr }) => expr.replaceAll(/"[^"]*"/g, '""')).join('\n');

@@ -49,7 +49,8 @@ export function auditTable(plan: Plan, router: string, table: FrrRoutes, peers: 
   });
   const prefixesToCheck: CheckedPrefix[] = destinations.filter((destination) => destination !== undefined);
   for (const [prefix, prefixPaths] of paths) {
-    if (!plan.isKnown(prefix)) prefixesToCheck.push({ prefix, disallowedNexthops: findDisallowedNexthops(prefixPaths, []) });
+    if (!plan.isKnown(prefix))
+      prefixesToCheck.push({ prefix, disallowedNexthops: findDisallowedNexthops(prefixPaths, []) });
   }
   return { destinations, unexpected: findUnexpectedRoutes(plan, prefixesToCheck, peers) };
 }

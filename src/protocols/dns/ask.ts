@@ -4,7 +4,7 @@ import { on, once } from 'node:events';
 import { connect, isIPv6 } from 'node:net';
 import { SourceError } from '../../engine/errors.ts';
 import { withTimeout } from '../with-timeout.ts';
-import { type DnsResponse, type DnsQuestion, decodeResponse, encodeQuestion } from './message.ts';
+import { type DnsQuestion, type DnsResponse, decodeResponse, encodeQuestion } from './message.ts';
 
 export interface DnsAddress {
   readonly address: string;

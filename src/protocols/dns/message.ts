@@ -73,7 +73,11 @@ const createOptRecord = (requestSignatures: boolean): OptAnswer => ({
  * and may therefore be forged.
  * @throws SourceError `protocol` if the message is invalid
  */
-export function decodeResponse(bytes: Buffer, id: number, question: DnsQuestion): DnsResponse | 'truncated' | undefined {
+export function decodeResponse(
+  bytes: Buffer,
+  id: number,
+  question: DnsQuestion,
+): DnsResponse | 'truncated' | undefined {
   let message: DecodedPacket;
   try {
     message = decode(bytes);

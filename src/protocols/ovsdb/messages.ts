@@ -37,7 +37,7 @@ const errorCodes: readonly (readonly [RegExp, ErrorCode])[] = [
 ];
 
 /** Converts the error of a response or of an operation: a string, or an object with `error` and `details`. */
-export function toSourceError(method: string, error: unknown): SourceError {
+export function rpcErrorToSourceError(method: string, error: unknown): SourceError {
   const { error: message, details } = isObject(error) ? error : { error };
   const text = String(message);
   const code = errorCodes.find(([pattern]) => pattern.test(text))?.[1] ?? 'protocol';

@@ -1,7 +1,7 @@
 import type { Duplex } from 'node:stream';
 import { codeOf, SourceError } from '../../engine/errors.ts';
 import { JsonFramer } from './framing.ts';
-import { decodeMessage, encodeRequest, encodeResponse, type Message, toSourceError } from './messages.ts';
+import { decodeMessage, encodeRequest, encodeResponse, type Message, rpcErrorToSourceError } from './messages.ts';
 import { describeClose, describeStreamError } from './transport.ts';
 
 export interface SessionOptions {
@@ -136,7 +136,7 @@ export class Session {
       clearTimeout(request.timer);
     }
     try {
-      if (error !== undefined) throw toSourceError(request.method, error);
+      if (error !== undefined) throw rpcErrorToSourceError(request.method, error);
       request.handleResult(result, more);
     } catch (failure) {
       request.reject(toSourceError(failure));

@@ -52,7 +52,9 @@ test('the page of the reference cluster is small', async () => {
 test('/api/verdict has its released fields', async () => {
   const verdict = (await statusServer.inject('/api/verdict')).json<{ parts: readonly object[] }>();
   expect(Object.keys(verdict)).toEqual(expect.arrayContaining(['state', 'sentence', 'sinceMs', 'parts', 'unwatched']));
-  expect(Object.keys(verdict.parts[0] ?? {})).toEqual(expect.arrayContaining(['part', 'state', 'sentence', 'sinceMs', 'findings']));
+  expect(Object.keys(verdict.parts[0] ?? {})).toEqual(
+    expect.arrayContaining(['part', 'state', 'sentence', 'sinceMs', 'findings']),
+  );
 });
 
 test.each([

@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest';
-import { decodeMessage, encodeRequest, encodeResponse, toSourceError } from '../../../src/protocols/ovsdb/messages.ts';
+import {
+  decodeMessage,
+  encodeRequest,
+  encodeResponse,
+  rpcErrorToSourceError,
+} from '../../../src/protocols/ovsdb/messages.ts';
 
 test('distinguishes requests, notifications and responses', () => {
   expect(decodeMessage({ id: 'echo', method: 'echo', params: [1] })).toEqual({
@@ -55,5 +60,5 @@ test.each([
   [{ error: 'syntax error', details: 'no table named NoTable' }, 'protocol'],
   [{ error: 'not supported', details: 'x' }, 'unsupported'],
 ])('the error %j has the code %s', (error, code) => {
-  expect(toSourceError('m', error)).toMatchObject({ code, message: expect.stringMatching(/^m: /) });
+  expect(rpcErrorToSourceError('m', error)).toMatchObject({ code, message: expect.stringMatching(/^m: /) });
 });

@@ -63,6 +63,12 @@ describe.each(names)('%s', (name) => {
   });
 });
 
+test.each([405, 501])('a service root that returns %i is unsupported', async (status) => {
+  const { bmc, faults } = await start(trees['idrac'] as Tree);
+  faults.set('/redfish/v1/', (response) => void response.writeHead(status).end('{}'));
+  await expect(bmc.sensors(AbortSignal.timeout(60_000))).rejects.toMatchObject({ code: 'unsupported' });
+});
+
 test('network ports, power limits, inlet temperature, firmware and energy', async () => {
   const idrac = (await read(await start(trees['idrac'] as Tree))).lines;
   for (const line of [
