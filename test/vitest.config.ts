@@ -19,11 +19,32 @@ const scenarios = [
   'test/bundle/bundle.lab.test.ts',
   'test/dashboards/live.lab.test.ts',
 ];
+/** These tests mostly compute, with the CPU time that the scenarios leave (labs/priority.ts). */
+const computations = ['test/alerts/shipped.lab.test.ts', 'test/checks/scenarios.lab.test.ts'];
+/** These tests only need Node, but spend their time in other processes, such as the built program. */
+const processes = [
+  'test/cli/{commands,doctor,init,serve,serve-parts}.test.ts',
+  'test/{healthy,bench/loading,demo/size,demo/slow,packaging/secrets,released/released}.test.ts',
+];
+/** For tests that only need Node. */
+const withoutDaemons = {
+  // Only for hanging tests. A busy machine can be a hundred times slower than an idle one.
+  testTimeout: 600_000,
+  hookTimeout: 600_000,
+  expect: { poll: { timeout: 300_000 } },
+  maxWorkers: 3,
+  // Workers load modules once, so test files must restore changed globals and modules.
+  isolate: false,
+  // A larger young generation needs fewer garbage collections.
+  execArgv: ['--min-semi-space-size=32', '--max-semi-space-size=64'],
+  // Tests do not depend on additional CA certificates of the machine, which each started program would parse.
+  env: { TMPDIR: process.env.RACKWATCH_TEST_FOLDER, NODE_EXTRA_CA_CERTS: '' },
+};
 /** For tests with real daemons. */
 const timeouts = { testTimeout: 120_000 * slowdown, hookTimeout: 180_000 * slowdown };
 
 /**
- * `unit` only needs Node. `labs` starts real daemons (requires root and Debian packages). Most of them wait, so more
+ * `unit` and `processes` only need Node. `labs` starts real daemons (requires root and Debian packages). Most of them wait, so more
  * files than cores run concurrently, but only one per lab (labs/lock.ts). `scenarios` also runs concurrently, with
  * priority for its daemons (labs/priority.ts).
  */
@@ -36,29 +57,13 @@ export default defineConfig({
     experimental: { fsModuleCache: true },
     reporters: ['default', fileURLToPath(new URL('labs/totals-reporter.ts', import.meta.url))],
     projects: [
-      {
-        test: {
-          name: 'unit',
-          include: node,
-          exclude: [labs, installed],
-          // Only for hanging tests. A busy machine can be a hundred times slower than an idle one.
-          testTimeout: 600_000,
-          hookTimeout: 600_000,
-          expect: { poll: { timeout: 300_000 } },
-          maxWorkers: 3,
-          // Workers load modules once, so test files must restore changed globals and modules.
-          isolate: false,
-          // A larger young generation needs fewer garbage collections.
-          execArgv: ['--min-semi-space-size=32', '--max-semi-space-size=64'],
-          // Tests do not depend on additional CA certificates of the machine, which each started program would parse.
-          env: { TMPDIR: process.env.RACKWATCH_TEST_FOLDER, NODE_EXTRA_CA_CERTS: '' },
-        },
-      },
+      { test: { name: 'unit', include: node, exclude: [labs, installed, ...processes], ...withoutDaemons } },
+      { test: { name: 'processes', include: processes, ...withoutDaemons } },
       {
         test: {
           name: 'labs',
           include: [labs],
-          exclude: scenarios,
+          exclude: [...scenarios, ...computations],
           ...timeouts,
           // Includes the workers that wait for a lab. labs/lock.ts limits the number of running suites.
           maxWorkers: 9,
@@ -68,10 +73,11 @@ export default defineConfig({
       {
         test: {
           name: 'scenarios',
-          include: scenarios,
+          include: [...scenarios, ...computations],
           ...timeouts,
-          // Each uses more than half a core, so three would leave no reserve on two cores.
-          maxWorkers: 2,
+          // labs/lock.ts limits the number of running scenarios to two.
+          maxWorkers: 3,
+          env: { RACKWATCH_TEST_PROJECT: 'scenarios' },
           sequence: { groupOrder: 2 },
         },
       },

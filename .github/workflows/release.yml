@@ -23,6 +23,7 @@ jobs:
       - run: npm ci
       - run: npm run check
       - run: npm run test:unit
+      - run: npm run test:processes
       - run: npm run package:deb -- out
         env:
           DEBFULLNAME: ${{ github.repository_owner }}

@@ -6,6 +6,7 @@ import { endedClusters } from '../dashboards/ended-clusters.ts';
 import { failedSupplies } from '../dashboards/failed-supplies.ts';
 import { describeLab, run } from '../labs/lab.ts';
 import { alertLabs, programOf } from '../labs/needs.ts';
+import { runLast } from '../labs/priority.ts';
 import { runPromtool } from '../labs/prometheus.ts';
 import { temporaryFile, temporaryFolder } from '../temporary.ts';
 import { endedSeries, singleReading } from './ended-series.ts';
@@ -17,6 +18,8 @@ import { replay } from './replays.ts';
 import { atAllIntervals } from './scrape-intervals.ts';
 import { alertsFolder, isMuted, listShipped, readShipped, uncomment } from './shipped.ts';
 import { smallClusters } from './small-clusters.ts';
+
+runLast();
 
 const configuration = `--config.file=${alertsFolder}alertmanager.yml`;
 /** Data that Alertmanager passes to a template. */

@@ -3,13 +3,19 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { SLOTS } from './lock.ts';
 
 /**
- * Vitest starts the largest files first, because it expects them to take longest. These files are small, but take
- * minutes.
+ * Vitest starts the largest files first, because it expects them to take longest. These files take minutes, whatever
+ * their size, and start in this order. It keeps two scenarios and one file that only computes running at a time.
  */
-const LONG =
-  /\/(alerts\/(delivery|every-alert|newest-delivery|real-faults|rolling-reboot|shipped)|ceph\/(drills|releases)|checks\/scenarios|e2e\/rolling-reboot|incus\/cluster|sources\/services)\.lab\.test\.ts$/;
+const FIRST = [
+  ...['ceph/drills', 'ceph/releases', 'e2e/rolling-reboot', 'incus/cluster', 'sources/services'],
+  ...['alerts/shipped', 'alerts/rolling-reboot', 'alerts/real-faults', 'alerts/every-alert', 'checks/scenarios'],
+  ...['dashboards/live', 'alerts/newest-delivery', 'alerts/delivery'],
+];
 
-const isLong = ({ moduleId }: TestSpecification): boolean => LONG.test(moduleId);
+function rankOf({ moduleId }: TestSpecification): number {
+  const index = FIRST.findIndex((name) => moduleId.endsWith(`/${name}.lab.test.ts`));
+  return index === -1 ? FIRST.length : index;
+}
 
 const usesLxd = ({ moduleId, project }: TestSpecification): boolean =>
   project.name === 'labs' && /describeLab\([^)]*'lxd'/.test(readFileSync(moduleId, 'utf8'));
@@ -21,7 +27,7 @@ const usesLxd = ({ moduleId, project }: TestSpecification): boolean =>
 export class FileOrder extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const bySize = await super.sort(files);
-    const sorted = [...bySize.filter(isLong), ...bySize.filter((file) => !isLong(file))];
+    const sorted = bySize.toSorted((a, b) => rankOf(a) - rankOf(b));
     const labs = sorted.filter(({ project }) => project.name === 'labs');
     const lxd = labs.filter(usesLxd);
     const others = labs.filter((file) => !lxd.includes(file));

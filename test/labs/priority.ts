@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process';
+import { getPriority, setPriority } from 'node:os';
 
 /**
  * Gives this process and its children real-time priority, for labs with accelerated scenarios. They need little CPU
@@ -9,3 +10,10 @@ export function runFirst(): void {
   const { error, status, stderr } = spawnSync('chrt', args, { encoding: 'utf8' });
   if (status !== 0) console.error(`a busy machine may delay this scenario: chrt: ${error?.message ?? stderr}`);
 }
+
+const LOWEST = 19;
+
+/** For tests that only compute: this process and its children use the CPU time that the scenarios leave. */
+export const runLast = (): void => setPriority(LOWEST);
+
+export const usesIdleTime = (): boolean => getPriority() === LOWEST;
