@@ -10,8 +10,9 @@ groups:
       - record: dns:rackwatch_scrapes:down
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(dns:rackwatch_scrapes:down[4m]))
       # Scrapes are more than a minute apart. Alerts with `for: 1m` then wait a minute longer, so that they need a second reading.
+      # The offset excludes targets that are too new to have five samples.
       - record: dns:rackwatch_scrapes:slow
-        expr: min by (cluster) (count_over_time(up[5m30s]) and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
+        expr: min by (cluster) (count_over_time(up[5m30s]) and up offset 5m and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
       - record: rackwatch_scrapes:dns_answer_correct
         expr: max without (instance, replica, job) (dns_answer_correct) or rackwatch_scrapes:dns_answer_correct and on (cluster) dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_answer_correct[5m]) and on (cluster) dns:rackwatch_scrapes:down
       - record: rackwatch_scrapes:dns_anycast_server_known_min10m

@@ -15,8 +15,9 @@ groups:
       - record: lxd:rackwatch_scrapes:down
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(lxd:rackwatch_scrapes:down[4m]))
       # Scrapes are more than a minute apart. Alerts with `for: 1m` then wait a minute longer, so that they need a second reading.
+      # The offset excludes targets that are too new to have five samples.
       - record: lxd:rackwatch_scrapes:slow
-        expr: min by (cluster) (count_over_time(up[5m30s]) and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
+        expr: min by (cluster) (count_over_time(up[5m30s]) and up offset 5m and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
       - record: rackwatch_scrapes:certificate_expiry_timestamp_seconds
         expr: max without (instance, replica, job) ({__name__=~"(lxd|incus|ovn|ceph|bmc)_certificate_expiry_timestamp_seconds"}) or rackwatch_scrapes:certificate_expiry_timestamp_seconds and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:certificate_expiry_timestamp_seconds[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:filesystem_used_ratio

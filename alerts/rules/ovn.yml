@@ -10,8 +10,9 @@ groups:
       - record: ovn:rackwatch_scrapes:down
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(ovn:rackwatch_scrapes:down[4m]))
       # Scrapes are more than a minute apart. Alerts with `for: 1m` then wait a minute longer, so that they need a second reading.
+      # The offset excludes targets that are too new to have five samples.
       - record: ovn:rackwatch_scrapes:slow
-        expr: min by (cluster) (count_over_time(up[5m30s]) and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
+        expr: min by (cluster) (count_over_time(up[5m30s]) and up offset 5m and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
       - record: rackwatch_scrapes:load_balancer_backend_state
         expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_load_balancer_backend_state"}) or rackwatch_scrapes:load_balancer_backend_state and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:load_balancer_backend_state[5m]) and on (cluster) ovn:rackwatch_scrapes:down
       - record: rackwatch_scrapes:load_balancer_backends_online

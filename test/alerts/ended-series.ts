@@ -39,7 +39,7 @@ export function endedSeries(file: string, thenLost: boolean): string {
 /** Creates tests for promtool in which a single scrape at the longest interval returns the fault. */
 export function singleReading(file: string): string {
   return testsOf(file, (alert, test) => {
-    const faults = faultsOf(test, (_, current) => `_ ${current} stale`);
+    const faults = faultsOf(test, (_, current) => `_x4 ${current} stale`);
     if (faults.length === 0 || alert.for === undefined || countsEvents(alert.expr)) return undefined;
     const always = ['rackwatch_build_info{job="rackwatch"}', 'up{job="rackwatch"}'];
     const input_series = [...faults, ...always.map((series) => ({ series, values: `1x${MINUTES}` }))];
