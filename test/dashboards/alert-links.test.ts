@@ -4,6 +4,7 @@ import { FAULTS_TITLE } from '../../dashboards/src/kit/findings.ts';
 import { panelId } from '../../dashboards/src/kit/panel-id.ts';
 import { checks } from '../../src/checks/index.ts';
 import { readShippedRules } from '../../src/cli/alerts/shipped-rules.ts';
+import { isRightOfSet } from '../alerts/durations.ts';
 import { alerts, readShipped } from '../alerts/shipped.ts';
 import { buildCatalogue } from '../catalogue.ts';
 import { labelsOf, seriesOf } from '../promql.ts';
@@ -28,9 +29,7 @@ function listSelections(expression: string): readonly Selection[] {
   const selections: Selection[] = [];
   parser.parse(expr).iterate({
     enter: ({ node }) => {
-      const { parent } = node;
-      const isFiltered = parent?.name === 'BinaryExpr' && (parent.getChild('And') ?? parent.getChild('Unless'));
-      if (isFiltered && parent.firstChild?.from !== node.from) return false;
+      if (isRightOfSet(node)) return false;
       if (node.name !== 'VectorSelector') return true;
       const textOf = ({ from, to }: { from: number; to: number }) => expr.slice(from, to);
       selections.push(...seriesOf(node, textOf).map((family) => ({ family, selector: textOf(node) })));
