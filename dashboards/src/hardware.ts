@@ -14,8 +14,11 @@ import { defineDashboard } from './kit/dashboard.ts';
 import { faultyThings } from './kit/faulty-things.ts';
 import { graph, stat, timeline } from './kit/panels.ts';
 import { highestSeries, orNone, orZero } from './kit/query.ts';
-import { isAnswering, jobsOf, memberColumn, membersOf, ofMembers } from './kit/shared.ts';
+import { jobsOf, memberColumn, membersOf, ofMembers } from './kit/shared.ts';
 import { table } from './kit/table.ts';
+
+/** Without an answer from one of the selected BMCs, the absence of faults is unknown. */
+const isSelectedAnswering = `bmc_up{${ofMembers}} == 1`;
 
 export const hardware = defineDashboard({
   uid: 'rackwatch-hardware',
@@ -40,7 +43,7 @@ export const hardware = defineDashboard({
           queries: {
             supplies: orZero(
               `sum(max by (member, psu, id) (bmc_psu_failed{${ofMembers}} == 1 or bmc_psu_input_lost{${ofMembers}}))`,
-              isAnswering('bmc'),
+              isSelectedAnswering,
             ),
           },
           width: 4,
@@ -52,7 +55,7 @@ export const hardware = defineDashboard({
           queries: {
             sensors: orZero(
               `sum(max by (${perSensor}) (bmc_sensor_state{${ofMembers}, state=~"critical|nonrecoverable"}))`,
-              isAnswering('bmc'),
+              isSelectedAnswering,
             ),
           },
           width: 4,
@@ -78,7 +81,7 @@ export const hardware = defineDashboard({
           title: 'Chassis faults',
           description: 'Faults of power, cooling, drives or the chassis, and open lids.',
           queries: {
-            faults: `(${orZero(`sum(max by (member, fault) (bmc_chassis_fault{${ofMembers}}))`, isAnswering('bmc'))}) + (${orZero(`sum(max by (member) (bmc_intrusion{${ofMembers}}))`, isAnswering('bmc'))})`,
+            faults: `(${orZero(`sum(max by (member, fault) (bmc_chassis_fault{${ofMembers}}))`, isSelectedAnswering)}) + (${orZero(`sum(max by (member) (bmc_intrusion{${ofMembers}}))`, isSelectedAnswering)})`,
           },
           width: 4,
           thresholds: badAbove0,
@@ -87,7 +90,7 @@ export const hardware = defineDashboard({
           title: 'Sensors beyond their limits',
           description: 'Sensors that the BMC reports as warning, critical or nonrecoverable.',
           faulty: `bmc_sensor_state{${ofMembers}, state=~"warning|critical|nonrecoverable"} == 1`,
-          known: isAnswering('bmc'),
+          known: isSelectedAnswering,
           columns: [{ field: 'sensor', title: 'Sensor' }, memberColumn, { field: 'state', title: 'State' }],
           width: 12,
         }),
@@ -95,7 +98,7 @@ export const hardware = defineDashboard({
           title: 'Faults by chassis',
           description: 'Faults that the BMC reports for the chassis, including an open lid.',
           faulty: `bmc_chassis_fault{${ofMembers}} == 1 or label_replace(bmc_intrusion{${ofMembers}}, "fault", "intrusion", "", "") == 1`,
-          known: isAnswering('bmc'),
+          known: isSelectedAnswering,
           columns: [{ field: 'fault', title: 'Fault' }, memberColumn],
           width: 12,
         }),
@@ -231,7 +234,7 @@ export const hardware = defineDashboard({
           description: 'New entries per hour. `ipmitool sel list` shows their text.',
           queries: orNone(
             `max by (member, kind) (increase(bmc_sel_events_total{${ofMembers}}[1h])) > 0`,
-            isAnswering('bmc'),
+            isSelectedAnswering,
             'member',
             'kind',
           ),

@@ -4,6 +4,7 @@ import { parse } from 'yaml';
 import { rackwatch } from '../cli/program.ts';
 import { endedClusters } from '../dashboards/ended-clusters.ts';
 import { failedSupplies } from '../dashboards/failed-supplies.ts';
+import { silentBmc } from '../dashboards/silent-bmc.ts';
 import { describeLab, run } from '../labs/lab.ts';
 import { alertLabs, programOf } from '../labs/needs.ts';
 import { runLast } from '../labs/priority.ts';
@@ -162,6 +163,7 @@ for (const lab of alertLabs) {
       ['thresholds fit small clusters', smallClusters],
       ['dashboards list removed clusters for an hour, and dark ones while they are scraped', endedClusters],
       ['dashboards count unplugged power supplies as failed', failedSupplies],
+      ['dashboards do not show a silent BMC as healthy', silentBmc],
       ['alerts work with other labels, jobs and histories than those of the shipped files', installations],
       ['repairs and intended changes cause no false alerts', changes],
     ])('%s', async (_, write) => {

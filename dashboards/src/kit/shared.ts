@@ -14,7 +14,7 @@ export const ofMembers = `${job}, member=~"$member"`;
 export const memberOrNone = 'member=~"$member|"';
 
 /** A condition for `orZero`, `orNoRow` and `orNone`: it has a result while a target of the source answers. */
-export const isAnswering = (source: 'lxd|incus' | 'ovn' | 'frr' | 'bmc'): string =>
+export const isAnswering = (source: 'lxd|incus' | 'ovn' | 'frr'): string =>
   `rackwatch_target_up{${job}, source${source.includes('|') ? '=~' : '='}"${source}"} == 1`;
 
 /** A condition for `orZero`, `orNoRow` and `orNone`: it has a result while the data from Ceph are up to date. */
