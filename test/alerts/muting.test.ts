@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { checks } from '../../src/checks/index.ts';
-import { alerts, alertsInMaintenance, isMuted, type LabelSet, secondsOf } from './shipped.ts';
+import { keepSecondsOf } from './durations.ts';
+import { alerts, alertsInMaintenance, isMuted, type LabelSet } from './shipped.ts';
 
 const namesMutedBy = (source: LabelSet): string[] =>
   alertsInMaintenance.flatMap((target) => (isMuted(target, source) ? [target['alertname'] ?? ''] : [])).toSorted();
@@ -44,10 +45,10 @@ test.each(['MemberOffline', 'MemberHealedAway'])('%s mutes the same alerts as a 
 });
 
 test('alerts that end within five minutes after an absence send no notification', () => {
-  const keepSecondsOf = (name: string) =>
-    secondsOf(alerts.find(({ alert }) => alert === name)?.keep_firing_for ?? '0s');
-  const longest = Math.max(...[...ofCluster, ...ofMember, ...ofConnections].map(keepSecondsOf));
-  const absences = ['MemberInMaintenance', 'MemberOffline', 'MemberHealedAway'].map(keepSecondsOf);
+  const keptFor = (names: readonly string[]) => alerts.filter(({ alert }) => names.includes(alert)).map(keepSecondsOf);
+  const longest = Math.max(...keptFor([...ofCluster, ...ofMember, ...ofConnections]));
+  const absences = keptFor(['MemberInMaintenance', 'MemberOffline', 'MemberHealedAway']);
+  expect(absences).toHaveLength(3);
   expect(Math.min(...absences)).toBeGreaterThanOrEqual(300 + longest);
 });
 

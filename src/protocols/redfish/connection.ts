@@ -62,8 +62,8 @@ export class RedfishConnection {
   }
 
   /**
-   * Reads a resource. Returns undefined if it is missing or access is denied. With `required`, the statuses 401, 403
-   * and 404 throw instead. Use it for resources that link to all others, such as the service root.
+   * Reads a resource. Returns undefined if it is missing or access is denied. With `required`, it throws
+   * instead. Use that for resources that link to all others, such as the service root.
    * @throws SourceError `auth`, `connect`, `tls`, `timeout`, `protocol`, `too_large`, `unavailable`; with `required`
    * also `forbidden` and `unsupported`
    */
@@ -98,14 +98,15 @@ export class RedfishConnection {
       this.#loginGuard.recordSuccess();
       return parse(path, body.toString('utf8'));
     }
-    if (required && status === 401)
+    if (!inaccessibleStatuses.includes(status)) {
+      const code = status >= 500 || status === 429 ? 'unavailable' : 'protocol';
+      throw new SourceError(code, `GET ${path}: HTTP ${status}`);
+    }
+    if (!required) return undefined;
+    if (status === 401)
       throw this.#recordRejectedLogin(`the BMC rejects the configured user or password (401 to GET ${path})`);
-    if (required && status === 403) throw new SourceError('forbidden', `GET ${path}: permission denied (403)`);
-    if (required && status === 404) throw new SourceError('unsupported', `GET ${path}: not found (404)`);
-    if (required && inaccessibleStatuses.includes(status))
-      throw new SourceError('unsupported', `GET ${path}: HTTP ${status}`);
-    if (inaccessibleStatuses.includes(status)) return undefined;
-    throw new SourceError(status >= 500 || status === 429 ? 'unavailable' : 'protocol', `GET ${path}: HTTP ${status}`);
+    if (status === 403) throw new SourceError('forbidden', `GET ${path}: permission denied (403)`);
+    throw new SourceError('unsupported', `GET ${path}: ${status === 404 ? 'not found (404)' : `HTTP ${status}`}`);
   }
 
   async #request(path: string, signal: AbortSignal): Promise<HttpResponse> {
