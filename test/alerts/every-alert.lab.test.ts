@@ -10,7 +10,7 @@ import { startWatchedStack, type WatchedStack } from './watched-stack.ts';
 
 /** Faults end after half an hour of simulated time, which is two minutes of the test. Some values are read once a minute. */
 const SPEED = 15 / slowdown;
-const MAX_WAIT_MS = 110_000;
+const MAX_WAIT_MS = 120_000;
 
 /**
  * Faults that do not hide each other begin together. Faults of a member, a quorum or everything come later.
@@ -54,6 +54,13 @@ const scenes = [['nothing', ...firstScene], ...laterScenes];
 /** Their alerts compare with healthy values of the last minute, which the preceding `all-dark` has displaced. */
 const needsHistory = ['clients-paused', 'cable-swapped'];
 
+/** Each increases once in the first scene, which an alert can only detect with an earlier sample. */
+const countersOfEvents = [
+  'bmc_sel_events_total{member="abydos"}',
+  'bmc_log_entries{member="orilla"}',
+  'lxd_memory_OOM_kills_total{name="runner1"}',
+];
+
 /** Alerts that must agree with a check. */
 const urgent = new Set(
   alerts.filter(({ labels }) => ['critical', 'warning'].includes(labels['severity'] ?? '')).map(({ alert }) => alert),
@@ -80,6 +87,10 @@ describeLab('alertmanager', () => {
     stack = await startWatchedStack(SPEED);
     const areTargetsUp = async () => (await stack.prometheus.query('rackwatch_target_up == 1')).length >= 28;
     await until(areTargetsUp, { what: 'Prometheus sees all targets at both addresses', timeoutMs: 90_000 });
+    for (const counter of countersOfEvents) {
+      const hasHistory = async () => (await stack.prometheus.query(`${counter} offset 2s`)).length > 0;
+      await until(hasHistory, { what: `${counter} has a value before its event` });
+    }
   });
 
   afterAll(async () => {
@@ -127,6 +138,7 @@ describeLab('alertmanager', () => {
     const plays = scene.filter((name) => !isMonitoringFault(name)).map((name) => play(rack.state, findScenario(name)));
     for (const name of scene) if (isMonitoringFault(name)) await causeFault[name]();
     await until(() => plays.every(({ log }) => log.length > 0), { what: 'all faults have started' });
+    if (scene === scenes[0]) await rack.reload();
     return plays;
   }
 
@@ -170,9 +182,8 @@ describeLab('alertmanager', () => {
 
     test('no alert fires before its fault, and all fire after it', { timeout: 240_000 * slowdown }, async () => {
       expect(firingBefore.filter((alert) => alert !== 'Watchdog')).toEqual([]);
-      const plays = await begin(scene);
-      if (scene === scenes[0]) await stack.rack.reload();
-      const firedAfter = await follow(expected);
+      // An alert can end before the last fault has started.
+      const [firedAfter, plays] = await Promise.all([follow(expected), begin(scene)]);
       // Some checks wait for a few seconds until other checks confirm the fault.
       const disagreeing = async () => {
         const checks = await findingChecks();

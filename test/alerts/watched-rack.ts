@@ -84,7 +84,7 @@ export async function startWatchedRack(speed: number): Promise<WatchedRack> {
   const bmc = { timeout: `${25 * slowdown}s`, stale_after: `${30 * slowdown}s` };
   const frr = { max_series: MAX_SERIES };
   const sourceSettings: Readonly<Record<string, object>> = { ovn: { answer_timeout: `${slowdown}s` }, bmc, frr };
-  const fastSettings = { min_age: `${500 * slowdown}ms`, timeout: `${4 * slowdown}s`, stale_after: `${8 * slowdown}s` };
+  const fastSettings = { min_age: `${slowdown}s`, timeout: `${4 * slowdown}s`, stale_after: `${8 * slowdown}s` };
   const settings = Object.entries(rack.sources).map(
     ([name, source]) =>
       [name, { ...source, ...fastSettings, ...sourceSettings[name] } as Record<string, unknown>] as const,
