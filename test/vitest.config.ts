@@ -5,9 +5,13 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import { FileOrder } from './labs/file-order.ts';
 import { slowdown } from './labs/slowdown.ts';
+import { labFlags } from './node-flags.ts';
 
-// Temporary folder of the unit tests, which build.ts deletes at the end.
-process.env.RACKWATCH_TEST_FOLDER ??= mkdtempSync(join(tmpdir(), 'rackwatch-unit-'));
+// Temporary folder of the tests, which build.ts deletes at the end.
+process.env.RACKWATCH_TEST_FOLDER ??= mkdtempSync(join(tmpdir(), 'rackwatch-tests-'));
+
+// Tests do not depend on additional CA certificates of the machine, which each started program would parse.
+delete process.env.NODE_EXTRA_CA_CERTS;
 
 const node = ['test/**/*.test.ts'];
 /** Tests of packages that test/preview has installed. */
@@ -19,8 +23,8 @@ const scenarios = [
   'test/bundle/bundle.lab.test.ts',
   'test/dashboards/live.lab.test.ts',
 ];
-/** These tests mostly compute, with the CPU time that the scenarios leave (labs/priority.ts). */
-const computations = ['test/alerts/shipped.lab.test.ts', 'test/checks/scenarios.lab.test.ts'];
+/** This file only computes, with the CPU time that the scenarios leave (labs/priority.ts). */
+const computation = 'test/alerts/shipped.lab.test.ts';
 /** These tests only need Node, but spend their time in other processes, such as the built program. */
 const processes = [
   'test/cli/{commands,doctor,init,serve,serve-parts}.test.ts',
@@ -37,11 +41,14 @@ const withoutDaemons = {
   isolate: false,
   // A larger young generation needs fewer garbage collections.
   execArgv: ['--min-semi-space-size=32', '--max-semi-space-size=64'],
-  // Tests do not depend on additional CA certificates of the machine, which each started program would parse.
-  env: { TMPDIR: process.env.RACKWATCH_TEST_FOLDER, NODE_EXTRA_CA_CERTS: '' },
+  env: { TMPDIR: process.env.RACKWATCH_TEST_FOLDER },
 };
 /** For tests with real daemons. */
-const timeouts = { testTimeout: 120_000 * slowdown, hookTimeout: 180_000 * slowdown };
+const withDaemons = {
+  testTimeout: 120_000 * slowdown,
+  hookTimeout: 180_000 * slowdown,
+  execArgv: labFlags,
+};
 
 /**
  * `unit` and `processes` only need Node. `labs` starts real daemons (requires root and Debian packages). Most of them wait, so more
@@ -63,8 +70,8 @@ export default defineConfig({
         test: {
           name: 'labs',
           include: [labs],
-          exclude: [...scenarios, ...computations],
-          ...timeouts,
+          exclude: [...scenarios, computation],
+          ...withDaemons,
           // Includes the workers that wait for a lab. labs/lock.ts limits the number of running suites.
           maxWorkers: 9,
           sequence: { groupOrder: 1 },
@@ -73,9 +80,9 @@ export default defineConfig({
       {
         test: {
           name: 'scenarios',
-          include: [...scenarios, ...computations],
-          ...timeouts,
-          // labs/lock.ts limits the number of running scenarios to two.
+          include: [...scenarios, computation],
+          ...withDaemons,
+          // Two scenarios (labs/lock.ts) and the computation.
           maxWorkers: 3,
           env: { RACKWATCH_TEST_PROJECT: 'scenarios' },
           sequence: { groupOrder: 2 },

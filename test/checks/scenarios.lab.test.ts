@@ -10,9 +10,6 @@ import { buildRack } from '../../src/http/rack/model.ts';
 import { insights } from '../../src/insights/index.ts';
 import { sources } from '../../src/sources/index.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
-import { runLast } from '../labs/priority.ts';
-
-runLast();
 
 let rack: DemoRack;
 let app: App;

@@ -11,6 +11,7 @@ import { askUser } from '../../src/cli/init/prompt.ts';
 import { readRoles } from '../../src/cli/init/read-roles.ts';
 import { type Discovery, renderConfig } from '../../src/cli/init/render.ts';
 import { type DemoRack, startDemoRack } from '../../src/demo/index.ts';
+import { shortRunFlags } from '../node-flags.ts';
 import { temporaryFile, temporaryFolder } from '../temporary.ts';
 import { configFile, main, rackwatch } from './program.ts';
 import { runCommand } from './run-command.ts';
@@ -164,7 +165,11 @@ test.each([
 
 test('ends with a message if the input ends', () => {
   const folder = temporaryFolder();
-  const { status, stderr } = spawnSync(process.execPath, [main, 'init'], { input: '', cwd: folder, encoding: 'utf8' });
+  const { status, stderr } = spawnSync(process.execPath, [...shortRunFlags, main, 'init'], {
+    input: '',
+    cwd: folder,
+    encoding: 'utf8',
+  });
   const reason = /end of input without an answer: use --endpoint, or use --yes to accept the defaults/;
   expect([status, stderr]).toEqual([1, expect.stringMatching(reason)]);
 });
@@ -189,7 +194,9 @@ test('names an LXD server that does not respond', async () => {
 test('asks questions on a terminal, and the certificate can be rejected', async () => {
   const file = temporaryFile('rackwatch.yaml');
   const answers = [lxd.endpoints[0], lxd.certificate, lxd.key_file, 'no'];
-  const child = spawn(process.execPath, [main, 'init', '--config', file], { stdio: ['pipe', 'pipe', 'pipe'] });
+  const child = spawn(process.execPath, [...shortRunFlags, main, 'init', '--config', file], {
+    stdio: ['pipe', 'pipe', 'pipe'],
+  });
   let output = '';
   let answered = 0;
   for (const stream of [child.stdout, child.stderr]) {

@@ -1,12 +1,10 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { shortRunFlags } from '../node-flags.ts';
 import { temporaryFile } from '../temporary.ts';
 
 export const main = fileURLToPath(new URL('../../dist/main.js', import.meta.url));
-
-/** Saves a quarter of the CPU time of a process that ends after a few seconds. */
-export const shortRunFlags = ['--no-opt', '--liftoff-only', '--single-threaded-gc', '--min-semi-space-size=32'];
 
 export interface ProgramResult {
   readonly code: number | null;

@@ -7,7 +7,8 @@ import { expect, test } from 'vitest';
 import { until } from '../eventually.ts';
 import { httpOnSocket } from '../fakes/http-on-socket.ts';
 import { freePort } from '../free-port.ts';
-import { configFile, main, oneSource, rackwatch, shortRunFlags, startRackwatch } from './program.ts';
+import { shortRunFlags } from '../node-flags.ts';
+import { configFile, main, oneSource, rackwatch, startRackwatch } from './program.ts';
 import { runCommand } from './run-command.ts';
 
 const urlIn = (output: string) => /"url":"([^"]+)"/.exec(output)?.[1];

@@ -88,8 +88,11 @@ interface Waiting {
   /** Description of the condition for the error. */
   readonly what: string;
   readonly timeoutMs?: number;
+  /** By default, the interval grows with the time, because most conditions start a program or scrape. */
   readonly everyMs?: number;
 }
+
+const MAX_BACKOFF_MS = 500;
 
 /**
  * Repeats the condition until it returns a truthy value, and returns that. Errors count as false; the last one is the
@@ -97,9 +100,10 @@ interface Waiting {
  */
 export async function until<T>(
   condition: () => T | Promise<T>,
-  { what, timeoutMs = 60_000, everyMs = 100 }: Waiting,
+  { what, timeoutMs = 60_000, everyMs }: Waiting,
 ): Promise<Exclude<T, false | 0 | '' | null | undefined>> {
-  const end = performance.now() + timeoutMs * slowdown;
+  const began = performance.now();
+  const end = began + timeoutMs * slowdown;
   let cause: unknown;
   do {
     try {
@@ -109,7 +113,8 @@ export async function until<T>(
     } catch (error) {
       cause = error;
     }
-    await new Promise((resolve) => setTimeout(resolve, everyMs));
+    const backoffMs = Math.min(MAX_BACKOFF_MS, (performance.now() - began) / 10);
+    await new Promise((resolve) => setTimeout(resolve, everyMs ?? Math.max(100, backoffMs)));
   } while (performance.now() < end);
   throw new Error(`timed out after ${timeoutMs * slowdown} ms: ${what}`, { cause });
 }

@@ -21,22 +21,25 @@ const exclusive: readonly LabName[] = [
   'snmp',
 ];
 
-/** Number of suites that run at a time, in addition to one that uses the LXD lab. Most of them wait more than they compute. */
-export const SLOTS = 3;
+/** Labs that many files use one after the other, so that the duration of the whole run depends on them. */
+const bottlenecks: readonly LabName[] = ['lxd', 'ceph'];
 
-/** Each scenario uses more than half a core, so three would leave no reserve on two cores. */
+/** Number of suites that run at a time, in addition to those of the bottlenecks. Most wait more than they compute. */
+const SLOTS = 3;
+
+/** Each scenario uses more than half a core, and with three on two cores, Alertmanagers send messages twice. */
 const SCENARIO_SLOTS = 2;
 
 const isScenario = process.env.RACKWATCH_TEST_PROJECT === 'scenarios';
 
 /**
- * Waits until all these labs and a slot are free, and locks them together to avoid deadlocks. Suites of the LXD lab need
- * no slot unless they are scenarios, because the duration of the whole run depends on them.
+ * Waits until all these labs and a slot are free, and locks them together to avoid deadlocks. Suites of a bottleneck
+ * need no slot unless they are scenarios.
  * @returns a function that unlocks them
  */
 export async function lockLabs(labs: readonly LabName[]): Promise<() => void> {
   const wanted = exclusive.filter((lab) => labs.includes(lab));
-  const needsSlot = !usesIdleTime() && (isScenario || !labs.includes('lxd'));
+  const needsSlot = !usesIdleTime() && (isScenario || !bottlenecks.some((lab) => labs.includes(lab)));
   for (;;) {
     const locks = await Promise.all(wanted.map((lab) => tryLock(`lab-${lab}`)));
     if (!locks.includes(undefined) && needsSlot) locks.push(await tryLockSlot());
@@ -45,8 +48,10 @@ export async function lockLabs(labs: readonly LabName[]): Promise<() => void> {
     };
     if (!locks.includes(undefined)) return unlock;
     unlock();
-    // Random delay, so that waiting processes do not retry at the same time.
-    await new Promise((resolve) => setTimeout(resolve, 100 + Math.random() * 200));
+    // Random, so that waiting processes do not retry at the same time. Suites with many labs retry more often, or
+    // others would always take one of their labs first.
+    const delayMs = (500 + Math.random() * 500) / Math.max(1, wanted.length) ** 2;
+    await new Promise((resolve) => setTimeout(resolve, delayMs));
   }
 }
 

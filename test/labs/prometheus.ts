@@ -10,9 +10,9 @@ import { type Running, start } from './process.ts';
 /** Saves a third of the CPU time of rule evaluations, at the cost of memory. */
 const LESS_GARBAGE_COLLECTION = { GOGC: '800' };
 
-/** Runs promtool and returns its output. */
+/** Runs promtool and returns its output. A second thread would only add CPU time. */
 export const runPromtool = (args: readonly string[], lab: AlertLab = 'alertmanager'): Promise<string> =>
-  run(programOf(lab, 'promtool'), args, { env: LESS_GARBAGE_COLLECTION });
+  run(programOf(lab, 'promtool'), args, { env: { ...LESS_GARBAGE_COLLECTION, GOMAXPROCS: '1' } });
 
 /** A series in the response to an instant query. */
 interface Result {

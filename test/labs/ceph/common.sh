@@ -42,7 +42,7 @@ start_daemon() { # kind id
     "ceph-$1" -c "$CONF" -i "$2" -f --setuser root --setgroup root >>"$LAB/log/stdout.log" 2>&1 </dev/null &
 }
 
-# Polls a condition: seconds, then a command.
+# Polls a condition: seconds, then a command. $pause is the interval in seconds.
 wait_for() {
   local seconds=$1 end
   shift
@@ -52,6 +52,6 @@ wait_for() {
       echo "waited $seconds s in vain: $*" >&2
       return 1
     fi
-    sleep 0.2
+    sleep "${pause:-0.2}"
   done
 }

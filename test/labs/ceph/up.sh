@@ -54,6 +54,8 @@ for id in m n; do
   mkdir -p "$LAB/data/mds.$id"
   start_daemon mds "$id"
 done
+# Each poll starts a client.
+pause=1
 osds_up() { ceph osd stat | grep -q " ${#OSD_IDS[@]} up "; }
 wait_for 90 osds_up
 # Starts the second manager after the first is active, so that it is always the standby.
