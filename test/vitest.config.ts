@@ -5,7 +5,6 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import { FileOrder } from './labs/file-order.ts';
 import { slowdown } from './labs/slowdown.ts';
-import { labFlags } from './node-flags.ts';
 
 // Temporary folder of the tests, which build.ts deletes at the end.
 process.env.RACKWATCH_TEST_FOLDER ??= mkdtempSync(join(tmpdir(), 'rackwatch-tests-'));
@@ -44,11 +43,7 @@ const withoutDaemons = {
   env: { TMPDIR: process.env.RACKWATCH_TEST_FOLDER },
 };
 /** For tests with real daemons. */
-const withDaemons = {
-  testTimeout: 120_000 * slowdown,
-  hookTimeout: 180_000 * slowdown,
-  execArgv: labFlags,
-};
+const timeouts = { testTimeout: 120_000 * slowdown, hookTimeout: 180_000 * slowdown };
 
 /**
  * `unit` and `processes` only need Node. `labs` starts real daemons (requires root and Debian packages). Most of them wait, so more
@@ -71,7 +66,7 @@ export default defineConfig({
           name: 'labs',
           include: [labs],
           exclude: [...scenarios, computation],
-          ...withDaemons,
+          ...timeouts,
           // Includes the workers that wait for a lab. labs/lock.ts limits the number of running suites.
           maxWorkers: 9,
           sequence: { groupOrder: 1 },
@@ -81,7 +76,7 @@ export default defineConfig({
         test: {
           name: 'scenarios',
           include: [...scenarios, computation],
-          ...withDaemons,
+          ...timeouts,
           // Two scenarios (labs/lock.ts) and the computation.
           maxWorkers: 3,
           env: { RACKWATCH_TEST_PROJECT: 'scenarios' },

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Report } from '../../src/cli/doctor/report.ts';
 import { freePort } from '../free-port.ts';
-import { labFlags, shortRunFlags } from '../node-flags.ts';
+import { shortRunFlags } from '../node-flags.ts';
 import { until } from './lab.ts';
 import { Page } from './page.ts';
 import { type Running, start } from './process.ts';
@@ -51,7 +51,7 @@ export async function startRackwatch(initialConfig: object): Promise<Rackwatch> 
   const port = await freePort();
   const url = `http://127.0.0.1:${port}`;
   const args = ['--enable-source-maps', program, 'serve', '--config', file, '--listen', `127.0.0.1:${port}`];
-  const child = start('rackwatch', process.execPath, [...labFlags, ...args]);
+  const child = start('rackwatch', process.execPath, args);
   await waitHealthy(url, child);
   return {
     url,
