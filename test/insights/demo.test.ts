@@ -45,6 +45,9 @@ async function scrape(family: string): Promise<Record<string, number>> {
   );
 }
 
+/** A scrape of the whole rack is expensive. */
+const scrapeUntil = (check: () => Promise<void>) => eventually(check, 1000);
+
 const tolerated = 'rackwatch_redundancy_faults_tolerated';
 const survives = 'rackwatch_survives_member_loss';
 
@@ -114,7 +117,7 @@ const recovery = ['storage_recovery hdd', 'storage_recovery ssd'];
 
 test('the next scrape shows the loss of a member in the whole redundancy ledger, and also its return', async () => {
   // OVN's servers are connected, and the switch is read, in parallel to the first scrapes.
-  await eventually(async () => expect(await scrape(tolerated)).toEqual(healthy));
+  await scrapeUntil(async () => expect(await scrape(tolerated)).toEqual(healthy));
   expect(await scrape(survives)).toEqual({
     ...each('abydos ', [...resources, ...availability], 1),
     ...each('langara ', [...resources, ...availability], 1),
@@ -142,7 +145,7 @@ test('the next scrape shows the loss of a member in the whole redundancy ledger,
 
   rack.state.revive('orilla');
   // The connection to its databases has to be restored first, and its BMC needs time to detect the return.
-  await eventually(async () => expect(await scrape(tolerated)).toEqual(healthy));
+  await scrapeUntil(async () => expect(await scrape(tolerated)).toEqual(healthy));
 });
 
 test('both ends detect a cable in the wrong server', async () => {
@@ -151,9 +154,9 @@ test('both ends detect a cable in the wrong server', async () => {
     return { known: faults.length, found: faults.flatMap(([labels, value]) => (value === 1 ? [labels] : [])) };
   };
   // Six legs with three faults.
-  await eventually(async () => expect(await wrong()).toEqual({ known: 18, found: [] }));
+  await scrapeUntil(async () => expect(await wrong()).toEqual({ known: 18, found: [] }));
   findScenario('cable-swapped').steps[0]?.act(rack.state);
   const found = ['sw01 Gi1/0/4 orilla eno2 wrong_port'];
-  await eventually(async () => expect((await wrong()).found).toEqual(found));
+  await scrapeUntil(async () => expect((await wrong()).found).toEqual(found));
   rack.state.resetAll();
 });
