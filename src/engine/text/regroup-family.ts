@@ -46,8 +46,10 @@ export interface TextRules {
 
 /** Where the samples with a given name are written. */
 export interface Destination {
-  /** Undefined if the samples are dropped. */
-  readonly text: FamilyText | undefined;
+  /** False if `keep` drops the samples. */
+  readonly isKept: boolean;
+  /** The first call fixes the type of the family, so it needs a valid sample. Returns undefined for a reserved name. */
+  readonly open: () => FamilyText | undefined;
   /** Allowed labels, as names and as hashes for a LabelScanner. */
   readonly labels?: ReadonlySet<string>;
   readonly labelHashes?: Int32Array;
@@ -87,16 +89,29 @@ export class TextFamilies {
   destinationOf(sampleName: string): Destination {
     const cached = this.#destinations.get(sampleName);
     if (cached) return cached;
-    const { name, declared } = this.#resolve(sampleName);
-    const header = { name, type: textFormatTypes.get(declared.type) ?? 'untyped', help: declared.help ?? '' };
+    const { name } = this.#resolve(sampleName);
     const { keep, labelsOf } = this.#rules;
     const labels = labelsOf?.(name);
+    let opened: { readonly text: FamilyText | undefined } | undefined;
     const destination = {
-      text: (keep?.(name) ?? true) ? this.#openFamily(header) : undefined,
+      isKept: keep?.(name) ?? true,
+      open: () => {
+        opened ??= { text: this.#openFamilyOf(sampleName) };
+        return opened.text;
+      },
       ...(labels ? { labels: new Set(labels), labelHashes: Int32Array.from(labels, hashLabelName) } : {}),
     };
     this.#destinations.set(sampleName, destination);
     return destination;
+  }
+
+  #openFamilyOf(sampleName: string): FamilyText | undefined {
+    const { name, declared } = this.#resolve(sampleName);
+    const [type, help] = [textFormatTypes.get(declared.type) ?? 'untyped', declared.help ?? ''];
+    const family = this.#openFamily({ name, type, help });
+    if (!family || name === sampleName || family.header.type === type) return family;
+    // An earlier sample has opened `h` with another type, so it cannot contain `h_bucket`.
+    return this.#openFamily({ name: sampleName, type: 'untyped', help });
   }
 
   #resolve(name: string): { name: string; declared: Declaration } {

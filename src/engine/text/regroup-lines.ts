@@ -100,8 +100,8 @@ export class LineGrouper {
       this.refused++;
       return bytes.indexOf(LINE_FEED, nameEnd) + 1;
     }
-    const { labelHashes, text } = this.#destination as Destination;
-    if (!text) {
+    const { isKept, labelHashes, open } = this.#destination as Destination;
+    if (!isKept) {
       // Dropped families are not parsed: Ceph has four hundred families, most of which are dropped.
       this.#sampleCount++;
       return bytes.indexOf(LINE_FEED, nameEnd) + 1;
@@ -118,7 +118,8 @@ export class LineGrouper {
     if (bytes[lineEnd] !== LINE_FEED || lineEnd - start > MAX_LINE_BYTES) return -1;
     const tail = hasLabels ? this.#tailAfterLabels : this.#tailWithoutLabels;
     this.#sampleCount++;
-    this.#count(text.addBytes(this.#view, start, seriesEnd, tail, valueStart, valueEnd));
+    const text = open();
+    if (text) this.#count(text.addBytes(this.#view, start, seriesEnd, tail, valueStart, valueEnd));
     return lineEnd + 1;
   }
 
@@ -166,7 +167,8 @@ export class LineGrouper {
       return;
     }
     this.#sampleCount++;
-    const { labels: allowed, text: family } = this.#families.destinationOf(sample.name);
+    const { isKept, labels: allowed, open } = this.#families.destinationOf(sample.name);
+    const family = isKept ? open() : undefined;
     if (!family) return;
     const labels = [...sample.labels];
     // The server must not set forbidden labels, which include those that rackwatch adds.

@@ -64,10 +64,17 @@ const hostile = fc.oneof(
   fc.string({ unit: 'grapheme', maxLength: 4 }),
 );
 
+/** Lines about one family, which are valid in some orders only. */
+const lineOfFamily = fc.constantFrom(
+  ...['histogram', 'summary', 'counter', 'gauge', 'info'].map((type) => `# TYPE h ${type}\n`),
+  ...['', '_bucket', '_sum', '_total', '_info'].flatMap((suffix) => [`h${suffix} 1\n`, `h${suffix} one\n`]),
+);
+
 test('any input results in a valid text or a SourceError', async () => {
   const bytes = fc.oneof(
     fc.uint8Array({ maxLength: 300 }),
     fc.array(hostile, { maxLength: 60 }).map((parts) => Buffer.from(parts.join(''))),
+    fc.array(lineOfFamily).map((lines) => Buffer.from(lines.join(''))),
     fc.tuple(fc.nat(sampleText.length), fc.uint8Array({ maxLength: 3 })).map(([at, noise]) => {
       return Buffer.concat([sampleText.subarray(0, at), noise, sampleText.subarray(at + noise.length)]);
     }),

@@ -184,6 +184,22 @@ test('series of histograms and summaries belong to their family', async () => {
   );
 });
 
+test.each(['h HELP text', 'h{le="1" 1'])('an invalid line does not decide the type of a family: %s', async (line) => {
+  const { text, skipped } = await regroup(`${line}\n# TYPE h histogram\nh_bucket{le="+Inf"} 4\nh_sum 2\n`);
+  expect([text, skipped]).toEqual(['# HELP h \n# TYPE h histogram\nh_bucket{le="+Inf"} 4\nh_sum 2\n', 1]);
+});
+
+test('a family gets the type that is declared between an invalid line and its first sample', async () => {
+  expect((await regroup('m one\n# TYPE m counter\nm 1\n')).text).toBe('# HELP m \n# TYPE m counter\nm 1\n');
+});
+
+test('series of a histogram are families of their own if an earlier sample has given its name another type', async () => {
+  const { text } = await regroup('h 1\n# TYPE h histogram\nh_bucket{le="+Inf"} 4\n');
+  expect(text).toBe(
+    '# HELP h \n# TYPE h untyped\nh 1\n# HELP h_bucket \n# TYPE h_bucket untyped\nh_bucket{le="+Inf"} 4\n',
+  );
+});
+
 test('families of OpenMetrics get the names and types of the text format', async () => {
   const body = [
     '# TYPE c counter',
