@@ -1,5 +1,5 @@
 import { vi } from 'vitest';
-import { until as waitUntil } from './labs/lab.ts';
+import { until as waitUntil } from './support/labs/lab.ts';
 
 /** Long enough for a busy machine. */
 const timeout = 300_000;

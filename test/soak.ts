@@ -9,8 +9,8 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { startDemoRack } from '../src/demo/index.ts';
 import { ScenarioRunner } from '../src/demo/scenario-runner.ts';
 import { scenarios } from '../src/demo/scenarios/index.ts';
-import { Page } from './labs/page.ts';
-import { startRackwatch } from './labs/rackwatch.ts';
+import { Page } from './support/labs/page.ts';
+import { startRackwatch } from './support/labs/rackwatch.ts';
 
 const printLine = (line: string): boolean => process.stdout.write(`${line}\n`);
 

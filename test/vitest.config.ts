@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
-import { FileOrder } from './labs/file-order.ts';
-import { slowdown } from './labs/slowdown.ts';
+import { FileOrder } from './support/labs/file-order.ts';
+import { slowdown } from './support/labs/slowdown.ts';
 
 // Temporary folder of the tests, which build.ts deletes at the end.
 process.env.RACKWATCH_TEST_FOLDER ??= mkdtempSync(join(tmpdir(), 'rackwatch-tests-'));
@@ -57,7 +57,7 @@ export default defineConfig({
     sequence: { sequencer: FileOrder },
     // Keeps translated modules for the next run.
     experimental: { fsModuleCache: true },
-    reporters: ['default', fileURLToPath(new URL('labs/totals-reporter.ts', import.meta.url))],
+    reporters: ['default', fileURLToPath(new URL('support/labs/totals-reporter.ts', import.meta.url))],
     projects: [
       { test: { name: 'unit', include: node, exclude: [labs, installed, ...processes], ...withoutDaemons } },
       { test: { name: 'processes', include: processes, ...withoutDaemons } },

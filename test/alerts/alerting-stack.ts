@@ -10,9 +10,9 @@ import { insights } from '../../src/insights/index.ts';
 import { maxAge } from '../../src/protocols/lxd/ages.ts';
 import { sources } from '../../src/sources/index.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
-import type { AlertLab } from '../labs/needs.ts';
-import { runFirst } from '../labs/priority.ts';
-import { slowdown } from '../labs/slowdown.ts';
+import type { AlertLab } from '../support/labs/needs.ts';
+import { runFirst } from '../support/labs/priority.ts';
+import { slowdown } from '../support/labs/slowdown.ts';
 import { type Messengers, startMessengers } from './messengers.ts';
 import { startScrapeRelay } from './scrape-relay.ts';
 

@@ -1,7 +1,7 @@
 import { cpSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { slowdown } from '../labs/slowdown.ts';
+import { slowdown } from '../support/labs/slowdown.ts';
 import { alertsFolder, listShipped, readShipped, secondsOf } from './shipped.ts';
 
 /** Replacements for addresses and secrets of the shipped files. */

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { describeLab, until } from '../labs/lab.ts';
-import { slowdown } from '../labs/slowdown.ts';
+import { describeLab, until } from '../support/labs/lab.ts';
+import { slowdown } from '../support/labs/slowdown.ts';
 import { type AlertingStack, startAlertingStack } from './alerting-stack.ts';
 
 /** Factor by which all intervals are shortened. */

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { networks } from '../../src/demo/rack.ts';
-import { until } from '../labs/lab.ts';
-import type { AlertLab } from '../labs/needs.ts';
-import { slowdown } from '../labs/slowdown.ts';
+import { until } from '../support/labs/lab.ts';
+import type { AlertLab } from '../support/labs/needs.ts';
+import { slowdown } from '../support/labs/slowdown.ts';
 import { type AlertingStack, startAlertingStack } from './alerting-stack.ts';
 import { PAGER_KEY } from './receivers.ts';
 import { readShipped } from './shipped.ts';

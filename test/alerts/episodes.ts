@@ -1,4 +1,4 @@
-import type { Prometheus } from '../labs/prometheus.ts';
+import type { Prometheus } from '../support/labs/prometheus.ts';
 
 /** An alert, and how many times it started to fire. */
 export interface Episode {

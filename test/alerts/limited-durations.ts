@@ -1,4 +1,4 @@
-import { slowdown } from '../labs/slowdown.ts';
+import { slowdown } from '../support/labs/slowdown.ts';
 import { secondsOf } from './shipped.ts';
 
 /** Maximum `for` and range in the copies of the rules, in seconds. */

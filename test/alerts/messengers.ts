@@ -1,12 +1,12 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePort } from '../free-port.ts';
-import { type Alertmanager, startAlertmanager } from '../labs/alertmanager.ts';
-import type { Inbox } from '../labs/inbox.ts';
-import { until } from '../labs/lab.ts';
-import type { AlertLab } from '../labs/needs.ts';
-import { type Prometheus, startPrometheus } from '../labs/prometheus.ts';
-import { slowdown } from '../labs/slowdown.ts';
+import { type Alertmanager, startAlertmanager } from '../support/labs/alertmanager.ts';
+import type { Inbox } from '../support/labs/inbox.ts';
+import { until } from '../support/labs/lab.ts';
+import type { AlertLab } from '../support/labs/needs.ts';
+import { type Prometheus, startPrometheus } from '../support/labs/prometheus.ts';
+import { slowdown } from '../support/labs/slowdown.ts';
 import { copyShipped, type Replacements } from './copies.ts';
 import { openReceivers } from './receivers.ts';
 

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { Mail, Page } from '../labs/inbox.ts';
-import { describeLab, until } from '../labs/lab.ts';
-import type { Page as RackPage } from '../labs/page.ts';
-import { rackConfig, startRack, stopRack } from '../labs/rack.ts';
-import { type Rackwatch, startRackwatch } from '../labs/rackwatch.ts';
+import type { Mail, Page } from '../support/labs/inbox.ts';
+import { describeLab, until } from '../support/labs/lab.ts';
+import type { Page as RackPage } from '../support/labs/page.ts';
+import { rackConfig, startRack, stopRack } from '../support/labs/rack.ts';
+import { type Rackwatch, startRackwatch } from '../support/labs/rackwatch.ts';
 import { type Messengers, startMessengers } from './messengers.ts';
 import { type Fault, firstFaults, MOVING_NETWORK, repairSupplies, secondFaults } from './real-faults.ts';
 import { PAGER_KEY } from './receivers.ts';

@@ -1,9 +1,9 @@
-import { repairSupply, setSensorBit, simConsole, supplies, supplyBits } from '../labs/bmc.ts';
-import { killDaemon, startDaemon } from '../labs/ceph.ts';
-import { vtysh } from '../labs/frr.ts';
-import { killServer, startCluster } from '../labs/lxd.ts';
-import { hypervisorPid, kill, nbctl, startHypervisors } from '../labs/ovn.ts';
-import { rackFrr } from '../labs/rack.ts';
+import { repairSupply, setSensorBit, simConsole, supplies, supplyBits } from '../support/labs/bmc.ts';
+import { killDaemon, startDaemon } from '../support/labs/ceph.ts';
+import { vtysh } from '../support/labs/frr.ts';
+import { killServer, startCluster } from '../support/labs/lxd.ts';
+import { hypervisorPid, kill, nbctl, startHypervisors } from '../support/labs/ovn.ts';
+import { rackFrr } from '../support/labs/rack.ts';
 
 /** A fault of a real daemon, and the expected notification. */
 export interface Fault {

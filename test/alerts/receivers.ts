@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createIdentity } from '../../src/demo/certificate.ts';
-import { type Inbox, openInbox } from '../labs/inbox.ts';
+import { type Inbox, openInbox } from '../support/labs/inbox.ts';
 import type { Replacements } from './copies.ts';
 
 /** Mail server, pager and dead man's switch, with the configuration that Alertmanager needs. */

@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { rackwatch } from '../cli/program.ts';
 import { freePort } from '../free-port.ts';
-import { type Alertmanager, startAlertmanager } from '../labs/alertmanager.ts';
-import { describeLab } from '../labs/lab.ts';
-import { alertLabs } from '../labs/needs.ts';
+import { type Alertmanager, startAlertmanager } from '../support/labs/alertmanager.ts';
+import { describeLab } from '../support/labs/lab.ts';
+import { alertLabs } from '../support/labs/needs.ts';
 import { copyShipped } from './copies.ts';
 import { openReceivers, type Receivers } from './receivers.ts';
 

@@ -14,7 +14,7 @@ import { buildServer } from '../../src/http/server.ts';
 import { insights } from '../../src/insights/index.ts';
 import { sources } from '../../src/sources/index.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
-import { slowdown } from '../labs/slowdown.ts';
+import { slowdown } from '../support/labs/slowdown.ts';
 import { startScrapeRelay } from './scrape-relay.ts';
 
 const isRead = gauge('frr_repeater_there', { help: 'Whether the collector of this lab was read.', labels: [] });

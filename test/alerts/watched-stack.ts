@@ -1,9 +1,9 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePort } from '../free-port.ts';
-import { startAlertmanager } from '../labs/alertmanager.ts';
-import { runFirst } from '../labs/priority.ts';
-import { type Prometheus, startPrometheus } from '../labs/prometheus.ts';
+import { startAlertmanager } from '../support/labs/alertmanager.ts';
+import { runFirst } from '../support/labs/priority.ts';
+import { type Prometheus, startPrometheus } from '../support/labs/prometheus.ts';
 import { copyShipped, differences, type Replacements } from './copies.ts';
 import { startHostExporter } from './host-exporter.ts';
 import { limitDurations } from './limited-durations.ts';

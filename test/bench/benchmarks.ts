@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { test } from 'vitest';
-import { run } from '../labs/lab.ts';
+import { run } from '../support/labs/lab.ts';
 
 const folder = fileURLToPath(new URL('.', import.meta.url));
 

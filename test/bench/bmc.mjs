@@ -67,7 +67,7 @@ function assertHealthy(app) {
 const mean = (values) => values.reduce((sum, value) => sum + value, 0) / values.length;
 
 const lab = (name, ...args) =>
-  execFileSync('bash', [fileURLToPath(new URL(`../labs/bmc/${name}`, import.meta.url)), ...args]);
+  execFileSync('bash', [fileURLToPath(new URL(`../support/labs/bmc/${name}`, import.meta.url)), ...args]);
 
 /** Compares rackwatch with Debian's prometheus-ipmi-exporter (FreeIPMI) on the same simulated BMC. */
 async function compareWithExporter(report) {

@@ -17,7 +17,7 @@ import { scaled } from './short.mjs';
  * and the packages of the lab.
  */
 
-const labs = join(import.meta.dirname, '../labs/ceph');
+const labs = join(import.meta.dirname, '../support/labs/ceph');
 const conf = join(process.env.TMPDIR ?? tmpdir(), 'rackwatch-lab/ceph/ceph.conf');
 const USER = 'client.rackwatch';
 const names = Object.keys(readCommands);

@@ -18,7 +18,7 @@ const labs = join(labRoot, 'frr');
 const newer = process.env.RACKWATCH_NEWER ?? join(labRoot, 'newer');
 const tree = process.env.TREE_FRR103 ?? join(newer, 'trees/frr103');
 const script = (name, ...args) =>
-  execFileSync('bash', [join(root, 'test/labs/frr', name), ...args], { stdio: 'ignore' });
+  execFileSync('bash', [join(root, 'test/support/labs/frr', name), ...args], { stdio: 'ignore' });
 
 export const needs = ['frr', 'frr103'];
 

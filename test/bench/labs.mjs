@@ -1,7 +1,7 @@
 import { tsImport } from 'tsx/esm/api';
 
 /** Loads a file of the labs. Only one file that imports Vitest can be loaded, and only once. */
-export const loadLab = (name) => tsImport(`../labs/${name}.ts`, import.meta.url);
+export const loadLab = (name) => tsImport(`../support/labs/${name}.ts`, import.meta.url);
 
 /** Set by the test that runs the benchmarks, which starts and stops the labs itself. */
 const areRunning = process.env.BENCH_LABS === 'running';

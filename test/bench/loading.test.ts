@@ -18,5 +18,5 @@ test('the labs that benchmarks load by name exist', () => {
     .flatMap((file) => [...readFileSync(folder + file, 'utf8').matchAll(/\bload(?:Lab)?\('([\w-]+)'\)/g)])
     .map(([, name]) => name);
   expect(names.length).toBeGreaterThan(5);
-  expect(names.filter((name) => !existsSync(`${folder}../labs/${name}.ts`))).toEqual([]);
+  expect(names.filter((name) => !existsSync(`${folder}../support/labs/${name}.ts`))).toEqual([]);
 });

@@ -90,7 +90,7 @@ async function stop(child) {
 function startAgent(home) {
   const data = join(home, 'data');
   mkdirSync(data);
-  const record = new URL('../labs/snmp/c3750x.ts', import.meta.url).href;
+  const record = new URL('../support/labs/snmp/c3750x.ts', import.meta.url).href;
   const code = `import('${record}').then(({ recordC3750x }) => process.stdout.write(recordC3750x()))`;
   writeFileSync(join(data, 'single.snmprec'), execFileSync(process.execPath, ['--import', 'tsx', '-e', code]));
   const args = [`--data-dir=${data}`, `--cache-dir=${join(home, 'cache')}`];

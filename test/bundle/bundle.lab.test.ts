@@ -4,8 +4,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { type Copies, copyShipped } from '../alerts/copies.ts';
 import { type LabelSet, readShipped } from '../alerts/shipped.ts';
-import { describeLab, until } from '../labs/lab.ts';
-import { slowdown } from '../labs/slowdown.ts';
+import { describeLab, until } from '../support/labs/lab.ts';
+import { slowdown } from '../support/labs/slowdown.ts';
 import { canRun, compose, type Host, startHost } from './containers.ts';
 
 const alerts = fileURLToPath(new URL('../../alerts', import.meta.url));

@@ -2,10 +2,10 @@ import { chownSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync }
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { run, until } from '../labs/lab.ts';
-import { newestPrograms } from '../labs/needs.ts';
-import { runFirst } from '../labs/priority.ts';
-import { type Running, start } from '../labs/process.ts';
+import { run, until } from '../support/labs/lab.ts';
+import { newestPrograms } from '../support/labs/needs.ts';
+import { runFirst } from '../support/labs/priority.ts';
+import { type Running, start } from '../support/labs/process.ts';
 
 /** A service as printed by `docker-compose config`, with resolved anchors, variables and paths. */
 export interface ComposedService {
@@ -23,7 +23,7 @@ export interface ComposedService {
 }
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-const labFile = (name: string): string => fileURLToPath(new URL(`../labs/bundle/${name}`, import.meta.url));
+const labFile = (name: string): string => fileURLToPath(new URL(`../support/labs/bundle/${name}`, import.meta.url));
 
 /** Validates and resolves a profile with Docker Compose. */
 export async function compose(profile: string, env: Readonly<Record<string, string>> = {}) {

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { oneSource } from '../cli/program.ts';
-import { describeLab, run, script, until } from '../labs/lab.ts';
-import { newerFolder } from '../labs/needs.ts';
+import { describeLab, run, script, until } from '../support/labs/lab.ts';
+import { newerFolder } from '../support/labs/needs.ts';
 import { copyWithSecrets, secretPaths } from '../packaging/checkout.ts';
 
 const cleanEnvironment = ['env', '-i', 'PATH=/usr/sbin:/usr/bin', 'DEBIAN_FRONTEND=noninteractive'];

@@ -11,10 +11,10 @@ import {
   startCeph,
   startDaemon,
   stopCeph,
-} from '../labs/ceph.ts';
-import { describeLab } from '../labs/lab.ts';
-import { type Rackwatch, startRackwatch } from '../labs/rackwatch.ts';
-import { slowdown } from '../labs/slowdown.ts';
+} from '../support/labs/ceph.ts';
+import { describeLab } from '../support/labs/lab.ts';
+import { type Rackwatch, startRackwatch } from '../support/labs/rackwatch.ts';
+import { slowdown } from '../support/labs/slowdown.ts';
 
 /** The lab's OSDs and monitors by host. */
 const hosts = {

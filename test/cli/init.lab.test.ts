@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { lxdAccess, query, startFrrLxd, stopFrrLxd } from '../labs/frr-lxd.ts';
-import { describeLab } from '../labs/lab.ts';
+import { lxdAccess, query, startFrrLxd, stopFrrLxd } from '../support/labs/frr-lxd.ts';
+import { describeLab } from '../support/labs/lab.ts';
 import { temporaryFile } from '../temporary.ts';
 import { rackwatch } from './program.ts';
 

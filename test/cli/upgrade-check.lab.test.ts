@@ -6,9 +6,9 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { alertsFolder } from '../alerts/shipped.ts';
 import { freePort } from '../free-port.ts';
-import { describeLab, until } from '../labs/lab.ts';
-import { alertLabs, programOf } from '../labs/needs.ts';
-import { type Running, start } from '../labs/process.ts';
+import { describeLab, until } from '../support/labs/lab.ts';
+import { alertLabs, programOf } from '../support/labs/needs.ts';
+import { type Running, start } from '../support/labs/process.ts';
 import { temporaryFile } from '../temporary.ts';
 import { rackwatch } from './program.ts';
 

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { freePort } from '../free-port.ts';
-import { type DemoPrometheus, startDemoPrometheus } from '../labs/demo-prometheus.ts';
-import { describeLab, until } from '../labs/lab.ts';
+import { type DemoPrometheus, startDemoPrometheus } from '../support/labs/demo-prometheus.ts';
+import { describeLab, until } from '../support/labs/lab.ts';
 import { type BuiltDashboard, type BuiltPanel, built, contentPanels, type Target } from './built.ts';
 import { type Choice, faultsOf, labelFaultsOf, Reader } from './live.ts';
 import { differences, queryValues, startVictoriaMetrics } from './victoria-metrics.ts';

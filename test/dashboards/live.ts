@@ -1,4 +1,4 @@
-import type { DemoPrometheus } from '../labs/demo-prometheus.ts';
+import type { DemoPrometheus } from '../support/labs/demo-prometheus.ts';
 import {
   type BuiltDashboard,
   type BuiltPanel,

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { alerts } from '../alerts/shipped.ts';
-import { until } from '../labs/lab.ts';
-import { start } from '../labs/process.ts';
+import { until } from '../support/labs/lab.ts';
+import { start } from '../support/labs/process.ts';
 
 /** A running VictoriaMetrics at this address. */
 export async function startVictoriaMetrics(url: string): Promise<{ stop(): Promise<void> }> {

@@ -6,7 +6,7 @@ import { type DemoRack, startDemoRack } from '../../src/demo/index.ts';
 import { findScenario } from '../../src/demo/scenarios/index.ts';
 import { sources } from '../../src/sources/index.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
-import { Page } from '../labs/page.ts';
+import { Page } from '../support/labs/page.ts';
 
 let rack: DemoRack;
 let app: App;

@@ -9,7 +9,7 @@ import { insights } from '../../src/insights/index.ts';
 import { sources } from '../../src/sources/index.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
 import { eventually } from '../eventually.ts';
-import { Page } from '../labs/page.ts';
+import { Page } from '../support/labs/page.ts';
 
 let rack: DemoRack;
 let app: App;

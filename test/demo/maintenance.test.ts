@@ -12,7 +12,7 @@ import { maxAge } from '../../src/protocols/lxd/ages.ts';
 import { sources } from '../../src/sources/index.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
 import { eventually } from '../eventually.ts';
-import { Page } from '../labs/page.ts';
+import { Page } from '../support/labs/page.ts';
 import { createClock } from './manual-clock.ts';
 
 const clock = createClock();

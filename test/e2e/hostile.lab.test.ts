@@ -1,10 +1,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type DemoRack, startDemoRack } from '../../src/demo/index.ts';
-import { describeLab, until } from '../labs/lab.ts';
-import type { Page } from '../labs/page.ts';
-import { type Prometheus, startPrometheus } from '../labs/prometheus.ts';
-import { type Rackwatch, startRackwatch } from '../labs/rackwatch.ts';
+import { describeLab, until } from '../support/labs/lab.ts';
+import type { Page } from '../support/labs/page.ts';
+import { type Prometheus, startPrometheus } from '../support/labs/prometheus.ts';
+import { type Rackwatch, startRackwatch } from '../support/labs/rackwatch.ts';
 import { temporaryFile } from '../temporary.ts';
 import { allBehaviours, type Hostile, startHostile } from './hostile.ts';
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { until } from '../labs/lab.ts';
-import { ask, lxc } from '../labs/lxd.ts';
-import { type Host, nbctl, sbctl, vsctl } from '../labs/ovn.ts';
-import type { Page } from '../labs/page.ts';
-import { rackRouters, untilAnnounced, uplinkAddresses } from '../labs/rack.ts';
-import type { Rackwatch } from '../labs/rackwatch.ts';
+import { until } from '../support/labs/lab.ts';
+import { ask, lxc } from '../support/labs/lxd.ts';
+import { type Host, nbctl, sbctl, vsctl } from '../support/labs/ovn.ts';
+import type { Page } from '../support/labs/page.ts';
+import { rackRouters, untilAnnounced, uplinkAddresses } from '../support/labs/rack.ts';
+import type { Rackwatch } from '../support/labs/rackwatch.ts';
 
 const route = '10.20.9.53/32';
 const instance = { project: 'default', name: 'a1' };

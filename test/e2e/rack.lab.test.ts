@@ -1,14 +1,14 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { measuring, testBenchmarks } from '../bench/benchmarks.ts';
-import { repairSupply, setSensorBit, simConsole, supplies, supplyBits } from '../labs/bmc.ts';
-import { killDaemon, startDaemon } from '../labs/ceph.ts';
-import { ask, setLink, vtysh } from '../labs/frr.ts';
-import { describeLab, until } from '../labs/lab.ts';
-import { clusterMembers, killServer, ask as lxd, moveInstances, restoreMember, startCluster } from '../labs/lxd.ts';
-import { kill, serverPid, startOne } from '../labs/ovn.ts';
-import type { Page } from '../labs/page.ts';
-import { rackConfig, rackFrr, startRack, stopRack } from '../labs/rack.ts';
-import { type Rackwatch, startRackwatch } from '../labs/rackwatch.ts';
+import { repairSupply, setSensorBit, simConsole, supplies, supplyBits } from '../support/labs/bmc.ts';
+import { killDaemon, startDaemon } from '../support/labs/ceph.ts';
+import { ask, setLink, vtysh } from '../support/labs/frr.ts';
+import { describeLab, until } from '../support/labs/lab.ts';
+import { clusterMembers, killServer, ask as lxd, moveInstances, restoreMember, startCluster } from '../support/labs/lxd.ts';
+import { kill, serverPid, startOne } from '../support/labs/ovn.ts';
+import type { Page } from '../support/labs/page.ts';
+import { rackConfig, rackFrr, startRack, stopRack } from '../support/labs/rack.ts';
+import { type Rackwatch, startRackwatch } from '../support/labs/rackwatch.ts';
 import { testMovedInstance } from './moved-instance.ts';
 
 // The test waits several times, and each wait can take long on a busy machine.

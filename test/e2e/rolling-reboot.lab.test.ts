@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { killDaemon } from '../labs/ceph.ts';
-import { describeLab, until } from '../labs/lab.ts';
-import { type Rackwatch, startRackwatch } from '../labs/rackwatch.ts';
+import { killDaemon } from '../support/labs/ceph.ts';
+import { describeLab, until } from '../support/labs/lab.ts';
+import { type Rackwatch, startRackwatch } from '../support/labs/rackwatch.ts';
 import {
   bootIdOf,
   rackwatchConfig,
@@ -11,8 +11,8 @@ import {
   startClients,
   startServers,
   stopServers,
-} from '../labs/reboot.ts';
-import { slowdown } from '../labs/slowdown.ts';
+} from '../support/labs/reboot.ts';
+import { slowdown } from '../support/labs/slowdown.ts';
 
 vi.setConfig({ testTimeout: 600_000 * slowdown });
 

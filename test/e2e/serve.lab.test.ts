@@ -1,10 +1,10 @@
 import { dirname } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { describeLab, until } from '../labs/lab.ts';
-import { freezeServer, lxdSource, socket, startSingle, stopSingle, thawServer } from '../labs/lxd.ts';
-import type { Page } from '../labs/page.ts';
-import { type Running, start } from '../labs/process.ts';
-import { type Rackwatch, startRackwatch } from '../labs/rackwatch.ts';
+import { describeLab, until } from '../support/labs/lab.ts';
+import { freezeServer, lxdSource, socket, startSingle, stopSingle, thawServer } from '../support/labs/lxd.ts';
+import type { Page } from '../support/labs/page.ts';
+import { type Running, start } from '../support/labs/process.ts';
+import { type Rackwatch, startRackwatch } from '../support/labs/rackwatch.ts';
 
 const config = (settings: object = {}) => ({ sources: { lxd: { ...lxdSource(['s1']), ...settings } } });
 

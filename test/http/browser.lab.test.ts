@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { scenarios } from '../../src/demo/scenarios/index.ts';
 import { sources } from '../../src/sources/index.ts';
 import { startRackwatch } from '../cli/program.ts';
-import { describeLab, until } from '../labs/lab.ts';
+import { describeLab, until } from '../support/labs/lab.ts';
 import { contrast, describeFocus, overflows, readRows } from './in-page.ts';
 
 /** Disables the sandbox, which does not work as root, and functions that the test does not need. */

@@ -5,8 +5,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { createIdentity } from '../../src/demo/certificate.ts';
 import { loadWebConfig } from '../../src/http/web-config.ts';
-import { describeLab, run } from '../labs/lab.ts';
-import { alertLabs, programOf } from '../labs/needs.ts';
+import { describeLab, run } from '../support/labs/lab.ts';
+import { alertLabs, programOf } from '../support/labs/needs.ts';
 
 const pair = { cert_file: 'web.crt', key_file: 'web.key' };
 const hash = '$2a$10$N9qo8uLOickgx2ZMRZoMyeIjZAgcfl7p92ldGxad68LJZdL17lhWy';

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { killDaemon, managerUrls, monitors, startCeph, startDaemon, stopCeph } from '../labs/ceph.ts';
-import { describeLab } from '../labs/lab.ts';
+import { killDaemon, managerUrls, monitors, startCeph, startDaemon, stopCeph } from '../support/labs/ceph.ts';
+import { describeLab } from '../support/labs/lab.ts';
 import {
   type Host,
   hosts,
@@ -12,9 +12,9 @@ import {
   socketPath,
   startDatabases,
   stopOvn,
-} from '../labs/ovn.ts';
-import type { Page } from '../labs/page.ts';
-import { type Rackwatch, startRackwatch } from '../labs/rackwatch.ts';
+} from '../support/labs/ovn.ts';
+import type { Page } from '../support/labs/page.ts';
+import { type Rackwatch, startRackwatch } from '../support/labs/rackwatch.ts';
 
 const kinds = ['current', 'expected', 'minimum', 'faults_tolerated'];
 

@@ -7,8 +7,8 @@ import { routes } from '../../src/insights/routes.ts';
 import { frr } from '../../src/sources/frr/index.ts';
 import { lxd } from '../../src/sources/lxd/index.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
-import { describeLab, until } from '../labs/lab.ts';
-import { lxc, lxdSource, startRouter, startSingle, stopSingle, vtysh } from '../labs/lxd.ts';
+import { describeLab, until } from '../support/labs/lab.ts';
+import { lxc, lxdSource, startRouter, startSingle, stopSingle, vtysh } from '../support/labs/lxd.ts';
 
 const forward = '203.0.113.66/32';
 const external = '203.0.113.53/32';

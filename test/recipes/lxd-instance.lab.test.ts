@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { describeLab, run, until } from '../labs/lab.ts';
+import { describeLab, run, until } from '../support/labs/lab.ts';
 import {
   askFrom,
   clusterMembers,
@@ -14,8 +14,8 @@ import {
   startCluster,
   startManagement,
   stopCluster,
-} from '../labs/lxd.ts';
-import { Page } from '../labs/page.ts';
+} from '../support/labs/lxd.ts';
+import { Page } from '../support/labs/page.ts';
 import { adapt, block, fromDocs, unit } from './readme.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { readShipped } from '../alerts/shipped.ts';
-import { describeLab, run, until } from '../labs/lab.ts';
-import { alertLabs, programOf } from '../labs/needs.ts';
-import { type Rackwatch, startRackwatch } from '../labs/rackwatch.ts';
+import { describeLab, run, until } from '../support/labs/lab.ts';
+import { alertLabs, programOf } from '../support/labs/needs.ts';
+import { type Rackwatch, startRackwatch } from '../support/labs/rackwatch.ts';
 import { adapt, block } from './readme.ts';
 
 const SHARDS = ['0', '1', '2'];

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { rackwatch } from '../cli/program.ts';
-import { describeLab, run } from '../labs/lab.ts';
+import { describeLab, run } from '../support/labs/lab.ts';
 import { adapt, fromDocs, unit } from './readme.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));

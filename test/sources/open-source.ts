@@ -7,7 +7,7 @@ import type { AnySource, SourceSettings } from '../../src/engine/source.ts';
 import type { TargetView } from '../../src/engine/target.ts';
 import { TargetPool } from '../../src/engine/target-pool.ts';
 import { expose } from '../../src/engine/text/exposition.ts';
-import { Page } from '../labs/page.ts';
+import { Page } from '../support/labs/page.ts';
 
 export interface Scrape {
   readonly page: Page;

@@ -17,10 +17,10 @@ import { nsd } from '../../src/sources/nsd/index.ts';
 import { unbound } from '../../src/sources/unbound/index.ts';
 import { measuring, testBenchmarks } from '../bench/benchmarks.ts';
 import { linesOf } from '../insights/targets.ts';
-import { underLoad } from '../labs/dns-load.ts';
-import { describeLab, run, until } from '../labs/lab.ts';
-import { Page } from '../labs/page.ts';
-import { pollByProgram, pollDirectly } from '../labs/polls.ts';
+import { underLoad } from '../support/labs/dns-load.ts';
+import { describeLab, run, until } from '../support/labs/lab.ts';
+import { Page } from '../support/labs/page.ts';
+import { pollByProgram, pollDirectly } from '../support/labs/polls.ts';
 import {
   addressOf,
   controlOf,
@@ -30,7 +30,7 @@ import {
   publish,
   startServices,
   stopServices,
-} from '../labs/services.ts';
+} from '../support/labs/services.ts';
 import { type OpenedSource, openSource } from './open-source.ts';
 
 const serversOf = (program: 'nsd' | 'unbound') =>

@@ -13,7 +13,7 @@ import {
   southboundTables,
 } from '../../../src/sources/ovn/southbound.ts';
 import { freePort } from '../../free-port.ts';
-import { describeLab, run, until } from '../../labs/lab.ts';
+import { describeLab, run, until } from '../../support/labs/lab.ts';
 import {
   appctl,
   type Db,
@@ -31,8 +31,8 @@ import {
   tlsFile,
   tlsKeys,
   tlsRemote,
-} from '../../labs/ovn.ts';
-import { type Running, start } from '../../labs/process.ts';
+} from '../../support/labs/ovn.ts';
+import { type Running, start } from '../../support/labs/process.ts';
 import { createChanges } from './random-changes.ts';
 
 const clients: OvnClient[] = [];

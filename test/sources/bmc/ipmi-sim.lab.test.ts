@@ -23,8 +23,8 @@ import {
   startSims,
   stopSims,
   supplies,
-} from '../../labs/bmc.ts';
-import { describeLab } from '../../labs/lab.ts';
+} from '../../support/labs/bmc.ts';
+import { describeLab } from '../../support/labs/lab.ts';
 
 const deadline = () => AbortSignal.timeout(60_000);
 const failure = async (work: Promise<unknown>) =>

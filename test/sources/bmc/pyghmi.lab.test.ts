@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { codeOf } from '../../../src/engine/errors.ts';
 import { IpmiClient } from '../../../src/protocols/ipmi/index.ts';
 import { udpTransport } from '../../../src/protocols/ipmi/transport.ts';
-import { describeLab, run, until } from '../../labs/lab.ts';
+import { describeLab, run, until } from '../../support/labs/lab.ts';
 
 /** Port of fakebmc, an independent BMC in Python that supports SHA-1 and few commands. */
 const PORT = 26_623;

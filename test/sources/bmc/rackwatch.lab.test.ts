@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { simAddress, simPort, startSims, stopSims } from '../../labs/bmc.ts';
-import { describeLab, run } from '../../labs/lab.ts';
-import { type Rackwatch, startRackwatch } from '../../labs/rackwatch.ts';
+import { simAddress, simPort, startSims, stopSims } from '../../support/labs/bmc.ts';
+import { describeLab, run } from '../../support/labs/lab.ts';
+import { type Rackwatch, startRackwatch } from '../../support/labs/rackwatch.ts';
 
 const golden = fileURLToPath(new URL('golden/demo.prom', import.meta.url));
 

@@ -15,9 +15,9 @@ import {
   startCeph,
   startDaemon,
   stopCeph,
-} from '../../labs/ceph.ts';
-import { describeLab, run, until } from '../../labs/lab.ts';
-import { start } from '../../labs/process.ts';
+} from '../../support/labs/ceph.ts';
+import { describeLab, run, until } from '../../support/labs/lab.ts';
+import { start } from '../../support/labs/process.ts';
 import { openClient } from './monitor-client.ts';
 import { testMonitorKey } from './monitor-key.ts';
 import type { Page, WatchedCeph } from './page.ts';

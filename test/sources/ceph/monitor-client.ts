@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { MonitorClient } from '../../../src/protocols/ceph-monitor/client.ts';
 import type { Mode } from '../../../src/protocols/ceph-monitor/handshake.ts';
 import { readKeyring } from '../../../src/protocols/ceph-monitor/key.ts';
-import type { CephLab } from '../../labs/ceph.ts';
+import type { CephLab } from '../../support/labs/ceph.ts';
 
 /** Opens a client for the monitors of a real cluster, without the source. */
 export function openClient({ monitors }: CephLab, keyring: string, modes: readonly Mode[] = ['secure']): MonitorClient {

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { requiredCapabilities } from '../../../src/protocols/ceph-monitor/commands.ts';
 import type { Mode } from '../../../src/protocols/ceph-monitor/handshake.ts';
-import type { CephLab } from '../../labs/ceph.ts';
-import { until } from '../../labs/lab.ts';
+import type { CephLab } from '../../support/labs/ceph.ts';
+import { until } from '../../support/labs/lab.ts';
 import { openClient } from './monitor-client.ts';
 import { type Page, type WatchedCeph, watchCeph } from './page.ts';
 

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { cephLab, type NewerCeph } from '../../labs/ceph.ts';
-import { describeLab, until } from '../../labs/lab.ts';
+import { cephLab, type NewerCeph } from '../../support/labs/ceph.ts';
+import { describeLab, until } from '../../support/labs/lab.ts';
 import { testMonitorKey } from './monitor-key.ts';
 import { type Page, type WatchedCeph, watchCeph } from './page.ts';
 

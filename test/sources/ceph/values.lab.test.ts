@@ -11,9 +11,9 @@ import {
   monitors,
   startCeph,
   stopCeph,
-} from '../../labs/ceph.ts';
-import { describeLab, run, until } from '../../labs/lab.ts';
-import { startRackwatch } from '../../labs/rackwatch.ts';
+} from '../../support/labs/ceph.ts';
+import { describeLab, run, until } from '../../support/labs/lab.ts';
+import { startRackwatch } from '../../support/labs/rackwatch.ts';
 import { Page, type WatchedCeph, watchCeph } from './page.ts';
 import { stockFamilies } from './stock-families.ts';
 

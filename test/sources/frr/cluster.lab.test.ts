@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { addClusterRouter } from '../../labs/frr-lxd.ts';
-import { describeLab, until } from '../../labs/lab.ts';
+import { addClusterRouter } from '../../support/labs/frr-lxd.ts';
+import { describeLab, until } from '../../support/labs/lab.ts';
 import {
   ask,
   cutNetwork,
@@ -12,8 +12,8 @@ import {
   startCluster,
   stopCluster,
   thawServer,
-} from '../../labs/lxd.ts';
-import { Page } from '../../labs/page.ts';
+} from '../../support/labs/lxd.ts';
+import { Page } from '../../support/labs/page.ts';
 import { type OpenFrr, openFrr } from './open-frr.ts';
 
 const TEST_MS = 200_000;

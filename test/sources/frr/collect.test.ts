@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { frr as source } from '../../../src/sources/frr/index.ts';
 import { clockOf } from '../../clock.ts';
 import { type FakeVty, startFakeVty, type VtyAnswer } from '../../fakes/vty-server.ts';
-import { Page } from '../../labs/page.ts';
+import { Page } from '../../support/labs/page.ts';
 import { temporaryFile } from '../../temporary.ts';
 import { openSource } from '../open-source.ts';
 import { type OpenFrr, openFrr } from './open-frr.ts';

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { ask, frrVersions, livePids, socketsOf, startFrr, startLargeFrr, stopFrr } from '../../labs/frr.ts';
-import { describeLab, until } from '../../labs/lab.ts';
-import { Page } from '../../labs/page.ts';
-import { startVtyRelay, type VtyPace, type VtyRelay } from '../../labs/vty-relay.ts';
+import { ask, frrVersions, livePids, socketsOf, startFrr, startLargeFrr, stopFrr } from '../../support/labs/frr.ts';
+import { describeLab, until } from '../../support/labs/lab.ts';
+import { Page } from '../../support/labs/page.ts';
+import { startVtyRelay, type VtyPace, type VtyRelay } from '../../support/labs/vty-relay.ts';
 import { testMissing } from './on-routers/missing.ts';
 import { type OpenFrr, openFrr } from './open-frr.ts';
 

@@ -11,9 +11,9 @@ import {
   query,
   startFrrLxd,
   stopFrrLxd,
-} from '../../labs/frr-lxd.ts';
-import { describeLab, until } from '../../labs/lab.ts';
-import { Page } from '../../labs/page.ts';
+} from '../../support/labs/frr-lxd.ts';
+import { describeLab, until } from '../../support/labs/lab.ts';
+import { Page } from '../../support/labs/page.ts';
 import { temporaryFile } from '../../temporary.ts';
 import { openSource } from '../open-source.ts';
 import { type OpenFrr, openFrr } from './open-frr.ts';

@@ -1,7 +1,7 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect } from 'vitest';
-import { allPids, frrVersions, startFrr, stopFrr } from '../../labs/frr.ts';
-import { describeLab, until } from '../../labs/lab.ts';
-import { Page } from '../../labs/page.ts';
+import { allPids, frrVersions, startFrr, stopFrr } from '../../support/labs/frr.ts';
+import { describeLab, until } from '../../support/labs/lab.ts';
+import { Page } from '../../support/labs/page.ts';
 import { testComparison } from './on-routers/comparison.ts';
 import { testEvents } from './on-routers/events.ts';
 import { testMissing } from './on-routers/missing.ts';

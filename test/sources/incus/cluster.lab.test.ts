@@ -3,10 +3,10 @@ import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { codeOf } from '../../../src/engine/errors.ts';
 import { LxdCluster } from '../../../src/protocols/lxd/cluster.ts';
 import { LxdExec } from '../../../src/protocols/lxd/exec.ts';
-import { type IncusLab, incusLab, type Release } from '../../labs/incus.ts';
-import { describeLab, until } from '../../labs/lab.ts';
-import type { Page } from '../../labs/page.ts';
-import { type Dump, dump, type Rackwatch, startRackwatch } from '../../labs/rackwatch.ts';
+import { type IncusLab, incusLab, type Release } from '../../support/labs/incus.ts';
+import { describeLab, until } from '../../support/labs/lab.ts';
+import type { Page } from '../../support/labs/page.ts';
+import { type Dump, dump, type Rackwatch, startRackwatch } from '../../support/labs/rackwatch.ts';
 import { watch } from '../lxd/drill.ts';
 
 const DRILL_MS = 300_000;

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { incus } from '../../../src/sources/lxd/index.ts';
-import { type CertificateKind, incusLab } from '../../labs/incus.ts';
-import { describeLab, until } from '../../labs/lab.ts';
-import { type Dump, doctor, dump, startRackwatch } from '../../labs/rackwatch.ts';
+import { type CertificateKind, incusLab } from '../../support/labs/incus.ts';
+import { describeLab, until } from '../../support/labs/lab.ts';
+import { type Dump, doctor, dump, startRackwatch } from '../../support/labs/rackwatch.ts';
 import { watch } from '../lxd/drill.ts';
 
 const DRILL_MS = 300_000;

@@ -4,7 +4,7 @@ import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { lxd } from '../../../src/sources/lxd/index.ts';
-import { describeLab, until } from '../../labs/lab.ts';
+import { describeLab, until } from '../../support/labs/lab.ts';
 import {
   ask,
   type CertificateKind,
@@ -14,8 +14,8 @@ import {
   socket,
   startSingle,
   stopSingle,
-} from '../../labs/lxd.ts';
-import { type Dump, doctor, dump } from '../../labs/rackwatch.ts';
+} from '../../support/labs/lxd.ts';
+import { type Dump, doctor, dump } from '../../support/labs/rackwatch.ts';
 
 const links = [{ device: 'eth0', role: 'uplink' }];
 

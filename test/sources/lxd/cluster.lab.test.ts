@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { describeLab, until } from '../../labs/lab.ts';
+import { describeLab, until } from '../../support/labs/lab.ts';
 import {
   ask,
   clusterMembers,
@@ -14,9 +14,9 @@ import {
   startCluster,
   stopCluster,
   thawServer,
-} from '../../labs/lxd.ts';
-import type { Page } from '../../labs/page.ts';
-import { type Rackwatch, startRackwatch } from '../../labs/rackwatch.ts';
+} from '../../support/labs/lxd.ts';
+import type { Page } from '../../support/labs/page.ts';
+import { type Rackwatch, startRackwatch } from '../../support/labs/rackwatch.ts';
 import {
   expectComplete,
   exposedSeries,

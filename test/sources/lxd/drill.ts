@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { lxd } from '../../../src/sources/lxd/index.ts';
-import { type Page, type Sample, seriesOf } from '../../labs/page.ts';
-import { type Rackwatch, summarizePage } from '../../labs/rackwatch.ts';
+import { type Page, type Sample, seriesOf } from '../../support/labs/page.ts';
+import { type Rackwatch, summarizePage } from '../../support/labs/rackwatch.ts';
 
 /** Families that also change in a healthy cluster, such as roles, operations and warnings. */
 const changingFamilies = new Set([

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { describeLab, until } from '../../labs/lab.ts';
+import { describeLab, until } from '../../support/labs/lab.ts';
 import {
   ask,
   type CertificateKind,
@@ -10,9 +10,9 @@ import {
   type Server,
   startCluster,
   stopCluster,
-} from '../../labs/lxd.ts';
-import type { Page } from '../../labs/page.ts';
-import { dump, type Rackwatch, startRackwatch } from '../../labs/rackwatch.ts';
+} from '../../support/labs/lxd.ts';
+import type { Page } from '../../support/labs/page.ts';
+import { dump, type Rackwatch, startRackwatch } from '../../support/labs/rackwatch.ts';
 import { watch } from './drill.ts';
 
 const config = (kind: CertificateKind = 'client') => ({

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { lxd } from '../../../src/sources/lxd/index.ts';
-import { describeLab } from '../../labs/lab.ts';
-import type { CertificateKind } from '../../labs/lxd.ts';
-import { killNewer, newerLxc, newerMetrics, newerSource, startNewer, stopNewer } from '../../labs/lxd13.ts';
-import type { Page } from '../../labs/page.ts';
-import { type Dump, dump, type Rackwatch, startRackwatch } from '../../labs/rackwatch.ts';
+import { describeLab } from '../../support/labs/lab.ts';
+import type { CertificateKind } from '../../support/labs/lxd.ts';
+import { killNewer, newerLxc, newerMetrics, newerSource, startNewer, stopNewer } from '../../support/labs/lxd13.ts';
+import type { Page } from '../../support/labs/page.ts';
+import { type Dump, dump, type Rackwatch, startRackwatch } from '../../support/labs/rackwatch.ts';
 import { exposedSeries, nativeSeries } from './drill.ts';
 
 const members = ['m1', 'm2'] as const;

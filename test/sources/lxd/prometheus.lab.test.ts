@@ -2,10 +2,10 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { describeLab, until } from '../../labs/lab.ts';
-import { lxdSource, ownMetrics, startSingle, stopSingle } from '../../labs/lxd.ts';
-import { type Prometheus, startPrometheus } from '../../labs/prometheus.ts';
-import { type Rackwatch, startRackwatch } from '../../labs/rackwatch.ts';
+import { describeLab, until } from '../../support/labs/lab.ts';
+import { lxdSource, ownMetrics, startSingle, stopSingle } from '../../support/labs/lxd.ts';
+import { type Prometheus, startPrometheus } from '../../support/labs/prometheus.ts';
+import { type Rackwatch, startRackwatch } from '../../support/labs/rackwatch.ts';
 
 const SCRAPES = 15;
 

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { describeLab } from '../../labs/lab.ts';
-import { ask, lxc, lxdSource, startSingle, stopSingle } from '../../labs/lxd.ts';
-import type { Page } from '../../labs/page.ts';
-import { dump, type Rackwatch, startRackwatch } from '../../labs/rackwatch.ts';
+import { describeLab } from '../../support/labs/lab.ts';
+import { ask, lxc, lxdSource, startSingle, stopSingle } from '../../support/labs/lxd.ts';
+import type { Page } from '../../support/labs/page.ts';
+import { dump, type Rackwatch, startRackwatch } from '../../support/labs/rackwatch.ts';
 
 const links = [
   { device: 'eth0', role: 'uplink' },

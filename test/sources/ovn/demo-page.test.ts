@@ -13,7 +13,7 @@ import { type OvnFacts, ovnFacts } from '../../../src/sources/ovn/facts.ts';
 import { ovn } from '../../../src/sources/ovn/index.ts';
 import { createClock, type ManualClock } from '../../demo/manual-clock.ts';
 import { eventually } from '../../eventually.ts';
-import { Page } from '../../labs/page.ts';
+import { Page } from '../../support/labs/page.ts';
 
 const log = pino({ enabled: false });
 const settings = {

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
-import { describeLab, labRoot, run, until } from '../../labs/lab.ts';
+import { describeLab, labRoot, run, until } from '../../support/labs/lab.ts';
 import {
   appctl,
   type Db,
@@ -23,9 +23,9 @@ import {
   stopOvn,
   thaw,
   waitConnected,
-} from '../../labs/ovn.ts';
-import { type Page, seriesOf } from '../../labs/page.ts';
-import { type Rackwatch, startRackwatch } from '../../labs/rackwatch.ts';
+} from '../../support/labs/ovn.ts';
+import { type Page, seriesOf } from '../../support/labs/page.ts';
+import { type Rackwatch, startRackwatch } from '../../support/labs/rackwatch.ts';
 
 const names = { nb: 'northbound', sb: 'southbound' } as const;
 const dbs: readonly Db[] = ['nb', 'sb'];

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { describeLab, run, until } from '../../labs/lab.ts';
+import { describeLab, run, until } from '../../support/labs/lab.ts';
 import {
   appctl,
   type Host,
@@ -13,10 +13,10 @@ import {
   stopOvn,
   useOvn,
   vsctl,
-} from '../../labs/ovn.ts';
-import type { Page } from '../../labs/page.ts';
-import { start } from '../../labs/process.ts';
-import type { Rackwatch } from '../../labs/rackwatch.ts';
+} from '../../support/labs/ovn.ts';
+import type { Page } from '../../support/labs/page.ts';
+import { start } from '../../support/labs/process.ts';
+import type { Rackwatch } from '../../support/labs/rackwatch.ts';
 import { activeMember, startWatchedOvn, testFaults } from './on-releases/faults.ts';
 
 const hostOf = (member: string): Host => Number(member.slice(-1)) as Host;

@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { freePort } from '../../free-port.ts';
-import { describeLab, run, until } from '../../labs/lab.ts';
-import { newestSchemas } from '../../labs/needs.ts';
-import { type Db, schemas } from '../../labs/ovn.ts';
-import type { Page } from '../../labs/page.ts';
-import { type Running, start } from '../../labs/process.ts';
-import { startRackwatch } from '../../labs/rackwatch.ts';
+import { describeLab, run, until } from '../../support/labs/lab.ts';
+import { newestSchemas } from '../../support/labs/needs.ts';
+import { type Db, schemas } from '../../support/labs/ovn.ts';
+import type { Page } from '../../support/labs/page.ts';
+import { type Running, start } from '../../support/labs/process.ts';
+import { startRackwatch } from '../../support/labs/rackwatch.ts';
 
 interface Schema {
   readonly name: string;

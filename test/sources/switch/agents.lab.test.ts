@@ -6,10 +6,10 @@ import { SnmpClient, type SnmpOptions, type SnmpUser } from '../../../src/protoc
 import { toText } from '../../../src/protocols/snmp/value.ts';
 import { networkSwitch } from '../../../src/sources/switch/index.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
-import { describeLab, until } from '../../labs/lab.ts';
-import { Page } from '../../labs/page.ts';
-import type { Running } from '../../labs/process.ts';
-import { OCTETS } from '../../labs/snmp/c3750x.ts';
+import { describeLab, until } from '../../support/labs/lab.ts';
+import { Page } from '../../support/labs/page.ts';
+import type { Running } from '../../support/labs/process.ts';
+import { OCTETS } from '../../support/labs/snmp/c3750x.ts';
 import {
   type Recorded,
   realAgent,
@@ -19,7 +19,7 @@ import {
   snmpwalk,
   startRealAgent,
   startSimulator,
-} from '../../labs/snmp.ts';
+} from '../../support/labs/snmp.ts';
 
 const deadline = () => AbortSignal.timeout(60_000);
 const NAME = '1.3.6.1.2.1.1.5.0';

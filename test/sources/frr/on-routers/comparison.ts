@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { freePort } from '../../../free-port.ts';
-import { type FrrVersion, socketsOf } from '../../../labs/frr.ts';
-import { until } from '../../../labs/lab.ts';
-import { Page, type Sample } from '../../../labs/page.ts';
-import { start } from '../../../labs/process.ts';
+import { type FrrVersion, socketsOf } from '../../../support/labs/frr.ts';
+import { until } from '../../../support/labs/lab.ts';
+import { Page, type Sample } from '../../../support/labs/page.ts';
+import { start } from '../../../support/labs/process.ts';
 import type { OpenFrr } from '../open-frr.ts';
 
 /** Current metrics of r1 from prometheus-frr-exporter. */

@@ -2,10 +2,10 @@ import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { vrrp } from '../../../../src/insights/vrrp.ts';
 import { valuesOf } from '../../../insights/targets.ts';
-import { allPids, type FrrVersion, pidsOf, setLink, socketsOf, startGobgp, vtysh } from '../../../labs/frr.ts';
-import { until } from '../../../labs/lab.ts';
-import { Page } from '../../../labs/page.ts';
-import { stopPid } from '../../../labs/process.ts';
+import { allPids, type FrrVersion, pidsOf, setLink, socketsOf, startGobgp, vtysh } from '../../../support/labs/frr.ts';
+import { until } from '../../../support/labs/lab.ts';
+import { Page } from '../../../support/labs/page.ts';
+import { stopPid } from '../../../support/labs/process.ts';
 import type { OpenFrr } from '../open-frr.ts';
 
 const core1 = { router: 'r1', peer: '192.0.2.1' };

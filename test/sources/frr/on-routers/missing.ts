@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { addVirtualLink, type FrrVersion, inside, setDaemon, socketsOf, vtysh } from '../../../labs/frr.ts';
-import { until } from '../../../labs/lab.ts';
-import type { Page } from '../../../labs/page.ts';
-import { type Rackwatch, startRackwatch } from '../../../labs/rackwatch.ts';
+import { addVirtualLink, type FrrVersion, inside, setDaemon, socketsOf, vtysh } from '../../../support/labs/frr.ts';
+import { until } from '../../../support/labs/lab.ts';
+import type { Page } from '../../../support/labs/page.ts';
+import { type Rackwatch, startRackwatch } from '../../../support/labs/rackwatch.ts';
 
 /** Missing things as `kind name`, without BFD sessions, which belong to BGP sessions. */
 const missingThings = (page: Page): string[] =>

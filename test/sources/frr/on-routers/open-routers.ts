@@ -1,4 +1,4 @@
-import { type FrrVersion, socketsOf } from '../../../labs/frr.ts';
+import { type FrrVersion, socketsOf } from '../../../support/labs/frr.ts';
 import { type OpenFrr, openFrr } from '../open-frr.ts';
 
 /** Opens routers of the lab through their sockets. */

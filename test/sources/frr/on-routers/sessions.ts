@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { ask, type FrrVersion } from '../../../labs/frr.ts';
-import { labRoot, run, until } from '../../../labs/lab.ts';
-import { Page } from '../../../labs/page.ts';
+import { ask, type FrrVersion } from '../../../support/labs/frr.ts';
+import { labRoot, run, until } from '../../../support/labs/lab.ts';
+import { Page } from '../../../support/labs/page.ts';
 import type { OpenFrr } from '../open-frr.ts';
 import { openRouters } from './open-routers.ts';
 

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { freePort } from '../../../free-port.ts';
-import { startSshd } from '../../../labs/frr.ts';
-import { until } from '../../../labs/lab.ts';
-import { stopPid } from '../../../labs/process.ts';
+import { startSshd } from '../../../support/labs/frr.ts';
+import { until } from '../../../support/labs/lab.ts';
+import { stopPid } from '../../../support/labs/process.ts';
 import { type OpenFrr, openFrr } from '../open-frr.ts';
 
 /**

@@ -18,9 +18,9 @@ import {
   useOvn,
   vsctl,
   vswitchSources,
-} from '../../../labs/ovn.ts';
-import type { Page } from '../../../labs/page.ts';
-import { type Rackwatch, startRackwatch } from '../../../labs/rackwatch.ts';
+} from '../../../support/labs/ovn.ts';
+import type { Page } from '../../../support/labs/page.ts';
+import { type Rackwatch, startRackwatch } from '../../../support/labs/rackwatch.ts';
 
 export const activeMember = (page: Page, network: string): string | undefined =>
   page.find('ovn_gateway_active', { network }).find(({ value }) => value === 1)?.labels['member'];

@@ -2,10 +2,10 @@ import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { systemClock } from '../../src/engine/clock.ts';
-import { type Credentials, IpmiClient } from '../../src/protocols/ipmi/index.ts';
-import { udpTransport } from '../../src/protocols/ipmi/transport.ts';
-import { IpmiBmc, type IpmiBmcOptions } from '../../src/sources/bmc/hardware/ipmi-bmc.ts';
+import { systemClock } from '../../../src/engine/clock.ts';
+import { type Credentials, IpmiClient } from '../../../src/protocols/ipmi/index.ts';
+import { udpTransport } from '../../../src/protocols/ipmi/transport.ts';
+import { IpmiBmc, type IpmiBmcOptions } from '../../../src/sources/bmc/hardware/ipmi-bmc.ts';
 import { labRoot, run, script } from './lab.ts';
 
 export const simPort = 9623;

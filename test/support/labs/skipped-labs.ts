@@ -24,7 +24,7 @@ export function explainSkippedLabs(
   return [
     'These tests start real daemons and were skipped:',
     ...skipped,
-    'To run them, as root on Debian 12: bash test/labs/install.sh && npm test',
+    'To run them, as root on Debian 12: bash test/support/labs/install.sh && npm test',
     '',
   ];
 }

@@ -4,8 +4,8 @@
 import { chmodSync, readdirSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
-import { startDemoRack } from '../../../dist/demo/index.js';
-import { systemClock } from '../../../dist/engine/clock.js';
+import { startDemoRack } from '../../../../dist/demo/index.js';
+import { systemClock } from '../../../../dist/engine/clock.js';
 
 const [folder = ''] = process.argv.slice(2);
 const inContainer = '/etc/rackwatch';

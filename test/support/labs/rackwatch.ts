@@ -3,14 +3,14 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { Report } from '../../src/cli/doctor/report.ts';
-import { freePort } from '../free-port.ts';
-import { shortRunFlags } from '../node-flags.ts';
+import type { Report } from '../../../src/cli/doctor/report.ts';
+import { freePort } from '../../free-port.ts';
+import { shortRunFlags } from '../../node-flags.ts';
 import { until } from './lab.ts';
 import { Page } from './page.ts';
 import { type Running, start } from './process.ts';
 
-const program = fileURLToPath(new URL('../../dist/main.js', import.meta.url));
+const program = fileURLToPath(new URL('../../../dist/main.js', import.meta.url));
 
 /** Additional time for a busy machine; short compared to the timeout of a hanging LXD. */
 const MAX_WAIT_MS = 10_000;

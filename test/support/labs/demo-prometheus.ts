@@ -1,16 +1,16 @@
 import type { AddressInfo } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { stringify } from 'yaml';
-import { App } from '../../src/app.ts';
-import { parseConfig } from '../../src/config/problems.ts';
-import { configSchema } from '../../src/config/schema.ts';
-import { startDemoRack } from '../../src/demo/index.ts';
-import { ScenarioRunner } from '../../src/demo/scenario-runner.ts';
-import { systemClock } from '../../src/engine/clock.ts';
-import { buildServer } from '../../src/http/server.ts';
-import { insights } from '../../src/insights/index.ts';
-import { sources } from '../../src/sources/index.ts';
-import { createLogger } from '../../src/telemetry/logger.ts';
+import { App } from '../../../src/app.ts';
+import { parseConfig } from '../../../src/config/problems.ts';
+import { configSchema } from '../../../src/config/schema.ts';
+import { startDemoRack } from '../../../src/demo/index.ts';
+import { ScenarioRunner } from '../../../src/demo/scenario-runner.ts';
+import { systemClock } from '../../../src/engine/clock.ts';
+import { buildServer } from '../../../src/http/server.ts';
+import { insights } from '../../../src/insights/index.ts';
+import { sources } from '../../../src/sources/index.ts';
+import { createLogger } from '../../../src/telemetry/logger.ts';
 import { runFirst } from './priority.ts';
 import { type Prometheus, startPrometheus } from './prometheus.ts';
 
@@ -23,7 +23,7 @@ export interface DemoPrometheus {
   stop(): Promise<void>;
 }
 
-const rules = fileURLToPath(new URL('../../alerts/rules/', import.meta.url));
+const rules = fileURLToPath(new URL('../../../alerts/rules/', import.meta.url));
 
 /**
  * Prometheus scrapes two addresses of the same rackwatch, like two replicas, so that queries that add them up are

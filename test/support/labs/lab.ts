@@ -48,7 +48,7 @@ interface ScriptOptions {
 }
 
 /**
- * Runs `test/labs/<area>/<name>` with bash. Writes its output to `<labRoot>/logs/<area>-<name>.log`, so that daemons do
+ * Runs `test/support/labs/<area>/<name>` with bash. Writes its output to `<labRoot>/logs/<area>-<name>.log`, so that daemons do
  * not keep a pipe open, and returns it. Errors include the output.
  */
 export function script(area: string, name: string, options: ScriptOptions = {}): Promise<string> {

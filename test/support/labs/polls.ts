@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { controlServers, createServiceClient } from '../../src/config/services.ts';
-import type { ControlChannel } from '../../src/protocols/control/channel.ts';
+import { controlServers, createServiceClient } from '../../../src/config/services.ts';
+import type { ControlChannel } from '../../../src/protocols/control/channel.ts';
 import { run } from './lab.ts';
 import { controlOf, folder, type Member, type Program } from './services.ts';
 
