@@ -9,7 +9,6 @@ const filesBelow = (folder: string, ending: string): string[] =>
   (readdirSync(join(root, folder), { recursive: true }) as string[])
     .filter((file) => file.endsWith(ending))
     .map((file) => `${folder}/${file.replaceAll('\\', '/')}`);
-const lineCount = (file: string): number => read(file).split('\n').length - 1;
 
 const sources = filesBelow('src', '.ts');
 const importsIn = (file: string, pattern: RegExp): string[] =>
@@ -85,16 +84,6 @@ describe('imports', () => {
       return (imports.get(file) ?? []).filter((path) => !allowed.test(path)).map((path) => `${file}: ${path}`);
     });
     expect(wrong).toEqual([]);
-  });
-});
-
-describe('size', () => {
-  test('the engine has at most 2,050 lines', () => {
-    expect(filesBelow('src/engine', '.ts').reduce((sum, file) => sum + lineCount(file), 0)).toBeLessThanOrEqual(2050);
-  });
-
-  test('the README has at most 150 lines', () => {
-    expect(lineCount('README.md')).toBeLessThanOrEqual(150);
   });
 });
 

@@ -22,8 +22,8 @@ const duration = /\b(?:\d+[smhd])+\b/g;
 const SCRAPE_MS = 1500 * slowdown;
 
 /**
- * Minimum `group_interval` of the pager. If it is not longer than the peer timeout of labs/alertmanager.ts, the second
- * Alertmanager repeats a page after the first one has resolved it.
+ * Minimum `group_interval` of the pager. If it is not longer than the peer timeout of support/labs/alertmanager.ts, the
+ * second Alertmanager repeats a page after the first one has resolved it.
  */
 const PAGER_INTERVAL_MS = 5000 * slowdown;
 

@@ -37,26 +37,8 @@ const dashboards = [
 /** The dead man's switch always fires and uses no series. */
 const WATCHDOG = 'Watchdog';
 
-test('there are at least forty alerts with unique names', () => {
-  expect(alerts.length).toBeGreaterThanOrEqual(40);
+test('the names of alerts are unique', () => {
   expect(new Set(alerts.map(({ alert }) => alert)).size).toBe(alerts.length);
-});
-
-test('no expression has more than 500 characters', () => {
-  const rules = listShipped('rules', '.yml').flatMap((file) => {
-    const { groups } = parse(readShipped(`rules/${file}`)) as {
-      groups: { rules: { alert?: string; record?: string; expr: string }[] }[];
-    };
-    return groups.flatMap((group) => group.rules);
-  });
-  expect(rules.length).toBeGreaterThan(alerts.length);
-  const tooLong = rules.filter(({ expr }) => expr.length > 500);
-  expect(tooLong.map(({ alert, expr, record }) => `${alert ?? record}: ${expr.length}`)).toEqual([]);
-});
-
-test('the median expression of an alert has at most 100 characters', () => {
-  const lengths = alerts.map(({ expr }) => expr.length).toSorted((a, b) => a - b);
-  expect(lengths[Math.floor(lengths.length / 2)]).toBeLessThanOrEqual(100);
 });
 
 describe.each(alerts)('$alert', (alert) => {

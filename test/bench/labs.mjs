@@ -3,12 +3,8 @@ import { tsImport } from 'tsx/esm/api';
 /** Loads a file of the labs. Only one file that imports Vitest can be loaded, and only once. */
 export const loadLab = (name) => tsImport(`../support/labs/${name}.ts`, import.meta.url);
 
-/** Set by the test that runs the benchmarks, which starts and stops the labs itself. */
-const areRunning = process.env.BENCH_LABS === 'running';
-
 /** Starts the labs, runs `work` and stops them. Tests cannot use these labs at the same time. */
 export async function withLabs(names, { start, stop }, work) {
-  if (areRunning) return work();
   const { lockLabs } = await loadLab('lock');
   const unlock = await lockLabs(names);
   try {

@@ -46,7 +46,7 @@ for (const area of areas.filter((name) => requestedAreas.length === 0 || request
   console.log(area);
   const missing = needs.flatMap(missingFor);
   if (missing.length > 0) {
-    console.log(`  CANNOT RUN: missing ${missing.join(', ')}; .ci/run installs it`);
+    console.log(`  CANNOT RUN: missing ${missing.join(', ')}; ".ci/run full bench" installs it`);
     failed++;
     continue;
   }

@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { cases } from '../cases.ts';
 import { faults } from './clusters/cluster.ts';
 import { type Kind, kinds } from './clusters/kinds.ts';
 import {
@@ -12,25 +11,13 @@ import {
 } from './clusters/missing.ts';
 import { anyClusterIsOk, faultIsTheCause, kindIsOk, type Property } from './clusters/properties.ts';
 import { sameFindings } from './clusters/same.ts';
-import { knownGaps } from './known-gaps.ts';
 
-const tested = new Set<string>();
-
-/** Tests that only the known gaps violate a property, and in CI that all of them still do. */
 function expectProperty(name: string, property: Property, numRuns: number): void {
-  tested.add(name);
   test(name, () => {
-    const known = knownGaps.filter((gap) => gap.property === name).map(({ check }) => check);
-    const seen = new Set<string>();
     const assertion = fc.property(fc.gen(), (value) => {
-      const violations = property(value);
-      for (const { check } of violations) seen.add(check);
-      expect(violations.filter(({ check }) => !known.includes(check)).map(({ text }) => text)).toEqual([]);
+      expect(property(value)).toEqual([]);
     });
-    fc.assert(assertion, { seed: 34, numRuns: cases(numRuns) });
-    // Elsewhere, the case that shows a gap may be omitted.
-    const closed = cases(numRuns) < numRuns ? [] : known.filter((check) => !seen.has(check));
-    expect(closed, 'these gaps are closed: remove them from known-gaps.ts').toEqual([]);
+    fc.assert(assertion, { numRuns });
   });
 }
 
@@ -57,8 +44,4 @@ describe('missing information is unknown, neither ok nor a fault', () => {
 
 describe('irrelevant changes have no effect', () => {
   for (const [name, property] of Object.entries(sameFindings)) expectProperty(name, property, 150);
-});
-
-test('each known gap belongs to a property', () => {
-  expect(knownGaps.filter(({ property }) => !tested.has(property))).toEqual([]);
 });

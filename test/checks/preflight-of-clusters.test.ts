@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import { type Preflight, preflight } from '../../src/checks/preflight/preflight.ts';
 import type { FactsView } from '../../src/engine/insight.ts';
 import { redundancyRows } from '../../src/insights/redundancy.ts';
-import { cases } from '../cases.ts';
 import { viewOf } from '../insights/targets.ts';
 import { type Cluster, createCluster, observe } from './clusters/cluster.ts';
 import { type Member, NOW_SECONDS } from './clusters/members.ts';
@@ -31,7 +30,7 @@ function expectOfAny(state: Partial<Member>, check: (away: Preflight, other: Pre
     Object.assign(away, state);
     check(ask(cluster, away.name), ask(cluster, other.name));
   });
-  fc.assert(property, { seed: 41, numRuns: cases(40) });
+  fc.assert(property, { numRuns: 40 });
 }
 
 test.each([

@@ -8,7 +8,6 @@ import type { TargetView } from '../../src/engine/target.ts';
 import { expectationsConfig } from '../../src/insights/expectations/config.ts';
 import { insights } from '../../src/insights/index.ts';
 import { sources } from '../../src/sources/index.ts';
-import { cases } from '../cases.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
 import { temporaryFile } from '../temporary.ts';
 import { createCluster, faults, observe } from './clusters/cluster.ts';
@@ -64,7 +63,7 @@ test('the findings are the same after a restart, with their start', { timeout: 1
     expect(describe(after.verdict(views, startMs + 3 * MINUTE_MS))).toEqual(describe(verdict));
     await after.close();
   });
-  await fc.assert(property, { seed: 34, numRuns: cases(50) });
+  await fc.assert(property, { numRuns: 50 });
 });
 
 const ceph = (facts: object): ObservedCluster => ({

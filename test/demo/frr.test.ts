@@ -2,8 +2,8 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { startFrr } from '../../src/demo/frr/index.ts';
 import { RackState } from '../../src/demo/state.ts';
 import type { SimulatedSystem } from '../../src/demo/system.ts';
-import { Page } from '../support/labs/page.ts';
 import { type OpenFrr, openFrr } from '../sources/frr/open-frr.ts';
+import { Page } from '../support/labs/page.ts';
 
 let state: RackState;
 let part: SimulatedSystem;

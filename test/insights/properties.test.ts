@@ -2,14 +2,13 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { redundancy } from '../../src/insights/redundancy.ts';
 import { survival } from '../../src/insights/survival.ts';
-import { cases } from '../cases.ts';
 import { rackFacts, withoutMember } from './rack-facts.ts';
 import { ledgerOf } from './redundancy/ledger.ts';
 import { memberLosses, osdLosses } from './survival/losses.ts';
 import { type ObservedCluster, valuesOf } from './targets.ts';
 
 const options = { nowMs: 100_000 };
-const runs = { numRuns: cases(300) };
+const runs = { numRuns: 300 };
 
 const rackAndMember = rackFacts.chain(({ observed, members }) =>
   fc.record({ observed: fc.constant(observed), member: fc.constantFrom(...members) }),
@@ -107,7 +106,7 @@ test('a silent source has no samples, whatever other sources report', () => {
         }
       }
     }),
-    { ...runs, seed: 1 },
+    runs,
   );
   // The random clusters must cover every source.
   expect([...mentioned].sort()).toEqual([...Object.keys(sourceOf), 'osd'].sort());

@@ -56,17 +56,7 @@ function detectorOf(copy: string, file: string): 'types' | 'tests' | undefined {
   const fails = (...args: string[]) =>
     spawnSync(process.execPath, args, { cwd: copy, timeout: 300_000, stdio: 'ignore' }).status !== 0;
   if (fails('node_modules/typescript/bin/tsc', '-p', 'tsconfig.json', '--noEmit')) return 'types';
-  const vitest = [
-    'node_modules/vitest/vitest.mjs',
-    'related',
-    '--run',
-    '--bail',
-    '1',
-    '--project',
-    'unit',
-    '--project',
-    'processes',
-  ];
+  const vitest = ['node_modules/vitest/vitest.mjs', 'related', '--run', '--bail', '1', '--project', 'unit'];
   return fails(...vitest, '--config', 'test/vitest.config.ts', file) ? 'tests' : undefined;
 }
 

@@ -38,7 +38,7 @@ test('released alerts that read findings through recording rules are detected', 
   expect(names).toEqual(expect.arrayContaining(['CephPgsInactive', 'HaproxyNoServers']));
 });
 
-// ../alerts/shipped.lab.test.ts runs the cases with promtool.
+// ../labs/alerts/rules.test.ts runs the cases with promtool.
 test.each(alertsOnFindings)('$alert has a case that fires without the full /metrics', ({ alert, metrics }) => {
   const fires = ({ alert_rule_test: checks = [] }: RuleTest) =>
     checks.some(({ alertname, exp_alerts }) => alertname === alert && exp_alerts.length > 0);

@@ -35,7 +35,7 @@ export interface Proof {
 }
 
 /**
- * Alerts that real daemons trigger in `test/alerts/real-faults.lab.test.ts`: seconds from the fault to the notification
+ * Alerts that real daemons trigger in `test/system/alerts/scenarios/real-faults.test.ts`: seconds from the fault to the notification
  * with the shipped intervals.
  */
 export const realFaults: ReadonlyMap<string, number> = new Map([

@@ -74,7 +74,7 @@ export const fewerSourcesFindNoMore: Property = (value) => {
   const known = new Set(findingsOf(assess(observed)).map(({ thing }) => thing));
   return findingsOf(assess(Object.fromEntries(watched.map((source) => [source, observed[source] ?? []]))))
     .filter(({ thing }) => !known.has(thing))
-    .map((finding) => ({ ...describe(finding), text: `only ${watched}: ${describe(finding).text}` }));
+    .map((finding) => `only ${watched}: ${describe(finding)}`);
 };
 
 /** Without the facts that a fault has changed, its part must not be ok. Informational findings do not affect a part. */
@@ -93,10 +93,7 @@ export const missingHidesNoFault =
       .filter((lost) =>
         assessWithout(faulty, lost).parts.some((verdict) => verdict.part === part && verdict.state === 'ok'),
       )
-      .map(({ collector, source }) => ({
-        check: `${source} ${collector}`,
-        text: `${part} is ok without "${collector}" of ${source}, in spite of ${expected}`,
-      }));
+      .map(({ collector, source }) => `${part} is ok without "${collector}" of ${source}, in spite of ${expected}`);
   };
 
 const isChanged = (before: ObservedCluster, after: ObservedCluster, { collector, source }: Lost): boolean =>

@@ -8,20 +8,13 @@ import { routeFaults } from '../../../src/insights/routes.ts';
 import { alerts } from '../../alerts/shipped.ts';
 import { type ObservedCluster, viewOf } from '../../insights/targets.ts';
 import { targetsOf, verdictOf } from '../judging.ts';
-import { knownGaps } from '../known-gaps.ts';
 import { type Cluster, createCluster, observe } from './cluster.ts';
 import { createDice, type Dice, type Fault } from './dice.ts';
 import type { Kind } from './kinds.ts';
 import { NOW_SECONDS } from './members.ts';
 
-/** A wrong result of a check. */
-export interface Violation {
-  readonly check: string;
-  readonly text: string;
-}
-
-/** A property that checks must have for any cluster. Returns its violations. */
-export type Property = (value: GeneratorValue) => readonly Violation[];
+/** A property that checks must have for any cluster. Returns a text for each violation. */
+export type Property = (value: GeneratorValue) => readonly string[];
 
 const nowMs = NOW_SECONDS * 1000;
 
@@ -38,19 +31,15 @@ export function assess(observed: ObservedCluster, targets: readonly WatchedTarge
 
 export const findingsOf = ({ parts }: Verdict): readonly DatedFinding[] => parts.flatMap(({ findings }) => findings);
 
-export const describe = ({ check, state, text, thing }: DatedFinding): Violation => ({
-  check,
-  text: `${check} ${thing} is ${state}: ${text}`,
-});
+export const describe = ({ check, state, text, thing }: DatedFinding): string =>
+  `${check} ${thing} is ${state}: ${text}`;
 
-/** Random clusters. Each property has a probability of one in four, except those with known gaps. */
-export const anyKind = (value: GeneratorValue): Dice =>
-  createDice(value, (kind) => value(isOneInFour) && !knownGaps.some(({ property }) => property === kind));
+/** Random clusters. Each property has a probability of one in four. */
+export const anyKind = (value: GeneratorValue): Dice => createDice(value, () => value(isOneInFour));
 
 const isOneInFour = () => fc.integer({ min: 0, max: 3 }).map((number) => number === 0);
 
-const judgeHealthy = (dice: Dice): readonly Violation[] =>
-  findingsOf(assess(observe(createCluster(dice)))).map(describe);
+const judgeHealthy = (dice: Dice): readonly string[] => findingsOf(assess(observe(createCluster(dice)))).map(describe);
 
 export const anyClusterIsOk: Property = (value) => judgeHealthy(anyKind(value));
 
@@ -73,6 +62,5 @@ export const faultIsTheCause =
     const isWrong = ({ check, key, state }: DatedFinding) =>
       key !== expected || (state === 'info') !== infoAlerts.has(check);
     const others = causes.filter(isWrong).map(describe);
-    const [check = ''] = expected.split(' ');
-    return others.length === causes.length ? [...others, { check, text: `${expected} is not a cause` }] : others;
+    return others.length === causes.length ? [...others, `${expected} is not a cause`] : others;
   };

@@ -46,17 +46,14 @@ const isSame =
     anyFault(cluster, dice);
     const observed = observe(cluster);
     const keysOf = (of: ObservedCluster) =>
-      findingsOf(assess(of)).map(({ cause, key, state }) => ({
-        check: key.split(' ')[0] ?? '',
-        text: `${key} is ${state}${cause ? ` because of ${cause.thing}` : ''}`,
-      }));
-    const before = keysOf(observed).map(({ check, text }) => ({ check, text: translate(text) }));
+      findingsOf(assess(of)).map(
+        ({ cause, key, state }) => `${key} is ${state}${cause ? ` because of ${cause.thing}` : ''}`,
+      );
+    const before = keysOf(observed).map((text) => translate(text));
     const after = keysOf(alter(observed));
-    const missing = (all: typeof before, from: typeof before) =>
-      all.filter(({ text }) => !from.some((finding) => finding.text === text));
     return [
-      ...missing(before, after).map(({ check, text }) => ({ check, text: `no more: ${text}` })),
-      ...missing(after, before).map(({ check, text }) => ({ check, text: `new: ${text}` })),
+      ...before.filter((text) => !after.includes(text)).map((text) => `no more: ${text}`),
+      ...after.filter((text) => !before.includes(text)).map((text) => `new: ${text}`),
     ];
   };
 

@@ -4,7 +4,6 @@ import { SourceError } from '../../../src/engine/errors.ts';
 import { expose } from '../../../src/engine/text/exposition.ts';
 import { type RegroupResult, regroupText } from '../../../src/engine/text/regroup-text.ts';
 import { SampleBuffer } from '../../../src/engine/text/sample-buffer.ts';
-import { cases } from '../../cases.ts';
 import { type OracleFamily, readText, seriesKey } from '../text-oracle.ts';
 
 interface Outcome {
@@ -88,7 +87,7 @@ test('any input results in a valid text or a SourceError', async () => {
       expect(samples.size).toBe(result?.series ?? 0);
       if (labelled) for (const series of samples.keys()) expect(series).toContain('["member",');
     }),
-    { numRuns: cases(2000) },
+    { numRuns: 2000 },
   );
 });
 
@@ -166,7 +165,7 @@ test('every sample of a valid text is returned once, in its family, with its lab
       });
       for (const { name, type, help } of families) expect(read.get(name)).toMatchObject({ type, help });
     }),
-    { numRuns: cases(1000) },
+    { numRuns: 1000 },
   );
 });
 
@@ -184,6 +183,6 @@ test("label values in LXD's format keep every character", async () => {
       const key = seriesKey('m', { device, name, project: 'p', member: 'm1' });
       expect([...samplesOf(readText(text)).keys()]).toEqual([key]);
     }),
-    { numRuns: cases(1000) },
+    { numRuns: 1000 },
   );
 });

@@ -2,7 +2,6 @@ import { BlockList, isIPv4 } from 'node:net';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { canonicalAddress, coveredBy, parsePrefix } from '../../../src/insights/routes/prefix.ts';
-import { cases } from '../../cases.ts';
 
 test.each([
   ['10.1.2.3/24', '10.1.2.0/24'],
@@ -42,7 +41,7 @@ test('an IPv6 address is formatted like in the URL standard, in whatever form it
     fc.property(fc.ipV6(), (address) => {
       expect(`[${canonicalAddress(address)}]`).toBe(new URL(`http://[${address}]/`).hostname);
     }),
-    { numRuns: cases(1000) },
+    { numRuns: 1000 },
   );
 });
 
@@ -61,7 +60,7 @@ test('a canonical prefix does not change, and no input makes the parser throw', 
       const prefix = parsePrefix(text);
       expect(prefix === undefined || parsePrefix(prefix.text)?.text === prefix.text).toBe(true);
     }),
-    { numRuns: cases(2000) },
+    { numRuns: 2000 },
   );
 });
 
@@ -79,7 +78,7 @@ test('matches the same addresses as a block list of one family', () => {
       const isWithin = coveredBy(blocks.flatMap(([net, length]) => parsePrefix(`${net}/${length}`) ?? []));
       expect([parsePrefix(address)].some((prefix) => prefix && isWithin(prefix))).toBe(list.check(address, family));
     }),
-    { numRuns: cases(1000) },
+    { numRuns: 1000 },
   );
 });
 

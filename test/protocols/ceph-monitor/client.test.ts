@@ -2,7 +2,6 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { MonitorClient, type MonitorClientOptions } from '../../../src/protocols/ceph-monitor/client.ts';
 import { encodeCommand, readCommands, requiredCapabilities } from '../../../src/protocols/ceph-monitor/commands.ts';
 import { type CephKey, readKeyring } from '../../../src/protocols/ceph-monitor/key.ts';
-import { cases } from '../../cases.ts';
 import { type FakeCephMonitor, fakeKeyring, startFakeCephMonitor } from '../../fakes/ceph-cluster.ts';
 
 let monitors: FakeCephMonitor[];
@@ -58,8 +57,7 @@ describe.each(['secure', 'crc'] as const)('mode %s', (mode) => {
     firstMonitor().options.reply = () => ({ code: 0, status: '', output: JSON.stringify(long) });
     expect(await client.run('osdMap', timeout())).toBe(long);
     firstMonitor().options.reply = () => ({ code: 0, status: '', output: '1' });
-    for (let i = 0; i < cases(100); i++)
-      await Promise.all(Array.from({ length: 100 }, () => client.run('status', timeout())));
+    for (let i = 0; i < 100; i++) await Promise.all(Array.from({ length: 100 }, () => client.run('status', timeout())));
     expect(firstMonitor().connections()).toBe(1);
   });
 });

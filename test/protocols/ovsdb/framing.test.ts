@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { JsonFramer } from '../../../src/protocols/ovsdb/framing.ts';
-import { cases } from '../../cases.ts';
 
 const texts = [
   '{"id":null,"method":"update3","params":["d","x",{"T":{}}]}',
@@ -131,7 +130,7 @@ test('reads any objects in any chunks', () => {
       const received = chunks.flatMap((chunk) => framer.push(chunk));
       expect(received.map((value) => JSON.stringify(value)).join('')).toBe(bytes.toString());
     }),
-    { numRuns: cases(200) },
+    { numRuns: 200 },
   );
 });
 

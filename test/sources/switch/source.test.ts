@@ -17,8 +17,8 @@ import { networkSwitch } from '../../../src/sources/switch/index.ts';
 import * as mib from '../../../src/sources/switch/mib.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
 import { freePort } from '../../free-port.ts';
-import { Page } from '../../support/labs/page.ts';
 import { leaf, startAgent } from '../../protocols/snmp/agent.ts';
+import { Page } from '../../support/labs/page.ts';
 
 const schema = configSchema([networkSwitch]);
 const open = (config: object) => {

@@ -8,7 +8,7 @@ import { stopPid } from './process.ts';
 /** Releases that `newer/tree.sh` can build, in addition to the installed one. */
 export type NewerCeph = '18' | '20';
 
-/** A cluster of three monitors, two managers, four OSDs and two MDS. labs/ceph/common.sh defines their hosts. */
+/** A cluster of three monitors, two managers, four OSDs and two MDS. ceph/common.sh defines their hosts. */
 export interface CephLab {
   readonly conf: string;
   readonly adminSockets: string;

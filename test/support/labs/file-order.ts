@@ -1,20 +1,20 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /**
- * Files that take more than a minute, in the order in which they start. Those that need all labs come first, and then
- * the longest.
+ * The longest files of test/system, in the order in which they start. Those that need all labs come first.
  */
 const FIRST = [
-  ...['e2e/rolling-reboot', 'e2e/rack', 'incus/cluster', 'ceph/releases', 'sources/services', 'bundle/debian-package'],
-  ...['alerts/interruptions', 'ceph/drills', 'lxd/cluster', 'frr/routers', 'incus/rights', 'frr/cluster'],
-  ...['insights/redundancy', 'ovn/failover', 'recipes/lxd-instance', 'frr/large-router', 'bench/benchmarks'],
-  ...['checks/scenarios', 'ceph/values', 'lxd/maintenance', 'checks/preflight', 'http/browser'],
-  ...['alerts/shipped', 'alerts/rolling-reboot', 'alerts/real-faults', 'alerts/every-alert', 'dashboards/live'],
-  ...['alerts/newest-delivery', 'alerts/delivery', 'bundle/bundle', 'alerts/dead-member'],
+  ...['e2e/rolling-reboot', 'e2e/rack', 'incus/cluster', 'ceph/releases', 'services/servers'],
+  ...['packaging/debian-package', 'ceph/drills', 'lxd/cluster', 'frr/newer', 'incus/rights', 'frr/cluster'],
+  ...['insights/redundancy', 'ovn/failover', 'packaging/lxd-instance', 'frr/large-router', 'lxd/maintenance'],
+  ...['ceph/preflight', 'http/browser'],
+  ...['rolling-reboot', 'real-faults', 'every-alert', 'live', 'newest-delivery', 'delivery'].map(
+    (name) => `scenarios/${name}`,
+  ),
 ];
 
 function rankOf({ moduleId }: TestSpecification): number {
-  const index = FIRST.findIndex((name) => moduleId.endsWith(`/${name}.lab.test.ts`));
+  const index = FIRST.findIndex((name) => moduleId.endsWith(`/${name}.test.ts`));
   return index === -1 ? FIRST.length : index;
 }
 

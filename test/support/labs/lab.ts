@@ -5,12 +5,22 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, test } from 'vitest';
 import { lockLabs } from './lock.ts';
-import { type LabName, labsRequired, missingFor } from './needs.ts';
+import { type LabName, labsRequired, missingFor, needsNewerRelease } from './needs.ts';
 import { suiteName } from './skipped-labs.ts';
 import { slowdown } from './slowdown.ts';
 
 /** Each lab has its files in `<labRoot>/<area>`. */
 export const labRoot = join(process.env.TMPDIR ?? tmpdir(), 'rackwatch-lab');
+
+/** Only root can write to `labRoot`. */
+export const logFolder = process.getuid?.() === 0 ? join(labRoot, 'logs') : `${labRoot}-logs-${process.getuid?.()}`;
+
+declare module 'vitest' {
+  interface TaskMeta {
+    /** Time for which a suite has waited for its labs. */
+    waitedMs?: number;
+  }
+}
 
 /** Maximum time to wait until other test files have released the labs. */
 const MAX_WAIT_MS = 40 * 60_000;
@@ -22,6 +32,8 @@ const MAX_WAIT_MS = 40 * 60_000;
  */
 export function describeLab(needs: LabName | readonly LabName[], suite: () => void): void {
   const labs = [needs].flat();
+  if (process.env.RACKWATCH_TEST_TIER === 'labs' && labs.some(needsNewerRelease))
+    throw new Error(`${suiteName(labs)} needs programs that are not in Debian 12: move the test to test/system`);
   const missing = labs.flatMap((lab) => missingFor(lab).map((requirement) => `${requirement} (lab ${lab})`));
   const name = suiteName(labs);
   if (missing.length > 0 && labsRequired) {
@@ -32,8 +44,11 @@ export function describeLab(needs: LabName | readonly LabName[], suite: () => vo
   }
   describe.skipIf(missing.length > 0)(name, () => {
     let unlock: (() => void) | undefined;
-    beforeAll(async () => {
+    // biome-ignore lint/correctness/noEmptyPattern: Vitest requires a pattern for its fixtures.
+    beforeAll(async ({}, { meta }) => {
+      const began = performance.now();
       unlock = await lockLabs(labs);
+      meta.waitedMs = performance.now() - began;
     }, MAX_WAIT_MS);
     // These hooks run in reverse order, so those of the suite run first.
     afterAll(() => unlock?.());
@@ -48,12 +63,12 @@ interface ScriptOptions {
 }
 
 /**
- * Runs `test/support/labs/<area>/<name>` with bash. Writes its output to `<labRoot>/logs/<area>-<name>.log`, so that daemons do
- * not keep a pipe open, and returns it. Errors include the output.
+ * Runs `<area>/<name>` of this folder with bash. Writes its output to `<logFolder>/<area>-<name>.log`, so that daemons
+ * do not keep a pipe open, and returns it. Errors include the output.
  */
 export function script(area: string, name: string, options: ScriptOptions = {}): Promise<string> {
   const path = fileURLToPath(new URL(`${area}/${name}`, import.meta.url));
-  const log = join(labRoot, 'logs', `${area}-${name}.log`);
+  const log = join(logFolder, `${area}-${name}.log`);
   return run('bash', [path, ...(options.args ?? [])], { ...options, log });
 }
 
@@ -63,7 +78,7 @@ export async function run(
   args: readonly string[],
   { env = {}, timeoutMs = 150_000, log }: Omit<ScriptOptions, 'args'> & { readonly log?: string } = {},
 ): Promise<string> {
-  const path = log ?? join(labRoot, 'logs', `run-${process.pid}-${++runs}.log`);
+  const path = log ?? join(logFolder, `run-${process.pid}-${++runs}.log`);
   mkdirSync(join(path, '..'), { recursive: true });
   const file = openSync(path, 'w');
   const child = spawn(command, args, { stdio: ['ignore', file, file], env: { ...process.env, ...env } });

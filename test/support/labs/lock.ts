@@ -27,19 +27,14 @@ const bottlenecks: readonly LabName[] = ['lxd', 'ceph'];
 /** Number of suites that run at a time, in addition to those of the bottlenecks. Most wait more than they compute. */
 const SLOTS = 3;
 
-/** Each scenario uses more than half a core, and with three on two cores, Alertmanagers send messages twice. */
-const SCENARIO_SLOTS = 2;
-
-const isScenario = process.env.RACKWATCH_TEST_PROJECT === 'scenarios';
-
 /**
  * Waits until all these labs and a slot are free, and locks them together to avoid deadlocks. Suites of a bottleneck
- * need no slot unless they are scenarios.
+ * need no slot.
  * @returns a function that unlocks them
  */
 export async function lockLabs(labs: readonly LabName[]): Promise<() => void> {
   const wanted = exclusive.filter((lab) => labs.includes(lab));
-  const needsSlot = !usesIdleTime() && (isScenario || !bottlenecks.some((lab) => labs.includes(lab)));
+  const needsSlot = !usesIdleTime() && !bottlenecks.some((lab) => labs.includes(lab));
   for (;;) {
     const locks = await Promise.all(wanted.map((lab) => tryLock(`lab-${lab}`)));
     if (!locks.includes(undefined) && needsSlot) locks.push(await tryLockSlot());
@@ -56,7 +51,7 @@ export async function lockLabs(labs: readonly LabName[]): Promise<() => void> {
 }
 
 async function tryLockSlot(): Promise<Server | undefined> {
-  for (let slot = 0; slot < (isScenario ? SCENARIO_SLOTS : SLOTS); slot++) {
+  for (let slot = 0; slot < SLOTS; slot++) {
     const lock = await tryLock(`slot-${slot}`);
     if (lock) return lock;
   }

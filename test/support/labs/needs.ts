@@ -24,7 +24,7 @@ export const treeOf = (name: string): string => process.env[`TREE_${name.toUpper
 /** A lab that runs a daemon of a tree. */
 const tree = (name: string, program: string): string => `${join(treeOf(name), program)} ip nsenter unshare`;
 
-/** Daemons and requirements of each lab. All labs also need root. */
+/** Daemons and requirements of each lab. */
 const binaries = {
   lxd: 'lxd lxc lxcfs busybox unsquashfs nft dnsmasq setfattr rsync jq openssl curl ip nsenter',
   lxd13: `${tree('incus6', 'usr/bin/lxd')} lxd lxc jq openssl curl`,
@@ -47,6 +47,7 @@ const binaries = {
   'snmp exporter': 'snmpsimd prometheus-snmp-exporter',
   bmc: 'ipmi_sim socat ipmitool ipmi-sensors',
   'ipmi exporter': 'prometheus-ipmi-exporter',
+  promtool: 'promtool',
   prometheus: 'prometheus promtool',
   'victoria metrics': 'victoria-metrics vmalert',
   alertmanager: 'prometheus promtool prometheus-alertmanager amtool',
@@ -61,6 +62,20 @@ const binaries = {
 } as const;
 
 export type LabName = keyof typeof binaries;
+
+/** Labs that any user can run. The others create network namespaces or use the trees. */
+const withoutRoot: readonly LabName[] = [
+  'promtool',
+  'prometheus',
+  'alertmanager',
+  'newest alertmanager',
+  'victoria metrics',
+  'chromium',
+];
+
+/** Whether the lab has programs that are not from Debian 12. Other releases of Debian change without notice. */
+export const needsNewerRelease = (lab: LabName): boolean =>
+  binaries[lab].split(' ').some((binary) => binary.startsWith('/') && !/^\/(usr|lib)\//.test(binary));
 
 /** Prometheus and Alertmanager of Debian's stable release, and the newest ones in Debian. */
 export const alertLabs = ['alertmanager', 'newest alertmanager'] as const;
@@ -77,7 +92,7 @@ export const labsRequired = process.env.RACKWATCH_LABS === 'required';
 /** Missing requirements of the lab; empty if it can run. */
 export function missingFor(lab: LabName): string[] {
   const missing = binaries[lab].split(' ').filter((binary) => !isInstalled(binary));
-  return process.getuid?.() === 0 ? missing : ['root', ...missing];
+  return process.getuid?.() === 0 || withoutRoot.includes(lab) ? missing : ['root', ...missing];
 }
 
 function isInstalled(binary: string): boolean {

@@ -13,7 +13,7 @@ export function runFirst(): void {
 
 const LOWEST = 19;
 
-/** For tests that only compute: this process and its children use the CPU time that the scenarios leave. */
+/** For tests that only compute: this process and its children use the CPU time that the labs leave. */
 export const runLast = (): void => setPriority(LOWEST);
 
 export const usesIdleTime = (): boolean => getPriority() === LOWEST;

@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { labRoot, until } from './lab.ts';
+import { logFolder, until } from './lab.ts';
 
 /** A program that a test started in the background. */
 export interface Running {
@@ -21,15 +21,15 @@ process.on('exit', () => {
   for (const child of running) child.kill('SIGKILL');
 });
 
-/** Starts a program in the background. Its output goes to `<labRoot>/logs/<name>-<n>.log`. */
+/** Starts a program in the background. Its output goes to `<logFolder>/<name>-<n>.log`. */
 export function start(
   name: string,
   command: string,
   args: readonly string[],
   { env = {}, cwd }: { readonly env?: Readonly<Record<string, string>>; readonly cwd?: string } = {},
 ): Running {
-  mkdirSync(join(labRoot, 'logs'), { recursive: true });
-  const log = join(labRoot, 'logs', `${name}-${process.pid}-${++starts}.log`);
+  mkdirSync(logFolder, { recursive: true });
+  const log = join(logFolder, `${name}-${process.pid}-${++starts}.log`);
   const file = openSync(log, 'w');
   const child = spawn(command, args, {
     stdio: ['ignore', file, file],

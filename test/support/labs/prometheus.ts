@@ -10,9 +10,15 @@ import { type Running, start } from './process.ts';
 /** Saves a third of the CPU time of rule evaluations, at the cost of memory. */
 const LESS_GARBAGE_COLLECTION = { GOGC: '800' };
 
+/** Only for a promtool that hangs. Tests of rules have the lowest priority, and wait while labs use the cores. */
+const PROMTOOL_TIMEOUT_MS = 15 * 60_000;
+
 /** Runs promtool and returns its output. A second thread would only add CPU time. */
 export const runPromtool = (args: readonly string[], lab: AlertLab = 'alertmanager'): Promise<string> =>
-  run(programOf(lab, 'promtool'), args, { env: { ...LESS_GARBAGE_COLLECTION, GOMAXPROCS: '1' } });
+  run(programOf(lab, 'promtool'), args, {
+    env: { ...LESS_GARBAGE_COLLECTION, GOMAXPROCS: '1' },
+    timeoutMs: PROMTOOL_TIMEOUT_MS,
+  });
 
 /** A series in the response to an instant query. */
 interface Result {

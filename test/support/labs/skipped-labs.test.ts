@@ -7,7 +7,7 @@ test('each skipped lab is listed with its missing programs, followed by the comm
   expect(lines.slice(1, -1)).toEqual([
     '  lab ceph + prometheus: 2 skipped, missing: root ceph-daemon prometheus-daemon',
     '  lab ovn: 1 skipped, missing: root ovn-daemon',
-    expect.stringMatching(/ bash test\/labs\/install\.sh && npm test$/),
+    expect.stringMatching(/`\.ci\/run` as root installs /),
   ]);
 });
 

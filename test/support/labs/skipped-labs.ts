@@ -22,9 +22,9 @@ export function explainSkippedLabs(
   });
   if (skipped.length === 0) return [];
   return [
-    'These tests start real daemons and were skipped:',
+    'These tests need other programs and were skipped:',
     ...skipped,
-    'To run them, as root on Debian 12: bash test/support/labs/install.sh && npm test',
+    'On Debian 12, `.ci/run` as root installs these programs and runs the tests. CONTRIBUTING.md has the details.',
     '',
   ];
 }

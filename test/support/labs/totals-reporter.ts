@@ -1,36 +1,57 @@
-import { writeFileSync } from 'node:fs';
 import type { Reporter, SerializedError, TestCase, TestModule } from 'vitest/node';
+import { seed } from '../seed.ts';
 import { explainSkippedLabs } from './skipped-labs.ts';
 
+const SLOWEST_FILES = 10;
+
 /**
- * Prints a final line with the totals: `N passed, N failed`, and `, N skipped` if there are any. Before it, lists
- * skipped labs with the reason. Writes failed files to `RACKWATCH_FAILED_FILES`, one per line, if it is sufficient to
- * repeat them.
+ * Prints a final line with the totals: `N passed, N failed`, and `, N skipped` if there are any. Before it, lists the
+ * slowest files, skipped labs with the reason, and the seed of the property tests.
  */
 export default class TotalsReporter implements Reporter {
   onTestRunEnd(modules: readonly TestModule[], unhandled: readonly SerializedError[]): void {
-    const counts = { passed: 0, failed: unhandled.length, skipped: 0 };
-    // A skipped lab stays skipped when it is repeated. Tests of a file whose setup failed may run then.
-    let canRepeat = unhandled.length === 0;
-    for (const module of modules) {
-      const failedBefore = counts.failed;
-      if (module.ok() && [...module.children.allTests('skipped')].length > 0) canRepeat = false;
-      for (const test of module.children.allTests()) {
-        const { state } = test.result();
-        if (state !== 'pending') counts[state]++;
-      }
-      // A file that cannot be loaded or whose hook throws has no failed test.
-      if (!module.ok() && counts.failed === failedBefore) counts.failed++;
-    }
-    const listFile = process.env.RACKWATCH_FAILED_FILES;
-    const failed = canRepeat ? modules.filter((module) => !module.ok()) : [];
-    if (listFile) writeFileSync(listFile, failed.map(({ relativeModuleId }) => `${relativeModuleId}\n`).join(''));
-    const skipped = counts.skipped > 0 ? `, ${counts.skipped} skipped` : '';
     const suites = modules.flatMap((module) => [...module.children.allTests('skipped')].map(outermostSuite));
-    const lines = [...explainSkippedLabs(suites), `${counts.passed} passed, ${counts.failed} failed${skipped}`];
+    const lines = [
+      ...listSlowest(modules),
+      ...explainSkippedLabs(suites),
+      `Property tests: RACKWATCH_SEED=${seed}`,
+      countTests(modules, unhandled),
+    ];
     // At exit, so that it is printed after the summaries of other reporters.
     process.on('exit', () => console.log(lines.join('\n')));
   }
+}
+
+function countTests(modules: readonly TestModule[], unhandled: readonly SerializedError[]): string {
+  const counts = { passed: 0, failed: unhandled.length, skipped: 0 };
+  for (const module of modules) {
+    const failedBefore = counts.failed;
+    for (const test of module.children.allTests()) {
+      const { state } = test.result();
+      if (state !== 'pending') counts[state]++;
+    }
+    // A file that cannot be loaded or whose hook throws has no failed test.
+    if (!module.ok() && counts.failed === failedBefore) counts.failed++;
+  }
+  const skipped = counts.skipped > 0 ? `, ${counts.skipped} skipped` : '';
+  return `${counts.passed} passed, ${counts.failed} failed${skipped}`;
+}
+
+function listSlowest(modules: readonly TestModule[]): readonly string[] {
+  if (modules.length < 2) return [];
+  const lines = modules
+    .map((module) => ({ file: module.relativeModuleId, seconds: ownDurationMs(module) / 1000 }))
+    .sort((a, b) => b.seconds - a.seconds)
+    .slice(0, SLOWEST_FILES)
+    .map(({ file, seconds }) => `${seconds.toFixed(0).padStart(6)} s  ${file}`);
+  return ['Slowest files:', ...lines, ''];
+}
+
+/** Without the time in which other files have used the labs. */
+function ownDurationMs(module: TestModule): number {
+  const { collectDuration, duration } = module.diagnostic();
+  const waitedMs = [...module.children.allSuites()].reduce((sum, suite) => sum + (suite.meta().waitedMs ?? 0), 0);
+  return collectDuration + duration - waitedMs;
 }
 
 function outermostSuite(test: TestCase): string {

@@ -12,7 +12,6 @@ import { decodeInventory } from '../../../../src/protocols/ipmi/inventory.ts';
 import { decryptPacket, isAuthentic } from '../../../../src/protocols/ipmi/packet-cipher.ts';
 import { decodeRmcpPlus } from '../../../../src/protocols/ipmi/rmcp.ts';
 import { IpmiBmc } from '../../../../src/sources/bmc/hardware/ipmi-bmc.ts';
-import { cases } from '../../../cases.ts';
 import { createLoopback } from '../../../fakes/bmc/loopback.ts';
 import { deadline, PASSWORD } from '../../../fakes/bmc/simulated.ts';
 
@@ -114,6 +113,6 @@ test('random responses only cause known error codes and finite values', async ()
         await bmc.close();
       }
     }),
-    { numRuns: cases(60) },
+    { numRuns: 60 },
   );
 });

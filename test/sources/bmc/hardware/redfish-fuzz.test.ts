@@ -7,7 +7,6 @@ import { runCycle } from '../../../../src/engine/cycle.ts';
 import { expose } from '../../../../src/engine/text/exposition.ts';
 import { bmc as source } from '../../../../src/sources/bmc/index.ts';
 import { RecentIncrease } from '../../../../src/sources/bmc/recent-increase.ts';
-import { cases } from '../../../cases.ts';
 import { type RedfishFake, startRedfish } from '../../../fakes/bmc/redfish.ts';
 
 let fake: RedfishFake;
@@ -100,7 +99,7 @@ test('a random resource only causes known errors, and no invented values', async
       fake.faults.set(path, (response) => void response.end(JSON.stringify(body)));
       expect(zeros(await cycle())).toEqual([]);
     }),
-    { numRuns: cases(60) },
+    { numRuns: 60 },
   );
 });
 
@@ -129,7 +128,7 @@ test('a random property only causes known errors, and no invented values', async
         expect(zeros(await cycle())).toEqual([]);
       },
     ),
-    { numRuns: cases(100) },
+    { numRuns: 100 },
   );
 });
 
@@ -145,7 +144,7 @@ test('a truncated or oversized body has its own error code', async () => {
       const { failures } = await collect();
       expect(new Set(failures)).toEqual(new Set([isHuge ? 'too_large' : 'protocol']));
     }),
-    { numRuns: cases(30) },
+    { numRuns: 30 },
   );
 });
 

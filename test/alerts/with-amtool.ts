@@ -1,0 +1,139 @@
+import { writeFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { run } from '../support/labs/lab.ts';
+import { type AlertLab, programOf } from '../support/labs/needs.ts';
+import { temporaryFile } from '../temporary.ts';
+import { alertsFolder, readShipped, uncomment } from './shipped.ts';
+
+const configuration = `--config.file=${alertsFolder}alertmanager.yml`;
+/** Data that Alertmanager passes to a template. */
+const alert = (status: string, labels: object, annotations: object, generatorURL = '') => ({
+  status,
+  labels: { cluster: 'rack 1', ...labels },
+  annotations,
+  generatorURL,
+  startsAt: '2026-12-18T10:00:00Z',
+  endsAt: '2026-12-18T10:30:00Z',
+});
+const ofOsd = {
+  description: 'Its data is copied.',
+  runbook_url: '/runbooks/CephOsdDown.md',
+  dashboard_url: '/d/rackwatch-storage',
+  dashboard_panel: '4711',
+  verdict: 'State of the cluster: storage degraded',
+};
+const osd = { alertname: 'CephOsdDown', member: 'abydos', severity: 'warning' };
+const severalAlerts = {
+  receiver: 'mail',
+  status: 'firing',
+  externalURL: 'http://alertmanager',
+  groupLabels: {},
+  commonAnnotations: {},
+  commonLabels: { cluster: 'rack 1' },
+  alerts: [
+    alert(
+      'firing',
+      osd,
+      { summary: 'OSD 3 of abydos is down', ...ofOsd },
+      'http://prometheus/graph?g0.expr=a+%3D%3D+1',
+    ),
+    alert('firing', osd, { summary: 'OSD 4 of abydos is down', ...ofOsd }),
+    alert(
+      'firing',
+      { alertname: 'Own', severity: 'critical' },
+      { summary: 'An own alert', runbook_url: 'https://wiki.example.net/own' },
+    ),
+    alert('resolved', { alertname: 'BmcPsuFailed' }, { summary: 'Power supply PS2 of abydos has failed' }),
+  ],
+};
+
+/** Tests the shipped configuration of Alertmanager and its templates with amtool of this release. */
+export function testAlertmanagerFiles(lab: AlertLab): void {
+  const amtool = (...args: readonly string[]) => run(programOf(lab, 'amtool'), args);
+
+  test('prints the release of amtool', async () => {
+    const version = await amtool('--version');
+    process.stdout.write(`${version.split('\n')[0]}\n`);
+    expect(version).toMatch(/, version \d+\.\d+/);
+  });
+
+  test('Alertmanager accepts its configuration and templates', async () => {
+    const output = await amtool('check-config', `${alertsFolder}alertmanager.yml`);
+    expect(output).toContain('SUCCESS');
+    expect(output).not.toContain('FAILED');
+  });
+
+  test('Alertmanager accepts its configuration with all optional receivers enabled', async () => {
+    const file = temporaryFile('alertmanager.yml');
+    const text = uncomment(readShipped('alertmanager.yml')).replace('templates/*', `${alertsFolder}templates/*`);
+    writeFileSync(file, text);
+    const names = (parse(text) as { receivers: { name: string }[] }).receivers.map(({ name }) => name);
+    expect(names).toEqual(expect.arrayContaining(['slack', 'telegram', 'discord', 'ntfy', 'matrix', 'pushover']));
+    const output = await amtool('check-config', file);
+    expect(output).toContain(` - ${names.length} receivers`);
+    expect(output).not.toContain('FAILED');
+  });
+
+  const render = async (name: string, type: 'text' | 'html' = 'text', notification: object = severalAlerts) => {
+    const data = temporaryFile('data.json');
+    writeFileSync(data, JSON.stringify(notification));
+    const source = [`--template.glob=${alertsFolder}templates/*.tmpl`, `--template.data=${data}`];
+    const text = `{{ template "rackwatch.${name}" . }}`;
+    return amtool('template', 'render', ...source, `--template.type=${type}`, `--template.text=${text}`);
+  };
+
+  test('several alerts of one kind are a list, with a link to a prefilled silence', async () => {
+    expect((await render('mail.text')).trim().split('\n')).toEqual([
+      'State of the cluster: storage degraded',
+      '',
+      'WARNING: OSD 3 of abydos is down',
+      'Its data is copied.',
+      'since 2026-12-18 10:00 UTC',
+      'runbook: https://git.example.net/rackwatch/alerts/runbooks/CephOsdDown.md',
+      `dashboard: https://grafana.example.net/d/rackwatch-storage?from=${Date.UTC(2026, 11, 18, 9)}&to=now&viewPanel=4711&var-cluster=rack+1&var-member=abydos`,
+      'query: http://prometheus/graph?g0.expr=a+%3D%3D+1',
+      'Also: OSD 4 of abydos is down, since 10:00 UTC',
+      '',
+      'CRITICAL: An own alert',
+      'since 2026-12-18 10:00 UTC',
+      'runbook: https://wiki.example.net/own',
+      '',
+      'Resolved: Power supply PS2 of abydos has failed',
+      '2026-12-18 10:00 to 10:30 UTC',
+      '',
+      'Silence: http://alertmanager/#/silences/new?filter=%7Bcluster%3D%22rack%201%22%7D',
+    ]);
+  });
+
+  test('the title names the worst alert, and mail and text have the same links', async () => {
+    expect((await render('title')).trim()).toBe('An own alert (+2) [rack 1]');
+    const html = await render('mail.html', 'html');
+    const links = [...html.matchAll(/href="([^"]+)"/g)].map(([, link = '']) => link.replaceAll('&#43;', '+'));
+    const text = await render('mail.text');
+    for (const link of links) expect(text).toContain(link.replaceAll('&amp;', '&'));
+    expect(links).toHaveLength(5);
+  });
+
+  test('an alert without a summary and severity is named', async () => {
+    const notification = { ...severalAlerts, alerts: [alert('firing', { alertname: 'Own' }, {})] };
+    expect((await render('title', 'text', notification)).trim()).toBe('Own [rack 1]');
+    expect(await render('mail.text', 'text', notification)).toMatch(/^Own\nsince /);
+    expect(await render('mail.html', 'html', notification)).toMatch(/bold">Own<.*">since /s);
+    expect(await render('page', 'text', notification)).toMatch(/^Own$/m);
+  });
+
+  test.each([
+    [['alertname=Watchdog', 'severity=none'], 'deadmansswitch'],
+    [['alertname=MemberInMaintenance', 'severity=none', 'member=abydos'], 'nobody'],
+    [['alertname=BgpTransitLost', 'severity=critical'], 'pager,mail'],
+    [['alertname=BmcPsuFailed', 'severity=warning', 'component=hardware'], 'mail'],
+    [['alertname=InstanceDisplaced', 'severity=info'], 'digest'],
+    [['alertname=SomebodyElses'], 'mail'],
+    [['alertname=Odd', 'severity=page'], 'mail'],
+  ])('%j goes to %s', async (labels, receivers) => {
+    const args = ['config', 'routes', 'test', configuration, `--verify.receivers=${receivers}`, ...labels];
+    // amtool may also print a warning that it uses no server.
+    expect((await amtool(...args)).trim().split('\n')).toContain(receivers);
+  });
+}

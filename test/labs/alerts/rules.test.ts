@@ -1,0 +1,47 @@
+import { writeFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { alertsFolder, isMuted, readShipped } from '../../alerts/shipped.ts';
+import { expectCasesToPass, testPrometheusFiles } from '../../alerts/with-promtool.ts';
+import { rackwatch } from '../../cli/program.ts';
+import { describeLab } from '../../support/labs/lab.ts';
+import { runLast } from '../../support/labs/priority.ts';
+import { runPromtool } from '../../support/labs/prometheus.ts';
+import { temporaryFile } from '../../temporary.ts';
+import { firing, upgradeOfForty } from './forty-members.ts';
+import { changes, installations } from './installations.ts';
+import { smallClusters } from './small-clusters.ts';
+
+runLast();
+
+describeLab('promtool', () => {
+  testPrometheusFiles('alertmanager');
+
+  test.each(['lxd.yml', 'ovn.yml', 'days.yml'])('the tests for LXD also pass for Incus: %s', async (file) => {
+    const text = readShipped(`tests/${file}`)
+      .replaceAll("'lxd_", "'incus_")
+      .replaceAll('../rules/', `${alertsFolder}rules/`);
+    expect(text).toContain("- series: 'incus_");
+    await expectCasesToPass(text);
+  });
+
+  test('of forty members one is upgraded: that mutes what it explains, and no fault of another', async () => {
+    const path = temporaryFile('forty.yml');
+    writeFileSync(path, upgradeOfForty());
+    expect(await runPromtool(['test', 'rules', path])).toContain('SUCCESS');
+    const muted = [...firing.explained, ...firing.faults].filter((one) => isMuted(one, firing.maintenance));
+    expect(muted).toEqual(firing.explained);
+  });
+
+  test.each([
+    ['thresholds fit small clusters', smallClusters],
+    ['alerts work with other labels, jobs and histories than those of the shipped files', installations],
+    ['repairs and intended changes cause no false alerts', changes],
+  ])('%s', (_, write) => expectCasesToPass(write()));
+
+  test('promtool accepts the rules that rackwatch prints with another cluster label and another limit', async () => {
+    const { stdout } = await rackwatch('rules', '--cluster-label', 'site', '--set', 'CephOsdNearlyFull=0.75');
+    const path = temporaryFile('printed.yml');
+    writeFileSync(path, stdout);
+    expect(await runPromtool(['check', 'rules', '--lint=all', '--lint-fatal', path])).toContain('SUCCESS');
+  });
+});

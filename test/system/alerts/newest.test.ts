@@ -1,0 +1,11 @@
+import { testAlertmanagerFiles } from '../../alerts/with-amtool.ts';
+import { testPrometheusFiles } from '../../alerts/with-promtool.ts';
+import { describeLab } from '../../support/labs/lab.ts';
+import { runLast } from '../../support/labs/priority.ts';
+
+runLast();
+
+describeLab('newest alertmanager', () => {
+  testPrometheusFiles('newest alertmanager');
+  testAlertmanagerFiles('newest alertmanager');
+});

@@ -1,0 +1,64 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { type AlertingStack, startAlertingStack } from '../../../alerts/alerting-stack.ts';
+import { describeLab, until } from '../../../support/labs/lab.ts';
+import { slowdown } from '../../../support/labs/slowdown.ts';
+
+/** Factor by which all intervals are shortened. */
+const SPEED = 20 / slowdown;
+
+/** Counts the messages of one incident: a server loses its power, LXD heals it, and it is repaired and restored. */
+describeLab('alertmanager', () => {
+  let stack: AlertingStack;
+
+  beforeAll(async () => {
+    stack = await startAlertingStack(SPEED);
+  });
+
+  afterAll(async () => {
+    await stack?.close();
+  });
+
+  const subjects = () => stack.inbox.mails.map(({ subject }) => subject);
+  const incidents = () => new Set(stack.inbox.pages.map(({ dedup_key }) => dedup_key));
+  const firing = async (matchers: string) => stack.prometheus.query(`ALERTS{alertstate="firing", ${matchers}}`);
+
+  /** The dead man's switch is pinged every minute, and mails are sent every five minutes. */
+  const waitForMails = () => {
+    const expected = stack.inbox.pings() + 6;
+    return until(() => stack.inbox.pings() >= expected, { what: 'pending mails had enough time to be sent' });
+  };
+
+  test('a dead member causes one page and one mail, which start with the cause', async () => {
+    stack.state.kill('langara');
+    for (const alertname of ['CephOsdDown', 'OvnDatabaseServerDown', 'BmcPoweredOff'])
+      await until(async () => (await firing(`alertname="${alertname}"`)).length > 0, { what: `${alertname} fires` });
+    await waitForMails();
+    expect(subjects()).toEqual(['Member langara is offline [rack1]']);
+    expect(stack.inbox.pages).toMatchObject([{ event_action: 'trigger', payload: { class: 'MemberOffline' } }]);
+    const { text = '' } = stack.inbox.mails[0] ?? {};
+    expect(text).toMatch(/^server langara \(\w+\) explains \d+ other faults, including those of \d+ instances/);
+    expect(text).toMatch(/ mutes \d+ kinds of alert/);
+  });
+
+  test('its healing updates the incident of the pager, and opens no other', async () => {
+    stack.state.heal('langara');
+    const isUpdated = () =>
+      stack.inbox.pages.some(({ payload }) => payload.custom_details['alerts']?.includes('started on other members'));
+    await until(isUpdated, { what: 'the pager has received the healing' });
+    expect(incidents().size).toBe(1);
+  });
+
+  test('its repair resolves the incident, and raises no new alarm', async () => {
+    stack.state.revive('langara');
+    stack.state.restore('langara');
+    await until(() => stack.inbox.pages.at(-1)?.event_action === 'resolve', {
+      what: 'the incident is resolved',
+      timeoutMs: 90_000,
+    });
+    await waitForMails();
+    expect(await firing('severity=~"critical|warning"')).toEqual([]);
+    expect(incidents().size).toBe(1);
+    expect(subjects().filter((subject) => !/langara (is offline|has failed)/.test(subject))).toEqual([]);
+    expect(subjects().at(-1)).toMatch(/^Resolved: /);
+  });
+});

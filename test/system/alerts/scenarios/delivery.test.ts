@@ -1,0 +1,4 @@
+import { describeLab } from '../../../support/labs/lab.ts';
+import { testDelivery } from './delivery.ts';
+
+describeLab('alertmanager', () => testDelivery('alertmanager'));

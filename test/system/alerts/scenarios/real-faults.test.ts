@@ -1,0 +1,178 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { type Messengers, startMessengers } from '../../../alerts/messengers.ts';
+import { type Fault, firstFaults, MOVING_NETWORK, repairSupplies, secondFaults } from '../../../alerts/real-faults.ts';
+import { PAGER_KEY } from '../../../alerts/receivers.ts';
+import { alerts, secondsOf } from '../../../alerts/shipped.ts';
+import type { Mail, Page } from '../../../support/labs/inbox.ts';
+import { describeLab, until } from '../../../support/labs/lab.ts';
+import type { Page as RackPage } from '../../../support/labs/page.ts';
+import { rackConfig, startRack, stopRack } from '../../../support/labs/rack.ts';
+import { type Rackwatch, startRackwatch } from '../../../support/labs/rackwatch.ts';
+
+/** Factor by which all intervals are shortened. The daemons keep their own intervals. */
+const SPEED = 10;
+
+/** Scrapes of five real systems take longer than those of the simulated rack. */
+const SCRAPE_MS = 4000;
+
+/** `group_wait` of alertmanager.yml, in seconds. */
+const GROUP_WAIT = { mail: 30, pager: 10 } as const;
+
+/** Real faults of five real systems, with the shipped files, a mail server and a pager. */
+describeLab(['lxd', 'ceph', 'ovn', 'frr', 'bmc', 'alertmanager'], () => {
+  let rackwatch: Rackwatch;
+  let messengers: Messengers;
+  const causedAt = new Map<Fault, number>();
+
+  beforeAll(async () => {
+    await startRack();
+    await repairSupplies();
+    rackwatch = await startRackwatch(rackConfig());
+    const page = await rackwatch.scrapeUntil(
+      'every source answers, and the gateway is where it should be',
+      (answer) => {
+        const targets = answer.find('rackwatch_target_up');
+        return (
+          gatewayOf(answer, MOVING_NETWORK) === 'm2' && targets.length > 0 && targets.every(({ value }) => value === 1)
+        );
+      },
+    );
+    const targets = page.find('rackwatch_target_up').length;
+    const port = Number(new URL(rackwatch.url).port);
+    const silent = 'alertname="RackwatchDown"';
+    messengers = await startMessengers({
+      lab: 'alertmanager',
+      port,
+      targets,
+      silent,
+      speed: SPEED,
+      scrapeMs: SCRAPE_MS,
+    });
+    await silenceInitialFaults(messengers);
+  }, 420_000);
+
+  afterAll(async () => {
+    await messengers?.close();
+    await rackwatch?.stop();
+    await stopRack();
+  }, 300_000);
+
+  const textOf = (message: Mail | Page): string =>
+    'payload' in message ? (message.payload.custom_details['alerts'] ?? '') : message.text;
+  const received = (receiver: Fault['receiver']): readonly (Mail | Page)[] =>
+    receiver === 'pager' ? messengers.inbox.pages : messengers.inbox.mails;
+  /** Messages that list the fault as firing or as resolved. */
+  const messagesAbout = ({ receiver, summary }: Fault, state: 'firing' | 'resolved') =>
+    received(receiver).filter((message) => {
+      const lines = textOf(message).split('\n');
+      return lines.some((line) => line.includes(summary) && line.startsWith('Resolved: ') === (state === 'resolved'));
+    });
+
+  const expectMessages = async (faults: readonly Fault[], state: 'firing' | 'resolved') => {
+    const isReported = () => {
+      const missing = faults.filter((fault) => messagesAbout(fault, state).length === 0).map(({ summary }) => summary);
+      if (missing.length === 0) return true;
+      throw new Error(`not notified: ${missing.join('; ')}. Notified: ${[...notifications(messengers)].join('; ')}`);
+    };
+    await until(isReported, {
+      what: `notifications of all faults as ${state}`,
+      timeoutMs: 180_000,
+    });
+  };
+  const cause = (faults: readonly Fault[]) =>
+    Promise.all(
+      faults.map(async (fault) => {
+        causedAt.set(fault, Date.now());
+        await fault.cause();
+      }),
+    );
+
+  test('runs the shipped files with other addresses, secrets and times', () => {
+    expect(messengers.differences).toEqual([]);
+  });
+
+  test('the first faults are reported', { timeout: 200_000 }, async () => {
+    await cause(firstFaults);
+    await expectMessages(firstFaults, 'firing');
+  });
+
+  test('the gateway has moved to another chassis', async () => {
+    expect(gatewayOf(await rackwatch.scrape(), MOVING_NETWORK)).toBe('m1');
+  });
+
+  test('the pager reports the second of two faults', { timeout: 200_000 }, async () => {
+    await cause(secondFaults);
+    await expectMessages(secondFaults, 'firing');
+  });
+
+  test('repaired faults are reported as resolved', { timeout: 240_000 }, async () => {
+    const faults = [...firstFaults, ...secondFaults];
+    // Two faults can have the same repair, which must not run twice at once.
+    await Promise.all([...new Set(faults.map(({ repair }) => repair))].map((repair) => repair()));
+    await expectMessages(faults, 'resolved');
+    for (const fault of faults) process.stdout.write(`${timesOf(fault)}\n`);
+  });
+
+  test.each(firstFaults.filter(({ receiver }) => receiver === 'mail'))('$name: mails', (fault) => {
+    for (const mail of [messagesAbout(fault, 'firing')[0], messagesAbout(fault, 'resolved')[0]]) {
+      expect(mail).toMatchObject({ to: 'operator@example.net', secure: true, user: 'rackwatch@example.net' });
+    }
+  });
+
+  test.each([...firstFaults, ...secondFaults].filter(({ receiver }) => receiver === 'pager'))(
+    '$name: pages',
+    async (fault) => {
+      const [trigger] = messagesAbout(fault, 'firing') as readonly Page[];
+      const [resolve] = messagesAbout(fault, 'resolved') as readonly Page[];
+      const component = alerts.find(({ alert }) => alert === fault.alert)?.labels['component'];
+      expect(trigger).toMatchObject({
+        routing_key: PAGER_KEY,
+        event_action: 'trigger',
+        payload: {
+          // The title names the worst alert of the group, which can be that of another network.
+          summary: expect.stringMatching(/ \[rack1\]$/),
+          severity: 'critical',
+          class: fault.alert,
+          component,
+        },
+      });
+      expect(trigger?.at).toBeGreaterThan(causedAt.get(fault) ?? Number.POSITIVE_INFINITY);
+      expect(resolve?.dedup_key).toBe(trigger?.dedup_key);
+      // While other alerts of the group fire, its resolution is sent with them.
+      const isResolved = () =>
+        messengers.inbox.pages.some((page) => page.event_action === 'resolve' && page.dedup_key === trigger?.dedup_key);
+      await until(isResolved, { what: 'the page is resolved', timeoutMs: 90_000 });
+      expect(resolve?.at).toBeGreaterThan(trigger?.at ?? Number.POSITIVE_INFINITY);
+    },
+  );
+
+  /** Time until the notification, and the part of it that consists of shortened waits. */
+  const timesOf = (fault: Fault): string => {
+    const { for: wait = '0s' } = alerts.find(({ alert }) => alert === fault.alert) ?? {};
+    const waits = secondsOf(wait) + GROUP_WAIT[fault.receiver];
+    const seconds = ((messagesAbout(fault, 'firing')[0]?.at ?? Number.NaN) - (causedAt.get(fault) ?? 0)) / 1000;
+    const shipped = seconds - waits / SPEED + waits;
+    return `${fault.name}: ${fault.alert} by ${fault.receiver} after ${seconds.toFixed(1)} s; as shipped about ${shipped.toFixed(0)} s`;
+  };
+});
+
+/** The member with the gateway of a network. */
+const gatewayOf = (page: RackPage, network: string): string | undefined =>
+  page.find('ovn_gateway_active', { network }).find(({ value }) => value === 1)?.labels['member'];
+
+/** The labs have known faults from the start, which an operator would silence. */
+async function silenceInitialFaults({ alertmanagers, prometheus }: Messengers): Promise<void> {
+  const initialAlerts = await prometheus.query('ALERTS{severity=~"critical|warning", component!="rackwatch"}');
+  for (const { metric } of initialAlerts) {
+    const { __name__: _family, alertstate: _state, ...labels } = metric;
+    const matchers = Object.entries(labels).map(([name, value]) => `${name}=${JSON.stringify(value)}`);
+    process.stdout.write(`known from the start: ${matchers.join(' ')}\n`);
+    const add = ['silence', 'add', ...matchers, '--author=test', '--comment=known', '--duration=1h'];
+    await alertmanagers[0]?.amtool(...add);
+  }
+}
+
+function* notifications({ inbox }: Messengers): Iterable<string> {
+  for (const { subject } of inbox.mails) yield subject;
+  for (const { event_action: action, payload } of inbox.pages) yield `${action} ${payload.summary}`;
+}

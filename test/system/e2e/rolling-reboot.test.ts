@@ -1,0 +1,59 @@
+import { readFileSync } from 'node:fs';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { killDaemon } from '../../support/labs/ceph.ts';
+import { describeLab, until } from '../../support/labs/lab.ts';
+import { type Rackwatch, startRackwatch } from '../../support/labs/rackwatch.ts';
+import {
+  bootIdOf,
+  rackwatchConfig,
+  runOutside,
+  servers,
+  startClients,
+  startServers,
+  stopServers,
+} from '../../support/labs/reboot.ts';
+import { slowdown } from '../../support/labs/slowdown.ts';
+
+vi.setConfig({ testTimeout: 600_000 * slowdown });
+
+const page = readFileSync(new URL('../../../docs/rolling-reboot.md', import.meta.url), 'utf8');
+const [, loop = ''] = /```sh\n(.*?)```/s.exec(page) ?? [];
+
+describeLab(['lxd', 'ceph', 'ovn', 'ovn25', 'frr', 'reboot'], () => {
+  let rackwatch: Rackwatch;
+
+  beforeAll(async () => {
+    await startServers();
+    rackwatch = await startRackwatch(rackwatchConfig());
+  }, 600_000 * slowdown);
+
+  afterAll(async () => {
+    await rackwatch?.stop();
+    await stopServers();
+  }, 300_000);
+
+  test('the loop of the documentation reboots all servers, and their clients keep working', async () => {
+    const bootIds = servers.map(bootIdOf);
+    const stopClients = startClients();
+    const run = runOutside(loop, rackwatch.url);
+    const status = await run.ended;
+    const losses = await stopClients();
+    expect(status, run.output()).toBe(0);
+    for (const [index, server] of servers.entries()) expect(bootIdOf(server)).not.toBe(bootIds[index]);
+    for (const [service, { longestMs, lost, requests }] of Object.entries(losses)) {
+      process.stdout.write(`| ${service} | ${requests} | ${lost} | ${(longestMs / 1000).toFixed(1)} s |\n`);
+      expect(lost, service).toBeLessThan(requests / 10);
+    }
+  });
+
+  test('the loop stops before the next server if another fault occurs', async () => {
+    const [first, ...otherServers] = servers;
+    const bootIds = otherServers.map(bootIdOf);
+    const run = runOutside(loop, rackwatch.url, '20s');
+    await until(() => bootIdOf(first) === undefined, { what: `${first} is off`, timeoutMs: 120_000 });
+    await killDaemon('mon.c', 'SIGTERM');
+    expect(await run.ended, run.output()).toBe(1);
+    expect(run.output()).toContain('the monitor c is out of the quorum');
+    expect(otherServers.map(bootIdOf)).toEqual(bootIds);
+  });
+});

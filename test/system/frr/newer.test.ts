@@ -1,0 +1,4 @@
+import { testRouters } from '../../sources/frr/on-routers/all.ts';
+import { describeLab } from '../../support/labs/lab.ts';
+
+describeLab(['frr', 'frr103', 'promtool'], () => testRouters('10'));

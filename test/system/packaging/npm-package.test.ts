@@ -1,0 +1,72 @@
+import { execFileSync, spawn } from 'node:child_process';
+import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { dirname, join, normalize } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { temporaryFolder } from '../../temporary.ts';
+
+const root = fileURLToPath(new URL('../../..', import.meta.url));
+
+/** The published package, installed in an empty folder. Not a unit test, because npm is slow. Only needs Node. */
+const folder = temporaryFolder();
+const installed = join(folder, 'node_modules/rackwatch');
+const program = join(installed, 'dist/main.js');
+
+beforeAll(() => {
+  execFileSync('npm', ['pack', '--silent', '--ignore-scripts', '--pack-destination', folder], { cwd: root });
+  const [tarball = ''] = readdirSync(folder).filter((name) => name.endsWith('.tgz'));
+  // Without a registry: the package contains its dependencies, and each of them must support this Node.
+  const options = ['--offline', '--engine-strict', '--ignore-scripts', '--no-audit', '--no-fund', '--prefix', folder];
+  execFileSync('npm', ['install', ...options, join(folder, tarball)], { cwd: folder, stdio: 'pipe' });
+});
+
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const run = (...args: readonly string[]) => execFileSync(process.execPath, [program, ...args], { encoding: 'utf8' });
+
+test('an installation has the dependencies that were tested', () => {
+  const { packages } = JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8')) as {
+    packages: Readonly<Record<string, { version: string; dev?: true; optional?: true }>>;
+  };
+  const dependencies = Object.entries(packages).filter(([path, { dev, optional }]) => path !== '' && !dev && !optional);
+  const versionOf = (path: string) =>
+    (JSON.parse(readFileSync(join(installed, path, 'package.json'), 'utf8')) as { version: string }).version;
+  expect(dependencies.length).toBeGreaterThan(20);
+  expect(dependencies.map(([path]) => [path, versionOf(path)])).toEqual(
+    dependencies.map(([path, { version }]) => [path, version]),
+  );
+});
+
+test('the links of all pages work', () => {
+  const files = readdirSync(installed, { recursive: true, encoding: 'utf8' });
+  const pages = files.filter((name) => name.endsWith('.md') && !name.startsWith('node_modules/'));
+  expect(pages).toEqual(expect.arrayContaining(['README.md', 'docs/deployment.md', 'alerts/runbooks/README.md']));
+  const brokenLinks = pages.flatMap((page) =>
+    [...readFileSync(join(installed, page), 'utf8').matchAll(/\]\(([^)#\s]+)/g)]
+      .flatMap(([, link = '']) => (/^[a-z]+:/.test(link) ? [] : [normalize(join(dirname(page), link))]))
+      .filter((path) => !existsSync(join(installed, path)))
+      .map((path) => `${page}: ${path}`),
+  );
+  expect(brokenLinks).toEqual([]);
+});
+
+test('the package contains its rules and the schema of the configuration', () => {
+  expect(run('rules')).toContain('alert: MemberOffline');
+  expect(existsSync(join(installed, 'src/config/rackwatch.schema.json'))).toBe(true);
+  expect(readdirSync(join(installed, 'alerts'))).not.toContain('tests');
+});
+
+test('the demo starts from the package', async () => {
+  const demo = spawn(process.execPath, [program, 'demo', '--listen', '127.0.0.1:0'], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  const ended = new Promise((resolve) => demo.once('close', resolve));
+  let output = '';
+  for await (const chunk of demo.stdout) {
+    output += String(chunk);
+    if (output.includes('http://127.0.0.1:')) break;
+  }
+  demo.kill('SIGTERM');
+  expect(output).toMatch(/http:\/\/127\.0\.0\.1:\d+/);
+  expect(await ended).toBe(0);
+});

@@ -1,0 +1,44 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+
+const root = fileURLToPath(new URL('../../../', import.meta.url));
+const pages = [
+  'README.md',
+  ...readdirSync(`${root}docs`)
+    .filter((name) => name.endsWith('.md'))
+    .map((name) => `docs/${name}`),
+];
+const text = pages.map((page) => readFileSync(root + page, 'utf8')).join('\n');
+
+/**
+ * Returns the code block of the README or docs/ that matches the pattern, without indentation. @throws unless there is
+ * exactly one
+ */
+export function block(language: string, pattern: RegExp): string {
+  const blocks = [...text.matchAll(/^( *)```(\w+)\n([\s\S]*?)^\1```$/gm)]
+    .filter(([, , blockLanguage]) => blockLanguage === language)
+    .map(([, indent = '', , body = '']) => body.replaceAll(new RegExp(`^${indent}`, 'gm'), ''))
+    .filter((body) => pattern.test(body));
+  const [first] = blocks;
+  if (first === undefined || blocks.length > 1)
+    throw new Error(`${blocks.length} blocks in ${language} match ${pattern}`);
+  return first;
+}
+
+/** Returns the first group of a pattern in the README or a page of docs/. */
+export function fromDocs(pattern: RegExp): string {
+  const [, group] = pattern.exec(text) ?? [];
+  if (group === undefined) throw new Error(`no page matches ${pattern}`);
+  return group;
+}
+
+/** Applies replacements to a recipe. Each must match, so that outdated ones are detected. */
+export function adapt(recipe: string, replacements: Readonly<Record<string, string>>): string {
+  return Object.entries(replacements).reduce((adapted, [from, to]) => {
+    if (!adapted.includes(from)) throw new Error(`the recipe does not contain ${from}`);
+    return adapted.replaceAll(from, to);
+  }, recipe);
+}
+
+/** The systemd unit in docs/deployment.md. */
+export const unit = block('ini', /^ExecStart=.* serve /m);
