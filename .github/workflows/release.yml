@@ -8,7 +8,15 @@ env:
   IMAGE: ghcr.io/${{ github.repository }}
 
 jobs:
+  test:
+    uses: ./.github/workflows/test.yml
+    with:
+      full: true
+    permissions:
+      contents: read
+
   packages:
+    needs: test
     runs-on: ubuntu-latest
     permissions:
       contents: write
@@ -21,9 +29,6 @@ jobs:
       - run: test "v$(node -p 'require("./package.json").version')" = "$GITHUB_REF_NAME"
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends debhelper
       - run: npm ci
-      - run: npm run check
-      - run: npm run test:unit
-      - run: npm run test:processes
       - run: npm run package:deb -- out
         env:
           DEBFULLNAME: ${{ github.repository_owner }}
@@ -43,6 +48,7 @@ jobs:
           GH_TOKEN: ${{ github.token }}
 
   image:
+    needs: test
     runs-on: ubuntu-latest
     permissions:
       contents: read
@@ -63,6 +69,7 @@ jobs:
             --tag "${IMAGE,,}:${GITHUB_REF_NAME#v}" --tag "${IMAGE,,}:latest" .
 
   site:
+    needs: test
     runs-on: ubuntu-latest
     permissions:
       id-token: write

@@ -1,21 +1,45 @@
 #!/bin/bash
-# Installs the programs of the labs, as root on Debian 12: Debian packages on this machine, and newer releases in
-# ${TMPDIR:-/tmp}/rackwatch-lab. Skips installed ones.
+# Installs the programs of the labs, as root on Debian 12. Skips installed ones.
+#   install.sh           the packages for `npm test`
+#   install.sh AREA...   also those of test/system, and the newer releases that these areas need, in
+#                        ${TMPDIR:-/tmp}/rackwatch-lab
 set -euo pipefail
 cd "$(dirname "$0")"
 export DEBIAN_FRONTEND=noninteractive
 
 packages=(
   lxd lxd-client lxcfs squashfs-tools busybox-static nftables dnsmasq-base attr rsync jq curl openssl
-  ceph-mon ceph-mgr ceph-osd ceph-mds ceph-common ceph-mgr-modules-core ceph-mgr-dashboard libfaketime
+  ceph-mon ceph-mgr ceph-osd ceph-mds ceph-common ceph-mgr-modules-core
   ovn-central ovn-host openvswitch-switch
-  frr frr-pythontools gobgpd iproute2 ethtool openssh-client
-  openipmi socat ipmitool python3-pyghmi freeipmi-tools prometheus-ipmi-exporter prometheus-frr-exporter
-  prometheus prometheus-node-exporter prometheus-alertmanager ceph-prometheus-alerts victoria-metrics
+  frr frr-pythontools gobgpd iproute2 ethtool openssh-client prometheus-frr-exporter
+  openipmi socat ipmitool freeipmi-tools
+  prometheus prometheus-node-exporter prometheus-alertmanager
+  git procps
+)
+system_packages=(
+  mmdebstrap gpg gpgv debian-archive-keyring
+  ceph-mgr-dashboard ceph-prometheus-alerts libfaketime
+  python3-pyghmi prometheus-ipmi-exporter victoria-metrics
   unbound nsd haproxy dnsperf bind9-dnsutils gcc libc6-dev
   snmp snmpd snmpsim prometheus-snmp-exporter
-  chromium systemd procps debhelper lintian
+  chromium systemd debhelper lintian
 )
+
+# Trees of newer/tree.sh, and `newest` for newest.sh.
+newer_releases_of() {
+  case $1 in
+    alerts | cli | http) echo newest ;;
+    bench) echo frr103 services13 ;;
+    ceph) echo ceph18 ceph20 ;;
+    e2e) echo ovn25 frr103 ;;
+    frr) echo frr103 frr107 ;;
+    incus) echo incus6 incus7 incus75 ovn25 ;;
+    lxd) echo incus6 ;;
+    ovn) echo ovn25 newest ;;
+    packaging) echo systemd13 newest ;;
+    services) echo services13 ;;
+  esac
+}
 
 # Prevents packages from starting daemons, because the labs start them and there may be no init system.
 policy=/usr/sbin/policy-rc.d
@@ -25,19 +49,14 @@ if [ ! -e "$policy" ]; then
   chmod +x "$policy"
 fi
 
-try_install() { apt-get update -qq && apt-get install -qq -y --no-install-recommends "$@"; }
-install_packages() { try_install "$@" || { sleep 5 && try_install "$@"; } || { sleep 10 && try_install "$@"; }; }
+[ $# -eq 0 ] || packages+=("${system_packages[@]}")
+apt=(apt-get -qq -o Acquire::Retries=3 -o Dpkg::Use-Pty=0)
+"${apt[@]}" update
+"${apt[@]}" install -y --no-install-recommends "${packages[@]}" >/dev/null
+[ $# -gt 0 ] || exit 0
 
-install_packages mmdebstrap gpg gpgv debian-archive-keyring
 DEBIAN_MIRROR=$(bash mirror.sh)
 export DEBIAN_MIRROR
-
-# Each of these jobs uses at most one core, and often waits for the network or the disk.
-pids=()
-install_packages "${packages[@]}" & pids+=($!)
-bash newer/tree.sh ceph18 ovn25 frr103 services13 & pids+=($!)
-bash newer/tree.sh incus6 incus7 incus75 systemd13 & pids+=($!)
-{ bash newer/tree.sh ceph20 frr107 && bash newest.sh; } & pids+=($!)
-status=0
-for pid in "${pids[@]}"; do wait "$pid" || status=1; done
-exit "$status"
+# Each job uses at most one core, and often waits for the network or the disk.
+for area in "$@"; do newer_releases_of "$area"; done | tr ' ' '\n' | sort -u |
+  xargs -r -n 1 -P 3 bash -c 'if [ "$0" = newest ]; then bash newest.sh; else bash newer/tree.sh "$0"; fi'

@@ -1,0 +1,57 @@
+# Runs the steps of .ci/run, and counts their results.
+work=$(mktemp -d)
+running=
+passed=0 failed=0
+: >"$work/failures" # failed steps, and failed tests with the start of their message
+
+# Stops the current step with its child processes, and daemons that labs have left, by process id.
+clean_up() {
+  trap - EXIT
+  if [ -n "$running" ]; then
+    kill -TERM -- "-$running" 2>/dev/null && timeout 5 tail -s 0.2 -f --pid="$running" /dev/null
+    kill -KILL -- "-$running" 2>/dev/null
+  fi
+  bash test/support/labs/down.sh >/dev/null 2>&1
+  rm -rf "$work"
+}
+trap clean_up EXIT
+trap 'exit 130' INT
+trap 'exit 143' TERM HUP
+
+# step NAME COMMAND…: runs a command in a separate process group, and returns its status. If it prints
+# `N passed, N failed[, N skipped]`, adds these numbers, and skipped tests count as failures. Otherwise it is one test.
+step() {
+  local name=$1 began=$SECONDS status line ok=0 bad=0
+  shift
+  echo "=== $name"
+  : >"$work/output"
+  setsid "$@" >>"$work/output" 2>&1 &
+  running=$!
+  # Uses a file, because a pipe would stay open as long as any daemon has it.
+  tail -n +1 -s 0.2 -f --pid="$running" "$work/output" &
+  wait "$running"
+  status=$?
+  wait $!
+  running=
+  line=$(grep -aE '^[0-9]+ passed, [0-9]+ failed' "$work/output" | tail -n 1)
+  if [[ $line =~ ^([0-9]+)\ passed,\ ([0-9]+)\ failed(,\ ([0-9]+)\ skipped)?$ ]]; then
+    ok=${BASH_REMATCH[1]} bad=$((BASH_REMATCH[2] + ${BASH_REMATCH[4]:-0}))
+  elif [ "$status" -eq 0 ]; then
+    ok=1
+  fi
+  [ "$status" -eq 0 ] || [ "$bad" -gt 0 ] || bad=1
+  passed=$((passed + ok)) failed=$((failed + bad))
+  echo "=== $name: $((SECONDS - began)) s"
+  [ "$bad" -gt 0 ] || return 0
+  echo "FAILED: $name" >>"$work/failures"
+  awk '/^ FAIL / { left = 10 } /^ ❯ / { left = 0 } left > 0 && NF { left--; print substr($0, 1, 200) }' \
+    "$work/output" >>"$work/failures"
+  return 1
+}
+
+# Prints the failures and the totals, and exits with 0 only if nothing has failed.
+finish() {
+  cat "$work/failures"
+  echo "$passed passed, $failed failed"
+  exit $((failed > 0))
+}
