@@ -1,4 +1,5 @@
-# `npm version minor` updates version and CHANGELOG, commits and tags. `git push --follow-tags` starts this workflow.
+# `npm version --allow-same-version VERSION` updates the changelog, commits and tags. `git push --follow-tags` starts
+# this workflow.
 name: release
 on:
   push:

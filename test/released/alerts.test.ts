@@ -1,5 +1,3 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { metricNamesIn } from '../../src/cli/alerts/metric-names.ts';
@@ -10,12 +8,10 @@ import { insights } from '../../src/insights/index.ts';
 import { selfMetrics } from '../../src/telemetry/self-metrics.ts';
 import { alerts, type RuleTest, resolveRecordings, ruleTests } from '../alerts/shipped.ts';
 import { runCommand } from '../cli/run-command.ts';
-
-const folder = fileURLToPath(new URL('.', import.meta.url));
-const releases = readdirSync(folder).filter((name) => /^[0-9a-f]{7}$/.test(name));
+import { linesOf, pathOf, releases } from './releases.ts';
 
 const alertsOf = (release: string) =>
-  readShippedRules(`${folder}${release}/rules`)
+  readShippedRules(pathOf(release, 'rules'))
     .flatMap(({ rules }) => rules)
     .flatMap(({ alert, ...rule }) => (alert ? [{ ...rule, alert }] : []));
 
@@ -26,7 +22,13 @@ const clusterMetrics = [
   ...selfMetrics.filter(({ name }) => /^rackwatch_(finding|verdict|preflight|insight)/.test(name)),
 ].map(({ name }) => name);
 
-const releasedNames = new Set(releases.flatMap(alertsOf).map(({ alert }) => renamedAlerts[alert] ?? alert));
+/** Alerts that a release has computed without findings. The others never worked without the full `/metrics`. */
+const releasedNames = new Set(
+  releases
+    .flatMap(alertsOf)
+    .filter(({ expr }) => !/_finding\b/.test(expr))
+    .map(({ alert }) => renamedAlerts[alert] ?? alert),
+);
 
 const alertsOnFindings = alerts
   .filter(({ alert }) => releasedNames.has(alert))
@@ -62,9 +64,7 @@ async function printRules(settings: readonly string[]) {
   return (parse(stdout) as { groups: RuleGroup[] }).groups.flatMap(({ rules }) => rules);
 }
 
-const withRulesCommand = releases.filter((release) =>
-  /^0 rules$/m.test(readFileSync(`${folder}${release}/commands.txt`, 'utf8')),
-);
+const withRulesCommand = releases.filter((release) => linesOf(release, 'commands.txt').includes('0 rules'));
 
 describe.each(withRulesCommand)('rules --set with the alerts of %s', (release) => {
   const released = alertsOf(release);

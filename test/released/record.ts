@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import {
-  existsSync,
+  copyFileSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -11,10 +11,11 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { parse, stringify } from 'yaml';
 import { listKeys } from './config-keys.ts';
 import { parseMetrics } from './metrics.ts';
+import { restart, watchFaults, watchHealthy } from './situations.ts';
 import { uncomment } from './uncomment.ts';
 
 /**
@@ -37,14 +38,26 @@ const listFiles = (path: string, extension: string): string[] =>
 const joinLines = (lines: Iterable<string>): string => `${[...new Set(lines)].sort().join('\n')}\n`;
 const withoutComments = (text: string): string => text.replaceAll(/^ *(#.*)?\n/gm, '');
 
-/** Writes the rules without annotations, to which no other file refers. */
+const importBuilt = (path: string) => import(pathToFileURL(join(tree, path)).href);
+
+interface Rule {
+  readonly record?: string;
+  annotations?: unknown;
+}
+
+/** Writes the rules without annotations, to which no other file refers, and the names of the recording rules. */
 function writeRules(): void {
   mkdirSync(join(folder, 'rules'), { recursive: true });
+  const recorded: string[] = [];
   for (const file of listFiles('alerts/rules', '.yml')) {
-    const { groups } = parse(read(`alerts/rules/${file}`)) as { groups: { rules: { annotations?: unknown }[] }[] };
-    for (const rule of groups.flatMap(({ rules }) => rules)) delete rule.annotations;
+    const { groups } = parse(read(`alerts/rules/${file}`)) as { groups: { rules: Rule[] }[] };
+    for (const rule of groups.flatMap(({ rules }) => rules)) {
+      delete rule.annotations;
+      if (rule.record) recorded.push(rule.record);
+    }
     write(`rules/${file}`, stringify({ groups }, { lineWidth: 0 }));
   }
+  write('recording-rules.txt', joinLines(recorded));
 }
 
 /** All PromQL expressions in a part of a dashboard. */
@@ -84,29 +97,45 @@ function exitCodeOf(args: readonly string[]): number {
   }
 }
 
-/** Writes the state file of the commit for its own simulated cluster. */
-function writeState(): void {
-  const program = fileURLToPath(new URL('write-state.mjs', import.meta.url));
-  execFileSync(process.execPath, [program, join(tree, 'dist'), join(folder, 'state.json')], { stdio: 'inherit' });
+/** Runs the commit with its own simulated cluster, and writes its stored files and its responses. */
+async function writeSituations(): Promise<void> {
+  const { startDemoRack } = await importBuilt('dist/demo/index.js');
+  const build = { main: join(tree, 'dist/main.js'), startDemoRack };
+  const stateFolder = join(folder, 'state');
+  for (const path of [stateFolder, join(folder, 'json')]) mkdirSync(path);
+  await watchHealthy(build, stateFolder);
+  copyFileSync(join(stateFolder, 'state.json'), join(folder, 'state.json'));
+  await watchFaults(build, stateFolder);
+  const { json, routes } = await restart(build, stateFolder);
+  write('routes.txt', joinLines(routes));
+  for (const [name, value] of Object.entries(json)) write(`json/${name}.json`, `${JSON.stringify(value, null, 1)}\n`);
+}
+
+/** `ENTRY NAME` of each value that the package exports. */
+async function listExports(): Promise<string[]> {
+  const entries = Object.entries<{ readonly default: string }>(JSON.parse(read('package.json')).exports);
+  const lists = entries.map(async ([entry, { default: path }]) =>
+    Object.keys(await importBuilt(path)).map((name) => `${entry} ${name}`),
+  );
+  return (await Promise.all(lists)).flat();
 }
 
 try {
   execFileSync('sh', ['-c', 'git archive "$1" | tar x -C "$2"', 'sh', commit, tree], { cwd: root });
   symlinkSync(join(root, 'node_modules'), join(tree, 'node_modules'));
   execFileSync('node_modules/.bin/tsc', ['-p', 'tsconfig.json'], { cwd: tree, stdio: 'inherit' });
+  rmSync(folder, { recursive: true, force: true });
   writeRules();
   write('rackwatch.yaml', withoutComments(uncomment(read('rackwatch.example.yaml'))));
   write('keys.json', `${JSON.stringify(listKeys(JSON.parse(read('src/config/rackwatch.schema.json'))), null, 1)}\n`);
   for (const file of ['alertmanager.yml', 'prometheus.yml']) write(file, withoutComments(read(`alerts/${file}`)));
-  write(
-    'queries.txt',
-    joinLines(
-      listFiles('dashboards', '.json').flatMap((file) => [...listQueries(JSON.parse(read(`dashboards/${file}`)))]),
-    ),
-  );
+  const dashboards = listFiles('dashboards', '.json').map((file) => JSON.parse(read(`dashboards/${file}`)));
+  write('queries.txt', joinLines(listQueries(dashboards)));
+  write('dashboards.txt', joinLines(dashboards.map(({ uid }) => uid)));
+  write('exports.txt', joinLines(await listExports()));
   write('metrics.txt', joinLines(listMetrics()));
   write('commands.txt', joinLines(listCommands()));
-  if (existsSync(join(tree, 'src/insights/expectations'))) writeState();
+  await writeSituations();
 } finally {
   rmSync(tree, { recursive: true, force: true });
 }

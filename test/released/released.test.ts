@@ -1,6 +1,4 @@
-import { execFileSync } from 'node:child_process';
-import { copyFileSync, existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
@@ -8,20 +6,22 @@ import { renamedAlerts } from '../../src/cli/upgrade-check/old-names.ts';
 import { loadConfig } from '../../src/config/load.ts';
 import { insights } from '../../src/insights/index.ts';
 import { sources } from '../../src/sources/index.ts';
-import { alerts, alertsInMaintenance, type InhibitRule, isMuted, type LabelSet } from '../alerts/shipped.ts';
+import {
+  alerts,
+  alertsInMaintenance,
+  type InhibitRule,
+  isMuted,
+  type LabelSet,
+  listShipped,
+  readShipped,
+} from '../alerts/shipped.ts';
 import { buildCatalogue } from '../catalogue.ts';
 import { rackwatch } from '../cli/program.ts';
 import { runCommand } from '../cli/run-command.ts';
-import { shortRunFlags } from '../node-flags.ts';
 import { labelsOf } from '../promql.ts';
-import { temporaryFile } from '../temporary.ts';
 import { type Constraints, listKeys } from './config-keys.ts';
 import { parseMetrics } from './metrics.ts';
-
-const folder = fileURLToPath(new URL('.', import.meta.url));
-const releases = readdirSync(folder).filter((name) => /^[0-9a-f]{7}$/.test(name));
-const read = (release: string, file: string): string => readFileSync(`${folder}${release}/${file}`, 'utf8');
-const linesOf = (release: string, file: string): readonly string[] => read(release, file).trim().split('\n');
+import { linesOf, pathOf, read, releases, releasesWith } from './releases.ts';
 
 interface ReleasedRule {
   readonly alert?: string;
@@ -29,12 +29,13 @@ interface ReleasedRule {
   readonly labels?: LabelSet;
 }
 
-const rulesOf = (release: string): readonly ReleasedRule[] =>
-  readdirSync(`${folder}${release}/rules`).flatMap((file) => {
-    const { groups } = parse(read(release, `rules/${file}`)) as { groups: { rules: ReleasedRule[] }[] };
-    return groups.flatMap(({ rules }) => rules);
-  });
+const parseRules = (text: string): readonly ReleasedRule[] =>
+  (parse(text) as { groups: { rules: ReleasedRule[] }[] }).groups.flatMap(({ rules }) => rules);
 
+const rulesOf = (release: string): readonly ReleasedRule[] =>
+  readdirSync(pathOf(release, 'rules')).flatMap((file) => parseRules(read(release, `rules/${file}`)));
+
+const root = fileURLToPath(new URL('../../', import.meta.url));
 const catalogue = buildCatalogue();
 
 /** Keys that are read under their old name, by src/config/old-keys.ts. */
@@ -44,13 +45,13 @@ const OLD_KEYS = ['sources.frr.lxd.socket', 'sources.frr.routers[].lxd.socket'];
 const LABELS_OF_EXPRESSIONS = ['CephHealthReduced maintenance=expected'];
 
 test('each released commit has its files', () => {
-  expect(releases).toEqual(expect.arrayContaining(['50d1b83', 'c88e6a2']));
+  expect(releases).toEqual(expect.arrayContaining(['50d1b83', 'c88e6a2', 'aac7411']));
 });
 
 describe.each(releases)('files of %s', (release) => {
   test('the configuration with all keys is valid', () => {
     const warnings: string[] = [];
-    const config = loadConfig(`${folder}${release}/rackwatch.yaml`, sources, insights, (line) => warnings.push(line));
+    const config = loadConfig(pathOf(release, 'rackwatch.yaml'), sources, insights, (line) => warnings.push(line));
     expect(Object.keys(config.sources).length).toBeGreaterThanOrEqual(5);
     expect(warnings).toEqual([]);
   });
@@ -103,25 +104,23 @@ describe.each(releases)('files of %s', (release) => {
   });
 });
 
-const withState = releases.filter((release) => existsSync(`${folder}${release}/state.json`));
+test.each(releasesWith('recording-rules.txt'))('the recording rules of %s still exist', (release) => {
+  const rules = listShipped('rules', '.yml').flatMap((file) => parseRules(readShipped(`rules/${file}`)));
+  const names = new Set(rules.map(({ record }) => record));
+  expect(linesOf(release, 'recording-rules.txt').filter((name) => !names.has(name))).toEqual([]);
+});
 
-test.each(withState)(
-  'the state file of %s can be read, and its things are recognised',
-  (release) => {
-    const file = temporaryFile('state.json');
-    copyFileSync(`${folder}${release}/state.json`, file);
-    const [program, dist] = ['write-state.mjs', '../../dist'].map((path) => join(folder, path));
-    execFileSync(process.execPath, [...shortRunFlags, program ?? '', dist ?? '', file], {
-      stdio: 'pipe',
-      timeout: 150_000,
-    });
-    const [released, current] = [read(release, 'state.json'), readFileSync(file, 'utf8')].map(presentThings);
-    expect(released?.size).toBeGreaterThan(100);
-    // Things that are not recognised are missing or have a new start.
-    expect([...(released ?? [])].filter(([id, since]) => current?.get(id) !== since)).toEqual([]);
-  },
-  180_000,
-);
+test.each(releasesWith('dashboards.txt'))('the dashboards of %s keep their UIDs', (release) => {
+  const files = readdirSync(`${root}dashboards`).filter((name) => name.endsWith('.json'));
+  const uids = files.map((file) => JSON.parse(readFileSync(`${root}dashboards/${file}`, 'utf8')).uid);
+  expect(linesOf(release, 'dashboards.txt').filter((uid) => !uids.includes(uid))).toEqual([]);
+});
+
+test.each(releasesWith('exports.txt'))('the package still has the exports of %s', async (release) => {
+  const { exports } = JSON.parse(readFileSync(`${root}package.json`, 'utf8'));
+  for (const [entry = '', name = ''] of linesOf(release, 'exports.txt').map((line) => line.split(' ')))
+    expect(await import(root + exports[entry].default), entry).toHaveProperty(name);
+});
 
 describe('command lines', () => {
   const expected = new Map(
@@ -136,29 +135,6 @@ describe('command lines', () => {
     expect(await (args[0] === 'demo' ? rackwatch : runCommand)(...args)).toMatchObject({ code });
   });
 });
-
-interface RememberedThing {
-  readonly source: string;
-  readonly target: string;
-  readonly kind: string;
-  readonly name: string;
-  readonly sinceMs: number;
-  readonly missingSinceMs?: number;
-}
-
-/** Start of each thing that is not missing. */
-function presentThings(state: string): ReadonlyMap<string, number> {
-  const { things } = JSON.parse(state) as { things: readonly RememberedThing[] };
-  return new Map(
-    things
-      .filter(({ missingSinceMs }) => missingSinceMs === undefined)
-      .map(({ kind, name, sinceMs, source, target }) => {
-        // Old names of virtual addresses contain their interface, which is not part of their identity.
-        const id = kind === 'vrrp_address' ? name.replace(/%.*/, '') : name;
-        return [[source, target, kind, id].join(' '), sinceMs];
-      }),
-  );
-}
 
 /** Whether all values that satisfy the released constraints satisfy the current ones. Compares only their form. */
 function acceptsAll(current: Constraints, released: Constraints): boolean {
@@ -187,7 +163,8 @@ const WIDER: readonly (readonly [released: unknown, current: unknown])[] = [
 ];
 
 function currentMetrics(): readonly (readonly string[])[] {
-  const root = fileURLToPath(new URL('../../src/', import.meta.url));
-  const files = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('METRICS.md'));
-  return files.flatMap((file) => parseMetrics(readFileSync(root + file, 'utf8')));
+  const files = readdirSync(`${root}src`, { recursive: true, encoding: 'utf8' });
+  return files
+    .filter((name) => name.endsWith('METRICS.md'))
+    .flatMap((file) => parseMetrics(readFileSync(`${root}src/${file}`, 'utf8')));
 }

@@ -1,0 +1,80 @@
+import { execFile } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { DemoRack } from '../../src/demo/index.ts';
+import { until } from '../eventually.ts';
+import { freePort } from '../free-port.ts';
+import { shortRunFlags } from '../node-flags.ts';
+import { start } from '../support/labs/process.ts';
+import { temporaryFile } from '../temporary.ts';
+
+/** A release or this checkout: the built program, and its own simulated cluster. */
+export interface Build {
+  readonly main: string;
+  startDemoRack(): Promise<DemoRack>;
+}
+
+/** A running `rackwatch serve`. */
+export interface Server {
+  get(path: string): Promise<Response>;
+  /** Scrapes, and returns the metrics. */
+  scrape(): Promise<string>;
+}
+
+/**
+ * A configuration for a simulated cluster. It only uses commands and routes, so that the same steps work with every
+ * release.
+ */
+export class Installation {
+  readonly #main: string;
+  readonly #file = temporaryFile('rackwatch.yaml');
+
+  /** @param stateFolder contains `state_file` and the files beside it */
+  constructor({ main }: Build, stateFolder: string, config: { readonly sources: object }) {
+    this.#main = main;
+    // Each scrape reads everything, and waits for a busy machine.
+    const patient = Object.entries(config.sources).map(([name, settings]) => [
+      name,
+      { ...settings, timeout: '100s', min_age: '1ms', ...(name === 'ovn' && { answer_timeout: '60s' }) },
+    ]);
+    const expectations = { state_file: join(stateFolder, 'state.json') };
+    const settings = { ...config, sources: Object.fromEntries(patient), expectations, scrape_timeout: '110s' };
+    writeFileSync(this.#file, JSON.stringify(settings));
+  }
+
+  /** Runs a command with this configuration, and returns its output. */
+  run(command: string, ...args: readonly string[]): Promise<{ readonly code: number; readonly stdout: string }> {
+    const words = [...shortRunFlags, this.#main, command, '--config', this.#file, ...args];
+    return new Promise((resolve) =>
+      execFile(process.execPath, words, (error, stdout) => resolve({ code: Number(error?.code ?? 0), stdout })),
+    );
+  }
+
+  /** Runs `serve` during `use`. Afterwards, it has written its files. @throws if it cannot read one of them */
+  async serve<T>(args: readonly string[], use: (server: Server) => Promise<T>): Promise<T> {
+    const address = `127.0.0.1:${await freePort()}`;
+    const words = [...shortRunFlags, this.#main, 'serve', '--config', this.#file, '--listen', address, ...args];
+    const child = start('released', process.execPath, words);
+    const get = (path: string) => fetch(`http://${address}${path}`);
+    try {
+      const isUp = until(async () => (await get('/-/healthy')).ok, { what: 'rackwatch listens' });
+      if ((await Promise.race([isUp, child.ended])) !== true) throw new Error(`serve has ended: ${child.output()}`);
+      const result = await use({ get, scrape: async () => (await get('/metrics')).text() });
+      const complaint = /^.*(cannot read the|cannot be read).*$/m.exec(child.output());
+      if (complaint) throw new Error(complaint[0]);
+      return result;
+    } finally {
+      await child.stop();
+    }
+  }
+}
+
+/** Runs `use` with the simulated cluster of a build. */
+export async function withRack<T>(build: Build, use: (rack: DemoRack) => Promise<T>): Promise<T> {
+  const rack = await build.startDemoRack();
+  try {
+    return await use(rack);
+  } finally {
+    await rack.close();
+  }
+}

@@ -1,0 +1,98 @@
+import { copyFileSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { startDemoRack } from '../../src/demo/index.ts';
+import { main } from '../cli/program.ts';
+import { temporaryFolder } from '../temporary.ts';
+import { listFields } from './fields.ts';
+import { linesOf, pathOf, read, releasesWith } from './releases.ts';
+import { ABSENCE_MS, ACCEPTED_SOURCE, MISSING_SOURCE, type Restart, restart, watchHealthy } from './situations.ts';
+
+const build = { main, startDemoRack };
+
+interface Thing {
+  readonly source: string;
+  readonly target: string;
+  readonly kind: string;
+  readonly name: string;
+  readonly sinceMs: number;
+  readonly missingSinceMs?: number;
+}
+
+interface Verdict {
+  readonly parts: readonly { readonly findings: readonly Readonly<Record<string, unknown>>[] }[];
+}
+
+const readJson = (file: string) => JSON.parse(readFileSync(file, 'utf8'));
+
+/** Times of each thing of a state file. Things that are not recognised are missing or have a new start. */
+function thingsIn(file: string): Record<string, Pick<Thing, 'sinceMs'>> {
+  const entries = (readJson(file).things as readonly Thing[]).map(({ kind, name, source, target, ...thing }) => {
+    // Old names of virtual addresses contain their interface, which is not part of their identity.
+    const id = kind === 'vrrp_address' ? name.replace(/%.*/, '') : name;
+    return [[source, target, kind, id].join(' '), { sinceMs: thing.sinceMs, missingSinceMs: thing.missingSinceMs }];
+  });
+  return Object.fromEntries(entries);
+}
+
+/** The fields of each finding that come from stored files. */
+function storedFieldsIn(verdict: unknown): Record<string, object> {
+  const findings = (verdict as Verdict).parts.flatMap((part) => part.findings);
+  return Object.fromEntries(
+    findings.map(({ acceptedUntilMs, check, sinceMs, thing }) => [`${check} ${thing}`, { sinceMs, acceptedUntilMs }]),
+  );
+}
+
+test.each(releasesWith('state.json'))('the things of the state file of %s are recognised', async (release) => {
+  const folder = temporaryFolder();
+  copyFileSync(pathOf(release, 'state.json'), join(folder, 'state.json'));
+  await watchHealthy(build, folder);
+  const released = thingsIn(pathOf(release, 'state.json'));
+  expect(Object.keys(released).length).toBeGreaterThan(100);
+  expect(thingsIn(join(folder, 'state.json'))).toMatchObject(released);
+});
+
+describe.each(releasesWith('state'))('after an upgrade from %s during faults', (release) => {
+  let current: Restart;
+
+  beforeAll(async () => {
+    current = await restart(build, pathOf(release, 'state'));
+  });
+
+  const releasedFile = (file: string): string => pathOf(release, `state/${file}`);
+  const currentFile = (file: string): string => join(current.stateFolder, file);
+
+  test.each(['verdict', 'verdict-of-bmcs'])('findings keep their start and their acceptance: %s', (name) => {
+    const released = storedFieldsIn(JSON.parse(read(release, `json/${name}.json`)));
+    expect(Object.values(released)).toContainEqual({
+      sinceMs: expect.any(Number),
+      acceptedUntilMs: expect.any(Number),
+    });
+    expect(storedFieldsIn(current.json[name])).toMatchObject(released);
+  });
+
+  test('things keep their times, and the one whose absence was accepted before the upgrade is forgotten', () => {
+    const isAccepted = (id: string) => id.split(' ').includes(ACCEPTED_SOURCE);
+    const released = Object.entries(thingsIn(releasedFile('state.json')));
+    const things = thingsIn(currentFile('state.json'));
+    expect(released.some(([id]) => isAccepted(id))).toBe(true);
+    expect(Object.keys(things).filter(isAccepted)).toEqual([]);
+    expect(things).toMatchObject(Object.fromEntries(released.filter(([id]) => !isAccepted(id))));
+    expect(thingsIn(currentFile('state.json.part-bmc'))).toMatchObject(thingsIn(releasedFile('state.json.part-bmc')));
+  });
+
+  test('the duration of an absence continues', () => {
+    const { missed } = readJson(currentFile('state.json.missed'));
+    expect(missed.find(({ name }: Thing) => name === MISSING_SOURCE).observedMs).toBeGreaterThan(ABSENCE_MS);
+  });
+
+  test.each(readdirSync(pathOf(release, 'json')))('%s has all released fields with their types', (file) => {
+    const fields = listFields(current.json[file.replace('.json', '')]);
+    const released = listFields(JSON.parse(read(release, `json/${file}`)));
+    expect([...released].filter((field) => !fields.has(field))).toEqual([]);
+  });
+
+  test('routes have the released status and media type', () => {
+    expect(current.routes).toEqual(expect.arrayContaining([...linesOf(release, 'routes.txt')]));
+  });
+});
