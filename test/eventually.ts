@@ -4,6 +4,9 @@ import { until as waitUntil } from './support/labs/lab.ts';
 /** Long enough for a busy machine. */
 const timeout = 300_000;
 
+/** For operations that must succeed. It only ends those that hang. */
+export const generousTimeout = (): AbortSignal => AbortSignal.timeout(timeout);
+
 /**
  * Repeats a check until it passes, and returns its result.
  * @param interval in milliseconds; use a long one for expensive checks that wait for a timer

@@ -7,6 +7,7 @@ import { dns } from '../../src/sources/dns/index.ts';
 import { haproxy } from '../../src/sources/haproxy/index.ts';
 import { unboundFacts } from '../../src/sources/unbound/facts.ts';
 import { unbound } from '../../src/sources/unbound/index.ts';
+import { generousTimeout } from '../eventually.ts';
 import { type FakeHttp, httpOnSocket } from '../fakes/http-on-socket.ts';
 import { openSource } from '../sources/open-source.ts';
 
@@ -80,7 +81,7 @@ test('the endpoints of discovered services are reported', async () => {
   const discover = () => opened.discover?.();
   expect(() => discover()).toThrow('have not been read yet');
   const [first] = opened.targets();
-  if (first && 'find' in first.client) await first.client.find(AbortSignal.timeout(10_000));
+  if (first && 'find' in first.client) await first.client.find(generousTimeout());
   expect(discover()).toEqual([{ address: '10.0.0.5', member: 'm1', instance: { project: 'infra', name: 'dns1' } }]);
 });
 

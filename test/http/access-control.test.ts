@@ -1,7 +1,8 @@
 import { once } from 'node:events';
-import { type AddressInfo, connect } from 'node:net';
+import { type AddressInfo, connect, type Socket } from 'node:net';
 import { hostname } from 'node:os';
 import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
 import Fastify from 'fastify';
 import pino from 'pino';
 import { describe, expect, onTestFinished, test } from 'vitest';
@@ -221,39 +222,33 @@ test('clients that do not read are disconnected for others', async () => {
 });
 
 describe('a large response', () => {
-  const idleMs = 500;
   const bytes = 32 * 1024 * 1024;
 
-  /** Data that a client receives if it reads slowly, or stops after the first chunk. */
-  async function read(isSteady: boolean): Promise<number> {
+  /** Requests the response. Returns the sockets of both ends. */
+  async function request(idleMs: number): Promise<{ readonly client: Socket; readonly served: Socket }> {
     const server = Fastify();
     limitRequests(server, idleMs);
     server.get('/', (_request, reply) => reply.send(Readable.from(pieces(bytes), { objectMode: false })));
     await server.listen({ port: 0, host: '127.0.0.1' });
     onTestFinished(() => server.close());
-    const socket = connect((server.server.address() as AddressInfo).port, '127.0.0.1');
-    socket.write('GET / HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n');
-    let taken = 0;
-    socket.on('error', () => undefined);
-    socket.on('data', (chunk) => {
-      taken += chunk.length;
-      socket.pause();
-      if (isSteady) setTimeout(() => socket.resume(), 4);
-    });
-    // A paused socket does not report its end.
-    if (!isSteady) await once(server.server, 'connection').then(([other]) => once(other, 'close'));
-    else await once(socket, 'close');
-    return taken;
+    const client = connect((server.server.address() as AddressInfo).port, '127.0.0.1');
+    onTestFinished(() => void client.destroy());
+    client.on('error', () => undefined).write('GET / HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n');
+    const [served] = await once(server.server, 'connection');
+    return { client, served };
   }
 
-  test('is sent completely to a slow client', async () => {
-    const startedAt = performance.now();
-    expect(await read(true)).toBeGreaterThan(bytes);
-    expect(performance.now() - startedAt).toBeGreaterThan(2 * idleMs);
+  test('is sent completely to a slow client, because the limit is the idle timeout of its socket', async () => {
+    const { client, served } = await request(600_000);
+    await until(() => served.writableNeedDrain, { what: 'the server waits for the client' });
+    expect(served.timeout).toBe(600_000);
+    expect((await buffer(client)).length).toBeGreaterThan(bytes);
   });
 
   test('is aborted if the client does not read', async () => {
-    expect(await read(false)).toBeLessThan(bytes);
+    const { served } = await request(100);
+    await once(served, 'close');
+    expect(served.bytesWritten).toBeLessThan(bytes);
   });
 });
 

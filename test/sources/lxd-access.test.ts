@@ -9,6 +9,7 @@ import { systemClock } from '../../src/engine/clock.ts';
 import { codeOf } from '../../src/engine/errors.ts';
 import type { LxdCluster } from '../../src/protocols/lxd/cluster.ts';
 import { lxd } from '../../src/sources/lxd/index.ts';
+import { generousTimeout } from '../eventually.ts';
 import { openFrr } from './frr/open-frr.ts';
 
 const path = (name: string) => fileURLToPath(new URL(`bmc/fixtures/tls/${name}`, import.meta.url));
@@ -65,7 +66,7 @@ async function connectBoth(access: object) {
   const opened = lxd.open(schema.parse({ ...identity, ...access }) as never, io as never);
   cleanups.push(() => opened.close());
   const client = opened.targets()[0]?.client as LxdCluster;
-  const lxdResult = await client.getServerInfo(AbortSignal.timeout(10_000)).then(() => 'ok', codeOf);
+  const lxdResult = await client.getServerInfo(generousTimeout()).then(() => 'ok', codeOf);
   const routers = [{ name: 'r1', lxd: { project: 'default', instance: 'r1' } }];
   const frr = openFrr({ timeout: '10s', lxd: { ...identity, ...access }, routers });
   cleanups.push(() => frr.close());

@@ -4,6 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { discoverBmcs, expandAddressRange } from '../../../src/cli/init/discover-bmc.ts';
 import { renderConfig } from '../../../src/cli/init/render.ts';
 import { RmcpServer } from '../../../src/demo/bmc/rmcp-server.ts';
+import { generousTimeout } from '../../eventually.ts';
 
 test.each([
   ['192.0.2.11', ['192.0.2.11']],
@@ -49,7 +50,7 @@ test('finds BMCs without credentials, and identifies them by the UUID of their b
     ['00112233-4455-6677-8899-aabbccddeeff', 'langara'],
   ]);
   const addresses = expandAddressRange('127.0.0.2-5');
-  expect(await discoverBmcs(addresses, members, AbortSignal.timeout(20_000), port)).toEqual([
+  expect(await discoverBmcs(addresses, members, generousTimeout(), port)).toEqual([
     { address: '127.0.0.2', member: 'abydos' },
     { address: '127.0.0.3', member: 'langara' },
     { address: '127.0.0.4', member: undefined },

@@ -4,6 +4,7 @@ import { createCommands, type RunCommand } from '../../../src/demo/bmc/commands.
 import { RmcpServer, type RmcpServerOptions } from '../../../src/demo/bmc/rmcp-server.ts';
 import { IpmiClient, type IpmiClientOptions } from '../../../src/protocols/ipmi/client.ts';
 import type { Ask } from '../../../src/protocols/ipmi/sdr-repository.ts';
+import { generousTimeout } from '../../eventually.ts';
 import { startFastTimers } from '../../fast-timers.ts';
 import { createLoopback, type Loopback } from './loopback.ts';
 
@@ -43,8 +44,7 @@ export function simulate(
   return { board, server: rmcp, loopback, client: ipmi };
 }
 
-/** Long enough for a busy machine. */
-export const deadline = (): AbortSignal => AbortSignal.timeout(15_000);
+export const deadline = generousTimeout;
 
 /** Like `simulate`, but closes the client after each test, checks for open transports and restores timers. */
 export function useSimulated(): typeof simulate {

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { MonitorClient, type MonitorClientOptions } from '../../../src/protocols/ceph-monitor/client.ts';
 import { encodeCommand, readCommands, requiredCapabilities } from '../../../src/protocols/ceph-monitor/commands.ts';
 import { type CephKey, readKeyring } from '../../../src/protocols/ceph-monitor/key.ts';
+import { generousTimeout } from '../../eventually.ts';
 import { type FakeCephMonitor, fakeKeyring, startFakeCephMonitor } from '../../fakes/ceph-cluster.ts';
 
 let monitors: FakeCephMonitor[];
@@ -39,13 +40,11 @@ function openClient(
   return client;
 }
 
-const timeout = (): AbortSignal => AbortSignal.timeout(50_000);
-
 describe.each(['secure', 'crc'] as const)('mode %s', (mode) => {
   test('sends all commands over one session', async () => {
     const client = openClient({ modes: [mode] });
     const names = Object.keys(readCommands) as (keyof typeof readCommands)[];
-    const answers = await Promise.all(names.map((name) => client.run(name, timeout())));
+    const answers = await Promise.all(names.map((name) => client.run(name, generousTimeout())));
     expect(answers).toEqual(names.map((name) => ({ asked: readCommands[name].prefix })));
     expect(client.current?.mode).toBe(mode);
     expect(monitors.reduce((sum, { connections }) => sum + connections(), 0)).toBe(1);
@@ -55,9 +54,10 @@ describe.each(['secure', 'crc'] as const)('mode %s', (mode) => {
     const client = openClient({ modes: [mode], maxFrameBytes: 16 * 1024 * 1024 }, [firstMonitor()]);
     const long = 'x'.repeat(4 * 1024 * 1024);
     firstMonitor().options.reply = () => ({ code: 0, status: '', output: JSON.stringify(long) });
-    expect(await client.run('osdMap', timeout())).toBe(long);
+    expect(await client.run('osdMap', generousTimeout())).toBe(long);
     firstMonitor().options.reply = () => ({ code: 0, status: '', output: '1' });
-    for (let i = 0; i < 100; i++) await Promise.all(Array.from({ length: 100 }, () => client.run('status', timeout())));
+    for (let i = 0; i < 100; i++)
+      await Promise.all(Array.from({ length: 100 }, () => client.run('status', generousTimeout())));
     expect(firstMonitor().connections()).toBe(1);
   });
 });
@@ -71,7 +71,7 @@ describe('the login fails with', () => {
     ['an unknown user', 'client.x'],
   ])('%s', async (_, entity) => {
     await expect(
-      openClient({ credentials: () => ({ entity, key: otherKey }) }).connect(timeout()),
+      openClient({ credentials: () => ({ entity, key: otherKey }) }).connect(generousTimeout()),
     ).rejects.toMatchObject({
       code: 'auth',
       message: expect.stringMatching(/^127\.0\.0\.1:\d+: the monitor rejects the login: unknown user, wrong key/),
@@ -80,7 +80,7 @@ describe('the login fails with', () => {
 
   test('a mode that the monitor does not allow', async () => {
     firstMonitor().options.modes = [1];
-    await expect(openClient({ modes: ['secure'] }, [firstMonitor()]).connect(timeout())).rejects.toMatchObject({
+    await expect(openClient({ modes: ['secure'] }, [firstMonitor()]).connect(generousTimeout())).rejects.toMatchObject({
       code: 'unsupported',
       message: expect.stringContaining('the monitor only allows the mode crc'),
     });
@@ -91,7 +91,7 @@ describe('the login fails with', () => {
       if (step === 'challenge') for (const socket of firstMonitor().sockets) socket.destroy();
       else send(bytes);
     };
-    await expect(openClient({}, [firstMonitor()]).connect(timeout())).rejects.toMatchObject({
+    await expect(openClient({}, [firstMonitor()]).connect(generousTimeout())).rejects.toMatchObject({
       code: 'unavailable',
       message: expect.stringContaining('not in the quorum'),
     });
@@ -121,7 +121,7 @@ describe('the login fails with', () => {
     firstMonitor().options.deliver = (step, __, send) => {
       if (step === 'banner') send(Buffer.from(greeting, 'latin1'));
     };
-    await expect(openClient({}, [firstMonitor()]).connect(timeout())).rejects.toMatchObject({
+    await expect(openClient({}, [firstMonitor()]).connect(generousTimeout())).rejects.toMatchObject({
       code,
       message: expect.stringMatching(message),
     });
@@ -134,7 +134,7 @@ describe('an invalid response', () => {
     async (invalidStep) => {
       firstMonitor().options.deliver = (step, bytes, send) =>
         send(step === invalidStep ? Buffer.alloc(bytes.length, 0xa5) : bytes);
-      await expect(openClient({}, [firstMonitor()]).connect(timeout())).rejects.toMatchObject({
+      await expect(openClient({}, [firstMonitor()]).connect(generousTimeout())).rejects.toMatchObject({
         name: 'SourceError',
         code: 'protocol',
       });
@@ -150,7 +150,9 @@ describe('an invalid response', () => {
         isSilent ||= step === silentStep;
         if (!isSilent) send(bytes);
       };
-      await expect(openClient({ loginTimeoutMs: 100 }, [firstMonitor()]).connect(timeout())).rejects.toMatchObject({
+      await expect(
+        openClient({ loginTimeoutMs: 100 }, [firstMonitor()]).connect(generousTimeout()),
+      ).rejects.toMatchObject({
         code: 'timeout',
       });
     },
@@ -164,7 +166,7 @@ describe('an invalid response', () => {
         send(bytes.subarray(0, bytes.length - 3));
         for (const socket of firstMonitor().sockets) socket.end();
       };
-      await expect(openClient({}, [firstMonitor()]).connect(timeout())).rejects.toMatchObject({
+      await expect(openClient({}, [firstMonitor()]).connect(generousTimeout())).rejects.toMatchObject({
         code: expect.stringMatching(/^(connect|unavailable)$/),
       });
     },
@@ -177,16 +179,18 @@ describe('an invalid response', () => {
       head.writeUInt32LE(0xfffffff0, 2);
       send(Buffer.concat([head.subarray(0, 28), crcOf(head.subarray(0, 28))]));
     };
-    await expect(openClient({}, [firstMonitor()]).connect(timeout())).rejects.toMatchObject({ code: 'too_large' });
+    await expect(openClient({}, [firstMonitor()]).connect(generousTimeout())).rejects.toMatchObject({
+      code: 'too_large',
+    });
   });
 
   test('an oversized response ends the session, and the next command uses another monitor', async () => {
     const client = openClient({ maxFrameBytes: 4096 });
     for (const { options } of monitors)
       options.reply = () => ({ code: 0, status: '', output: `"${'x'.repeat(9000)}"` });
-    await expect(client.run('osdMap', timeout())).rejects.toMatchObject({ code: 'too_large' });
+    await expect(client.run('osdMap', generousTimeout())).rejects.toMatchObject({ code: 'too_large' });
     for (const { options } of monitors) options.reply = () => ({ code: 0, status: '', output: '"short"' });
-    expect(await client.run('osdMap', timeout())).toBe('short');
+    expect(await client.run('osdMap', generousTimeout())).toBe('short');
   });
 
   test.each([
@@ -203,7 +207,10 @@ describe('an invalid response', () => {
     const client = openClient({}, [firstMonitor()]);
     firstMonitor().options.reply = ({ prefix }) =>
       prefix === 'status' ? reply : { code: 0, status: '', output: '{"a":nan}' };
-    const [status, df] = await Promise.allSettled([client.run('status', timeout()), client.run('capacity', timeout())]);
+    const [status, df] = await Promise.allSettled([
+      client.run('status', generousTimeout()),
+      client.run('capacity', generousTimeout()),
+    ]);
     expect(status).toMatchObject({ status: 'rejected', reason: { code, message } });
     expect(df).toEqual({ status: 'fulfilled', value: { a: null } });
     expect(firstMonitor().connections()).toBe(1);
@@ -219,48 +226,48 @@ describe('a session', () => {
       requests++;
       return undefined;
     };
-    await client.connect(timeout());
+    await client.connect(generousTimeout());
     await expect(client.run('osdUsage', AbortSignal.timeout(200))).rejects.toMatchObject({
       code: 'timeout',
       message: 'command timed out',
     });
-    await expect(client.run('osdUsage', timeout())).rejects.toMatchObject({ code: 'timeout' });
-    expect(await client.run('status', timeout())).toBe(1);
+    await expect(client.run('osdUsage', generousTimeout())).rejects.toMatchObject({ code: 'timeout' });
+    expect(await client.run('status', generousTimeout())).toBe(1);
     expect(requests).toBe(1);
     expect(firstMonitor().connections()).toBe(1);
   });
 
   test('moves to another monitor when the connection is lost, and keeps its global id', async () => {
     const client = openClient();
-    await client.connect(timeout());
+    await client.connect(generousTimeout());
     const usedMonitor = monitors.find(({ sockets }) => sockets.size > 0) as FakeCephMonitor;
     const { endpoint } = client.current as { endpoint: string };
     const ids = () => new Set([...usedMonitor.options.tickets.values()].map(({ globalId }) => globalId));
     expect(ids().size).toBe(1);
     await usedMonitor.close();
     await expect.poll(() => client.current).toBeUndefined();
-    expect(await client.run('status', timeout())).toEqual({ asked: 'status' });
+    expect(await client.run('status', generousTimeout())).toEqual({ asked: 'status' });
     expect(client.current?.endpoint).not.toBe(endpoint);
     expect(ids().size).toBe(1);
   });
 
   test('logs in without the old ticket if the monitors reject it', async () => {
     const client = openClient();
-    await client.connect(timeout());
+    await client.connect(generousTimeout());
     firstMonitor().options.tickets.clear();
     client.switchMonitor('test');
-    expect(await client.run('status', timeout())).toEqual({ asked: 'status' });
+    expect(await client.run('status', generousTimeout())).toEqual({ asked: 'status' });
   });
 
   test('logs in again before the ticket expires', async () => {
     let now = 0;
     const client = openClient({ now: () => now }, [firstMonitor()]);
-    await client.run('status', timeout());
+    await client.run('status', generousTimeout());
     now = 3600 * 1000 * 0.74;
-    await client.run('status', timeout());
+    await client.run('status', generousTimeout());
     expect(firstMonitor().connections()).toBe(1);
     now = 3600 * 1000 * 0.76;
-    await client.run('status', timeout());
+    await client.run('status', generousTimeout());
     expect(firstMonitor().connections()).toBe(2);
     await expect.poll(() => firstMonitor().sockets.size).toBe(1);
   });
@@ -268,15 +275,15 @@ describe('a session', () => {
   test('continues if the new login fails', async () => {
     let now = 0;
     const client = openClient({ now: () => now }, [firstMonitor()]);
-    await client.run('status', timeout());
+    await client.run('status', generousTimeout());
     now = 3600 * 1000;
     firstMonitor().options.keyOf = () => undefined;
-    expect(await client.run('status', timeout())).toEqual({ asked: 'status' });
+    expect(await client.run('status', generousTimeout())).toEqual({ asked: 'status' });
   });
 
   test('ends if the monitor is silent, but not while it answers keepalives', async () => {
     const client = openClient({ keepaliveMs: 20, silenceMs: 60 }, [firstMonitor()]);
-    await client.connect(timeout());
+    await client.connect(generousTimeout());
     let keepalives = 0;
     firstMonitor().options.deliver = (step, bytes, send) => {
       if (step === 'keepalive') keepalives++;
@@ -291,22 +298,22 @@ describe('a session', () => {
   test('skips a hanging monitor', async () => {
     for (const { options } of monitors.slice(1)) options.deaf = true;
     const client = openClient({ hedgeMs: 50 });
-    expect(await client.run('status', timeout())).toEqual({ asked: 'status' });
+    expect(await client.run('status', generousTimeout())).toEqual({ asked: 'status' });
     await expect.poll(() => monitors.slice(1).every(({ sockets }) => sockets.size === 0)).toBe(true);
   });
 
   test('a hundred reconnects leave one open socket', async () => {
     const client = openClient();
     for (let i = 0; i < 100; i++) {
-      await client.run('status', timeout());
+      await client.run('status', generousTimeout());
       client.switchMonitor('test');
     }
-    await client.run('status', timeout());
+    await client.run('status', generousTimeout());
     const sockets = () => monitors.reduce((sum, monitor) => sum + monitor.sockets.size, 0);
     await expect.poll(sockets).toBe(1);
     await client.close();
     await expect.poll(sockets).toBe(0);
-    await expect(client.run('status', timeout())).rejects.toMatchObject({ code: 'closed' });
+    await expect(client.run('status', generousTimeout())).rejects.toMatchObject({ code: 'closed' });
   });
 });
 

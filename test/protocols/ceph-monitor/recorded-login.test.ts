@@ -4,6 +4,7 @@ import { FrameStream } from '../../../src/protocols/ceph-monitor/frame-stream.ts
 import { parseKey } from '../../../src/protocols/ceph-monitor/key.ts';
 import { login } from '../../../src/protocols/ceph-monitor/login.ts';
 import { Session } from '../../../src/protocols/ceph-monitor/session.ts';
+import { generousTimeout } from '../../eventually.ts';
 import { drawFrom, type RecordedLogin, type Recording, Replay, recordings } from './replay.ts';
 
 const inOneChunk = (bytes: Buffer): Buffer[] => [bytes];
@@ -26,7 +27,7 @@ async function replay(
     random: drawFrom(recorded.random),
   });
   const session = new Session(frames, loggedIn.identity, { keepaliveMs: 60_000, silenceMs: 600_000 });
-  const answer = await session.run('{"prefix":"health","format":"json"}', AbortSignal.timeout(30_000));
+  const answer = await session.run('{"prefix":"health","format":"json"}', generousTimeout());
   session.close();
   return { ...loggedIn, answer, stream };
 }

@@ -6,6 +6,7 @@ import { afterEach, expect, test } from 'vitest';
 import { codeOf, SourceError } from '../../../src/engine/errors.ts';
 import { ControlProgram } from '../../../src/protocols/control/program.ts';
 import { ControlSocket } from '../../../src/protocols/control/socket.ts';
+import { generousTimeout } from '../../eventually.ts';
 
 const cleanups: (() => void)[] = [];
 afterEach(() => {
@@ -29,7 +30,7 @@ async function listen(serve: (socket: Socket) => void): Promise<string> {
 }
 
 const ask = (socket: string, ...commands: readonly string[]) =>
-  new ControlSocket({ socket }, commands).ask(AbortSignal.timeout(10_000));
+  new ControlSocket({ socket }, commands).ask(generousTimeout());
 
 test('each command has its own connection and a complete response', async () => {
   const received: string[] = [];
@@ -90,7 +91,7 @@ test.each<[code: number, stderr: string, expected: unknown]>([
   [1, 'error: Could not open nix.conf: No such file or directory', 'unavailable'],
 ])('interprets exit code %i of a control program: %s', async (code, stderr, expected) => {
   const run = async () => ({ code, stderr, stdout: 'a=1\n' });
-  const reply = new ControlProgram({ run }, ['unbound-control']).ask(AbortSignal.timeout(1000));
+  const reply = new ControlProgram({ run }, ['unbound-control']).ask(generousTimeout());
   expect(await reply.catch(codeOf)).toEqual(expected);
 });
 
@@ -110,7 +111,7 @@ test('a slow program is awaited, and no second one is started', async () => {
   );
   const reply = program.ask(AbortSignal.abort(new SourceError('timeout', 'the cycle has ended')));
   expect(await reply.catch(codeOf)).toBe('timeout');
-  const next = program.ask(AbortSignal.timeout(1000));
+  const next = program.ask(generousTimeout());
   finish({ code: 0, stdout: 'x', stderr: '' });
   expect(await next).toEqual({ text: 'x' });
   expect(started).toEqual([['timeout', '5', 'a', 'b']]);

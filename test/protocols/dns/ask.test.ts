@@ -4,6 +4,7 @@ import { afterEach, expect, test } from 'vitest';
 import { codeOf } from '../../../src/engine/errors.ts';
 import { askDns, askDnsByTcp } from '../../../src/protocols/dns/ask.ts';
 import type { DnsQuestion } from '../../../src/protocols/dns/message.ts';
+import { generousTimeout } from '../../eventually.ts';
 import { type FakeAnswers, type FakeDns, startFakeDns } from '../../fakes/dns-server.ts';
 import { withFastTimers } from '../../fast-timers.ts';
 import { freePort } from '../../free-port.ts';
@@ -67,7 +68,7 @@ test('repeats the query without EDNS if the server does not support it', async (
 test('a query by TCP sends no datagram', async () => {
   server = await startFakeDns({ udp: () => [], tcp: (query) => withLength(createResponse(query, { code: 3 })) });
   const { port } = server;
-  expect(await askDnsByTcp({ address, port }, question, AbortSignal.timeout(10_000))).toMatchObject({ code: 3 });
+  expect(await askDnsByTcp({ address, port }, question, generousTimeout())).toMatchObject({ code: 3 });
   expect(server.queries).toEqual({ udp: 0, tcp: 1 });
 });
 
@@ -94,7 +95,7 @@ test.each([
 
 test('a closed port is detected immediately', async () => {
   const port = await freePort();
-  expect(await askDns({ address, port }, question, AbortSignal.timeout(10_000)).catch(codeOf)).toBe('connect');
+  expect(await askDns({ address, port }, question, generousTimeout()).catch(codeOf)).toBe('connect');
 });
 
 test('an abort of the cycle ends the query', async () => {

@@ -4,14 +4,13 @@ import { afterEach, expect, test } from 'vitest';
 import { codeOf, describeError } from '../../../src/engine/errors.ts';
 import { basic, bearer, explainUnauthorized } from '../../../src/protocols/http/authorization.ts';
 import { clockOffsetOf, HttpClient, type HttpOptions, NotSentError } from '../../../src/protocols/http/client.ts';
+import { generousTimeout } from '../../eventually.ts';
 
 let cleanups: (() => unknown)[] = [];
 afterEach(async () => {
   for (const cleanup of cleanups.reverse()) await cleanup();
   cleanups = [];
 });
-
-const deadline = () => AbortSignal.timeout(10_000);
 
 async function listen(server: Server): Promise<string> {
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
@@ -44,7 +43,7 @@ test('any status is a response, and redirects are not followed', async () => {
     paths.push(request.url ?? '');
     response.writeHead(307, { location: '/elsewhere', date: 'Tue, 01 Dec 2026 00:00:00 GMT' }).end('moved');
   });
-  const response = await client.request({ path: '/a?b=c', signal: deadline() });
+  const response = await client.request({ path: '/a?b=c', signal: generousTimeout() });
   expect(response).toMatchObject({ status: 307, headers: { location: '/elsewhere' }, body: Buffer.from('moved') });
   expect(clockOffsetOf(response)).toBeCloseTo((Date.parse('2026-12-01') - response.requestedAt) / 1000, -1);
   expect(paths).toEqual(['/a?b=c']);
@@ -57,7 +56,7 @@ test.each([
   'The client sent a plain HTTP request, but this server only speaks HTTPS on this port.',
 ])('reports a TLS port that answers plain HTTP: %s', async (text) => {
   const client = await serve((_request, response) => response.writeHead(400).end(text));
-  const error = await failureOf(client.request({ path: '/', signal: deadline() }));
+  const error = await failureOf(client.request({ path: '/', signal: generousTimeout() }));
   expect(codeOf(error)).toBe('tls');
   expect(describeError(error)).toMatch(/requires TLS: write https:/);
 });
@@ -68,14 +67,14 @@ test.each([
 ])('reports a TLS port that %s', async (_name, reply, code, message) => {
   const server = createServer((socket) => socket.on('error', () => undefined).once('data', () => socket.end(reply)));
   const client = open({ endpoint: `http://${await listen(server)}` });
-  const error = await failureOf(client.request({ path: '/', signal: deadline() }));
+  const error = await failureOf(client.request({ path: '/', signal: generousTimeout() }));
   expect([codeOf(error), describeError(error)]).toEqual([code, expect.stringMatching(message)]);
 });
 
 test('a response shows which credentials were used, but not their value', async () => {
   const explain = async (authorization?: () => string) => {
     const client = await serve((_request, response) => response.writeHead(401).end(), { authorization });
-    return explainUnauthorized((await client.request({ path: '/', signal: deadline() })).credentials);
+    return explainUnauthorized((await client.request({ path: '/', signal: generousTimeout() })).credentials);
   };
   expect(await explain()).toBe('it requires a user and a password (401)');
   expect(await explain(() => basic('me', 'secret'))).toBe('it refuses the configured user or password (401)');
@@ -94,9 +93,15 @@ test('sends body, method and credentials, which are read for each request', asyn
     },
     { authorization: () => basic('me', password) },
   );
-  await client.request({ method: 'POST', path: '/', body: 'hello', headers: { 'x-own': '1' }, signal: deadline() });
+  await client.request({
+    method: 'POST',
+    path: '/',
+    body: 'hello',
+    headers: { 'x-own': '1' },
+    signal: generousTimeout(),
+  });
   password = 'second';
-  await client.request({ path: '/', signal: deadline() });
+  await client.request({ path: '/', signal: generousTimeout() });
   const encoded = (text: string) => `Basic ${Buffer.from(text).toString('base64')}`;
   expect(received).toEqual([
     ['POST', encoded('me:first'), '1', 'hello'],
@@ -106,7 +111,7 @@ test('sends body, method and credentials, which are read for each request', asyn
 
 test('rejects a body above the limit, whatever its announced length', async () => {
   const client = await serve((_request, response) => response.write('x'.repeat(1001)));
-  const error = await failureOf(client.request({ path: '/big', signal: deadline() }));
+  const error = await failureOf(client.request({ path: '/big', signal: generousTimeout() }));
   expect(error).toMatchObject({ code: 'too_large', message: '/big: the response exceeds 1000 bytes' });
 });
 
@@ -124,18 +129,18 @@ test.each([
 
 test('errors show whether a request was not sent, or may have arrived', async () => {
   const unreachable = open({ endpoint: 'unix:///nonexistent/socket' });
-  const unsent = await failureOf(unreachable.request({ path: '/', signal: deadline() }));
+  const unsent = await failureOf(unreachable.request({ path: '/', signal: generousTimeout() }));
   expect(unsent).toBeInstanceOf(NotSentError);
   expect(codeOf(unsent)).toBe('connect');
   const client = await serve((request) => request.socket.destroy());
-  const interrupted = await failureOf(client.request({ method: 'POST', path: '/x', signal: deadline() }));
+  const interrupted = await failureOf(client.request({ method: 'POST', path: '/x', signal: generousTimeout() }));
   expect(interrupted).not.toBeInstanceOf(NotSentError);
   expect(interrupted).toMatchObject({ code: 'connect', message: `cannot read POST /x from ${client.endpoint}` });
 });
 
 test('closing aborts active requests', async () => {
   const client = await serve(() => undefined);
-  const request = failureOf(client.request({ path: '/', signal: deadline() }));
+  const request = failureOf(client.request({ path: '/', signal: generousTimeout() }));
   await client.close();
   expect(codeOf(await request)).toBe('closed');
 });
@@ -144,13 +149,13 @@ test("the total size of a server's responses per minute is limited, and only res
   const client = await serve((_request, response) => void response.end('x'.repeat(400)), { maxBytesPerMinute: 1000 });
   const codes = [];
   for (let i = 0; i < 4; i++)
-    codes.push(await client.request({ path: '/', signal: deadline() }).then(({ body }) => body.length, codeOf));
+    codes.push(await client.request({ path: '/', signal: generousTimeout() }).then(({ body }) => body.length, codeOf));
   expect(codes).toEqual([400, 400, 'too_large', 'too_large']);
 });
 
 test('a server with a pinned certificate is not contacted without TLS', async () => {
   let requests = 0;
   const client = await serve((_request, response) => void response.end(String(requests++)), { pin: 'ab'.repeat(32) });
-  expect(codeOf(await failureOf(client.request({ path: '/', signal: deadline() })))).toBe('protocol');
+  expect(codeOf(await failureOf(client.request({ path: '/', signal: generousTimeout() })))).toBe('protocol');
   expect(requests).toBe(0);
 });

@@ -5,9 +5,9 @@ import { codeOf } from '../../../src/engine/errors.ts';
 import { LxdCluster } from '../../../src/protocols/lxd/cluster.ts';
 import { LxdMember } from '../../../src/protocols/lxd/member.ts';
 import { LxdServer } from '../../../src/protocols/lxd/server.ts';
+import { generousTimeout } from '../../eventually.ts';
 import { httpOnSocket } from '../../fakes/http-on-socket.ts';
 
-const deadline = () => AbortSignal.timeout(5000);
 const maxBodyBytes = 10_000;
 const sync = (metadata: unknown) => JSON.stringify({ type: 'sync', status_code: 200, metadata });
 const rejectWith =
@@ -19,7 +19,7 @@ test('prefers the server that responded last', async () => {
   const busy = await httpOnSocket(rejectWith(503));
   const ready = await httpOnSocket((_request, response) => response.end(sync({})));
   const cluster = new LxdCluster({ endpoints: [busy.endpoint, ready.endpoint], maxBodyBytes });
-  for (const path of ['/a', '/b', '/c']) await cluster.get(path, deadline());
+  for (const path of ['/a', '/b', '/c']) await cluster.get(path, generousTimeout());
   expect(busy.requests).toEqual(['/a']);
   expect(ready.requests).toEqual(['/a', '/b', '/c']);
   await Promise.all([cluster.close(), busy.close(), ready.close()]);
@@ -35,7 +35,7 @@ test.each([
     request.url === '/1.0' ? response.end(sync({ auth: 'untrusted' })) : rejectWith(403)(request, response as never),
   );
   const cluster = new LxdCluster({ endpoints: [http.endpoint], identity, maxBodyBytes, ...options });
-  const error = await cluster.topology(deadline()).catch((reason: unknown) => reason);
+  const error = await cluster.topology(generousTimeout()).catch((reason: unknown) => reason);
   expect([codeOf(error), cluster.members.length]).toEqual(['auth', members]);
   await Promise.all([cluster.close(), http.close()]);
 });
@@ -46,7 +46,7 @@ test('the clock of a member is only taken from its own response, not from a forw
   const cluster = new LxdCluster({ endpoints: [http.endpoint], maxBodyBytes });
   const offsets = [undefined, 'm2'].map(async (target) => {
     const member = new LxdMember({ name: 'm2', url: http.endpoint, cluster, api, target });
-    return (await member.getServerInfo(deadline())).clockOffsetSeconds;
+    return (await member.getServerInfo(generousTimeout())).clockOffsetSeconds;
   });
   expect(await Promise.all(offsets)).toEqual([expect.any(Number), undefined]);
   await Promise.all([api.close(), cluster.close(), http.close()]);

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { LxdCluster } from '../../../src/protocols/lxd/cluster.ts';
 import { decodeEvent } from '../../../src/protocols/lxd/events/event.ts';
+import { generousTimeout } from '../../eventually.ts';
 import { cluster, serveLxd } from '../../sources/lxd/fake-cluster.ts';
 
 const operation = (status: string) => ({
@@ -24,7 +25,7 @@ const readOperations = async (response: unknown) => {
     const event = { type: 'operation', timestamp: '2026-12-22T06:23:05Z', metadata: operation('Running') };
     const decoded = decodeEvent(JSON.stringify(event));
     if (decoded) client.journal.add(decoded);
-    const operations = await client.operations(AbortSignal.timeout(5000));
+    const operations = await client.operations(generousTimeout());
     return { ids: [...client.journal.maintenanceOperationIds], operations };
   } finally {
     await client.close();

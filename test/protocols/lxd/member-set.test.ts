@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { LxdCluster } from '../../../src/protocols/lxd/cluster.ts';
 import { checkMemberUrl, decodeMembers } from '../../../src/protocols/lxd/member-set.ts';
+import { generousTimeout } from '../../eventually.ts';
 import { httpOnSocket } from '../../fakes/http-on-socket.ts';
 
 const sync = (metadata: unknown) => JSON.stringify({ type: 'sync', status_code: 200, metadata });
@@ -33,9 +34,9 @@ test.each<readonly [url: string, fault: string]>([
     { server_name: 'm1', url, status: 'Online' },
     { server_name: 'm2', url: 'https://127.0.0.1:1', status: 'Online' },
   ]);
-  await cluster.topology(AbortSignal.timeout(5000));
+  await cluster.topology(generousTimeout());
   const [first, second] = cluster.members;
-  const failure = first?.get('/1.0', AbortSignal.timeout(5000));
+  const failure = first?.get('/1.0', generousTimeout());
   const message = `member m1 ${fault}`;
   await expect(failure).rejects.toMatchObject({ code: 'protocol', message });
   expect(first?.servers).toEqual([]);
@@ -60,6 +61,6 @@ test.each([
 ])('a list of members that is %j is a protocol error', async (members) => {
   expect(() => decodeMembers(members)).toThrow(expect.objectContaining({ code: 'protocol' }));
   const { cluster, close } = await startCluster(members);
-  await expect(cluster.topology(AbortSignal.timeout(5000))).rejects.toMatchObject({ code: 'protocol' });
+  await expect(cluster.topology(generousTimeout())).rejects.toMatchObject({ code: 'protocol' });
   await close();
 });

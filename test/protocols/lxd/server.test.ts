@@ -2,15 +2,15 @@ import type { RequestListener } from 'node:http';
 import { expect, test } from 'vitest';
 import { codeOf } from '../../../src/engine/errors.ts';
 import { LxdServer } from '../../../src/protocols/lxd/server.ts';
+import { generousTimeout } from '../../eventually.ts';
 import { httpOnSocket } from '../../fakes/http-on-socket.ts';
 
-const deadline = () => AbortSignal.timeout(5000);
 const successBody = (metadata: unknown) =>
   JSON.stringify({ type: 'sync', status: 'Success', status_code: 200, metadata });
 const errorBody = (code: number, error: string) =>
   JSON.stringify({ type: 'error', status: '', status_code: 0, error_code: code, error, metadata: null });
 
-async function failureOf(listener: RequestListener, signal = deadline(), maxBodyBytes = 10_000, path = '/1.0') {
+async function failureOf(listener: RequestListener, signal = generousTimeout(), maxBodyBytes = 10_000, path = '/1.0') {
   const http = await httpOnSocket(listener);
   const server = new LxdServer({ endpoint: http.endpoint, maxBodyBytes });
   try {
@@ -27,7 +27,7 @@ async function failureOf(listener: RequestListener, signal = deadline(), maxBody
 test('returns the metadata of a response, and encodes the query', async () => {
   const http = await httpOnSocket((_request, response) => response.end(successBody({ a: [1] })));
   const server = new LxdServer({ endpoint: http.endpoint, maxBodyBytes: 1000 });
-  expect(await server.get('/1.0/x', deadline(), { project: 'a b&c', recursion: 1, target: undefined })).toEqual({
+  expect(await server.get('/1.0/x', generousTimeout(), { project: 'a b&c', recursion: 1, target: undefined })).toEqual({
     a: [1],
   });
   expect(http.requests).toEqual(['/1.0/x?project=a+b%26c&recursion=1']);
@@ -42,8 +42,8 @@ test('repeats a request once if the server closes the connection', async () => {
     else response.end(successBody('here'));
   });
   const server = new LxdServer({ endpoint: http.endpoint, maxBodyBytes: 1000 });
-  expect(await server.get('/1.0', deadline())).toBe('here');
-  expect(codeOf(await server.get('/never', deadline()).catch((error: unknown) => error))).toBe('connect');
+  expect(await server.get('/1.0', generousTimeout())).toBe('here');
+  expect(codeOf(await server.get('/never', generousTimeout()).catch((error: unknown) => error))).toBe('connect');
   expect(http.requests).toEqual(['/1.0', '/1.0', '/never', '/never']);
   await server.close();
   await http.close();
@@ -69,7 +69,12 @@ test.each([
 
 test('reports the port of core.metrics_address, which only has /1.0 and /1.0/metrics', async () => {
   const requestPath = (path: string, reason: string) =>
-    failureOf((_request, response) => response.writeHead(404).end(errorBody(404, reason)), deadline(), 10_000, path);
+    failureOf(
+      (_request, response) => response.writeHead(404).end(errorBody(404, reason)),
+      generousTimeout(),
+      10_000,
+      path,
+    );
   const message = expect.stringContaining('use the port of core.https_address');
   expect(await requestPath('/1.0/projects?recursion=1', 'not found')).toEqual({ code: 'not_found', message });
   for (const [path, reason] of [
@@ -115,7 +120,7 @@ test('a connection that closes in the middle of a response is a connection error
 
 test('a missing server is a connection error that names the endpoint', async () => {
   const server = new LxdServer({ endpoint: 'unix:///nonexistent/socket', maxBodyBytes: 1000 });
-  const failure = await server.get('/1.0', deadline()).catch((error: unknown) => error);
+  const failure = await server.get('/1.0', generousTimeout()).catch((error: unknown) => error);
   expect(codeOf(failure)).toBe('connect');
   expect((failure as Error).message).toContain('unix:///nonexistent/socket');
   await server.close();
@@ -130,7 +135,7 @@ test.each([
     response.writeHead(200, { date: dateOf(Date.now()) }).end(successBody(info));
   });
   const server = new LxdServer({ endpoint: http.endpoint, maxBodyBytes: 10_000 });
-  const description = await server.getServerInfo(deadline());
+  const description = await server.getServerInfo(generousTimeout());
   expect(description.info).toEqual(info);
   if (expected === undefined) expect(description.clockOffsetSeconds).toBeUndefined();
   else expect(Math.abs((description.clockOffsetSeconds ?? 0) - expected)).toBeLessThan(30);

@@ -2,7 +2,7 @@ import { afterEach, expect, test } from 'vitest';
 import { Database } from '../../../src/protocols/ovsdb/database.ts';
 import { text } from '../../../src/protocols/ovsdb/tables.ts';
 import { connect } from '../../../src/protocols/ovsdb/transport.ts';
-import { eventually } from '../../eventually.ts';
+import { eventually, generousTimeout } from '../../eventually.ts';
 import { type FakeCluster, FakeOvsdbServer } from '../../fakes/ovsdb-server.ts';
 import { freePort } from '../../free-port.ts';
 
@@ -52,23 +52,22 @@ function openDatabase(ports: readonly number[], answerTimeoutMs = 10_000): Datab
   return database;
 }
 
-const deadline = () => AbortSignal.timeout(15_000);
 const open = (servers: readonly FakeOvsdbServer[], answerTimeoutMs?: number) =>
   openDatabase(
     servers.map(({ port }) => port),
     answerTimeoutMs,
   );
 const namesOf = async (database: Database<typeof specs>) =>
-  [...(await database.read(deadline())).table('Port').rows.values()].map(({ name }) => name);
+  [...(await database.read(generousTimeout())).table('Port').rows.values()].map(({ name }) => name);
 const feedingIndexOf = async (database: Database<typeof specs>) =>
-  (await database.queryServers(deadline())).findIndex(({ feeding }) => feeding);
+  (await database.queryServers(generousTimeout())).findIndex(({ feeding }) => feeding);
 
 test('reads the tables from one server and monitors all', async () => {
   const servers = await startServers(3);
   const database = open(servers);
   expect(await namesOf(database)).toEqual(['one']);
   await eventually(async () => {
-    const views = await database.queryServers(deadline());
+    const views = await database.queryServers(generousTimeout());
     expect(views.map(({ answer }) => answer?.index)).toEqual([7, 7, 7]);
     expect(views.filter(({ feeding }) => feeding)).toHaveLength(1);
   });
@@ -86,7 +85,7 @@ test('reads the tables from one server and monitors all', async () => {
 test('returns everything that was committed before the read', async () => {
   const [server] = (await startServers(1)) as [FakeOvsdbServer];
   const database = open([server]);
-  await database.read(deadline());
+  await database.read(generousTimeout());
   for (let n = 0; n < 50; n++) {
     server.commit(SECOND, { Port: { p1: { modify: { name: `n${n}` } } } });
     expect(await namesOf(database)).toEqual([`n${n}`]);
@@ -109,7 +108,7 @@ test('continues from the last transaction on another server when the current one
   const cluster = createCluster();
   const servers = await startServers(2, cluster);
   const database = open(servers);
-  await database.read(deadline());
+  await database.read(generousTimeout());
   const feeding = (await feedingIndexOf(database)) as 0 | 1;
   cluster.history.push({ id: SECOND, updates: { Port: { p2: { insert: { name: 'two' } } } } });
   // Differs from the changes, so that the result shows whether the client read all rows or the changes.
@@ -123,7 +122,7 @@ test('reads all rows again if the other server no longer has the last transactio
   const cluster = createCluster();
   const servers = await startServers(2, cluster);
   const database = open(servers);
-  await database.read(deadline());
+  await database.read(generousTimeout());
   const feeding = (await feedingIndexOf(database)) as 0 | 1;
   cluster.history.splice(0, 1, { id: THIRD, updates: {} });
   cluster.contents = { Port: { p9: { name: 'everything' } } };
@@ -135,11 +134,11 @@ test('reads all rows again if the other server no longer has the last transactio
 test('leaves a server without a quorum, although it responds', async () => {
   const servers = await startServers(2);
   const database = open(servers);
-  await database.read(deadline());
+  await database.read(generousTimeout());
   const feeding = (await feedingIndexOf(database)) as 0 | 1;
   servers[feeding]?.setRow({ connected: false });
   await eventually(async () => {
-    const views = await database.queryServers(deadline());
+    const views = await database.queryServers(generousTimeout());
     expect(views.map(({ answer }) => answer?.state.connected)).toEqual([feeding !== 0, feeding !== 1]);
     expect(views.findIndex((view) => view.feeding)).toBe(1 - feeding);
   });
@@ -149,7 +148,7 @@ test('leaves a server without a quorum, although it responds', async () => {
 test('cancels the updates of a server that it leaves', async () => {
   const servers = await startServers(2);
   const database = open(servers);
-  await database.read(deadline());
+  await database.read(generousTimeout());
   const feeding = (await feedingIndexOf(database)) as 0 | 1;
   servers[feeding]?.setRow({ connected: false });
   await eventually(() => {
@@ -161,7 +160,7 @@ test('cancels the updates of a server that it leaves', async () => {
 test('shows two leaders if two servers claim to lead', async () => {
   const servers = await startServers(3);
   for (const server of servers.slice(0, 2)) server.row = { ...server.row, leader: true };
-  const views = await open(servers).queryServers(deadline());
+  const views = await open(servers).queryServers(generousTimeout());
   expect(views.map(({ answer }) => answer?.state.leader)).toEqual([true, true, false]);
 });
 
@@ -169,17 +168,17 @@ test('a server that joins its cluster responds, but is not connected', async () 
   const servers = await startServers(2);
   Object.assign(servers[1] as FakeOvsdbServer, { isJoining: true });
   servers[1]?.setRow({ connected: false });
-  const views = await open(servers).queryServers(deadline());
+  const views = await open(servers).queryServers(generousTimeout());
   expect(views.map(({ answer }) => answer?.state.connected)).toEqual([true, false]);
 });
 
 test('fails if no server is connected to its cluster', async () => {
   const servers = await startServers(2);
   const database = open(servers);
-  await database.read(deadline());
+  await database.read(generousTimeout());
   for (const server of servers) server.setRow({ connected: false });
   await eventually(async () => {
-    await expect(database.read(deadline())).rejects.toMatchObject({ code: 'unavailable' });
+    await expect(database.read(generousTimeout())).rejects.toMatchObject({ code: 'unavailable' });
   });
   servers[1]?.setRow({ connected: true });
   await eventually(async () => expect(await namesOf(database)).toEqual(['one']));
@@ -191,7 +190,7 @@ test('distinguishes a server that never responds from a missing one', async () =
   hanging.mute = true;
   const closedPort = await freePort();
   const database = openDatabase([...servers.map(({ port }) => port), closedPort], 300);
-  const views = await database.queryServers(deadline());
+  const views = await database.queryServers(generousTimeout());
   expect(views.map(({ failure }) => failure?.code)).toEqual(['timeout', undefined, 'connect']);
   expect(await namesOf(database)).toEqual(['one']);
 });
@@ -199,7 +198,7 @@ test('distinguishes a server that never responds from a missing one', async () =
 test('switches to another server when the current one stops responding', async () => {
   const servers = await startServers(2);
   const database = open(servers, 300);
-  await database.read(deadline());
+  await database.read(generousTimeout());
   const feeding = (await feedingIndexOf(database)) as 0 | 1;
   (servers[feeding] as FakeOvsdbServer).mute = true;
   expect(await namesOf(database)).toEqual(['one']);
@@ -208,7 +207,7 @@ test('switches to another server when the current one stops responding', async (
 
 test('reports why no server responds', async () => {
   const database = openDatabase([await freePort()]);
-  await expect(database.read(deadline())).rejects.toMatchObject({
+  await expect(database.read(generousTimeout())).rejects.toMatchObject({
     code: 'connect',
     message: expect.stringContaining('OVN_Northbound'),
   });
@@ -217,7 +216,7 @@ test('reports why no server responds', async () => {
 test('reports a server with another database', async () => {
   const [server] = (await startServers(1)) as [FakeOvsdbServer];
   server.row = { ...server.row, name: 'OVN_Southbound' };
-  await expect(open([server]).read(deadline())).rejects.toMatchObject({ code: 'not_found' });
+  await expect(open([server]).read(generousTimeout())).rejects.toMatchObject({ code: 'not_found' });
 });
 
 test('reports a database that takes longer than a cycle, and reads it once', async () => {
@@ -239,13 +238,13 @@ test('handles a schema change', async () => {
   const cluster = createCluster();
   const [server] = (await startServers(1, cluster)) as [FakeOvsdbServer];
   const database = open([server]);
-  await database.read(deadline());
-  expect((await database.queryServers(deadline()))[0]?.schemaVersion).toBe('7.0.0');
+  await database.read(generousTimeout());
+  expect((await database.queryServers(generousTimeout()))[0]?.schemaVersion).toBe('7.0.0');
   cluster.schema = schemaOf('7.1.0');
   cluster.contents = { Port: { p1: { name: 'converted' } } };
   server.toMonitorsOf('OVN_Northbound', (monitor) => ({ id: null, method: 'monitor_canceled', params: [monitor] }));
   await eventually(async () => expect(await namesOf(database)).toEqual(['converted']));
-  expect((await database.queryServers(deadline()))[0]?.schemaVersion).toBe('7.1.0');
+  expect((await database.queryServers(generousTimeout()))[0]?.schemaVersion).toBe('7.1.0');
   expect(database.serverSwitches).toBe(0);
   expect(server.connections).toBe(1);
 });
@@ -254,8 +253,9 @@ test('reports the schema version of each server, also after a conversion', async
   const cluster = createCluster();
   const servers = (await startServers(3, cluster)) as FakeOvsdbServer[];
   const database = open(servers);
-  await database.read(deadline());
-  const versions = async () => (await database.queryServers(deadline())).map(({ schemaVersion }) => schemaVersion);
+  await database.read(generousTimeout());
+  const versions = async () =>
+    (await database.queryServers(generousTimeout())).map(({ schemaVersion }) => schemaVersion);
   expect(await versions()).toEqual(['7.0.0', '7.0.0', '7.0.0']);
   cluster.schema = schemaOf('7.1.0');
   const converted = servers.slice(1);
@@ -272,7 +272,7 @@ test('reads everything again after an inconsistent update', async () => {
   const cluster = createCluster();
   const [server] = (await startServers(1, cluster)) as [FakeOvsdbServer];
   const database = open([server]);
-  await database.read(deadline());
+  await database.read(generousTimeout());
   server.commit(SECOND, { Port: { unknown: { modify: { name: 'x' } } } });
   cluster.contents = { Port: { p1: { name: 'repaired' } } };
   await eventually(async () => expect(await namesOf(database)).toEqual(['repaired']));
@@ -282,7 +282,7 @@ test('reads everything again after an inconsistent update', async () => {
 test('drops and counts unexpected responses', async () => {
   const [server] = (await startServers(1)) as [FakeOvsdbServer];
   const database = open([server]);
-  await database.read(deadline());
+  await database.read(generousTimeout());
   server.sendRaw('{"id":4711,"result":[],"error":null}');
   expect(await namesOf(database)).toEqual(['one']);
   expect(database.strayResponses).toBe(1);
@@ -291,7 +291,7 @@ test('drops and counts unexpected responses', async () => {
 test('closes a connection that sends invalid data, and reconnects', async () => {
   const [server] = (await startServers(1)) as [FakeOvsdbServer];
   const database = open([server]);
-  await database.read(deadline());
+  await database.read(generousTimeout());
   server.sendRaw('garbage');
   await eventually(() => expect(database.connections[0]?.failure?.code).toBe('protocol'));
   await eventually(async () => expect(await namesOf(database)).toEqual(['one']));
@@ -315,9 +315,9 @@ test('closing ends a pending connection', async () => {
 test('closing ends every connection', async () => {
   const servers = await startServers(2);
   const database = open(servers);
-  await database.read(deadline());
-  await database.queryServers(deadline());
+  await database.read(generousTimeout());
+  await database.queryServers(generousTimeout());
   database.close();
   await eventually(() => expect(servers.map(({ connections }) => connections)).toEqual([0, 0]));
-  await expect(database.read(deadline())).rejects.toMatchObject({ code: 'closed' });
+  await expect(database.read(generousTimeout())).rejects.toMatchObject({ code: 'closed' });
 });

@@ -4,6 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { createIdentity } from '../../../src/demo/certificate.ts';
 import { Session } from '../../../src/protocols/ovsdb/session.ts';
 import { connect, parseRemote, serverOf } from '../../../src/protocols/ovsdb/transport.ts';
+import { generousTimeout } from '../../eventually.ts';
 import { temporaryFile } from '../../temporary.ts';
 
 /** Closes each connection at its first bytes, like ovsdb-server 3.1 if only one side uses TLS. */
@@ -16,7 +17,7 @@ async function startClosingServer(): Promise<number> {
 
 test('reports a TLS port that is used without TLS', async () => {
   const remote = { kind: 'tcp', host: '127.0.0.1', port: await startClosingServer() } as const;
-  const stream = await connect(remote, undefined, AbortSignal.timeout(10_000));
+  const stream = await connect(remote, undefined, generousTimeout());
   const options = { answerTimeoutMs: 10_000, idleMs: 10_000, maxMessageBytes: 1000, onNotification: () => undefined };
   const response = new Session(stream, options).request('list_dbs', []);
   await expect(response).rejects.toMatchObject({
@@ -30,7 +31,7 @@ test('reports a port without TLS that is used with TLS', async () => {
   const authority = temporaryFile('ca.pem');
   writeFileSync(authority, createIdentity({ commonName: 'ca', usage: 'server', hosts: ['127.0.0.1'] }).certificate);
   const files = { authority, client: undefined, serverNames: [] };
-  const stream = connect(remote, files, AbortSignal.timeout(10_000));
+  const stream = connect(remote, files, generousTimeout());
   await expect(stream).rejects.toMatchObject({
     code: 'tls',
     message: expect.stringContaining('use tcp: instead of ssl:'),

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { ignoreStoppedDaemon, readStartTime, runUnixctl } from '../../../src/protocols/ovsdb/unixctl.ts';
+import { generousTimeout } from '../../eventually.ts';
 
 let folder: string;
 let servers: Server[];
@@ -39,7 +40,7 @@ async function leaveSocket(name: string): Promise<void> {
 }
 
 const runStatus = (pattern: string) =>
-  runUnixctl(join(folder, pattern), 'status', [], { answerTimeoutMs: 5000, signal: AbortSignal.timeout(30_000) });
+  runUnixctl(join(folder, pattern), 'status', [], { answerTimeoutMs: 5000, signal: generousTimeout() });
 
 test.each([
   ['older', 1_000_000],
@@ -66,7 +67,7 @@ test('a killed or hanging daemon has stopped, and a missing socket may be a wron
   const hanging = createServer((socket) => socket.on('error', () => {}));
   await new Promise<void>((resolve) => hanging.listen(join(folder, 'hanging.ctl'), resolve));
   servers.push(hanging);
-  const options = { answerTimeoutMs: 50, signal: AbortSignal.timeout(30_000) };
+  const options = { answerTimeoutMs: 50, signal: generousTimeout() };
   await expect(runUnixctl(join(folder, 'hanging.ctl'), 'status', [], options).catch(ignoreStoppedDaemon)).resolves.toBe(
     undefined,
   );
@@ -76,5 +77,5 @@ test('the start time of a daemon is that of its working socket', async () => {
   await listen('ovn-northd.222.ctl');
   await leaveSocket('ovn-northd.111.ctl');
   utimesSync(join(folder, 'ovn-northd.222.ctl'), 1_700_000_000, 1_700_000_000);
-  expect(await readStartTime(join(folder, 'ovn-northd.*.ctl'), AbortSignal.timeout(5000))).toBe(1_700_000_000_000);
+  expect(await readStartTime(join(folder, 'ovn-northd.*.ctl'), generousTimeout())).toBe(1_700_000_000_000);
 });

@@ -3,6 +3,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { JsonApi } from '../../../src/protocols/prometheus/api.ts';
+import { generousTimeout } from '../../eventually.ts';
 
 test.each([
   ['too_large', '/api/v2/alerts: the response has more than 100000 lists', `[${'[],'.repeat(100_000)}[]]`],
@@ -15,7 +16,7 @@ test.each([
     await api.close();
     server.close();
   });
-  await expect(api.get('/api/v2/alerts?active=true', AbortSignal.timeout(10_000))).rejects.toMatchObject({
+  await expect(api.get('/api/v2/alerts?active=true', generousTimeout())).rejects.toMatchObject({
     code,
     message: expect.stringContaining(message),
   });

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { NotReadYetError, PacedConnection } from '../../../src/protocols/redfish/paced-connection.ts';
+import { generousTimeout } from '../../eventually.ts';
 
-const signal = AbortSignal.timeout(60_000);
+const signal = generousTimeout();
 
 /** A board that takes a second for each resource, with different responses. */
 function start() {

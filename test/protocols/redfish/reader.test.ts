@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { describeError } from '../../../src/engine/errors.ts';
 import { RedfishReader } from '../../../src/protocols/redfish/reader.ts';
+import { generousTimeout } from '../../eventually.ts';
 
-const signal = AbortSignal.timeout(60_000);
+const signal = generousTimeout();
 const COLLECTION = '/Sensors';
 
 /** Reads a collection with these pages, whose members have the given numbers. The last page links to `last`. */

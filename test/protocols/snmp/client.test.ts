@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import { afterEach, expect, test } from 'vitest';
 import { encodeNumber, encodeText, tags } from '../../../src/demo/switch/ber.ts';
 import { SnmpClient } from '../../../src/protocols/snmp/client.ts';
+import { generousTimeout } from '../../eventually.ts';
 import { freePort } from '../../free-port.ts';
 import { type FakeAgent, leaf, startAgent } from './agent.ts';
 
-const deadline = () => AbortSignal.timeout(20_000);
 const NAMES = '1.3.6.1.2.1.31.1.1.1.1';
 const BYTES = '1.3.6.1.2.1.31.1.1.1.6';
 const columns = { name: NAMES, bytes: BYTES };
@@ -25,7 +25,7 @@ afterEach(async () => {
 
 test('reads complete tables in parallel, with exact 64-bit counters', async () => {
   agent = await startAgent(ports(120));
-  const rows = [...(await agent.client.walk(columns, deadline()))];
+  const rows = [...(await agent.client.walk(columns, generousTimeout()))];
   expect(rows).toHaveLength(120);
   expect(rows.map(([index]) => Number(index))).toEqual(Array.from({ length: 120 }, (_, i) => i + 1));
   expect(rows[119]?.[1]).toEqual({ name: Buffer.from('port 120'), bytes: 2n ** 63n + 119n });
@@ -34,16 +34,19 @@ test('reads complete tables in parallel, with exact 64-bit counters', async () =
 
 test('a missing value is undefined, and a missing table is empty', async () => {
   agent = await startAgent(ports(1));
-  expect(await agent.client.get([`${NAMES}.1`, `${NAMES}.2`], deadline())).toEqual([Buffer.from('port 1'), undefined]);
-  expect((await agent.client.walk({ none: '1.3.6.1.9' }, deadline())).size).toBe(0);
+  expect(await agent.client.get([`${NAMES}.1`, `${NAMES}.2`], generousTimeout())).toEqual([
+    Buffer.from('port 1'),
+    undefined,
+  ]);
+  expect((await agent.client.walk({ none: '1.3.6.1.9' }, generousTimeout())).size).toBe(0);
 });
 
 test('requests fewer rows if an agent drops large requests', async () => {
   // max-repetitions follows non-repeaters, which is 0.
   const repetitionsOf = (datagram: Buffer) => datagram[datagram.indexOf(Buffer.from([2, 1, 0, 2, 1])) + 5] ?? 0;
   agent = await startAgent(ports(12), (datagram, next) => (repetitionsOf(datagram) > 4 ? undefined : next(datagram)));
-  await agent.client.get([`${NAMES}.1`], deadline());
-  expect((await agent.client.walk(columns, deadline())).size).toBe(12);
+  await agent.client.get([`${NAMES}.1`], generousTimeout());
+  expect((await agent.client.walk(columns, generousTimeout())).size).toBe(12);
   expect(agent.client.traffic.retries).toBe(2);
 });
 
@@ -51,9 +54,9 @@ test('if an agent does not respond, queued requests time out as well', async () 
   agent = await startAgent([], () => undefined);
   const { client } = agent;
   const results = [
-    client.get([`${NAMES}.1`], deadline()),
-    client.walk(columns, deadline()),
-    client.walk(columns, deadline()),
+    client.get([`${NAMES}.1`], generousTimeout()),
+    client.walk(columns, generousTimeout()),
+    client.walk(columns, generousTimeout()),
   ];
   for (const result of await Promise.allSettled(results))
     expect(result).toMatchObject({ status: 'rejected', reason: { code: 'timeout' } });
@@ -62,10 +65,10 @@ test('if an agent does not respond, queued requests time out as well', async () 
 
 test('a timeout of one table only affects that table, and the next request is answered', async () => {
   agent = await startAgent(ports(3), (datagram, next) => (datagram.at(-3) === 9 ? undefined : next(datagram)));
-  await agent.client.get([`${NAMES}.1`], deadline());
+  await agent.client.get([`${NAMES}.1`], generousTimeout());
   const [silent, other] = [
-    agent.client.walk({ none: '1.3.6.1.9' }, deadline()),
-    agent.client.walk(columns, deadline()),
+    agent.client.walk({ none: '1.3.6.1.9' }, generousTimeout()),
+    agent.client.walk(columns, generousTimeout()),
   ];
   await expect(silent).rejects.toMatchObject({ code: 'timeout' });
   expect((await other).size).toBe(3);
@@ -79,14 +82,14 @@ test('stops if an agent returns rows in a loop', async () => {
     return request;
   };
   agent = await startAgent(ports(10), (datagram, next) => next(backToStart(datagram)));
-  expect((await agent.client.walk({ name: NAMES }, deadline())).size).toBe(10);
+  expect((await agent.client.walk({ name: NAMES }, generousTimeout())).size).toBe(10);
   expect(agent.received()).toBe(2);
 });
 
 test('ignores invalid data, and accepts the response after it', async () => {
   let count = 0;
   agent = await startAgent(ports(1), (datagram, next) => (count++ === 0 ? Buffer.from([0x30, 0x84]) : next(datagram)));
-  expect(await agent.client.get([`${NAMES}.1`], deadline())).toEqual([Buffer.from('port 1')]);
+  expect(await agent.client.get([`${NAMES}.1`], generousTimeout())).toEqual([Buffer.from('port 1')]);
 });
 
 test('reports a port without an agent immediately', async () => {
@@ -94,10 +97,10 @@ test('reports a port without an agent immediately', async () => {
   const { client } = agent;
   await agent.close();
   agent = undefined;
-  await expect(client.get([NAMES], deadline())).rejects.toMatchObject({ code: 'closed' });
+  await expect(client.get([NAMES], generousTimeout())).rejects.toMatchObject({ code: 'closed' });
   const login = { community: () => 'public' };
   const newClient = new SnmpClient({ host: '127.0.0.1', port: await freePort(), timeoutMs: 60_000, login });
-  await expect(newClient.get([NAMES], deadline())).rejects.toMatchObject({ code: 'connect' });
+  await expect(newClient.get([NAMES], generousTimeout())).rejects.toMatchObject({ code: 'connect' });
   await newClient.close();
 });
 
@@ -108,7 +111,7 @@ test('reports an unreadable login, and leaves no socket open', async () => {
   const before = sockets();
   const community = () => readFileSync('/nonexistent/community', 'utf8');
   const client = new SnmpClient({ host: '127.0.0.1', port, timeoutMs: 60_000, login: { community } });
-  await expect(client.get([NAMES], deadline())).rejects.toMatchObject({
+  await expect(client.get([NAMES], generousTimeout())).rejects.toMatchObject({
     code: 'auth',
     message: `the credentials for 127.0.0.1:${port} cannot be read`,
   });
@@ -124,5 +127,5 @@ test('an aborted request ends, and the session continues', async () => {
   abort.abort();
   await expect(aborted).rejects.toBeDefined();
   isSilent = false;
-  expect(await agent.client.get([`${NAMES}.1`], deadline())).toEqual([Buffer.from('port 1')]);
+  expect(await agent.client.get([`${NAMES}.1`], generousTimeout())).toEqual([Buffer.from('port 1')]);
 });

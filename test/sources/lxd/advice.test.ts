@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { LxdCluster } from '../../../src/protocols/lxd/cluster.ts';
 import { incus } from '../../../src/sources/lxd/index.ts';
+import { generousTimeout } from '../../eventually.ts';
 import { cluster, serveLxd } from './fake-cluster.ts';
 
 const info = cluster['/1.0'] as object;
@@ -20,7 +21,7 @@ test.each([
   const warnings = 'noWarnings' in properties ? { '/1.0/warnings?recursion=1': 403 } : {};
   const http = await serveLxd({ ...cluster, '/1.0': { ...info, ...properties, config }, ...warnings });
   const client = new LxdCluster({ endpoints: [http.endpoint], maxBodyBytes: 1e6 });
-  const description = await incus.describe?.({ client, scope: 'cluster', signal: AbortSignal.timeout(5000) });
+  const description = await incus.describe?.({ client, scope: 'cluster', signal: generousTimeout() });
   expect(description?.advice).toEqual(advice ? [expect.stringMatching(advice)] : []);
   await client.close();
   await http.close();

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { OvnClient } from '../../../src/sources/ovn/client.ts';
-import { eventually } from '../../eventually.ts';
+import { eventually, generousTimeout } from '../../eventually.ts';
 import { type FakeCluster, FakeOvsdbServer } from '../../fakes/ovsdb-server.ts';
 
 const cluster: FakeCluster = {
@@ -42,11 +42,10 @@ const countRequests = (table: string) =>
     ({ received }) =>
       received.filter(({ method, params }) => method === 'monitor_cond_since' && table in (params[2] as object)).length,
   );
-const deadline = () => AbortSignal.timeout(15_000);
 
 test('learned addresses are read from a server that is neither the leader nor the one for the other tables, and delay no other data', async () => {
-  await client.southbound?.queryServers(deadline());
-  await client.readSouthbound(deadline());
+  await client.southbound?.queryServers(generousTimeout());
+  await client.readSouthbound(generousTimeout());
   const feedingServer = client.southbound?.connections.findIndex(
     ({ server }) => server === client.southbound?.upstreamServer,
   );
@@ -57,9 +56,9 @@ test('learned addresses are read from a server that is neither the leader nor th
   await eventually(() => expect(client.isLoading('southbound')).toBe(true));
   cycle.abort();
   await loading;
-  expect((await client.readSouthbound(deadline()))?.table('SB_Global').rows.size).toBe(0);
+  expect((await client.readSouthbound(generousTimeout()))?.table('SB_Global').rows.size).toBe(0);
   for (const server of servers) server.release();
-  expect((await client.readLearnedAddresses(deadline()))?.table('MAC_Binding').rows.size).toBe(0);
+  expect((await client.readLearnedAddresses(generousTimeout()))?.table('MAC_Binding').rows.size).toBe(0);
   expect(client.isLoading('southbound')).toBe(false);
   expect(countRequests('MAC_Binding').reduce((sum, count) => sum + count)).toBe(1);
   expect([countRequests('MAC_Binding')[0], countRequests('MAC_Binding')[feedingServer ?? 0]]).toEqual([0, 0]);
@@ -67,6 +66,6 @@ test('learned addresses are read from a server that is neither the leader nor th
 
 test('if only one server responds, learned addresses are read from it', async () => {
   await Promise.all(servers.slice(1).map((server) => server.close()));
-  expect((await client.readLearnedAddresses(deadline()))?.table('MAC_Binding').rows.size).toBe(0);
+  expect((await client.readLearnedAddresses(generousTimeout()))?.table('MAC_Binding').rows.size).toBe(0);
   expect(countRequests('MAC_Binding')).toEqual([1, 0, 0]);
 });

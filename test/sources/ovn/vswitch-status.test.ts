@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { VswitchClient } from '../../../src/sources/ovn/vswitch/client.ts';
 import { parseComputations, parseDatapaths, parseFlowLimits } from '../../../src/sources/ovn/vswitch/status.ts';
+import { generousTimeout } from '../../eventually.ts';
 
 test('reads datapaths in the kernel and in user space (ovs-dpctl(8))', () => {
   const text = `system@ovs-system:
@@ -79,7 +80,7 @@ test('an ovn-controller before OVN 21.06 has no statistics, and reports its conn
     findPeer: async () => undefined,
   });
   try {
-    expect(await client.readControllerStatus(AbortSignal.timeout(30_000))).toMatchObject({ state: 'disconnected' });
+    expect(await client.readControllerStatus(generousTimeout())).toMatchObject({ state: 'disconnected' });
   } finally {
     client.close();
     controller.close();

@@ -5,12 +5,13 @@ import type { SnmpClient } from '../../../src/protocols/snmp/client.ts';
 import { SwitchDevice } from '../../../src/sources/switch/device.ts';
 import type { SwitchPartFacts } from '../../../src/sources/switch/facts.ts';
 import { readParts } from '../../../src/sources/switch/parts/parts.ts';
+import { generousTimeout } from '../../eventually.ts';
 import { startAgent } from '../../protocols/snmp/agent.ts';
 import { readmeTable, table } from './table.ts';
 
 async function partsOf(...tables: readonly ReturnType<typeof table>[]): Promise<readonly string[]> {
   const agent = await startAgent(tables.flat());
-  const signal = AbortSignal.timeout(60_000);
+  const signal = generousTimeout();
   const parts = await readParts(new SwitchDevice('sw01', agent.client), signal);
   await agent.close();
   return parts.map(({ health, kind, name, reading }: SwitchPartFacts) =>
@@ -447,7 +448,7 @@ test('tables without access do not affect others', async () => {
       throw new SourceError('forbidden', 'refused');
     },
   };
-  const parts = await readParts(new SwitchDevice('sw01', snmp as unknown as SnmpClient), AbortSignal.timeout(60_000));
+  const parts = await readParts(new SwitchDevice('sw01', snmp as unknown as SnmpClient), generousTimeout());
   expect(parts).toEqual([{ kind: 'supply', name: '1', health: 'ok' }]);
 });
 
@@ -462,8 +463,7 @@ test('a part keeps its name while its state is unknown', async () => {
   ];
   const agent = await startAgent(rows);
   const device = new SwitchDevice('sw01', agent.client);
-  const read = async () =>
-    (await readParts(device, AbortSignal.timeout(60_000))).map(({ health, name }) => [name, health]);
+  const read = async () => (await readParts(device, generousTimeout())).map(({ health, name }) => [name, health]);
   expect(await read()).toEqual([['PSU 1', 'ok']]);
   state = 1;
   expect(await read()).toEqual([['PSU 1', 'unknown']]);

@@ -16,6 +16,7 @@ import { switchFacts } from '../../../src/sources/switch/facts.ts';
 import { networkSwitch } from '../../../src/sources/switch/index.ts';
 import * as mib from '../../../src/sources/switch/mib.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
+import { generousTimeout } from '../../eventually.ts';
 import { freePort } from '../../free-port.ts';
 import { leaf, startAgent } from '../../protocols/snmp/agent.ts';
 import { Page } from '../../support/labs/page.ts';
@@ -94,7 +95,6 @@ describe('the simulated C3750X', () => {
 });
 
 describe('an interface table', () => {
-  const deadline = () => AbortSignal.timeout(20_000);
   const { ifHCInOctets, ifName, ifOperStatus, ifType } = mib.interfaceColumns;
   const number = (value: number) => encodeNumber(tags.integer, value);
 
@@ -106,7 +106,7 @@ describe('an interface table', () => {
       ...(index <= 4 ? [leaf(`${ifOperStatus}.${index}`, number(1))] : []),
     ]);
     const agent = await startAgent(rows);
-    const { missingRowCounts } = await new SwitchDevice('sw01', agent.client).interfaces(deadline());
+    const { missingRowCounts } = await new SwitchDevice('sw01', agent.client).interfaces(generousTimeout());
     await agent.close();
     expect([...missingRowCounts].filter(([, count]) => count > 0)).toEqual([['ifHCInOctets', 2]]);
   });
@@ -114,7 +114,7 @@ describe('an interface table', () => {
   test('with a repeated name has both ports', async () => {
     const names = ['port', 'port', ''].map((name, index) => leaf(`${ifName}.${index + 7}`, encodeText(name)));
     const agent = await startAgent(names);
-    const { all } = await new SwitchDevice('sw01', agent.client).interfaces(deadline());
+    const { all } = await new SwitchDevice('sw01', agent.client).interfaces(generousTimeout());
     await agent.close();
     expect(all.map((port) => port.ifName)).toEqual(['port', 'port #8', '#9']);
   });

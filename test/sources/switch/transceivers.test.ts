@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { transceivers } from '../../../src/sources/switch/collectors/transceivers.ts';
 import { SwitchDevice } from '../../../src/sources/switch/device.ts';
 import type { SwitchFacts } from '../../../src/sources/switch/facts.ts';
+import { generousTimeout } from '../../eventually.ts';
 import { startAgent } from '../../protocols/snmp/agent.ts';
 import { readmeTable, table } from './table.ts';
 
@@ -20,7 +21,7 @@ async function read(...tables: Tables) {
   const samples: string[] = [];
   const facts = (await transceivers.collect({
     client: new SwitchDevice('sw01', agent.client),
-    signal: AbortSignal.timeout(60_000),
+    signal: generousTimeout(),
     emit: ({ name }: { name: string }, labels: object, value: number) =>
       samples.push([name, ...Object.values(labels).slice(1), value].join(' ')),
   } as unknown as Parameters<typeof transceivers.collect>[0])) as Partial<SwitchFacts>;

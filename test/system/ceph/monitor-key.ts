@@ -51,8 +51,11 @@ export function testMonitorKey(lab: CephLab): void {
     await expect(refused).rejects.toThrow(/EACCES|access denied/);
   });
 
-  // The cluster can change between the two responses, so both are repeated.
-  test('OSDs, pools and versions are the same as in the ceph command', { retry: 5 }, async () => {
+  /** The cluster can change between the responses to the command and to rackwatch, so this waits until they agree. */
+  const testAgreement = (name: string, compare: () => Promise<void>) =>
+    test(name, () => until(() => compare().then(() => true), { what: name, everyMs: 1000, timeoutMs: 100_000 }));
+
+  testAgreement('OSDs, pools and versions are the same as in the ceph command', async () => {
     interface OsdDf {
       nodes: { id: number; kb: number; kb_used: number; pgs: number }[];
     }
@@ -83,7 +86,7 @@ export function testMonitorKey(lab: CephLab): void {
     expect(page.value(`rackwatch_ceph_daemons{kind="osd",version="${version}"}`)).toBe(count);
   });
 
-  test('quorum, capacity, placement groups and ranks are the same as in the ceph command', { retry: 5 }, async () => {
+  testAgreement('quorum, capacity, placement groups and ranks are the same as in the ceph command', async () => {
     const [quorum, df, status, fs] = [
       await lab.json<{ quorum_leader_name: string }>('quorum_status'),
       await lab.json<{ stats: { total_bytes: number } }>('df'),

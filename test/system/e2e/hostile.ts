@@ -1,9 +1,16 @@
-import { randomBytes } from 'node:crypto';
+import { createHash } from 'node:crypto';
 import { createSocket, type Socket as DatagramSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer } from 'node:tls';
 import { createIdentity } from '../../../src/demo/certificate.ts';
+import { seed } from '../../support/seed.ts';
+
+let noiseCount = 0;
+
+/** Random bytes that only depend on the seed and the number of calls. */
+const noise = (outputLength: number): Buffer =>
+  createHash('shake128', { outputLength }).update(`${seed} ${noiseCount++}`).digest();
 
 const CHUNK = Buffer.from('ceph_health_status 0\n'.repeat(3000));
 /** Limits each connection to 12 MB/s, to leave CPU time for others. */
@@ -45,7 +52,7 @@ const behaviours = {
     socket.end(
       http(`{"__proto__":{"up":1},"constructor":1,"type":"sync","type":7,"metadata":[null,1e999],"a":"${longText}"}`),
     ),
-  babbles: (socket) => socket.end(randomBytes(50_000)),
+  babbles: (socket) => socket.end(noise(50_000)),
 } satisfies Record<string, (socket: Socket) => void>;
 
 export type Behaviour = keyof typeof behaviours;
@@ -76,7 +83,7 @@ export async function startHostile(): Promise<Hostile> {
   const tcp = await listen(createServer(answer));
   const tls = await listen(createTlsServer({ cert: certificate, key }, answer).on('tlsClientError', () => undefined));
   const udp = createSocket('udp4');
-  udp.on('message', (_, { address, port }) => udp.send(randomBytes(1400), port, address));
+  udp.on('message', (_, { address, port }) => udp.send(noise(1400), port, address));
   udp.bind(0, '127.0.0.1');
   await once(udp, 'listening');
   const hostile: Hostile = {

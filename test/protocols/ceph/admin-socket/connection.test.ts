@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { listOsdSockets, sendAdminCommand } from '../../../../src/protocols/ceph/admin-socket/connection.ts';
+import { generousTimeout } from '../../../eventually.ts';
 import { startFakeAdminSocket } from '../../../fakes/ceph-admin-socket.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'ceph-asok-'));
@@ -24,7 +25,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true });
 });
 
-const send = (command: string, socket = path) => sendAdminCommand(socket, command, AbortSignal.timeout(20_000));
+const send = (command: string, socket = path) => sendAdminCommand(socket, command, generousTimeout());
 
 test('joins a response of many packets', async () => {
   expect(await send('perf dump')).toMatchObject({ osd: { numpg: 17 } });

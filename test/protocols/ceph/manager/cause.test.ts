@@ -5,6 +5,7 @@ import { createIdentity } from '../../../../src/demo/certificate.ts';
 import { HttpTextClient, type HttpTextOptions } from '../../../../src/protocols/ceph/manager/http-text.ts';
 import { Managers } from '../../../../src/protocols/ceph/manager/managers.ts';
 import { basic } from '../../../../src/protocols/http/authorization.ts';
+import { generousTimeout } from '../../../eventually.ts';
 import { startFakeManager } from '../../../fakes/ceph-manager.ts';
 
 const body = '# TYPE ceph_health_status gauge\nceph_health_status 0.0\n';
@@ -17,7 +18,7 @@ afterEach(async () => {
 async function readManager(url: string, access: HttpTextOptions = {}) {
   const http = new HttpTextClient(access);
   closers.push(() => http.close());
-  const [answer] = await new Managers([url], http.fetch).read(AbortSignal.timeout(20_000), 0, false);
+  const [answer] = await new Managers([url], http.fetch).read(generousTimeout(), 0, false);
   return answer;
 }
 

@@ -3,6 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
 import { HttpTextClient } from '../../../../src/protocols/ceph/manager/http-text.ts';
 import { Managers } from '../../../../src/protocols/ceph/manager/managers.ts';
+import { generousTimeout } from '../../../eventually.ts';
 import { type FakeManager, type ManagerBehaviour, startFakeManager } from '../../../fakes/ceph-manager.ts';
 
 const body =
@@ -119,7 +120,7 @@ test('rejects an endless page at the size limit', async () => {
     async () => void server.close(),
   );
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/metrics`;
-  await expect(http.fetch(url, AbortSignal.timeout(20_000))).rejects.toMatchObject({ code: 'too_large' });
+  await expect(http.fetch(url, generousTimeout())).rejects.toMatchObject({ code: 'too_large' });
 });
 
 test('returns the clock offset of the active manager in seconds', async () => {
@@ -145,7 +146,7 @@ test('a standby is read once a minute, unless the active manager does not answer
   /** Responses, and whether the standby was read for them. */
   const read = async (seconds: number, refreshStandbys = false) => {
     const before = standby.requests;
-    const answers = await managers.read(AbortSignal.timeout(10_000), seconds * 1000, refreshStandbys);
+    const answers = await managers.read(generousTimeout(), seconds * 1000, refreshStandbys);
     return [...answers.map(({ state }) => state), standby.requests > before];
   };
   expect(await read(0)).toEqual(['active', 'standby', true]);

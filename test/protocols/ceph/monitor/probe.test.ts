@@ -1,5 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import { MonitorProbe } from '../../../../src/protocols/ceph/monitor/probe.ts';
+import { generousTimeout } from '../../../eventually.ts';
 import { bannerV1, bannerV2, type FakeMonitor, type Greeting, startFakeMonitor } from '../../../fakes/ceph-monitor.ts';
 import { withFastTimers } from '../../../fast-timers.ts';
 
@@ -14,7 +15,7 @@ async function startMonitor(greeting: Greeting): Promise<number> {
   return monitor.port;
 }
 
-async function probe(port: number, messenger?: 'v1' | 'v2', signal = AbortSignal.timeout(20_000)) {
+async function probe(port: number, messenger?: 'v1' | 'v2', signal = generousTimeout()) {
   const address = { host: '127.0.0.1', port, ...(messenger ? { messenger } : {}) };
   const [answer] = await new MonitorProbe([{ label: 'a', addresses: [address] }]).run(signal);
   return answer?.reachable[0];
@@ -40,7 +41,7 @@ test.each([
 test('reports the resolved address of a name, also if nothing responds', async () => {
   const port = await startMonitor({ bytes: bannerV2 });
   const probe = new MonitorProbe([{ label: 'a', addresses: [{ host: 'localhost', port }] }]);
-  const run = async () => (await probe.run(AbortSignal.timeout(20_000)))[0];
+  const run = async () => (await probe.run(generousTimeout()))[0];
   expect(await run()).toMatchObject({ reachable: [true], resolvedAddresses: ['127.0.0.1'] });
   await monitors.pop()?.close();
   expect(await run()).toMatchObject({ reachable: [false], resolvedAddresses: ['127.0.0.1'] });
@@ -69,7 +70,7 @@ test('every address of every monitor has its own result', async () => {
     { label: 'a', addresses },
     { label: 'b', addresses: [addresses[1]] },
   ]);
-  const answers = await probe.run(AbortSignal.timeout(20_000));
+  const answers = await probe.run(generousTimeout());
   expect(answers.map(({ monitor, reachable }) => [monitor.label, reachable])).toEqual([
     ['a', [true, false]],
     ['b', [false]],
@@ -84,7 +85,7 @@ test('healthy monitors are probed in turn; while one is unreachable, all are pro
   /** Probed and reachable monitors. */
   const run = async () => {
     const before = fakes.map(({ accepted }) => accepted);
-    const answers = await probe.run(AbortSignal.timeout(20_000));
+    const answers = await probe.run(generousTimeout());
     const probed = fakes.map(({ accepted }, i) => accepted - (before[i] ?? 0));
     return `${probed.join('')} ${answers.map(({ reachable }) => Number(reachable[0])).join('')}`;
   };

@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, test } from 'vitest';
+import { generousTimeout } from '../../../eventually.ts';
 import { type RedfishFake, startRedfish } from '../../../fakes/bmc/redfish.ts';
 import { isBad, partsOf, read, withCritical } from './redfish-parts.ts';
 import { type Tree, trees } from './redfish-trees.ts';
@@ -39,7 +40,7 @@ describe.each(names)('%s', (name) => {
 test.each([405, 501])('a service root that returns %i is unsupported', async (status) => {
   const { bmc, faults } = await start(trees['idrac'] as Tree);
   faults.set('/redfish/v1/', (response) => void response.writeHead(status).end('{}'));
-  await expect(bmc.sensors(AbortSignal.timeout(60_000))).rejects.toMatchObject({ code: 'unsupported' });
+  await expect(bmc.sensors(generousTimeout())).rejects.toMatchObject({ code: 'unsupported' });
 });
 
 test('network ports, power limits, inlet temperature, firmware and energy', async () => {

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { SourceError } from '../../../../src/engine/errors.ts';
 import type { OvnClient } from '../../../../src/sources/ovn/client.ts';
 import { ovn } from '../../../../src/sources/ovn/index.ts';
+import { generousTimeout } from '../../../eventually.ts';
 import { collect, collectPartly } from '../collect.ts';
 
 const createClient = (parts: object) => ({ isLoading: () => false, ...parts }) as unknown as OvnClient;
@@ -113,6 +114,6 @@ test.each([
 ])('`doctor` reports which data about northd is unknown if the local one is %s', async (status, sentence) => {
   const readNorthdStatus = async () => status && { status };
   const client = createClient({ databases: [], readNorthbound: async () => undefined, readNorthdStatus });
-  const description = await ovn.describe?.({ client, scope: undefined, signal: AbortSignal.timeout(5000) });
+  const description = await ovn.describe?.({ client, scope: undefined, signal: generousTimeout() });
   expect(description?.advice).toEqual([expect.stringMatching(sentence)]);
 });

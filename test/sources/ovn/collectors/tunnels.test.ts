@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { OvnClient } from '../../../../src/sources/ovn/client.ts';
 import { findStaleChassis } from '../../../../src/sources/ovn/collectors/chassis.ts';
 import type { Southbound } from '../../../../src/sources/ovn/southbound.ts';
+import { generousTimeout } from '../../../eventually.ts';
 import { collect } from '../collect.ts';
 import { createClient } from '../replicas.ts';
 
@@ -11,7 +12,7 @@ test('ignores a tunnel to an obsolete chassis, because its host has another one'
     Chassis: { c1: { name: 'sys-old', hostname: 'abydos' }, c2: { name: 'sys-now', hostname: 'abydos' } },
     Chassis_Private: { p1: { name: 'sys-old', nb_cfg: 3 }, p2: { name: 'sys-now', nb_cfg: 20 } },
   };
-  const replica = (await createClient({ southbound }).readSouthbound(AbortSignal.timeout(5000))) as Southbound;
+  const replica = (await createClient({ southbound }).readSouthbound(generousTimeout())) as Southbound;
   const stale = findStaleChassis(replica, new Map());
   expect([...stale]).toEqual(['sys-old']);
   const tunnels = { 'ovn-1': ['sys-old@10.0.0.99', 'down'], 'ovn-2': ['sys-now@10.0.0.11', 'up'] };
