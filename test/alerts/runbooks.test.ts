@@ -16,8 +16,10 @@ const PARSE = 'for line; do eval "parsed() { :\n$line\n}" || echo "$line"; done'
 
 test('every command has valid shell syntax', () => {
   expect(shellCommands.length).toBeGreaterThan(200);
+  // bash prints a warning if the locale of the user is not installed.
+  const env = { PATH: process.env.PATH };
   const parse = (...lines: readonly string[]) => {
-    const { stderr, stdout } = spawnSync('bash', ['-c', PARSE, 'bash', ...lines], { encoding: 'utf8' });
+    const { stderr, stdout } = spawnSync('bash', ['-c', PARSE, 'bash', ...lines], { encoding: 'utf8', env });
     return stdout + stderr;
   };
   expect(parse("echo 'x")).toContain("echo 'x");
