@@ -19,7 +19,7 @@ test('every command has valid shell syntax', () => {
   // bash prints a warning if the locale of the user is not installed.
   const env = { PATH: process.env.PATH };
   const parse = (...lines: readonly string[]) => {
-    const { stderr, stdout } = spawnSync('bash', ['-c', PARSE, 'bash', ...lines], { encoding: 'utf8', env });
+    const { stderr, stdout } = spawnSync('bash', ['--norc', '-c', PARSE, 'bash', ...lines], { encoding: 'utf8', env });
     return stdout + stderr;
   };
   expect(parse("echo 'x")).toContain("echo 'x");
