@@ -91,8 +91,8 @@ const sourceOf: Readonly<Record<string, string>> = {
   },
 };
 
-/** The same for labels that need a coincidence, such as a router with the name of an instance. */
-const sourceOfRare: Readonly<Record<string, string>> = { target: 'frr', peer: 'frr', device: 'lxd', backend: 'ovn' };
+/** The same for absences that need a coincidence, such as a router with the name of an instance. */
+const sourceOfRare: Readonly<Record<string, string>> = { target: 'frr', member: 'frr', device: 'lxd', backend: 'ovn' };
 
 const speakingSources = fc.subarray(['lxd', 'ceph', 'ovn', 'frr', 'bmc']);
 
