@@ -23,7 +23,7 @@ jobs:
       image: node:20-bookworm
       # The labs create namespaces and mounts, and their daemons need an init process and a real file system.
       options: --privileged --init
-      volumes: [/tmp]
+      volumes: ["labs:/tmp"]
     env:
       FULL: ${{ inputs.full || github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' }}
     steps:
