@@ -1,5 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { X509Certificate } from 'node:crypto';
+import { once } from 'node:events';
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
@@ -180,6 +181,14 @@ test.each([
 ])('ends with a message if the input ends after %j', async (input, reason) => {
   const prompt = askUser(Readable.from([input]), new PassThrough());
   await expect(chooseAccess({}, prompt)).rejects.toThrow(reason);
+});
+
+test('uses the answers of a pipe that has ended, and shows the questions', async () => {
+  const [input, output] = [Readable.from(['first\nsecond\n']), new PassThrough()];
+  const prompt = askUser(input, output);
+  await once(input, 'close');
+  expect([await prompt.ask('One', '', '--one'), await prompt.ask('Two', '', '--two')]).toEqual(['first', 'second']);
+  expect(String(output.read())).toBe('One []: Two []: ');
 });
 
 test('names an LXD server that does not respond', async () => {

@@ -13,9 +13,15 @@ export function askUser(input: NodeJS.ReadableStream, output: NodeJS.WritableStr
   const readline = createInterface({ input, output });
   // Buffers lines that arrive before the question, as from a pipe.
   const answers = readline[Symbol.asyncIterator]();
+  let isClosed = false;
+  readline.once('close', () => {
+    isClosed = true;
+  });
   const askLine = async (question: string, hint: string): Promise<string> => {
     readline.setPrompt(question);
-    readline.prompt();
+    // A pipe can end before its answers are used. In Node 24 and later, `prompt` then throws.
+    if (isClosed) output.write(question);
+    else readline.prompt();
     const { done, value } = await answers.next();
     if (!done) return value.trim();
     output.write('\n');
