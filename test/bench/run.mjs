@@ -1,4 +1,5 @@
-import { readdirSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
 import { loadLab } from './labs.mjs';
 
 /**
@@ -34,24 +35,40 @@ const args = process.argv.slice(2);
 const isShort = args.includes('--short');
 if (isShort) process.env.BENCH_SHORT = '1';
 const requestedAreas = args.filter((arg) => arg !== '--short');
-const { missingFor } = await loadLab('needs');
 
-const files = readdirSync(import.meta.dirname).filter((file) => file.endsWith('.mjs') && file !== 'run.mjs');
-const areas = files.map((file) => file.slice(0, -'.mjs'.length));
-const unknown = requestedAreas.filter((area) => !areas.includes(area));
-if (unknown.length > 0) throw new Error(`no such benchmark: ${unknown.join(', ')}`);
-for (const area of areas.filter((name) => requestedAreas.length === 0 || requestedAreas.includes(name)).sort()) {
+/** Does not import the files, because some of the others are programs. */
+const areas = readdirSync(import.meta.dirname)
+  .filter((file) => /^export .*\brun\b/m.test(readFileSync(new URL(file, import.meta.url), 'utf8')))
+  .map((file) => file.slice(0, -'.mjs'.length));
+
+async function runOne(area) {
+  const { missingFor } = await loadLab('needs');
   const { needs = [], run } = await import(`./${area}.mjs`);
-  if (!run) continue;
   console.log(area);
   const missing = needs.flatMap(missingFor);
   if (missing.length > 0) {
     console.log(`  CANNOT RUN: missing ${missing.join(', ')}; ".ci/run full bench" installs it`);
     failed++;
-    continue;
+    return;
   }
   const startedAt = Date.now();
   await run(report);
   if (isShort) console.log(`  ${((Date.now() - startedAt) / 1000).toFixed(1)} s`);
 }
+
+/** Each benchmark has its own process, so that its heap and its failure do not affect the next one. */
+function runEach(selected) {
+  for (const area of selected) {
+    const words = [...process.execArgv, import.meta.filename, ...(isShort ? ['--short'] : []), area];
+    if (spawnSync(process.execPath, words, { stdio: 'inherit' }).status === 0) continue;
+    console.log(` FAIL  benchmark ${area}`);
+    failed++;
+  }
+  console.log(`${selected.length - failed} passed, ${failed} failed`);
+}
+
+const unknown = requestedAreas.filter((area) => !areas.includes(area));
+if (unknown.length > 0) throw new Error(`no such benchmark: ${unknown.join(', ')}; there are: ${areas.join(', ')}`);
+if (requestedAreas.length === 1) await runOne(requestedAreas[0]);
+else runEach(requestedAreas.length === 0 ? areas : requestedAreas);
 process.exit(failed > 0 ? 1 : 0);
