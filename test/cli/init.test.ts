@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
+import { text as readAll } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { chooseAccess, parseEndpoint } from '../../src/cli/init/access.ts';
@@ -188,7 +189,7 @@ test('uses the answers of a pipe that has ended, and shows the questions', async
   const prompt = askUser(input, output);
   await once(input, 'close');
   expect([await prompt.ask('One', '', '--one'), await prompt.ask('Two', '', '--two')]).toEqual(['first', 'second']);
-  expect(String(output.read())).toBe('One []: Two []: ');
+  expect(await readAll(output.end())).toBe('One []: Two []: ');
 });
 
 test('names an LXD server that does not respond', async () => {
