@@ -11,9 +11,16 @@ export function runFirst(): void {
   if (status !== 0) console.error(`a busy machine may delay this scenario: chrt: ${error?.message ?? stderr}`);
 }
 
-const LOWEST = 19;
+/** Gets a tenth of the CPU time of other processes. The lowest priority would get almost none on a busy machine. */
+const LOW_PRIORITY = 10;
+
+let isLow = false;
 
 /** For tests that only compute: this process and its children use the CPU time that the labs leave. */
-export const runLast = (): void => setPriority(LOWEST);
+export function runLast(): void {
+  isLow = true;
+  // Only root can raise a priority.
+  setPriority(Math.max(getPriority(), LOW_PRIORITY));
+}
 
-export const usesIdleTime = (): boolean => getPriority() === LOWEST;
+export const usesIdleTime = (): boolean => isLow;

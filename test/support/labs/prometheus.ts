@@ -10,7 +10,7 @@ import { type Running, start } from './process.ts';
 /** Saves a third of the CPU time of rule evaluations, at the cost of memory. */
 const LESS_GARBAGE_COLLECTION = { GOGC: '800' };
 
-/** Only for a promtool that hangs. Tests of rules have the lowest priority, and wait while labs use the cores. */
+/** Only for a promtool that hangs. Tests of rules have a low priority, and wait while labs use the cores. */
 const PROMTOOL_TIMEOUT_MS = 15 * 60_000;
 
 /** Runs promtool and returns its output. A second thread would only add CPU time. */

@@ -1,0 +1,3 @@
+import { groupsByFile, testScenarios } from './demo-scenarios.ts';
+
+testScenarios(groupsByFile.services);
