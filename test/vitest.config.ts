@@ -5,6 +5,8 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import { FileOrder } from './support/labs/file-order.ts';
 import { slowdown } from './support/labs/slowdown.ts';
+// Rejects an invalid seed before anything starts.
+import './support/seed.ts';
 
 // Temporary folder of the tests, which build.ts deletes at the end.
 process.env.RACKWATCH_TEST_FOLDER ??= mkdtempSync(join(tmpdir(), 'rackwatch-tests-'));

@@ -1,6 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { rmSync } from 'node:fs';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { codeOf } from '../../../src/engine/errors.ts';
 import { readFru } from '../../../src/protocols/ipmi/index.ts';
@@ -25,6 +23,7 @@ import {
   supplies,
 } from '../../support/labs/bmc.ts';
 import { describeLab } from '../../support/labs/lab.ts';
+import { temporaryFolder } from '../../temporary.ts';
 
 const deadline = () => AbortSignal.timeout(60_000);
 const failure = async (work: Promise<unknown>) =>
@@ -73,7 +72,7 @@ describeLab('bmc', () => {
     opened.push(client);
     return client;
   };
-  const home = mkdtempSync(join(tmpdir(), 'rackwatch-freeipmi-'));
+  const home = temporaryFolder();
 
   beforeAll(() => startSims(1));
   afterEach(async () => {

@@ -1,16 +1,16 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { simAddress, simPort, startSims, stopSims } from '../../support/labs/bmc.ts';
 import { describeLab, run } from '../../support/labs/lab.ts';
 import { type Rackwatch, startRackwatch } from '../../support/labs/rackwatch.ts';
+import { temporaryFolder } from '../../temporary.ts';
 
 const golden = fileURLToPath(new URL('../../sources/bmc/golden/demo.prom', import.meta.url));
 
 describeLab(['bmc', 'promtool'], () => {
-  const folder = mkdtempSync(join(tmpdir(), 'rackwatch-bmc-'));
+  const folder = temporaryFolder();
   let rackwatch: Rackwatch;
 
   beforeAll(async () => {

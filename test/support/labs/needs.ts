@@ -47,6 +47,7 @@ const binaries = {
   'snmp exporter': 'snmpsimd prometheus-snmp-exporter',
   bmc: 'ipmi_sim socat ipmitool ipmi-sensors',
   'ipmi exporter': 'prometheus-ipmi-exporter',
+  'key tools': 'openssl ssh-keygen',
   promtool: 'promtool',
   prometheus: 'prometheus promtool',
   'victoria metrics': 'victoria-metrics vmalert',
@@ -65,6 +66,7 @@ export type LabName = keyof typeof binaries;
 
 /** Labs that any user can run. The others create network namespaces or use the trees. */
 const withoutRoot: readonly LabName[] = [
+  'key tools',
   'promtool',
   'prometheus',
   'alertmanager',

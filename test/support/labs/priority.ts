@@ -8,7 +8,7 @@ import { getPriority, setPriority } from 'node:os';
 export function runFirst(): void {
   const args = ['--rr', '--all-tasks', '--pid', '1', String(process.pid)];
   const { error, status, stderr } = spawnSync('chrt', args, { encoding: 'utf8' });
-  if (status !== 0) console.error(`a busy machine may delay this scenario: chrt: ${error?.message ?? stderr}`);
+  if (status !== 0) console.error(`a busy machine may delay this scenario: ${error?.message ?? stderr.trim()}`);
 }
 
 /** Gets a tenth of the CPU time of other processes. The lowest priority would get almost none on a busy machine. */

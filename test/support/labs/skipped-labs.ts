@@ -22,9 +22,9 @@ export function explainSkippedLabs(
   });
   if (skipped.length === 0) return [];
   return [
-    'These tests need other programs and were skipped:',
+    'These tests need root or other programs, and were skipped:',
     ...skipped,
-    'On Debian 12, `.ci/run` as root installs these programs and runs the tests. CONTRIBUTING.md has the details.',
+    'On Debian 12, `.ci/run` as root installs what they need and runs them. See docs/testing.md.',
     '',
   ];
 }
