@@ -27,7 +27,8 @@ interface RuleFile {
 /** End of the expression of a recording rule, which keeps the last values while scrapes fail (alerts/README.md). */
 const KEEP_LAST_VALUES = / or (\S+) and on \(cluster(?:, member)?\) \w+:rackwatch_scrapes:lost or .*$/s;
 
-const rules = listShipped('rules', '.yml').flatMap((file) => {
+/** Alerts and recording rules of all files. */
+export const rules = listShipped('rules', '.yml').flatMap((file) => {
   const { groups } = parse(readShipped(`rules/${file}`)) as RuleFile;
   return groups.flatMap((group) => group.rules).map((rule) => ({ ...rule, file }));
 });

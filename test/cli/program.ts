@@ -18,13 +18,19 @@ export function rackwatch(...args: readonly string[]): Promise<ProgramResult> {
 }
 
 /** Starts the built program. */
-export function startRackwatch(...args: readonly string[]): {
+export const startRackwatch = (...args: readonly string[]) => startProgram(main, args);
+
+/** Starts the `main.js` of any build. */
+export function startProgram(
+  program: string,
+  args: readonly string[],
+): {
   readonly child: ChildProcess;
   readonly ended: Promise<ProgramResult>;
   /** Output of both streams. */
   readonly output: () => string;
 } {
-  const child = spawn(process.execPath, [...shortRunFlags, main, ...args], { stdio: ['ignore', 'pipe', 'pipe'] });
+  const child = spawn(process.execPath, [...shortRunFlags, program, ...args], { stdio: ['ignore', 'pipe', 'pipe'] });
   let stdout = '';
   let stderr = '';
   child.stdout.on('data', (chunk) => {

@@ -1,11 +1,11 @@
-import { execFile } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DemoRack } from '../../src/demo/index.ts';
-import { until } from '../eventually.ts';
+import { type ProgramResult, startProgram } from '../cli/program.ts';
 import { freePort } from '../free-port.ts';
 import { shortRunFlags } from '../node-flags.ts';
 import { start } from '../support/labs/process.ts';
+import { waitHealthy } from '../support/labs/rackwatch.ts';
 import { temporaryFile } from '../temporary.ts';
 
 /** A release or this checkout: the built program, and its own simulated cluster. */
@@ -43,11 +43,8 @@ export class Installation {
   }
 
   /** Runs a command with this configuration, and returns its output. */
-  run(command: string, ...args: readonly string[]): Promise<{ readonly code: number; readonly stdout: string }> {
-    const words = [...shortRunFlags, this.#main, command, '--config', this.#file, ...args];
-    return new Promise((resolve) =>
-      execFile(process.execPath, words, (error, stdout) => resolve({ code: Number(error?.code ?? 0), stdout })),
-    );
+  run(command: string, ...args: readonly string[]): Promise<ProgramResult> {
+    return startProgram(this.#main, [command, '--config', this.#file, ...args]).ended;
   }
 
   /** Runs `serve` during `use`. Afterwards, it has written its files. @throws if it cannot read one of them */
@@ -57,8 +54,7 @@ export class Installation {
     const child = start('released', process.execPath, words);
     const get = (path: string) => fetch(`http://${address}${path}`);
     try {
-      const isUp = until(async () => (await get('/-/healthy')).ok, { what: 'rackwatch listens' });
-      if ((await Promise.race([isUp, child.ended])) !== true) throw new Error(`serve has ended: ${child.output()}`);
+      await waitHealthy(`http://${address}`, child);
       const result = await use({ get, scrape: async () => (await get('/metrics')).text() });
       const complaint = /^.*(cannot read the|cannot be read).*$/m.exec(child.output());
       if (complaint) throw new Error(complaint[0]);

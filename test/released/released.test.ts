@@ -9,11 +9,10 @@ import { sources } from '../../src/sources/index.ts';
 import {
   alerts,
   alertsInMaintenance,
+  rules as currentRules,
   type InhibitRule,
   isMuted,
   type LabelSet,
-  listShipped,
-  readShipped,
 } from '../alerts/shipped.ts';
 import { buildCatalogue } from '../catalogue.ts';
 import { rackwatch } from '../cli/program.ts';
@@ -29,11 +28,11 @@ interface ReleasedRule {
   readonly labels?: LabelSet;
 }
 
-const parseRules = (text: string): readonly ReleasedRule[] =>
-  (parse(text) as { groups: { rules: ReleasedRule[] }[] }).groups.flatMap(({ rules }) => rules);
-
 const rulesOf = (release: string): readonly ReleasedRule[] =>
-  readdirSync(pathOf(release, 'rules')).flatMap((file) => parseRules(read(release, `rules/${file}`)));
+  readdirSync(pathOf(release, 'rules')).flatMap((file) => {
+    const { groups } = parse(read(release, `rules/${file}`)) as { groups: { rules: ReleasedRule[] }[] };
+    return groups.flatMap(({ rules }) => rules);
+  });
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const catalogue = buildCatalogue();
@@ -105,8 +104,7 @@ describe.each(releases)('files of %s', (release) => {
 });
 
 test.each(releasesWith('recording-rules.txt'))('the recording rules of %s still exist', (release) => {
-  const rules = listShipped('rules', '.yml').flatMap((file) => parseRules(readShipped(`rules/${file}`)));
-  const names = new Set(rules.map(({ record }) => record));
+  const names = new Set(currentRules.map(({ record }) => record));
   expect(linesOf(release, 'recording-rules.txt').filter((name) => !names.has(name))).toEqual([]);
 });
 

@@ -115,7 +115,8 @@ function execute(command: string, args: readonly string[]): Promise<{ code: numb
   });
 }
 
-async function waitHealthy(url: string, child: Running): Promise<void> {
+/** @throws with the output of the program if it ends first */
+export async function waitHealthy(url: string, child: Running): Promise<void> {
   let exit: number | string | undefined;
   void child.ended.then((codeOrSignal) => {
     exit = codeOrSignal;
