@@ -6,7 +6,7 @@ import { loadLab } from './labs.mjs';
  * `npm run bench [-- [--short] AREA…]` runs all files of this folder that export `run(report)`, one after the other.
  * Exits with 1 if a result exceeds its limit or a benchmark fails. `needs` lists the labs whose programs a file
  * requires. Limits are relative to another program or to `renderMs` of the same run, so that they do not depend on the
- * machine. `--short`: see short.mjs.
+ * machine. `--short`: see short.mjs. `--list` only prints the names.
  */
 
 let failed = 0;
@@ -34,14 +34,24 @@ function report(name, value, unit, note = '', atMost) {
 const args = process.argv.slice(2);
 const isShort = args.includes('--short');
 if (isShort) process.env.BENCH_SHORT = '1';
-const requestedAreas = args.filter((arg) => arg !== '--short');
+const requestedAreas = args.filter((arg) => arg !== '--short' && arg !== '--list');
 
 /** Does not import the files, because some of the others are programs. */
 const areas = readdirSync(import.meta.dirname)
   .filter((file) => /^export .*\brun\b/m.test(readFileSync(new URL(file, import.meta.url), 'utf8')))
   .map((file) => file.slice(0, -'.mjs'.length));
 
+/** Only for a short run that hangs. It includes the start of the labs. */
+const SHORT_TIMEOUT_MS = 600_000;
+
+function failAfterTimeout(area) {
+  setTimeout(() => {
+    throw new Error(`benchmark ${area}: timed out after ${SHORT_TIMEOUT_MS / 1000} s`);
+  }, SHORT_TIMEOUT_MS).unref();
+}
+
 async function runOne(area) {
+  if (isShort) failAfterTimeout(area);
   const { missingFor } = await loadLab('needs');
   const { needs = [], run } = await import(`./${area}.mjs`);
   console.log(area);
@@ -69,6 +79,7 @@ function runEach(selected) {
 
 const unknown = requestedAreas.filter((area) => !areas.includes(area));
 if (unknown.length > 0) throw new Error(`no such benchmark: ${unknown.join(', ')}; there are: ${areas.join(', ')}`);
-if (requestedAreas.length === 1) await runOne(requestedAreas[0]);
+if (args.includes('--list')) console.log(areas.join('\n'));
+else if (requestedAreas.length === 1) await runOne(requestedAreas[0]);
 else runEach(requestedAreas.length === 0 ? areas : requestedAreas);
 process.exit(failed > 0 ? 1 : 0);
