@@ -6,6 +6,7 @@ import type { TargetView } from '../../engine/target.ts';
 import type { DescribedTarget } from '../../engine/target-pool.ts';
 import { measureJoins } from '../../insights/joins/misses.ts';
 import { predictNextFailure } from '../../insights/next-failure/next-failure.ts';
+import { listNotVerified } from '../../insights/not-verified.ts';
 import type { InsightResult } from '../../insights/run-insight.ts';
 import { listUnreported } from '../../insights/unreported.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
@@ -59,6 +60,7 @@ export async function examine(
     without_input: listWithoutInput(input, insightResults, panels, listedAlerts),
     health_checks: listHealthChecks(facts),
     untold: unreported,
+    not_verified: listNotVerified(facts),
     not_configured: listUnconfiguredSources(config, sources, alerts, panels),
     joins: measureJoins(facts),
     series: countAllSeries(config, views, usedMetrics),

@@ -2,6 +2,7 @@ import type { VerdictState } from '../../checks/finding.ts';
 import type { ErrorCode } from '../../engine/errors.ts';
 import type { Join } from '../../insights/joins/misses.ts';
 import type { NextFailure } from '../../insights/next-failure/next-failure.ts';
+import type { NotVerified } from '../../insights/not-verified.ts';
 import type { UnconfiguredSource } from '../alerts/not-configured.ts';
 import type { LimitDifference } from './rule-limits.ts';
 import type { SeriesReport } from './series.ts';
@@ -22,6 +23,8 @@ export interface Report {
   readonly missing: readonly Missing[];
   /** Values that a monitored system does not report with its current settings; informational. */
   readonly untold: readonly UnreportedValues[];
+  /** What rackwatch cannot check on this cluster; informational. */
+  readonly not_verified: readonly NotVerified[];
   /** Active health checks of Ceph; informational. */
   readonly health_checks: readonly HealthCheck[];
   readonly idle_alerts: readonly AlertsThatCannotFire[];

@@ -6,6 +6,7 @@ import {
   describeOsdLoss,
   describeRedundancy,
 } from '../../insights/next-failure/next-failure-text.ts';
+import type { NotVerified } from '../../insights/not-verified.ts';
 import type { UnconfiguredSource } from '../alerts/not-configured.ts';
 import type { AlertsThatCannotFire, HealthCheck, Missing, Report, TargetReport, UnreportedValues } from './report.ts';
 import { describeSeries } from './series.ts';
@@ -43,6 +44,7 @@ export function renderReport(report: Report, { colour: hasColour }: { readonly c
       [...report.missing.flatMap(describeMissing), ...report.untold.flatMap(describeUnreported)],
       'None: every collector of every reachable target succeeded.',
     ),
+    section('Not verified', report.not_verified.flatMap(describeNotVerified)),
     section('Alerts that cannot fire', report.idle_alerts.flatMap(describeCannotFire)),
     section('Alerts and panels without data in this cluster', describeWithoutInput(report.without_input)),
     section('Health checks of Ceph', report.health_checks.flatMap(describeHealthCheck)),
@@ -81,7 +83,10 @@ function summarize(report: Report): Line {
   const alertNames = new Set([...idle_alerts, ...untold].flatMap(({ alerts }) => alerts));
   const cannotFirePhrase = countPhrase(alertNames.size, 'alert cannot fire', 'alerts cannot fire');
   if (ok) {
-    const text = ['OK: every configured target was reached and read', ...cannotFirePhrase].join('; ');
+    const notVerifiedPhrase = countPhrase(report.not_verified.length, 'item is not verified', 'items are not verified');
+    const text = ['OK: every configured target was reached and read', ...cannotFirePhrase, ...notVerifiedPhrase].join(
+      '; ',
+    );
     return { colour: 'green', text: `${text}.${suffix}` };
   }
   const addresses = targets.flatMap(({ unreached_addresses }) => unreached_addresses);
@@ -196,6 +201,13 @@ const describeUnreported = ({ alerts, remedy, source, target, what }: Unreported
   `  ${source}: ${target} does not report ${what}`,
   `    to enable:   ${remedy}`,
   ...(alerts.length === 0 ? [] : [`    cannot fire: ${alerts.join(', ')}`]),
+];
+
+const describeNotVerified = ({ alerts, reason, remedy, source, subject }: NotVerified): string[] => [
+  `  ${source}: ${subject}`,
+  `    reason:    ${reason}`,
+  `    to verify: ${remedy}`,
+  ...(alerts.length === 0 ? [] : [`    affects:   ${alerts.join(', ')}`]),
 ];
 
 function describeCannotFire({ alerts, intended, reason, source }: AlertsThatCannotFire): Line[] {

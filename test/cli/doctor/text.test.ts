@@ -32,6 +32,7 @@ const healthy: Report = {
   targets: [well],
   missing: [],
   untold: [],
+  not_verified: [],
   health_checks: [],
   idle_alerts: [],
   unmatched: [],
@@ -249,4 +250,15 @@ test.each([
   [{ isTTY: false }, {}, false],
 ])('colour on %j with %j: %j', (stream, env, expected) => {
   expect(shouldUseColour(stream, env)).toBe(expected);
+});
+
+test('lists what is not verified, and stays OK', () => {
+  const item = { source: 'incus', subject: 'the carrier', reason: 'frozen', remedy: 'upgrade', alerts: ['LinkDown'] };
+  const report = { ...healthy, not_verified: [item] };
+  const text = renderReport(report, { colour: false });
+  expect(isOk(report)).toBe(true);
+  expect(text).toMatch(/^OK: .*; 1 item is not verified\.\n/);
+  expect(text).toContain(
+    'Not verified\n  incus: the carrier\n    reason:    frozen\n    to verify: upgrade\n    affects:   LinkDown\n',
+  );
 });
