@@ -1,0 +1,18 @@
+import type { FaultTable } from '../recorded-fault.ts';
+
+const noAnswer = 'rests on the absence of an answer, not on a field';
+const aboutMonitoring = 'is about the monitoring itself';
+
+export const rackwatchFaults: FaultTable = {
+  recorded: [],
+  unrecorded: {
+    RackwatchDown: aboutMonitoring,
+    AlertmanagerNotificationsFailing: aboutMonitoring,
+    AllSourcesSilent: noAnswer,
+    ClusterSilent: noAnswer,
+    CephSilent: noAnswer,
+    OvnSilent: noAnswer,
+    FrrAllRoutersSilent: noAnswer,
+    SwitchDown: noAnswer,
+  },
+};
