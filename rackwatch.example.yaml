@@ -7,6 +7,10 @@
 # Timeout of a scrape if the request has no header X-Prometheus-Scrape-Timeout-Seconds.
 # scrape_timeout: 10s
 
+# How often `serve` reads a target that nobody scrapes, at least 1s. `min_age` still applies. With `false`, only
+# scrapes read the targets.
+# read_interval: 15s
+
 # Allowed host names in requests: `[rackwatch.example.net]`. IP addresses, localhost, names without a dot and
 # the fully qualified name of the machine are always allowed. Without this key, only the status page, `/config`
 # and reloads check the name, as a protection from DNS rebinding; `/metrics`, `/probe`, `/service-discovery` and
@@ -117,7 +121,7 @@ sources:
         role: mesh
     # Maximum size of a response.
     # max_body_bytes: 67108864
-    # A scrape reads the target again only if its last cycle is older than this.
+    # Minimum time between the starts of two cycles. A scrape may be a tenth early, at most 2 s.
     # min_age: 5s
     # Timeout of one cycle, which reads the whole target.
     # timeout: 9s
@@ -200,7 +204,7 @@ sources:
     # links: []
     # Maximum size of a response.
     # max_body_bytes: 67108864
-    # A scrape reads the target again only if its last cycle is older than this.
+    # Minimum time between the starts of two cycles. A scrape may be a tenth early, at most 2 s.
     # min_age: 5s
     # Timeout of one cycle, which reads the whole target.
     # timeout: 9s
@@ -327,7 +331,7 @@ sources:
     # Time without progress after which the data of the managers and monitors count as outdated. rackwatch waits
     # for at least three times the `scrape_interval` of the prometheus module.
     # frozen_after: 60s
-    # A scrape reads the target again only if its last cycle is older than this.
+    # Minimum time between the starts of two cycles. A scrape may be a tenth early, at most 2 s.
     # min_age: 5s
     # Timeout of one cycle, which reads the whole target.
     # timeout: 9s
@@ -406,7 +410,7 @@ sources:
       # northd: …
     # Maximum size of a message. The first message contains all monitored data of a database.
     # max_message_bytes: 268435456
-    # A scrape reads the target again only if its last cycle is older than this.
+    # Minimum time between the starts of two cycles. A scrape may be a tenth early, at most 2 s.
     # min_age: 5s
     # Timeout of one cycle, which reads the whole target.
     # timeout: 9s
@@ -496,7 +500,7 @@ sources:
     # prefixes: []
     # Maximum number of peers whose details are read in a cycle. If there are more, they are read in turns.
     # neighbors_per_cycle: 32
-    # A scrape reads the target again only if its last cycle is older than this.
+    # Minimum time between the starts of two cycles. A scrape may be a tenth early, at most 2 s.
     # min_age: 5s
     # Timeout of one cycle, which reads the whole target.
     # timeout: 9s
@@ -600,7 +604,7 @@ sources:
       # allow: []
       # BMCs that `/service-discovery/bmc` returns to Prometheus.
       # members: []
-    # A scrape reads the target again only if its last cycle is older than this.
+    # Minimum time between the starts of two cycles. A scrape may be a tenth early, at most 2 s.
     # min_age: 30s
     # Timeout of one cycle, which reads the whole target.
     # timeout: 25s
@@ -686,7 +690,7 @@ sources:
       # servers: []
       # Anycast addresses. They are monitored, but do not identify a server.
       # anycast: []
-    # A scrape reads the target again only if its last cycle is older than this.
+    # Minimum time between the starts of two cycles. A scrape may be a tenth early, at most 2 s.
     # min_age: 15s
     # Timeout of one cycle, which reads the whole target.
     # timeout: 9s
@@ -719,7 +723,7 @@ sources:
     #   wan: ^wan\b
     #   uplink: ^uplink\b
     #   bmc: \bbmc\b
-    # A scrape reads the target again only if its last cycle is older than this.
+    # Minimum time between the starts of two cycles. A scrape may be a tenth early, at most 2 s.
     # min_age: 60s
     # Timeout of one cycle, which reads the whole target.
     # timeout: 50s
@@ -782,7 +786,7 @@ sources:
         name: dns*
     # Services that do not run in an instance, or whose instance no rule matches.
     # servers: []
-    # A scrape reads the target again only if its last cycle is older than this.
+    # Minimum time between the starts of two cycles. A scrape may be a tenth early, at most 2 s.
     # min_age: 15s
     # Timeout of one cycle, which reads the whole target.
     # timeout: 9s
@@ -831,7 +835,7 @@ sources:
         name: dns*
     # Services that do not run in an instance, or whose instance no rule matches.
     # servers: []
-    # A scrape reads the target again only if its last cycle is older than this.
+    # Minimum time between the starts of two cycles. A scrape may be a tenth early, at most 2 s.
     # min_age: 60s
     # Timeout of one cycle, which reads the whole target.
     # timeout: 9s
@@ -884,7 +888,7 @@ sources:
     # master_socket: /run/haproxy-master.sock
     # Load balancers that are not discovered.
     # servers: []
-    # A scrape reads the target again only if its last cycle is older than this.
+    # Minimum time between the starts of two cycles. A scrape may be a tenth early, at most 2 s.
     # min_age: 15s
     # Timeout of one cycle, which reads the whole target.
     # timeout: 9s
@@ -910,7 +914,7 @@ sources:
       - name: www1
         project: web
         url: http://10.0.0.8/stub_status
-    # A scrape reads the target again only if its last cycle is older than this.
+    # Minimum time between the starts of two cycles. A scrape may be a tenth early, at most 2 s.
     # min_age: 15s
     # Timeout of one cycle, which reads the whole target.
     # timeout: 9s

@@ -106,8 +106,19 @@ export class App {
   /** Reads the targets and returns the metrics text as a list of buffers. */
   async scrape(deadline: number, filter: TargetFilter = allTargets): Promise<Buffer[]> {
     const isSelfOnly = filter.sources.length > 0 && filter.sources.every((name) => name === SELF_SOURCE);
-    const views = isSelfOnly ? [] : await this.#pool.read(deadline, filter);
+    const views = isSelfOnly ? [] : await this.#pool.scrape(deadline, filter);
     return this.#render(views, filter);
+  }
+
+  /** Reads all targets once. Unlike a scrape, it does not suspend `readUnscraped`. */
+  async read(deadline: number): Promise<void> {
+    await this.#pool.read(deadline);
+  }
+
+  /** Reads the targets that nobody scrapes, and updates the verdict. @param intervalMs time until the next call */
+  async readUnscraped(intervalMs: number, signal: AbortSignal): Promise<void> {
+    // Closing the sources fails their running cycles, which must not be stored as faults.
+    if ((await this.#pool.readUnscraped(intervalMs)) && !signal.aborted) this.verdict();
   }
 
   /** Reads an address that is not a configured target. @throws SourceError if probing it is not allowed */

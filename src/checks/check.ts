@@ -12,8 +12,10 @@ export interface WatchedTarget {
   readonly source: string;
   readonly target: string;
   readonly profile: SourceProfile;
-  /** True until the first read has ended or timed out. */
+  /** True until the first read has ended or timed out, and while `isOutdated` is true. */
   readonly isPending: boolean;
+  /** True if the target was not asked within `stale_after`. */
+  readonly isOutdated?: boolean;
   readonly up: boolean;
   /** Whether any daemon, such as a Ceph monitor, responded. If so, a down target is left to the source's checks. */
   readonly hasAnswered?: boolean;

@@ -24,7 +24,7 @@ const unknownSource: SourceProfile = {
 /** @param profiles the profiles of all sources, by source name */
 export const toWatchedTarget =
   (profiles: ReadonlyMap<string, SourceProfile>) =>
-  ({ lastCycle, snapshot, source, target, up }: TargetView): WatchedTarget => {
+  ({ isOutdated, lastCycle, snapshot, source, target, up }: TargetView): WatchedTarget => {
     const failures = lastCycle?.outcomes.filter(({ failure }) => failure) ?? [];
     const failedCollectors = (isPartial: boolean) =>
       failures.filter(({ partial = false }) => partial === isPartial).map(({ collector }) => collector);
@@ -33,7 +33,8 @@ export const toWatchedTarget =
       source,
       target,
       profile,
-      isPending: lastCycle === undefined,
+      isPending: lastCycle === undefined || isOutdated === true,
+      ...(isOutdated && { isOutdated }),
       hasAnswered: snapshot !== undefined && profile.hasAnswered?.(snapshot.facts) === true,
       up: up && snapshot !== undefined,
       failed: failedCollectors(false),
@@ -76,9 +77,9 @@ function listCauses({ source, target }: WatchedTarget, facts: FactsView): Causes
 }
 
 function describeUnreachable(watched: WatchedTarget, { dependsOn, lost }: Causes): readonly Finding[] {
-  const { isPending, profile, source, target } = watched;
+  const { isOutdated, isPending, profile, source, target } = watched;
   const name = target === 'cluster' || target === source ? profile.title : `${profile.title} ${target}`;
-  const text = isPending ? `${name} has not been read yet` : `${name} does not answer`;
+  const text = isPending ? `${name} has not been read ${isOutdated ? 'recently' : 'yet'}` : `${name} does not answer`;
   const common = { name, text, isPending, lost };
   const thing = thingId('target', source, target);
   // If the LXD target `cluster` is unreachable, it counts as the cause for the other unreachable LXD targets.

@@ -22,7 +22,12 @@ export async function demo(options: CliOptions): Promise<number> {
     process.stdout.write(`${new Date().toISOString()} ${line}\n`),
   );
   try {
-    const configYaml = stringify({ log: { level: 'warn' }, sources: rack.sources, insights: rack.insights });
+    const configYaml = stringify({
+      read_interval: '5s',
+      log: { level: 'warn' },
+      sources: rack.sources,
+      insights: rack.insights,
+    });
     const config = parseConfig(configSchema(sources, insights), configYaml, 'demo');
     const app = new App({ config, sources, insights, log: createLogger(config.log.level), demo: runner });
     const server = await listenOn(app, listen === undefined ? config.listen : parseListen(listen), config);

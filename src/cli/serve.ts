@@ -17,6 +17,7 @@ import { UncaughtErrorHandler } from '../telemetry/uncaught-errors.ts';
 import { splitAddress } from './listen-address.ts';
 import { openApp, pickSourcesAndStateFile } from './open-app.ts';
 import type { CliOptions } from './options.ts';
+import { readOnOwnClock } from './own-clock.ts';
 import { onSighup } from './sighup.ts';
 
 /** Time that open requests get to finish after the stop signal. */
@@ -55,8 +56,11 @@ function writeAddressFile(server: FastifyInstance, log: Logger): void {
   }
 }
 
+/** Starts the HTTP server, and reads the targets that nobody scrapes until the server closes. */
 export async function listenOn(app: App, address: string, config: Config): Promise<FastifyInstance> {
   const server = buildServer(app, config.web_config_file ? loadWebConfig(config.web_config_file) : undefined);
+  const closing = new AbortController();
+  server.addHook('preClose', async () => closing.abort());
   const { host, port } = splitAddress(address);
   try {
     await server.listen({ port, host: host || '::' });
@@ -64,6 +68,7 @@ export async function listenOn(app: App, address: string, config: Config): Promi
     await app.close();
     throw new Error(`cannot listen on ${address}`, { cause: error });
   }
+  void readOnOwnClock(app, closing.signal);
   return server;
 }
 

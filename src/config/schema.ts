@@ -26,6 +26,15 @@ export function configSchema(sources: readonly AnySource[], insights: readonly A
     scrape_timeout: duration()
       .prefault('10s')
       .describe('Timeout of a scrape if the request has no header X-Prometheus-Scrape-Timeout-Seconds.'),
+    read_interval: z
+      .union(
+        [z.literal(false), duration().refine((ms) => !(ms < 1000), 'shorter than 1s: use false to switch it off')],
+        { error: 'expected false, or a duration such as 15s' },
+      )
+      .prefault('15s')
+      .describe(
+        'How often `serve` reads a target that nobody scrapes, at least 1s. `min_age` still applies. With `false`, only scrapes read the targets.',
+      ),
     hosts: z
       .array(z.string().regex(/^[A-Za-z0-9_.-]+$/, 'not a host name'))
       .default([])

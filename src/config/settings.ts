@@ -12,7 +12,7 @@ export const targetSettings = (
 ) => ({
   min_age: duration()
     .prefault(min_age)
-    .describe('A scrape reads the target again only if its last cycle is older than this.'),
+    .describe('Minimum time between the starts of two cycles. A scrape may be a tenth early, at most 2 s.'),
   timeout: duration().prefault(timeout).describe('Timeout of one cycle, which reads the whole target.'),
   stale_after: duration()
     .prefault(stale_after)

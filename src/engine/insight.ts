@@ -37,7 +37,7 @@ export interface TargetReachability {
 /** The facts of all sources during one scrape. */
 export interface FactsView {
   of<F extends object>(source: FactsOf<F>): readonly TargetFacts<F>[];
-  /** Reachability of every target that has finished a cycle, including targets without current facts. */
+  /** Reachability of every target that has recently finished a cycle, including targets without current facts. */
   reachability(source: FactsOf<object>): readonly TargetReachability[];
 }
 
@@ -80,9 +80,9 @@ export function factsView(views: readonly TargetView[]): FactsView {
 function createFactsView(views: readonly TargetView[]): FactsView {
   const factsBySource = new Map<string, TargetFacts<object>[]>();
   const reachabilityBySource = new Map<string, TargetReachability[]>();
-  for (const { ageSeconds = 0, lastCycle, snapshot, source, target, up } of views) {
+  for (const { ageSeconds = 0, isOutdated, lastCycle, snapshot, source, target, up } of views) {
     if (snapshot) listAt(factsBySource, source).push({ source, target, up, ageSeconds, facts: snapshot.facts });
-    if (lastCycle) listAt(reachabilityBySource, source).push({ target, up });
+    if (lastCycle && !isOutdated) listAt(reachabilityBySource, source).push({ target, up });
   }
   return {
     of: <F extends object>({ alternativeSource = '', source }: FactsOf<F>) =>

@@ -49,7 +49,7 @@ export interface TargetSpec<Client> {
   readonly client: Client;
   /** Only collectors of this scope run. */
   readonly scope?: string;
-  /** If true, scrapes wait only for the first cycle of the target. Later scrapes return its last snapshot at once. */
+  /** If true, scrapes only wait for the target if it has no recent cycle. Otherwise they return its last snapshot. */
   readonly background?: boolean;
   /** Limits concurrent cycles. Resolves to a function that must be called at the end of the cycle. Never rejects. */
   acquireSlot?(): Promise<() => void>;

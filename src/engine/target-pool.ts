@@ -99,6 +99,7 @@ export class TargetPool {
   readonly #runtimes: SourceRuntime[] = [];
   readonly #clock: Clock;
   readonly #pendingReads = new Set<Promise<unknown>>();
+  #isClosed = false;
 
   /** @param previous the pool before a reload; its open sources are reused if their fingerprint is unchanged */
   constructor(configured: readonly ConfiguredSource[], io: Io, previous?: TargetPool) {
@@ -117,7 +118,32 @@ export class TargetPool {
 
   /** Reads the selected targets, including newly discovered ones. @param deadline monotonic time in milliseconds */
   read(deadline: number, filter: TargetFilter = allTargets): Promise<readonly TargetView[]> {
-    return this.#track(this.#readAll(deadline, filter));
+    return this.#track(this.#readAll(deadline, filter, (target) => target.read(deadline)));
+  }
+
+  /** Like `read`, and makes `readUnscraped` skip these targets until the scrapes stop. */
+  scrape(deadline: number, filter: TargetFilter): Promise<readonly TargetView[]> {
+    const read = (target: Target) => {
+      target.scrapes.add(this.#clock.monotonic());
+      return target.read(deadline);
+    };
+    return this.#track(this.#readAll(deadline, filter, read));
+  }
+
+  /**
+   * Reads the targets that nobody scrapes, and returns whether there are any.
+   * @param intervalMs time until the next call, and the longest time to wait
+   */
+  async readUnscraped(intervalMs: number): Promise<boolean> {
+    const deadline = this.#clock.monotonic() + intervalMs;
+    let hasRead = false;
+    const read = async (target: Target) => {
+      if (target.scrapes.expectsScrape(this.#clock.monotonic(), intervalMs)) return;
+      hasRead = true;
+      await target.read(deadline);
+    };
+    await this.#track(this.#readAll(deadline, allTargets, read));
+    return hasRead;
   }
 
   /** The last results. Does not read the targets. */
@@ -151,6 +177,7 @@ export class TargetPool {
   }
 
   close(): Promise<void> {
+    this.#isClosed = true;
     return this.#closeExcept([]);
   }
 
@@ -159,17 +186,21 @@ export class TargetPool {
     await Promise.allSettled(unusedRuntimes.map((runtime) => runtime.close()));
   }
 
-  async #readAll(deadline: number, filter: TargetFilter): Promise<readonly TargetView[]> {
+  async #readAll(
+    deadline: number,
+    filter: TargetFilter,
+    read: (target: Target) => Promise<void>,
+  ): Promise<readonly TargetView[]> {
     const startedTargets = new Set<Target>();
     let pendingRead: Promise<void> | undefined;
     // A cycle can discover new targets. If many cycles end at the same time, look for new targets only once.
     const scheduleRead = () => (pendingRead ??= Promise.resolve().then(readNewTargets));
     const readNewTargets = async (): Promise<void> => {
       pendingRead = undefined;
-      if (this.#clock.monotonic() >= deadline) return;
+      if (this.#isClosed || this.#clock.monotonic() >= deadline) return;
       const newTargets = this.#targets(filter).filter((target) => !startedTargets.has(target));
       for (const target of newTargets) startedTargets.add(target);
-      await Promise.all(newTargets.map((target) => target.read(deadline).then(scheduleRead)));
+      await Promise.all(newTargets.map((target) => read(target).then(scheduleRead)));
     };
     await readNewTargets();
     return this.views(filter);

@@ -1,6 +1,7 @@
 import { delay } from './clock.ts';
 import { runCycle } from './cycle.ts';
 import { codeOf, describeError, type ErrorCode } from './errors.ts';
+import { ScrapeHistory } from './scrape-history.ts';
 import { isExposed, type Snapshot } from './snapshot.ts';
 import type { AnySource, Collector, Io, TargetSettings, TargetSpec } from './source.ts';
 
@@ -21,35 +22,42 @@ export interface TargetView {
   readonly lastCycle?: Snapshot;
   readonly up: boolean;
   readonly ageSeconds?: number;
+  /** Set if no cycle has ended within `stale_after`, because nobody asked for one. `up` is then out of date. */
+  readonly isOutdated?: true;
   readonly errorCounts: ReadonlyMap<string, ReadonlyMap<ErrorCode, number>>;
 }
 
 /** How long a scrape waits for a target whose last cycle timed out. */
 const GRACE_AFTER_TIMEOUT_MS = 500;
 
+/** A scrape can be this much early for `min_age`, because scrapes do not arrive at exact intervals. */
+const MAX_JITTER = { ratio: 0.1, ms: 2000 };
+
 /** A target with its last snapshot. Scrapes start its cycles, and concurrent scrapes share one cycle. */
 export class Target {
   readonly name: string;
+  readonly scrapes: ScrapeHistory;
   readonly #input: TargetInput;
   readonly #collectors: readonly Collector<unknown, object>[];
   readonly #errorCounts = new Map<string, Map<ErrorCode, number>>();
   #exposedSnapshot: Snapshot | undefined;
   #lastCycle: Snapshot | undefined;
   #runningCycle: Promise<void> | undefined;
+  #startedAt = Number.NEGATIVE_INFINITY;
 
   constructor(input: TargetInput) {
     this.name = input.spec.name;
+    this.scrapes = new ScrapeHistory(input.settings.stale_after);
     this.#input = { ...input, log: input.log.child({ target: input.spec.name }) };
     this.#collectors = collectorsOf(input);
   }
 
   /**
-   * Starts a cycle or waits for the running one, unless the last one is younger than `min_age`. Never rejects.
+   * Starts a cycle or waits for the running one, unless the last one started less than `min_age` ago. Never rejects.
    * @param deadline when to stop waiting, in milliseconds of the monotonic clock
    */
   async read(deadline: number): Promise<void> {
-    const { clock, settings } = this.#input;
-    if (this.#lastCycle && clock.monotonic() - this.#lastCycle.takenAt < settings.min_age) return;
+    if (!this.#runningCycle && this.#isTooEarly()) return;
     this.#runningCycle ??= this.#refresh();
     const waitMs = this.#maxWaitMs(deadline);
     if (waitMs > 0) await waitAtMost(this.#runningCycle, waitMs);
@@ -62,6 +70,7 @@ export class Target {
       target: this.name,
       errorCounts: this.#errorCounts,
       ...(this.#lastCycle ? { lastCycle: this.#lastCycle } : {}),
+      ...(this.#isOutdated() ? { isOutdated: true } : {}),
       up: this.#lastCycle ? hasAnswered(this.#lastCycle) : false,
     };
     const ageMs = clock.monotonic() - (this.#exposedSnapshot?.takenAt ?? Number.NEGATIVE_INFINITY);
@@ -69,8 +78,19 @@ export class Target {
     return { ...view, snapshot: this.#exposedSnapshot, ageSeconds: ageMs / 1000 };
   }
 
+  #isTooEarly(): boolean {
+    const { clock, settings } = this.#input;
+    const jitterMs = Math.min(MAX_JITTER.ratio * settings.min_age, MAX_JITTER.ms);
+    return clock.monotonic() - this.#startedAt < settings.min_age - jitterMs;
+  }
+
+  #isOutdated(): boolean {
+    const { clock, settings } = this.#input;
+    return this.#lastCycle !== undefined && clock.monotonic() - this.#lastCycle.takenAt >= settings.stale_after;
+  }
+
   #maxWaitMs(deadline: number): number {
-    if (this.#input.spec.background && this.#lastCycle) return 0;
+    if (this.#input.spec.background && this.#lastCycle && !this.#isOutdated()) return 0;
     const timedOut = this.#lastCycle?.outcomes.some((outcome) => outcome.failure?.code === 'timeout') ?? false;
     const remainingMs = deadline - this.#input.clock.monotonic();
     return timedOut ? Math.min(remainingMs, GRACE_AFTER_TIMEOUT_MS) : remainingMs;
@@ -78,6 +98,7 @@ export class Target {
 
   /** Never rejects: an unexpected error counts as a failure of all collectors. */
   async #refresh(): Promise<void> {
+    this.#startedAt = this.#input.clock.monotonic();
     let snapshot: Snapshot;
     try {
       snapshot = await this.#runWithinConcurrencyLimit();

@@ -65,12 +65,12 @@ interface PreflightQuery {
   readonly member?: string | readonly string[];
 }
 
-/** `GET /api/preflight?member=NAME`: runs a scrape, then reports whether the member can be rebooted now. */
+/** `GET /api/preflight?member=NAME`: reads the targets, then reports whether the member can be rebooted now. */
 export function preflightRoute(server: FastifyInstance, app: App): void {
   server.get<{ Querystring: PreflightQuery }>('/api/preflight', async ({ query: { member = '' } }, reply) => {
     if (typeof member !== 'string' || member === '')
       return reply.code(400).send('name one member: /api/preflight?member=NAME\n');
-    await app.scrape(app.deadline());
+    await app.read(app.deadline());
     try {
       return reply.header('cache-control', 'no-store').send(app.preflight(member));
     } catch (error) {

@@ -1,3 +1,4 @@
+import type { Config } from '../config/schema.ts';
 import type { FactsView } from '../engine/insight.ts';
 import { listAt } from '../engine/list-at.ts';
 import { type CollectorOutcome, countSeries } from '../engine/snapshot.ts';
@@ -6,9 +7,20 @@ import { listUnreported } from '../insights/unreported.ts';
 import { escapeHtml } from './html.ts';
 
 export const renderTargets = (views: readonly TargetView[]): string =>
-  `<p class="summary">${summarize(views.length, views.filter((view) => view.lastCycle && !view.up).length)}</p>
+  `<p class="summary">${summarize(views.length, views.filter((view) => view.lastCycle && !view.isOutdated && !view.up).length)}</p>
 <div class="scrollable"><table class="targets"><thead><tr><th>Source</th><th>Target</th><th>State</th><th>Age</th><th>Errors</th>
 <th>Duration</th><th>Series</th></tr></thead><tbody>${views.map(renderRow).join('')}</tbody></table></div>`;
+
+/** The age of the oldest data of a target that answers, in minutes, because `/live` resends the page when it changes. */
+export function renderAge(views: readonly TargetView[], { read_interval }: Pick<Config, 'read_interval'>): string {
+  const ages = views.flatMap(({ ageSeconds, up }) => (up && ageSeconds !== undefined ? [ageSeconds] : []));
+  const minutes = Math.max(1, Math.ceil(Math.max(0, ...ages) / 60));
+  const sentences = [
+    ...(ages.length === 0 ? [] : [`The data is at most ${minutes} min old.`]),
+    ...(read_interval === false ? ['Only scrapes update this page, because <code>read_interval</code> is false.'] : []),
+  ];
+  return sentences.length === 0 ? '' : `<p class="dim">${sentences.join(' ')}</p>`;
+}
 
 function summarize(count: number, downCount: number): string {
   if (count === 0) return 'No source is configured.';
@@ -19,16 +31,17 @@ function summarize(count: number, downCount: number): string {
 }
 
 function renderRow(view: TargetView): string {
-  const { ageSeconds, lastCycle, snapshot, source, target, up } = view;
+  const { ageSeconds, lastCycle, snapshot, source, target } = view;
   const age = ageSeconds === undefined ? '<span class="dim">no data</span>' : formatSeconds(ageSeconds);
-  return `<tr><td>${escapeHtml(source)}</td><td>${escapeHtml(target)}</td><td class="nowrap">${renderState(lastCycle, up)}</td>
+  return `<tr><td>${escapeHtml(source)}</td><td>${escapeHtml(target)}</td><td class="nowrap">${renderState(view)}</td>
 <td class="nowrap">${age}</td><td>${renderFailures(lastCycle?.outcomes ?? []) || '<span class="dim">none</span>'}</td>
 <td class="nowrap">${lastCycle ? formatSeconds(lastCycle.durationSeconds) : '–'}</td>
 <td class="nowrap">${snapshot ? countSeries(snapshot) : '–'}</td></tr>`;
 }
 
-function renderState(lastCycle: TargetView['lastCycle'], up: boolean): string {
+function renderState({ isOutdated, lastCycle, up }: TargetView): string {
   if (!lastCycle) return '<span class="dim">not read yet</span>';
+  if (isOutdated) return '<span class="dim">not read recently</span>';
   if (!up) return '<span class="bad">✗ down</span>';
   const hasFailure = lastCycle.outcomes.some((outcome) => outcome.failure);
   return hasFailure ? '<span class="bad">△ partly read</span>' : '<span class="good">✓ up</span>';

@@ -26,6 +26,13 @@ test.each(['127.0.0.1:0', '[::1]:0', 'localhost:0'])('listens on %s and ends aft
   expect((await ended).code).toBe(0);
 });
 
+test('reads the targets without a scrape', async () => {
+  const { child, ended, url } = await serve(configFile(oneSource), '--listen', '127.0.0.1:0');
+  await until(async () => (await (await fetch(url)).text()).includes('Ceph does not answer'), { what: 'a read' });
+  child.kill('SIGTERM');
+  expect((await ended).code).toBe(0);
+});
+
 test('completes active responses before it ends, except blocked ones', async () => {
   const held: ServerResponse[] = [];
   let open = false;
@@ -33,7 +40,9 @@ test('completes active responses before it ends, except blocked ones', async () 
     if (open) response.end('{}');
     else held.push(response);
   });
-  const file = configFile(`sources:\n  lxd:\n    endpoints: ["${slow.endpoint}"]\n    timeout: 60s\n`);
+  const file = configFile(
+    `read_interval: false\nsources:\n  lxd:\n    endpoints: ["${slow.endpoint}"]\n    timeout: 60s\n`,
+  );
   const first = await serve(file, '--listen', '127.0.0.1:0');
   const headers = { 'x-prometheus-scrape-timeout-seconds': '60' };
   const answer = fetch(`${first.url}/metrics`, { headers });

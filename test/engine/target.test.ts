@@ -89,7 +89,7 @@ test('a current snapshot needs no cycle, an older one does', async () => {
   const { read, end, cycles } = targetOf();
   read(10_000);
   await end(undefined);
-  await vi.advanceTimersByTimeAsync(4999);
+  await vi.advanceTimersByTimeAsync(4499);
   const young = read(10_000);
   await vi.advanceTimersByTimeAsync(0);
   expect([young.done, cycles()]).toEqual([true, 1]);
@@ -97,6 +97,35 @@ test('a current snapshot needs no cycle, an older one does', async () => {
   read(10_000);
   await vi.advanceTimersByTimeAsync(0);
   expect(cycles()).toBe(2);
+});
+
+test.each([
+  [15_000, 20],
+  [30_000, 10],
+  [60_000, 5],
+])('with min_age %i, 20 scrapes every 15 s start %i cycles, despite jitter and slow cycles', async (min_age, count) => {
+  const { read, end, cycles } = targetOf({ settings: { min_age } });
+  for (let scrape = 0; scrape < 20; scrape++) {
+    const before = cycles();
+    read(10_000);
+    await vi.advanceTimersByTimeAsync(4000);
+    if (cycles() > before) await end(undefined);
+    await vi.advanceTimersByTimeAsync(scrape % 2 === 0 ? 10_200 : 11_700);
+  }
+  expect(cycles()).toBe(count);
+});
+
+test('a scrape waits for a background target whose last cycle has expired', async () => {
+  const { target, read, end } = targetOf({ spec: { background: true } });
+  read(10_000);
+  await end(undefined);
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(target.view().isOutdated).toBe(true);
+  const reading = read(10_000);
+  await vi.advanceTimersByTimeAsync(1000);
+  expect(reading.done).toBe(false);
+  await end(undefined);
+  expect([reading.done, target.view().isOutdated]).toEqual([true, undefined]);
 });
 
 test('a read ends at its deadline; the cycle continues, and the next read shares it', async () => {

@@ -89,6 +89,7 @@ export function appOf(options: Options = {}): App {
     config: {
       listen: '127.0.0.1:0',
       scrape_timeout: scrapeTimeoutMs,
+      read_interval: false,
       hosts: [...(options.hosts ?? ['rackwatch.example.net'])],
       reload_by_http: false,
       links: {},

@@ -12,28 +12,24 @@ const MAX_PENDING_BYTES = 4 * 1024 * 1024;
  * `GET /live`: server-sent events with the live part of the page. It is rendered once for all viewers and sent if it has
  * changed. https://html.spec.whatwg.org/multipage/server-sent-events.html
  */
-export function liveRoute(server: FastifyInstance, render: () => Promise<string>): void {
+export function liveRoute(server: FastifyInstance, render: () => string): void {
   const viewers = new Set<ServerResponse>();
-  let [lastMessage, ticks, isRendering] = ['', 0, false];
+  let [lastMessage, ticks] = ['', 0];
   let timer: NodeJS.Timeout | undefined;
 
   const send = (viewer: ServerResponse, text: string): void => {
     if (viewer.writableLength > MAX_PENDING_BYTES) viewer.destroy();
     else viewer.write(text);
   };
-  const tick = async (): Promise<void> => {
-    if (isRendering) return;
-    isRendering = true;
+  const tick = (): void => {
     try {
-      const text = `data: ${JSON.stringify(await render())}\n\n`;
+      const text = `data: ${JSON.stringify(render())}\n\n`;
       const isNew = text !== lastMessage;
       lastMessage = text;
       if (isNew) for (const viewer of viewers) send(viewer, text);
       else if (++ticks % HEARTBEAT_TICKS === 0) for (const viewer of viewers) send(viewer, ': heartbeat\n\n');
     } catch (error) {
       server.log.error({ err: error }, 'cannot render the page');
-    } finally {
-      isRendering = false;
     }
   };
   const removeViewer = (viewer: ServerResponse): void => {
@@ -59,8 +55,8 @@ export function liveRoute(server: FastifyInstance, render: () => Promise<string>
     if (!timer) lastMessage = '';
     if (lastMessage !== '') send(viewer, lastMessage);
     if (timer) return reply;
-    timer = setInterval(() => void tick(), TICK_MS).unref();
-    void tick();
+    timer = setInterval(tick, TICK_MS).unref();
+    tick();
     return reply;
   });
   server.addHook('preClose', async () => {

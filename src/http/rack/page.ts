@@ -4,7 +4,7 @@ import { version } from '../../version.ts';
 import { renderDemo, renderScenarioLog } from '../demo-controls.ts';
 import { escapeHtml } from '../html.ts';
 import { renderRedundancy } from '../redundancy.ts';
-import { renderTargets, renderUnreported } from '../targets.ts';
+import { renderAge, renderTargets, renderUnreported } from '../targets.ts';
 import { renderImpact, selectedServerStyle } from './impact.ts';
 import { renderPanel } from './item-panel.ts';
 import { liveRoute } from './live.ts';
@@ -31,34 +31,25 @@ const AUTO_REFRESH_SECONDS = 5;
 
 /** `GET /` is the status page, `GET /live` sends its changes, and `GET /api/verdict` returns the verdict as JSON. */
 export function statusPageRoutes(server: FastifyInstance, app: App): void {
-  // The page shows the result of the last scrape. The demo starts its own scrapes, as it may run without Prometheus.
-  const scrapeIfDemo = async () => void (app.demo && (await app.scrape(app.deadline())));
   const monitoring = new MonitoringReader(() => app.config.links, app.log);
   server.addHook('onClose', () => monitoring.close());
   server.get<{ Querystring: Query }>('/', async ({ query }, reply) => {
     if (Array.isArray(query.part)) return reply.code(400).send('name one part: /?part=ID\n');
-    await scrapeIfDemo();
     return reply
       .type('text/html; charset=utf-8')
       .header('content-security-policy', contentSecurityPolicy)
       .header('cache-control', 'no-store')
       .send(renderPage(app, query, monitoring.read(Date.now())));
   });
-  server.get('/api/verdict', async (_request, reply) => {
-    await scrapeIfDemo();
-    return reply.header('cache-control', 'no-store').send(app.verdict());
-  });
-  liveRoute(server, async () => {
-    await scrapeIfDemo();
-    return renderLive(app, monitoring.read(Date.now()));
-  });
+  server.get('/api/verdict', async (_request, reply) => reply.header('cache-control', 'no-store').send(app.verdict()));
+  liveRoute(server, () => renderLive(app, monitoring.read(Date.now())));
 }
 
 /** Renders the section of the page that `/live` updates. It is the same for all viewers. */
 function renderLive(app: App, { alerts, history }: MonitoringData): string {
   const verdict = app.verdict();
   const nowMs = Date.now();
-  return `<section aria-label="Verdict">${renderVerdict(verdict, { prometheus: history, local: app.history, nowMs })}</section>
+  return `<section aria-label="Verdict">${renderVerdict(verdict, { prometheus: history, local: app.history, nowMs })}${renderAge(app.views(), app.config)}</section>
 ${renderRack(buildRack(app.facts(), verdict, app.serverMembers))}
 <section><h2>Findings</h2>${renderFindings(verdict, nowMs)}</section>${renderAlerts(alerts, nowMs)}${app.demo ? renderScenarioLog(app.demo) : ''}${renderRecentEvents(app.facts(), app.history.changes)}
 <div class="kiosk-hidden"><details><summary>Redundancy</summary>${renderRedundancy(app.failureImpact())}</details>

@@ -119,7 +119,7 @@ test('every part links to an existing dashboard with valid variables', () => {
 test('renders updates once for all clients', async () => {
   let rendered = 0;
   const server = Fastify();
-  liveRoute(server, async () => `picture ${++rendered}`);
+  liveRoute(server, () => `picture ${++rendered}`);
   await server.listen({ host: '127.0.0.1', port: 0 });
   const { port } = server.server.address() as AddressInfo;
   const look = () =>
