@@ -30,21 +30,31 @@ export const fileKindOf = (key: string): FileKind | undefined => (Object.hasOwn(
 /** The value of this key is a folder. Its path is resolved, but its content is not checked. */
 const FOLDER_KEY = 'admin_sockets';
 
+/** Keys of sockets on this host. Sockets in instances and behind SSH have other keys. */
+const socketKeys = /^sources\.(frr\.routers\.\d+\.sockets(\.\w+)?|\w+\.servers\.\d+\.(master_)?socket)$/;
+
+/** A value with a colon is an address: `tcp:10.0.0.1:2605`. */
+const isSocketPath = (path: readonly string[], value: string): boolean =>
+  /^[^/:][^:]*$/.test(value) && socketKeys.test(path.join('.'));
+
 /** Resolves paths against `folder`, unless the file is in the working directory, where earlier releases looked. */
 export function resolvePaths(value: unknown, folder: string) {
   const warnings: Problem[] = [];
+  const resolveText = (text: string, path: readonly string[]): string => {
+    if (isSocketPath(path, text)) return resolve(folder, text);
+    const key = path.at(-1) ?? '';
+    if (fileKindOf(key) === undefined && key !== FOLDER_KEY) return text;
+    const credential = findCredential(text, key);
+    if (credential !== undefined) return credential;
+    const { ignored, used } = choosePath(text, folder, key !== 'state_file');
+    if (ignored !== undefined) warnings.push({ path, message: `${text} exists twice: using ${used}, not ${ignored}` });
+    return used;
+  };
   const resolveAt = (node: unknown, path: readonly string[]): unknown => {
     if (Array.isArray(node)) return node.map((item, index) => resolveAt(item, [...path, String(index)]));
     if (typeof node === 'object' && node !== null)
       return Object.fromEntries(Object.entries(node).map(([key, child]) => [key, resolveAt(child, [...path, key])]));
-    const key = path.at(-1) ?? '';
-    const isPath = fileKindOf(key) !== undefined || key === FOLDER_KEY;
-    if (typeof node !== 'string' || node === '' || !isPath) return node;
-    const credential = findCredential(node, key);
-    if (credential !== undefined) return credential;
-    const { ignored, used } = choosePath(node, folder, key !== 'state_file');
-    if (ignored !== undefined) warnings.push({ path, message: `${node} exists twice: using ${used}, not ${ignored}` });
-    return used;
+    return typeof node === 'string' && node !== '' ? resolveText(node, path) : node;
   };
   return { value: resolveAt(value, []), warnings };
 }

@@ -43,7 +43,8 @@ export const instanceKeys = {
   instances: instanceRules,
 };
 
-const absolutePath = z.string().regex(/^\//, 'not an absolute path');
+/** Path of a socket on this host. A relative path starts at the folder of the configuration file. */
+export const socketPath = z.string().refine((text) => /^(\/|[^:]+$)/.test(text), 'not a path');
 
 /** Configuration keys of a service that is listed under `servers`. */
 export const serviceKeys = {
@@ -64,7 +65,7 @@ export const controlServers = (port: number) =>
       z
         .strictObject({
           ...serviceKeys,
-          socket: absolutePath.optional().describe('Control socket on this host.'),
+          socket: socketPath.optional().describe('Control socket on this host.'),
           address: z
             .union([z.ipv4(), z.ipv6()], { error: 'not an IP address' })
             .optional()

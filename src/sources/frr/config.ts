@@ -3,15 +3,16 @@ import { checkAccess } from '../../config/http-access.ts';
 import { hasCredentials, lxdAccessKeys } from '../../config/lxd-access.ts';
 import { hasValidPort, invalidPortMessage } from '../../config/port.ts';
 import { secretFile } from '../../config/secret.ts';
+import { socketPath } from '../../config/services.ts';
 import { daemons } from '../../protocols/vty/commands.ts';
 import type { VtyAddress } from '../../protocols/vty/dial.ts';
 
-const path = z.string().regex(/^\//, 'not an absolute path');
+const vtyPattern = /^(\/.+|[^:]+|tcp:(\[[0-9a-fA-F:.]+\]|[^:[\]/\s]+):\d{1,5})$/;
 
 /** `/run/frr/bgpd.vty` or `tcp:10.0.0.1:2605`, with an IPv6 address in brackets. */
 const vtyAddress = z
   .string()
-  .regex(/^(\/.+|tcp:(\[[0-9a-fA-F:.]+\]|[^:[\]/\s]+):\d{1,5})$/, 'neither an absolute path nor tcp:HOST:PORT')
+  .refine((text) => vtyPattern.test(text), 'neither a path nor tcp:HOST:PORT')
   .refine(hasValidPort, invalidPortMessage)
   .transform((text): VtyAddress => {
     const match = /^tcp:\[?(.+?)\]?:(\d+)$/.exec(text);
@@ -20,7 +21,7 @@ const vtyAddress = z
 
 const sockets = z
   .union([
-    path,
+    socketPath,
     z.strictObject(
       Object.fromEntries(daemons.map((name) => [name, vtyAddress.optional()])) as Record<
         (typeof daemons)[number],
@@ -47,7 +48,11 @@ const sshAccess = z.strictObject({
     .array(z.string().regex(/^(ssh|ecdsa)-\S+ [A-Za-z0-9+/=]+( .*)?$/, 'not a public key such as ssh-ed25519 AAAA…'))
     .min(1)
     .describe('Public host keys of the router, in the format of `ssh-keyscan` without the host name.'),
-  sockets: path.default('/var/run/frr').describe('Directory of the FRR sockets on the router.'),
+  sockets: z
+    .string()
+    .regex(/^\//, 'not an absolute path')
+    .default('/var/run/frr')
+    .describe('Directory of the FRR sockets on the router.'),
 });
 
 const router = z

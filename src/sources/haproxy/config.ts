@@ -7,6 +7,7 @@ import {
   instanceKeys,
   lxdAccessExample,
   serviceKeys,
+  socketPath,
 } from '../../config/services.ts';
 
 const absolutePath = z.string().regex(/^\//, 'not an absolute path');
@@ -21,8 +22,8 @@ const httpKeys = { ...passwordKeys, ...identityKeys, ...serverTrustKeys };
 const balancerSchema = z
   .strictObject({
     ...serviceKeys,
-    socket: absolutePath.optional().describe(`\`stats socket\` on this host; default \`${defaultSockets.socket}\`.`),
-    master_socket: absolutePath
+    socket: socketPath.optional().describe(`\`stats socket\` on this host; default \`${defaultSockets.socket}\`.`),
+    master_socket: socketPath
       .optional()
       .describe(`Socket of the master process (-S) on this host; default \`${defaultSockets.master_socket}\`.`),
     address: z
