@@ -19,6 +19,8 @@ export interface HaproxyStatus {
    * the same domain name. Undefined if `show servers state` is not allowed.
    */
   readonly domains?: ReadonlyMap<string, string>;
+  /** Drained servers, as `backend/server`. `show stat` only reports DRAIN while the health check succeeds. */
+  readonly drained?: ReadonlySet<string>;
   /** Failed reloads since the last successful one; undefined without a master, or before HAProxy 2.5. */
   readonly failedReloads?: number;
   /** Old workers that still have connections after a reload; undefined without a master. */
@@ -34,31 +36,37 @@ export function readHaproxyStatus(text: string): HaproxyStatus {
   const columns = new Map(splitLine(table[1] as string).map((name, index) => [name, index]));
   const rows = (table[2] as string).trimEnd().split('\n').filter(Boolean);
   const failedReloads = /^\d+\s+master\s.*\[failed: (\d+)\]/m.exec(text)?.[1];
-  const domains = readDomains(text);
+  const states = readServerStates(text);
   const oldWorkers = /^# old workers\n((?:\d.*\n?)*)/m.exec(text)?.[1];
   return {
     info: new Map([...text.matchAll(/^([\w -]+): (.*)$/gm)].map(([, name = '', value = '']) => [name, value])),
     rows: rows.flatMap((line) => decodeRow(splitLine(line), columns)),
-    ...(domains ? { domains } : {}),
+    ...states,
     ...(failedReloads === undefined ? {} : { failedReloads: Number(failedReloads) }),
     ...(oldWorkers === undefined ? {} : { oldWorkers: oldWorkers.split('\n').filter(Boolean).length }),
   };
 }
 
+/** Bits of `srv_admin_state`: drained by a command, or because a tracked server is. */
+const DRAIN_BITS = 0x08 | 0x10;
+
 /** https://docs.haproxy.org/2.6/management.html#9.3-show%20servers%20state */
-function readDomains(text: string): ReadonlyMap<string, string> | undefined {
+function readServerStates(text: string): Pick<HaproxyStatus, 'domains' | 'drained'> {
   const table = /^# (be_id .*)\n((?:.+\n?)*)/m.exec(text);
-  if (!table) return undefined;
+  if (!table) return {};
   const columns = (table[1] as string).split(' ');
   const rows = (table[2] as string).split('\n').map((line) => line.split(' '));
   const read = (row: readonly string[], column: string) => row[columns.indexOf(column)] ?? '-';
-  return new Map(
+  const idOf = (row: readonly string[]) => `${read(row, 'be_name')}/${read(row, 'srv_name')}`;
+  const domains = new Map(
     rows.flatMap((row) => {
       // With SRV records, `srv_fqdn` differs between the servers of a template, so the record's name is preferred.
       const domain = [read(row, 'srvrecord'), read(row, 'srv_fqdn')].find((name) => name !== '-');
-      return domain === undefined ? [] : [[`${read(row, 'be_name')}/${read(row, 'srv_name')}`, domain]];
+      return domain === undefined ? [] : [[idOf(row), domain]];
     }),
   );
+  const drained = rows.filter((row) => Number(read(row, 'srv_admin_state')) & DRAIN_BITS).map(idOf);
+  return { domains, drained: new Set(drained) };
 }
 
 function decodeRow(values: readonly string[], columns: ReadonlyMap<string, number>): HaproxyRow[] {

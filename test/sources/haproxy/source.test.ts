@@ -5,6 +5,7 @@ import { factsView } from '../../../src/engine/insight.ts';
 import { readHaproxyStatus } from '../../../src/protocols/control/haproxy-status.ts';
 import { haproxyFacts } from '../../../src/sources/haproxy/facts.ts';
 import { haproxy } from '../../../src/sources/haproxy/index.ts';
+import { readFixture } from '../../demo/recordings/recorded-fault.ts';
 import { temporaryFile } from '../../temporary.ts';
 import { type OpenedSource, openSource } from '../open-source.ts';
 
@@ -209,4 +210,21 @@ test('a thousand servers have as many series as their backends', async () => {
 
 test('reports output that is not a table, with its text', () => {
   expect(() => readHaproxyStatus('Permission denied\n')).toThrow('unexpected response to show stat: Permission denied');
+});
+
+test('stopped servers in maintenance or drain are not faulty, and neither are their agents', async () => {
+  const source = await open(readFixture('haproxy-2.6.12/maintenance.txt'));
+  const [balancer] = factsView((await source.scrape()).views).of(haproxyFacts);
+  expect(
+    balancer?.facts.servers?.map(({ name, isAdminDown, isAgentCheckFailing }) => [
+      name,
+      isAdminDown,
+      isAgentCheckFailing,
+    ]),
+  ).toEqual([
+    ['maint', true, undefined],
+    ['drained', true, undefined],
+    // An agent or a slow start can also lower the weight, so it is no proof of a drain.
+    ['zero', undefined, undefined],
+  ]);
 });

@@ -63,7 +63,7 @@ export const proxies: Collector<ServiceClient, HaproxyFacts> = {
       service,
       answers: true,
       frontends: readFrontends(status),
-      servers: servers.filter((server) => !isSpare(server, status)).flatMap(readServer),
+      servers: servers.filter((server) => !isSpare(server, status)).flatMap((server) => readServer(server, status)),
       ...(status.failedReloads === undefined ? {} : { failedReloads: status.failedReloads }),
       ...(status.oldWorkers === undefined ? {} : { oldWorkers: status.oldWorkers }),
     };
@@ -166,11 +166,14 @@ function isSpare(server: HaproxyRow, { domains, rows }: HaproxyStatus): boolean 
 const failedAgentStatus = /^(\* )?(SOCKERR|L\dTOUT|L\dCON|L\dRSP)$/;
 
 /** Returns an empty list for a server in an unknown state. */
-function readServer(server: HaproxyRow): readonly BackendServer[] {
+function readServer(server: HaproxyRow, { drained }: HaproxyStatus): readonly BackendServer[] {
   const state = stateOf(server);
   if (state === undefined) return [];
-  // Servers with weight 0 are drained, although HAProxy reports them as UP.
-  const isAdminDown = state === 'UP' ? server.number('weight') === 0 : state !== 'DOWN' && !isUnresolved(server);
+  // HAProxy reports a server with weight 0 as UP, and a drained server that was then stopped as DOWN.
+  const isDrained = state === 'UP' ? server.number('weight') === 0 : drained?.has(`${server.proxy}/${server.name}`);
+  const isAdminDown = isDrained || (state !== 'UP' && state !== 'DOWN' && !isUnresolved(server));
+  // Agent checks continue during maintenance, when the agent is usually stopped with its server.
+  const isAgentCheckFailing = state !== 'MAINT' && failedAgentStatus.test(server.text('agent_status'));
   const [, port] = /:(\d+)$/.exec(server.text('addr')) ?? [];
   return [
     {
@@ -180,7 +183,7 @@ function readServer(server: HaproxyRow): readonly BackendServer[] {
       address: normalizeHost(server.text('addr').replace(/:\d+$/, '')),
       ...(port === undefined ? {} : { port: Number(port) }),
       ...(isAdminDown ? { isAdminDown } : {}),
-      ...(failedAgentStatus.test(server.text('agent_status')) ? { isAgentCheckFailing: true } : {}),
+      ...(isAgentCheckFailing ? { isAgentCheckFailing } : {}),
     },
   ];
 }
