@@ -14,6 +14,7 @@ groups:
       - record: unbound:queries_dropped:rate5m
         expr: >-
           rate(unbound_request_list_exceeded_total[5m]) > 0
+          or rate(unbound_request_list_overwritten_total[5m]) > 0
           or rate(unbound_queries_discard_timeout_total[5m]) > 0
           or rate(unbound_queries_wait_limit_total[5m]) > 0
           or rate(unbound_queries_replyaddr_limit_total[5m]) > 0

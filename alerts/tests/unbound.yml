@@ -52,7 +52,10 @@ tests:
     interval: 1m
     input_series:
       - series: 'unbound_request_list_exceeded_total{project="infra",name="dns1",member="abydos",thread="0"}'
-        values: '0x9 60+60x19 1200x29 1260+60x20'
+        values: '0x9 60+60x19 1200x50'
+      # The second time, the list is full of slow requests, which new ones replace.
+      - series: 'unbound_request_list_overwritten_total{project="infra",name="dns1",member="abydos",thread="0"}'
+        values: '0x59 60+60x20'
       - series: 'unbound_request_list_exceeded_total{project="infra",name="dns1",member="abydos",thread="1"}'
         values: '0x82'
       - series: 'unbound_request_list_exceeded_total{project="infra",name="dns2",member="langara",thread="0"}'

@@ -133,7 +133,6 @@ const metricsByAlert = {
   DnsDelegationBroken: 'dns_zone_ds_matches',
   SwitchStackRingOpen: 'cswSwitchState',
   UnboundServfail: 'unbound_answers_bogus unbound_rrset_bogus_total',
-  UnboundQueriesDropped: 'unbound_request_list_overwritten_total',
   HaproxyOldWorkers: 'haproxy_old_workers',
   HaproxyFrontendStopped: 'haproxy_frontend_status',
   HaproxyServerDown: 'haproxy_backend_active_servers',
