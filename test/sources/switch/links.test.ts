@@ -14,12 +14,12 @@ const number = (oid: string, value: number): Leaf => leaf(oid, encodeNumber(tags
 const text = (oid: string, value: string): Leaf => leaf(oid, encodeText(value));
 const bytes = (oid: string, ...values: readonly number[]): Leaf => leaf(oid, encode(tags.octets, Buffer.from(values)));
 
-/** An interface of IF-MIB that is up. */
-const port = (index: number, name: string, type = 6): readonly Leaf[] => [
+/** An enabled interface of IF-MIB, by default with a link. */
+const port = (index: number, name: string, type = 6, status = 1): readonly Leaf[] => [
   text(`1.3.6.1.2.1.2.2.1.2.${index}`, name),
   number(`1.3.6.1.2.1.2.2.1.3.${index}`, type),
   number(`1.3.6.1.2.1.2.2.1.7.${index}`, 1),
-  number(`1.3.6.1.2.1.2.2.1.8.${index}`, 1),
+  number(`1.3.6.1.2.1.2.2.1.8.${index}`, status),
   text(`1.3.6.1.2.1.31.1.1.1.1.${index}`, name),
 ];
 
@@ -114,6 +114,17 @@ test.each([
     ...leg(6),
   ]);
   expect(lagPorts).toEqual(['Te5', 'Te6'].map((ifName) => ({ ifName, bundle: 'Ag1', isInSync: true })));
+});
+
+test('a leg without a link is not in sync, whatever its last LACP state is', async () => {
+  const leg = (index: number) => [
+    number(`1.2.840.10006.300.43.1.2.1.1.13.${index}`, 801),
+    bytes(`1.2.840.10006.300.43.1.2.1.1.21.${index}`, 0xbc),
+    bytes(`1.2.840.10006.300.43.1.2.1.1.23.${index}`, 0xbc),
+  ];
+  const ports = [...port(5, 'Te5'), ...port(6, 'Te6', 6, 2), ...port(801, 'Ag1', 161)];
+  const { lagPorts } = await read([...ports, ...leg(5), ...leg(6)]);
+  expect(lagPorts?.map(({ isInSync }) => isInSync)).toEqual([true, false]);
 });
 
 test('a bundle that does not exist has no ports, although the agent lists all ports there', async () => {

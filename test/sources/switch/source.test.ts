@@ -143,19 +143,22 @@ test('a channel without a protocol has its legs, and a port that refers to itsel
 });
 
 test.each([
-  ['c95xx Stack', 2],
-  ['Virtual Stack', undefined],
-])('the ring of the stack "%s" has the state %s', async (name, ring) => {
+  ['c95xx Stack', 4, 2],
+  ['Virtual Stack', 4, undefined],
+  // 9 is provisioned, and 11 removed.
+  ['c3750x Stack', 9, undefined],
+  ['c3750x Stack', 11, 2],
+])('the ring of "%s", whose second switch has the state %d, is %s', async (name, secondState, ring) => {
   const { cswSwitchState, number } = mib.stackColumns;
-  const member = (index: number) => [
+  const member = (index: number, state = 4) => [
     leaf(`${number}.${index}000`, encodeNumber(tags.integer, index)),
-    leaf(`${cswSwitchState}.${index}000`, encodeNumber(tags.integer, 4)),
+    leaf(`${cswSwitchState}.${index}000`, encodeNumber(tags.integer, state)),
   ];
   const stack = [
     leaf(`${mib.entityColumns.name}.1`, encodeText(name)),
     leaf(mib.cswRingRedundant, encodeNumber(tags.integer, 2)),
   ];
-  const agent = await startAgent([...stack, ...member(1), ...member(2)]);
+  const agent = await startAgent([...stack, ...member(1), ...member(2, secondState)]);
   process.env['SWITCH_COMMUNITY'] = 'public';
   const target = { name: 'sw01', address: '127.0.0.1', port: agent.port, community: { env: 'SWITCH_COMMUNITY' } };
   const app = open({ targets: [target] });

@@ -13,6 +13,7 @@ const inSync = gauge('switch_lag_member_in_sync', {
 const AGGREGATION = 0x20;
 const SYNC_COLLECTING_DISTRIBUTING = 0x10 | 0x08 | 0x04;
 const UP = 1;
+const DOWN = 2;
 
 const lacpStateOf = (value: SnmpValue | undefined): number | undefined =>
   Buffer.isBuffer(value) ? value[0] : undefined;
@@ -31,7 +32,10 @@ export const lags: SwitchCollector = {
     });
     const bundlePorts = lagMibPorts.length > 0 ? lagMibPorts : await readInterfaceStack(client, interfaces, signal);
     return {
-      lagPorts: bundlePorts.map(({ bundle, isInSync, partner, port: { ifName } }): LagPortFacts => {
+      lagPorts: bundlePorts.map(({ bundle, isInSync: wasInSync, partner, port }): LagPortFacts => {
+        const { ifName, numericColumns } = port;
+        // LACP cannot update its state without a link.
+        const isInSync = wasInSync && numericColumns.ifOperStatus !== DOWN;
         const lag = interfaces.byIndex.get(bundle)?.ifName ?? '';
         emit(inSync, { switch: client.name, ifName, lag }, isInSync ? 1 : 0);
         return { ifName, bundle: lag, isInSync, ...(partner === undefined ? {} : { partner }) };

@@ -8,7 +8,7 @@ const switchState = mibMetric(
   'gauge',
   'cswSwitchState',
   ['switch', 'cswSwitchNumCurrent'],
-  'State of a switch in the stack, such as 4 (ready) or 9 (removed).',
+  'State of a switch in the stack, such as 4 (ready), 9 (provisioned) or 11 (removed).',
 );
 const ringRedundant = mibMetric(
   'gauge',
@@ -18,6 +18,8 @@ const ringRedundant = mibMetric(
 );
 
 const RING_OPEN = 2;
+/** The switch is only in the configuration of the stack. */
+const PROVISIONED = 9;
 
 /** A StackWise Virtual pair has no stack ring, but reports the ring as open. */
 async function isStackWiseVirtual(device: SwitchDevice, signal: AbortSignal): Promise<boolean> {
@@ -36,7 +38,9 @@ export const stacks: SwitchCollector = {
       if (cswSwitchNumCurrent !== undefined)
         emitKnown(emit, switchState, { switch: client.name, cswSwitchNumCurrent }, toNumber(cswSwitchState));
     }
-    if (switches.size < 2 || (await isStackWiseVirtual(client, signal))) return undefined;
+    // A single switch reports an open ring.
+    const installed = [...switches.values()].filter((row) => toNumber(row.cswSwitchState) !== PROVISIONED);
+    if (installed.length < 2 || (await isStackWiseVirtual(client, signal))) return undefined;
     const ringState = toNumber((await client.snmp.get([cswRingRedundant], signal))[0]);
     if (ringState === undefined) return undefined;
     emit(ringRedundant, { switch: client.name }, ringState);
