@@ -394,15 +394,16 @@ groups:
           dashboard_panel: "43945" # OSDs
           verdict: *verdict
 
-      # Ignores a monitor that is in the quorum according to the others: it works, and only rackwatch cannot reach it.
+      # The cluster's own list decides: it also has monitors that are not configured, and those that answer but cannot join the
+      # quorum. Whether rackwatch reaches a monitor only counts while the quorum is unknown.
       - alert: CephMonitorDown
-        expr: rackwatch_scrapes:ceph_mon_reachable == 0 unless on (cluster, mon) rackwatch_scrapes:ceph_mon_in_quorum == 1
+        expr: rackwatch_scrapes:ceph_mon_in_quorum == 0 or rackwatch_scrapes:ceph_mon_reachable == 0 unless on (cluster) rackwatch_scrapes:ceph_mon_in_quorum
         for: 5m # a monitor that restarts is back within seconds
         keep_firing_for: 5m
         labels: { severity: warning, component: ceph, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: Monitor {{ $labels.mon }} does not answer
-          description: The monitor {{ $labels.mon }} has not responded to rackwatch for five minutes. With three monitors, the next failure ends the quorum. Check systemctl status ceph-mon@{{ $labels.mon }} and df -h /var/lib/ceph/mon there.
+          summary: Monitor {{ $labels.mon }} is down
+          description: The monitor {{ $labels.mon }} has been out of the quorum or unreachable for five minutes. With three monitors, the next failure ends the quorum. Check systemctl status ceph-mon@{{ $labels.mon }} and df -h /var/lib/ceph/mon there.
           runbook_url: /runbooks/CephMonitorDown.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "74731" # Monitors

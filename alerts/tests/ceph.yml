@@ -550,8 +550,14 @@ tests:
   - name: CephMonitorDown
     interval: 1m
     input_series:
+      # The first time, it answers but cannot join the quorum.
       - series: 'rackwatch_ceph_mon_reachable{mon="abydos",member="abydos"}'
+        values: '1x33 0x10 1x4'
+      - series: 'rackwatch_ceph_mon_in_quorum{mon="abydos",member="abydos"}'
         values: '1x9 0x10 1x12 0x10 1x4'
+      # configured, but not in the cluster
+      - series: 'rackwatch_ceph_mon_reachable{mon="old.example.net"}'
+        values: '0x49'
       # behind a firewall
       - series: 'rackwatch_ceph_mon_reachable{mon="langara",member="langara"}'
         values: '0x49'
@@ -576,8 +582,8 @@ tests:
               scope: 'member'
               severity: 'warning'
             exp_annotations:
-              summary: 'Monitor abydos does not answer'
-              description: The monitor abydos has not responded to rackwatch for five minutes. With three monitors, the next failure ends the quorum. Check systemctl status ceph-mon@abydos and df -h /var/lib/ceph/mon there.
+              summary: 'Monitor abydos is down'
+              description: The monitor abydos has been out of the quorum or unreachable for five minutes. With three monitors, the next failure ends the quorum. Check systemctl status ceph-mon@abydos and df -h /var/lib/ceph/mon there.
               runbook_url: '/runbooks/CephMonitorDown.md'
               dashboard_url: '/d/rackwatch-storage'
               dashboard_panel: '74731'

@@ -1,4 +1,5 @@
-import { isIPv4 } from 'node:net';
+import { isIP } from 'node:net';
+import { normalizeHost } from '../../protocols/address.ts';
 import type { MonDaemon } from '../../protocols/ceph/manager/daemons.ts';
 import type { ProbedMonitor } from '../../protocols/ceph/monitor/probe.ts';
 
@@ -46,12 +47,20 @@ export function findRemovedMonitors(
   monitors: readonly ProbedMonitor[],
   monmapHosts: readonly (string | undefined)[],
 ): readonly ProbedMonitor[] {
-  const isListed = ({ monitor }: ProbedMonitor) => monitor.addresses.some(({ host }) => monmapHosts.includes(host));
+  const listedHosts = monmapHosts.map((host) => host && normalizeHost(host));
+  const isAt = (probed: ProbedMonitor, host: string | undefined) =>
+    hostsOf(probed).some((candidate) => normalizeHost(candidate) === host);
+  const isListed = (probed: ProbedMonitor) => listedHosts.some((host) => isAt(probed, host));
   if (!monitors.some(isListed)) return [];
+  // The address of a name is unknown until it answers, so it may be any listed monitor that is not configured otherwise.
+  const areAllFound = listedHosts.every(
+    (host) =>
+      monitors.filter((probed) => isAt(probed, host)).length >= listedHosts.filter((other) => other === host).length,
+  );
   return monitors.filter(
     (probed) =>
       !isListed(probed) &&
       !probed.reachable.includes(true) &&
-      probed.monitor.addresses.every(({ host }) => isIPv4(host)),
+      (areAllFound || probed.monitor.addresses.every(({ host }) => isIP(host))),
   );
 }

@@ -60,7 +60,8 @@ test.each([
 test.each([
   ['a monitor that the cluster does not list', ['10.0.0.1', '10.0.0.9'], ['10.0.0.9']],
   ['none if the cluster lists other addresses for all', ['192.0.2.1', '192.0.2.2'], []],
-  ['none whose address is a name', ['10.0.0.1', 'mon9.example.net'], []],
+  ['one with an IPv6 address', ['10.0.0.1', '2001:db8::9'], ['2001:db8::9']],
+  ['none whose name may be that of a listed monitor', ['10.0.0.1', 'mon9.example.net'], []],
 ])('removed monitors: %s', (_, hosts, expected) => {
   const monitors = hosts.map((host) => ({ monitor: monitor(host, host), reachable: [false], resolvedAddresses: [] }));
   const removed = findRemovedMonitors(monitors, ['10.0.0.1', '10.0.0.2', undefined]);
@@ -71,4 +72,15 @@ test.each([
       ['10.0.0.1'],
     ),
   ).toEqual([]);
+});
+
+test('a silent monitor with a name is removed if the other configured monitors are all that the cluster lists', () => {
+  const probed = (host: string, ...resolvedAddresses: string[]) => ({
+    monitor: monitor(host, host),
+    reachable: [resolvedAddresses.length > 0],
+    resolvedAddresses,
+  });
+  const monitors = [probed('mon1.example.net', '2001:db8::1'), probed('2001:DB8:0::2'), probed('old.example.net')];
+  const removed = findRemovedMonitors(monitors, ['2001:db8::1', '2001:db8::2']);
+  expect(removed.map((probed) => probed.monitor.label)).toEqual(['old.example.net']);
 });
