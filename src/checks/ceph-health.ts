@@ -128,7 +128,7 @@ const relatedThings: readonly (readonly [
 ])[] = [
   [
     /^(OSD_([A-Z_]+_)?DOWN|PG_AVAILABILITY|PG_DEGRADED|OBJECT_MISPLACED|TOO_FEW_OSDS|OBJECT_UNFOUND)$/,
-    ({ osds = [] }) => osds.filter(({ up }) => up === false).map(({ id }) => thingId('osd', id)),
+    (ceph) => listDownOsds(ceph),
   ],
   [/^PG_AVAILABILITY$/, ({ pools = [] }) => pools.map(({ name }) => thingId('cephpool', name))],
   [
@@ -137,7 +137,8 @@ const relatedThings: readonly (readonly [
   ],
   [/^MON_DOWN$/, ({ mons }) => (mons?.mons ?? []).map(({ name }) => thingId('mon', name))],
   [/^(FS|MDS)_/, ({ filesystems = [] }) => filesystems.map((name) => thingId('filesystem', name))],
-  [/^SLOW_OPS$/, ({ health }) => [...(health?.slowOps?.keys() ?? [])]],
+  // Ceph keeps counting the slow operations of an OSD that has died.
+  [/^SLOW_OPS$/, (ceph) => [...(ceph.health?.slowOps?.keys() ?? []), ...listDownOsds(ceph)]],
   [/^(OBJECT_UNFOUND|PG_DAMAGED)$/, (_, target) => [thingId('ceph', target, 'unfound')]],
   [/^OSDMAP_FLAGS$/, ({ health }, target) => (health?.flags ?? []).map((flag) => thingId('ceph', target, flag))],
   [
@@ -156,6 +157,9 @@ const relatedThings: readonly (readonly [
       ['OSD_NEARFULL', 'OSD_BACKFILLFULL', 'OSD_FULL'].map((osdCheck) => thingId('ceph', target, osdCheck)),
   ],
 ];
+
+const listDownOsds = ({ osds = [] }: Ceph): readonly string[] =>
+  osds.filter(({ up }) => up === false).map(({ id }) => thingId('osd', id));
 
 const listOsdsAbove = ({ osds = [] }: Ceph, limit: number): readonly string[] =>
   osds.filter((osd) => usedRatio(osd) > limit).map(({ id }) => thingId('osd', id));

@@ -169,6 +169,14 @@ test.each([
     }),
     ['degraded CephSlowOps osd.2'],
   ],
+  [
+    'slow operations that Ceph still counts for a dead OSD',
+    {
+      ...health('warn', [['SLOW_OPS']], { slowOps: new Map() }),
+      osds: [{ id: '2', member: 'a', up: false, in: true }],
+    },
+    ['degraded CephOsdDown osd.2'],
+  ],
   ['a quota nearly reached', { pools: [pool({ usedQuota: 0.9 })] }, ['degraded CephPoolNearQuota cephpool.vms']],
 ])('%s', (_name, facts, expected) => {
   expect(causesOf(ceph(facts))).toEqual(expected);

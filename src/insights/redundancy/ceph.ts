@@ -56,17 +56,17 @@ function countManagers(ceph: Partial<CephFacts>): RedundancyRow[] {
 
 /**
  * Counts the MDS daemons that serve each file system or can take over. A shared standby counts for every file system.
- * The minimum is the number of active ranks. A standby is only expected if one exists or Ceph requires one
+ * The minimum is the number of ranks. A standby is only expected if one exists or Ceph requires one
  * (`standby_count_wanted`), because a single MDS can be intentional.
  */
 function countMds(ceph: Partial<CephFacts>): RedundancyRow[] {
-  const { filesystems = [], health, mdss = [] } = ceph;
+  const { filesystems = [], health, mdss = [], rankCounts } = ceph;
   if (!isFresh(ceph)) return [];
   const lacksStandby = health?.checks.some(({ name }) => name === 'MDS_INSUFFICIENT_STANDBY') ?? false;
   const sharedStandbys = mdss.filter(({ filesystem, rank }) => filesystem === undefined && rank === undefined);
   return filesystems.map((name) => {
     const assigned = mdss.filter(({ filesystem }) => filesystem === name);
-    const minimum = Math.max(1, ...assigned.map(({ rank }) => (rank ?? 0) + 1));
+    const minimum = Math.max(rankCounts?.get(name) ?? 1, ...assigned.map(({ rank }) => (rank ?? 0) + 1));
     const current = assigned.length + sharedStandbys.length;
     const expected = minimum + (lacksStandby || current > minimum ? 1 : 0);
     return { component: 'ceph_mds', name, current, expected, minimum };

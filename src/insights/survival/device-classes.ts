@@ -57,7 +57,7 @@ function deviceClassesOf(ceph: Partial<CephFacts>): DeviceClass[] {
     const serving = running.flatMap(toServing);
     const isKnown = osds.every((osd) => osd.in === false || (osd.in && osd.member !== '' && osd.up !== undefined));
     if (layouts.length === 0 || !isKnown || serving.length < running.length) return [];
-    const used = osds.reduce((sum, osd) => sum + (osd.in ? (osd.usedBytes ?? 0) : 0), 0);
+    const used = osds.reduce((sum, osd) => sum + (osd.in ? (osd.usedBytes ?? osd.lastUsedBytes ?? 0) : 0), 0);
     return [{ name, serving, used, copyLayouts: layouts }];
   });
 }

@@ -52,6 +52,8 @@ export interface CephFacts {
   /** Admin sockets of daemons, such as `osd.3`, according to the exporters; absent unless all exporters answer. */
   readonly sockets: readonly { readonly daemon: string; readonly member: string; readonly isSocketUp: boolean }[];
   readonly mdss: readonly (Pick<CephMonitorFacts, 'name' | 'member'> & Pick<MdsDaemon, 'filesystem' | 'rank'>)[];
+  /** Number of ranks by file system, including failed ranks if the monitors are read. Each rank needs an MDS. */
+  readonly rankCounts: ReadonlyMap<string, number>;
   /** All file systems, including those without an active MDS. */
   readonly filesystems: readonly string[];
   readonly images: readonly (RbdImage & { readonly volume: LxdVolume | undefined })[];
@@ -72,6 +74,8 @@ export interface CephOsdFacts extends Pick<Osd, 'id' | 'up' | 'in' | 'sizeBytes'
   /** Ceph's name of the host; absent if unknown. */
   readonly host?: string;
   readonly deviceClass: string;
+  /** For an OSD that is down but still in, its last known usage: the data that Ceph would have to recover. */
+  readonly lastUsedBytes?: number;
   /** CRUSH location: the name of the OSD's bucket by bucket type, such as `rack`. Only known from the monitors. */
   readonly place?: ReadonlyMap<string, string>;
 }

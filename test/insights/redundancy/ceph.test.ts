@@ -80,6 +80,11 @@ test.each([
   expect(ledgerOf(ceph({ filesystems: ['fs'], mdss }))).toEqual({ 'ceph_mds fs': line });
 });
 
+test('the last rank of two needs an MDS after its own has failed', () => {
+  const observed = ceph({ filesystems: ['fs'], mdss: [mds('fs', 0)], rankCounts: new Map([['fs', 2]]) });
+  expect(ledgerOf(observed)).toEqual({ 'ceph_mds fs': [1, 2, 2, -1] });
+});
+
 test('a standby is expected if Ceph reports that it is missing', () => {
   const health = { checks: [{ name: 'MDS_INSUFFICIENT_STANDBY', level: 'warn' }] };
   const observed = ceph({ filesystems: ['fs'], mdss: [mds('fs', 0)], health });

@@ -14,6 +14,7 @@ const pool = (size: number, more: object = {}) => ({
 interface Osd {
   readonly sizeBytes?: number | undefined;
   readonly usedBytes?: number | undefined;
+  readonly lastUsedBytes?: number;
   readonly up?: boolean;
   readonly in?: boolean;
 }
@@ -142,7 +143,7 @@ test.each([
   ],
   [
     'data of OSDs that were already down must be recovered as well',
-    [...hosts('abc'), ...hosts('d', { up: false })],
+    [...hosts('abc'), ...hosts('d', { up: false, usedBytes: undefined, lastUsedBytes: 40 })],
     pool(2),
     { 'a hdd': [1, 0, 0], 'b hdd': [1, 0, 0], 'c hdd': [1, 0, 0] },
   ],

@@ -1,59 +1,8 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterEach, describe, expect, test } from 'vitest';
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
 import { requiredCapabilities } from '../../../src/protocols/ceph-monitor/commands.ts';
-import { type FakeCephMonitor, fakeKeyring, startFakeCephMonitor } from '../../fakes/ceph-cluster.ts';
-import { type FakeManager, startFakeManager } from '../../fakes/ceph-manager.ts';
 import { withFastTimers } from '../../fast-timers.ts';
-import { type WatchedCeph, watchCeph } from './page.ts';
-
-type Answers = Record<string, unknown>;
-
-const fixture = (name: string) => readFileSync(new URL(`../../${name}`, import.meta.url), 'utf8');
-const recorded = (release: string): Answers =>
-  JSON.parse(fixture(`protocols/ceph-monitor/fixtures/answers-${release}.json`)) as Answers;
-const pacific = fixture('sources/ceph/fixtures/16.2.15/manager.prom');
-
-const closers: (() => unknown)[] = [];
-afterEach(async () => {
-  for (const close of closers.splice(0).reverse()) await close();
-});
-
-interface Cluster {
-  readonly watched: WatchedCeph;
-  readonly monitors: readonly FakeCephMonitor[];
-  readonly manager: FakeManager;
-  /** Responses of the monitors from now on. A command without a response hangs. */
-  answers: Answers;
-}
-
-async function start(
-  release: string,
-  changes: Readonly<Record<string, unknown>> = {},
-  body: string | undefined = undefined,
-): Promise<Cluster> {
-  const folder = mkdtempSync(join(tmpdir(), 'ceph-monitors-'));
-  closers.push(() => rmSync(folder, { recursive: true }));
-  const keyring = join(folder, 'keyring');
-  writeFileSync(keyring, fakeKeyring);
-  const manager = await startFakeManager(body === undefined ? { kind: 'starting' } : { kind: 'active', body });
-  const tickets = new Map();
-  const monitors = await Promise.all([0, 1, 2].map(() => startFakeCephMonitor(tickets)));
-  closers.push(manager.close, ...monitors.map((monitor) => monitor.close));
-  const addresses = monitors.map(({ port }, i) => ({ name: 'abc'[i], addresses: [`v2:127.0.0.1:${port}`] }));
-  const config = { managers: [manager.url], monitors: addresses, monitor_keyring: keyring, timeout: '5m', ...changes };
-  const watched = watchCeph(config);
-  closers.push(watched.close);
-  const cluster: Cluster = { watched, monitors, manager, answers: recorded(release) };
-  for (const { options } of monitors) {
-    options.reply = ({ prefix = '', detail }) => {
-      const answer = cluster.answers[detail ? `${prefix} ${detail}` : prefix];
-      return answer === undefined ? undefined : { code: 0, status: '', output: JSON.stringify(answer) };
-    };
-  }
-  return cluster;
-}
+import { type Answers, fixture, pacific, start } from './cluster-with-key.ts';
 
 describe.each(['16.2.15', '18.2.7', '20.2.4'])('without any manager, the monitors of %s', (release) => {
   test('report health, OSDs, pools and quorum with the metric names of a manager', async () => {
@@ -201,8 +150,9 @@ describe('with a manager', () => {
     const page = await watched.scrape();
     expect(page.family('ceph_osd_stat_bytes')).toHaveLength(4);
     expect(page.family('ceph_osd_numpg')).toHaveLength(4);
-    expect(page.family('rackwatch_ceph_osd_used_ratio')).toHaveLength(4);
-    expect(page.family('rackwatch_ceph_osd_deviation_ratio')).toHaveLength(4);
+    // osd.3 is down.
+    expect(page.family('rackwatch_ceph_osd_used_ratio')).toHaveLength(3);
+    expect(page.family('rackwatch_ceph_osd_deviation_ratio')).toHaveLength(3);
   });
 
   test('a configured layout takes precedence over the reported one', async () => {

@@ -25,6 +25,8 @@ export function decodeFileSystems(answer: unknown) {
       name,
       /** Configured number of ranks. */
       ranks: numberAt(map, 'max_mds') ?? 1,
+      /** Number of existing ranks, whether an MDS holds them or they have failed. */
+      existingRanks: Array.isArray(map['in']) ? map['in'].length : 0,
       metadataPool: numberAt(map, 'metadata_pool'),
       dataPools: Array.isArray(map['data_pools']) ? map['data_pools'].filter((pool) => typeof pool === 'number') : [],
     })),

@@ -10,8 +10,8 @@ export interface ClassCapacity {
 
 /**
  * Returns the capacity of each device class. Monitors report it, and so do managers since Reef. Without these metrics,
- * it is the sum over the OSDs. A class is then omitted if one of its OSDs is `in` but has no size. If the class of that
- * OSD is unknown, the result is empty.
+ * it is the same sum over the OSDs that are in. A class is then omitted if one of these has no size. If the class of
+ * that OSD is unknown, the result is empty.
  */
 export function decodeClasses(samples: Samples, osds: readonly Osd[]): ReadonlyMap<string, ClassCapacity> {
   const sizes = indexBy(samples, 'ceph_cluster_by_class_total_bytes', 'device_class');
@@ -24,12 +24,13 @@ export function decodeClasses(samples: Samples, osds: readonly Osd[]): ReadonlyM
       }),
     );
   }
-  const isIncomplete = (osd: Osd) => osd.in !== false && (osd.sizeBytes === undefined || osd.usedBytes === undefined);
+  const isIncomplete = (osd: Osd) => osd.in !== false && osd.lastUsage?.usedBytes === undefined;
   const incompleteClasses = new Set(osds.filter(isIncomplete).map(({ deviceClass }) => deviceClass));
   const classes = new Map<string, ClassCapacity>();
   if (incompleteClasses.has(undefined)) return classes;
-  for (const { deviceClass, sizeBytes, usedBytes = 0 } of osds) {
-    if (deviceClass === undefined || sizeBytes === undefined || incompleteClasses.has(deviceClass)) continue;
+  for (const { deviceClass, lastUsage } of osds) {
+    if (deviceClass === undefined || !lastUsage || incompleteClasses.has(deviceClass)) continue;
+    const { sizeBytes, usedBytes = 0 } = lastUsage;
     const sum = classes.get(deviceClass) ?? { sizeBytes: 0, usedBytes: 0 };
     classes.set(deviceClass, { sizeBytes: sum.sizeBytes + sizeBytes, usedBytes: sum.usedBytes + usedBytes });
   }

@@ -1,4 +1,5 @@
-import { scalarValue } from './lookup.ts';
+import { indexBy, scalarValue } from './lookup.ts';
+import { createDownTest } from './osds.ts';
 import type { Samples } from './samples.ts';
 
 export interface HealthCheck {
@@ -23,11 +24,7 @@ export function decodeHealth(samples: Samples) {
     checks: decodeChecks(samples, status === 0),
     flags: decodeFlags(samples),
     /** Number of slow operations by daemon, such as osd.3. */
-    slowOps: new Map(
-      (samples.get('ceph_daemon_health_metrics') ?? []).flatMap(({ labels: { ceph_daemon: daemon, type }, value }) =>
-        type === 'SLOW_OPS' && daemon !== undefined ? [[daemon, value] as const] : [],
-      ),
-    ),
+    slowOps: decodeSlowOps(samples),
     degradedObjects: scalarValue(samples, 'ceph_num_objects_degraded'),
     misplacedObjects: scalarValue(samples, 'ceph_num_objects_misplaced'),
     unfoundObjects: scalarValue(samples, 'ceph_num_objects_unfound'),
@@ -47,6 +44,18 @@ function decodeChecks(samples: Samples, isOk: boolean): HealthCheck[] {
     checks.set(name, { name, level, ...(isOk ? { muted: true } : {}) });
   }
   return [...checks.values()];
+}
+
+/** Omits OSDs that are down and monitors outside the quorum, because the manager keeps their last report. */
+function decodeSlowOps(samples: Samples): ReadonlyMap<string, number> {
+  const isOsdDown = createDownTest(samples);
+  const quorum = indexBy(samples, 'ceph_mon_quorum_status', 'ceph_daemon');
+  const isDown = (daemon: string) => (daemon.startsWith('osd.') ? isOsdDown(daemon) : quorum.get(daemon) === 0);
+  return new Map(
+    (samples.get('ceph_daemon_health_metrics') ?? []).flatMap(({ labels: { ceph_daemon: daemon, type }, value }) =>
+      type === 'SLOW_OPS' && daemon !== undefined && !isDown(daemon) ? [[daemon, value] as const] : [],
+    ),
+  );
 }
 
 function decodeFlags(samples: Samples): ReadonlyMap<string, boolean> {

@@ -1,4 +1,5 @@
 import { groupBy, indexBy } from './lookup.ts';
+import { countsDeadOsd } from './osds.ts';
 import type { Samples } from './samples.ts';
 
 export type Redundancy =
@@ -12,6 +13,7 @@ export const PG_FAMILY_PREFIX = 'ceph_pg_';
 export type Pool = ReturnType<typeof decodePools>[number];
 
 export function decodePools(samples: Samples) {
+  const isOverstated = countsDeadOsd(samples);
   const poolValues = groupBy(samples, POOL_FAMILY_PREFIX, ({ pool_id: id }) => id);
   const pgCounts = groupBy(samples, PG_FAMILY_PREFIX, ({ pool_id: id }) => id);
   return (samples.get('ceph_pool_metadata') ?? []).flatMap(({ labels }) => {
@@ -21,13 +23,15 @@ export function decodePools(samples: Samples) {
     const pgStates = new Map(pgCounts.get(id));
     const pgs = pgStates.get('total');
     pgStates.delete('total');
+    const redundancy = parseRedundancy(labels['description']);
+    const [stored, storedRaw] = [value('stored'), value('stored_raw')];
     return {
       id,
       name,
       /** Copies of each object, or data and coding chunks; undefined if the label `description` is missing. */
-      redundancy: parseRedundancy(labels['description']),
+      redundancy,
       /** User data, without copies. */
-      storedBytes: value('stored'),
+      storedBytes: isOverstated ? (withoutCopies(storedRaw, redundancy) ?? stored) : stored,
       /** Raw usage, with all copies. */
       usedBytes: value('bytes_used'),
       /** User data that can be written before the first OSD of the pool's CRUSH rule is full. */
@@ -49,6 +53,16 @@ export function decodePools(samples: Samples) {
       pgStates,
     };
   });
+}
+
+/**
+ * Ceph computes `stored` by dividing the raw bytes by the number of copies that are left. The raw bytes still include
+ * those of a dead OSD, so a pool with two of three copies seems to have grown by half.
+ */
+function withoutCopies(rawBytes: number | undefined, redundancy: Redundancy | undefined): number | undefined {
+  if (rawBytes === undefined || !redundancy) return undefined;
+  const factor = redundancy.kind === 'erasure' ? 1 + redundancy.coding / redundancy.data : redundancy.size;
+  return Math.round(rawBytes / factor);
 }
 
 /** Ids of the pools that have metrics, but no name in `ceph_pool_metadata`. */

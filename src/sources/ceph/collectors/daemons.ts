@@ -1,5 +1,7 @@
 import { emitKnown, gauge } from '../../../engine/metric.ts';
+import type { MdsDaemon } from '../../../protocols/ceph/manager/daemons.ts';
 import { memberOf } from '../config.ts';
+import type { MonitorData } from '../monitor-data/reader.ts';
 import { type CephCollector, requireMetrics } from './collector.ts';
 
 const mgrActive = gauge('rackwatch_ceph_mgr_active', {
@@ -22,7 +24,8 @@ export const daemons: CephCollector = {
   help: 'Active and standby managers and MDS.',
   metrics: [mgrActive, mgrStandbys, mdsRank, fsRanks, mdsStandbys],
   async collect({ client, config, emit, signal }) {
-    const { mgrs, mdss, filesystems } = requireMetrics(await client.read(signal)).cluster.daemons;
+    const reading = await client.read(signal);
+    const { mgrs, mdss, filesystems } = requireMetrics(reading).cluster.daemons;
     for (const { id, host, active } of mgrs) {
       emitKnown(emit, mgrActive, { mgr: id, member: memberOf(config, host) }, active);
     }
@@ -40,6 +43,7 @@ export const daemons: CephCollector = {
     if (filesystems.length > 0) emit(mdsStandbys, {}, mdss.length - filesystemByRank.size);
     return {
       filesystems,
+      rankCounts: new Map(filesystems.map((name) => [name, countRanks(name, mdss, reading.monitorData)])),
       mgrs: mgrs.map(({ id, host, active }) => ({
         name: id,
         member: memberOf(config, host),
@@ -50,3 +54,10 @@ export const daemons: CephCollector = {
     };
   },
 };
+
+/** Only the monitors list a failed rank. Ranks start at 0, so the highest one that is held gives a lower bound. */
+function countRanks(name: string, mdss: readonly MdsDaemon[], monitorData: MonitorData | undefined): number {
+  const listed = monitorData?.answers.filesystems?.fileSystems.find((fileSystem) => fileSystem.name === name);
+  const held = mdss.filter(({ filesystem }) => filesystem === name).map(({ rank = 0 }) => rank + 1);
+  return Math.max(1, listed?.existingRanks ?? 0, ...held);
+}

@@ -57,6 +57,7 @@ export const osds: CephCollector = {
         emitSummary(family, operationLatency, { ...osdLabels, operation: 'read' }, osd.readLatency);
         emitSummary(family, operationLatency, { ...osdLabels, operation: 'write' }, osd.writeLatency);
         const place = devices?.get(Number(id))?.location;
+        const lastUsedBytes = osd.up === false ? osd.lastUsage?.usedBytes : undefined;
         return {
           id,
           member,
@@ -67,6 +68,7 @@ export const osds: CephCollector = {
           usedBytes,
           pgs,
           ...(host === undefined ? {} : { host }),
+          ...(lastUsedBytes === undefined ? {} : { lastUsedBytes }),
           ...(place ? { place } : {}),
         };
       }),

@@ -47,9 +47,10 @@ export async function combineMetrics(
   const samples = await parseSamples(bytes, isDecodedFamily);
   const replacedFamilies = new Set([...families.map(({ name }) => name), ...(isFresh ? [] : healthFamilies)]);
   const remainingSamples = [...managerSamples].filter(([family]) => !replacedFamilies.has(family));
+  const cluster = decodeCluster(new Map([...remainingSamples, ...samples]));
   const metrics: ClusterMetrics = {
     bodies: [...bodies.map((body) => ({ bytes: body, replacedFamilies })), { bytes, replacedFamilies: new Set() }],
-    cluster: correctMdsRanks(decodeCluster(new Map([...remainingSamples, ...samples])), monitorData),
+    cluster: correctMdsRanks(omitUnlistedOsds(cluster, monitorData), monitorData),
   };
   return { metrics, differences: countDifferences(isFresh ? managerSamples : new Map(), samples) };
 }
@@ -79,6 +80,13 @@ const areMonitorsPreferred = (family: string, { answers }: MonitorData): boolean
   family === 'ceph_health_detail' ||
   family.startsWith('ceph_osd_flag_') ||
   Object.values(comparedFamilies).includes(family);
+
+/** A manager keeps the counters of a destroyed OSD. */
+function omitUnlistedOsds(cluster: Cluster, { answers: { osdMap } }: MonitorData): Cluster {
+  if (!osdMap) return cluster;
+  const listedIds = new Set(osdMap.osds.map(({ id }) => String(id)));
+  return { ...cluster, osds: cluster.osds.filter(({ id }) => listedIds.has(id)) };
+}
 
 /**
  * Keeps the rank only for an active MDS; managers also report one in replay and standby-replay. Omits a dead MDS, which
