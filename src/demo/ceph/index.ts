@@ -5,7 +5,7 @@ import { listen, type RunningServer } from '../server.ts';
 import type { RackState } from '../state.ts';
 import type { SimulatedSystem } from '../system.ts';
 import { CephCluster } from './cluster.ts';
-import { renderMetrics } from './metrics.ts';
+import { renderCollections, renderMetrics } from './metrics.ts';
 
 /** The banner and feature bits that a monitor sends when a client connects to its v2 port. */
 const monitorBanner = Buffer.from('ceph v2\n\x10\0\x01\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0', 'latin1');
@@ -30,13 +30,18 @@ export async function startCeph(state: RackState): Promise<SimulatedSystem> {
   };
 }
 
-/** A standby manager returns an empty body. Without a quorum, the active manager keeps returning its last metrics. */
+/**
+ * A standby manager returns an empty body. Without a quorum, the active manager keeps returning its last metrics. It
+ * counts collections as long as one monitor runs.
+ */
 function createMetricsRenderer(cluster: CephCluster): (member: string) => string {
   let lastText = '';
+  let collections = '';
   return (member) => {
     if (cluster.activeManager !== member) return '';
     if (cluster.hasQuorum || lastText === '') lastText = renderMetrics(cluster, member);
-    return lastText;
+    if (cluster.monitorMembers.length > 0 || collections === '') collections = renderCollections(cluster, member);
+    return lastText + collections;
   };
 }
 

@@ -11,6 +11,7 @@ const COLLECT_INTERVAL_MS = 15_000;
 
 const osdFlags = 'noup nodown noout noin nobackfill norebalance norecover noscrub nodeep_scrub'.split(' ');
 
+/** The metrics that describe the cluster. */
 export function renderMetrics(cluster: CephCluster, activeManager: string): string {
   const writer = new MetricsWriter();
   writeHealth(writer, cluster);
@@ -18,6 +19,12 @@ export function renderMetrics(cluster: CephCluster, activeManager: string): stri
   writeOsdMetrics(writer, cluster);
   writePoolMetrics(writer, cluster);
   writeImageMetrics(writer, cluster.state);
+  return writer.text;
+}
+
+/** The end of the page: the number of collections. */
+export function renderCollections(cluster: CephCluster, activeManager: string): string {
+  const writer = new MetricsWriter();
   const { clock, speed } = cluster.state;
   const uptimeMs = clock.now() - cluster.state.bootedAt(activeManager);
   const collections = Math.floor((uptimeMs * speed) / COLLECT_INTERVAL_MS);

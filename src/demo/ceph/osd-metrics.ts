@@ -2,11 +2,11 @@ import { type DemoOsd, members, osds } from '../rack.ts';
 import { sumOf } from '../sum.ts';
 import { type CephCluster, VERSION } from './cluster.ts';
 import type { Line, MetricsWriter } from './metrics-writer.ts';
-import { type OsdLoad, osdLoadsOf } from './osd-load.ts';
+import type { OsdLoad } from './osd-load.ts';
 
 type OsdWithLoad = DemoOsd & { readonly load: OsdLoad };
 
-/** Metric families with one sample for each OSD that is up. */
+/** Metric families with one sample for each OSD of which the manager has a report. */
 const families: readonly (readonly [
   name: string,
   type: 'counter' | 'gauge',
@@ -25,24 +25,21 @@ const families: readonly (readonly [
 ];
 
 export function writeOsdMetrics(writer: MetricsWriter, cluster: CephCluster): void {
-  const loads = osdLoadsOf(osds, cluster.state);
-  const osdsWithLoad = osds.map((osd, index) => ({ ...osd, load: loads[index] as OsdLoad }));
+  const osdsWithLoad = [...cluster.collectReports()].map(([osd, load]) => ({ ...osd, load }));
   writeOsdMap(writer, cluster);
-  // The manager drops the statistics of dead OSDs. `osd_up` and `osd_in` come from the monitors and remain.
-  const osdsUp = osdsWithLoad.filter((osd) => cluster.isOsdUp(osd));
   const { slowOps } = cluster.state.faults;
   writer.family(
     'daemon_health_metrics',
     'gauge',
     'Health metrics for Ceph daemons',
-    osdsUp.map((osd) => [{ type: 'SLOW_OPS', ...labelsOf(osd) }, slowOps.get(osd.id) ?? 0]),
+    osdsWithLoad.map((osd) => [{ type: 'SLOW_OPS', ...labelsOf(osd) }, slowOps.get(osd.id) ?? 0]),
   );
   for (const [name, type, help, value] of families) {
-    const lines = osdsUp.map((osd): Line => [labelsOf(osd), value(osd)]);
+    const lines = osdsWithLoad.map((osd): Line => [labelsOf(osd), value(osd)]);
     writer.family(name, type, help, lines);
   }
   const writeAverage = (name: string, help: string, value: (load: OsdLoad) => [sum: number, count: number]) => {
-    const lines = osdsUp.map((osd) => [labelsOf(osd), ...value(osd.load)] as const);
+    const lines = osdsWithLoad.map((osd) => [labelsOf(osd), ...value(osd.load)] as const);
     writer.average(name, help, lines);
   };
   writeAverage('osd_op_r_latency', 'Latency of read operation', (load) => [load.readSeconds, load.reads]);
@@ -53,7 +50,7 @@ export function writeOsdMetrics(writer: MetricsWriter, cluster: CephCluster): vo
     'cluster_total_bytes',
     'gauge',
     'DF total_bytes',
-    sumOf(osds, ({ sizeBytes }) => sizeBytes),
+    sumOf(osdsWithLoad, ({ sizeBytes }) => sizeBytes),
   );
   writer.singleSample('cluster_total_used_bytes', 'gauge', 'DF total_used_bytes', usedBytes);
   writer.singleSample('cluster_total_used_raw_bytes', 'gauge', 'DF total_used_raw_bytes', usedBytes);

@@ -1,4 +1,4 @@
-import { members, osds } from '../rack.ts';
+import { type DemoOsd, members, osds } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { sumOf } from '../sum.ts';
 import type { CephCluster } from './cluster.ts';
@@ -62,7 +62,7 @@ export function writePoolMetrics(writer: MetricsWriter, cluster: CephCluster): v
   const poolStates = pools.map((pool) => ({
     ...pool,
     labels: { pool_id: pool.id },
-    ...statisticsOf(pool, state),
+    ...statisticsOf(pool, cluster),
     ...missingCopiesOf(pool, cluster),
   }));
   const writeFamily = (type: 'counter' | 'gauge', name: string, value: (pool: PoolState) => number) => {
@@ -78,10 +78,13 @@ export function writePoolMetrics(writer: MetricsWriter, cluster: CephCluster): v
     'POOL Metadata',
     poolStates.map(({ labels, name }) => [{ ...labels, name, ...metadata }, 1]),
   );
-  writeGauge('stored', ({ stored }) => stored);
-  writeGauge('stored_raw', ({ stored }) => stored * COPIES);
-  writeGauge('bytes_used', ({ stored }) => stored * COPIES);
-  writeGauge('max_avail', ({ available }) => available);
+  // Ceph divides raw bytes by the copies that are left, although the raw bytes include the last report of a dead OSD.
+  const rawBytesOf = ({ reportedCopies, stored }: PoolState) => Math.round(stored * reportedCopies);
+  const copiesLeftOf = ({ missingCopiesPerObject }: PoolState) => Math.max(1, COPIES - missingCopiesPerObject);
+  writeGauge('stored', (pool) => Math.round(rawBytesOf(pool) / copiesLeftOf(pool)));
+  writeGauge('stored_raw', rawBytesOf);
+  writeGauge('bytes_used', rawBytesOf);
+  writeGauge('max_avail', (pool) => Math.round((pool.available * COPIES) / copiesLeftOf(pool)));
   writeGauge('percent_used', ({ available, stored }) => stored / (stored + available));
   writeGauge('objects', ({ stored }) => Math.ceil(stored / OBJECT_BYTES));
   writeGauge('quota_bytes', ({ name, stored }) => {
@@ -107,7 +110,7 @@ function usedRatioOf({ name }: DemoPool, { clock, faults, speed }: RackState): n
   return Math.min(FULL_RATIO, growth.usedRatio + growth.ratioPerDay * days);
 }
 
-function statisticsOf(pool: DemoPool, state: RackState) {
+function statisticsOf(pool: DemoPool, { fullOsds, state }: CephCluster) {
   const { deviceClass, ioShare, storedBytes } = pool;
   const osdsOfClass = osds.filter((osd) => osd.deviceClass === deviceClass);
   const loads = osdLoadsOf(osdsOfClass, state);
@@ -115,7 +118,8 @@ function statisticsOf(pool: DemoPool, state: RackState) {
     Math.floor(sumOf(loads, (load) => load[property]) * ioShare);
   const usableBytes = sumOf(osdsOfClass, ({ sizeBytes }) => sizeBytes) * FULL_RATIO;
   const stored = Math.floor(storedBytes(state));
-  const available = Math.floor((usableBytes - classUsedBytes(deviceClass, state)) / COPIES);
+  const isFull = fullOsds.some((osd) => osd.deviceClass === deviceClass);
+  const available = isFull ? 0 : Math.floor((usableBytes - classUsedBytes(deviceClass, state)) / COPIES);
   const usedRatio = usedRatioOf(pool, state);
   const capacity = stored + available;
   return {
@@ -130,18 +134,22 @@ function statisticsOf(pool: DemoPool, state: RackState) {
 
 /** The copies of a placement group are on different members. Copies on OSDs that are down are missing. */
 function missingCopiesOf({ deviceClass, pgs }: DemoPool, cluster: CephCluster) {
-  const downRatios = members.map(({ name }) => {
-    const memberOsds = osds.filter((osd) => osd.member === name && osd.deviceClass === deviceClass);
-    return memberOsds.filter((osd) => !cluster.isOsdUp(osd)).length / memberOsds.length;
-  });
+  const osdsByMember = members.map(({ name }) =>
+    osds.filter((osd) => osd.member === name && osd.deviceClass === deviceClass),
+  );
+  const ratiosOf = (matches: (osd: DemoOsd) => boolean) =>
+    osdsByMember.map((memberOsds) => memberOsds.filter(matches).length / memberOsds.length);
+  const downRatios = ratiosOf((osd) => !cluster.isOsdUp(osd));
+  const unreportedRatios = ratiosOf((osd) => !cluster.hasReport(osd));
   // With three members, each stores a full copy of the data. With more members, each stores a fraction of a copy.
   const copiesPerMember = COPIES / members.length;
-  const deadMemberCount = downRatios.filter((ratio) => ratio === 1).length;
+  const deadMemberCount = cluster.countDeadMembers(deviceClass);
   const deadPairRatio = (deadMemberCount * (deadMemberCount - 1)) / (members.length * (members.length - 1));
   return {
     inactivePgs: Math.round(pgs * Math.min(1, COPIES * deadPairRatio)),
     degradedPgs: Math.round(pgs * Math.max(...downRatios) * copiesPerMember),
     missingCopiesPerObject: sumOf(downRatios, (ratio) => ratio) * copiesPerMember,
+    reportedCopies: COPIES - sumOf(unreportedRatios, (ratio) => ratio) * copiesPerMember,
   };
 }
 

@@ -101,8 +101,9 @@ function describeVrrp(model: RoutingModel, router: DemoRouter): object[] {
   ];
 }
 
-/** BFD sessions with the transit providers. A peer that is shut down has no session. */
+/** BFD sessions with the transit providers, which bgpd creates. A peer that is shut down has no session. */
 function bfdPeers(model: RoutingModel, router: DemoRouter) {
+  if (!model.isDaemonEnabled(router, 'bgpd')) return [];
   return model
     .peersOf(router)
     .filter(({ idle, peerGroup }) => peerGroup === 'CORE' && idle !== 'Admin')
@@ -112,7 +113,8 @@ function bfdPeers(model: RoutingModel, router: DemoRouter) {
         multihop: false,
         peer: peer.address,
         vrf: 'default',
-        ...(peer.established ? { local: peer.address.replace(/\d$/, String(11 + router.index)), interface: 'tr' } : {}),
+        local: peer.address.replace(/\d$/, String(11 + router.index)),
+        interface: 'tr',
       },
     }));
 }

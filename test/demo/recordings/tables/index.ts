@@ -1,8 +1,17 @@
 import type { FaultTable } from '../recorded-fault.ts';
+import { bmcFaults } from './bmc.ts';
+import { cephFaults } from './ceph.ts';
+import { frrFaults } from './frr.ts';
 import { rackwatchFaults } from './rackwatch.ts';
+import { dnsFaults, haproxyFaults } from './services.ts';
 
 /** Each table has a test in the folder above, which compares its recordings with the demo. */
 export const faultTables: readonly FaultTable[] = [
+  bmcFaults,
+  cephFaults,
+  dnsFaults,
+  frrFaults,
+  haproxyFaults,
   // One table per line.
   rackwatchFaults,
 ];
@@ -10,8 +19,6 @@ export const faultTables: readonly FaultTable[] = [
 /** Rule files whose critical alerts have no table yet. Delete the line of a file when you add its table. */
 export const filesWithoutTable: readonly string[] = [
   'lxd.yml',
-  // Ceph, FRR, BMCs and services
-  ...['ceph.yml', 'frr.yml', 'bmc.yml', 'dns.yml', 'haproxy.yml', 'insights.yml'],
   // OVN
   'ovn.yml',
 ];
