@@ -36,6 +36,9 @@ export const serverFamilies: Readonly<Record<string, readonly string[]>> = {
 
 /** Metrics of node_exporter on the members. */
 const nodeFamilies: Readonly<Record<string, readonly string[]>> = {
+  node_cpu_seconds_total: ['member', 'cpu', 'mode'],
+  node_disk_read_bytes_total: ['member', 'device'],
+  node_disk_written_bytes_total: ['member', 'device'],
   node_nf_conntrack_entries: ['member'],
   node_nf_conntrack_entries_limit: ['member'],
   node_nf_conntrack_stat_insert_failed: ['member'],

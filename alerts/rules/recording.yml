@@ -12,6 +12,29 @@ groups:
         expr: sum by (cluster, project) (max without (instance, replica, job) (rate(lxd_network_receive_bytes_total{device!="lo"}[5m]) or rate(incus_network_receive_bytes_total{device!="lo"}[5m])))
       - record: project:network_transmit_bytes:rate5m
         expr: sum by (cluster, project) (max without (instance, replica, job) (rate(lxd_network_transmit_bytes_total{device!="lo"}[5m]) or rate(incus_network_transmit_bytes_total{device!="lo"}[5m])))
+      # rackwatch reads a switch every one to two minutes, and the window must contain three reads.
+      - record: role:switch_receive_bytes:rate8m
+        expr: sum by (cluster, role) (max by (cluster, switch, ifName) (rate(ifHCInOctets[8m])) * on (cluster, switch, ifName) group_left (role) max by (cluster, switch, ifName, role) (switch_port_info))
+      - record: role:switch_transmit_bytes:rate8m
+        expr: sum by (cluster, role) (max by (cluster, switch, ifName) (rate(ifHCOutOctets[8m])) * on (cluster, switch, ifName) group_left (role) max by (cluster, switch, ifName, role) (switch_port_info))
+  - name: cpu
+    rules:
+      # From node_exporter or IncusOS. A ratio of two rates is also correct while the series are younger than the window. The
+      # last term ends the series as soon as the host stops to report.
+      - record: member:node_cpu_used:ratio5m
+        expr: >-
+          sum by (cluster, member) (max without (instance, replica, job) (rate(node_cpu_seconds_total{member!="", mode!~"idle|iowait"}[5m])))
+          / sum by (cluster, member) (max without (instance, replica, job) (rate(node_cpu_seconds_total{member!=""}[5m])))
+          and on (cluster, member) node_cpu_seconds_total{cpu="0", mode="idle"}
+      # In cores. Virtual machines also report their idle time.
+      - record: member_project_name:cpu_seconds:rate5m
+        expr: sum by (cluster, member, project, name) (max without (instance, replica, job) (rate(lxd_cpu_seconds_total{mode!="idle"}[5m]) or rate(incus_cpu_seconds_total{mode!="idle"}[5m])))
+      # A member without running instances has the value 0.
+      - record: member:instances_cpu_used:ratio5m
+        expr: >-
+          (sum by (cluster, member) (member_project_name:cpu_seconds:rate5m) or 0 * max by (cluster, member) (rackwatch_member_reachable))
+          / max by (cluster, member) ({__name__=~"(lxd|incus)_cluster_member_cpus"})
+          and on (cluster, member) rackwatch_member_reachable == 1
   - name: storage
     rules:
       # The average of all operations of a class. With the average of the OSDs' averages, idle OSDs would count as much as busy

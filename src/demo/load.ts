@@ -1,5 +1,6 @@
-import { type DemoInstance, instances, osds } from './rack.ts';
+import { type DemoInstance, instances, members, osds } from './rack.ts';
 import type { RackState } from './state.ts';
+import { sumOf } from './sum.ts';
 import { fractionOf, rateAt, totalOver, type Wave } from './wave.ts';
 
 const GIB = 2 ** 30;
@@ -123,6 +124,40 @@ export function hostLoadOf(member: string, state: RackState): HostLoad {
   const usedRatio = state.faults.hostMemoryRatios.get(member);
   const memoryUsedBytes = usedRatio === undefined ? total.memoryUsedBytes : usedRatio * hostMemoryBytes;
   return { ...total, memoryUsedBytes: roundToPages(memoryUsedBytes) };
+}
+
+/** Counters of a host's kernel. They start at 0 when the host boots. */
+export interface HostCounters {
+  readonly uptimeSeconds: number;
+  /** Sum of all CPUs. */
+  readonly busySeconds: number;
+  readonly disks: readonly { readonly device: string; readonly readBytes: number; readonly writtenBytes: number }[];
+}
+
+const cpuOf = (instance: DemoInstance): Wave => (profiles.get(instance) as LoadProfile).cpu;
+
+/** Below 1 if a rack has too many instances: a host must have idle time at twice the mean load without one member. */
+const cpuShare = Math.min(
+  1,
+  (0.4 * hostCpu.threads * (members.length - 1)) / sumOf(instances, (instance) => cpuOf(instance).mean),
+);
+
+export function hostCountersOf(member: string, state: RackState): HostCounters {
+  const [bootedAt, now] = [state.bootedAt(member), state.clock.now()];
+  const sinceBoot = (name: string, mean: number) =>
+    totalOver({ mean, phase: fractionOf(`${member}/${name}`) }, bootedAt, now);
+  const instanceSeconds = sumOf(instances, (instance) =>
+    sumOf(state.runsOn(member, instance), ({ from, to }) => totalOver(cpuOf(instance), Math.max(from, bootedAt), to)),
+  );
+  const localOsds = osds.filter((osd) => osd.member === member).slice(0, 25);
+  const disks = ['system', ...localOsds.map(({ id }) => `osd.${id}`)].map((name, index) => ({
+    device: `sd${String.fromCharCode(97 + index)}`,
+    readBytes: roundToPages(sinceBoot(`${name} read`, index === 0 ? 2e4 : 1.8e6)),
+    writtenBytes: roundToPages(sinceBoot(`${name} written`, index === 0 ? 4e5 : 4.5e6)),
+  }));
+  // OSDs, OVN and the other daemons of the host.
+  const daemonSeconds = sinceBoot('daemons', 2.4);
+  return { uptimeSeconds: (now - bootedAt) / 1000, busySeconds: cpuShare * instanceSeconds + daemonSeconds, disks };
 }
 
 const roundToPages = (bytes: number): number => Math.floor(bytes / 4096) * 4096;

@@ -26,6 +26,14 @@ export class Placements {
     return placements.findLast(({ since }) => since <= now) ?? (placements[0] as Placement);
   }
 
+  /** Periods up to now in which the instance ran on a member. */
+  runsOn(member: string, instance: DemoInstance): readonly { readonly from: number; readonly to: number }[] {
+    const placements = this.#pastAndCurrentPlacements(instance);
+    return placements.flatMap(({ location, running, since }, index) =>
+      running && location === member ? [{ from: since, to: placements[index + 1]?.since ?? this.#clock.now() }] : [],
+    );
+  }
+
   /** Adds a placement, which replaces any future placements of the instance. */
   append(instance: DemoInstance, placement: Placement): void {
     this.#placements.set(instance, [...this.#pastAndCurrentPlacements(instance), placement]);

@@ -93,6 +93,11 @@ export class RackState {
     return this.#placements.current(instance);
   }
 
+  /** Periods up to now in which the instance ran on a member. */
+  runsOn(member: string, instance: DemoInstance): readonly Required<Span>[] {
+    return this.#placements.runsOn(member, instance);
+  }
+
   /** Whether an instance really runs. The cluster may still show instances of a failed member as running. */
   isRunning(instance: DemoInstance): boolean {
     const { location, running } = this.placementOf(instance);

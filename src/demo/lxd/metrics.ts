@@ -2,7 +2,9 @@ import { type InstanceLoad, loadOf } from '../load.ts';
 import { type DemoInstance, instances } from '../rack.ts';
 import { fractionOf } from '../wave.ts';
 import { listOperations, listWarnings } from './activity.ts';
+import { formatLabels, formatValue } from './exposition.ts';
 import { families } from './families.ts';
+import { hostMetricLines } from './host-metrics.ts';
 import type { ApiRequest } from './request.ts';
 
 /** Adds a sample. The labels are already formatted, because many metric families share them. */
@@ -35,7 +37,9 @@ export function renderMetrics(request: Omit<ApiRequest, 'path'>): string {
     const familySamples = samples.get(name) as string[];
     return familySamples.length === 0 ? [] : [`# HELP ${name} ${help}`, `# TYPE ${name} ${type}`, ...familySamples];
   });
-  const text = [...lines, '# EOF', ''].join('\n');
+  // The simulated Incus runs on IncusOS, and the simulated LXD on hosts without node_exporter.
+  const hostLines = state.server === 'incus' ? hostMetricLines(member, state) : [];
+  const text = [...lines, ...hostLines, '# EOF', ''].join('\n');
   return state.server === 'incus' ? text.replaceAll(/^(# (?:HELP|TYPE) )?lxd_/gm, '$1incus_') : text;
 }
 
@@ -158,16 +162,4 @@ function addApiRequests(addSample: AddSample, uptime: number): void {
       addSample('lxd_api_requests_completed_total', formatLabels({ entity_type, result }), Math.floor(count));
     addSample('lxd_api_requests_ongoing', formatLabels({ entity_type }), entity_type === 'server' ? 1 : 0);
   }
-}
-
-function formatLabels(labels: Readonly<Record<string, string>>): string {
-  const names = Object.keys(labels).sort();
-  return `{${names.map((name) => `${name}="${labels[name]}"`).join(',')}}`;
-}
-
-/** Formats like `%g` in Go: values from 1e6 up and below 1e-4 have an exponent of at least two digits. */
-export function formatValue(value: number): string {
-  const magnitude = Math.abs(value);
-  if (magnitude === 0 || (magnitude >= 1e-4 && magnitude < 1e6)) return String(value);
-  return value.toExponential().replace(/e([+-])(\d)$/, 'e$10$2');
 }

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { formatValue } from '../../../src/demo/lxd/metrics.ts';
+import { formatValue } from '../../../src/demo/lxd/exposition.ts';
 import { instances, members } from '../../../src/demo/rack.ts';
 import { connect, type Rack } from './connect.ts';
 import { type Family, parseExposition } from './exposition.ts';
