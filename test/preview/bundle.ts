@@ -21,6 +21,8 @@ export async function buildPage(): Promise<void> {
     // The packages read these variables at run time.
     define: { 'process.env.NODE_ENV': '"production"', 'process.env.JEST_WORKER_ID': 'undefined', global: 'window' },
     alias: { 'react-router-dom-v5-compat': 'react-router-dom' },
+    // Only the query editor of the data source needs it.
+    external: ['monaco-editor', 'monaco-editor/*'],
     loader: { '.svg': 'text', '.ttf': 'dataurl', '.woff': 'dataurl', '.woff2': 'dataurl', '.png': 'dataurl' },
     logLevel: 'error',
   });

@@ -1,45 +1,48 @@
-import { existsSync, mkdirSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { dashboards } from '../../dashboards/src/index.ts';
+import { type History, openHistory } from './history.ts';
 import { type Options, readOptions, usage } from './options.ts';
 import { findProgram, runProgram } from './programs.ts';
-import { INTERVAL, type Rack, startRack } from './rack.ts';
 
 const folder = fileURLToPath(new URL('.', import.meta.url));
 const log = (line: string) => process.stdout.write(`${line}\n`);
 
-/** The rack, for `--keep` and for interrupted runs. */
-let rack: Rack | undefined;
-
 async function main(options: Options): Promise<void> {
   const selectedDashboards = selectDashboards(options.only);
   const chromium = findProgram(['chromium', 'chromium-browser', 'google-chrome'], 'apt-get install chromium');
-  if (!existsSync(join(folder, 'node_modules', '.package-lock.json'))) {
-    log('installing Grafana’s components, only before the first use: about 450 MB in test/preview/node_modules');
+  if (!existsSync(join(folder, 'node_modules', '@grafana', 'prometheus'))) {
+    log('installing Grafana’s components, only before the first use: about 600 MB in test/preview/node_modules');
     await runProgram('npm', ['ci'], folder);
   }
-  if (options.prometheus === undefined) rack = await startRack(options, log);
-  // Imported after the packages were installed.
-  const { buildPage } = await import('./bundle.ts');
-  const { renderAll } = await import('./pictures.ts');
-  const out = resolve(options.out ?? join(folder, 'out'));
-  mkdirSync(out, { recursive: true });
-  await buildPage();
-  const errors = await renderAll({
-    chromium,
-    dashboards: selectedDashboards,
-    out,
-    prometheus: rack?.prometheus ?? (options.prometheus as string),
-    interval: rack ? INTERVAL : 15,
-    ...(rack ? { from: `now-${Math.ceil(options.minutes * 60)}s` } : {}),
-    log,
-  });
-  for (const error of errors) log(`  ${error}`);
-  if (errors.length > 0) process.exitCode = 1;
-  if (!options.keep || !rack) return;
-  log(`running until Ctrl+C: ${rack.statusPage} ${rack.prometheus}`);
-  await new Promise(() => setInterval(() => undefined, 60_000));
+  const history = await historyOf(options);
+  try {
+    // Imported after the packages were installed.
+    const { buildPage } = await import('./bundle.ts');
+    const { renderAll } = await import('./pictures.ts');
+    const out = resolve(options.out ?? join(folder, 'out'));
+    mkdirSync(out, { recursive: true });
+    await buildPage();
+    const errors = await renderAll({ ...options, chromium, dashboards: selectedDashboards, history, log, out });
+    for (const error of errors) log(`  ${error}`);
+    if (errors.length > 0) process.exitCode = 1;
+  } finally {
+    await history.stop();
+  }
+}
+
+async function historyOf(options: Options): Promise<History> {
+  const { data, minutes, prometheus } = options;
+  if (prometheus !== undefined) {
+    const range = minutes === undefined ? {} : { range: { from: `now-${Math.round(minutes * 60)}s`, to: 'now' } };
+    return { prometheus, ...range, stop: async () => undefined };
+  }
+  if (data !== undefined) return openHistory(resolve(data), options, log);
+  const temporary = mkdtempSync(join(tmpdir(), 'rackwatch-preview-'));
+  process.on('exit', () => rmSync(temporary, { recursive: true, force: true }));
+  return openHistory(temporary, options, log);
 }
 
 function selectDashboards(names: readonly string[]): readonly (readonly [name: string, dashboard: object])[] {
@@ -49,12 +52,8 @@ function selectDashboards(names: readonly string[]): readonly (readonly [name: s
   return names.length === 0 ? all : all.filter(([name]) => names.includes(name));
 }
 
-for (const signal of ['SIGINT', 'SIGTERM'] as const) {
-  process.on(signal, async () => {
-    await rack?.stop();
-    process.exit(130);
-  });
-}
+// The handlers of `exit` stop Prometheus and remove its data.
+for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => process.exit(130));
 
 try {
   const options = readOptions(process.argv.slice(2));
@@ -63,8 +62,6 @@ try {
 } catch (error) {
   process.stderr.write(`${describe(error)}\n`);
   process.exitCode = 1;
-} finally {
-  await rack?.stop();
 }
 
 function describe(error: unknown): string {

@@ -3,23 +3,31 @@ import { parseArgs } from 'node:util';
 export const usage = `Renders the dashboards as PNG files, with Grafana's npm packages.
 
 Usage: npm run dashboards:preview -- [options]
-  --only NAME         render only this dashboard (cluster, storage, …); can be repeated
-  --minutes N         minutes of history to collect from the simulated rack first (default: 8)
-  --scenario NAME     scenario to start after a third of this time: rolling-reboot, member-dies, …
-  --speed FACTOR      speed of the scenario (default: 5)
-  --prometheus URL    use data of this Prometheus and the time ranges of the dashboards, without a simulated rack
+  --only NAME         render only this dashboard (overview, storage, …); can be repeated
+  --expand            also render the panels of collapsed rows
+  --url QUERY         parameters of a link: var-member=langara, viewPanel=59633
+  --minutes N         minutes of history to collect and show (default: 20)
+  --data FOLDER       keep the history in this folder; if it has one already, show that, or its first minutes
+  --scenario NAME     scenario to start after two thirds of the time: rolling-reboot, member-dies, …
+  --speed FACTOR      speed of the scenario (default: 1)
+  --server NAME       simulate lxd (default), or incus on IncusOS
+  --source NAME       monitor only this source of the simulated rack; can be repeated
+  --prometheus URL    show data of this Prometheus, without a simulated rack
   --out FOLDER        folder of the PNG files (default: test/preview/out)
-  --keep              keep the simulated rack and Prometheus running until Ctrl+C
 `;
 
 export interface Options {
   readonly only: readonly string[];
-  readonly minutes: number;
+  readonly expand: boolean;
+  readonly url: string;
+  readonly minutes: number | undefined;
+  readonly data: string | undefined;
   readonly scenario: string | undefined;
   readonly speed: number;
+  readonly server: 'lxd' | 'incus';
+  readonly sources: readonly string[];
   readonly prometheus: string | undefined;
   readonly out: string | undefined;
-  readonly keep: boolean;
 }
 
 /** Parses the command line; undefined for the help text. @throws for invalid options */
@@ -28,27 +36,30 @@ export function readOptions(args: readonly string[]): Options | undefined {
     args: [...args],
     options: {
       only: { type: 'string', multiple: true, default: [] },
-      minutes: { type: 'string', default: '8' },
+      expand: { type: 'boolean', default: false },
+      url: { type: 'string', default: '' },
+      minutes: { type: 'string' },
+      data: { type: 'string' },
       scenario: { type: 'string' },
-      speed: { type: 'string', default: '5' },
+      speed: { type: 'string', default: '1' },
+      server: { type: 'string', default: 'lxd' },
+      source: { type: 'string', multiple: true, default: [] },
       prometheus: { type: 'string' },
       out: { type: 'string' },
-      keep: { type: 'boolean', default: false },
       help: { type: 'boolean', short: 'h', default: false },
     },
   });
-  const { help, keep, minutes, only, out, prometheus, scenario, speed } = values;
+  const { data, expand, help, minutes, only, out, prometheus, scenario, server, source, speed, url } = values;
   if (help) return undefined;
-  if (prometheus !== undefined && scenario !== undefined)
-    throw new Error('--scenario requires the simulated rack, which --prometheus does not start');
+  if (prometheus !== undefined && (scenario ?? data) !== undefined)
+    throw new Error('--scenario and --data require the simulated rack, which --prometheus does not start');
+  if (server !== 'lxd' && server !== 'incus') throw new Error(`--server must be lxd or incus: ${server}`);
   return {
-    only,
-    minutes: readNumber('--minutes', minutes, 1, 24 * 60),
-    scenario,
+    ...{ data, expand, only, out, scenario, server, url },
+    minutes: minutes === undefined ? undefined : readNumber('--minutes', minutes, 1, 24 * 60),
     speed: readNumber('--speed', speed, 0.1, 1000),
+    sources: source,
     prometheus: prometheus?.replace(/\/$/, ''),
-    out,
-    keep,
   };
 }
 

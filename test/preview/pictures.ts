@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { type Browser, chromium, type Page } from 'playwright-core';
+import type { History } from './history.ts';
 import type { Dashboard, PageOptions } from './page/model.ts';
 import { openSite } from './site.ts';
 
@@ -12,27 +13,26 @@ export interface RenderOptions {
   readonly chromium: string;
   readonly dashboards: readonly (readonly [name: string, dashboard: object])[];
   readonly out: string;
-  readonly prometheus: string;
-  readonly interval: number;
-  readonly from?: string;
+  readonly history: History;
+  readonly expand: boolean;
+  readonly url: string;
   readonly log: (line: string) => void;
 }
 
 /** Saves a picture of each dashboard as `<out>/<name>.png`; returns errors by dashboard. */
 export async function renderAll(options: RenderOptions): Promise<readonly string[]> {
-  const { dashboards, from, interval, log, out, prometheus } = options;
+  const { dashboards, expand, history, log, out, url } = options;
   const pages = dashboards.map(([name, dashboard]) => {
-    const pageOptions: PageOptions = {
-      dashboard: dashboard as Dashboard,
-      variables: preferredValues,
-      interval,
-      ...(from ? { from } : {}),
+    const parameters = {
+      ...(name === 'instance' ? BUSY_INSTANCE : {}),
+      ...Object.fromEntries(new URLSearchParams(url)),
     };
+    const pageOptions: PageOptions = { dashboard: dashboard as Dashboard, expand, parameters, range: history.range };
     return [name, pageOptions] as const;
   });
   const [first] = pages;
   if (!first) return [];
-  const site = await openSite(prometheus, first[1]);
+  const site = await openSite(history.prometheus, first[1]);
   // Chromium's sandbox does not work as root.
   const browser = await chromium.launch({ executablePath: options.chromium, args: ['--no-sandbox'] });
   const errors: string[] = [];
@@ -50,8 +50,8 @@ export async function renderAll(options: RenderOptions): Promise<readonly string
   return errors;
 }
 
-/** Values of variables whose first option has little data. */
-const preferredValues = { project: 'infra', name: 'frr1' };
+/** The first instance of the simulated rack has little data. */
+const BUSY_INSTANCE = { 'var-project': 'infra', 'var-name': 'frr1' };
 
 async function draw(browser: Browser, url: string, path: string): Promise<readonly string[]> {
   const page = await browser.newPage({ viewport: { width: WIDTH, height: 900 } });

@@ -1,99 +1,48 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { findScenario } from '../../src/demo/scenarios/index.ts';
-import { freePort } from '../free-port.ts';
-import { findProgram, startProgram, waitUntil } from './programs.ts';
+import type { AddressInfo } from 'node:net';
+import { App } from '../../src/app.ts';
+import { parseConfig } from '../../src/config/problems.ts';
+import { configSchema } from '../../src/config/schema.ts';
+import { startDemoRack } from '../../src/demo/index.ts';
+import { ScenarioRunner } from '../../src/demo/scenario-runner.ts';
+import { systemClock } from '../../src/engine/clock.ts';
+import { buildServer } from '../../src/http/server.ts';
+import { insights } from '../../src/insights/index.ts';
+import { sources } from '../../src/sources/index.ts';
+import { createLogger } from '../../src/telemetry/logger.ts';
+import type { Options } from './options.ts';
 
-const root = fileURLToPath(new URL('../../', import.meta.url));
-
-/** Scrape interval in seconds, short enough to fill graphs within a few minutes. */
-export const INTERVAL = 5;
-
+/** The simulated rack, and a rackwatch that monitors it. */
 export interface Rack {
-  readonly prometheus: string;
-  readonly statusPage: string;
+  readonly address: string;
+  readonly runner: ScenarioRunner;
   stop(): Promise<void>;
 }
 
-export interface HistoryOptions {
-  readonly minutes: number;
-  readonly scenario: string | undefined;
-  readonly speed: number;
-}
-
-/**
- * Starts the demo and a Prometheus with the shipped rules, and resolves after it has collected the requested minutes.
- * @throws if Prometheus is missing
- */
-export async function startRack(
-  { minutes, scenario, speed }: HistoryOptions,
-  log: (line: string) => void,
-): Promise<Rack> {
-  if (scenario !== undefined) findScenario(scenario);
-  const program = findProgram(['prometheus'], 'apt-get install prometheus, or give one with --prometheus URL');
-  const folder = mkdtempSync(join(tmpdir(), 'rackwatch-preview-'));
-  const statusPage = `http://127.0.0.1:${await freePort()}`;
-  const prometheus = `http://127.0.0.1:${await freePort()}`;
-  writeFileSync(join(folder, 'prometheus.yml'), JSON.stringify(configuration(statusPage)));
-  const demo = startProgram(
-    process.execPath,
-    ['--import', 'tsx', 'src/main.ts', 'demo', '--listen', new URL(statusPage).host, '--speed', String(speed)],
-    root,
-  );
-  const server = startProgram(
-    program,
-    [
-      `--config.file=${folder}/prometheus.yml`,
-      `--storage.tsdb.path=${folder}/data`,
-      `--web.listen-address=${new URL(prometheus).host}`,
-    ],
-    root,
-  );
-  const stop = async () => {
-    await Promise.all([demo.stop(), server.stop()]);
-    rmSync(folder, { recursive: true, force: true });
-  };
-  try {
-    const collected = collectHistory({ minutes, scenario, speed }, { prometheus, statusPage }, log);
-    await Promise.race([collected, demo.failed, server.failed]);
-  } catch (error) {
-    await stop();
-    throw error;
+/** @throws for a source that the rack does not have */
+export async function startRack(options: Pick<Options, 'server' | 'sources' | 'speed'>): Promise<Rack> {
+  const rack = await startDemoRack(systemClock, options.speed, options.server);
+  const names = options.sources.length > 0 ? options.sources : Object.keys(rack.sources);
+  const unknown = names.filter((name) => !(name in rack.sources));
+  if (unknown.length > 0) {
+    await rack.close();
+    throw new Error(`no source ${unknown.join(', ')}: ${Object.keys(rack.sources).join(', ')}`);
   }
-  return { prometheus, statusPage, stop };
-}
-
-const configuration = (statusPage: string) => ({
-  global: { scrape_interval: `${INTERVAL}s`, scrape_timeout: `${INTERVAL}s`, evaluation_interval: `${INTERVAL}s` },
-  rule_files: [`${root}alerts/rules/*.yml`],
-  scrape_configs: [{ job_name: 'rackwatch', static_configs: [{ targets: [new URL(statusPage).host] }] }],
-});
-
-async function collectHistory(
-  { minutes, scenario }: HistoryOptions,
-  { prometheus, statusPage }: Pick<Rack, 'prometheus' | 'statusPage'>,
-  log: (line: string) => void,
-): Promise<void> {
-  await waitUntil('the demo is ready', 90, async () => (await fetch(`${statusPage}/-/ready`)).ok);
-  await waitUntil('Prometheus is ready', 60, async () => (await fetch(`${prometheus}/-/ready`)).ok);
-  const hasHistory = async (historyMinutes: number) => {
-    const scrapes = `count_over_time(up{job="rackwatch"}[${Math.ceil(historyMinutes * 60) + 60}s]) >= ${(historyMinutes * 60) / INTERVAL}`;
-    const response = await fetch(`${prometheus}/api/v1/query?query=${encodeURIComponent(scrapes)}`);
-    const { data } = (await response.json()) as { data: { result: unknown[] } };
-    return data.result.length > 0;
+  const selected = Object.fromEntries(names.map((name) => [name, rack.sources[name]]));
+  const text = JSON.stringify({ sources: selected, insights: rack.insights });
+  const config = parseConfig(configSchema(sources, insights), text, 'demo');
+  const processErrors = () => ({ faults: 0, droppedLines: 0 });
+  const app = new App({ config, sources, insights, processErrors, log: createLogger('silent') });
+  const server = buildServer(app);
+  await server.listen({ host: '127.0.0.1', port: 0 });
+  const runner = new ScenarioRunner(rack.state);
+  return {
+    address: `127.0.0.1:${(server.server.address() as AddressInfo).port}`,
+    runner,
+    stop: async () => {
+      runner.close();
+      await server.close();
+      await app.close();
+      await rack.close();
+    },
   };
-  const waitForHistory = (historyMinutes: number) =>
-    waitUntil(`there are ${historyMinutes} minutes of history`, historyMinutes * 60 + 120, () =>
-      hasHistory(historyMinutes),
-    );
-  log(`${statusPage} is watched by ${prometheus}; collecting ${minutes} minutes of history`);
-  if (scenario !== undefined) {
-    await waitForHistory(minutes / 3);
-    const response = await fetch(`${statusPage}/demo/play/${scenario}`, { method: 'POST', redirect: 'manual' });
-    if (response.status !== 303) throw new Error(`the demo does not play ${scenario}: ${response.status}`);
-    log(`the scenario ${scenario} begins`);
-  }
-  await waitForHistory(minutes);
 }

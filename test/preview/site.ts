@@ -1,7 +1,8 @@
 import { readFile } from 'node:fs/promises';
-import { createServer, type ServerResponse } from 'node:http';
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join, normalize } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { builtFolder } from './bundle.ts';
 import type { PageOptions } from './page/model.ts';
@@ -30,7 +31,8 @@ export async function openSite(prometheus: string, first: PageOptions): Promise<
     const path = request.url ?? '/';
     try {
       if (path === '/') send(response, 'text/html; charset=utf-8', html(site.pageOptions));
-      else if (path.startsWith('/prometheus/')) await forwardToPrometheus(`${prometheus}${path.slice(11)}`, response);
+      else if (path.startsWith('/prometheus/'))
+        await forwardToPrometheus(`${prometheus}${path.slice(11)}`, request, response);
       else send(response, types[extname(path)] ?? 'application/octet-stream', await readFile(fileOf(path)));
     } catch (error) {
       response.writeHead(404).end(String(error));
@@ -53,8 +55,9 @@ function fileOf(url: string): string {
   return join(builtFolder, path);
 }
 
-async function forwardToPrometheus(url: string, response: ServerResponse): Promise<void> {
-  const answer = await fetch(url);
+async function forwardToPrometheus(url: string, request: IncomingMessage, response: ServerResponse): Promise<void> {
+  const form = request.method === 'POST' ? { method: 'POST', body: new URLSearchParams(await text(request)) } : {};
+  const answer = await fetch(url, form);
   response.writeHead(answer.status, { 'content-type': 'application/json' }).end(await answer.text());
 }
 

@@ -1,44 +1,22 @@
-import type { GrafanaTheme2 } from '@grafana/data';
+import { type DataFrame, DataFrameView, type GrafanaTheme2 } from '@grafana/data';
 import type { UPlotConfigBuilder } from '@grafana/ui';
-import type { Annotation } from './model.ts';
-import { queryRange } from './prometheus.ts';
 
-/** A period in which the query of an annotation had a result, in seconds. */
-export interface Region {
+interface Region {
   readonly color: string;
-  readonly from: number;
-  readonly to: number;
-}
-
-/** Queries the annotations of a dashboard. Joins adjacent points, like Grafana. */
-export async function readRegions(
-  annotations: readonly Annotation[],
-  { end, start, step }: { readonly start: number; readonly end: number; readonly step: number },
-): Promise<readonly Region[]> {
-  const regions: Region[] = [];
-  for (const { expr, iconColor } of annotations) {
-    if (!expr) continue;
-    for (const { points } of await queryRange(expr, start, end, step)) {
-      for (const [at] of points) {
-        const lastRegion = regions.at(-1);
-        if (lastRegion?.color === iconColor && at > lastRegion.to && at - lastRegion.to <= step * 1.5)
-          regions[regions.length - 1] = { ...lastRegion, to: at };
-        else regions.push({ color: iconColor, from: at, to: at });
-      }
-    }
-  }
-  return regions;
+  readonly time: number;
+  readonly timeEnd: number;
 }
 
 /** Draws dashed lines at start and end of an annotation, and a bar below the graph. */
-export function drawRegions(builder: UPlotConfigBuilder, regions: readonly Region[], theme: GrafanaTheme2): void {
+export function drawRegions(builder: UPlotConfigBuilder, frames: readonly DataFrame[], theme: GrafanaTheme2): void {
+  const regions = frames.flatMap((frame) => new DataFrameView<Region>(frame).toArray());
   builder.addHook('draw', (plot) => {
     const { ctx } = plot;
     const { height, left, top, width } = plot.bbox;
-    const xOf = (time: number) => Math.min(left + width, Math.max(left, plot.valToPos(time * 1000, 'x', true)));
+    const xOf = (time: number) => Math.min(left + width, Math.max(left, plot.valToPos(time, 'x', true)));
     ctx.save();
     ctx.setLineDash([4, 4]);
-    for (const { color, from, to } of regions) {
+    for (const { color, time: from, timeEnd: to } of regions) {
       const cssColor = theme.visualization.getColorByName(color);
       ctx.strokeStyle = cssColor;
       ctx.fillStyle = cssColor;

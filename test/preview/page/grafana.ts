@@ -14,32 +14,27 @@ import {
   standardTransformersRegistry,
 } from '@grafana/data';
 import * as runtime from '@grafana/runtime';
-import { concat, map, type Observable, of } from 'rxjs';
-import { type PrometheusDataSource, UID } from './data-source.ts';
+import { concat, from, map, type Observable, of } from 'rxjs';
 
 /** Default thresholds. */
 const NO_THRESHOLDS = { mode: 'absolute', steps: [{ value: Number.NEGATIVE_INFINITY, color: 'green' }] };
 
 /**
- * Registers parts of Grafana's core that its packages lack but scenes need: the data source, the query runner, standard
- * field options and transformations. Returns the dark theme.
+ * Registers parts of Grafana's core that its packages lack but scenes need: the query runner, standard field options and
+ * transformations. Returns the dark theme.
  */
-export function prepare(source: PrometheusDataSource): GrafanaTheme2 {
+export function prepare(): GrafanaTheme2 {
   const theme = createTheme({ colors: { mode: 'dark' } });
   Object.assign(runtime.config, {
     theme2: theme,
     theme: theme.v1,
     bootData: { user: { timezone: 'utc', weekStart: 'monday', orgRole: 'Viewer' }, settings: {}, navTree: [] },
   });
-  const settings = { uid: UID, name: 'Prometheus', type: 'prometheus', meta: { id: 'prometheus' } };
-  Object.assign(source, { meta: settings.meta, name: settings.name });
-  runtime.setDataSourceSrv({
-    get: async () => source,
-    getList: () => [settings],
-    getInstanceSettings: () => settings,
-    reload: () => undefined,
-    registerRuntimeDataSource: () => undefined,
-  } as unknown as runtime.DataSourceSrv);
+  data.locationUtil.initialize({
+    config: runtime.config as unknown as data.GrafanaConfig,
+    getVariablesUrlParams: () => ({}),
+    getTimeRangeForUrl: () => ({ from: 'now-6h', to: 'now' }),
+  });
   runtime.setPluginImportUtils({
     importPanelPlugin: (id) => Promise.reject(new Error(`panels of the kind ${id} cannot be drawn`)),
     getPanelPluginFromCache: () => undefined,
@@ -65,10 +60,14 @@ export function prepare(source: PrometheusDataSource): GrafanaTheme2 {
   return theme;
 }
 
-/** Emits a loading state, then the result. */
-function runRequest(source: DataSourceApi, request: DataQueryRequest): Observable<PanelData> {
+/** Emits a loading state, then the result. Variables have their own `query`. */
+function runRequest(
+  source: DataSourceApi,
+  request: DataQueryRequest,
+  query: DataSourceApi['query'] = (sameRequest) => source.query(sameRequest),
+): Observable<PanelData> {
   const timeRange = request.range;
-  const answer = (source.query(request) as unknown as Observable<data.DataQueryResponse>).pipe(
+  const answer = from(query(request)).pipe(
     map(
       ({ data: series, errors, state = LoadingState.Done }): PanelData => ({
         state,

@@ -2,12 +2,14 @@
 export interface Dashboard {
   readonly title: string;
   readonly time: { readonly from: string; readonly to: string };
+  readonly links: readonly { readonly title: string; readonly url: string; readonly placement?: string }[];
   readonly panels: readonly Panel[];
   readonly templating: { readonly list: readonly Variable[] };
   readonly annotations: { readonly list: readonly Annotation[] };
 }
 
 export interface Panel {
+  readonly id: number;
   readonly type: string;
   readonly title: string;
   readonly description?: string;
@@ -16,6 +18,12 @@ export interface Panel {
   readonly transformations?: readonly { readonly id: string; readonly options: object }[];
   readonly options?: object;
   readonly fieldConfig?: object;
+  /** Minimum interval. */
+  readonly interval?: string;
+  /** Replaces the time range of the dashboard: `7d`. */
+  readonly timeFrom?: string;
+  readonly links?: readonly object[];
+  readonly collapsed?: boolean;
   /** Panels of a collapsed row. */
   readonly panels?: readonly Panel[];
 }
@@ -33,6 +41,7 @@ export interface Variable {
   readonly name: string;
   readonly label: string;
   readonly query: string | { readonly query: string };
+  readonly current?: { readonly value: string };
   readonly multi?: boolean;
   readonly includeAll?: boolean;
   readonly allValue?: string;
@@ -44,26 +53,25 @@ export interface Variable {
 export interface Annotation {
   readonly name: string;
   readonly iconColor: string;
-  readonly expr?: string;
-  readonly textFormat?: string;
+  readonly enable: boolean;
 }
 
 /** Parameters of the page. */
 export interface PageOptions {
   readonly dashboard: Dashboard;
-  /** Replaces the start of the time range: `now-480s`. */
-  readonly from?: string;
-  /** Values of variables by name, instead of the first option. */
-  readonly variables: Readonly<Record<string, string>>;
-  /** Scrape interval in seconds. */
-  readonly interval: number;
+  /** Replaces the time range of the dashboard. */
+  readonly range?: { readonly from: string; readonly to: string };
+  /** Parameters of the URL: `var-member`, `viewPanel`. */
+  readonly parameters: Readonly<Record<string, string>>;
+  /** Whether to open collapsed rows. */
+  readonly expand: boolean;
 }
 
 /** State of the page for the program that takes the picture. */
 export interface Progress {
   /** Whether all panels have loaded their data. */
   isDone(): boolean;
-  /** Errors by panel. */
+  /** Errors, truncated texts and incomplete links, by panel. */
   errors(): readonly string[];
 }
 

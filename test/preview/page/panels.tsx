@@ -1,59 +1,56 @@
 import {
+  applyNullInsertThreshold,
   cacheFieldDisplayNames,
   type DisplayValueAlignmentFactors,
   FieldColorModeId,
   FieldConfigProperty,
   type FieldDisplay,
+  FieldType,
+  type GrafanaTheme2,
+  getDisplayProcessor,
   getDisplayValueAlignmentFactors,
   getFieldDisplayValues,
   identityOverrideProcessor,
   PanelPlugin,
   type PanelProps,
-  VizOrientation,
 } from '@grafana/data';
 import { sceneUtils } from '@grafana/scenes';
-import { BarGauge, BarGaugeDisplayMode, BigValue, TimeSeries, useTheme2, VizRepeater } from '@grafana/ui';
+import { BarGauge, BigValue, BigValueTextMode, TimeSeries, useTheme2, VizRepeater } from '@grafana/ui';
 import { TableNG } from '@grafana/ui/unstable';
-import { type ComponentType, createContext, useContext } from 'react';
-import { drawRegions, type Region } from './annotations.ts';
+import type { ComponentType } from 'react';
+import { drawRegions } from './annotations.ts';
+import { NoData } from './no-data.tsx';
 import { StateTimeline } from './state-timeline.tsx';
 
-const isEmpty = ({ data }: PanelProps) =>
-  data.series.every(({ fields, length }) => fields.length === 0 || length === 0);
+// Grafana does not publish its panels. Each function follows the named file in `public/app/plugins/panel/`.
 
-/** Text of Grafana for a graph or table without data. */
-const Empty = ({ fieldConfig, height }: PanelProps) => (
-  <div style={{ height, display: 'flex', alignItems: 'center', justifyContent: 'center' }}>
-    {fieldConfig.defaults.noValue ?? 'No data'}
-  </div>
-);
-
-function valuesOf(
-  { data, fieldConfig, options, replaceVariables, timeZone }: PanelProps,
-  theme: ReturnType<typeof useTheme2>,
-) {
-  const { reduceOptions } = options;
+function valuesOf({ data, fieldConfig, options, replaceVariables, timeZone }: PanelProps, theme: GrafanaTheme2) {
+  const { graphMode = 'none', reduceOptions } = options;
+  const sparkline = graphMode !== 'none';
   return getFieldDisplayValues({
     data: data.series,
     fieldConfig,
     reduceOptions,
     replaceVariables,
-    sparkline: true,
+    sparkline,
     theme,
     timeZone,
   });
 }
 
+/** `stat/StatPanel.tsx`: with a display name or without a title, the automatic text mode includes the name. */
 function Stat(props: PanelProps) {
   const theme = useTheme2();
-  const { height, options, renderCounter, width } = props;
+  const { data, fieldConfig, height, options, renderCounter, timeRange, title, width } = props;
+  const needsName = options.textMode === BigValueTextMode.Auto && (fieldConfig.defaults.displayName || !title);
   return (
     <VizRepeater<FieldDisplay, DisplayValueAlignmentFactors>
+      {...{ height, renderCounter, width }}
       autoGrid
       getAlignmentFactors={getDisplayValueAlignmentFactors}
       getValues={() => valuesOf(props, theme)}
-      orientation={options.orientation ?? VizOrientation.Auto}
-      renderCounter={renderCounter}
+      itemSpacing={3}
+      orientation={options.orientation}
       renderValue={({ alignmentFactors, count, value: { display, sparkline }, ...size }) => (
         <BigValue
           {...{ alignmentFactors, count, theme }}
@@ -62,96 +59,116 @@ function Stat(props: PanelProps) {
           value={display}
           colorMode={options.colorMode}
           graphMode={options.graphMode}
-          textMode={options.textMode}
+          justifyMode={options.justifyMode}
+          textMode={needsName ? BigValueTextMode.ValueAndName : options.textMode}
           text={options.text}
-          {...(sparkline ? { sparkline } : {})}
+          disableWideLayout={!options.wideLayout}
+          sparkline={sparkline && { ...sparkline, timeRange }}
         />
       )}
-      source={props.data}
-      {...{ height, width }}
+      source={data}
     />
   );
 }
 
+/** `bargauge/BarGaugePanel.tsx`: a single bar has no name, unless the defaults have a display name. */
 function Bars(props: PanelProps) {
   const theme = useTheme2();
-  const { height, options, renderCounter, width } = props;
+  const { data, fieldConfig, height, options, renderCounter, width } = props;
+  const isManual = options.sizing === 'manual';
   return (
     <VizRepeater<FieldDisplay, DisplayValueAlignmentFactors>
+      {...{ height, renderCounter, width }}
       getAlignmentFactors={getDisplayValueAlignmentFactors}
       getValues={() => valuesOf(props, theme)}
-      itemSpacing={8}
-      maxVizHeight={options.sizing === 'manual' ? options.maxVizHeight : 300}
-      minVizHeight={options.sizing === 'manual' ? options.minVizHeight : 16}
+      itemSpacing={10}
+      maxVizHeight={isManual ? options.maxVizHeight : 300}
+      minVizHeight={isManual ? options.minVizHeight : 16}
       minVizWidth={8}
-      orientation={VizOrientation.Horizontal}
-      renderCounter={renderCounter}
-      renderValue={({ alignmentFactors, value: { display, field, view, colIndex }, ...size }) => (
+      orientation={options.orientation}
+      renderValue={({ alignmentFactors, count, orientation, value: { display, field, view, colIndex }, ...size }) => (
         <BarGauge
-          {...{ alignmentFactors, field, theme }}
+          {...{ field, orientation, theme }}
+          alignmentFactors={count > 1 ? alignmentFactors : undefined}
           height={size.height}
           width={size.width}
-          value={display}
-          displayMode={options.displayMode ?? BarGaugeDisplayMode.Gradient}
-          itemSpacing={8}
-          lcdCellWidth={12}
-          orientation={VizOrientation.Horizontal}
+          value={count === 1 && !fieldConfig.defaults.displayName ? { ...display, title: undefined } : display}
+          display={colIndex === undefined ? undefined : view?.getFieldDisplayProcessor(colIndex)}
+          displayMode={options.displayMode}
+          itemSpacing={10}
+          namePlacement={options.namePlacement}
+          showUnfilled={options.showUnfilled}
           text={options.text}
-          {...(view && colIndex !== undefined ? { display: view.getFieldDisplayProcessor(colIndex) } : {})}
+          valueDisplayMode={options.valueMode}
         />
       )}
-      source={props.data}
-      {...{ height, width }}
+      source={data}
     />
   );
 }
 
-/** Annotations of the rendered dashboard. */
-const Regions = createContext<readonly Region[]>([]);
-export const RegionsProvider = Regions.Provider;
+/**
+ * `timeseries/utils.ts`: missing steps, NaN and infinity are gaps. The classic palette numbers the series of all queries,
+ * including those without a number.
+ */
+function graphableFrames({ data, timeRange }: PanelProps, theme: GrafanaTheme2) {
+  const limits = { refFieldPseudoMin: timeRange.from.valueOf(), refFieldPseudoMax: timeRange.to.valueOf() };
+  return data.series
+    .filter(({ fields }) => fields.length > 1)
+    .map((frame) => applyNullInsertThreshold({ frame, ...limits }))
+    .map((frame, seriesIndex) => ({
+      ...frame,
+      fields: frame.fields.map((field) => {
+        if (field.type !== FieldType.number) return field;
+        const values = field.values.map((value) => (Number.isFinite(value) ? value : null));
+        const numbered = { ...field, values, state: { ...field.state, seriesIndex } };
+        return { ...numbered, display: getDisplayProcessor({ field: numbered, theme }) };
+      }),
+    }));
+}
 
+/** `timeseries/TimeSeriesPanel.tsx` */
 function Graph(props: PanelProps) {
   const theme = useTheme2();
-  const regions = useContext(Regions);
   const { data, height, options, timeRange, timeZone, width } = props;
-  if (isEmpty(props)) return <Empty {...props} />;
+  const frames = graphableFrames(props, theme);
+  if (frames.length === 0) return <NoData {...props} />;
   return (
     <TimeSeries
-      {...{ height, legend: options.legend, options, timeRange, timeZone, width }}
-      frames={data.series}
-      {...(data.structureRev === undefined ? {} : { structureRev: data.structureRev })}
+      {...{ frames, height, legend: options.legend, options, timeRange, timeZone, width }}
+      key={data.annotations?.length}
+      structureRev={data.structureRev}
     >
       {(builder) => {
-        drawRegions(builder, regions, theme);
+        drawRegions(builder, data.annotations ?? [], theme);
         return null;
       }}
     </TimeSeries>
   );
 }
 
+/** `table/TablePanel.tsx`: shows the first frame, and a selector if there are more, which is a fault of our dashboards. */
 function Table(props: PanelProps) {
-  const { data, fieldConfig, height, options, timeRange, width } = props;
-  const [frame] = data.series;
-  if (!frame || frame.fields.length === 0) return <Empty {...props} />;
+  const { data, fieldConfig, height, options, timeRange, title, width } = props;
+  const [frame, ...others] = data.series;
+  if (!frame || frame.fields.length === 0) return <NoData {...props} />;
+  if (others.length > 0) throw new Error(`${title}: the queries were not merged into one table`);
   // Titles of the columns.
   cacheFieldDisplayNames(data.series);
   return (
     <TableNG
       {...{ fieldConfig, height, timeRange, width }}
-      cellHeight={options.cellHeight ?? 'sm'}
+      cellHeight={options.cellHeight}
       data={frame}
-      noValue={fieldConfig.defaults.noValue ?? 'No data'}
+      noValue={fieldConfig.defaults.noValue}
       sortBy={options.sortBy}
-      transparent
     />
   );
 }
 
-const Timeline = (props: PanelProps) => (isEmpty(props) ? <Empty {...props} /> : <StateTimeline {...props} />);
-
 /** Options of fields below `custom` that a panel type supports. */
 const graphOptions =
-  'drawStyle lineInterpolation lineWidth fillOpacity gradientMode showPoints pointSize stacking axisPlacement axisLabel axisSoftMin axisSoftMax scaleDistribution spanNulls thresholdsStyle lineStyle hideFrom'.split(
+  'drawStyle lineInterpolation lineWidth fillOpacity gradientMode showPoints pointSize stacking axisPlacement axisLabel axisSoftMin axisSoftMax scaleDistribution spanNulls thresholdsStyle lineStyle hideFrom transform'.split(
     ' ',
   );
 const tableOptions = ['width', 'minWidth', 'align', 'cellOptions', 'inspect', 'filterable', 'wrapText', 'hideFrom'];
@@ -183,5 +200,5 @@ export function registerPanels(): void {
   register('bargauge', Bars, [], FieldColorModeId.Thresholds);
   register('timeseries', Graph, graphOptions, FieldColorModeId.PaletteClassic);
   register('table', Table, tableOptions, FieldColorModeId.Thresholds);
-  register('state-timeline', Timeline, ['fillOpacity', 'lineWidth', 'hideFrom'], FieldColorModeId.Thresholds);
+  register('state-timeline', StateTimeline, ['fillOpacity', 'lineWidth', 'hideFrom'], FieldColorModeId.Thresholds);
 }
