@@ -59,7 +59,9 @@ x-grafana: &grafana
     # Anonymous users of this host can view dashboards but not change them, so no password is needed.
     GF_AUTH_ANONYMOUS_ENABLED: "true"
     GF_SECURITY_DISABLE_INITIAL_ADMIN_CREATION: "true"
-    GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /var/lib/grafana/dashboards/cluster.json
+    GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /var/lib/grafana/dashboards/overview.json
+    # Grafana would stop its bundled Prometheus plugin to update it, fail on the read-only root, and have no data source.
+    GF_PLUGINS_PREINSTALL_AUTO_UPDATE: "false"
   healthcheck: { test: [CMD, wget, -q, --spider, "http://${GRAFANA_ADDRESS:-127.0.0.1}:${GRAFANA_PORT:-3000}/api/health"], start_period: 1m }
 
 services:

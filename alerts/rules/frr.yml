@@ -183,7 +183,7 @@ groups:
           description: bgpd on {{ $labels.router }} has started at least three times within half an hour. Each time, all its sessions end. journalctl -u frr there shows the reason. If an update of a peer causes the crash, it happens again with each session of this peer.
           runbook_url: /runbooks/BgpdCrashing.md
           dashboard_url: /d/rackwatch-routing
-          dashboard_panel: "56961" # Changes
+          dashboard_panel: "56961" # Flaps and restarts
           verdict: *verdict
 
       # VrrpMasterCount misses an address that moves between two scrapes, because each scrape finds one master.
@@ -197,7 +197,7 @@ groups:
           description: "Virtual router {{ $labels.vrid }} on {{ $labels.interface }} of {{ $labels.router }} has changed its state more than six times within half an hour. Each time, connections through its address are interrupted. Advertisements are lost: check the switch and the load of the routers."
           runbook_url: /runbooks/VrrpFlapping.md
           dashboard_url: /d/rackwatch-routing
-          dashboard_panel: "56961" # Changes
+          dashboard_panel: "56961" # Flaps and restarts
           verdict: *verdict
 
       - alert: BgpPrefixLimitHit
@@ -252,7 +252,7 @@ groups:
           description: The BFD session of {{ $labels.router }} with {{ $labels.peer }} has gone down at least three times within half an hour, and with it BGP. Packets are lost, or the timers are too short for the link. Run vtysh -c 'show bfd peer {{ $labels.peer }} counters' there.
           runbook_url: /runbooks/BfdSessionFlapping.md
           dashboard_url: /d/rackwatch-routing
-          dashboard_panel: "56961" # Changes
+          dashboard_panel: "56961" # Flaps and restarts
           verdict: *verdict
 
       # Aggregated over caches, because one connected cache is sufficient.

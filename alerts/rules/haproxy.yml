@@ -49,7 +49,7 @@ groups:
           description: No load balancer reaches any server of the backend {{ $labels.proxy }}, so its users get errors. Check the servers first, then the network between them and the load balancer. show stat at the socket of HAProxy shows the result of each health check.
           runbook_url: /runbooks/HaproxyNoServers.md
           dashboard_url: /d/rackwatch-haproxy
-          dashboard_panel: "31682" # Backends without a server
+          dashboard_panel: "31682" # Backends down
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
             {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
@@ -105,7 +105,7 @@ groups:
           description: More than 5 % of the responses of the frontend {{ $labels.proxy }} have a 5xx status. HAProxy itself returns 503 if no server is available, and 504 after a timeout. Other errors come from the servers; see their logs.
           runbook_url: /runbooks/HaproxyErrors.md
           dashboard_url: /d/rackwatch-haproxy
-          dashboard_panel: "88411" # Errors
+          dashboard_panel: "88411" # 5xx rate
           verdict: *verdict
 
       # Aggregated over load balancers, which have the same servers.

@@ -47,7 +47,7 @@ groups:
           description: The kernel of {{ or $labels.member $labels.instance }} has reported for 15 minutes that its clock is not synchronised. It drifts by up to some seconds a day, and Ceph's monitors tolerate 0.05 s. chronyc sources on the member shows which time servers respond.
           runbook_url: /runbooks/HostClockFree.md
           dashboard_url: /d/rackwatch-server
-          dashboard_panel: "92003" # Clock flag of the kernel
+          dashboard_panel: "92003" # NTP sync
           verdict: *verdict
 
       - alert: HostArrayDegraded

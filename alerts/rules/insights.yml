@@ -136,7 +136,7 @@ groups:
           description: If one of {{ $value }} {{ $labels.device_class }} OSDs of {{ $labels.member }} failed now, the other OSDs of this class on the host could not take its data without becoming full. Free space in this class, or add an OSD to the host.
           runbook_url: /runbooks/OsdLossNotSurvivable.md
           dashboard_url: /d/rackwatch-storage
-          dashboard_panel: "54717" # Loss of an OSD
+          dashboard_panel: "54717" # Space after the loss of an OSD
           verdict: *verdict
 
       # Below 1, the member of some instance or OSD is unknown, and alerts about it lack the label `member`.

@@ -353,7 +353,7 @@ groups:
           description: "{{ $labels.name }} of project {{ $labels.project }} on {{ $labels.member }} should run, but has been down for five minutes. Run lxc (or incus) info --show-log {{ $labels.name }} --project {{ $labels.project }}."
           runbook_url: /runbooks/InstanceDown.md
           dashboard_url: /d/rackwatch-instance
-          dashboard_panel: "57250" # Expected
+          dashboard_panel: "57250" # Expected state
           verdict: *verdict
 
       # If an instance is expected to run, InstanceDown fires instead.
@@ -367,7 +367,7 @@ groups:
           description: "{{ $labels.name }} of project {{ $labels.project }} on {{ $labels.member }} has stopped without a request: it was shut down from inside, or its first process ended. The server does not start it again. Run lxc (or incus) start {{ $labels.name }} --project {{ $labels.project }}."
           runbook_url: /runbooks/InstanceEndedByItself.md
           dashboard_url: /d/rackwatch-instance
-          dashboard_panel: "54048" # Ended processes
+          dashboard_panel: "54048" # OOM kills and crashes
           verdict: *verdict
 
       # Ignores virtual machines that never had an agent, such as those with another operating system. The recording rule
@@ -383,7 +383,7 @@ groups:
           description: The agent of the virtual machine {{ $labels.name }} in project {{ $labels.project }} responded within the last day, but not for half an hour. The virtual machine runs, but its memory, file systems and addresses are unknown, and alerts about them cannot fire. Start the agent in it with systemctl start lxd-agent (or incus-agent).
           runbook_url: /runbooks/InstanceAgentGone.md
           dashboard_url: /d/rackwatch-instance
-          dashboard_panel: "38982" # Agent of a virtual machine
+          dashboard_panel: "38982" # VM agent
           verdict: *verdict
 
       # The deadline is two intervals of the schedule after the last snapshot, so a single failed snapshot is not reported.
@@ -444,7 +444,7 @@ groups:
           description: The kernel has killed processes in {{ $labels.name }} of project {{ $labels.project }} within the last 15 minutes, because the instance reached its memory limit. Check which services are missing there, then lxc (or incus) config get {{ $labels.name }} limits.memory --project {{ $labels.project }}.
           runbook_url: /runbooks/InstanceOutOfMemory.md
           dashboard_url: /d/rackwatch-instance
-          dashboard_panel: "54048" # Ended processes
+          dashboard_panel: "54048" # OOM kills and crashes
           verdict: *verdict
 
       # Above 0.9, LXD may reject the next instance or volume.

@@ -460,5 +460,5 @@ groups:
           description: The {{ $labels.kind }} {{ $labels.name }} existed before, or is expected by the configuration, but {{ with $labels.target }}{{ . }} ({{ $labels.source }}){{ else }}{{ $labels.source }}{{ end }} has not reported it for 15 minutes. If this is intended, run rackwatch accept --config FILE --name '{{ $labels.name }}'. Otherwise check {{ or $labels.target $labels.name }}.
           runbook_url: /runbooks/ExpectedMissing.md
           dashboard_url: /d/rackwatch-self
-          dashboard_panel: "85681" # Missing things
+          dashboard_panel: "85681" # Expected but missing
           verdict: *verdict

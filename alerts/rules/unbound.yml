@@ -74,5 +74,5 @@ groups:
           description: "{{ $labels.name }} answers with SERVFAIL, because other servers do not respond, or signatures are invalid. unbound_answers_bogus counts the latter. If it does not increase, check the external connection of the instance."
           runbook_url: /runbooks/UnboundServfail.md
           dashboard_url: /d/rackwatch-dns
-          dashboard_panel: "62408" # Failures
+          dashboard_panel: "62408" # SERVFAIL rate
           verdict: *verdict

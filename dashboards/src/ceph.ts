@@ -1,88 +1,64 @@
 import { steps, upOrDown, yesIsGood } from './kit/colors.ts';
-import { defineDashboard, type Row } from './kit/dashboard.ts';
+import { cephHealth } from './kit/common-panels.ts';
+import { defineDashboard } from './kit/dashboard.ts';
+import { faultRow, worstFault } from './kit/findings.ts';
+import { collapsed, line, row, top } from './kit/layout.ts';
 import { bars, graph } from './kit/panels.ts';
 import { ofCluster } from './kit/query.ts';
 import { job, jobsOf, memberColumn, variable } from './kit/shared.ts';
 import { table } from './kit/table.ts';
-import { ofClass, ofPool, usedSteps } from './storage/selectors.ts';
-
-const clients: Row = {
-  title: 'Clients',
-  panels: [
-    graph({
-      title: 'Operations',
-      description: 'Read and write operations per second of all clients.',
-      queries: {
-        '{{operation}}': `sum by (operation) (max by (pool, operation) (rate(rackwatch_ceph_pool_operations_total{${ofPool}}[$__rate_interval])))`,
-      },
-      unit: 'iops',
-      width: 12,
-    }),
-    graph({
-      title: 'Throughput',
-      description: 'Bytes per second that all clients read and write.',
-      queries: {
-        '{{operation}}': `sum by (operation) (max by (pool, operation) (rate(rackwatch_ceph_pool_bytes_total{${ofPool}}[$__rate_interval])))`,
-      },
-      unit: 'Bps',
-      width: 12,
-    }),
-  ],
-};
+import * as shared from './overview/ceph.ts';
+import { osdsDown, slowOperations } from './storage/health.ts';
+import { ofClass, ofPool, storageFaults, usedSteps } from './storage/selectors.ts';
 
 /** The `*_metadata` families report the version of each daemon, even without access to the monitors. */
 const daemonMetadata = `{__name__=~"(ceph_mon|ceph_mgr|ceph_osd|ceph_mds)_metadata", ${job}}`;
 
-const daemons: Row = {
-  title: 'Daemons',
-  panels: [
-    table({
-      title: 'OSDs',
-      description:
-        'State and usage of each OSD. An OSD that is “in” receives data. Usage and placement groups require metrics from managers, ceph-exporter or monitors; `rackwatch doctor` lists missing metrics.',
-      queries: [
-        `max by (osd, member, device_class) (rackwatch_ceph_osd_up{${ofClass}})`,
-        `max by (osd, member, device_class) (rackwatch_ceph_osd_in{${ofClass}})`,
-        `max by (osd, member, device_class) (rackwatch_ceph_osd_used_ratio{${ofClass}})`,
-        `max by (osd, member, device_class) (rackwatch_ceph_osd_pgs{${ofClass}})`,
-        `max by (osd, member, device_class) (rackwatch_ceph_osd_commit_latency_seconds{${ofClass}})`,
-      ],
-      columns: [
-        { field: 'osd', title: 'OSD' },
-        memberColumn,
-        { field: 'device_class', title: 'Class' },
-        { field: 'Value #A', title: 'Up', mappings: upOrDown },
-        { field: 'Value #B', title: 'In', mappings: yesIsGood },
-        { field: 'Value #C', title: 'Used', unit: 'percentunit', decimals: 0, thresholds: usedSteps },
-        { field: 'Value #D', title: 'PGs' },
-        { field: 'Value #E', title: 'Commit', unit: 's', decimals: 1 },
-      ],
-      sortBy: { title: 'Up' },
-      width: 13,
-    }),
-    table({
-      title: 'File systems',
-      description: 'Number of active MDS ranks. A file system with 0 ranks is down.',
-      queries: [`max by (filesystem) (rackwatch_ceph_filesystem_ranks{${job}})`],
-      columns: [
-        { field: 'filesystem', title: 'File system' },
-        { field: 'Value', title: 'Ranks', thresholds: steps([0, 'bad'], [1, 'good']) },
-      ],
-      width: 5,
-    }),
-    table({
-      title: 'Versions',
-      description: 'Number of daemons by version. Several versions mean that an upgrade is in progress or incomplete.',
-      queries: [`count by (ceph_version) (max by (ceph_daemon, ceph_version) (${daemonMetadata}))`],
-      columns: [
-        { field: 'ceph_version', title: 'Version' },
-        { field: 'Value', title: 'Daemons', width: 80 },
-      ],
-      sortBy: { title: 'Daemons', descending: true },
-      width: 6,
-    }),
+const osds = table({
+  title: 'OSDs',
+  description:
+    'State and usage of each OSD. An OSD that is “in” receives data. Usage and placement groups require metrics from managers, ceph-exporter or monitors; `rackwatch doctor` lists missing metrics.',
+  queries: [
+    `max by (osd, member, device_class) (rackwatch_ceph_osd_up{${ofClass}})`,
+    `max by (osd, member, device_class) (rackwatch_ceph_osd_in{${ofClass}})`,
+    `max by (osd, member, device_class) (rackwatch_ceph_osd_used_ratio{${ofClass}})`,
+    `max by (osd, member, device_class) (rackwatch_ceph_osd_pgs{${ofClass}})`,
+    `max by (osd, member, device_class) (rackwatch_ceph_osd_commit_latency_seconds{${ofClass}})`,
   ],
-};
+  columns: [
+    { field: 'osd', title: 'OSD', width: 50 },
+    memberColumn,
+    { field: 'device_class', title: 'Class', width: 60 },
+    { field: 'Value #A', title: 'Up', mappings: upOrDown },
+    { field: 'Value #B', title: 'In', mappings: yesIsGood },
+    { field: 'Value #C', title: 'Used', unit: 'percentunit', decimals: 0, thresholds: usedSteps },
+    { field: 'Value #D', title: 'PGs' },
+    { field: 'Value #E', title: 'Commit', unit: 's', decimals: 1 },
+  ],
+  sortBy: { title: 'Up' },
+});
+
+const fileSystems = table({
+  title: 'File systems',
+  needs: 'CephFS',
+  description: 'Number of active MDS ranks. A file system with 0 ranks is down.',
+  queries: [`max by (filesystem) (rackwatch_ceph_filesystem_ranks{${job}})`],
+  columns: [
+    { field: 'filesystem', title: 'File system' },
+    { field: 'Value', title: 'Ranks', thresholds: steps([0, 'bad'], [1, 'good']) },
+  ],
+});
+
+const versions = table({
+  title: 'Versions',
+  description: 'Number of daemons by version. Several versions mean that an upgrade is in progress or incomplete.',
+  queries: [`count by (ceph_version) (max by (ceph_daemon, ceph_version) (${daemonMetadata}))`],
+  columns: [
+    { field: 'ceph_version', title: 'Version', width: 740 },
+    { field: 'Value', title: 'Daemons' },
+  ],
+  sortBy: { title: 'Daemons', descending: true },
+});
 
 const ofImage = `${ofPool}, name!=""`;
 const perOsd = (part: 'sum' | 'count') =>
@@ -90,79 +66,79 @@ const perOsd = (part: 'sum' | 'count') =>
 const perImage = (part: 'sum' | 'count') =>
   `max by (pool, image, project, name, operation) (rate(rackwatch_ceph_rbd_latency_seconds_${part}{${ofImage}}[5m]))`;
 
-const latency: Row = {
-  title: 'Latency',
-  panels: [
-    graph({
-      title: 'Latency by class',
-      description: 'Mean duration of operations by device class over five minutes, including the time in the queue.',
-      queries: {
-        '{{device_class}} {{operation}}': `max by (device_class, operation) (device_class:rackwatch_ceph_osd_operation_latency_seconds:mean5m{${ofCluster}, device_class=~"$device_class"})`,
-      },
-      unit: 's',
-      width: 7,
-    }),
-    bars({
-      title: 'OSDs slower than their class',
-      description: 'The ten slowest OSDs: latency as a multiple of the average of their device class.',
-      queries: {
-        'osd.{{osd}} {{member}} {{operation}}': `topk(10, ${perOsd('sum')} / (${perOsd('count')} > 0) / on(device_class, operation) group_left() max by (device_class, operation) (device_class:rackwatch_ceph_osd_operation_latency_seconds:mean5m{${ofCluster}}))`,
-      },
-      decimals: 1,
-      thresholds: steps([0, 'good'], [2, 'warning'], [4, 'bad']),
-      width: 7,
-    }),
-    graph({
-      title: 'Commit latency by OSD',
-      table: true,
-      description: 'Time to commit a write to disk, as reported by the OSD. It often increases before a disk fails.',
-      queries: {
-        'osd.{{osd}} {{device_class}} {{member}}': `max by (osd, member, device_class) (rackwatch_ceph_osd_commit_latency_seconds{${ofClass}})`,
-      },
-      unit: 's',
-      width: 10,
-    }),
-    bars({
-      title: 'Instances with the slowest disks',
-      description: 'Mean duration of RBD operations, for the ten slowest instances.',
-      queries: { '{{project}}/{{name}} {{operation}}': `topk(10, ${perImage('sum')} / (${perImage('count')} > 0))` },
-      unit: 's',
-      width: 7,
-      needs: 'pools in rbd_stats_pools of Ceph',
-    }),
-    bars({
-      title: 'Instances with the most operations',
-      description: 'RBD operations per second, for the ten busiest instances.',
-      queries: {
-        '{{project}}/{{name}}': `topk(10, sum by (project, name) (max by (pool, image, project, name, operation) (rate(rackwatch_ceph_rbd_operations_total{${ofImage}}[5m]))))`,
-      },
-      unit: 'iops',
-      width: 7,
-      needs: 'pools in rbd_stats_pools of Ceph',
-    }),
-    graph({
-      title: 'Operations by pool',
-      description: 'Operations per second of clients by pool.',
-      table: true,
-      queries: {
-        '{{pool}} {{operation}}': `max by (pool, operation) (rate(rackwatch_ceph_pool_operations_total{${ofPool}}[$__rate_interval]))`,
-      },
-      unit: 'iops',
-      width: 10,
-    }),
-  ],
-};
+const osdsSlowerThanClass = bars({
+  title: 'OSDs slower than their class',
+  needs: 'performance counters of the OSDs',
+  description: 'The ten slowest OSDs: latency as a multiple of the average of their device class.',
+  queries: {
+    'osd.{{osd}} {{member}} {{operation}}': `topk(10, ${perOsd('sum')} / (${perOsd('count')} > 0) / on(device_class, operation) group_left() max by (device_class, operation) (device_class:rackwatch_ceph_osd_operation_latency_seconds:mean5m{${ofCluster}}))`,
+  },
+  decimals: 1,
+  thresholds: steps([0, 'good'], [2, 'warning'], [4, 'bad']),
+});
+
+const commitLatencyByOsd = graph({
+  title: 'Commit latency by OSD',
+  table: true,
+  description: 'Time to commit a write to disk, as reported by the OSD. It often increases before a disk fails.',
+  queries: {
+    'osd.{{osd}} {{device_class}} {{member}}': `max by (osd, member, device_class) (rackwatch_ceph_osd_commit_latency_seconds{${ofClass}})`,
+  },
+  unit: 's',
+});
+
+const topLatency = bars({
+  title: 'Top instances by latency',
+  description: 'Mean duration of RBD operations, for the ten slowest instances.',
+  queries: { '{{project}}/{{name}} {{operation}}': `topk(10, ${perImage('sum')} / (${perImage('count')} > 0))` },
+  unit: 's',
+  needs: 'pools in rbd_stats_pools of Ceph',
+});
+
+const topIops = bars({
+  title: 'Top instances by IOPS',
+  description: 'RBD operations per second, for the ten busiest instances.',
+  queries: {
+    '{{project}}/{{name}}': `topk(10, sum by (project, name) (max by (pool, image, project, name, operation) (rate(rackwatch_ceph_rbd_operations_total{${ofImage}}[5m]))))`,
+  },
+  unit: 'iops',
+  needs: 'pools in rbd_stats_pools of Ceph',
+});
+
+const iopsByPool = graph({
+  title: 'IOPS by pool',
+  description: 'Operations per second of clients by pool.',
+  table: true,
+  queries: {
+    '{{pool}} {{operation}}': `max by (pool, operation) (rate(rackwatch_ceph_pool_operations_total{${ofPool}}[$__rate_interval]))`,
+  },
+  unit: 'iops',
+});
 
 /** Performance of Ceph. The dashboard `storage` shows its health. */
 export const ceph = defineDashboard({
-  uid: 'rackwatch-ceph',
-  title: 'Ceph',
-  next: 'storage',
+  name: 'ceph',
   description: 'Performance of Ceph: client operations, daemons, and causes of high latency.',
   variables: [
     jobsOf('rackwatch_ceph_osd_up'),
     variable('device_class', 'Class', 'rackwatch_ceph_osd_up'),
     variable('pool', 'Pool', 'rackwatch_ceph_pool_operations_total'),
   ],
-  rows: [clients, daemons, latency],
+  rows: [
+    top(
+      line(
+        3,
+        [worstFault(storageFaults), 9],
+        cephHealth('Health'),
+        { ...osdsDown, details: 'OSDs' },
+        { ...slowOperations, next: 'storage' },
+      ),
+      line(7, shared.iops(ofPool), shared.throughput(ofPool), shared.latency('$device_class')),
+      line(8, iopsByPool, commitLatencyByOsd),
+    ),
+    row('OSDs', line(9, [osds, 14], osdsSlowerThanClass)),
+    faultRow(storageFaults),
+    collapsed('Instances', line(8, topIops, topLatency)),
+    collapsed('File systems and versions', line(5, [fileSystems, 7], versions)),
+  ],
 });

@@ -1,17 +1,48 @@
-import { currentState } from './cluster/current-state.ts';
-import { health } from './cluster/health.ts';
-import { load } from './cluster/load.ts';
-import { nextFailure } from './cluster/next-failure.ts';
-import { services } from './cluster/services.ts';
+import * as members from './cluster/current-state.ts';
+import * as health from './cluster/health.ts';
+import * as load from './cluster/load.ts';
+import * as nextFailure from './cluster/next-failure.ts';
+import * as services from './cluster/services.ts';
+import { cephHealth, clusterState, instancesDown, stateByPart, transitPeers } from './kit/common-panels.ts';
 import { defineDashboard } from './kit/dashboard.ts';
-import { jobsOf, membersOf } from './kit/shared.ts';
+import { alertTable, type FaultScope, faultRow, worstFault } from './kit/findings.ts';
+import { collapsed, line, row, top } from './kit/layout.ts';
+import { job, jobsOf, membersOf } from './kit/shared.ts';
+import * as ceph from './overview/ceph.ts';
+import { cpu, memory, selectedMembers } from './overview/servers.ts';
+
+const faults: FaultScope = { subjects: 'the cluster', members: 'selected', causesOnly: true };
 
 export const cluster = defineDashboard({
-  uid: 'rackwatch-cluster',
-  title: 'Cluster',
-  next: 'server',
+  name: 'cluster',
   description: 'Health of the cluster and impact of the next failure. The most severe problems come first.',
   variables: [jobsOf('rackwatch_member_maintenance'), membersOf('rackwatch_member_maintenance')],
-  runbooks: true,
-  rows: [health, nextFailure, currentState, load, services],
+  rows: [
+    top(
+      line(
+        3,
+        [clusterState, 3],
+        worstFault(faults),
+        [health.criticalAlerts, 3],
+        [health.warnings, 3],
+        [instancesDown, 4],
+        [health.redundancyLost, 4],
+      ),
+      line(7, [stateByPart, 10], members.members),
+      line(
+        6,
+        cpu('CPU by member', selectedMembers),
+        memory('Memory by member', selectedMembers),
+        ceph.capacity('Ceph capacity', job),
+      ),
+    ),
+    row('Impact of the next failure', line(9, [nextFailure.redundancy, 14], nextFailure.lossOfServer)),
+    row('Busiest instances', line(8, load.topCpu, load.topTraffic)),
+    faultRow(faults, line(7, alertTable(), members.operationsInProgress)),
+    collapsed(
+      'Ceph, routing and services',
+      line(3, health.unreachableTargets, cephHealth('Ceph'), transitPeers),
+      line(3, services.dnsServersDown, services.dnsQueries, services.loadBalancersDown, services.backendsWithoutServer),
+    ),
+  ],
 });

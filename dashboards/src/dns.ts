@@ -1,17 +1,29 @@
-import { answers } from './dns/answers.ts';
-import { health } from './dns/health.ts';
-import { nsd } from './dns/nsd.ts';
-import { unbound } from './dns/unbound.ts';
+import * as answers from './dns/answers.ts';
+import * as health from './dns/health.ts';
+import * as nsd from './dns/nsd.ts';
+import * as unbound from './dns/unbound.ts';
 import { defineDashboard } from './kit/dashboard.ts';
-import { findingsOf } from './kit/findings.ts';
+import { type FaultScope, faultRow, worstFault } from './kit/findings.ts';
+import { line, row, top } from './kit/layout.ts';
 import { job, jobsOf, variable } from './kit/shared.ts';
 
+const faults: FaultScope = { subjects: 'services', part: 'services' };
+
 export const dns = defineDashboard({
-  uid: 'rackwatch-dns',
-  title: 'DNS',
-  next: 'instances',
+  name: 'dns',
   description: 'Responses of each DNS server, age of its zones, and the servers behind the anycast address.',
   variables: [jobsOf('dns_up'), variable('name', 'Instance', 'dns_up', { matchers: `${job}, role!="anycast"` })],
-  runbooks: true,
-  rows: [health, findingsOf('services', 'services'), answers, unbound, nsd],
+  rows: [
+    top(
+      line(3, [worstFault(faults), 8], health.anycast, health.serversDown, health.wrongResponses, health.outdatedZones),
+      line(7, nsd.queries, unbound.queries, answers.responseTime),
+      line(9, answers.servers, answers.serversBehindAnycastAddress),
+    ),
+    row(
+      'Resolvers (unbound)',
+      line(7, unbound.cacheHitRate, unbound.failures, unbound.recursion, unbound.pendingRequests),
+    ),
+    row('Zones', line(5, nsd.zones), line(10, answers.zonesAndNames)),
+    faultRow(faults, line(7, unbound.droppedQueries)),
+  ],
 });

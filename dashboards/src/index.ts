@@ -8,6 +8,7 @@ import { instance } from './instance.ts';
 import { instances } from './instances.ts';
 import { maintenance } from './maintenance.ts';
 import { network } from './network.ts';
+import { overview } from './overview.ts';
 import { routing } from './routing.ts';
 import { self } from './self.ts';
 import { server } from './server.ts';
@@ -26,6 +27,7 @@ export const dashboards = {
   instances,
   maintenance,
   network,
+  overview,
   routing,
   self,
   server,

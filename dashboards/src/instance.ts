@@ -1,18 +1,28 @@
-import { services } from './instance/services.ts';
-import { placement, state } from './instance/state.ts';
-import { cpuAndMemory, faults, network, storage } from './instance/usage.ts';
+import * as services from './instance/services.ts';
+import * as state from './instance/state.ts';
+import * as usage from './instance/usage.ts';
 import { defineDashboard } from './kit/dashboard.ts';
+import { collapsed, line, row, top } from './kit/layout.ts';
 import { job, jobsOf, variable } from './kit/shared.ts';
 
 export const instance = defineDashboard({
-  uid: 'rackwatch-instance',
-  title: 'Instance',
-  next: 'instances',
+  name: 'instance',
   description: 'State, placement, limits, RBD image and OVN ports of an instance.',
   variables: [
     jobsOf('(lxd|incus)_instance_info'),
     variable('project', 'Project', '(lxd|incus)_instance_info', { multi: false }),
     variable('name', 'Instance', '(lxd|incus)_instance_info', { matchers: `${job}, project="$project"`, multi: false }),
   ],
-  rows: [state, placement, faults, cpuAndMemory, storage, network, services],
+  rows: [
+    top(
+      line(3, state.state, state.expected, state.cpu, state.memory, state.fullestDisk, state.processes),
+      line(7, usage.cpu, usage.memory, usage.fileSystems),
+      line(7, usage.received, usage.sent, usage.read, usage.written),
+    ),
+    row('Placement', line(4, state.placement, state.properties)),
+    collapsed('Ports and routes', line(5, state.routes), line(6, state.ports, usage.lost)),
+    collapsed('Disk in Ceph', line(7, usage.latencyInCeph, usage.operationsInCeph)),
+    collapsed('Faults', line(6, usage.oomKills, usage.agent)),
+    collapsed('Services', line(7, services.dnsResponses, services.dnsQueries, services.httpRequests)),
+  ],
 });

@@ -1,20 +1,44 @@
-import { snapshots } from './instances/snapshots.ts';
-import { lists, state } from './instances/state.ts';
-import { limits, load } from './instances/usage.ts';
+import * as snapshots from './instances/snapshots.ts';
+import * as state from './instances/state.ts';
+import * as usage from './instances/usage.ts';
 import { defineDashboard } from './kit/dashboard.ts';
-import { findingsOf } from './kit/findings.ts';
+import { type FaultScope, faultRow, worstFault } from './kit/findings.ts';
+import { collapsed, line, row, top } from './kit/layout.ts';
+import { ofCluster } from './kit/query.ts';
 import { job, jobsOf, variable } from './kit/shared.ts';
+import { busiestInstances } from './overview/servers.ts';
+
+const faults: FaultScope = { subjects: 'instances', part: 'instances', members: 'selected' };
 
 export const instances = defineDashboard({
-  uid: 'rackwatch-instances',
-  title: 'Instances',
-  next: 'server',
+  name: 'instances',
   description: 'Stopped instances, instances at their limits, and load. Names link to the dashboard of the instance.',
   variables: [
     jobsOf('(lxd|incus)_instance_info'),
     variable('project', 'Project', '(lxd|incus)_instance_info'),
     variable('member', 'Member', '(lxd|incus)_instance_info', { matchers: `${job}, project=~"$project"` }),
   ],
-  runbooks: true,
-  rows: [state, findingsOf('instances', 'instances', true), lists, limits, snapshots, load],
+  rows: [
+    top(
+      line(3, [worstFault(faults), 9], state.running, state.down, state.displaced, state.oomKills, state.downPorts),
+      line(
+        7,
+        busiestInstances(`${ofCluster}, project=~"$project", member=~"$member"`),
+        usage.topMemory,
+        usage.instancesByMember,
+      ),
+      line(10, state.allInstances),
+    ),
+    row(
+      'Projects',
+      line(7, usage.cpuByProject, usage.memoryByProject),
+      line(7, usage.receivedByProject, usage.sentByProject, usage.diskByProject),
+    ),
+    row('Closest to their limits', line(8, usage.cpuAgainstLimit, usage.memoryAgainstLimit, usage.fullestDisks)),
+    faultRow(faults, line(5, state.stoppedUnexpectedly, state.displacedInstances, [state.misplacedPorts, 4])),
+    collapsed(
+      'Snapshots, images and project limits',
+      line(8, [snapshots.snapshotsBySchedule, 12], snapshots.newestImageByProject, usage.limitsOfProjects),
+    ),
+  ],
 });

@@ -1,17 +1,41 @@
+import { transitPeers } from './kit/common-panels.ts';
 import { defineDashboard } from './kit/dashboard.ts';
-import { findingsOf } from './kit/findings.ts';
+import { type FaultScope, faultRow, worstFault } from './kit/findings.ts';
+import { collapsed, line, row, top } from './kit/layout.ts';
 import { jobsOf, variable } from './kit/shared.ts';
-import { bfdAndVrrp } from './routing/bfd-vrrp.ts';
-import { health } from './routing/health.ts';
-import { expectedRoutes, routes } from './routing/routes.ts';
-import { sessions } from './routing/sessions.ts';
+import * as failover from './routing/bfd-vrrp.ts';
+import * as health from './routing/health.ts';
+import * as routes from './routing/routes.ts';
+import * as sessions from './routing/sessions.ts';
+
+const faults: FaultScope = { subjects: 'routers and their sessions', part: 'routing' };
 
 export const routing = defineDashboard({
-  uid: 'rackwatch-routing',
-  title: 'Routing',
-  next: 'network',
+  name: 'routing',
   description: 'BGP, BFD and VRRP of all routers, and missing or unexpected routes.',
   variables: [jobsOf('frr_status_up'), variable('router', 'Router', 'frr_status_up')],
-  runbooks: true,
-  rows: [health, findingsOf('routing', 'routers and their sessions'), expectedRoutes, sessions, bfdAndVrrp, routes],
+  rows: [
+    top(
+      line(3, [worstFault(faults), 8], health.routersUnreachable, transitPeers, health.bgpSessionsDown, health.flaps),
+      line(9, [sessions.transit, 11], sessions.prefixesReceived),
+      line(10, sessions.sessions),
+    ),
+    row(
+      'Routes',
+      line(8, routes.routesByProtocol, routes.routersByPrefix),
+      line(8, [sessions.prefixesAgainstLimit, 12], routes.expectedRoutesByOrigin, routes.spareAnycastOrigins),
+    ),
+    faultRow(
+      faults,
+      line(6, routes.missingRoutes, routes.unexpectedRoutes),
+      line(6, sessions.sessionsLost, sessions.sessionsShutDown),
+      line(7, failover.flapsAndRestarts, routes.routesNotInFib),
+    ),
+    collapsed(
+      'BFD, VRRP and RPKI',
+      line(3, health.bfdSessionsDown, health.vrrpWithoutBackup),
+      line(11, failover.bfd, failover.daemonsAndRpkiCaches),
+      line(7, failover.vrrp, failover.vrrpMasters),
+    ),
+  ],
 });

@@ -1,21 +1,53 @@
+import { cephHealth } from './kit/common-panels.ts';
 import { defineDashboard } from './kit/dashboard.ts';
-import { findingsOf } from './kit/findings.ts';
+import { faultRow, worstFault } from './kit/findings.ts';
+import { collapsed, line, row, top } from './kit/layout.ts';
 import { jobsOf, variable } from './kit/shared.ts';
-import { capacity } from './storage/capacity.ts';
-import { details, health } from './storage/health.ts';
-import { localPools } from './storage/local-pools.ts';
-import { recovery } from './storage/recovery.ts';
+import * as ceph from './overview/ceph.ts';
+import * as capacity from './storage/capacity.ts';
+import * as health from './storage/health.ts';
+import * as localPools from './storage/local-pools.ts';
+import * as recovery from './storage/recovery.ts';
+import { ofClass, storageFaults } from './storage/selectors.ts';
 
 export const storage = defineDashboard({
-  uid: 'rackwatch-storage',
-  title: 'Storage',
-  next: 'ceph',
+  name: 'storage',
   description: 'Ceph and the storage pools of LXD or Incus: faults, capacity and recovery.',
   variables: [
     jobsOf('rackwatch_ceph_data_fresh'),
     variable('device_class', 'Class', 'rackwatch_ceph_device_class_used_ratio'),
     variable('pool', 'Pool', '(rackwatch_ceph_pool_used_bytes|lxd_storage_pool_up|incus_storage_pool_up)'),
   ],
-  runbooks: true,
-  rows: [health, findingsOf('storage', 'storage'), details, capacity, localPools, recovery],
+  rows: [
+    top(
+      line(
+        3,
+        [worstFault(storageFaults), 9],
+        { ...cephHealth('Health'), details: 'Health checks' },
+        health.quorum,
+        health.osdsDown,
+        health.pgsNotClean,
+        capacity.rawUsed,
+      ),
+      line(9, [ceph.capacity('Usage by class', ofClass), 7], [capacity.usageByOsd, 10], health.osdStates),
+      line(7, [capacity.pools, 18], capacity.timeUntilFull),
+    ),
+    row('Storage pools of LXD or Incus', line(8, localPools.storagePools, localPools.storagePoolsOverTime)),
+    faultRow(
+      storageFaults,
+      line(6, [health.healthChecks, 8], [health.flags, 4], health.daemonsWithSlowOperations, [
+        health.slowOperations,
+        4,
+      ]),
+    ),
+    collapsed(
+      'Recovery',
+      line(7, recovery.objects, recovery.recoveryByPool, recovery.pgsByState, [recovery.remainingTime, 6]),
+    ),
+    collapsed(
+      'Monitors and redundancy',
+      line(3, health.managerData, health.spareMonitors),
+      line(8, health.monitors, health.lossOfOsd),
+    ),
+  ],
 });

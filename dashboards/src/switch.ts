@@ -1,17 +1,38 @@
 import { defineDashboard } from './kit/dashboard.ts';
-import { findingsOf } from './kit/findings.ts';
+import { type FaultScope, faultRow, worstFault } from './kit/findings.ts';
+import { collapsed, line, row, top } from './kit/layout.ts';
 import { jobsOf, variable } from './kit/shared.ts';
-import { fibres } from './switch/fibres.ts';
-import { health } from './switch/health.ts';
-import { parts } from './switch/parts.ts';
-import { ports } from './switch/ports.ts';
+import * as fibres from './switch/fibres.ts';
+import * as health from './switch/health.ts';
+import * as parts from './switch/parts.ts';
+import * as ports from './switch/ports.ts';
+
+const faults: FaultScope = { subjects: 'links and networks', part: 'network' };
 
 export const switchDashboard = defineDashboard({
-  uid: 'rackwatch-switch',
-  title: 'Switch',
-  next: 'network',
+  name: 'switch',
   description: 'Ports, bonds, neighbours and hardware of the switches.',
   variables: [jobsOf('switch_up'), variable('switch', 'Switch', 'switch_up')],
-  runbooks: true,
-  rows: [health, findingsOf('network', 'links and networks'), ports, fibres, parts],
+  rows: [
+    top(
+      line(
+        3,
+        [worstFault(faults), 8],
+        health.switchesUnreachable,
+        health.portsDown,
+        health.portsWithErrors,
+        health.faultyParts,
+      ),
+      line(8, ports.receivedByPort, ports.sentByPort),
+      line(10, [ports.portsOfSwitch, 14], ports.neighbours),
+    ),
+    row('Roles and cables', line(7, ports.receivedByRole, ports.sentByRole), line(8, ports.cablesToMembers)),
+    row('Switch hardware', line(7, [parts.parts, 9], parts.temperature, parts.cpu, parts.memoryUsage)),
+    faultRow(
+      faults,
+      line(3, health.portsOutOfBond, health.disabledByError),
+      line(6, ports.unbundledPorts, ports.errorDisabledPorts, ports.lostFrames),
+    ),
+    collapsed('Fibres', line(7, [fibres.fibres, 13], [fibres.receivedLight, 5], fibres.temperatureOfTransceivers)),
+  ],
 });

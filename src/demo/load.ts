@@ -139,7 +139,7 @@ const cpuOf = (instance: DemoInstance): Wave => (profiles.get(instance) as LoadP
 /** Below 1 if a rack has too many instances: a host must have idle time at twice the mean load without one member. */
 const cpuShare = Math.min(
   1,
-  (0.4 * hostCpu.threads * (members.length - 1)) / sumOf(instances, (instance) => cpuOf(instance).mean),
+  (0.5 * hostCpu.threads * (members.length - 1)) / sumOf(instances, (instance) => cpuOf(instance).mean),
 );
 
 export function hostCountersOf(member: string, state: RackState): HostCounters {

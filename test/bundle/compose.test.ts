@@ -144,6 +144,14 @@ test.each(services.filter(([name]) => name.startsWith('grafana')))(
   },
 );
 
+test.each(services.filter(([name]) => name.startsWith('grafana')))(
+  '%s opens the overview, and does not update its plugins on the read-only root',
+  (_, { environment }) => {
+    expect(environment?.['GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH']).toMatch(/\/overview\.json$/);
+    expect(environment?.['GF_PLUGINS_PREINSTALL_AUTO_UPDATE']).toBe('false');
+  },
+);
+
 test('.env.example lists every variable with its default', () => {
   const defaults = [...read('docker-compose.yml').matchAll(variable)].map(([, name, value]) => `${name}=${value}`);
   const documented = read('.env.example').match(/^\w+=.*$/gm) ?? [];

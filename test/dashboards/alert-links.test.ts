@@ -101,7 +101,7 @@ test.each(checks.filter(({ alert }) => alert))(
   'the panel of $name lists the findings of its part',
   ({ alert, part }) => {
     const [, dashboard] = built.find(([, { uid }]) => uid === alert?.dashboard) ?? [];
-    const panel = dashboard?.panels.find(({ id }) => id === panelId(FAULTS_TITLE));
+    const panel = (dashboard ? contentPanels(dashboard) : []).find(({ id }) => id === panelId(FAULTS_TITLE));
     expect(panel?.targets?.[0]?.expr).toContain(`part="${part}"`);
   },
 );

@@ -8,7 +8,26 @@ export interface Target {
   readonly range?: boolean;
   readonly instant?: boolean;
   readonly format?: string;
+  /** Minimum step. */
+  readonly interval?: string;
   readonly datasource?: { readonly uid?: string };
+}
+
+export interface BuiltLink {
+  readonly title: string;
+  readonly url: string;
+}
+
+interface FieldDefaults {
+  readonly unit?: string;
+  readonly noValue?: string;
+  readonly displayName?: string;
+  readonly max?: number;
+  readonly color?: { readonly mode: string };
+  readonly mappings?: readonly object[];
+  readonly thresholds?: { readonly steps: readonly { readonly color: string }[] };
+  readonly links?: readonly BuiltLink[];
+  readonly custom?: { readonly axisSoftMax?: number; readonly thresholdsStyle?: { readonly mode: string } };
 }
 
 export interface BuiltPanel {
@@ -19,8 +38,14 @@ export interface BuiltPanel {
   readonly datasource?: { readonly uid?: string };
   readonly gridPos: { readonly x: number; readonly y: number; readonly w: number; readonly h: number };
   readonly targets?: readonly Target[];
+  /** Minimum interval. */
+  readonly interval?: string;
+  /** Links in the header. */
+  readonly links?: readonly BuiltLink[];
+  /** Panels of a collapsed row. */
+  readonly panels?: readonly BuiltPanel[];
   readonly fieldConfig?: {
-    readonly defaults: { readonly unit?: string; readonly noValue?: string };
+    readonly defaults: FieldDefaults;
     readonly overrides: readonly {
       readonly matcher: { readonly options?: unknown };
       readonly properties: readonly { readonly id: string; readonly value?: unknown }[];
@@ -37,6 +62,7 @@ export interface BuiltVariable {
   readonly name: string;
   readonly type: string;
   readonly definition?: string;
+  readonly current?: { readonly text: string; readonly value: string };
   readonly multi?: boolean;
   readonly includeAll?: boolean;
   readonly allValue?: string;
@@ -47,6 +73,7 @@ export interface BuiltDashboard {
   readonly title: string;
   readonly description: string;
   readonly tags: readonly string[];
+  readonly links: readonly (BuiltLink & { readonly includeVars: boolean; readonly placement?: string })[];
   readonly panels: readonly BuiltPanel[];
   readonly templating: { readonly list: readonly BuiltVariable[] };
   readonly annotations: { readonly list: readonly { readonly name: string; readonly expr?: string }[] };
@@ -55,9 +82,26 @@ export interface BuiltDashboard {
 /** Pairs of file name without `.json`, and dashboard in Grafana's format. */
 export const built = Object.entries(JSON.parse(JSON.stringify(dashboards)) as Record<string, BuiltDashboard>);
 
-/** All panels except row headers. */
-export const contentPanels = ({ panels }: BuiltDashboard): readonly BuiltPanel[] =>
+/** Panels that are visible when the dashboard opens, except row headers. */
+export const openPanels = ({ panels }: BuiltDashboard): readonly BuiltPanel[] =>
   panels.filter(({ type }) => type !== 'row');
+
+/** All panels except row headers, including those of collapsed rows. */
+export const contentPanels = ({ panels }: BuiltDashboard): readonly BuiltPanel[] =>
+  panels.flatMap((panel) => (panel.type === 'row' ? (panel.panels ?? []) : [panel]));
+
+/** @throws if there is no such dashboard */
+export function dashboardOf(name: string): BuiltDashboard {
+  const [, dashboard] = built.find(([candidate]) => candidate === name) ?? [];
+  if (!dashboard) throw new Error(`no dashboard ${name}`);
+  return dashboard;
+}
+
+/** Links of table columns and of single series. */
+export const overrideLinks = ({ fieldConfig }: BuiltPanel): readonly BuiltLink[] =>
+  (fieldConfig?.overrides ?? [])
+    .flatMap(({ properties }) => properties.filter(({ id }) => id === 'links'))
+    .flatMap(({ value }) => value as readonly BuiltLink[]);
 
 /** Parses `query_result(expression)`. */
 export const readQueryResult = (definition: string): string | undefined =>
@@ -74,9 +118,19 @@ export type Values = Readonly<Record<string, string>>;
 
 /** Replaces `$name` and `${name}` with values. @throws for an unknown name */
 export function substitute(expression: string, values: Values): string {
-  return expression.replace(/\$(?:\{(\w+)(?::\w+)?\}|(\w+))/g, (_, braced, plain) => {
+  return expression.replace(/\$(?:\{(\w+)(?::\w+)?\}|([a-z_]\w*))/g, (_, braced, plain) => {
     const value = values[braced ?? plain];
     if (value === undefined) throw new Error(`no variable ${braced ?? plain}: ${expression}`);
     return value;
   });
+}
+
+/** A query of a panel, with "All" for the variables that `values` omits. @throws if there is no such query */
+export function queryOf(name: string, title: string, values: Values = {}, refId = 'A'): string {
+  const dashboard = dashboardOf(name);
+  const { targets = [] } = contentPanels(dashboard).find((panel) => panel.title === title) ?? {};
+  const target = targets.find((candidate) => candidate.refId === refId);
+  if (!target) throw new Error(`${name} has no query ${refId} in a panel ${title}`);
+  const all = Object.fromEntries(dashboard.templating.list.map((variable) => [variable.name, '.*']));
+  return substitute(target.expr, { ...all, __range: '1h', __rate_interval: '5m', ...values });
 }

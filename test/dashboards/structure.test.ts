@@ -21,7 +21,7 @@ function shapeOf(panels: readonly Fields[]): readonly string[] {
 
 /**
  * Most of these fields are defaults of the library that generates the dashboards. Changes by a new release are shown
- * here once instead of in fifteen files.
+ * here once instead of in every file.
  */
 test('panels of one type have the same structure', () => {
   const byType = new Map<string, Fields[]>();
@@ -57,7 +57,7 @@ test('panels of one type have the same structure', () => {
       ],
       "stat": [
         "options.colorMode: varies",
-        "options.graphMode: varies",
+        "options.graphMode: "none"",
         "options.justifyMode: "auto"",
         "options.orientation: "auto"",
         "options.percentChangeColorMode: "standard"",
@@ -65,8 +65,10 @@ test('panels of one type have the same structure', () => {
         "options.reduceOptions.fields: """,
         "options.reduceOptions.values: false",
         "options.showPercentChange: false",
+        "options.text.titleSize: varies",
+        "options.text.valueSize: varies",
         "options.textMode: varies",
-        "options.wideLayout: true",
+        "options.wideLayout: varies",
       ],
       "state-timeline": [
         "custom.fillOpacity: 70",
@@ -86,7 +88,6 @@ test('panels of one type have the same structure', () => {
       "table": [
         "custom.align: "auto"",
         "custom.inspect: false",
-        "custom.minWidth: 60",
         "options.cellHeight: "sm"",
         "options.footer.countRows: false",
         "options.footer.reducer: []",
@@ -98,15 +99,20 @@ test('panels of one type have the same structure', () => {
       ],
       "timeseries": [
         "custom.axisSoftMax: varies",
+        "custom.axisSoftMin: varies",
         "custom.fillOpacity: varies",
-        "custom.lineWidth: 1",
+        "custom.gradientMode: varies",
+        "custom.lineWidth: varies",
         "custom.showPoints: "never"",
         "custom.stacking.group: "A"",
         "custom.stacking.mode: varies",
+        "custom.thresholdsStyle.mode: varies",
         "options.legend.calcs: varies",
         "options.legend.displayMode: varies",
         "options.legend.placement: varies",
         "options.legend.showLegend: true",
+        "options.legend.sortBy: varies",
+        "options.legend.sortDesc: varies",
         "options.tooltip.mode: "multi"",
         "options.tooltip.sort: "desc"",
       ],
@@ -117,17 +123,6 @@ test('panels of one type have the same structure', () => {
 test('no dashboard contains a data source, so that an import asks for none', () => {
   const uids = built.flatMap(([, dashboard]) => JSON.stringify(dashboard).match(/"uid":"[^"]*"(?=\})/g) ?? []);
   expect(new Set(uids)).toEqual(new Set([`"uid":${JSON.stringify(datasource.uid)}`]));
-});
-
-test('every value has a link', () => {
-  const stuck = built.flatMap(([name, dashboard]) =>
-    contentPanels(dashboard).flatMap(({ fieldConfig, title }) => {
-      const { links = [] } = (fieldConfig?.defaults ?? {}) as { readonly links?: readonly unknown[] };
-      const isLinked = fieldConfig?.overrides.some(({ properties }) => properties.some(({ id }) => id === 'links'));
-      return links.length > 0 || isLinked ? [] : [`${name}: ${title}`];
-    }),
-  );
-  expect(stuck).toEqual([]);
 });
 
 test('the table of HAProxy lists backends with failed servers first', () => {

@@ -49,6 +49,20 @@ test('the simulated Incus has consistent names in all layers', async () => {
   expect(joined.filter(({ value }) => value !== 1)).toEqual([]);
 });
 
+test('the simulated Incus relays the CPU time of its host, which includes that of the instances', async () => {
+  const page = await scrape();
+  const total = (family: string, isCounted: (mode: string) => boolean) =>
+    page
+      .find(family, { member: 'abydos' })
+      .reduce((sum, { labels, value }) => sum + (isCounted(labels.mode ?? '') ? value : 0), 0);
+  const isBusy = (mode: string) => !/idle|iowait/.test(mode);
+  expect(total('node_cpu_seconds_total', isBusy)).toBeGreaterThan(total('incus_cpu_seconds_total', isBusy));
+  const uptime = page.value('incus_cluster_member_uptime_seconds', { member: 'abydos' }) ?? 0;
+  expect(total('node_cpu_seconds_total', () => true) / 48 / uptime).toBeCloseTo(1, 2);
+  expect(page.find('node_cpu_seconds_total').filter(({ value }) => value < 0)).toEqual([]);
+  expect(page.find('go_goroutines')).toEqual([]);
+});
+
 test('the simulated Incus reports that a member is being evacuated', async () => {
   rack.state.evacuate('orilla');
   let page = await scrape();

@@ -1,3 +1,4 @@
+# Only for a Grafana without a Prometheus data source: it does not start with two defaults, or two with the same name.
 # Copy to /etc/grafana/provisioning/datasources/. The fixed uid keeps links to the data source valid.
 apiVersion: 1
 

@@ -1,5 +1,4 @@
 import { texts } from '../kit/colors.ts';
-import type { Row } from '../kit/dashboard.ts';
 import { graph, timeline } from '../kit/panels.ts';
 import { job } from '../kit/shared.ts';
 
@@ -13,28 +12,22 @@ const zoneStateTexts = texts(
   { value: 2, text: '✗ expired', color: 'bad' },
 );
 
-export const nsd: Row = {
-  title: 'Authoritative servers (NSD)',
-  panels: [
-    graph({
-      title: 'Queries to authoritative servers',
-      description: 'Queries per second of each server.',
-      queries: {
-        '{{name}}': `max by (project, name) (sum without (server) (rate(nsd_queries_total{${selected}}[$__rate_interval])))`,
-      },
-      unit: 'reqps',
-      needs,
-      width: 12,
-    }),
-    timeline({
-      title: 'Zones',
-      description: 'Worst state of the zones of each server. Zones that are not refreshed will expire.',
-      queries: {
-        '{{name}}': `max by (project, name) (2 * nsd_zone_state{${selected}, state="expired"} or nsd_zone_state{${selected}, state="refreshing"} or 0 * nsd_zone_state{${selected}})`,
-      },
-      mappings: zoneStateTexts,
-      needs,
-      width: 12,
-    }),
-  ],
-};
+export const queries = graph({
+  title: 'NSD queries',
+  description: 'Queries per second of each server.',
+  queries: {
+    '{{name}}': `max by (project, name) (sum without (server) (rate(nsd_queries_total{${selected}}[$__rate_interval])))`,
+  },
+  unit: 'reqps',
+  needs,
+});
+
+export const zones = timeline({
+  title: 'Zones',
+  description: 'Worst state of the zones of each server. Zones that are not refreshed will expire.',
+  queries: {
+    '{{name}}': `max by (project, name) (2 * nsd_zone_state{${selected}, state="expired"} or nsd_zone_state{${selected}, state="refreshing"} or 0 * nsd_zone_state{${selected}})`,
+  },
+  mappings: zoneStateTexts,
+  needs,
+});

@@ -1,15 +1,10 @@
 import { steps, texts, yesIsBad } from '../kit/colors.ts';
-import type { SizedPanel } from '../kit/panels.ts';
+import type { PanelDefinition } from '../kit/definition.ts';
 import { orNoRow } from '../kit/query.ts';
 import { memberColumn } from '../kit/shared.ts';
 import { type Column, table } from '../kit/table.ts';
 
 // Tables that several dashboards use. The parameter `bmcs` contains the label matchers that select the BMCs.
-
-interface Size {
-  readonly width: number;
-  readonly height?: number;
-}
 
 export const perSensor = 'member, sensor, number';
 
@@ -35,11 +30,16 @@ const perKind = (expressionOf: (metric: string, label: string) => string): strin
     .map(([label, metric]) => `label_replace(${expressionOf(metric, label)}, "kind", "${label}", "", "")`)
     .join(' or ');
 
-const healthTexts = texts({ value: 1, text: '△ worn', color: 'warning' }, { value: 2, text: '✗ failed', color: 'bad' });
+const healthTexts = texts(
+  { value: 0, text: '–', color: 'unknown' },
+  { value: 1, text: '△ worn', color: 'warning' },
+  { value: 2, text: '✗ failed', color: 'bad' },
+);
 
-export const unhealthyParts = (bmcs: string, size: Size): SizedPanel =>
+export const unhealthyParts = (bmcs: string): PanelDefinition =>
   table({
     title: 'Unhealthy parts',
+    needs: 'a BMC with Redfish',
     description:
       'Memory, processors, controllers, volumes, batteries, drives, chassis and systems that the BMC reports as worn or failed.',
     queries: [
@@ -55,16 +55,16 @@ export const unhealthyParts = (bmcs: string, size: Size): SizedPanel =>
     columns: [
       memberColumn,
       { field: 'kind', title: 'Kind' },
-      { field: 'part', title: 'Part' },
+      { field: 'part', title: 'Part', width: 180 },
       { field: 'id', title: 'Id' },
       { field: 'Value', title: 'Health', mappings: healthTexts },
     ],
-    ...size,
   });
 
-export const partsByKind = (bmcs: string, size: Size): SizedPanel =>
+export const partsByKind = (bmcs: string): PanelDefinition =>
   table({
     title: 'Parts by kind',
+    needs: 'a BMC with Redfish',
     description: 'Number of healthy parts and of installed parts, by kind.',
     queries: [
       perKind((metric) => `sum by (member) (max by (member, id) (${metric}{${bmcs}, state="ok"}))`),
@@ -76,14 +76,14 @@ export const partsByKind = (bmcs: string, size: Size): SizedPanel =>
       { field: 'Value #A', title: 'Healthy' },
       { field: 'Value #B', title: 'Present' },
     ],
-    ...size,
   });
 
 const DRIVE = 'member, drive, id';
 
-export const drives = (bmcs: string, size: Size): SizedPanel =>
+export const drives = (bmcs: string): PanelDefinition =>
   table({
     title: 'Drives',
+    needs: 'a BMC that reports drives',
     description: 'Drives that the BMC reports, with slot, health and remaining write endurance.',
     queries: [
       `max by (${DRIVE}, slot, model, serial) (bmc_drive_info{${bmcs}})`,
@@ -92,10 +92,10 @@ export const drives = (bmcs: string, size: Size): SizedPanel =>
     ],
     columns: [
       memberColumn,
-      { field: 'drive', title: 'Drive' },
+      { field: 'drive', title: 'Drive', width: 200 },
       { field: 'slot', title: 'Slot' },
-      { field: 'model', title: 'Model' },
-      { field: 'serial', title: 'Serial' },
+      { field: 'model', title: 'Model', width: 260 },
+      { field: 'serial', title: 'Serial', width: 180 },
       {
         field: 'Value #B',
         title: 'Health',
@@ -113,7 +113,6 @@ export const drives = (bmcs: string, size: Size): SizedPanel =>
         thresholds: steps([0, 'bad'], [0.1, 'warning'], [0.2, 'good']),
       },
     ],
-    ...size,
   });
 
 const presentColumn: Column = {
@@ -122,9 +121,10 @@ const presentColumn: Column = {
   mappings: texts({ value: 1, text: '✓ yes', color: 'good' }, { value: 0, text: '✗ removed', color: 'bad' }),
 };
 
-export const supplies = (bmcs: string, size: Size): SizedPanel =>
+export const supplies = (bmcs: string): PanelDefinition =>
   table({
     title: 'Power supplies',
+    needs: 'the source bmc',
     description: 'State of each power supply. Missing supplies are shown as removed.',
     queries: [
       `max by (member, psu, id) (bmc_psu_present{${bmcs}})`,
@@ -142,16 +142,15 @@ export const supplies = (bmcs: string, size: Size): SizedPanel =>
       presentColumn,
       { field: 'Value #B', title: 'Failed', mappings: yesIsBad },
       { field: 'Value #C', title: 'Input lost', mappings: yesIsBad },
-      { field: 'Value #H', title: 'Fails soon', mappings: yesIsBad },
+      { field: 'Value #H', title: 'Failure predicted', mappings: yesIsBad },
       { field: 'Value #D', title: 'Power', unit: 'watt', decimals: 0 },
       { field: 'Value #E', title: 'Capacity', unit: 'watt', decimals: 0 },
-      { field: 'Value #F', title: 'Mains', unit: 'volt', decimals: 0 },
+      { field: 'Value #F', title: 'Input', unit: 'volt', decimals: 0 },
       { field: 'Value #G', title: 'Efficiency', unit: 'percentunit', decimals: 0 },
     ],
-    ...size,
   });
 
-export const powerLimits = (bmcs: string, size: Size): SizedPanel =>
+export const powerLimits = (bmcs: string): PanelDefinition =>
   table({
     title: 'Power and its limits',
     description:
@@ -171,12 +170,12 @@ export const powerLimits = (bmcs: string, size: Size): SizedPanel =>
       { field: 'Value #D', title: 'Limit', unit: 'watt', decimals: 0 },
       { field: 'Value #E', title: 'Daily mean', unit: 'watt', decimals: 0 },
     ],
-    ...size,
   });
 
-export const networkPorts = (bmcs: string, size: Size): SizedPanel =>
+export const networkPorts = (bmcs: string): PanelDefinition =>
   table({
     title: 'Network ports',
+    needs: 'a BMC that reports its ports',
     description: 'Ports that the BMC reports, and whether they have a link.',
     queries: [`max by (member, nic, id) (bmc_nic_link_up{${bmcs}})`],
     columns: [
@@ -189,29 +188,29 @@ export const networkPorts = (bmcs: string, size: Size): SizedPanel =>
         mappings: texts({ value: 1, text: '✓ up', color: 'good' }, { value: 0, text: 'none', color: 'unknown' }),
       },
     ],
-    ...size,
   });
 
-export const partFirmware = (bmcs: string, size: Size): SizedPanel =>
+export const partFirmware = (bmcs: string): PanelDefinition =>
   table({
     title: 'Firmware of parts',
+    needs: 'a BMC that reports firmware',
     description:
       'Number of servers by part and firmware version. Servers of the same model should have the same versions.',
     queries: [`count by (component, version) (max by (member, component, id, version) (bmc_firmware_info{${bmcs}}))`],
     columns: [
-      { field: 'component', title: 'Part' },
+      { field: 'component', title: 'Part', width: 180 },
       { field: 'version', title: 'Version' },
       { field: 'Value', title: 'Servers' },
     ],
-    ...size,
   });
 
 const upperCritical = (bmcs: string) =>
   `min by (${perSensor}) (bmc_sensor_threshold{${bmcs}, threshold="upper_critical"})`;
 
-export const temperatures = (bmcs: string, size: Size): SizedPanel =>
+export const temperatures = (bmcs: string): PanelDefinition =>
   table({
     title: 'Temperatures and their limits',
+    needs: 'the source bmc',
     description: 'Temperatures with their critical limits. The sensors closest to their limit come first.',
     queries: [
       `max by (${perSensor}) (bmc_temperature_celsius{${bmcs}})`,
@@ -220,7 +219,7 @@ export const temperatures = (bmcs: string, size: Size): SizedPanel =>
     ],
     columns: [
       memberColumn,
-      { field: 'sensor', title: 'Sensor' },
+      { field: 'sensor', title: 'Sensor', width: 150 },
       { field: 'Value #A', title: 'Now', unit: 'celsius', decimals: 0 },
       { field: 'Value #B', title: 'Critical at', unit: 'celsius', decimals: 0 },
       {
@@ -232,5 +231,4 @@ export const temperatures = (bmcs: string, size: Size): SizedPanel =>
       },
     ],
     sortBy: { title: 'Margin' },
-    ...size,
   });

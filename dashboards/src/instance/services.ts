@@ -1,5 +1,4 @@
 import { texts } from '../kit/colors.ts';
-import type { Row } from '../kit/dashboard.ts';
 import { graph, timeline } from '../kit/panels.ts';
 import { selected } from './selectors.ts';
 
@@ -8,39 +7,34 @@ const correctTexts = texts(
   { value: 1, text: '✓ correct', color: 'good' },
 );
 
-/** Only for instances that are monitored as DNS server, load balancer or web server. */
-export const services: Row = {
-  title: 'Services',
-  panels: [
-    timeline({
-      title: 'DNS responses',
-      description: 'Whether the DNS server in the instance responds correctly at its own address.',
-      queries: { '{{zone}}{{domain}}': `max by (role, zone, domain) (dns_answer_correct{${selected}})` },
-      mappings: correctTexts,
-      needs: 'the source dns',
-      width: 8,
-    }),
-    graph({
-      title: 'DNS queries',
-      description: 'Queries per second that the server reports.',
-      queries: {
-        unbound: `sum(max by (thread) (rate(unbound_queries_total{${selected}}[$__rate_interval])))`,
-        NSD: `sum(max by (server) (rate(nsd_queries_total{${selected}}[$__rate_interval])))`,
-      },
-      unit: 'reqps',
-      needs: 'the source unbound or nsd',
-      width: 8,
-    }),
-    graph({
-      title: 'HTTP requests',
-      description: 'Requests per second to HAProxy by frontend, and to nginx.',
-      queries: {
-        '{{proxy}}': `max by (proxy) (rate(haproxy_frontend_http_requests_total{${selected}}[$__rate_interval]))`,
-        nginx: `sum(rate(nginx_http_requests_total{${selected}}[$__rate_interval]))`,
-      },
-      unit: 'reqps',
-      needs: 'the source haproxy or nginx',
-      width: 8,
-    }),
-  ],
-};
+// Only for instances that are monitored as DNS server, load balancer or web server.
+
+export const dnsResponses = timeline({
+  title: 'DNS responses',
+  description: 'Whether the DNS server in the instance responds correctly at its own address.',
+  queries: { '{{zone}}{{domain}}': `max by (role, zone, domain) (dns_answer_correct{${selected}})` },
+  mappings: correctTexts,
+  needs: 'the source dns',
+});
+
+export const dnsQueries = graph({
+  title: 'DNS queries',
+  description: 'Queries per second that the server reports.',
+  queries: {
+    unbound: `sum(max by (thread) (rate(unbound_queries_total{${selected}}[$__rate_interval])))`,
+    NSD: `sum(max by (server) (rate(nsd_queries_total{${selected}}[$__rate_interval])))`,
+  },
+  unit: 'reqps',
+  needs: 'the source unbound or nsd',
+});
+
+export const httpRequests = graph({
+  title: 'HTTP requests',
+  description: 'Requests per second to HAProxy by frontend, and to nginx.',
+  queries: {
+    '{{proxy}}': `max by (proxy) (rate(haproxy_frontend_http_requests_total{${selected}}[$__rate_interval]))`,
+    nginx: `sum(rate(nginx_http_requests_total{${selected}}[$__rate_interval]))`,
+  },
+  unit: 'reqps',
+  needs: 'the source haproxy or nginx',
+});

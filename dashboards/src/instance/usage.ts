@@ -1,141 +1,120 @@
 import { upOrDown } from '../kit/colors.ts';
-import type { Row } from '../kit/dashboard.ts';
 import { graph, timeline } from '../kit/panels.ts';
 import { lxdOrIncus } from '../kit/shared.ts';
+import { limitStyle } from '../kit/styles.ts';
 import { selected } from './selectors.ts';
 
 const rateOf = (metric: string) => lxdOrIncus('rate', metric, `${selected}, device!="lo"`, '$__rate_interval');
 const perDevice = (metric: string) => `max by (device) (${rateOf(metric)})`;
 
-export const cpuAndMemory: Row = {
-  title: 'Processors and memory',
-  panels: [
-    graph({
-      title: 'Processors by mode',
-      description: 'CPU usage in cores by mode, and the limit.',
-      queries: {
-        '{{mode}}': `sum by (mode) (max by (cpu, mode) (${lxdOrIncus('rate', 'cpu_seconds_total', `${selected}, mode!="idle"`, '$__rate_interval')}))`,
-        limit: `max({__name__=~"(lxd|incus)_cpu_effective_total", ${selected}})`,
-      },
-      width: 12,
-    }),
-    graph({
-      title: 'Memory against the limit',
-      description: 'Used memory, caches and limit. Caches are freed when memory is needed.',
-      queries: {
-        'in use': `max({__name__=~"(lxd|incus)_memory_MemTotal_bytes", ${selected}} - {__name__=~"(lxd|incus)_memory_MemAvailable_bytes", ${selected}})`,
-        cached: `max({__name__=~"(lxd|incus)_memory_Cached_bytes", ${selected}})`,
-        limit: `max({__name__=~"(lxd|incus)_memory_MemTotal_bytes", ${selected}})`,
-      },
-      unit: 'bytes',
-      width: 12,
-    }),
-  ],
-};
+export const cpu = graph({
+  title: 'CPU',
+  styles: { limit: limitStyle },
+  description: 'CPU usage in cores by mode, and the limit.',
+  queries: {
+    '{{mode}}': `sum by (mode) (max by (cpu, mode) (${lxdOrIncus('rate', 'cpu_seconds_total', `${selected}, mode!="idle"`, '$__rate_interval')}))`,
+    limit: `max({__name__=~"(lxd|incus)_cpu_effective_total", ${selected}})`,
+  },
+});
 
-export const faults: Row = {
-  title: 'Faults',
-  panels: [
-    graph({
-      title: 'Ended processes',
-      description:
-        'Processes per hour that the kernel killed at the memory limit, and whether the instance stopped unexpectedly.',
-      queries: {
-        'OOM kills': `max(${lxdOrIncus('increase', 'memory_OOM_kills_total', selected, '1h')})`,
-        'stopped unexpectedly': `max(rackwatch_instance_ended_by_itself{${selected}})`,
-      },
-      count: true,
-      width: 12,
-    }),
-    timeline({
-      title: 'Agent of a virtual machine',
-      description: 'Whether the agent answers. `lxc exec` and some metrics require it.',
-      queries: { agent: `max({__name__=~"(lxd|incus)_instance_agent_up", ${selected}})` },
-      mappings: upOrDown,
-      width: 12,
-      height: 4,
-    }),
-  ],
-};
+export const memory = graph({
+  title: 'Memory usage',
+  styles: { limit: limitStyle },
+  description: 'Used memory, caches and limit. Caches are freed when memory is needed.',
+  queries: {
+    'in use': `max({__name__=~"(lxd|incus)_memory_MemTotal_bytes", ${selected}} - {__name__=~"(lxd|incus)_memory_MemAvailable_bytes", ${selected}})`,
+    cached: `max({__name__=~"(lxd|incus)_memory_Cached_bytes", ${selected}})`,
+    limit: `max({__name__=~"(lxd|incus)_memory_MemTotal_bytes", ${selected}})`,
+  },
+  unit: 'bytes',
+});
 
-export const storage: Row = {
-  title: 'Disks',
-  panels: [
-    graph({
-      title: 'Latency in Ceph',
-      description: 'Mean duration of operations on the RBD image of the instance, as the client measures it.',
-      queries: {
-        '{{operation}}': `max by (operation) (rate(rackwatch_ceph_rbd_latency_seconds_sum{${selected}}[$__rate_interval]) / (rate(rackwatch_ceph_rbd_latency_seconds_count{${selected}}[$__rate_interval]) > 0))`,
-      },
-      unit: 's',
-      width: 8,
-      needs: 'its pool in rbd_stats_pools of Ceph',
-    }),
-    graph({
-      title: 'Operations in Ceph',
-      description: 'Operations per second on the RBD image of the instance.',
-      queries: {
-        '{{operation}}': `max by (operation) (rate(rackwatch_ceph_rbd_operations_total{${selected}}[$__rate_interval]))`,
-      },
-      unit: 'iops',
-      width: 8,
-      needs: 'its pool in rbd_stats_pools of Ceph',
-    }),
-    graph({
-      title: 'File systems',
-      description: 'Usage of each file system of the instance.',
-      queries: {
-        '{{mountpoint}}': `max by (mountpoint) (1 - {__name__=~"(lxd|incus)_filesystem_avail_bytes", ${selected}} / ({__name__=~"(lxd|incus)_filesystem_size_bytes", ${selected}} > 0))`,
-      },
-      unit: 'percentunit',
-      max: 1,
-      width: 8,
-    }),
-    graph({
-      title: 'Read',
-      description: 'Bytes read from each device.',
-      queries: { '{{device}}': perDevice('disk_read_bytes_total') },
-      unit: 'Bps',
-      width: 12,
-      height: 7,
-    }),
-    graph({
-      title: 'Written',
-      description: 'Bytes written to each device.',
-      queries: { '{{device}}': perDevice('disk_written_bytes_total') },
-      unit: 'Bps',
-      width: 12,
-      height: 7,
-    }),
-  ],
-};
+export const oomKills = graph({
+  title: 'OOM kills and crashes',
+  id: 54048,
+  description:
+    'Processes per hour that the kernel killed at the memory limit, and whether the instance stopped unexpectedly.',
+  queries: {
+    'OOM kills': `max(${lxdOrIncus('increase', 'memory_OOM_kills_total', selected, '1h')})`,
+    'stopped unexpectedly': `max(rackwatch_instance_ended_by_itself{${selected}})`,
+  },
+  count: true,
+});
 
-export const network: Row = {
-  title: 'Network',
-  panels: [
-    graph({
-      title: 'Received',
-      description: 'Received traffic by device.',
-      queries: { '{{device}}': `8 * ${perDevice('network_receive_bytes_total')}` },
-      unit: 'bps',
-      width: 8,
-    }),
-    graph({
-      title: 'Sent',
-      description: 'Sent traffic by device.',
-      queries: { '{{device}}': `8 * ${perDevice('network_transmit_bytes_total')}` },
-      unit: 'bps',
-      width: 8,
-    }),
-    graph({
-      title: 'Lost',
-      description: 'Dropped packets and errors per second. The normal value is 0.',
-      queries: {
-        'received on {{device}}': `max by (device) (${rateOf('network_receive_drop_total')} + ${rateOf('network_receive_errs_total')})`,
-        'sent on {{device}}': `max by (device) (${rateOf('network_transmit_drop_total')} + ${rateOf('network_transmit_errs_total')})`,
-      },
-      unit: 'pps',
-      width: 8,
-    }),
-  ],
-};
+export const agent = timeline({
+  title: 'VM agent',
+  id: 38982,
+  needs: 'a virtual machine',
+  description: 'Whether the agent answers. `lxc exec` and some metrics require it.',
+  queries: { agent: `max({__name__=~"(lxd|incus)_instance_agent_up", ${selected}})` },
+  mappings: upOrDown,
+});
+
+export const latencyInCeph = graph({
+  title: 'Latency in Ceph',
+  description: 'Mean duration of operations on the RBD image of the instance, as the client measures it.',
+  queries: {
+    '{{operation}}': `max by (operation) (rate(rackwatch_ceph_rbd_latency_seconds_sum{${selected}}[$__rate_interval]) / (rate(rackwatch_ceph_rbd_latency_seconds_count{${selected}}[$__rate_interval]) > 0))`,
+  },
+  unit: 's',
+  needs: 'its pool in rbd_stats_pools of Ceph',
+});
+
+export const operationsInCeph = graph({
+  title: 'IOPS in Ceph',
+  description: 'Operations per second on the RBD image of the instance.',
+  queries: {
+    '{{operation}}': `max by (operation) (rate(rackwatch_ceph_rbd_operations_total{${selected}}[$__rate_interval]))`,
+  },
+  unit: 'iops',
+  needs: 'its pool in rbd_stats_pools of Ceph',
+});
+
+export const fileSystems = graph({
+  title: 'File systems',
+  needs: 'a running instance',
+  description: 'Usage of each file system of the instance.',
+  queries: {
+    '{{mountpoint}}': `max by (mountpoint) (1 - {__name__=~"(lxd|incus)_filesystem_avail_bytes", ${selected}} / ({__name__=~"(lxd|incus)_filesystem_size_bytes", ${selected}} > 0))`,
+  },
+  unit: 'percentunit',
+  max: 1,
+});
+
+export const read = graph({
+  title: 'Disk read',
+  description: 'Bytes read from each device.',
+  queries: { '{{device}}': perDevice('disk_read_bytes_total') },
+  unit: 'Bps',
+});
+
+export const written = graph({
+  title: 'Disk written',
+  description: 'Bytes written to each device.',
+  queries: { '{{device}}': perDevice('disk_written_bytes_total') },
+  unit: 'Bps',
+});
+
+export const received = graph({
+  title: 'Received',
+  description: 'Received traffic by device.',
+  queries: { '{{device}}': `8 * ${perDevice('network_receive_bytes_total')}` },
+  unit: 'bps',
+});
+
+export const sent = graph({
+  title: 'Sent',
+  description: 'Sent traffic by device.',
+  queries: { '{{device}}': `8 * ${perDevice('network_transmit_bytes_total')}` },
+  unit: 'bps',
+});
+
+export const lost = graph({
+  title: 'Packet loss',
+  description: 'Dropped packets and errors per second. The normal value is 0.',
+  queries: {
+    'received on {{device}}': `max by (device) (${rateOf('network_receive_drop_total')} + ${rateOf('network_receive_errs_total')})`,
+    'sent on {{device}}': `max by (device) (${rateOf('network_transmit_drop_total')} + ${rateOf('network_transmit_errs_total')})`,
+  },
+  unit: 'pps',
+});

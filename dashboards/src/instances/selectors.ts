@@ -10,6 +10,10 @@ export const ofProject = `${job}, project=~"$project"`;
 export const ofSelectedMembers = (expr: string): string =>
   `${expr} and on(project, name) max by (project, name) ({__name__=~"(lxd|incus)_instance_info", ${selected}})`;
 
+/** 1 for instances that should run but do not. LXD reports the state error if their member does not answer. */
+export const isDown = (selector: string): string =>
+  `rackwatch_instance_down{${selector}} or {__name__=~"(lxd|incus)_instance_info", ${selector}} and on(project, name) {__name__=~"(lxd|incus)_instance_state", ${job}, state="error"} == 1`;
+
 /** Ports of running instances that OVN has not brought up. */
 export const portsDown = (selector: string): string =>
   `max by (project, name, device) (ovn_port_up{${selector}}) == 0 and on(project, name) max by (project, name) ({__name__=~"(lxd|incus)_instance_state", ${job}, state="running"}) == 1`;

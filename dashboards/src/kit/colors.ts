@@ -19,6 +19,16 @@ export function steps(...colorSteps: readonly (readonly [from: number, color: Co
   return new ThresholdsConfigBuilder().mode(ThresholdsMode.Absolute).steps(thresholds as Threshold[]);
 }
 
+/** Keeps the steps that are limits, because a graph draws a line for each step that is not transparent. */
+export function limitLines(thresholds: ThresholdsConfigBuilder): ThresholdsConfigBuilder {
+  const limits = thresholds.build().steps.filter(({ color }) => color === colors.warning || color === colors.bad);
+  const base = { value: null, color: 'transparent' } as unknown as Threshold;
+  return new ThresholdsConfigBuilder().mode(ThresholdsMode.Absolute).steps([base, ...limits]);
+}
+
+/** For series that are not servers. They differ from the first colours of Grafana's palette, which servers get. */
+export const accents = { first: '#B877D9', second: '#2FB7B0', third: '#F08FC0' } as const;
+
 /** For numbers of faults. */
 export const badAbove0 = steps([0, 'good'], [1, 'bad']);
 export const warningAbove0 = steps([0, 'good'], [1, 'warning']);
@@ -42,3 +52,11 @@ export const texts = (...valueTexts: readonly ValueText[]): ValueMapping[] => [
 export const upOrDown = texts({ value: 1, text: '✓ up', color: 'good' }, { value: 0, text: '✗ down', color: 'bad' });
 export const yesIsBad = texts({ value: 1, text: '✗ yes', color: 'bad' }, { value: 0, text: '✓ no', color: 'good' });
 export const yesIsGood = texts({ value: 1, text: '✓ yes', color: 'good' }, { value: 0, text: '✗ no', color: 'bad' });
+
+/** For times in the row "none" of a table, whose value is 0. */
+export const dashForZero = texts({ value: 0, text: '–', color: 'unknown' });
+
+/** For numbers of tolerated failures, which are negative during an outage. */
+export const outageText = [
+  { type: 'range', options: { from: null, to: -1, result: { text: '✗ down', color: colors.bad, index: 0 } } },
+] as ValueMapping[];

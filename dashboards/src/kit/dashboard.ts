@@ -4,18 +4,16 @@ import {
   type Dashboard,
   DashboardBuilder,
   DashboardCursorSync,
-  DashboardLinkBuilder,
-  DashboardLinkType,
   DatasourceVariableBuilder,
   QueryVariableBuilder,
-  RowBuilder,
+  TextBoxVariableBuilder,
   VariableRefresh,
   VariableSort,
 } from '@grafana/grafana-foundation-sdk/dashboard';
-import { type DashboardName, withLinks } from './links.ts';
-import { panelId } from './panel-id.ts';
-import type { SizedPanel } from './panels.ts';
-import { datasource, firingAlerts, ofCluster } from './query.ts';
+import { panelsOf } from './grid.ts';
+import type { Row } from './layout.ts';
+import { type DashboardName, menuOf, titles } from './links.ts';
+import { datasource, firingAlerts, ofCluster, withClusterName } from './query.ts';
 
 export interface Variable {
   readonly name: string;
@@ -28,37 +26,32 @@ export interface Variable {
   readonly multi: boolean;
 }
 
-export interface Row {
-  readonly title: string;
-  readonly panels: readonly SizedPanel[];
-}
-
 interface DashboardOptions {
-  /** Must not change, because links and alerts use it: `rackwatch-cluster`. */
-  readonly uid: string;
-  readonly title: string;
+  /** Must not change, because links and alerts use it in the UID: `rackwatch-cluster`. */
+  readonly name: DashboardName;
   readonly description: string;
   readonly variables: readonly Variable[];
+  /** Variables into which the user types a value. */
+  readonly inputs?: readonly { readonly name: string; readonly label: string; readonly value: string }[];
   readonly rows: readonly Row[];
-  /** Dashboard that a click on a value opens, unless the labels of the value or its panel select another one. */
-  readonly next: DashboardName;
   readonly from?: string;
   /** Allows several clusters and "All"; otherwise exactly one. */
   readonly allClusters?: boolean;
-  /** Whether panels link to runbooks: `${runbooks}/runbooks/Name.md`. */
-  readonly runbooks?: boolean;
 }
 
 /** Default base URL of the runbooks in dashboards. Alertmanager has its own setting in `links.tmpl`. */
 const RUNBOOKS = 'https://git.example.net/rackwatch/alerts';
 
-const COLUMNS = 24;
+/** Without this value, Grafana selects the first data source in the alphabet. */
+const DEFAULT_DATASOURCE = { text: 'default', value: 'default' };
 
-/** Arranges the panels from left to right, numbers them, and adds the common properties. */
 export function defineDashboard(options: DashboardOptions): Dashboard {
-  const { allClusters = false, description, from = 'now-6h', runbooks = false, title, uid, variables } = options;
-  const builder = new DashboardBuilder(`rackwatch / ${title}`)
-    .uid(uid)
+  const { allClusters = false, description, from = 'now-6h', inputs = [], name, rows, variables } = options;
+  const variableNames = ['datasource', 'cluster', ...[...variables, ...inputs].map((variable) => variable.name)];
+  const panels = panelsOf({ name, rows, variables: variableNames });
+  const hasRunbooks = JSON.stringify(panels).includes('${runbooks}');
+  const builder = new DashboardBuilder(`rackwatch / ${titles[name]}`)
+    .uid(`rackwatch-${name}`)
     .description(description)
     .tags(['rackwatch'])
     .editable()
@@ -67,47 +60,17 @@ export function defineDashboard(options: DashboardOptions): Dashboard {
     .refresh('30s')
     .timezone('browser')
     .variables([
-      new DatasourceVariableBuilder('datasource').label('Data source').type('prometheus'),
+      new DatasourceVariableBuilder('datasource').label('Data source').type('prometheus').current(DEFAULT_DATASOURCE),
       allClusters ? allowAll(clusterVariable()) : clusterVariable(),
       ...variables.map(createVariable),
-      ...(runbooks ? [new ConstantVariableBuilder('runbooks').label('Runbooks').value(RUNBOOKS)] : []),
+      ...inputs.map(({ label, name: inputName, value }) =>
+        new TextBoxVariableBuilder(inputName).label(label).defaultValue(value).current({ text: value, value }),
+      ),
+      ...(hasRunbooks ? [new ConstantVariableBuilder('runbooks').label('Runbooks').value(RUNBOOKS)] : []),
     ])
-    .annotations(annotations())
-    .links([
-      new DashboardLinkBuilder('rackwatch')
-        .type(DashboardLinkType.Dashboards)
-        .tags(['rackwatch'])
-        .asDropdown(true)
-        .includeVars(true)
-        .keepTime(true),
-    ]);
-  addRows(builder, options);
-  return builder.build();
-}
-
-function addRows(builder: DashboardBuilder, { next: defaultNext, rows, uid }: DashboardOptions): void {
-  let y = 0;
-  for (const [index, { panels, title }] of rows.entries()) {
-    builder.withRow(new RowBuilder(title).id(index + 1).gridPos({ x: 0, y, w: COLUMNS, h: 1 }));
-    y++;
-    let x = 0;
-    let lineHeight = 0;
-    for (const { height, next: panelNext = defaultNext, panel, width } of panels) {
-      // A shared panel must not link to the dashboard that it is on.
-      const next = uid === `rackwatch-${panelNext}` ? defaultNext : panelNext;
-      if (x + width > COLUMNS) {
-        y += lineHeight;
-        x = 0;
-        lineHeight = 0;
-      }
-      const linked = withLinks(panel.build(), next);
-      const positioned = { ...linked, id: panelId(linked.title ?? ''), gridPos: { x, y, w: width, h: height } };
-      builder.withPanel({ build: () => positioned });
-      x += width;
-      lineHeight = Math.max(lineHeight, height);
-    }
-    y += lineHeight;
-  }
+    .annotations(annotations());
+  // The builder of links adds `placement`, which hides them in a menu of Grafana.
+  return { ...builder.build(), links: menuOf(name), panels };
 }
 
 /**
@@ -117,12 +80,12 @@ function addRows(builder: DashboardBuilder, { next: defaultNext, rows, uid }: Da
 export const ofKnownClusters = (series: string, up = 'up'): string =>
   `last_over_time(${series}[1h]) or last_over_time(${series}[1d]) and on(cluster, job) ${up}`;
 
-/** Selects one cluster. If series have no label `cluster`, the value is empty and selects all of them. */
+/** Selects one cluster. Every value also selects the series without the label `cluster`. */
 const clusterVariable = () =>
   createVariable({
     name: 'cluster',
     label: 'Cluster',
-    values: `query_result(count by (cluster) (${ofKnownClusters('rackwatch_build_info')}))`,
+    values: `query_result(${withClusterName(`count by (cluster) (${ofKnownClusters('rackwatch_build_info')})`)})`,
     regex: '/cluster="([^"]+)"/',
     multi: false,
   });

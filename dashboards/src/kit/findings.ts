@@ -1,53 +1,120 @@
-import { texts } from './colors.ts';
-import type { SizedPanel } from './panels.ts';
-import { orNoRow } from './query.ts';
+import { colors, dashForZero, texts } from './colors.ts';
+import type { PanelDefinition } from './definition.ts';
+import { collapsed, type Line, line, type Row } from './layout.ts';
+import { stat } from './panels.ts';
+import { firingAlerts, orNoRow } from './query.ts';
 import { alertColumn, job, memberColumn, memberOrNone } from './shared.ts';
 import { table } from './table.ts';
 
-interface FindingsOptions {
-  readonly title: string;
-  readonly description: string;
+export const FAULTS_TITLE = 'Faults';
+
+const THING = 'cluster, check, thing';
+const isEffect = `on(${THING}) rackwatch_finding_cause_info{${job}}`;
+const since = `max by (${THING}) (rackwatch_finding_since_timestamp_seconds{${job}}) * 1000`;
+
+const findingsOf = (selector: string, states: string, labels: string): string =>
+  `max by (${THING}, ${labels}) (rackwatch_finding{${selector}, state=~"${states}"})`;
+
+/** The faults that a dashboard shows. */
+export interface FaultScope {
+  /** Completes "faults of". */
+  readonly subjects: string;
   readonly part?: string;
-  /** Whether the dashboard has a variable for members. */
-  readonly ofMember?: boolean;
+  /** Whether the variable `member` selects any number of members, or exactly one. */
+  readonly members?: 'selected' | 'one';
   /** Whether to omit faults that are caused by another fault. */
   readonly causesOnly?: boolean;
 }
 
-const THING = 'cluster, check, thing';
+const selectorOf = ({ members, part }: FaultScope): string =>
+  [job, part && `part="${part}"`, members && (members === 'one' ? 'member="$member"' : memberOrNone)]
+    .filter(Boolean)
+    .join(', ');
+
+/** The cause of a fault can be a maintenance, which is no fault. Its effects are shown then. */
+const causesAmong = (faults: string): string => `(${faults} unless ${isEffect} or on() ${faults})`;
+
+const verdictOfScope = ({ part = 'cluster' }: FaultScope, states: string): string =>
+  `rackwatch_verdict{${job}, part="${part}", state=~"${states}"} == 1`;
 
 /** A table of the current findings with their start times. The name of each check links to its runbook. */
-export function findings({ causesOnly, description, ofMember, part, title }: FindingsOptions): SizedPanel {
-  const selected = [job, ...(part ? [`part="${part}"`] : []), ...(ofMember ? [memberOrNone] : [])].join(', ');
-  const faults = `max by (${THING}, name, member, state) (rackwatch_finding{${selected}, state=~"broken|degraded"})`;
-  const shownFaults = causesOnly ? `(${faults} unless on(${THING}) rackwatch_finding_cause_info{${job}})` : faults;
-  const since = `max by (${THING}) (rackwatch_finding_since_timestamp_seconds{${job}}) * 1000`;
+function faultTable(scope: FaultScope): PanelDefinition {
+  const faults = findingsOf(selectorOf(scope), 'broken|degraded|unknown', 'name, member, state');
+  const shown = scope.causesOnly ? causesAmong(faults) : faults;
   return table({
-    title,
-    description,
-    queries: [orNoRow(`${shownFaults} * on(${THING}) group_left() ${since}`, `rackwatch_verdict{${job}}`, 'name')],
+    title: FAULTS_TITLE,
+    description: `Current faults of ${scope.subjects}${scope.causesOnly ? ', without the faults that result from them' : ''}.`,
+    queries: [orNoRow(`${shown} * on(${THING}) group_left() ${since}`, verdictOfScope(scope, '.+'), 'name')],
     columns: [
-      { field: 'state', title: 'State', width: 100 },
-      { field: 'name', title: 'Name' },
+      { field: 'state', title: 'State' },
+      { field: 'name', title: 'Name', width: 420 },
       { ...alertColumn, field: 'check', title: 'Fault' },
-      { ...memberColumn, width: 120 },
+      memberColumn,
       {
         field: 'Value',
         title: 'Since',
         unit: 'dateTimeFromNow',
-        mappings: texts({ value: 0, text: '–', color: 'good' }),
+        width: 140,
+        mappings: dashForZero,
       },
     ],
     sortBy: { title: 'State' },
-    width: 24,
-    height: 6,
   });
 }
 
-export const FAULTS_TITLE = 'Faults';
+/** A collapsed row with the table of faults, and further panels that are normally empty. */
+export const faultRow = (scope: FaultScope, ...lines: readonly Line[]): Row =>
+  collapsed(FAULTS_TITLE, line(7, faultTable(scope)), ...lines);
 
-/** A row with the findings of one part of the cluster. */
-export const findingsOf = (part: string, subjects: string, ofMember = false) => ({
-  title: FAULTS_TITLE,
-  panels: [findings({ title: FAULTS_TITLE, description: `Current faults of ${subjects}.`, part, ofMember })],
-});
+const marks = { broken: '✗', degraded: '△', unknown: '?' } as const;
+
+/** A tile with the name and start of the worst fault: by state, then causes before effects, then the oldest. */
+export function worstFault(scope: FaultScope): PanelDefinition {
+  const selector = selectorOf(scope);
+  const byState = Object.entries(marks).map(
+    ([state, mark], rank) =>
+      `label_replace(${2 * rank + 2} * ${findingsOf(selector, state, 'name')}, "mark", "${mark}", "", "")`,
+  );
+  const faults = `(${byState.join(' or ')})`;
+  const ranks = `(${faults} unless ${isEffect} or ${faults} + 1)`;
+  const worst = `bottomk(1, 1e13 * ${ranks} + on(${THING}) group_left() ${since}) % 1e13`;
+  const withoutFault = `0 * max(${verdictOfScope(scope, scope.members ? '.+' : 'ok')})`;
+  return stat({
+    title: 'Worst fault',
+    description: `Name and start of the most severe fault of ${scope.subjects}. Click it to see all faults.`,
+    details: FAULTS_TITLE,
+    queries: {
+      '{{fault}}': `label_join(${worst}, "fault", " ", "mark", "name", "check") or on() label_replace(${withoutFault}, "fault", " ", "", "")`,
+    },
+    unit: 'dateTimeFromNow',
+    mappings: texts({ value: 0, text: '✓ No faults', color: 'good' }),
+    styles: {
+      '/^✗.*/': { color: colors.bad },
+      '/^△.*/': { color: colors.warning },
+      '/^[?].*/': { color: colors.unknown },
+    },
+    showNames: true,
+    textSizes: { name: 16, value: 22 },
+  });
+}
+
+/** @param ofMember whether the dashboard shows exactly one member */
+export const alertTable = (ofMember = false): PanelDefinition =>
+  table({
+    title: 'Alerts',
+    description: `Firing alerts${ofMember ? ' of this server' : ''}, except alerts that only mute others.`,
+    queries: [
+      orNoRow(
+        `max by (alertname, severity, member, component) (${firingAlerts(`${ofMember ? 'member="$member", ' : ''}severity=~"critical|warning|info"`)})`,
+        `rackwatch_build_info{${job}}`,
+        'severity',
+      ),
+    ],
+    columns: [
+      { field: 'severity', title: 'Severity' },
+      alertColumn,
+      memberColumn,
+      { field: 'component', title: 'Component' },
+    ],
+    sortBy: { title: 'Severity' },
+  });

@@ -6,6 +6,9 @@ import {
   BigValueColorMode,
   BigValueGraphMode,
   BigValueTextMode,
+  GraphGradientMode,
+  GraphThresholdsStyleConfigBuilder,
+  GraphThresholdsStyleMode,
   LegendDisplayMode,
   LegendPlacement,
   ReduceDataOptionsBuilder,
@@ -21,6 +24,7 @@ import {
 } from '@grafana/grafana-foundation-sdk/common';
 import {
   FieldColorBuilder,
+  FieldColorModeId,
   type Panel,
   type ThresholdsConfigBuilder,
   type ValueMapping,
@@ -28,129 +32,135 @@ import {
 import { PanelBuilder as StatBuilder } from '@grafana/grafana-foundation-sdk/stat';
 import { PanelBuilder as StateTimelineBuilder } from '@grafana/grafana-foundation-sdk/statetimeline';
 import { PanelBuilder as TimeSeriesBuilder } from '@grafana/grafana-foundation-sdk/timeseries';
-import { steps, thresholdColor } from './colors.ts';
-import type { DashboardName } from './links.ts';
+import { colors, limitLines, steps, thresholdColor } from './colors.ts';
+import { type CommonOptions, definePanel, emptyText, type PanelDefinition } from './definition.ts';
 import { datasource, instantTargets, type Queries, rangeTargets } from './query.ts';
+import { overridesOf, type Styles } from './styles.ts';
 
-/** A panel with its width in columns. A row has 24. */
-export interface SizedPanel {
-  readonly panel: Builder<Panel>;
-  readonly width: number;
-  readonly height: number;
-  readonly next?: DashboardName | undefined;
-}
-
-export interface PanelOptions {
-  readonly title: string;
-  /** Describes the value and when it indicates a problem. */
-  readonly description: string;
+interface PanelOptions extends CommonOptions {
   readonly queries: Queries;
   /** Unit id of Grafana, such as `bytes`, `percentunit` or `s`; by default `short`, for numbers without a unit. */
   readonly unit?: string;
-  readonly width: number;
-  readonly height?: number;
   readonly decimals?: number;
   readonly max?: number;
   readonly thresholds?: ThresholdsConfigBuilder;
   readonly mappings?: ValueMapping[];
-  /** Configuration that the panel requires. An empty panel displays it after "needs". */
-  readonly needs?: string;
-  /** Dashboard that the values of this panel link to. Overrides `next` of the dashboard. */
-  readonly next?: DashboardName;
+  readonly styles?: Styles;
 }
 
 /** Methods that all panel builders have. */
 interface CommonBuilder extends Builder<Panel> {
-  title(title: string): this;
-  description(description: string): this;
   datasource(ref: typeof datasource): this;
   unit(unit: string): this;
   noValue(text: string): this;
   decimals(decimals: number): this;
-  min(min: number): this;
   max(max: number): this;
   mappings(mappings: ValueMapping[]): this;
   thresholds(thresholds: ThresholdsConfigBuilder): this;
+  overrides(overrides: ReturnType<typeof overridesOf>): this;
 }
 
-/** Text of an empty panel. It is neutral, because an empty result can mean "no problem" or "no data". */
-export const emptyText = (needs: string | undefined): string =>
-  needs === undefined ? 'nothing known' : `nothing known, needs ${needs}`;
-
-function applyOptions(panel: CommonBuilder, options: PanelOptions, defaultHeight: number, min?: number): SizedPanel {
-  const { decimals, height = defaultHeight, mappings, max, next, width } = options;
+function applyOptions(panel: CommonBuilder, options: PanelOptions): PanelDefinition {
+  const { decimals, mappings, max } = options;
   panel
-    .title(options.title)
-    .description(options.description)
     .datasource(datasource)
     .unit(options.unit ?? 'short')
     .noValue(emptyText(options.needs))
-    .thresholds(options.thresholds ?? steps([0, 'neutral']));
+    .thresholds(options.thresholds ?? steps([0, 'neutral']))
+    .overrides(overridesOf(options.queries, options.styles));
   if (decimals !== undefined) panel.decimals(decimals);
-  if (min !== undefined) panel.min(min);
   if (max !== undefined) panel.max(max);
   if (mappings) panel.mappings(mappings);
-  return { panel, width, height, next };
+  return definePanel(options, () => panel.build());
 }
 
 const lastValue = () => new ReduceDataOptionsBuilder().calcs(['lastNotNull']).fields('').values(false);
 
-/** One or a few single values. */
-export function stat(
-  options: PanelOptions & { readonly sparkline?: boolean; readonly showNames?: boolean },
-): SizedPanel {
-  const { queries, showNames, sparkline } = options;
+interface StatOptions extends PanelOptions {
+  readonly showNames?: boolean;
+  /** In pixels, for `showNames`. Grafana would shrink long names until they cannot be read. */
+  readonly textSizes?: { readonly name: number; readonly value: number };
+}
+
+/** A tile with one or a few current values. */
+export function stat(options: StatOptions): PanelDefinition {
+  const { queries, showNames, textSizes = { name: 13, value: 26 } } = options;
   const panel = new StatBuilder()
-    .targets(sparkline ? rangeTargets(queries) : instantTargets(queries))
+    .targets(instantTargets(queries))
     .reduceOptions(lastValue())
-    .graphMode(sparkline ? BigValueGraphMode.Area : BigValueGraphMode.None)
+    .graphMode(BigValueGraphMode.None)
     .colorMode(options.thresholds || options.mappings ? BigValueColorMode.Value : BigValueColorMode.None)
     .textMode(showNames ? BigValueTextMode.ValueAndName : BigValueTextMode.Auto)
     .colorScheme(new FieldColorBuilder().mode(thresholdColor));
-  return applyOptions(panel, options, 4);
+  if (showNames)
+    panel
+      .wideLayout(false)
+      .text(new VizTextDisplayOptionsBuilder().titleSize(textSizes.name).valueSize(textSizes.value));
+  return applyOptions(panel, options);
 }
 
-interface AxisOptions extends PanelOptions {
-  /** Whether the axis starts at 0; default: true. */
+interface GraphOptions extends PanelOptions {
+  /** Whether the axis includes 0; default: true. */
   readonly fromZero?: boolean;
-}
-
-interface GraphOptions extends AxisOptions {
   readonly stacked?: boolean;
   /** Adds a table with last and maximum values to the legend, for panels with many series. */
   readonly table?: boolean;
-  /** For small integers that are usually 0: if all values are 0, the axis ends at 1 instead of Grafana's 100. */
+  /** Thin lines without an area, for panels with many series. `table` implies it. */
+  readonly lines?: boolean;
+  /** For integers, whose axis has no fractions. */
   readonly count?: boolean;
 }
 
-export function graph(options: GraphOptions): SizedPanel {
-  const { count, queries, stacked, table } = options;
-  const legend = new VizLegendOptionsBuilder()
-    .showLegend(true)
-    .displayMode(table ? LegendDisplayMode.Table : LegendDisplayMode.List)
-    .placement(table ? LegendPlacement.Right : LegendPlacement.Bottom)
-    .calcs(table ? ['lastNotNull', 'max'] : []);
-  const tooltip = new VizTooltipOptionsBuilder().mode(TooltipDisplayMode.Multi).sort(SortOrder.Descending);
+/** End of the axis while all values are 0, by unit. Grafana would use 100, which is 10000 % for a ratio. */
+const smallestMaximum: Readonly<Record<string, number>> = { percentunit: 0.01, s: 0.001, bps: 1000, Bps: 1000, pps: 5 };
+
+const listLegend = () =>
+  new VizLegendOptionsBuilder().showLegend(true).displayMode(LegendDisplayMode.List).placement(LegendPlacement.Bottom);
+
+const tableLegend = () =>
+  listLegend()
+    .displayMode(LegendDisplayMode.Table)
+    .placement(LegendPlacement.Right)
+    .calcs(['lastNotNull', 'max'])
+    .sortBy('Last *')
+    .sortDesc(true);
+
+/** Values over time. The limits in `thresholds` are drawn as dashed lines. */
+export function graph(options: GraphOptions): PanelDefinition {
+  const { count, fromZero = true, queries, stacked, table, thresholds, unit = '', lines = table } = options;
   const panel = new TimeSeriesBuilder()
     .targets(rangeTargets(queries))
-    .legend(legend)
-    .tooltip(tooltip)
-    .lineWidth(1)
-    .fillOpacity(stacked ? 40 : 0)
+    .legend(table ? tableLegend() : listLegend())
+    .tooltip(new VizTooltipOptionsBuilder().mode(TooltipDisplayMode.Multi).sort(SortOrder.Descending))
+    .colorScheme(new FieldColorBuilder().mode(FieldColorModeId.PaletteClassic))
+    .lineWidth(2)
+    .fillOpacity(12)
+    .gradientMode(GraphGradientMode.Opacity)
     .showPoints(VisibilityMode.Never)
     .stacking(new StackingConfigBuilder().group('A').mode(stacked ? StackingMode.Normal : StackingMode.None));
-  if (count) panel.axisSoftMax(1);
-  return applyOptions(panel, count ? { decimals: 0, ...options } : options, 8, minimumOf(options));
+  if (lines) panel.lineWidth(1).fillOpacity(0);
+  if (stacked) panel.lineWidth(1).fillOpacity(40).gradientMode(GraphGradientMode.None);
+  if (fromZero) panel.axisSoftMin(0);
+  if (fromZero && options.max === undefined) panel.axisSoftMax(smallestMaximum[unit] ?? 1);
+  if (thresholds) panel.thresholdsStyle(new GraphThresholdsStyleConfigBuilder().mode(GraphThresholdsStyleMode.Dashed));
+  return applyOptions(panel, {
+    ...(count ? { decimals: 0 } : {}),
+    ...options,
+    ...(thresholds ? { thresholds: limitLines(thresholds) } : {}),
+  });
 }
 
-const minimumOf = ({ fromZero = true }: AxisOptions): number | undefined => (fromZero ? 0 : undefined);
-
-/** One bar per series, in the order of the query. */
-export function bars(options: AxisOptions): SizedPanel {
+/** One bar per series of one query, in the order of its result. */
+export function bars(options: PanelOptions): PanelDefinition {
+  const [legend = ''] = Object.keys(options.queries);
   const panel = new BarGaugeBuilder()
     .targets(instantTargets(options.queries))
+    // Grafana hides the name of a single bar if it only comes from the legend. It reserves the width of the name
+    // with the most letters, and the spaces make room for names with wider letters.
+    .displayName(`${legend.replaceAll(/\{\{(\w+)\}\}/g, '$${__field.labels.$1}')}    `)
     .reduceOptions(lastValue())
     .displayMode(BarGaugeDisplayMode.Basic)
+    .min(0)
     // Otherwise, Grafana uses very large text for two bars.
     .sizing(BarGaugeSizing.Manual)
     .minVizHeight(14)
@@ -158,25 +168,29 @@ export function bars(options: AxisOptions): SizedPanel {
     .text(new VizTextDisplayOptionsBuilder().titleSize(12).valueSize(14))
     .orientation(VizOrientation.Horizontal)
     .colorScheme(new FieldColorBuilder().mode(thresholdColor));
-  return applyOptions(panel, options, 8, minimumOf(options));
+  return applyOptions(panel, options);
 }
 
-/** States over time, one band per series. @param period overrides the time range of the dashboard: `7d` */
-export function timeline({ period, ...options }: PanelOptions & { readonly period?: string }): SizedPanel {
+interface TimelineOptions extends Omit<PanelOptions, 'thresholds'> {
+  readonly mappings: ValueMapping[];
+  /** Overrides the time range of the dashboard: `7d`. */
+  readonly period?: string;
+}
+
+/** States over time, one band per series. */
+export function timeline({ period, ...options }: TimelineOptions): PanelDefinition {
   const panel = new StateTimelineBuilder()
     .targets(rangeTargets(options.queries))
-    .legend(
-      new VizLegendOptionsBuilder()
-        .showLegend(true)
-        .displayMode(LegendDisplayMode.List)
-        .placement(LegendPlacement.Bottom),
-    )
+    // Removes the frame of an empty result, for which Grafana shows "Data does not have a time field".
+    .withTransformation({ id: 'filterFieldsByName', options: { include: { pattern: '.*' } } })
+    .legend(listLegend())
     .tooltip(new VizTooltipOptionsBuilder().mode(TooltipDisplayMode.Single))
     .mergeValues(true)
     .showValue(VisibilityMode.Auto)
     .rowHeight(0.8)
     .fillOpacity(70)
-    .colorScheme(new FieldColorBuilder().mode(thresholdColor));
+    // With colours by thresholds, Grafana shows the step of the thresholds ("0+") instead of the mapped state.
+    .colorScheme(new FieldColorBuilder().mode(FieldColorModeId.Fixed).fixedColor(colors.unknown));
   if (period !== undefined) panel.timeFrom(period);
-  return applyOptions(panel, options, 8);
+  return applyOptions(panel, options);
 }

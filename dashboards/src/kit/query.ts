@@ -1,4 +1,5 @@
 import { DataqueryBuilder, PromQueryFormat } from '@grafana/grafana-foundation-sdk/prometheus';
+import { minStepOf } from './rate-window.ts';
 
 /** The data source variable of all dashboards. */
 export const datasource = { type: 'prometheus', uid: '${datasource}' };
@@ -32,11 +33,22 @@ export const orNone = (expr: string, condition: string, ...labels: readonly stri
 export const highestSeries = (count: number, expr: string, labels: string, maximum: string): string =>
   `${expr} and on(${labels}) topk(${count}, max by (${labels}) (${maximum}))`;
 
-const createTarget = (expr: string, index: number): DataqueryBuilder =>
-  new DataqueryBuilder()
-    .refId(String.fromCharCode(65 + index))
-    .datasource(datasource)
-    .expr(expr);
+/**
+ * Returns `preferred` if it has a sample anywhere in the time range, and otherwise `fallback`. With `or` alone, a graph
+ * would jump between two different measurements. `selector` is the series on which `preferred` is based.
+ */
+export const preferring = (preferred: string, selector: string, fallback: string, labels = ''): string =>
+  `(${preferred} or ${fallback} unless on(${labels}) ${lastInRange(selector)})`;
+
+export const lastInRange = (selector: string): string => `last_over_time(${selector}[$__range] @ end())`;
+
+export const refIdOf = (index: number): string => String.fromCharCode(65 + index);
+
+function createTarget(expr: string, index: number): DataqueryBuilder {
+  const target = new DataqueryBuilder().refId(refIdOf(index)).datasource(datasource).expr(expr);
+  const minStep = minStepOf(expr);
+  return minStep === undefined ? target : target.interval(minStep);
+}
 
 /** For graphs and timelines. */
 export const rangeTargets = (queries: Queries) =>
@@ -52,10 +64,13 @@ export const tableTargets = (queries: readonly string[]) =>
 
 /** Firing alerts of the cluster. Alerts without `cluster` need the label `component`, to exclude unrelated rules. */
 export const firingAlerts = (matchers: string): string =>
-  `(ALERTS{cluster=~"$cluster", alertstate="firing", ${matchers}} or ALERTS{cluster="", component!="", alertstate="firing", ${matchers}})`;
+  `(ALERTS{cluster=~"$cluster", cluster!="", alertstate="firing", ${matchers}} or ALERTS{cluster="", component!="", alertstate="firing", ${matchers}})`;
 
 /**
  * Selects the cluster, and series without the label `cluster`. If the label is set by `external_labels`, only alerts
  * have it, so links in notifications set the variable to a value that no series has.
  */
 export const ofCluster = 'cluster=~"$cluster|"';
+
+/** Gives series without the label `cluster` a name, for the variable and for lists of clusters. */
+export const withClusterName = (expr: string): string => `label_replace(${expr}, "cluster", "default", "cluster", "")`;

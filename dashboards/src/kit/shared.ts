@@ -1,6 +1,6 @@
 import { steps, texts } from './colors.ts';
 import type { Variable } from './dashboard.ts';
-import { LINK_PARAMETERS } from './links.ts';
+import { linkTo } from './links.ts';
 import { ofCluster } from './query.ts';
 import type { Column } from './table.ts';
 
@@ -54,34 +54,32 @@ export const variable = (
 
 export const membersOf = (metric: string): Variable => variable('member', 'Member', metric);
 
-const linkTo = (uid: string, variable: string, title: string) => ({
-  title,
-  url: `/d/${uid}?var-${variable}=\${__value.raw}&${LINK_PARAMETERS}`,
-});
+const CELL = '${__value.raw}';
 
 /** Columns with links to dashboards. */
 export const memberColumn: Column = {
   field: 'member',
   title: 'Member',
-  link: linkTo('rackwatch-server', 'member', 'This server'),
+  width: 80,
+  link: linkTo('server', { member: CELL }),
 };
 export const alertColumn: Column = {
   field: 'alertname',
   title: 'Alert',
-  link: { title: 'Runbook', url: '${runbooks}/runbooks/${__value.raw}.md' },
+  width: 260,
+  link: { title: 'Runbook', url: `\${runbooks}/runbooks/${CELL}.md` },
 };
 export const routerColumn: Column = {
   field: 'router',
   title: 'Router',
-  link: linkTo('rackwatch-routing', 'router', 'Routing of this router'),
+  width: 70,
+  link: linkTo('routing', { router: CELL }),
 };
 export const instanceColumn: Column = {
   field: 'name',
   title: 'Instance',
-  link: {
-    title: 'Details of this instance',
-    url: `/d/rackwatch-instance?var-project=\${__data.fields.Project}&var-name=\${__value.raw}&${LINK_PARAMETERS}`,
-  },
+  width: 120,
+  link: linkTo('instance', { project: '${__data.fields.Project}', name: CELL }),
 };
 export const projectColumn: Column = { field: 'project', title: 'Project' };
 

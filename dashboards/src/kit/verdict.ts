@@ -1,4 +1,17 @@
 import { texts } from './colors.ts';
+import type { DashboardName } from './links.ts';
+
+/** The parts of a cluster, with the dashboards that show them. */
+export const parts: readonly { part: string; title: string; dashboards: readonly DashboardName[] }[] = [
+  { part: 'members', title: 'Members', dashboards: ['cluster'] },
+  { part: 'hardware', title: 'Hardware', dashboards: ['hardware'] },
+  { part: 'storage', title: 'Storage', dashboards: ['storage'] },
+  { part: 'network', title: 'Network', dashboards: ['network'] },
+  { part: 'routing', title: 'Routing', dashboards: ['routing'] },
+  { part: 'instances', title: 'Instances', dashboards: ['instances'] },
+  { part: 'services', title: 'Services', dashboards: ['dns', 'haproxy'] },
+  { part: 'watching', title: 'Monitoring', dashboards: ['self'] },
+];
 
 /** State of a part as a number that `verdictTexts` maps to text and colour; absent if no state is reported. */
 export const verdictOf = (matchers: string, labels: string): string =>

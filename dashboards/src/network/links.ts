@@ -1,5 +1,4 @@
 import { steps, upOrDown } from '../kit/colors.ts';
-import type { Row } from '../kit/dashboard.ts';
 import { graph } from '../kit/panels.ts';
 import { highestSeries, ofCluster } from '../kit/query.ts';
 import { job, memberColumn, ofMembers } from '../kit/shared.ts';
@@ -9,88 +8,82 @@ import { portsByRole } from '../switch/selectors.ts';
 const usageSteps = steps([0, 'good'], [0.7, 'warning'], [0.9, 'bad']);
 const utilization = `max by (member, device, role) (member_device:link_utilization:ratio5m{${ofCluster}, member=~"$member"})`;
 
-export const links: Row = {
-  title: 'Links',
-  panels: [
-    graph({
-      title: 'Received by role',
-      description:
-        'Traffic of all members by role of the link, and traffic at the switch ports with this role. `wan` is the traffic that the provider counts.',
-      queries: {
-        '{{role}}': `8 * max by (role) (role:link_receive_bytes:rate5m{${ofCluster}})`,
-        '{{role}} at the switch': portsByRole('ifHCInOctets', job),
-      },
-      unit: 'bps',
-      width: 8,
-    }),
-    graph({
-      title: 'Sent by role',
-      description:
-        'Traffic of all members by role of the link, and traffic at the switch ports with this role. `wan` is the traffic that the provider counts.',
-      queries: {
-        '{{role}}': `8 * max by (role) (role:link_transmit_bytes:rate5m{${ofCluster}})`,
-        '{{role}} at the switch': portsByRole('ifHCOutOctets', job),
-      },
-      unit: 'bps',
-      width: 8,
-    }),
-    table({
-      title: '95th percentile',
-      description: '95th percentile of the traffic in the selected time range, which providers use for billing.',
-      queries: [
-        `8 * max by (role) (quantile_over_time(0.95, role:link_receive_bytes:rate5m{${ofCluster}}[$__range]))`,
-        `8 * max by (role) (quantile_over_time(0.95, role:link_transmit_bytes:rate5m{${ofCluster}}[$__range]))`,
-      ],
-      columns: [
-        { field: 'role', title: 'Role' },
-        { field: 'Value #A', title: 'Received', unit: 'bps', decimals: 1 },
-        { field: 'Value #B', title: 'Sent', unit: 'bps', decimals: 1 },
-      ],
-      sortBy: { title: 'Received', descending: true },
-      width: 8,
-    }),
-    table({
-      title: 'Links by member',
-      description:
-        'State of each link, its bond ports, and the usage of the busier direction in the last five minutes.',
-      queries: [
-        `max by (member, device, role) ({__name__=~"(lxd|incus)_link_up", ${ofMembers}})`,
-        `min by (member, device, role) ({__name__=~"(lxd|incus)_link_bond_legs_up", ${ofMembers}})`,
-        `max by (member, device, role) ({__name__=~"(lxd|incus)_link_bond_legs", ${ofMembers}})`,
-        `8 * max by (member, device, role) ({__name__=~"(lxd|incus)_link_speed_bytes_per_second", ${ofMembers}})`,
-        `max by (member, device, role) ({__name__=~"(lxd|incus)_link_mtu_bytes", ${ofMembers}})`,
-        utilization,
-      ],
-      columns: [
-        memberColumn,
-        { field: 'device', title: 'Device', width: 120 },
-        { field: 'role', title: 'Role' },
-        { field: 'Value #A', title: 'Link', mappings: upOrDown, width: 90 },
-        { field: 'Value #B', title: 'Ports up', width: 80 },
-        { field: 'Value #C', title: 'Ports', width: 50 },
-        { field: 'Value #D', title: 'Speed', unit: 'bps', decimals: 0 },
-        { field: 'Value #E', title: 'MTU', width: 80 },
-        { field: 'Value #F', title: 'Usage', unit: 'percentunit', decimals: 1, thresholds: usageSteps },
-      ],
-      sortBy: { title: 'Link' },
-      width: 14,
-      height: 9,
-    }),
-    graph({
-      title: 'Busiest links',
-      description: 'Usage of the busier direction, for the five links with the highest peak in the time range.',
-      queries: {
-        '{{member}} {{device}}': highestSeries(
-          5,
-          utilization,
-          'member, device, role',
-          `max_over_time(member_device:link_utilization:ratio5m{${ofCluster}, member=~"$member"}[$__range] @ end())`,
-        ),
-      },
-      unit: 'percentunit',
-      thresholds: usageSteps,
-      width: 10,
-      height: 9,
-    }),
+export const receivedByRole = graph({
+  title: 'Received by role',
+  description:
+    'Traffic of all members by role of the link, and traffic at the switch ports with this role. `wan` is the traffic that the provider counts.',
+  queries: {
+    '{{role}}': `8 * max by (role) (role:link_receive_bytes:rate5m{${ofCluster}})`,
+    '{{role}} at the switch': portsByRole('ifHCInOctets', job),
+  },
+  lines: true,
+  unit: 'bps',
+});
+
+export const sentByRole = graph({
+  title: 'Sent by role',
+  description:
+    'Traffic of all members by role of the link, and traffic at the switch ports with this role. `wan` is the traffic that the provider counts.',
+  queries: {
+    '{{role}}': `8 * max by (role) (role:link_transmit_bytes:rate5m{${ofCluster}})`,
+    '{{role}} at the switch': portsByRole('ifHCOutOctets', job),
+  },
+  lines: true,
+  unit: 'bps',
+});
+
+export const percentile = table({
+  title: '95th percentile',
+  description: '95th percentile of the traffic in the selected time range, which providers use for billing.',
+  queries: [
+    `8 * max by (role) (quantile_over_time(0.95, role:link_receive_bytes:rate5m{${ofCluster}}[$__range]))`,
+    `8 * max by (role) (quantile_over_time(0.95, role:link_transmit_bytes:rate5m{${ofCluster}}[$__range]))`,
   ],
-};
+  columns: [
+    { field: 'role', title: 'Role' },
+    { field: 'Value #A', title: 'Received', unit: 'bps', decimals: 1 },
+    { field: 'Value #B', title: 'Sent', unit: 'bps', decimals: 1 },
+  ],
+  sortBy: { title: 'Received', descending: true },
+});
+
+export const linksByMember = table({
+  title: 'Links by member',
+  description: 'State of each link, its bond ports, and the usage of the busier direction in the last five minutes.',
+  queries: [
+    `max by (member, device, role) ({__name__=~"(lxd|incus)_link_up", ${ofMembers}})`,
+    `min by (member, device, role) ({__name__=~"(lxd|incus)_link_bond_legs_up", ${ofMembers}})`,
+    `max by (member, device, role) ({__name__=~"(lxd|incus)_link_bond_legs", ${ofMembers}})`,
+    `8 * max by (member, device, role) ({__name__=~"(lxd|incus)_link_speed_bytes_per_second", ${ofMembers}})`,
+    `max by (member, device, role) ({__name__=~"(lxd|incus)_link_mtu_bytes", ${ofMembers}})`,
+    utilization,
+  ],
+  columns: [
+    memberColumn,
+    { field: 'device', title: 'Device', width: 120 },
+    { field: 'role', title: 'Role', width: 80 },
+    { field: 'Value #A', title: 'Link', mappings: upOrDown },
+    { field: 'Value #B', title: 'Ports up' },
+    { field: 'Value #C', title: 'Ports' },
+    { field: 'Value #D', title: 'Speed', unit: 'bps', decimals: 0 },
+    { field: 'Value #E', title: 'MTU' },
+    { field: 'Value #F', title: 'Usage', unit: 'percentunit', decimals: 1, thresholds: usageSteps },
+  ],
+  sortBy: { title: 'Link' },
+});
+
+export const busiestLinks = graph({
+  title: 'Busiest links',
+  description: 'Usage of the busier direction, for the five links with the highest peak in the time range.',
+  queries: {
+    '{{member}} {{device}}': highestSeries(
+      5,
+      utilization,
+      'member, device, role',
+      `max_over_time(member_device:link_utilization:ratio5m{${ofCluster}, member=~"$member"}[$__range] @ end())`,
+    ),
+  },
+  lines: true,
+  unit: 'percentunit',
+  thresholds: usageSteps,
+});

@@ -1,70 +1,65 @@
 import { badAbove0, warningAbove0 } from '../kit/colors.ts';
-import { transitPeers } from '../kit/common-panels.ts';
-import type { Row } from '../kit/dashboard.ts';
 import { stat } from '../kit/panels.ts';
 import { orZero } from '../kit/query.ts';
 import { isAnswering, job } from '../kit/shared.ts';
 import { established, SESSION, selected } from './selectors.ts';
 
-export const health: Row = {
-  title: 'Health',
-  panels: [
-    stat({
-      title: 'Routers unreachable',
-      description: 'Routers whose FRR does not answer. The state of their sessions is unknown.',
-      queries: { routers: `sum(max by (router) (frr_status_up{${selected}}) == bool 0)` },
-      width: 4,
-      thresholds: badAbove0,
-    }),
-    transitPeers(),
-    stat({
-      title: 'BGP sessions down',
-      description: 'BGP sessions that are not established, excluding disabled sessions.',
-      queries: {
-        sessions: orZero(
-          `sum((${established} == bool 0) * on(${SESSION}) (max by (${SESSION}) (frr_bgp_peer_admin_down{${selected}}) == bool 0))`,
-          isAnswering('frr'),
-        ),
-      },
-      width: 4,
-      thresholds: badAbove0,
-    }),
-    stat({
-      title: 'BFD sessions down',
-      description: 'BFD sessions that are not up, excluding disabled sessions.',
-      queries: {
-        sessions: orZero(
-          `sum((max by (router, local, peer, vrf, interface) (frr_bfd_peer_state{${selected}}) == bool 0) * (max by (router, local, peer, vrf, interface) (frr_bfd_peer_admin_down{${selected}}) == bool 0))`,
-          isAnswering('frr'),
-        ),
-      },
-      width: 4,
-      thresholds: badAbove0,
-    }),
-    stat({
-      title: 'Sessions lost in 24 h',
-      description: 'Number of established BGP sessions that went down in the last 24 hours.',
-      queries: {
-        times: orZero(
-          `sum(max by (${SESSION}) (increase(frr_bgp_peer_dropped_total{${selected}}[1d])))`,
-          isAnswering('frr'),
-        ),
-      },
-      decimals: 0,
-      width: 4,
-      thresholds: warningAbove0,
-    }),
-    stat({
-      title: 'VRRP without backup',
-      description: 'Virtual routers without a backup or a master.',
-      queries: {
-        'virtual routers': orZero(
-          `count(min by (name) (rackwatch_redundancy_faults_tolerated{${job}, component="vrrp_backup"}) <= 0)`,
-          isAnswering('frr'),
-        ),
-      },
-      width: 4,
-      thresholds: badAbove0,
-    }),
-  ],
-};
+export const routersUnreachable = stat({
+  title: 'Routers unreachable',
+  description: 'Routers whose FRR does not answer. The state of their sessions is unknown.',
+  queries: { routers: `sum(max by (router) (frr_status_up{${selected}}) == bool 0)` },
+  thresholds: badAbove0,
+});
+
+export const bgpSessionsDown = stat({
+  title: 'BGP sessions down',
+  details: 'Sessions',
+  description: 'BGP sessions that are not established, excluding disabled sessions.',
+  queries: {
+    sessions: orZero(
+      `sum((${established} == bool 0) * on(${SESSION}) (max by (${SESSION}) (frr_bgp_peer_admin_down{${selected}}) == bool 0))`,
+      isAnswering('frr'),
+    ),
+  },
+  thresholds: badAbove0,
+});
+
+export const bfdSessionsDown = stat({
+  title: 'BFD sessions down',
+  details: 'BFD',
+  description: 'BFD sessions that are not up, excluding disabled sessions.',
+  queries: {
+    sessions: orZero(
+      `sum((max by (router, local, peer, vrf, interface) (frr_bfd_peer_state{${selected}}) == bool 0) * (max by (router, local, peer, vrf, interface) (frr_bfd_peer_admin_down{${selected}}) == bool 0))`,
+      isAnswering('frr'),
+    ),
+  },
+  thresholds: badAbove0,
+});
+
+export const flaps = stat({
+  title: 'Flaps in 24 h',
+  details: 'Sessions',
+  description: 'Number of established BGP sessions that went down in the last 24 hours.',
+  queries: {
+    times: orZero(
+      `sum(max by (${SESSION}) (increase(frr_bgp_peer_dropped_total{${selected}}[1d])))`,
+      isAnswering('frr'),
+    ),
+  },
+  decimals: 0,
+  thresholds: warningAbove0,
+});
+
+export const vrrpWithoutBackup = stat({
+  title: 'VRRP without backup',
+  details: 'VRRP',
+  description: 'Virtual routers without a backup or a master.',
+  queries: {
+    'virtual routers': orZero(
+      `count(min by (name) (rackwatch_redundancy_faults_tolerated{${job}, component="vrrp_backup"}) <= 0)`,
+      isAnswering('frr'),
+    ),
+  },
+  thresholds: badAbove0,
+});

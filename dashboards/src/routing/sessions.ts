@@ -1,5 +1,4 @@
 import { badAbove0, steps, upOrDown } from '../kit/colors.ts';
-import type { Row } from '../kit/dashboard.ts';
 import { faultyThings } from '../kit/faulty-things.ts';
 import { bars, graph, timeline } from '../kit/panels.ts';
 import { orNone } from '../kit/query.ts';
@@ -9,99 +8,91 @@ import { established, SESSION, selected, withDescription } from './selectors.ts'
 
 const perFamily = (metric: string) => `max by (${SESSION}, afi, safi) (${metric}{${selected}})`;
 
-export const sessions: Row = {
-  title: 'BGP sessions',
-  panels: [
-    table({
-      title: 'Sessions',
-      description: 'State, uptime and failures of all BGP sessions. Sessions that are down come first.',
-      queries: [
-        withDescription(established),
-        withDescription(`(time() - max by (${SESSION}) (frr_bgp_peer_established_timestamp_seconds{${selected}}))`),
-        withDescription(`max by (${SESSION}) (increase(frr_bgp_peer_dropped_total{${selected}}[1d]))`),
-        withDescription(`max by (${SESSION}) (frr_bgp_peer_round_trip_seconds{${selected}})`),
-        withDescription(`max by (${SESSION}) (frr_bgp_peer_prefix_limit_hit{${selected}})`),
-        withDescription(`sum by (${SESSION}) (${perFamily('frr_bgp_peer_state')} == bool 0)`),
-      ],
-      columns: [
-        { field: 'Value #A', title: 'Session', mappings: upOrDown, width: 90 },
-        routerColumn,
-        { field: 'peer', title: 'Peer' },
-        { field: 'description', title: 'Description' },
-        { field: 'role', title: 'Role', width: 90 },
-        { field: 'peer_as', title: 'AS', width: 90 },
-        { field: 'Value #F', title: 'Families down', thresholds: badAbove0, width: 110 },
-        { field: 'Value #B', title: 'Uptime', unit: 's', decimals: 0 },
-        {
-          field: 'Value #C',
-          title: 'Lost in 24 h',
-          width: 110,
-          decimals: 0,
-          thresholds: steps([0, 'good'], [1, 'warning'], [5, 'bad']),
-        },
-        { field: 'Value #D', title: 'Round trip', unit: 's' },
-        { field: 'Value #E', title: 'Limit hit', thresholds: badAbove0, width: 90 },
-      ],
-      sortBy: { title: 'Session' },
-      width: 16,
-      height: 11,
-    }),
-    timeline({
-      title: 'Transit',
-      description: 'State of sessions with providers over time.',
-      queries: {
-        '{{router}} {{description}}': `max by (router, peer, description) (${established} * on(${SESSION}) group_left(description) max by (${SESSION}, description) (frr_bgp_peer_info{${selected}, role="transit"}))`,
-      },
-      mappings: upOrDown,
-      needs: 'peers with the role transit',
-      width: 8,
-      height: 11,
-    }),
-    graph({
-      title: 'Sessions lost',
-      description: 'Number of times per hour that an established session went down.',
-      queries: orNone(
-        `max by (router, peer) (increase(frr_bgp_peer_dropped_total{${selected}}[1h])) > 0`,
-        isAnswering('frr'),
-        'router',
-        'peer',
-      ),
-      count: true,
-      width: 8,
-    }),
-    graph({
-      title: 'Prefixes received',
-      description:
-        'Prefixes that were received and accepted. A sudden decrease means that a neighbour has withdrawn prefixes.',
-      queries: {
-        '{{router}} {{peer}} {{afi}}': `max by (router, peer, afi) (frr_bgp_peer_prefixes_received_count_total{${selected}, safi="unicast"})`,
-      },
-      table: true,
-      width: 8,
-    }),
-    bars({
-      title: 'Prefixes against the limit',
-      description: 'The ten sessions closest to their `maximum-prefix`, at which FRR closes the session.',
-      queries: {
-        '{{router}} {{peer}} {{afi}}': `topk(10, ${perFamily('frr_bgp_peer_prefixes_received_count_total')} / (${perFamily('frr_bgp_peer_prefix_limit')} > 0))`,
-      },
-      unit: 'percentunit',
-      decimals: 1,
-      max: 1,
-      thresholds: steps([0, 'good'], [0.75, 'warning'], [0.9, 'bad']),
-      width: 8,
-    }),
-    faultyThings({
-      title: 'Sessions shut down',
-      description: 'BGP sessions that an operator has disabled with `neighbor PEER shutdown`.',
-      faulty: `frr_bgp_peer_admin_down{${selected}} == 1`,
-      known: `frr_bgp_peer_admin_down{${selected}}`,
-      columns: [
-        { field: 'peer', title: 'Peer' },
-        { field: 'router', title: 'Router' },
-        { field: 'vrf', title: 'VRF' },
-      ],
-      width: 24,
-    }),
+export const sessions = table({
+  title: 'Sessions',
+  description: 'State, uptime and failures of all BGP sessions. Sessions that are down come first.',
+  queries: [
+    withDescription(established),
+    withDescription(`(time() - max by (${SESSION}) (frr_bgp_peer_established_timestamp_seconds{${selected}}))`),
+    withDescription(`max by (${SESSION}) (increase(frr_bgp_peer_dropped_total{${selected}}[1d]))`),
+    withDescription(`max by (${SESSION}) (frr_bgp_peer_round_trip_seconds{${selected}})`),
+    withDescription(`max by (${SESSION}) (frr_bgp_peer_prefix_limit_hit{${selected}})`),
+    withDescription(`sum by (${SESSION}) (${perFamily('frr_bgp_peer_state')} == bool 0)`),
   ],
-};
+  columns: [
+    { field: 'Value #A', title: 'Session', mappings: upOrDown },
+    routerColumn,
+    { field: 'peer', title: 'Peer', width: 230 },
+    { field: 'description', title: 'Description', width: 200 },
+    { field: 'role', title: 'Role', width: 80 },
+    { field: 'peer_as', title: 'AS' },
+    { field: 'Value #F', title: 'Families down', thresholds: badAbove0 },
+    { field: 'Value #B', title: 'Uptime', unit: 's', decimals: 0 },
+    {
+      field: 'Value #C',
+      title: 'Flaps in 24 h',
+      decimals: 0,
+      thresholds: steps([0, 'good'], [1, 'warning'], [5, 'bad']),
+    },
+    { field: 'Value #D', title: 'Round trip', unit: 's' },
+    { field: 'Value #E', title: 'Limit hit', thresholds: badAbove0 },
+  ],
+  sortBy: { title: 'Session' },
+});
+
+export const transit = timeline({
+  title: 'Transit',
+  description: 'State of sessions with providers over time.',
+  queries: {
+    '{{router}} {{description}}': `max by (router, peer, description) (${established} * on(${SESSION}) group_left(description) max by (${SESSION}, description) (frr_bgp_peer_info{${selected}, role="transit"}))`,
+  },
+  mappings: upOrDown,
+  needs: 'peers with the role transit',
+});
+
+export const sessionsLost = graph({
+  title: 'Sessions lost',
+  description: 'Number of times per hour that an established session went down.',
+  queries: orNone(
+    `max by (router, peer) (increase(frr_bgp_peer_dropped_total{${selected}}[1h])) > 0`,
+    isAnswering('frr'),
+    'router',
+    'peer',
+  ),
+  count: true,
+});
+
+export const prefixesReceived = graph({
+  title: 'Prefixes received',
+  description:
+    'Prefixes that were received and accepted. A sudden decrease means that a neighbour has withdrawn prefixes.',
+  queries: {
+    '{{router}} {{peer}} {{afi}}': `max by (router, peer, afi) (frr_bgp_peer_prefixes_received_count_total{${selected}, safi="unicast"})`,
+  },
+  table: true,
+});
+
+export const prefixesAgainstLimit = bars({
+  title: 'Prefixes against the limit',
+  needs: 'peers with maximum-prefix',
+  description: 'The ten sessions closest to their `maximum-prefix`, at which FRR closes the session.',
+  queries: {
+    '{{router}} {{peer}} {{afi}}': `topk(10, ${perFamily('frr_bgp_peer_prefixes_received_count_total')} / (${perFamily('frr_bgp_peer_prefix_limit')} > 0))`,
+  },
+  unit: 'percentunit',
+  decimals: 1,
+  max: 1,
+  thresholds: steps([0, 'good'], [0.75, 'warning'], [0.9, 'bad']),
+});
+
+export const sessionsShutDown = faultyThings({
+  title: 'Sessions shut down',
+  description: 'BGP sessions that an operator has disabled with `neighbor PEER shutdown`.',
+  faulty: `frr_bgp_peer_admin_down{${selected}} == 1`,
+  known: `frr_bgp_peer_admin_down{${selected}}`,
+  columns: [
+    { field: 'peer', title: 'Peer', width: 230 },
+    { field: 'router', title: 'Router' },
+    { field: 'vrf', title: 'VRF' },
+  ],
+});

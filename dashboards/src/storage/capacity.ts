@@ -1,106 +1,76 @@
 import { badAbove0, steps, texts } from '../kit/colors.ts';
-import type { Row } from '../kit/dashboard.ts';
 import { bars, graph, stat } from '../kit/panels.ts';
 import { job } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
-import { FULL, NEARFULL, ofClass, ofPool, timeToFull, usedSteps, YEAR_SECONDS } from './selectors.ts';
+import { ofClass, ofPool, timeToFull, usedSteps, YEAR_SECONDS } from './selectors.ts';
 
 const DAY = 86_400;
 const timeSteps = steps([0, 'bad'], [30 * DAY, 'warning'], [90 * DAY, 'good']);
 const timeTexts = texts({ value: YEAR_SECONDS, text: '> 1 year', color: 'good' });
 
-export const capacity: Row = {
-  title: 'Capacity',
-  panels: [
-    bars({
-      title: 'Used by class',
-      description: `Used share of the raw capacity. Ceph warns at ${100 * NEARFULL} % and blocks writes at ${100 * FULL} %.`,
-      queries: { '{{device_class}}': `max by (device_class) (rackwatch_ceph_device_class_used_ratio{${ofClass}})` },
-      unit: 'percentunit',
-      decimals: 0,
-      max: 1,
-      thresholds: usedSteps,
-      width: 5,
-      height: 7,
-    }),
-    bars({
-      title: 'Time until full by class',
-      description: 'Extrapolates the growth of the last day. The maximum is one year.',
-      queries: {
-        '{{device_class}}': timeToFull(
-          'rackwatch_ceph_device_class_used_bytes',
-          'rackwatch_ceph_device_class_available_bytes',
-          'device_class',
-          ofClass,
-        ),
-      },
-      unit: 's',
-      decimals: 0,
-      max: YEAR_SECONDS,
-      thresholds: timeSteps,
-      mappings: timeTexts,
-      width: 5,
-      height: 7,
-    }),
-    table({
-      title: 'Pools',
-      description:
-        'Stored data, raw usage with all copies, and available space. The fullest pools come first. “Inconsistent” counts placement groups whose copies differ. “Unfound” counts placement groups with objects that have no valid copy.',
-      queries: [
-        `max by (pool) (rackwatch_ceph_pool_used_ratio{${ofPool}})`,
-        `max by (pool) (rackwatch_ceph_pool_stored_bytes{${ofPool}})`,
-        `max by (pool) (rackwatch_ceph_pool_used_bytes{${ofPool}})`,
-        `max by (pool) (rackwatch_ceph_pool_available_bytes{${ofPool}})`,
-        timeToFull('rackwatch_ceph_pool_stored_bytes', 'rackwatch_ceph_pool_available_bytes', 'pool', ofPool),
-        `max by (pool) (rackwatch_ceph_pool_stored_bytes{${ofPool}}) / max by (pool) (rackwatch_ceph_pool_quota_bytes{${ofPool}})`,
-        `max by (pool) (rackwatch_ceph_pool_pgs_state{${ofPool}, state="inconsistent"})`,
-        `sum by (pool) (max by (pool, state) (rackwatch_ceph_pool_pgs_state{${ofPool}, state=~".*_unfound"}))`,
-      ],
-      columns: [
-        { field: 'pool', title: 'Pool' },
-        { field: 'Value #A', title: 'Used', unit: 'percentunit', decimals: 1, thresholds: usedSteps },
-        { field: 'Value #B', title: 'Stored', unit: 'bytes', decimals: 1 },
-        { field: 'Value #C', title: 'Raw usage', unit: 'bytes', decimals: 1 },
-        { field: 'Value #D', title: 'Available', unit: 'bytes', decimals: 1 },
-        { field: 'Value #E', title: 'Full in', unit: 's', decimals: 0, thresholds: timeSteps, mappings: timeTexts },
-        { field: 'Value #F', title: 'Quota used', unit: 'percentunit', decimals: 0, thresholds: usedSteps },
-        { field: 'Value #G', title: 'Inconsistent', thresholds: badAbove0 },
-        { field: 'Value #H', title: 'Unfound', thresholds: badAbove0 },
-      ],
-      sortBy: { title: 'Used', descending: true },
-      width: 14,
-      height: 7,
-    }),
-    stat({
-      title: 'Raw capacity used',
-      description: 'Usage of all OSDs, including all copies. Writes are blocked when a single OSD is full.',
-      queries: { used: `max(rackwatch_ceph_cluster_used_ratio{${job}})` },
-      unit: 'percentunit',
-      decimals: 1,
-      thresholds: usedSteps,
-      width: 4,
-      height: 8,
-    }),
-    graph({
-      title: 'Used by class over time',
-      description: `Used share of the raw capacity. Ceph warns at ${100 * NEARFULL} % and blocks writes at ${100 * FULL} %.`,
-      queries: { '{{device_class}}': `max by (device_class) (rackwatch_ceph_device_class_used_ratio{${ofClass}})` },
-      unit: 'percentunit',
-      max: 1,
-      thresholds: usedSteps,
-      width: 10,
-    }),
-    graph({
-      title: 'Usage by OSD',
-      description: 'Used share of each OSD. The fullest one determines when Ceph blocks writes.',
-      queries: {
-        'osd.{{osd}} {{device_class}} {{member}}': `max by (osd, member, device_class) (rackwatch_ceph_osd_used_ratio{${ofClass}})`,
-      },
-      unit: 'percentunit',
-      max: 1,
-      thresholds: usedSteps,
-      table: true,
-      width: 10,
-    }),
+export const timeUntilFull = bars({
+  title: 'Time until full',
+  description: 'Extrapolates the growth of the last day. The maximum is one year.',
+  queries: {
+    '{{device_class}}': timeToFull(
+      'rackwatch_ceph_device_class_used_bytes',
+      'rackwatch_ceph_device_class_available_bytes',
+      'device_class',
+      ofClass,
+    ),
+  },
+  unit: 's',
+  decimals: 0,
+  max: YEAR_SECONDS,
+  thresholds: timeSteps,
+  mappings: timeTexts,
+});
+
+export const pools = table({
+  title: 'Pools',
+  description:
+    'Stored data, raw usage with all copies, and available space. The fullest pools come first. “Inconsistent” counts placement groups whose copies differ. “Unfound” counts placement groups with objects that have no valid copy.',
+  queries: [
+    `max by (pool) (rackwatch_ceph_pool_used_ratio{${ofPool}})`,
+    `max by (pool) (rackwatch_ceph_pool_stored_bytes{${ofPool}})`,
+    `max by (pool) (rackwatch_ceph_pool_used_bytes{${ofPool}})`,
+    `max by (pool) (rackwatch_ceph_pool_available_bytes{${ofPool}})`,
+    timeToFull('rackwatch_ceph_pool_stored_bytes', 'rackwatch_ceph_pool_available_bytes', 'pool', ofPool),
+    `max by (pool) (rackwatch_ceph_pool_stored_bytes{${ofPool}}) / max by (pool) (rackwatch_ceph_pool_quota_bytes{${ofPool}})`,
+    `max by (pool) (rackwatch_ceph_pool_pgs_state{${ofPool}, state="inconsistent"})`,
+    `sum by (pool) (max by (pool, state) (rackwatch_ceph_pool_pgs_state{${ofPool}, state=~".*_unfound"}))`,
   ],
-};
+  columns: [
+    { field: 'pool', title: 'Pool', width: 200 },
+    { field: 'Value #A', title: 'Used', unit: 'percentunit', decimals: 1, thresholds: usedSteps },
+    { field: 'Value #B', title: 'Stored', unit: 'bytes', decimals: 1 },
+    { field: 'Value #C', title: 'Raw usage', unit: 'bytes', decimals: 1 },
+    { field: 'Value #D', title: 'Available', unit: 'bytes', decimals: 1 },
+    { field: 'Value #E', title: 'Full in', unit: 's', decimals: 0, thresholds: timeSteps, mappings: timeTexts },
+    { field: 'Value #F', title: 'Quota used', unit: 'percentunit', decimals: 0, thresholds: usedSteps },
+    { field: 'Value #G', title: 'Inconsistent', thresholds: badAbove0 },
+    { field: 'Value #H', title: 'Unfound', thresholds: badAbove0 },
+  ],
+  sortBy: { title: 'Used', descending: true },
+});
+
+export const rawUsed = stat({
+  title: 'Raw used',
+  description: 'Usage of all OSDs, including all copies. Writes are blocked when a single OSD is full.',
+  queries: { used: `max(rackwatch_ceph_cluster_used_ratio{${job}})` },
+  unit: 'percentunit',
+  decimals: 1,
+  thresholds: usedSteps,
+});
+
+export const usageByOsd = graph({
+  title: 'Usage by OSD',
+  description: 'Used share of each OSD. The fullest one determines when Ceph blocks writes.',
+  queries: {
+    'osd.{{osd}} {{member}}': `max by (osd, member, device_class) (rackwatch_ceph_osd_used_ratio{${ofClass}})`,
+  },
+  unit: 'percentunit',
+  max: 1,
+  thresholds: usedSteps,
+  table: true,
+});

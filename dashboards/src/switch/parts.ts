@@ -1,6 +1,6 @@
 import { steps, texts } from '../kit/colors.ts';
-import type { Row } from '../kit/dashboard.ts';
 import { graph } from '../kit/panels.ts';
+import { limitStyle } from '../kit/styles.ts';
 import { table } from '../kit/table.ts';
 import { selected } from './selectors.ts';
 
@@ -28,52 +28,47 @@ const partStates = [
 const temperatureSensor = 'switch, ciscoEnvMonTemperatureStatusDescr';
 const memoryPool = 'switch, ciscoMemoryPoolName';
 
-export const parts: Row = {
-  title: 'Switch hardware',
-  panels: [
-    table({
-      title: 'Parts',
-      description: 'State of power supplies, fans and temperature sensors, as reported by the switch.',
-      queries: [`max by (switch, part) (${partStates})`],
-      columns: [
-        { field: 'switch', title: 'Switch', width: 80 },
-        { field: 'part', title: 'Part' },
-        { field: 'Value', title: 'State', mappings: partStateTexts, width: 110 },
-      ],
-      sortBy: { title: 'State', descending: true },
-      width: 6,
-    }),
-    graph({
-      title: 'Temperature',
-      description: 'Temperature by sensor, and its limit.',
-      queries: {
-        '{{switch}} {{ciscoEnvMonTemperatureStatusDescr}}': `max by (${temperatureSensor}) (ciscoEnvMonTemperatureStatusValue{${selected}})`,
-        '{{switch}} limit': `min by (switch) (ciscoEnvMonTemperatureThreshold{${selected}})`,
-      },
-      unit: 'celsius',
-      fromZero: false,
-      width: 6,
-    }),
-    graph({
-      title: 'Processor',
-      description: 'CPU usage of the last minute. A busy switch answers SNMP requests late.',
-      queries: {
-        '{{switch}} {{cpmCPUTotalIndex}}': `max by (switch, cpmCPUTotalIndex) (cpmCPUTotal1minRev{${selected}})`,
-      },
-      unit: 'percent',
-      max: 100,
-      thresholds: steps([0, 'good'], [70, 'warning'], [90, 'bad']),
-      width: 6,
-    }),
-    graph({
-      title: 'Memory usage',
-      description: 'Usage by memory pool. An increase over weeks indicates a firmware leak, which ends with a restart.',
-      queries: {
-        '{{switch}} {{ciscoMemoryPoolName}}': `max by (${memoryPool}) (ciscoMemoryPoolUsed{${selected}}) / (max by (${memoryPool}) (ciscoMemoryPoolUsed{${selected}}) + max by (${memoryPool}) (ciscoMemoryPoolFree{${selected}}))`,
-      },
-      unit: 'percentunit',
-      max: 1,
-      width: 6,
-    }),
+export const parts = table({
+  title: 'Parts',
+  description: 'State of power supplies, fans and temperature sensors, as reported by the switch.',
+  queries: [`max by (switch, part) (${partStates})`],
+  columns: [
+    { field: 'switch', title: 'Switch' },
+    { field: 'part', title: 'Part', width: 280 },
+    { field: 'Value', title: 'State', mappings: partStateTexts },
   ],
-};
+  sortBy: { title: 'State', descending: true },
+});
+
+export const temperature = graph({
+  title: 'Temperature',
+  styles: { '{{switch}} limit': limitStyle },
+  description: 'Temperature by sensor, and its limit.',
+  queries: {
+    '{{switch}} {{ciscoEnvMonTemperatureStatusDescr}}': `max by (${temperatureSensor}) (ciscoEnvMonTemperatureStatusValue{${selected}})`,
+    '{{switch}} limit': `min by (switch) (ciscoEnvMonTemperatureThreshold{${selected}})`,
+  },
+  unit: 'celsius',
+  fromZero: false,
+});
+
+export const cpu = graph({
+  title: 'CPU',
+  description: 'CPU usage of the last minute. A busy switch answers SNMP requests late.',
+  queries: {
+    '{{switch}} CPU {{cpmCPUTotalIndex}}': `max by (switch, cpmCPUTotalIndex) (cpmCPUTotal1minRev{${selected}})`,
+  },
+  unit: 'percent',
+  max: 100,
+  thresholds: steps([0, 'good'], [70, 'warning'], [90, 'bad']),
+});
+
+export const memoryUsage = graph({
+  title: 'Memory usage',
+  description: 'Usage by memory pool. An increase over weeks indicates a firmware leak, which ends with a restart.',
+  queries: {
+    '{{switch}} {{ciscoMemoryPoolName}}': `max by (${memoryPool}) (ciscoMemoryPoolUsed{${selected}}) / (max by (${memoryPool}) (ciscoMemoryPoolUsed{${selected}}) + max by (${memoryPool}) (ciscoMemoryPoolFree{${selected}}))`,
+  },
+  unit: 'percentunit',
+  max: 1,
+});

@@ -1,15 +1,13 @@
 import { stringify } from 'yaml';
-import { built, contentPanels, substitute } from '../../dashboards/built.ts';
+import { queryOf } from '../../dashboards/built.ts';
 
 /** Test for promtool: the panel counts a failed and an unplugged power supply, and no healthy one. */
 export function failedSupplies(): string {
-  const panels = built.flatMap(([, dashboard]) => contentPanels(dashboard));
-  const [target] = panels.find(({ title }) => title === 'Failed power supplies')?.targets ?? [];
   const seriesOf = (psu: string, failed: number, inputLost: number) => [
     { series: `bmc_psu_failed{job="rackwatch",member="a",psu="${psu}"}`, values: `${failed}` },
     { series: `bmc_psu_input_lost{job="rackwatch",member="a",psu="${psu}"}`, values: `${inputLost}` },
   ];
-  const expr = substitute(target?.expr ?? '', { cluster: '.*', job: '.*', member: '.*' });
+  const expr = queryOf('hardware', 'Failed power supplies');
   const test = {
     interval: '1m',
     input_series: [...seriesOf('healthy', 0, 0), ...seriesOf('failed', 1, 0), ...seriesOf('unplugged', 0, 1)],

@@ -3,12 +3,21 @@ import { expectCasesToPass } from '../../alerts/with-promtool.ts';
 import { describeLab } from '../../support/labs/lab.ts';
 import { endedClusters } from './ended-clusters.ts';
 import { failedSupplies } from './failed-supplies.ts';
+import { foreignAlerts, worstFault } from './faults.ts';
+import { deadMember, hostCpu, serverColors } from './servers.ts';
 import { silentBmc } from './silent-bmc.ts';
+import { steadyLoad } from './steady-load.ts';
 
 describeLab('promtool', () => {
   test.each([
     ['dashboards list removed clusters for an hour, and dark ones while they are scraped', endedClusters],
     ['dashboards count unplugged power supplies as failed', failedSupplies],
     ['dashboards do not show a silent BMC as healthy', silentBmc],
+    ['dashboards name the worst fault', worstFault],
+    ['dashboards ignore the alerts of other rules', foreignAlerts],
+    ['dashboards show the CPU usage of hosts, or mark the sum of their instances', hostCpu],
+    ['dashboards give a server the same colour in each panel of the overview', serverColors],
+    ['dashboards show the instances of a dead member as down', deadMember],
+    ['dashboards show a steady load as a flat line', steadyLoad],
   ])('%s', (_, write) => expectCasesToPass(write()));
 });

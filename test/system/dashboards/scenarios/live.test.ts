@@ -15,9 +15,8 @@ const MIN_SCRAPES = 15;
 /** Scrapes in ten minutes at an interval of 15 seconds. */
 const TEN_MINUTES_IN_SCRAPES = 40;
 
-/** Panels without data on a healthy rack, because the thing does not exist or nothing reports it. */
+/** Panels without data on a healthy rack, because it lacks the hardware or program, or the instance lacks the service. */
 const emptyWhenHealthy: readonly string[] = [
-  'rackwatch / Maintenance: Time without redundancy',
   'rackwatch / Hardware: Inlet temperature',
   'rackwatch / Hardware: Fan speed in percent',
   'rackwatch / Hardware: Network ports',
@@ -25,34 +24,27 @@ const emptyWhenHealthy: readonly string[] = [
   'rackwatch / Instance: DNS responses',
   'rackwatch / Instance: DNS queries',
   'rackwatch / Instance: HTTP requests',
-  'rackwatch / Switch: Lost frames',
-  'rackwatch / Fleet: Alerts',
-  'rackwatch / Server: States of discrete sensors',
-  'rackwatch / Server: Currents, power and other readings',
-  'rackwatch / Storage: Remaining time',
+  'rackwatch / Instance: VM agent',
   'rackwatch / Network: RAFT: unapplied entries',
-  'rackwatch / Cluster: Operations in progress',
-  'rackwatch / Instance: Ended processes',
-  'rackwatch / Instance: Agent of a virtual machine',
-  'rackwatch / Instance: File systems',
-  'rackwatch / Network: Tracked connections',
   'rackwatch / Network: Exhausted NAT ports',
-  'rackwatch / Routing: Unexpected routes',
-  'rackwatch / Routing: Daemons and RPKI caches',
+  'rackwatch / Server: States of discrete sensors',
+  'rackwatch / Server: Other sensors',
   'rackwatch / Server: File systems',
   'rackwatch / Server: Software RAID',
-  'rackwatch / Server: Clock',
-  'rackwatch / Server: Clock flag of the kernel',
-  'rackwatch / Switch: Fibres',
-  'rackwatch / rackwatch: Errors of the process',
-  'rackwatch / rackwatch: Dropped alerts and failed rules',
-  'rackwatch / rackwatch: Configuration and mesh',
-  'rackwatch / rackwatch: Failed notifications',
+  'rackwatch / Server: Clock error',
+  'rackwatch / Server: NTP sync',
+  'rackwatch / Exporter: Dropped alerts and failed rules',
+  'rackwatch / Exporter: Configuration and mesh',
+  'rackwatch / Exporter: Failed notifications',
 ];
 
 /** Columns without data on a healthy rack, by panel and query. For example, no pool has a quota. */
 const emptyColumns: readonly string[] = [
   ...['rackwatch / Storage: Pools F', 'rackwatch / Storage: Pools H'],
+  // Only during a fault, with a state file, or with node_exporter.
+  ...['B', 'C', 'D', 'E'].map((query) => `rackwatch / Exporter: Errors of the process ${query}`),
+  ...['rackwatch / Instance: OOM kills and crashes B', 'rackwatch / Network: Tracked connections B'],
+  ...['rackwatch / Switch: Fibres E', 'rackwatch / Routing: Daemons and RPKI caches B'],
   // No simulated BMC reports energy.
   'rackwatch / Hardware: Power and its limits E',
   // The BMC that reports drives does not report the input power of its supplies.
@@ -68,7 +60,7 @@ const emptyWithOneValue: readonly string[] = [
   'rackwatch / Network: Backends down A',
   'rackwatch / Network: Backends up A',
   'rackwatch / Network: Gateways by member A',
-  'rackwatch / Network: Learned addresses A',
+  'rackwatch / Network: MAC bindings A',
   'rackwatch / Network: Networks A',
   'rackwatch / Network: Networks B',
   'rackwatch / Network: Networks C',
@@ -81,9 +73,9 @@ const emptyWithOneValue: readonly string[] = [
   'rackwatch / Storage: Storage pools B',
   'rackwatch / Storage: Storage pools C',
   'rackwatch / Storage: Storage pools over time A',
-  'rackwatch / rackwatch: Dropped series and samples B',
-  'rackwatch / rackwatch: Dropped series and samples C',
-  'rackwatch / rackwatch: Dropped series and samples D',
+  'rackwatch / Exporter: Dropped series and samples B',
+  'rackwatch / Exporter: Dropped series and samples C',
+  'rackwatch / Exporter: Dropped series and samples D',
 ];
 
 function mayBeEmpty(panel: string, query: string, choice: Choice): boolean {
@@ -178,9 +170,12 @@ describeLab(['prometheus', 'victoria metrics'], () => {
     }
   }, 200_000);
 
-  test('panels that may be empty when healthy exist', () => {
+  test('panels that may be empty when healthy are in collapsed rows, and say what they need', () => {
     const names = built.flatMap(([, dashboard]) =>
-      contentPanels(dashboard).map(({ title }) => `${dashboard.title}: ${title}`),
+      dashboard.panels
+        .flatMap((row) => row.panels ?? [])
+        .filter(({ fieldConfig }) => fieldConfig?.defaults.noValue?.includes('needs'))
+        .map(({ title }) => `${dashboard.title}: ${title}`),
     );
     expect(emptyWhenHealthy.filter((name) => !names.includes(name))).toEqual([]);
   });

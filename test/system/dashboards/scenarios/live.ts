@@ -57,13 +57,12 @@ export class Reader {
   /** Values of all variables of a dashboard, in their order. */
   async resolve({ templating, title }: BuiltDashboard, choice: Choice): Promise<Values> {
     const values: Record<string, string> = { ...builtIn };
+    for (const { current, name, type } of templating.list) if (type === 'textbox') values[name] = current?.value ?? '';
     for (const variable of templating.list.filter(({ type }) => type === 'query')) {
       const options = await this.#optionsOf(variable, values);
       const option = options.find((value) => value === preferredValues[variable.name]) ?? options[0];
-      // With a single cluster no series has the label, so Grafana uses an empty string, which matches that.
-      if (option === undefined && variable.name === 'cluster') values[variable.name] = '';
-      else if (option === undefined) throw new Error(`${title}: variable ${variable.name} has no value`);
-      else values[variable.name] = choice === 'All' && variable.multi ? (variable.allValue ?? '') : option;
+      if (option === undefined) throw new Error(`${title}: variable ${variable.name} has no value`);
+      values[variable.name] = choice === 'All' && variable.multi ? (variable.allValue ?? '') : option;
     }
     return values;
   }
@@ -124,8 +123,8 @@ export function faultsOf(series: readonly Series[]): string[] {
   return series.every(({ values }) => values.every((value) => !Number.isFinite(value))) ? ['no number'] : [];
 }
 
-/** Labels that only some things have: a network that is cut off, a pool of one member. */
-const optionalLabels: readonly string[] = ['Path to the internet: cut_at', 'Storage pools over time: member'];
+/** Labels that only some things have: a network that is cut off. */
+const optionalLabels: readonly string[] = ['Path to the internet: cut_at'];
 
 /** Labels that the panel uses but no series of a query has. */
 export function labelFaultsOf(panel: BuiltPanel, target: Target, series: readonly Series[]): string[] {

@@ -1,0 +1,54 @@
+import { graph, stat } from '../kit/panels.ts';
+import { highestSeries } from '../kit/query.ts';
+import { ofMembers } from '../kit/shared.ts';
+
+export const hottestSensor = stat({
+  title: 'Hottest sensor',
+  details: 'Temperatures and their limits',
+  description: 'Highest temperature of all sensors.',
+  queries: { temperature: `max(bmc_temperature_celsius{${ofMembers}})` },
+  unit: 'celsius',
+  decimals: 0,
+});
+
+export const temperatures = graph({
+  title: 'Temperatures',
+  description: 'The ten sensors with the highest peak temperature in the selected time range.',
+  queries: {
+    '{{member}} {{sensor}}': highestSeries(
+      10,
+      `max by (member, sensor) (bmc_temperature_celsius{${ofMembers}})`,
+      'member, sensor',
+      `max_over_time(bmc_temperature_celsius{${ofMembers}}[$__range] @ end())`,
+    ),
+  },
+  unit: 'celsius',
+  fromZero: false,
+  table: true,
+});
+
+export const inletTemperature = graph({
+  title: 'Inlet temperature',
+  needs: 'a BMC with an inlet sensor',
+  description: 'Temperature of the inlet air, for servers whose BMC measures it.',
+  queries: { '{{member}}': `max by (member) (bmc_inlet_temperature_celsius{${ofMembers}})` },
+  unit: 'celsius',
+  fromZero: false,
+});
+
+export const fanSpeedInPercent = graph({
+  title: 'Fan speed in percent',
+  needs: 'a BMC that reports percent',
+  description: 'Speed of each fan, for BMCs that do not report revolutions per minute.',
+  queries: { '{{member}} {{sensor}}': `max by (member, sensor) (bmc_fan_speed_ratio{${ofMembers}})` },
+  unit: 'percentunit',
+});
+
+export const fans = graph({
+  title: 'Fans',
+  needs: 'a BMC that reports RPM',
+  description: 'Speed of each fan. A fan at 0 has failed, was removed, or is stopped while the server is cool.',
+  queries: { '{{member}} {{sensor}}': `max by (member, sensor) (bmc_fan_speed_rpm{${ofMembers}})` },
+  unit: 'rotrpm',
+  table: true,
+});

@@ -1,0 +1,40 @@
+import type { Panel } from '@grafana/grafana-foundation-sdk/dashboard';
+import type { DashboardName } from './links.ts';
+import { panelId } from './panel-id.ts';
+import { minIntervalOf } from './rate-window.ts';
+
+export interface CommonOptions {
+  readonly title: string;
+  /** The id that a renamed panel had under its first title. Links in sent notifications contain it. */
+  readonly id?: number;
+  /** Describes the value and when it indicates a problem. */
+  readonly description: string;
+  /** Configuration or hardware that the panel requires. An empty panel displays it after "needs". */
+  readonly needs?: string;
+  /** Title of the panel on the same dashboard that names the things behind this one. */
+  readonly details?: string;
+  /** Dashboard with more about the subject of the panel. */
+  readonly next?: DashboardName;
+}
+
+/** A panel without a position. */
+export interface PanelDefinition extends Pick<CommonOptions, 'details' | 'next' | 'title'> {
+  readonly id: number;
+  /** @param width in columns */
+  build(width: number): Panel;
+}
+
+/** Adds the properties that all types of panel have. */
+export const definePanel = (options: CommonOptions, build: (width: number) => Panel): PanelDefinition => ({
+  ...options,
+  id: options.id ?? panelId(options.title),
+  build: (width) => {
+    const panel = { ...build(width), title: options.title, description: options.description };
+    const interval = minIntervalOf(JSON.stringify(panel.targets));
+    return interval === undefined ? panel : { ...panel, interval };
+  },
+});
+
+/** Text of an empty panel. It is neutral, because an empty result can mean "no problem" or "no data". */
+export const emptyText = (needs: string | undefined): string =>
+  needs === undefined ? 'nothing known' : `nothing known, needs ${needs}`;

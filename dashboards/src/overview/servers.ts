@@ -1,0 +1,82 @@
+import type { PanelDefinition } from '../kit/definition.ts';
+import { graph } from '../kit/panels.ts';
+import { highestSeries, lastInRange, ofCluster, preferring } from '../kit/query.ts';
+import { job, ofMembers } from '../kit/shared.ts';
+
+/** Selects members in series of rackwatch (`scraped`), and in recordings, which have no job. */
+export interface Members {
+  readonly scraped: string;
+  readonly recorded: string;
+}
+
+export const allMembers: Members = { scraped: job, recorded: ofCluster };
+export const selectedMembers: Members = { scraped: ofMembers, recorded: `${ofCluster}, member=~"$member"` };
+
+const listOf = ({ scraped }: Members): string => `group by (member) (rackwatch_member_reachable{${scraped}})`;
+
+/**
+ * Returns a series for each member and no others, so that a server has the same colour in every panel: Grafana assigns
+ * colours by position. A member without a value has NaN, which is not drawn. If none has a value, the result is empty.
+ */
+export const perMember = (expr: string, members = allMembers): string =>
+  `(${expr} and on(member) ${listOf(members)} or ${listOf(members)} * NaN and on() ${expr})`;
+
+/** Marks values that only include the instances of a server. Legends show the label `scope`. */
+export const asInstancesOnly = (expr: string): string => `label_replace(${expr}, "scope", "(instances)", "", "")`;
+
+export function cpu(title: string, members: Members): PanelDefinition {
+  const host = `member:node_cpu_used:ratio5m{${members.recorded}}`;
+  const instances = `max by (member) (member:instances_cpu_used:ratio5m{${members.recorded}})`;
+  const used = perMember(preferring(`max by (member) (${host})`, host, instances, 'member'), members);
+  const scopes = `${asInstancesOnly(`${listOf(members)} unless on(member) ${lastInRange(host)}`)} or on(member) ${listOf(members)}`;
+  return graph({
+    title,
+    description:
+      'CPU usage of each host, from node_exporter or IncusOS. “(instances)” marks a host without them: its line is the sum of its instances, and lacks OSDs, OVN and other daemons.',
+    queries: { '{{member}} {{scope}}': `${used} * on(member) group_left(scope) (${scopes})` },
+    unit: 'percentunit',
+  });
+}
+
+const memberMetric = (family: string, matchers: string): string =>
+  `max by (member) ({__name__=~"(lxd|incus)_cluster_member_${family}", ${matchers}})`;
+
+export const memory = (title: string, members: Members): PanelDefinition =>
+  graph({
+    title,
+    description: 'Used memory of each host without page cache, as a share of its total.',
+    queries: {
+      '{{member}}': perMember(
+        `${memberMetric('memory_used_bytes', members.scraped)} / ${memberMetric('memory_total_bytes', members.scraped)}`,
+        members,
+      ),
+    },
+    unit: 'percentunit',
+    max: 1,
+  });
+
+export const load = graph({
+  title: 'Load',
+  description: 'Load average of each host over five minutes. Processes wait if it exceeds the number of CPUs.',
+  queries: { '{{member}}': perMember(memberMetric('load_average', `${job}, window="5m"`)) },
+  needs: 'LXD 5.21 or Incus',
+});
+
+/** @param matchers select instances by project and member, without the job */
+export function busiestInstances(matchers: string): PanelDefinition {
+  const cores = `member_project_name:cpu_seconds:rate5m{${matchers}}`;
+  return graph({
+    title: 'Top instances by CPU',
+    description: 'CPU usage in cores of the five instances that used the most CPU time in the time range.',
+    next: 'instances',
+    queries: {
+      '{{project}}/{{name}}': highestSeries(
+        5,
+        `sum by (project, name) (${cores})`,
+        'project, name',
+        `sum_over_time(${cores}[$__range] @ end())`,
+      ),
+    },
+    lines: true,
+  });
+}

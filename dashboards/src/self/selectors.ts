@@ -1,0 +1,3 @@
+import { job } from '../kit/shared.ts';
+
+export const selected = `${job}, source=~"$source"`;

@@ -1,0 +1,113 @@
+import { graph } from '../kit/panels.ts';
+import { highestSeries, preferring } from '../kit/query.ts';
+import { lxdOrIncus } from '../kit/shared.ts';
+import { limitStyle } from '../kit/styles.ts';
+import { asInstancesOnly } from '../overview/servers.ts';
+import { host, selected } from './selectors.ts';
+
+const hostCpu = `member:node_cpu_used:ratio5m{${host}}`;
+const memberMetric = (family: string, matchers = selected): string =>
+  `max({__name__=~"(lxd|incus)_cluster_member_${family}", ${matchers}})`;
+
+export const cpu = graph({
+  title: 'CPU',
+  description:
+    'CPU usage of the host, and the sum of its instances. The host needs node_exporter or IncusOS. The difference is used by OSDs, OVN and other daemons.',
+  queries: {
+    '{{scope}}': `label_replace(max(${hostCpu}), "scope", "host", "", "") or label_replace(max(member:instances_cpu_used:ratio5m{${host}}), "scope", "sum of instances", "", "")`,
+  },
+  unit: 'percentunit',
+});
+
+export const load = graph({
+  title: 'Load',
+  description: 'Load average over five minutes. Processes wait if it exceeds the number of CPUs.',
+  queries: { load: memberMetric('load_average', `${selected}, window="5m"`), CPUs: memberMetric('cpus') },
+  styles: { CPUs: limitStyle },
+});
+
+export const memory = graph({
+  title: 'Memory',
+  description: 'Used memory of the host without page cache, and total memory.',
+  queries: { used: memberMetric('memory_used_bytes'), total: memberMetric('memory_total_bytes') },
+  styles: { total: limitStyle },
+  unit: 'bytes',
+});
+
+const rateOf = (family: string, matchers = selected) => lxdOrIncus('rate', family, matchers, '$__rate_interval');
+const sumOfInstances = (rates: string): string => `sum(max by (project, name, device) (${rates}))`;
+const bothDirections = (prefix: string, matchers = selected): string =>
+  `${rateOf(`${prefix}_receive_bytes_total`, matchers)} + ${rateOf(`${prefix}_transmit_bytes_total`, matchers)}`;
+
+export const traffic = graph({
+  title: 'Traffic',
+  description:
+    'Received and sent traffic by role of the link. Without `links` in the configuration, the sum of the instances.',
+  queries: {
+    '{{role}}': preferring(
+      `8 * sum by (role) (max by (device, role) (${bothDirections('link')}))`,
+      `{__name__=~"(lxd|incus)_link_up", ${selected}}`,
+      `label_replace(8 * ${sumOfInstances(bothDirections('network', `${selected}, device!="lo"`))}, "role", "sum of instances", "", "")`,
+    ),
+  },
+  unit: 'bps',
+  lines: true,
+});
+
+/** Devices such as LVM volumes, arrays and RBD images would count the same bytes again. node_exporter omits partitions. */
+const physicalDisks = 'device=~"(sd|vd|xvd|nvme).+"';
+
+const diskRate = (direction: 'read' | 'written'): string =>
+  preferring(
+    `sum(max by (device) (rate(node_disk_${direction}_bytes_total{${host}, ${physicalDisks}}[$__rate_interval])))`,
+    hostCpu,
+    asInstancesOnly(sumOfInstances(rateOf(`disk_${direction}_bytes_total`))),
+  );
+
+export const disk = graph({
+  title: 'Disk I/O',
+  description:
+    'Bytes per second of the disks of the host, from node_exporter or IncusOS. “(instances)” marks a host without them: the lines are the sum of its instances, whose disks may be in Ceph.',
+  queries: { 'read {{scope}}': diskRate('read'), 'written {{scope}}': diskRate('written') },
+  unit: 'Bps',
+});
+
+const needs = 'the source bmc';
+
+export const temperature = graph({
+  title: 'Temperature',
+  description: 'The four sensors with the highest peak temperature in the time range.',
+  queries: {
+    '{{sensor}}': highestSeries(
+      4,
+      `max by (sensor) (bmc_temperature_celsius{${selected}})`,
+      'sensor',
+      `max_over_time(bmc_temperature_celsius{${selected}}[$__range] @ end())`,
+    ),
+  },
+  unit: 'celsius',
+  fromZero: false,
+  lines: true,
+  needs,
+});
+
+export const fans = graph({
+  title: 'Fans',
+  description: 'Speed of each fan. A fan at 0 has failed, was removed, or is stopped while the server is cool.',
+  queries: { '{{sensor}}': `max by (sensor) (bmc_fan_speed_rpm{${selected}})` },
+  unit: 'rotrpm',
+  lines: true,
+  needs: 'a BMC that reports RPM',
+});
+
+export const power = graph({
+  title: 'Power',
+  description:
+    'Power consumption of the server, and input of each power supply, or its output if the input is unknown.',
+  queries: {
+    server: `max(bmc_power_consumption_watts{${selected}})`,
+    '{{psu}}': `max by (psu, id) (bmc_psu_input_power_watts{${selected}} or bmc_psu_output_power_watts{${selected}})`,
+  },
+  unit: 'watt',
+  needs,
+});

@@ -1,0 +1,91 @@
+import { stringify } from 'yaml';
+import { readShippedRules } from '../../../src/cli/alerts/shipped-rules.ts';
+import { sources } from '../../../src/sources/index.ts';
+import { built, contentPanels } from '../../dashboards/built.ts';
+
+/** In seconds. At 45 and 55 s, a `min_age` of a minute means the longest time between two reads. */
+const SCRAPE_INTERVALS = [15, 20, 25, 30, 40, 45, 55, 60, 90, 120];
+
+/** Seconds between updates of the counters in the monitored system. They are not in step with the scrapes. */
+const cachePeriods: Readonly<Record<string, number>> = { ceph: 15.3, incus: 8.1, lxd: 8.1, ovn: 5.1 };
+
+const DURATION = 5400;
+
+const secondsOf = (text = '0s'): number =>
+  Number.parseFloat(text) * ({ m: 60, h: 3600, d: 86_400 }[text.at(-1) ?? ''] ?? 1);
+
+/** Native metrics are not declared. IncusOS relays those of node_exporter. */
+const sourceOf = (family: string) =>
+  sources.find(({ collectors }) =>
+    collectors.some(({ metrics }) => metrics.some(({ name }) => family.startsWith(name))),
+  ) ?? sources.find(({ name }) => family.replace(/^node_/, 'incus_').startsWith(`${name}_`));
+
+interface Query {
+  readonly expr: string;
+  readonly place: string;
+  /** Value of `$__rate_interval`. */
+  readonly rateInterval?: number;
+}
+
+const dashboardText = JSON.stringify(built);
+
+/** Recording rules that panels show. */
+const recordings: readonly Query[] = readShippedRules()
+  .flatMap(({ rules }) => rules)
+  .flatMap(({ expr, record }) => (record && dashboardText.includes(record) ? [{ expr, place: record }] : []));
+
+/** Queries with Grafana's shortest `$__rate_interval`, which it uses for short time ranges. */
+const queriesAt = (scrapeInterval: number): readonly Query[] => [
+  ...built.flatMap(([name, dashboard]) =>
+    contentPanels(dashboard).flatMap(({ interval, targets = [], title }) =>
+      targets.map((target) => {
+        const minStep = secondsOf(target.interval) || scrapeInterval;
+        const rateInterval = Math.max((secondsOf(interval) || scrapeInterval) + minStep, 4 * minStep);
+        return { expr: target.expr, place: `${name}: ${title}`, rateInterval };
+      }),
+    ),
+  ),
+  ...recordings,
+];
+
+/** One place for each combination of source and window. */
+function windowsAt(scrapeInterval: number) {
+  const rates = queriesAt(scrapeInterval).flatMap(({ expr, place, rateInterval }) =>
+    [...expr.matchAll(/\brate\((\w+)(?:\{[^}]*\})?\[([^\]]+)\]/g)].flatMap(([, family = '', window]) => {
+      const source = sourceOf(family);
+      const seconds = window === '$__rate_interval' ? (rateInterval ?? 0) : secondsOf(window);
+      return source && seconds < DURATION / 2 ? [{ place, seconds, source }] : [];
+    }),
+  );
+  return [...new Map(rates.map((rate) => [`${rate.source.name} ${rate.seconds}`, rate])).values()];
+}
+
+/** Scraped values of a counter that increases by 1000 a second. */
+function scrapedValues(scrapeInterval: number, minAge: number, cachePeriod = 0.001): string {
+  const readPeriod = Math.ceil(minAge / scrapeInterval) * scrapeInterval;
+  const lastBefore = (time: number, period: number) => Math.floor(time / period) * period;
+  const valueAt = (time: number) => Math.round(1e6 + 1000 * lastBefore(lastBefore(time, readPeriod), cachePeriod));
+  return Array.from({ length: DURATION / scrapeInterval + 1 }, (_, index) => valueAt(index * scrapeInterval)).join(' ');
+}
+
+/** Test for promtool: with the window of each rate, a steady load has no gaps and stays above 70 % of its peak. */
+export function steadyLoad(): string {
+  const tests = SCRAPE_INTERVALS.map((scrapeInterval) => {
+    const windows = windowsAt(scrapeInterval);
+    const input_series = [...new Set(windows.map(({ source }) => source))].map(({ defaults, name }) => ({
+      series: `${name}_total`,
+      values: scrapedValues(scrapeInterval, secondsOf(defaults?.min_age ?? '5s'), cachePeriods[name]),
+    }));
+    const promql_expr_test = windows.map(({ place, seconds, source }) => {
+      // The steps of a graph are not aligned with the scrapes.
+      const line = `(rate(${source.name}_total[${seconds}s]) or vector(0))[40m:7s]`;
+      return {
+        expr: `min_over_time(${line}) / max_over_time(${line}) >= bool 0.7 # ${place}, scraped every ${scrapeInterval} s`,
+        eval_time: `${DURATION - 120}s`,
+        exp_samples: [{ labels: '{}', value: 1 }],
+      };
+    });
+    return { interval: `${scrapeInterval}s`, input_series, promql_expr_test };
+  });
+  return stringify({ tests }, { lineWidth: 0 });
+}
