@@ -35,6 +35,10 @@ export class Memo {
     this.#entries.delete(key);
   }
 
+  forgetMatching(keys: RegExp): void {
+    for (const key of this.#entries.keys()) if (keys.test(key)) this.#entries.delete(key);
+  }
+
   /**
    * Caches a value or an error for the current cycle. A target runs one cycle at a time, identified by its signal, so
    * a new signal drops the old values. A WeakMap keyed by signal would keep them until the signal times out.

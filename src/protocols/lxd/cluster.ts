@@ -14,7 +14,7 @@ import {
   serverTitles,
   type Warning,
 } from './api.ts';
-import { canChangeInstance, type LxdEvent } from './events/event.ts';
+import { canChangeInstance, type LxdEvent, outdatedPaths } from './events/event.ts';
 import { EventFeed } from './events/event-feed.ts';
 import { Journal } from './events/journal.ts';
 import { listInstances } from './instance-list.ts';
@@ -184,6 +184,9 @@ export class LxdCluster extends AnyServer implements MemberContext {
     this.journal.add(event);
     if (event.kind === 'lifecycle' && event.instance && canChangeInstance(event))
       this.instances.invalidate(event.instance);
+    const paths = event.kind === 'lifecycle' && outdatedPaths(event);
+    if (paths)
+      for (const memo of [this.#memo, ...this.members.map((member) => member.memo)]) memo.forgetMatching(paths);
   }
 
   async #readTopology(signal: AbortSignal): Promise<Topology> {

@@ -49,6 +49,8 @@ export class InstanceReader {
   #allRequestedAt = Number.NEGATIVE_INFINITY;
   /** Whether the last attempt to read all states succeeded. */
   #canReadAll = true;
+  /** A list is outdated at once if an event arrives while it is read. */
+  #eventCount = 0;
 
   /** Makes the next `read` request the list again. */
   invalidateList(): void {
@@ -57,6 +59,8 @@ export class InstanceReader {
 
   /** Makes the next `read` request the list and the state of this instance again. */
   invalidate(instance: Key): void {
+    this.#eventCount++;
+    this.invalidateList();
     // If the collector `instances` is disabled, the list stays empty and nothing would clear the set.
     if (this.listed.length > 0) this.#changedKeys.add(keyOf(instance));
   }
@@ -93,7 +97,7 @@ export class InstanceReader {
 
   async #readChanged(api: LxdApi, options: InstanceReadOptions, now: number): Promise<void> {
     const readAllFailed = this.#allRequestedAt === now;
-    if (readAllFailed || this.#changedKeys.size > 0 || now - this.#listedAt >= maxAge.list)
+    if (readAllFailed || now - this.#listedAt >= maxAge.list)
       await this.#list(api, { ...options, brief: true }, now).catch((error: unknown) => {
         // The brief list fails too, so the states were not the cause: the next read requests them all again.
         if (readAllFailed) this.#allRequestedAt = Number.NEGATIVE_INFINITY;
@@ -151,9 +155,10 @@ export class InstanceReader {
         onFailure(project, error);
       },
     };
+    const eventCount = this.#eventCount;
     const listed = await listInstances(api, { ...options, ...callbacks });
     this.listed = listed.map(({ backups: _backups, snapshots: _snapshots, state: _state, ...brief }) => brief);
-    this.#listedAt = isComplete ? now : Number.NEGATIVE_INFINITY;
+    this.#listedAt = isComplete && eventCount === this.#eventCount ? now : Number.NEGATIVE_INFINITY;
     const present = new Set(listed.map(keyOf));
     for (const collection of [this.#details, this.#changedKeys])
       for (const key of collection.keys()) if (!present.has(key)) collection.delete(key);

@@ -1,4 +1,5 @@
 import { codeOf } from '../../engine/errors.ts';
+import { maxAge } from './ages.ts';
 import type { LxdCluster } from './cluster.ts';
 import { parseBoolean } from './limits.ts';
 import type {
@@ -35,7 +36,18 @@ export async function listNetworks(
   await cluster.topology(signal);
   const networks = (await listInProject<Network>(cluster, 'networks', project, signal)) ?? [];
   const managed = networks.filter((network) => network.managed);
-  return Promise.all(managed.map((network) => readNetwork(cluster, project, network, signal)));
+  const current = await Promise.all(managed.map((network) => refreshIncomplete(cluster, project, network, signal)));
+  return Promise.all(current.map((network) => readNetwork(cluster, project, network, signal)));
+}
+
+/** A cluster sets `Errored` while it creates the network on its members, and `Created` afterwards. */
+export const isIncomplete = ({ status }: Network): boolean => status === 'Pending' || status === 'Errored';
+
+/** A cluster sends no event when it has finished creating a network. After an error, the listed state remains. */
+async function refreshIncomplete(cluster: LxdCluster, project: string, network: Network, signal: AbortSignal) {
+  if (!isIncomplete(network)) return network;
+  const path = `/1.0/networks/${encodeURIComponent(network.name)}?project=${encodeURIComponent(project)}`;
+  return cluster.getCached<Network>(path, signal, maxAge.scrape).catch(() => network);
 }
 
 /**

@@ -44,6 +44,10 @@ export interface LxdFacts extends LimitFacts {
   /** Unreadable storage pools: local pools on member targets, shared pools on the target `cluster`. */
   readonly failedPools: readonly FailedPoolFacts[];
   readonly networks: readonly NetworkFacts[];
+  /** Time of the last change of an instance, network, project or pool that a user has requested. */
+  readonly lastChangeAtMs: number;
+  /** Whether `networks` contains those of all projects. */
+  readonly networksComplete: boolean;
   /** Peerings between OVN networks, in the state created, pending or errored. */
   readonly networkPeers: readonly NetworkPeerFacts[];
   /** Only on member targets. */
@@ -150,6 +154,8 @@ export interface NetworkFacts {
   readonly dhcpRanges?: readonly (readonly [first: string, last: string])[];
   /** Whether the status of the network is `Created`; absent if the server does not report it. */
   readonly up?: boolean;
+  /** Set while it is being created (status `Pending` or `Errored`), and after its creation has failed. */
+  readonly isIncomplete?: true;
   readonly forwards: readonly ListenerFacts[];
   readonly loadBalancers: readonly ListenerFacts[];
 }
@@ -209,6 +215,8 @@ export interface InstanceFacts {
   readonly configUnknown?: true;
   /** Time at which the instance was last started, on any member. */
   readonly lastUsedAt?: number;
+  /** Set for a new instance or a copy that has not been started yet. */
+  readonly neverStarted?: true;
   /** Set if LXD refuses to start it: it has `security.protection.start`, or its project is a standby replica. */
   readonly startProtected?: true;
   readonly architecture?: string;

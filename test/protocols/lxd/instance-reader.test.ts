@@ -81,6 +81,20 @@ async function readAll({ read }: Pick<Server, 'read'>, readings: number): Promis
   return result;
 }
 
+test('an event is not lost if the list is empty, or if it arrives while the list is read', async () => {
+  const { api, instances, read, sendEvent, start } = startServer();
+  instances.clear();
+  await read();
+  start('first');
+  sendEvent('first');
+  const get = api.get.bind(api);
+  const spy = vi.spyOn(api, 'get').mockImplementation((...args) => get(...args).finally(() => sendEvent('second')));
+  expect(await read()).toBe('list first');
+  spy.mockRestore();
+  start('second');
+  expect(await read()).toBe('list second');
+});
+
 test('without events, the list is read every minute and states every five minutes', async () => {
   const result = await readAll(startServer(), 21);
   expect(result.filter(Boolean)).toEqual(['states', 'list', 'list', 'list', 'list', 'states']);

@@ -34,6 +34,23 @@ const readOnlyActions = /^instance-(?:console|exec|file|log|metadata)|-retrieved
 /** Whether the action can change the instance list or an instance's state. */
 export const canChangeInstance = ({ action }: { readonly action: string }): boolean => !readOnlyActions.test(action);
 
+/** Lifecycle actions, and the paths whose responses they change. */
+const changedLists: readonly (readonly [action: RegExp, paths: RegExp])[] = [
+  [/^network-(created|deleted|renamed|updated)$/, /^\/1\.0\/networks/],
+  [/^network-(forward|load-balancer|peer)-/, /^\/1\.0\/networks\/[^/]+\/(forwards|load-balancer|peers)/],
+  [/^project-/, /^\/1\.0\/projects/],
+  [/^storage-pool-/, /^\/1\.0\/storage-pools/],
+];
+
+/** Paths of networks, projects or pools whose cached responses are outdated after the action. */
+export const outdatedPaths = ({ action }: { readonly action: string }): RegExp | undefined =>
+  changedLists.find(([actions]) => actions.test(action))?.[1];
+
+/** Whether a user has changed an instance, a network, a project or a pool. */
+export const isOrdinaryWork = (event: { readonly action: string; readonly requested?: true }): boolean =>
+  outdatedPaths(event) !== undefined ||
+  (event.requested === true && event.action.startsWith('instance-') && canChangeInstance(event));
+
 const memberPath = /^\/1\.0\/cluster\/members\/([^/?]+)/;
 const instancePath = /^\/1\.0\/instances\/([^/?]+)(?:\/[^?]*)?(?:\?(.*))?$/;
 

@@ -1,5 +1,5 @@
 import type { Maintenance } from '../maintenance.ts';
-import type { LxdEvent } from './event.ts';
+import { isOrdinaryWork, type LxdEvent } from './event.ts';
 
 /** Maintenance history of a member, in milliseconds since the epoch. A time is missing if it was not observed. */
 export interface MemberJournal {
@@ -71,6 +71,8 @@ export class Journal {
   recentEvents: readonly RecentEvent[] = [];
   /** Instances that stopped by themselves and have not been started, renamed or deleted since. */
   readonly selfStoppedInstances = new Map<string, InstanceStop>();
+  /** Time of the last change of an instance, network, project or pool that a user has requested. */
+  lastChangeAt: number | undefined;
 
   add(event: LxdEvent): void {
     if (event.kind === 'lifecycle') {
@@ -103,6 +105,7 @@ export class Journal {
 
   #addLifecycle(event: LifecycleEvent): void {
     const { action, at, instance, member } = event;
+    if (isOrdinaryWork(event)) this.lastChangeAt = at;
     const subject = member ?? (instance && `${instance.project}/${instance.name}`);
     if (subject !== undefined && recordedActions.test(action))
       this.recentEvents = [{ at, action, subject }, ...this.recentEvents].slice(0, MAX_RECENT_EVENTS);

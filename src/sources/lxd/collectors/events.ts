@@ -58,6 +58,7 @@ export const events: ClusterCollector = {
     emit(lifecycleEvents, { action: 'other' }, otherCount);
     return {
       recentEvents: journal.recentEvents,
+      ...(journal.lastChangeAt !== undefined && { lastChangeAtMs: journal.lastChangeAt }),
       endedInstances: [...journal.selfStoppedInstances.values()].map(({ at, ...instance }) => ({
         ...instance,
         endedAt: at / 1000,

@@ -35,6 +35,7 @@ export function readInstanceFacts(
     ...knownFacts({
       configUnknown: instance.expanded_config ? undefined : true,
       lastUsedAt: parseTimestamp(instance.last_used_at),
+      neverStarted: isNeverStarted(instance) || undefined,
       startProtected: isEnabled('security.protection.start'),
       architecture: instance.architecture || undefined,
       clusterGroup: readText('volatile.cluster.group')?.replace(/^@/, '') || undefined,
@@ -52,6 +53,13 @@ export function readInstanceFacts(
     }),
   };
 }
+
+/** Such an instance has the zero time of Go or the epoch as its last start, and no power state. */
+const isNeverStarted = ({ expanded_config: config, last_used_at: startedAt, status }: Instance): boolean =>
+  status === 'Stopped' &&
+  startedAt !== undefined &&
+  parseTimestamp(startedAt) === undefined &&
+  config?.['volatile.last_state.power'] === undefined;
 
 function readNics({ expanded_config: config, expanded_devices: devices, state }: Instance): NicFacts[] {
   return Object.entries(devices ?? {}).flatMap(([device, settings]) => {

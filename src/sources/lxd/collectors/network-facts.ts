@@ -1,7 +1,7 @@
 import { isIPv4 } from 'node:net';
 import { parseBoolean } from '../../../protocols/lxd/limits.ts';
 import type { Network, NetworkListener } from '../../../protocols/lxd/network-api.ts';
-import type { ListedNetwork } from '../../../protocols/lxd/network-list.ts';
+import { isIncomplete, type ListedNetwork } from '../../../protocols/lxd/network-list.ts';
 import { knownFacts, type ListenerFacts, type NetworkFacts, type NetworkFamilyFacts } from '../facts.ts';
 
 /** https://documentation.ubuntu.com/lxd/latest/reference/networks/ lists the keys of each network type. */
@@ -15,6 +15,7 @@ export function readNetworkFacts({ forwards, loadBalancers, network, project }: 
       uplink: network.type === 'ovn' ? readSetting(config['network']) : undefined,
       dhcpRanges: hasDhcp(network) ? readRanges(config['ipv4.dhcp.ranges']) : undefined,
       up: network.status && network.status !== 'Unknown' ? network.status === 'Created' : undefined,
+      isIncomplete: isIncomplete(network) || undefined,
     }),
     ipv4: readFamily(config, 'ipv4'),
     ipv6: readFamily(config, 'ipv6'),

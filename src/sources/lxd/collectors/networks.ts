@@ -41,8 +41,9 @@ export const networks: ClusterCollector = {
     const integrationsPromise = emitIntegrations(client, emit, signal, timeoutMs).catch((error: unknown) =>
       reportItemError('network integrations', error),
     );
+    const projects = await projectsWithFeature(client, 'networks', signal);
     const networksByProject = await readEach({
-      items: await projectsWithFeature(client, 'networks', signal),
+      items: projects,
       signal,
       timeoutMs,
       read: (project, deadline) => listNetworks(client, project, deadline),
@@ -62,7 +63,8 @@ export const networks: ClusterCollector = {
     const networkPeers = listedNetworks.flatMap(({ network, peers, project }) =>
       (peers ?? []).map(({ name, status }) => ({ project, network: network.name, name, state: status.toLowerCase() })),
     );
-    return { networks: facts, networkPeers };
+    const networksComplete = networksByProject.length === projects.length && facts.length === listedNetworks.length;
+    return { networks: facts, networksComplete, networkPeers };
   },
 };
 

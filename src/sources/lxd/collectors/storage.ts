@@ -128,6 +128,8 @@ async function emitUsage(
     async read({ driver, name: pool, status }, itemSignal) {
       // For a directory that is not mounted, the server would report the size of the parent file system.
       if (status === 'Unavailable') throw new SourceError('unavailable', 'the server reports it as unavailable');
+      // A pool that is not created on all members yet has no size, and no volumes.
+      if (status === 'Pending' || status === 'Errored') return;
       const path = `/1.0/storage-pools/${encodeURIComponent(pool)}/resources`;
       const resources = await readResources(path, itemSignal).catch(ignoreMissing);
       // Some drivers without a size, such as cephobject, report 0.

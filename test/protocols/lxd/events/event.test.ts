@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { decodeEvent } from '../../../../src/protocols/lxd/events/event.ts';
+import { decodeEvent, outdatedPaths } from '../../../../src/protocols/lxd/events/event.ts';
 
 const at = Date.UTC(2026, 10, 24, 23, 57, 39, 663);
 const timestamp = '2026-11-24T23:57:39.663219858Z';
@@ -100,4 +100,20 @@ test('any JSON is an event, ignored or rejected', () => {
       }
     }),
   );
+});
+
+test.each([
+  ['network-deleted', ['networks?project=p', 'networks/n/forwards?project=p']],
+  ['network-forward-created', ['networks/n/forwards?project=p']],
+  ['project-renamed', ['projects?recursion=1']],
+  ['storage-pool-deleted', ['storage-pools?recursion=1']],
+  ['network-acl-updated', []],
+])('%s outdates the responses of %j', (action, outdated) => {
+  const paths = [
+    'networks?project=p',
+    'networks/n/forwards?project=p',
+    'projects?recursion=1',
+    'storage-pools?recursion=1',
+  ];
+  expect(paths.filter((path) => outdatedPaths({ action })?.test(`/1.0/${path}`))).toEqual(outdated);
 });
