@@ -131,7 +131,7 @@ groups:
         labels: { severity: critical, component: lxd, absent: "{{ $labels.member }}" }
         annotations:
           summary: Member {{ $labels.member }} is offline
-          description: "{{ $labels.member }} has not responded to the other members for over a minute, and was not evacuated. Its instances are down or disconnected, and the cluster has less redundancy. Check ipmitool chassis status first, then the console of the server. With rackwatch's inhibition rules, this mutes 60 kinds of alert about its effects."
+          description: "{{ $labels.member }} has not responded to the other members for over a minute, and was not evacuated. Its instances are down or disconnected, and the cluster has less redundancy. Check ipmitool chassis status first, then the console of the server. With rackwatch's inhibition rules, this mutes 61 kinds of alert about its effects."
           runbook_url: /runbooks/MemberOffline.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "86611" # Members
@@ -145,7 +145,7 @@ groups:
         labels: { severity: critical, component: lxd, absent: "{{ $labels.member }}" }
         annotations:
           summary: "{{ $labels.member }} has failed, and its instances were started on other members"
-          description: The cluster has started the instances of {{ $labels.member }} on other members. Until this member is repaired and restored, the cluster has less redundancy. Check through its BMC that it is off. After the repair, run lxc (or incus) cluster restore {{ $labels.member }}. With rackwatch's inhibition rules, this mutes 60 kinds of alert about its effects.
+          description: The cluster has started the instances of {{ $labels.member }} on other members. Until this member is repaired and restored, the cluster has less redundancy. Check through its BMC that it is off. After the repair, run lxc (or incus) cluster restore {{ $labels.member }}. With rackwatch's inhibition rules, this mutes 61 kinds of alert about its effects.
           runbook_url: /runbooks/MemberHealedAway.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "86611" # Members
@@ -535,8 +535,10 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: network }
         annotations:
-          summary: "{{ $labels.network }}{{ with $labels.member }} on {{ . }}{{ end }} has {{ $value | humanizePercentage }} of its addresses left"
-          description: "{{ $value | humanizePercentage }} of the IPv4 addresses of network {{ $labels.network }} are free. When none is left, new instances start without an address and without an error. Check for reserved ranges and for leases of deleted instances, then extend the range or the subnet."
+          summary: >-
+            {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }}{{ with $labels.member }} on {{ . }}{{ end }} has {{ $value | humanizePercentage }} of its addresses left
+          description: >-
+            {{ $value | humanizePercentage }} of the IPv4 addresses of network {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} are free. When none is left, new instances start without an address and without an error. Check for reserved ranges and for leases of deleted instances, then extend the range or the subnet.
           runbook_url: /runbooks/NetworkAddressesFew.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "61773" # Networks

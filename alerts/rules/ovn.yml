@@ -31,6 +31,8 @@ groups:
         expr: max without (instance, replica, job) (changes(ovn_chassis_nb_cfg_timestamp_seconds[5m]) and ovn_chassis_nb_cfg_timestamp_seconds) or rackwatch_scrapes:ovn_chassis_nb_cfg_timestamp_seconds_changes5m and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_chassis_nb_cfg_timestamp_seconds_changes5m[5m]) and on (cluster) ovn:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ovn_controller_flow_computations_rate5m
         expr: max without (instance, replica, job) (rate(ovn_controller_flow_computations_total[5m]) and ovn_controller_flow_computations_total) or rackwatch_scrapes:ovn_controller_flow_computations_rate5m and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_controller_flow_computations_rate5m[5m]) and on (cluster) ovn:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:ovn_controller_overdue_ports
+        expr: max without (instance, replica, job) (ovn_controller_overdue_ports) or rackwatch_scrapes:ovn_controller_overdue_ports and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_controller_overdue_ports[5m]) and on (cluster) ovn:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ovn_db_connected
         expr: max without (instance, replica, job) (ovn_db_connected) or rackwatch_scrapes:ovn_db_connected and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_db_connected[5m]) and on (cluster) ovn:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ovn_db_info
@@ -53,6 +55,8 @@ groups:
         expr: max without (instance, replica, job) (ovn_load_balancer_backends_online) or rackwatch_scrapes:ovn_load_balancer_backends_online and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_load_balancer_backends_online[5m]) and on (cluster) ovn:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ovn_nb_cfg
         expr: max without (instance, replica, job) (ovn_nb_cfg) or rackwatch_scrapes:ovn_nb_cfg and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_nb_cfg[5m]) and on (cluster) ovn:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:ovn_northd_overdue_changes
+        expr: max without (instance, replica, job) (ovn_northd_overdue_changes) or rackwatch_scrapes:ovn_northd_overdue_changes and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_northd_overdue_changes[5m]) and on (cluster) ovn:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ovn_northd_start_timestamp_seconds_changes15m
         expr: max without (instance, replica, job) (changes(ovn_northd_start_timestamp_seconds[15m]) and ovn_northd_start_timestamp_seconds) or rackwatch_scrapes:ovn_northd_start_timestamp_seconds_changes15m and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_northd_start_timestamp_seconds_changes15m[5m]) and on (cluster) ovn:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ovn_port_location_mismatch
@@ -84,8 +88,9 @@ groups:
         keep_firing_for: 5m
         labels: { severity: critical, component: ovn }
         annotations:
-          summary: Network {{ $labels.network }} has no gateway
-          description: The gateway of {{ $labels.network }} has had no chassis for two minutes. Its instances have no external connection in either direction. Run ovn-sbctl show, then systemctl status ovn-controller on the members that can have the gateway.
+          # The label `network` is the name in OVN. Texts look up the name in LXD or Incus.
+          summary: Network {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} has no gateway
+          description: The gateway of {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} has had no chassis for two minutes. Its instances have no external connection in either direction. Run ovn-sbctl show, then systemctl status ovn-controller on the members that can have the gateway.
           runbook_url: /runbooks/OvnGatewayUnbound.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "61773" # Networks
@@ -110,7 +115,7 @@ groups:
         labels: { severity: critical, component: ovn }
         annotations:
           summary: OVN's {{ $labels.db }} database has no quorum
-          description: No server of OVN's {{ $labels.db }} database is connected to a majority. Existing traffic continues, but no change has an effect, including new instances and failovers. Run ovs-appctl cluster/status on each member. With rackwatch's inhibition rules, this mutes 14 kinds of alert about its effects.
+          description: No server of OVN's {{ $labels.db }} database is connected to a majority. Existing traffic continues, but no change has an effect, including new instances and failovers. Run ovs-appctl cluster/status on each member. With rackwatch's inhibition rules, this mutes 15 kinds of alert about its effects.
           runbook_url: /runbooks/OvnDatabaseNoQuorum.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "72470" # Database servers
@@ -137,8 +142,11 @@ groups:
           verdict: *verdict
 
       # In a busy network, northd is always one or two changes behind. It is only stuck if it is behind and makes no progress.
+      # Incus never increments nb_cfg, so rackwatch also compares the contents of the two databases.
       - alert: OvnNorthdStuck
-        expr: rackwatch_scrapes:ovn_nb_cfg - rackwatch_scrapes:ovn_sb_cfg > 0 unless rackwatch_scrapes:ovn_sb_cfg_changes5m > 0
+        expr: >-
+          rackwatch_scrapes:ovn_nb_cfg - rackwatch_scrapes:ovn_sb_cfg > 0 unless rackwatch_scrapes:ovn_sb_cfg_changes5m > 0
+          or rackwatch_scrapes:ovn_northd_overdue_changes > 0
         for: 5m # northd takes seconds, even for a large change
         keep_firing_for: 5m
         labels: { severity: critical, component: ovn }
@@ -201,7 +209,7 @@ groups:
         labels: { severity: critical, component: ovn }
         annotations:
           summary: No backend of {{ $labels.vip }} responds
-          description: The health checks of all backends of the load balancer at {{ $labels.vip }}/{{ $labels.protocol }} on {{ $labels.network }} have failed for three minutes, and clients cannot connect. Check the service in one of its instances, then the health check itself.
+          description: The health checks of all backends of the load balancer at {{ $labels.vip }}/{{ $labels.protocol }} on {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} have failed for three minutes, and clients cannot connect. Check the service in one of its instances, then the health check itself.
           runbook_url: /runbooks/OvnLoadBalancerDown.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "49528" # Backends up
@@ -254,11 +262,13 @@ groups:
       # A stopped ovn-controller is only detected at the next change of a network. A chassis is not stuck if it remains equally
       # far behind while the configuration changes. Aggregated over all labels of ovn_sb_cfg, because two rackwatch replicas may
       # label it differently. If only the southbound database is read, a chassis that still confirms changes is not stuck.
+      # Incus never increments nb_cfg, so there the changes are the ports of starting instances.
       - alert: OvnChassisBehind
         expr: >-
           rackwatch_scrapes:ovn_chassis_nb_cfg_lag > 0
           unless rackwatch_scrapes:ovn_chassis_nb_cfg_lag_delta5m < on (cluster) group_left () 0.5 * max by (cluster) (delta(ovn_sb_cfg[5m]))
           unless (rackwatch_scrapes:ovn_chassis_nb_cfg_timestamp_seconds_changes5m > 0 unless on (cluster) rackwatch_scrapes:ovn_sb_cfg)
+          or rackwatch_scrapes:ovn_controller_overdue_ports > 0
         for: 5m # a large change takes seconds
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
@@ -320,8 +330,8 @@ groups:
         keep_firing_for: 5m
         labels: { severity: info, component: ovn, maintenance: expected }
         annotations:
-          summary: The gateway of {{ $labels.network }} is not on its preferred chassis
-          description: The gateway of {{ $labels.network }} has been on a chassis with a lower priority for an hour. The gateway works, but its preferred chassis does not. Compare ovn-sbctl show with ovn-nbctl list ha_chassis.
+          summary: The gateway of {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} is not on its preferred chassis
+          description: The gateway of {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} has been on a chassis with a lower priority for an hour. The gateway works, but its preferred chassis does not. Compare ovn-sbctl show with ovn-nbctl list ha_chassis.
           runbook_url: /runbooks/OvnGatewayNotPreferred.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "61773" # Networks
@@ -334,8 +344,8 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn }
         annotations:
-          summary: The gateway of {{ $labels.network }} moves repeatedly
-          description: The gateway of {{ $labels.network }} has moved to another chassis more than six times within half an hour. Each time, external connections are interrupted. Possible causes are two hosts with the same system-id, or flapping tunnels.
+          summary: The gateway of {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} moves repeatedly
+          description: The gateway of {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} has moved to another chassis more than six times within half an hour. Each time, external connections are interrupted. Possible causes are two hosts with the same system-id, or flapping tunnels.
           runbook_url: /runbooks/OvnGatewayMoving.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "24555" # Gateway moves
@@ -352,8 +362,8 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, maintenance: expected }
         annotations:
-          summary: Backend {{ $labels.backend }} on {{ $labels.network }} is {{ $labels.state }}
-          description: The health check of the load balancer has reported {{ $labels.backend }}/{{ $labels.protocol }} on {{ $labels.network }} as {{ $labels.state }} for five minutes. The other backends take over its requests. Check the service in this instance.
+          summary: Backend {{ $labels.backend }} on {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} is {{ $labels.state }}
+          description: The health check of the load balancer has reported {{ $labels.backend }}/{{ $labels.protocol }} on {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} as {{ $labels.state }} for five minutes. The other backends take over its requests. Check the service in this instance.
           runbook_url: /runbooks/OvnBackendDown.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "32947" # Backends down
@@ -408,6 +418,19 @@ groups:
       - record: rackwatch_scrapes:ovn_finding
         expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:ovn_finding and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_finding[5m]) and on (cluster) ovn:rackwatch_scrapes:down
 
+      - alert: OvnDatabaseMemberDead
+        expr: rackwatch_scrapes:ovn_finding{check="OvnDatabaseMemberDead"} == 1
+        for: 5m # a server that restarts
+        keep_firing_for: 5m
+        labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
+        annotations:
+          summary: "A dead server counts in the majority of an OVN database: {{ $labels.name }}"
+          description: "The RAFT cluster lists this server, but has no contact with it. The database tolerates fewer failures than the number of its running servers suggests, so a reboot can end the quorum. Start the server, or remove it with ovs-appctl cluster/kick."
+          runbook_url: /runbooks/OvnDatabaseMemberDead.md
+          dashboard_url: /d/rackwatch-network
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+
       - alert: OvnNorthdCutOff
         expr: rackwatch_scrapes:ovn_finding{check="OvnNorthdCutOff"} == 1
         for: 5m # an upgrade or a restart of the databases
@@ -415,7 +438,7 @@ groups:
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: "ovn-northd on the host of rackwatch cannot process changes"
-          description: "It has no connection to at least one database, is paused, hangs, or was killed. It cannot take over if the active ovn-northd fails, and if it is the active one, no change of a network has an effect. ovn-appctl -t ovn-northd status shows whether it is paused."
+          description: "It has no connection to at least one database, is paused, hangs, or is not running. It cannot take over if the active ovn-northd fails, and if it is the active one, no change of a network has an effect. ovn-appctl -t ovn-northd status shows whether it is paused."
           runbook_url: /runbooks/OvnNorthdCutOff.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "59633" # Faults
@@ -493,7 +516,7 @@ groups:
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: "ovn-controller on {{ $labels.member }} does not receive changes"
-          description: "It has no connection to the southbound database, hangs, or was killed. Traffic on {{ $labels.member }} is not affected yet. Instances that start or move there have no network, and gateways do not move to it. journalctl -u ovn-controller on {{ $labels.member }} has the reason."
+          description: "It has no connection to the southbound database, hangs, is not running, or waits for the version of ovn-northd. Traffic on {{ $labels.member }} is not affected yet. Instances that start or move there have no network, and gateways do not move to it. journalctl -u ovn-controller on {{ $labels.member }} has the reason."
           runbook_url: /runbooks/OvnControllerCutOff.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "59633" # Faults

@@ -323,7 +323,7 @@ groups:
         labels: { severity: critical, component: ovn }
         annotations:
           summary: No OVN database responds
-          description: No server of the OVN databases has responded for three minutes. Existing traffic continues, but no change of a network has an effect. Run ovn-nbctl show on a member. With rackwatch's inhibition rules, this mutes 14 kinds of alert about its effects.
+          description: No server of the OVN databases has responded for three minutes. Existing traffic continues, but no change of a network has an effect. Run ovn-nbctl show on a member. With rackwatch's inhibition rules, this mutes 15 kinds of alert about its effects.
           runbook_url: /runbooks/OvnSilent.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets

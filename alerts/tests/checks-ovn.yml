@@ -3,6 +3,45 @@ rule_files:
   - ../rules/ovn.yml
 evaluation_interval: 1m
 tests:
+  - name: OvnDatabaseMemberDead
+    interval: 1m
+    input_series:
+      - series: rackwatch_finding{check="OvnDatabaseMemberDead",part="network",member="abydos",thing="t.1",name="THING",state="degraded"}
+        values: _x10 1x6 _x15 1x10
+      - series: rackwatch_member_maintenance{member="abydos"}
+        values: 0x31 1x10
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: OvnDatabaseMemberDead
+        exp_alerts: []
+      - eval_time: 16m
+        alertname: OvnDatabaseMemberDead
+        exp_alerts:
+          - exp_labels:
+              check: OvnDatabaseMemberDead
+              member: abydos
+              thing: t.1
+              name: THING
+              severity: warning
+              component: ovn
+              absent: abydos
+              scope: member
+            exp_annotations:
+              summary: "A dead server counts in the majority of an OVN database: THING"
+              description: The RAFT cluster lists this server, but has no contact with it. The database tolerates fewer failures than the number of its running servers suggests, so a reboot can end the quorum. Start the server, or remove it with ovs-appctl cluster/kick.
+              verdict: ""
+              runbook_url: /runbooks/OvnDatabaseMemberDead.md
+              dashboard_url: /d/rackwatch-network
+              dashboard_panel: "59633"
+      - eval_time: 29m
+        alertname: OvnDatabaseMemberDead
+        exp_alerts: []
+    promql_expr_test:
+      - expr: ALERTS{alertname="OvnDatabaseMemberDead", alertstate="firing"}
+        eval_time: 39m
+        exp_samples:
+          - labels: ALERTS{alertname="OvnDatabaseMemberDead", alertstate="firing", check="OvnDatabaseMemberDead", member="abydos", thing="t.1", name="THING", severity="warning", component="ovn", absent="abydos", scope="member"}
+            value: 1
   - name: OvnNorthdCutOff
     interval: 1m
     input_series:
@@ -28,7 +67,7 @@ tests:
               scope: member
             exp_annotations:
               summary: ovn-northd on the host of rackwatch cannot process changes
-              description: It has no connection to at least one database, is paused, hangs, or was killed. It cannot take over if the active ovn-northd fails, and if it is the active one, no change of a network has an effect. ovn-appctl -t ovn-northd status shows whether it is paused.
+              description: It has no connection to at least one database, is paused, hangs, or is not running. It cannot take over if the active ovn-northd fails, and if it is the active one, no change of a network has an effect. ovn-appctl -t ovn-northd status shows whether it is paused.
               verdict: ""
               runbook_url: /runbooks/OvnNorthdCutOff.md
               dashboard_url: /d/rackwatch-network
@@ -262,7 +301,7 @@ tests:
               scope: member
             exp_annotations:
               summary: ovn-controller on abydos does not receive changes
-              description: It has no connection to the southbound database, hangs, or was killed. Traffic on abydos is not affected yet. Instances that start or move there have no network, and gateways do not move to it. journalctl -u ovn-controller on abydos has the reason.
+              description: It has no connection to the southbound database, hangs, is not running, or waits for the version of ovn-northd. Traffic on abydos is not affected yet. Instances that start or move there have no network, and gateways do not move to it. journalctl -u ovn-controller on abydos has the reason.
               verdict: ""
               runbook_url: /runbooks/OvnControllerCutOff.md
               dashboard_url: /d/rackwatch-network

@@ -67,7 +67,7 @@ tests:
               severity: 'critical'
             exp_annotations:
               summary: 'Member abydos is offline'
-              description: abydos has not responded to the other members for over a minute, and was not evacuated. Its instances are down or disconnected, and the cluster has less redundancy. Check ipmitool chassis status first, then the console of the server. With rackwatch's inhibition rules, this mutes 60 kinds of alert about its effects.
+              description: abydos has not responded to the other members for over a minute, and was not evacuated. Its instances are down or disconnected, and the cluster has less redundancy. Check ipmitool chassis status first, then the console of the server. With rackwatch's inhibition rules, this mutes 61 kinds of alert about its effects.
               runbook_url: '/runbooks/MemberOffline.md'
               dashboard_url: '/d/rackwatch-cluster'
               dashboard_panel: '86611'
@@ -112,7 +112,7 @@ tests:
               severity: 'critical'
             exp_annotations:
               summary: 'Member abydos is offline'
-              description: abydos has not responded to the other members for over a minute, and was not evacuated. Its instances are down or disconnected, and the cluster has less redundancy. Check ipmitool chassis status first, then the console of the server. With rackwatch's inhibition rules, this mutes 60 kinds of alert about its effects.
+              description: abydos has not responded to the other members for over a minute, and was not evacuated. Its instances are down or disconnected, and the cluster has less redundancy. Check ipmitool chassis status first, then the console of the server. With rackwatch's inhibition rules, this mutes 61 kinds of alert about its effects.
               runbook_url: '/runbooks/MemberOffline.md'
               dashboard_url: '/d/rackwatch-cluster'
               dashboard_panel: '86611'
@@ -1223,7 +1223,7 @@ tests:
               severity: 'critical'
             exp_annotations:
               summary: abydos has failed, and its instances were started on other members
-              description: The cluster has started the instances of abydos on other members. Until this member is repaired and restored, the cluster has less redundancy. Check through its BMC that it is off. After the repair, run lxc (or incus) cluster restore abydos. With rackwatch's inhibition rules, this mutes 60 kinds of alert about its effects.
+              description: The cluster has started the instances of abydos on other members. Until this member is repaired and restored, the cluster has less redundancy. Check through its BMC that it is off. After the repair, run lxc (or incus) cluster restore abydos. With rackwatch's inhibition rules, this mutes 61 kinds of alert about its effects.
               runbook_url: '/runbooks/MemberHealedAway.md'
               dashboard_url: '/d/rackwatch-cluster'
               dashboard_panel: '86611'

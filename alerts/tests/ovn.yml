@@ -76,7 +76,7 @@ tests:
               severity: 'critical'
             exp_annotations:
               summary: 'OVN''s northbound database has no quorum'
-              description: No server of OVN's northbound database is connected to a majority. Existing traffic continues, but no change has an effect, including new instances and failovers. Run ovs-appctl cluster/status on each member. With rackwatch's inhibition rules, this mutes 14 kinds of alert about its effects.
+              description: No server of OVN's northbound database is connected to a majority. Existing traffic continues, but no change has an effect, including new instances and failovers. Run ovs-appctl cluster/status on each member. With rackwatch's inhibition rules, this mutes 15 kinds of alert about its effects.
               runbook_url: '/runbooks/OvnDatabaseNoQuorum.md'
               dashboard_url: '/d/rackwatch-network'
               dashboard_panel: '72470'
@@ -195,6 +195,31 @@ tests:
         exp_samples:
           - labels: 'ALERTS{alertname="OvnNorthdStuck", alertstate="firing", component="ovn", severity="critical"}'
             value: 1
+
+  # with the name of the network in LXD or Incus
+  - name: OvnGatewayUnbound
+    interval: 1m
+    input_series:
+      - series: 'ovn_gateway_unbound{network="incus-net3"}'
+        values: '1x5'
+      - series: 'ovn_network_info{network="incus-net3",lxd_network="default",project="web"}'
+        values: '1x5'
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: OvnGatewayUnbound
+        exp_alerts:
+          - exp_labels:
+              component: 'ovn'
+              network: 'incus-net3'
+              severity: 'critical'
+            exp_annotations:
+              summary: Network web/default has no gateway
+              description: The gateway of web/default has had no chassis for two minutes. Its instances have no external connection in either direction. Run ovn-sbctl show, then systemctl status ovn-controller on the members that can have the gateway.
+              runbook_url: '/runbooks/OvnGatewayUnbound.md'
+              dashboard_url: '/d/rackwatch-network'
+              dashboard_panel: '61773'
+              verdict: ''
+    promql_expr_test: []
 
   - name: OvnPortDown
     interval: 1m

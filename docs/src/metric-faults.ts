@@ -100,7 +100,8 @@ const metricsByAlert = {
   CephOsdNearlyFull: `
     rackwatch_ceph_osd_used_bytes rackwatch_ceph_cluster_used_ratio rackwatch_ceph_device_class_used_ratio`,
   CephOsdSlow: 'rackwatch_ceph_osd_apply_latency_seconds',
-  OvnDatabaseServerCutOff: 'ovn_raft_status ovn_raft_role ovn_raft_peer_last_message_age_seconds',
+  OvnDatabaseServerCutOff: 'ovn_raft_status ovn_raft_role',
+  OvnDatabaseMemberDead: 'ovn_raft_peer_last_message_age_seconds',
   OvnNorthdStuck: 'ovn_northd_delay_seconds',
   OvnPortDown: 'ovn_network_ports',
   OvnPortMisplaced: 'ovn_network_ports_misplaced',

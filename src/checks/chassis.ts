@@ -1,13 +1,14 @@
 import type { FactsView } from '../engine/insight.ts';
 import { listAt } from '../engine/list-at.ts';
+import { networkTitle } from '../insights/index-of-networks.ts';
 import { currentList } from '../insights/known-list.ts';
 import { chassisBehind } from '../insights/redundancy/gateways.ts';
 import { currentVswitches, uplinkOf } from '../insights/uplinks.ts';
 import { ovnFacts, type VswitchFacts } from '../sources/ovn/facts.ts';
 import { type Check, checkTargetsOf, defineCheck } from './check.ts';
 import { enumerate, type Fault, ofMember } from './finding.ts';
-import { listServersWithoutQuorum } from './network.ts';
 import { chassisLeftBehind, controllerCutOff, systemIdShared, uplinkDown, vswitchPortFailed } from './ovn-alerts.ts';
+import { listServersWithoutQuorum } from './ovn-databases.ts';
 import { thingId } from './things.ts';
 
 const checkOvn = checkTargetsOf(ovnFacts, 'network');
@@ -19,17 +20,17 @@ const MAX_CONNECTIONS_RATIO = 0.9;
 export const chassisChecks: readonly Check[] = [
   checkOvn(
     { name: 'OvnChassisBehind', needs: ['chassis'], subject: 'the state of the chassis' },
-    ({ chassis = [], newestConfigAtSeconds }, { nowMs }) => {
+    ({ chassis = [], newestConfigAtSeconds, stalledControllers = [] }, { nowMs }) => {
       const behind = new Set(chassisBehind(chassis, nowMs, newestConfigAtSeconds));
-      return chassis
-        .filter(({ chassis: id, stale }) => behind.has(id) && !stale)
-        .map(({ chassis: id, member }) => {
-          const name = member === '' ? id : member;
-          const text = `ovn-controller of ${name} does not apply the newest configuration`;
-          const thing = thingId('controller', name);
-          // If OvnControllerCutOff reports the same ovn-controller, that finding is the cause.
-          return { state: 'degraded', thing, name, text, lost: [thing], ...ofMember(member) };
-        });
+      return [
+        ...chassis
+          .filter(({ chassis: id, stale }) => behind.has(id) && !stale)
+          .map(({ chassis: id, member }) => describeBehind(member, 'does not apply the newest configuration', id)),
+        ...stalledControllers.map(({ member, sinceMs }) => ({
+          ...describeBehind(member, 'does not bind new ports'),
+          sinceMs,
+        })),
+      ];
     },
   ),
   checkOvn({ name: 'OvnChassisStale', alert: chassisLeftBehind }, ({ chassis = [] }) =>
@@ -73,7 +74,6 @@ export const chassisChecks: readonly Check[] = [
     ({ vswitch: { controller = 'connected', member } = noVswitch }, { facts }) => {
       if (controller === 'connected') return [];
       const southbound = currentList(facts, ovnFacts, 'databases').filter(({ db }) => db === 'southbound');
-      const problem = controller === 'silent' ? 'does not answer' : 'has no connection to the southbound database';
       return [
         {
           state: 'degraded',
@@ -81,7 +81,7 @@ export const chassisChecks: readonly Check[] = [
           name: member,
           ...ofMember(member),
           lost: controller === 'disconnected' ? listServersWithoutQuorum(southbound) : [],
-          text: `ovn-controller of ${member} ${problem}`,
+          text: `ovn-controller of ${member} ${controllerProblems[controller]}`,
           many: 'ovn-controllers do not receive changes',
         },
       ];
@@ -93,6 +93,21 @@ export const chassisChecks: readonly Check[] = [
     return [{ state: 'degraded', thing: thingId('connections', member), name: member, text, ...ofMember(member) }];
   }),
 ];
+
+const controllerProblems = {
+  disconnected: 'has no connection to the southbound database',
+  silent: 'does not answer',
+  stopped: 'is not running',
+  mismatched: 'ignores all changes, because ovn-northd has another version',
+} as const;
+
+function describeBehind(member: string, problem: string, chassis = ''): Fault {
+  const name = member || chassis;
+  const thing = thingId('controller', name);
+  const text = `ovn-controller of ${name} ${problem}`;
+  // If OvnControllerCutOff reports the same ovn-controller, that finding is the cause.
+  return { state: 'degraded', thing, name, text, lost: [thing], ...ofMember(member) };
+}
 
 const noVswitch: VswitchFacts = { member: '', failedInterfaces: [], uplinks: [] };
 
@@ -119,9 +134,9 @@ function findFailedUplink(facts: FactsView, network: string, member: string): re
     {
       state: 'broken',
       thing: thingId('gateway', network),
-      name: network,
+      name: networkTitle(facts, network),
       member,
-      text: `${network} has no external access: ${reason} ${member}`,
+      text: `${networkTitle(facts, network)} has no external access: ${reason} ${member}`,
       many: 'networks have no external access',
       // A VLAN such as `bond0.51` also fails if its parent `bond0` fails.
       dependsOn: [

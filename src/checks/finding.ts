@@ -67,6 +67,8 @@ export interface DatedFinding extends Finding {
   readonly cause?: FindingId;
   /** When an operator's acceptance expires, in milliseconds since the epoch. Accepted faults affect no part's state. */
   readonly acceptedUntilMs?: number;
+  /** Set while a fault that has begun during ordinary work is only `info` (work-in-progress.ts). */
+  readonly isUnconfirmed?: true;
 }
 
 export const findingKey = ({ check, thing }: FindingId): string => `${check} ${thing}`;

@@ -51,7 +51,8 @@ export class VerdictHistory {
 
   #addChanges(verdict: Verdict, nowMs: number): void {
     const previous = this.#findings;
-    const current = new Map(findingsOf(verdict).map((finding) => [finding.key, finding]));
+    const confirmed = findingsOf(verdict).filter(({ isUnconfirmed }) => !isUnconfirmed);
+    const current = new Map(confirmed.map((finding) => [finding.key, finding]));
     this.#findings = current;
     const changes = [
       ...[...previous.values()]

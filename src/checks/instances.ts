@@ -2,7 +2,7 @@ import type { FactsView } from '../engine/insight.ts';
 import { hasKnownState, isRunning, viewCluster } from '../insights/cluster-view.ts';
 import { instanceName } from '../insights/index-of-instances.ts';
 import { powerByMember } from '../insights/index-of-members.ts';
-import { displacedInstances, expectsRunning } from '../insights/instances.ts';
+import { displacedInstances, isInService } from '../insights/instances.ts';
 import { instancesWithoutDestination, isPinnedToMember } from '../insights/survival/destinations.ts';
 import { type InstanceFacts, lxdFacts } from '../sources/lxd/facts.ts';
 import { instanceWithoutDestination } from './alerts.ts';
@@ -64,7 +64,7 @@ function findDownInstances(facts: FactsView): readonly Fault[] {
   return (view.instances ?? []).flatMap((instance): Fault[] => {
     const hasPower = powerByMember(facts).get(instance.member) !== false;
     const isKnown = hasKnownState(instance, view);
-    if (isKnown && ((hasPower && isRunning(instance)) || !expectsRunning(instance))) return [];
+    if (isKnown && ((hasPower && isRunning(instance)) || !isInService(instance))) return [];
     const fields = instanceFields(instance);
     const { name } = fields;
     if (isKnown || !hasPower)

@@ -1,5 +1,6 @@
 import type { FactsView } from '../engine/insight.ts';
 import { findCables } from '../insights/cables.ts';
+import { networksByName } from '../insights/index-of-networks.ts';
 import { meshLinks } from '../insights/survival/absences.ts';
 import { type LinkFacts, lxdFacts } from '../sources/lxd/facts.ts';
 import { type Check, checkTargetsOf, type TargetCheckOptions } from './check.ts';
@@ -15,24 +16,30 @@ const checkLinks = (
   describe: (link: LinkFacts) => Pick<Fault, 'state' | 'text' | 'isAbsent'>,
 ): Check =>
   checkLxd(options, ({ links = [] }, { facts, previousFindings = [] }) =>
-    links.filter(isFaulty).map((link) => {
-      const { device, member } = link;
-      const thing = linkId(link);
-      // A mesh link also goes down when the member at its other end (`absent`) is off. The facts about that member
-      // expire after some minutes, so `dependsOn` of the previous finding is kept.
-      const peers = meshLinks(facts).filter((other) => other.member === member && other.device === device);
-      const servers = [member, ...peers.map(({ absent }) => absent)].map((name) => thingId('server', name));
-      const previousCauses = previousFindings.find((finding) => finding.thing === thing)?.dependsOn ?? [];
-      const dependsOn = [...new Set([...servers, ...findUnderlyingLink(link, links), ...previousCauses])];
-      // Both ends of a mesh link report the same fault, so the end on the member that sorts first is the cause.
-      const farEnds = meshLinks(facts).filter(
-        (other) =>
-          other.absent === member && other.member < member && peers.some(({ absent }) => absent === other.member),
-      );
-      const lost = [...listFailedLegs(link), ...listDisabledPorts(facts, link), ...farEnds.map(linkId)];
-      return { thing, name: `${device} of ${member}`, member, dependsOn, lost, ...describe(link) };
-    }),
+    links
+      .filter((link) => isFaulty(link) && !isBeingCreated(facts, link))
+      .map((link) => {
+        const { device, member } = link;
+        const thing = linkId(link);
+        // A mesh link also goes down when the member at its other end (`absent`) is off. The facts about that member
+        // expire after some minutes, so `dependsOn` of the previous finding is kept.
+        const peers = meshLinks(facts).filter((other) => other.member === member && other.device === device);
+        const servers = [member, ...peers.map(({ absent }) => absent)].map((name) => thingId('server', name));
+        const previousCauses = previousFindings.find((finding) => finding.thing === thing)?.dependsOn ?? [];
+        const dependsOn = [...new Set([...servers, ...findUnderlyingLink(link, links), ...previousCauses])];
+        // Both ends of a mesh link report the same fault, so the end on the member that sorts first is the cause.
+        const farEnds = meshLinks(facts).filter(
+          (other) =>
+            other.absent === member && other.member < member && peers.some(({ absent }) => absent === other.member),
+        );
+        const lost = [...listFailedLegs(link), ...listDisabledPorts(facts, link), ...farEnds.map(linkId)];
+        return { thing, name: `${device} of ${member}`, member, dependsOn, lost, ...describe(link) };
+      }),
   );
+
+/** The server lists a managed bridge before it has created it. */
+const isBeingCreated = (facts: FactsView, { device }: LinkFacts): boolean =>
+  networksByName(facts).get(`default/${device}`)?.isIncomplete === true;
 
 /**
  * If all ports of a link are down, so are the other links that use them, such as the VLANs of a bond. Returns the id of

@@ -2,6 +2,7 @@ import type { FactsView } from '../engine/insight.ts';
 import { type Backend, backendsOf } from '../insights/backends.ts';
 import { isRunning } from '../insights/cluster-view.ts';
 import { instancesByUuid } from '../insights/index-of-instances.ts';
+import { networkTitle } from '../insights/index-of-networks.ts';
 import { type Frontend, type HaproxyFacts, haproxyFacts } from '../sources/haproxy/facts.ts';
 import type { InstanceFacts } from '../sources/lxd/facts.ts';
 import { type BackendFacts, type OvnFacts, ovnFacts, type VirtualServiceFacts } from '../sources/ovn/facts.ts';
@@ -117,7 +118,7 @@ export const loadBalancerChecks: readonly Check[] = [
         state: 'degraded',
         thing: thingId('backend', network, backend, protocol),
         name: backend,
-        text: `the backend ${backend} on ${network} is ${state}`,
+        text: `the backend ${backend} on ${networkTitle(facts, network)} is ${state}`,
         many: 'backends of load balancers are down',
         dependsOn: dependenciesOf(instance),
         lost: (ovn.virtualServices ?? []).filter(hasNoOnlineBackend).filter(usesBackend).map(virtualServiceId),

@@ -143,7 +143,8 @@ function findWarningCauses(type: string, member: string, input: CheckInput): rea
 }
 
 /** Commands and consoles run for as long as a user keeps them open. */
-const isInteractive = (description: string): boolean => ['Executing command', 'Showing console'].includes(description);
+const isInteractive = (description: string): boolean =>
+  ['Executing command', 'Showing console'].includes(description);
 
 /**
  * Warnings about missing features of the kernel, the host or dnsmasq. Offline members are also ignored here, because

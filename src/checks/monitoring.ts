@@ -2,13 +2,16 @@ import type { ClusterPart, SourceProfile } from '../engine/cluster-part.ts';
 import type { FactsView } from '../engine/insight.ts';
 import type { TargetView } from '../engine/target.ts';
 import { findCables } from '../insights/cables.ts';
+import { instanceOfTarget, networksWithoutGateway } from '../insights/expectations/deleted-things.ts';
 import type { KnownThing } from '../insights/expectations/memory.ts';
 import { homeMemberOf } from '../insights/index-of-instances.ts';
+import { networkNames, networkTitle } from '../insights/index-of-networks.ts';
 import { currentList } from '../insights/known-list.ts';
 import { instancesOfRouters } from '../insights/survival/absences.ts';
 import { bmcFacts } from '../sources/bmc/facts.ts';
 import { cephFacts } from '../sources/ceph/facts.ts';
 import { frrFacts } from '../sources/frr/facts.ts';
+import { networkOfExternalPort } from '../sources/ovn/facts.ts';
 import { type Check, type CheckInput, defineCheck, type WatchedTarget } from './check.ts';
 import { type Fault, type Finding, ofMember } from './finding.ts';
 import { instanceId } from './instances.ts';
@@ -118,40 +121,54 @@ export const expectationChecks: readonly Check[] = [
   defineCheck({ name: 'ExpectedMissing', part: 'watching' }, ({ facts, missing, targets }) =>
     missing.map((thing) => {
       const profile = targets.find(({ source }) => source === thing.source)?.profile;
-      return { ...describeMissing(thing, profile && partsOfSource(profile)[0]), ...findCausesOfMissing(thing, facts) };
+      return {
+        ...describeMissing(thing, facts, profile && partsOfSource(profile)[0]),
+        ...findCausesOfMissing(thing, facts),
+      };
     }),
   ),
 ];
 
 /** Returns the things whose faults can explain why this thing is missing. */
-function findCausesOfMissing({ kind, member = '', name }: KnownThing, facts: FactsView): Partial<Causes> {
+function findCausesOfMissing(thing: KnownThing, facts: FactsView): Partial<Causes> {
+  const { kind, member = '' } = thing;
   if (kind === 'mds')
     return {
       lost: currentList(facts, cephFacts, 'filesystems').map((filesystem) => thingId('filesystem', filesystem)),
     };
   // ovn-controller removes its chassis when it stops.
   if (kind === 'chassis') return { lost: [thingId('controller', member)] };
-  // The target of a service disappears when its instance stops. Its name is like `infra/dns1` or `resolver infra/dns1`.
-  const [, project = '', instance = ''] = (kind === 'target' && /([^ /]+)\/([^ /]+)/.exec(name)) || [];
-  return instance === '' ? {} : { dependsOn: [thingId('instance', project, instance)] };
+  // The target of a service disappears when its instance stops.
+  const instance = instanceOfTarget(thing);
+  return instance ? { dependsOn: [instanceId(instance)] } : {};
 }
 
 export const missingThingId = ({ kind, name, source, target }: KnownThing): string =>
   thingId('missing', source, target, kind, name);
 
-function describeMissing(missing: KnownThing, part: ClusterPart | undefined): Fault {
+function describeMissing(missing: KnownThing, facts: FactsView, part: ClusterPart | undefined): Fault {
   const { kind, member, name, target } = missing;
-  const fullName = target === '' ? name : `${name} of ${target}`;
+  const network = kind === 'gateway' ? findNetworkOfGateway(name, facts) : undefined;
+  const fullName = network ?? (target === '' ? name : `${name} of ${target}`);
   const noun = nounOf(kind);
   return {
     state: 'degraded',
     thing: missingThingId(missing),
     name: fullName,
-    text: `the ${noun} ${fullName} is gone`,
+    text: `the ${noun} ${network ? 'of ' : ''}${fullName} is gone`,
     many: `${pluralOf(noun)} are gone`,
     ...ofMember(member),
     ...(part && { part }),
   };
+}
+
+/** Name of the network in LXD: that of its remaining ports, or of the only listed network without a gateway. */
+function findNetworkOfGateway(port: string, facts: FactsView): string | undefined {
+  const network = networkOfExternalPort(port);
+  if (network === undefined) return undefined;
+  if (networkNames(facts).has(network)) return networkTitle(facts, network);
+  const [only, ...others] = networksWithoutGateway(facts) ?? [];
+  return only && others.length === 0 ? `${only.project}/${only.name}` : undefined;
 }
 
 /** Turns `bgp_peer` into `BGP peer`. */

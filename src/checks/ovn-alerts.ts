@@ -36,12 +36,14 @@ export const controllerCutOff: CheckAlert = {
   for: ['5m', 'an upgrade or a restart of the database'],
   summary: 'ovn-controller on {{ $labels.member }} does not receive changes',
   description:
-    'It has no connection to the southbound database, hangs, or was killed. Traffic on {{ $labels.member }} is not affected yet. Instances that start or move there have no network, and gateways do not move to it. journalctl -u ovn-controller on {{ $labels.member }} has the reason.',
+    'It has no connection to the southbound database, hangs, is not running, or waits for the version of ovn-northd. Traffic on {{ $labels.member }} is not affected yet. Instances that start or move there have no network, and gateways do not move to it. journalctl -u ovn-controller on {{ $labels.member }} has the reason.',
   runbook: `Nothing is broken until the next change of a network, a start of an instance or a failover.
 
 1. Run \`ovn-appctl -t ovn-controller connection-status\` on the member. If there is no response, run \`systemctl restart ovn-controller\`.
 2. \`ovs-vsctl get Open_vSwitch . external_ids:ovn-remote\` lists the servers. Test one with \`openssl s_client\` or \`nc\`.
-3. An expired certificate is the usual reason: compare the dates of the files that \`ovs-vsctl get-ssl\` names.`,
+3. An expired certificate is the usual reason: compare the dates of the files that \`ovs-vsctl get-ssl\` names.
+4. If its log has "mismatch with northd version", upgrade ovn-controller or ovn-northd, whichever is older.
+5. If it runs and answers, correct \`controller\` in the configuration of rackwatch: no socket has that path.`,
 };
 
 export const northdCutOff: CheckAlert = {
@@ -49,13 +51,30 @@ export const northdCutOff: CheckAlert = {
   for: ['5m', 'an upgrade or a restart of the databases'],
   summary: 'ovn-northd on the host of rackwatch cannot process changes',
   description:
-    'It has no connection to at least one database, is paused, hangs, or was killed. It cannot take over if the active ovn-northd fails, and if it is the active one, no change of a network has an effect. ovn-appctl -t ovn-northd status shows whether it is paused.',
+    'It has no connection to at least one database, is paused, hangs, or is not running. It cannot take over if the active ovn-northd fails, and if it is the active one, no change of a network has an effect. ovn-appctl -t ovn-northd status shows whether it is paused.',
   runbook: `Traffic is not affected. If no other ovn-northd is active, changes of networks have no effect.
 
 1. Run \`ovn-appctl -t ovn-northd status\`. If it is paused, run \`ovn-appctl -t ovn-northd resume\`. If there is no response, run \`systemctl restart ovn-northd\`.
 2. \`ovn-appctl -t ovn-northd nb-connection-status\` and \`ovn-appctl -t ovn-northd sb-connection-status\` name the database that it does not reach.
 3. \`journalctl -u ovn-northd\` has the reason: a certificate that has expired, or an old address in \`--ovnnb-db\` or \`--ovnsb-db\`.
-4. Correct the cause, and restart ovn-northd on this host.`,
+4. Correct the cause, and restart ovn-northd on this host.
+5. If it runs and answers, correct \`unixctl.northd\` in the configuration of rackwatch: no socket has that path.`,
+};
+
+export const databaseMemberDead: CheckAlert = {
+  ...ovn,
+  for: ['5m', 'a server that restarts'],
+  summary: 'A dead server counts in the majority of an OVN database: {{ $labels.name }}',
+  description:
+    'The RAFT cluster lists this server, but has no contact with it. The database tolerates fewer failures than the number of its running servers suggests, so a reboot can end the quorum. Start the server, or remove it with ovs-appctl cluster/kick.',
+  runbook: `The usual reason is a reinstalled host, which has joined with a new server id while its old id is still a member. Three of four
+servers then work, and three are needed.
+
+1. \`ovs-appctl -t /var/run/ovn/ovnsb_db.ctl cluster/status OVN_Southbound\` on the leader lists the members with the age of their last
+   message. For the northbound database, use \`ovnnb_db.ctl\` and \`OVN_Northbound\`.
+2. If the server still exists, start it, and add its address to the configuration of rackwatch.
+3. Otherwise run \`ovs-appctl -t /var/run/ovn/ovnsb_db.ctl cluster/kick OVN_Southbound ID\`. Use the id from the alert, not the address,
+   which the new server has as well. This needs a quorum, so do it before the next reboot.`,
 };
 
 export const nextHopDown: CheckAlert = {

@@ -138,6 +138,7 @@ function describeGroup(group: Group): Finding {
   const first = rows[0] as RedundancyRow;
   const { component, member } = first;
   const names = namesOf(group);
+  const titles = rows.flatMap(({ name, title = name }) => title ?? []);
   // A failed bond is not an outage by itself, because the member can have other links.
   const isBroken = toleratedFailures(first) < 0 && component !== 'bond_leg';
   const idSegments = [component, ...(member === undefined ? [] : [member]), ...(names.length === 1 ? names : [])];
@@ -146,8 +147,10 @@ function describeGroup(group: Group): Finding {
     part: profiles[component].part,
     state: !isBroken ? 'degraded' : isUnknown ? 'unknown' : 'broken',
     thing: thingId('redundancy', ...idSegments),
-    name: idSegments.join(' '),
-    text: describeRow(first, names),
+    name: [component, member, titles.length === 1 ? titles[0] : undefined]
+      .filter((part) => part !== undefined)
+      .join(' '),
+    text: describeRow(first, titles),
     lost: causeIds,
     ...(member === undefined ? {} : { member }),
   };

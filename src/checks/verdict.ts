@@ -16,6 +16,7 @@ import {
 } from './finding.ts';
 import { findFaults } from './index.ts';
 import { partsOfSource } from './monitoring.ts';
+import { awaitConfirmation } from './work-in-progress.ts';
 
 export interface PartVerdict {
   readonly part: ClusterPart;
@@ -50,7 +51,10 @@ export function computeVerdict(
   const { nowMs, targets } = input;
   const previousFindings = previous ? findingsOf(previous) : [];
   const faults = findFaults({ ...input, previousFindings });
-  const findings = addCausesAndAcceptances(addStartTimes(faults, previousFindings, nowMs), acceptances, nowMs);
+  const wasRead = previous !== undefined && !previousFindings.some(({ isPending }) => isPending);
+  const datedFaults = addStartTimes(faults, previousFindings, nowMs);
+  const confirmed = awaitConfirmation(datedFaults, wasRead ? previousFindings : undefined, input);
+  const findings = addCausesAndAcceptances(confirmed, acceptances, nowMs);
   const monitoredParts = new Set<ClusterPart>([
     'watching',
     // The parts that the sources cover, healthy or not.

@@ -104,6 +104,8 @@ export const noFaults = () => ({
   downDatabases: new Set<string>(),
   /** Database servers that have formed a separate Raft cluster: `OVN_Northbound/abydos`. */
   splitDatabases: new Set<string>(),
+  /** Database servers that have joined again with a new id, while the old one is still a member. */
+  rejoinedDatabases: new Set<string>(),
   /** Members whose ovn-northd hangs while it holds the lock. */
   stuckNorthds: new Set<string>(),
   /** Members whose ovn-northd crashes and restarts repeatedly. */

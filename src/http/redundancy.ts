@@ -34,9 +34,10 @@ function renderRow({
   member,
   minimum,
   name,
+  title,
 }: Redundancy): string {
   const toleratedText = tolerated < 0 ? '✗ outage' : tolerated === 0 ? '△ none' : `✓ ${tolerated}`;
-  const cells = [component, member, name, current, expected, minimum].map(
+  const cells = [component, member, title ?? name, current, expected, minimum].map(
     (cell) => `<td>${escapeHtml(String(cell ?? ''))}</td>`,
   );
   return `<tr><td class="nowrap ${tolerated > 0 ? 'good' : 'bad'}">${toleratedText}</td>${cells.join('')}</tr>`;

@@ -19,7 +19,7 @@ type PathSegment = 'gateway' | 'member' | 'uplink_port' | 'switch_port' | 'route
 export interface Egress {
   /** Name of the network in OVN. */
   readonly network: string;
-  /** Name and project in LXD or Incus. Only known for networks with instances. */
+  /** Name and project in LXD or Incus, if they are known. */
   readonly name: string;
   readonly project: string;
   /** Member, uplink ports, switch ports and providers: `langara → enp3s0f1 → sw01 Gi1/0/5 → 192.0.2.1`. */

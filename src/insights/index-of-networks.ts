@@ -1,9 +1,11 @@
+import type { FactsView } from '../engine/insight.ts';
 import { groupBy } from '../engine/list-at.ts';
 import { type InstanceFacts, lxdFacts, type NetworkFacts } from '../sources/lxd/facts.ts';
-import { ovnFacts, type PortFacts } from '../sources/ovn/facts.ts';
+import { ovnFacts, type PortFacts, type RouterFacts } from '../sources/ovn/facts.ts';
 import { instancesByUuid } from './index-of-instances.ts';
 import { knownList } from './known-list.ts';
 import { oncePerView } from './once-per-view.ts';
+import { canonicalAddress } from './routes/prefix.ts';
 
 interface NetworkNames {
   readonly lxdNetwork: string;
@@ -44,7 +46,10 @@ export const networkProjectLookup = oncePerView((facts): ((project: string) => s
   return (project) => (withoutNetworks.has(project) ? 'default' : project);
 });
 
-/** Maps each OVN network to its name and project in LXD, using the first instance with a port on the network. */
+/**
+ * Maps each OVN network to its name and project in LXD, using the first instance with a port on the network, or else
+ * the addresses of its router: Incus deletes the port when an instance stops.
+ */
 export const networkNames = oncePerView((facts): ReadonlyMap<string, NetworkNames> => {
   const projectOf = networkProjectLookup(facts);
   const names = new Map<string, NetworkNames>();
@@ -56,5 +61,41 @@ export const networkNames = oncePerView((facts): ReadonlyMap<string, NetworkName
       break;
     }
   }
+  const routers = (knownList(facts, ovnFacts, 'routers') ?? []).filter(({ network }) => !names.has(network));
+  for (const [network, { name, project }] of matchByAddresses(routers, unnamedNetworks(facts, names)))
+    names.set(network, { lxdNetwork: name, project });
   return names;
 });
+
+/** OVN networks of LXD that are not among `names`. */
+export function unnamedNetworks(facts: FactsView, names: ReadonlyMap<string, NetworkNames>): readonly NetworkFacts[] {
+  const named = new Set([...names.values()].map(({ lxdNetwork, project }) => `${project}/${lxdNetwork}`));
+  return [...networksByName(facts)].flatMap(([name, network]) =>
+    network.kind === 'ovn' && !named.has(name) ? [network] : [],
+  );
+}
+
+/** Omits networks with the same addresses as another one, which is possible without a common uplink. */
+function matchByAddresses(routers: readonly RouterFacts[], networks: readonly NetworkFacts[]) {
+  const networksByKey = groupBy(networks, ({ ipv4, ipv6 }) =>
+    addressKey([ipv4.nexthop, ipv6.nexthop], [ipv4.address, ipv6.address]),
+  );
+  const routersByKey = groupBy(routers, ({ external, internal }) => addressKey(external, internal));
+  return [...routersByKey].flatMap(([key, [router, ...otherRouters]]) => {
+    const [network, ...otherNetworks] = networksByKey.get(key) ?? [];
+    const isUnique = otherRouters.length + otherNetworks.length === 0;
+    return router && network && isUnique ? [[router.network, network] as const] : [];
+  });
+}
+
+const addressKey = (...lists: readonly (readonly (string | undefined)[])[]): string =>
+  lists
+    .map((addresses) => addresses.flatMap((address) => canonicalAddress(address?.replace(/\/.*/, '') ?? '') ?? []))
+    .map((addresses) => addresses.toSorted().join())
+    .join(' ');
+
+/** The name of an OVN network in texts: `PROJECT/NAME` as in LXD or Incus, or else its name in OVN. */
+export function networkTitle(facts: FactsView, network: string): string {
+  const names = networkNames(facts).get(network);
+  return names ? `${names.project}/${names.lxdNetwork}` : network;
+}

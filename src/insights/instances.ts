@@ -36,7 +36,7 @@ export const instances = defineInsight({
       const isExpected = expectsRunning(instance);
       emit(expectedRunning, { project, name, member }, isExpected ? 1 : 0);
       if (!hasKnownState(instance, view)) continue;
-      emit(down, { project, name, member }, isExpected && !isRunning(instance) ? 1 : 0);
+      emit(down, { project, name, member }, isInService(instance) && !isRunning(instance) ? 1 : 0);
     }
     for (const { member, name, project } of selfStoppedInstances(view)) emit(selfStopped, { project, name, member }, 1);
     for (const { evacuateOrigin: origin = '', member, name, project } of displacedInstances(view))
@@ -50,6 +50,15 @@ export const instances = defineInsight({
  */
 export const expectsRunning = (instance: InstanceFacts): boolean =>
   !instance.startProtected && (instance.autorestart === true || (instance.autostart ?? instance.lastPowerRunning));
+
+/** Whether the instance must be running now. A new instance or a copy with `boot.autostart` need not. */
+export const isInService = (instance: InstanceFacts): boolean => expectsRunning(instance) && !instance.neverStarted;
+
+/** Whether a user has stopped the instance, or has not started it yet. */
+export const isStoppedOnPurpose = (instance: InstanceFacts, view: ClusterView): boolean =>
+  instance.state === 'stopped' &&
+  !isInService(instance) &&
+  !view.endedInstances.some((ended) => instanceName(ended) === instanceName(instance));
 
 /** Instances that have not returned after an evacuation, although their member is online and not in maintenance. */
 export function displacedInstances(view: ClusterView): readonly InstanceFacts[] {

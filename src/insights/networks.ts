@@ -2,6 +2,7 @@ import { defineInsight, type FactsView } from '../engine/insight.ts';
 import { gauge, info } from '../engine/metric.ts';
 import type { InstanceFacts } from '../sources/lxd/facts.ts';
 import { ovnFacts, type PortFacts } from '../sources/ovn/facts.ts';
+import { isRunning } from './cluster-view.ts';
 import { knownInstancePorts, networkNames, portsByNetwork } from './index-of-networks.ts';
 import { knownList } from './known-list.ts';
 
@@ -21,7 +22,7 @@ const portMismatch = gauge('ovn_port_location_mismatch', {
   labels: portLabels,
 });
 
-/** Maps OVN networks to their names in LXD, using the instances that have a port in them. */
+/** Maps OVN networks to their names in LXD. */
 export const networks = defineInsight({
   name: 'networks',
   help: 'Names of the OVN networks in LXD.',
@@ -67,5 +68,6 @@ const labelsOf = (port: PortFacts, instance: InstanceFacts | undefined, network 
   name: instance?.name ?? port.instanceUuid,
   device: port.device,
   network,
-  member: port.member ?? '',
+  // The port of a running instance without a chassis belongs on the member of the instance.
+  member: port.member ?? (instance && isRunning(instance) ? instance.member : ''),
 });

@@ -1,4 +1,5 @@
 import type { FactsView } from '../engine/insight.ts';
+import { ovnNotVerified } from './ovn-not-verified.ts';
 
 /** Something that rackwatch cannot check on this release or with this configuration. It does not change the state. */
 export interface NotVerified {
@@ -13,6 +14,6 @@ export interface NotVerified {
   readonly alerts: readonly string[];
 }
 
-const listers: readonly ((facts: FactsView) => readonly NotVerified[])[] = [];
+const listers: readonly ((facts: FactsView) => readonly NotVerified[])[] = [ovnNotVerified];
 
 export const listNotVerified = (facts: FactsView): readonly NotVerified[] => listers.flatMap((list) => list(facts));

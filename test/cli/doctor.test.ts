@@ -89,7 +89,7 @@ test('a healthy cluster', async () => {
   expect(report.not_configured).toEqual([]);
   // The simulated rack has one switch, no RPKI, and boards that report little.
   expect(report.without_input.alerts).toEqual(['RpkiCachesGone', 'SwitchStackRingOpen']);
-  expect(Object.keys(report.without_input.panels)).toEqual(['Hardware', 'Network', 'Server']);
+  expect(Object.keys(report.without_input.panels)).toEqual(['Hardware', 'Server']);
   expect(text).toContain('\nlxd: cluster: this identity has write access');
   expect(text).not.toContain(String.fromCharCode(27));
 });

@@ -126,10 +126,10 @@ const withoutRootPools = oncePerView((facts) =>
   ),
 );
 
-/** Problems of rackwatch itself count as missing information, not as faults of the cluster. */
+/** Problems of rackwatch itself and unconfirmed faults count as missing information, not as faults of the cluster. */
 const toReason = ({ check, part, state, text, thing }: Finding, when: Reason['when']): Reason => ({
   when,
-  isUnknown: state === 'unknown' || part === 'watching',
+  isUnknown: state === 'unknown' || state === 'info' || part === 'watching',
   text,
   check,
   thing,
@@ -149,7 +149,8 @@ const isNooutFlag = ({ details: [, ...flags] = [], thing }: DatedFinding): boole
 function findCurrentReasons(verdict: Verdict, member: string, targets: CheckInput['targets']): readonly Reason[] {
   const ignoredIdPrefixes = [...listBmcIds(member, targets), ...listIrrelevantCollectorIds(targets)];
   return findingsOf(verdict)
-    .filter((finding) => finding.cause === undefined && affectsState(finding) && finding.member !== member)
+    .filter((finding) => finding.cause === undefined && finding.member !== member)
+    .filter((finding) => affectsState(finding) || finding.isUnconfirmed)
     .filter((finding) => !isNooutFlag(finding))
     .filter(({ thing }) => !ignoredIdPrefixes.some((id) => `${thing}.`.startsWith(`${id}.`)))
     .toSorted(causesFirst)

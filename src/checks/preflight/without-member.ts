@@ -3,6 +3,7 @@ import type { FactsView, TargetFacts } from '../../engine/insight.ts';
 import { changeFacts, changeTargets } from '../../insights/changed-facts.ts';
 import { instanceName, knownInstances } from '../../insights/index-of-instances.ts';
 import { membersByName } from '../../insights/index-of-members.ts';
+import { databaseQuorum, listDatabases } from '../../insights/ovn-voters.ts';
 import { isVoter, possibleVoters } from '../../insights/redundancy/lxd.ts';
 import { majorityOf } from '../../insights/redundancy/row.ts';
 import { type Absence, absences } from '../../insights/survival/absences.ts';
@@ -155,6 +156,25 @@ function failOverMdsRanks(mdss: CephFacts['mdss'], member: string): CephFacts['m
     });
 }
 
+/** Stops the servers at the lost addresses. If no majority remains, the other servers are disconnected. */
+function withoutDatabaseServers(ovn: Partial<OvnFacts>, isLost: (address: string) => boolean): Partial<OvnFacts> {
+  const databases = listDatabases(ovn).map((database) => {
+    const { majority = 0, working = [] } = databaseQuorum(database) ?? {};
+    const isClustered = database.servers.some(({ model }) => model === 'clustered');
+    const hasQuorum = !isClustered || working.filter((address) => !isLost(address)).length >= majority;
+    const servers = database.servers.map((server) => {
+      if (isLost(server.server)) return { server: server.server, up: false };
+      return server.connected && !hasQuorum ? { ...server, connected: false } : server;
+    });
+    return { db: database.db, servers };
+  });
+  const raftServers = ovn.raftServers?.map(({ members, ...server }) => ({
+    ...server,
+    ...(members && { members: members.map((one) => (isLost(one.address) ? { ...one, isInContact: false } : one)) }),
+  }));
+  return { ...(ovn.databases && { databases }), ...(raftServers && { raftServers }) };
+}
+
 function withoutChassis(ovn: Partial<OvnFacts>, facts: FactsView, loss: MemberLoss): Partial<OvnFacts> {
   const { member, moves, servers } = loss;
   const memberOf = createMemberLookup(facts, servers);
@@ -162,22 +182,7 @@ function withoutChassis(ovn: Partial<OvnFacts>, facts: FactsView, loss: MemberLo
     name !== undefined && name !== member && membersByName(facts).get(name)?.answers !== false;
   const movedUuids = new Set([...moves.keys()].map(({ uuid }) => uuid));
   return {
-    ...(ovn.databases && {
-      databases: ovn.databases.map((database) => {
-        const isLost = ({ server }: { readonly server: string }) => memberOf(server) === member;
-        const voters = database.servers.filter(({ model }) => model !== 'relay');
-        const remaining = voters.filter((server) => server.up && server.connected && !isLost(server));
-        const isClustered = database.servers.some(({ model }) => model === 'clustered');
-        const hasQuorum = !isClustered || remaining.length >= majorityOf(voters.length);
-        return {
-          ...database,
-          servers: database.servers.map((server) => {
-            if (isLost(server)) return { server: server.server, up: false };
-            return server.connected && !hasQuorum ? { ...server, connected: false } : server;
-          }),
-        };
-      }),
-    }),
+    ...withoutDatabaseServers(ovn, (address) => memberOf(address) === member),
     ...(ovn.gateways && {
       gateways: ovn.gateways.map((gateway) => {
         if (gateway.active?.member !== member) return gateway;

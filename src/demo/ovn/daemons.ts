@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { members } from '../rack.ts';
 import { listen, type RunningServer } from '../server.ts';
 import type { RackState } from '../state.ts';
+import type { DemoRaft } from './raft.ts';
 
 /** Returns the response to a command of ovs-appctl(8); undefined if the daemon is not available. */
 type CommandHandler = (command: string) => string | undefined;
@@ -13,8 +14,14 @@ type CommandHandler = (command: string) => string | undefined;
 /** Time between two restarts of a crashing ovn-northd, before it is divided by `state.speed`. */
 const CRASH_INTERVAL_MS = 10_000;
 
-/** Creates the control sockets of one ovn-northd, and of each member's ovs-vswitchd and ovn-controller. */
-export async function startDaemons(state: RackState) {
+/**
+ * Creates the control sockets of one ovn-northd, of one server of each database, and of each member's ovs-vswitchd and
+ * ovn-controller.
+ */
+export async function startDaemons(
+  state: RackState,
+  clusters: Readonly<Record<'northbound' | 'southbound', DemoRaft>>,
+) {
   const folder = await mkdtemp(join(tmpdir(), 'rackwatch-ovn-'));
   const servers: RunningServer[] = [];
   const startSocket = async (name: string, handleCommand: CommandHandler) => {
@@ -23,6 +30,8 @@ export async function startDaemons(state: RackState) {
     return path;
   };
   const northd = await startSocket('ovn-northd', (command) => northdAnswers[command]);
+  const northbound = await startSocket('ovnnb_db', () => clusters.northbound.describe());
+  const southbound = await startSocket('ovnsb_db', () => clusters.southbound.describe());
   const memberSockets = await Promise.all(
     members.map(async ({ name: member }) => {
       const startForMember = (daemon: string, answersOf: typeof vswitchdAnswers) =>
@@ -41,7 +50,7 @@ export async function startDaemons(state: RackState) {
   };
   restartNorthd();
   return {
-    northd,
+    unixctl: { northd, northbound, southbound },
     /** Socket paths, in the same order as `members`. */
     memberSockets,
     /** Restarts ovn-northd if it is simulated as crashing. Must be called regularly. */

@@ -6,6 +6,7 @@ import { startDaemons } from './daemons.ts';
 import { DemoDatabase } from './database.ts';
 import { northboundContents } from './northbound-contents.ts';
 import { ProgressClock } from './progress.ts';
+import { DemoRaft } from './raft.ts';
 import { northbound, southbound, vswitch } from './schema.ts';
 import { DemoOvsdbServer } from './server.ts';
 import { southboundContents } from './southbound-contents.ts';
@@ -42,16 +43,18 @@ export async function startOvn(state: RackState): Promise<SimulatedSystem> {
     }
     return addresses;
   };
-  const config = {
-    northbound: await startCluster(
-      new DemoDatabase('OVN_Northbound', '7.0.0', northbound, () => adaptNames(northboundContents(state, progress))),
-    ),
-    southbound: await startCluster(
-      new DemoDatabase('OVN_Southbound', '20.27.0', southbound, () => adaptNames(southboundContents(state, progress))),
-    ),
-  };
+  const nb = new DemoDatabase('OVN_Northbound', '7.0.0', northbound, () =>
+    adaptNames(northboundContents(state, progress)),
+  );
+  const sb = new DemoDatabase('OVN_Southbound', '20.27.0', southbound, () =>
+    adaptNames(southboundContents(state, progress)),
+  );
+  const config = { northbound: await startCluster(nb), southbound: await startCluster(sb) };
   state.lxdConfig.set('network.ovn.northbound_connection', config.northbound.join(','));
-  const daemons = await startDaemons(state);
+  const daemons = await startDaemons(state, {
+    northbound: new DemoRaft(state, nb),
+    southbound: new DemoRaft(state, sb),
+  });
   const vswitches: object[] = [];
   for (const [index, { name: member }] of members.entries()) {
     const database = new DemoDatabase('Open_vSwitch', '8.3.1', vswitch, () => vswitchContents(state, member), true);
@@ -68,7 +71,7 @@ export async function startOvn(state: RackState): Promise<SimulatedSystem> {
   };
   timer = setTimeout(refresh, REFRESH_MS).unref();
   return {
-    config: { ...config, vswitches, unixctl: { northd: daemons.northd } },
+    config: { ...config, vswitches, unixctl: daemons.unixctl },
     insights: { survival: { servers: memberByAddress } },
     close: async () => {
       clearTimeout(timer);

@@ -1,6 +1,7 @@
 import { type DemoNetwork, forwards, instances, loadBalancers, members, networks } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { uuidOf } from '../uuid.ts';
+import { listPorts, portNameOf } from './ports.ts';
 import type { ProgressClock } from './progress.ts';
 import type { Contents, Row, Rows } from './values.ts';
 
@@ -28,7 +29,7 @@ export function northboundContents(state: RackState, progress: ProgressClock): C
   const [slowest] = chassisProgress.sort((a, b) => a.cfg - b.cfg || b.at - a.at);
   const globalRow = {
     nb_cfg: northbound.cfg,
-    nb_cfg_timestamp: northbound.at,
+    nb_cfg_timestamp: progress.startedProcessingAt,
     sb_cfg: southbound.cfg,
     sb_cfg_timestamp: southbound.at,
     hv_cfg: slowest?.cfg,
@@ -36,8 +37,22 @@ export function northboundContents(state: RackState, progress: ProgressClock): C
     options: { northd_internal_version: '23.03.1-20.27.0-70.6' },
   };
   const switches = { ...networkTables['Logical_Switch'], ...exhaustedSwitches(state) };
-  return { ...networkTables, Logical_Switch: switches, NB_Global: { [uuidOf('NB_Global')]: globalRow } };
+  return {
+    ...networkTables,
+    Logical_Switch: switches,
+    Logical_Switch_Port: { ...networkTables['Logical_Switch_Port'], ...instancePorts(state) },
+    NB_Global: { [uuidOf('NB_Global')]: globalRow },
+  };
 }
+
+/** ovn-northd sets `up` when it processes a port. */
+const instancePorts = (state: RackState): Rows =>
+  Object.fromEntries(
+    listPorts(state).map(({ instance, up, waitsFor }) => [
+      uuidOf('Logical_Switch_Port', instance.uuid, waitsFor ?? ''),
+      { name: portNameOf(instance), up: waitsFor === 'northd' ? undefined : up },
+    ]),
+  );
 
 /** Switches of the networks that have run out of addresses, simulated by listing all unused ones in `exclude_ips`. */
 function exhaustedSwitches({ faults }: RackState): Rows {
@@ -62,6 +77,7 @@ function buildNetworkTables(): Contents {
     ACL: {},
     NAT: {},
     Load_Balancer: {},
+    Load_Balancer_Health_Check: {},
     Address_Set: {},
     DHCP_Options: {},
     Logical_Switch_Port: {},
@@ -94,6 +110,8 @@ function addNetwork(addRow: AddRow, network: DemoNetwork): void {
     acls: addAcls(addRow, `${name}-ls-int`, SWITCH_ACL_ACTIONS),
     dns_records: createUuids('DNS', instancesOf(network).length, name),
   });
+  for (const port of ['ls-ext-lsp-router', 'ls-int-lsp-router', 'ls-ext-lsp-provider'])
+    addNamedRow(addRow, 'Logical_Switch_Port', `${name}-${port}`, { up: port.endsWith('router') });
   addRouter(addRow, network);
   addNamedRow(addRow, 'Port_Group', portGroup);
   if (ACL_PROJECTS.includes(network.project)) addNamedRow(addRow, 'Port_Group', `lxd_acl1_net${network.id}`);
@@ -102,10 +120,13 @@ function addNetwork(addRow: AddRow, network: DemoNetwork): void {
     const external_ids = { lxd_switch: `${name}-ls-int` };
     addRow('DHCP_Options', uuidOf('DHCP_Options', portGroup, family), { external_ids });
   }
-  for (const { backends, listenAddress, port } of forwardsAndBalancersOf(network)) {
+  for (const listener of forwardsAndBalancersOf(network)) {
+    const { backends, listenAddress, port } = listener;
+    const health_check = loadBalancers.includes(listener) ? [uuidOf('Health_Check', listenAddress, port)] : [];
+    for (const uuid of health_check) addRow('Load_Balancer_Health_Check', uuid, { vip: `${listenAddress}:${port}` });
     const targets = instancesOf(network).filter((instance) => backends.includes(instance.name));
     const vips = { [`${listenAddress}:${port}`]: targets.map(({ ipv4 }) => `${ipv4}:${port}`).join(',') };
-    addNamedRow(addRow, 'Load_Balancer', `${name}-lb-${listenAddress}-tcp`, { protocol: 'tcp', vips });
+    addNamedRow(addRow, 'Load_Balancer', `${name}-lb-${listenAddress}-tcp`, { protocol: 'tcp', vips, health_check });
   }
 }
 

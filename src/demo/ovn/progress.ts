@@ -14,7 +14,10 @@ export interface Progress {
   readonly at: number;
 }
 
-/** Computes the `nb_cfg` that each database and chassis has reached, based on the clock, faults and outages. */
+/**
+ * Computes the `nb_cfg` that each database and chassis has reached, based on the clock, faults and outages. Incus never
+ * increments it.
+ */
 export class ProgressClock {
   readonly #state: RackState;
   readonly #startedAt: number;
@@ -32,10 +35,15 @@ export class ProgressClock {
     return this.#progressAt(this.#state.clock.now());
   }
 
+  /** `nb_cfg_timestamp`, which northd writes, not LXD. */
+  get startedProcessingAt(): number {
+    return this.#progressAt(this.#northdStuckSince() ?? this.#state.clock.now()).at;
+  }
+
   /** Last configuration that northd wrote to the southbound database. */
   get southbound(): Progress {
     const { at, cfg } = this.#progressAt(this.#northdStuckSince() ?? this.#state.clock.now());
-    return { cfg, at: at + NORTHD_LATENCY_MS };
+    return { cfg, at: at && at + NORTHD_LATENCY_MS };
   }
 
   /** Last configuration that the ovn-controller of the member confirmed. */
@@ -43,7 +51,7 @@ export class ProgressClock {
     const now = this.#state.clock.now();
     const stoppedAt = Math.min(this.#controllerStuckSince(member) ?? now, this.#northdStuckSince() ?? now);
     const { at, cfg } = this.#progressAt(stoppedAt);
-    return { cfg, at: at + NORTHD_LATENCY_MS + 20 + 9 * members.findIndex(({ name }) => name === member) };
+    return { cfg, at: at && at + NORTHD_LATENCY_MS + 20 + 9 * members.findIndex(({ name }) => name === member) };
   }
 
   #controllerStuckSince(member: string): number | undefined {
@@ -63,6 +71,7 @@ export class ProgressClock {
   }
 
   #progressAt(timeMs: number): Progress {
+    if (this.#state.server === 'incus') return { cfg: 0, at: 0 };
     const changes = Math.floor((timeMs - this.#startedAt) / this.#changeIntervalMs);
     return { cfg: FIRST_CFG + changes, at: Math.round(this.#startedAt + changes * this.#changeIntervalMs) };
   }

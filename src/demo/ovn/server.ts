@@ -1,8 +1,8 @@
 import { createServer, type Server, type Socket } from 'node:net';
-import { voters } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { uuidOf } from '../uuid.ts';
 import type { DemoDatabase, MonitorRequests } from './database.ts';
+import { DemoRaft } from './raft.ts';
 import { describeSchema, server as serverTables } from './schema.ts';
 import { encodeValue, type Row } from './values.ts';
 
@@ -12,7 +12,7 @@ const NO_TRANSACTION = '00000000-0000-0000-0000-000000000000';
 export class DemoOvsdbServer {
   readonly listener: Server;
   readonly #member: string;
-  readonly #state: RackState;
+  readonly #raft: DemoRaft;
   readonly #database: DemoDatabase;
   /** The monitors of each connected client, by monitor name. */
   readonly #clients = new Map<Socket, Map<string, Monitor>>();
@@ -20,7 +20,7 @@ export class DemoOvsdbServer {
 
   constructor(member: string, state: RackState, database: DemoDatabase) {
     this.#member = member;
-    this.#state = state;
+    this.#raft = new DemoRaft(state, database);
     this.#database = database;
     this.listener = createServer((socket) => this.#accept(socket));
   }
@@ -44,7 +44,7 @@ export class DemoOvsdbServer {
       return;
     }
     // A server without contact to the majority receives no changes.
-    if (!this.#hasQuorum() || monitor.transaction === this.#database.transactionId) return;
+    if (!this.#raft.hasQuorum(this.#member) || monitor.transaction === this.#database.transactionId) return;
     const [, transaction, updates] = this.#database.changesSince(monitor.transaction, monitor.requests);
     monitor.transaction = transaction;
     if (Object.keys(updates).length > 0) send(transaction, updates);
@@ -98,37 +98,20 @@ export class DemoOvsdbServer {
     return answer;
   }
 
-  #isUp(member = this.#member): boolean {
-    const { faults } = this.#state;
-    return this.#state.isReachable(member) && !faults.downDatabases.has(`${this.#database.name}/${member}`);
-  }
-
-  /** Whether the server is the only one of its Raft cluster: it is standalone, or has created a new cluster. */
-  #isAlone(member = this.#member): boolean {
-    return this.#database.isStandalone || this.#state.faults.splitDatabases.has(`${this.#database.name}/${member}`);
-  }
-
-  #hasQuorum(): boolean {
-    return this.#isAlone() || this.#activeVoters().length * 2 > voters.length;
-  }
-
-  /** Members whose ovsdb-server runs and still belongs to the original Raft cluster. */
-  #activeVoters(): readonly string[] {
-    return voters.map(({ name }) => name).filter((name) => this.#isUp(name) && !this.#isAlone(name));
+  #isUp(): boolean {
+    return this.#raft.isUp(this.#member);
   }
 
   /** The row of the `_Server` database that reports the status of the served database. */
   #statusRow(): Row {
-    const leader = this.#isAlone() ? this.#member : this.#database.leaderOf(this.#activeVoters());
-    const connected = this.#hasQuorum();
     const { index, name } = this.#database;
     return {
       name,
       model: this.#database.isStandalone ? 'standalone' : 'clustered',
-      connected,
-      leader: connected && leader === this.#member,
-      cid: uuidOf('cluster', name, ...(this.#isAlone() ? [this.#member] : [])),
-      sid: uuidOf('server', name, this.#member),
+      connected: this.#raft.hasQuorum(this.#member),
+      leader: this.#raft.isLeader(this.#member),
+      cid: uuidOf('cluster', name, ...(this.#raft.isAlone(this.#member) ? [this.#member] : [])),
+      sid: this.#raft.serverId(this.#member),
       index,
     };
   }

@@ -1,6 +1,7 @@
-import { type DemoInstance, instances, loadBalancers, members, networks } from '../rack.ts';
+import { type DemoInstance, loadBalancers, members, networks } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import { uuidOf } from '../uuid.ts';
+import { listPorts, portNameOf, switchOf } from './ports.ts';
 import type { ProgressClock } from './progress.ts';
 import type { Contents, Row, Rows } from './values.ts';
 
@@ -37,23 +38,15 @@ function chassisTables(progress: ProgressClock): Contents {
   return tables;
 }
 
-const networkIds = new Map(networks.map(({ id, name }) => [name, id]));
-const portNameOf = ({ network, uuid }: DemoInstance): string =>
-  `lxd-net${networkIds.get(network)}-instance-${uuid}-eth0`;
-
-/** `up` is the last reported state; it is not reset if the member dies. */
 function instancePorts(state: RackState): Rows {
   return Object.fromEntries(
-    instances.map((instance) => {
-      const { location, running } = state.placementOf(instance);
-      const { downPorts, misplacedPorts, unboundPorts } = state.faults;
-      const isBound = running && !unboundPorts.has(instance.key);
+    listPorts(state).map(({ boundOn, instance, location, up }) => {
       const row = {
         logical_port: portNameOf(instance),
         mac: [`${instance.mac} ${instance.ipv4} ${instance.ipv6}`],
-        up: isBound && !downPorts.has(instance.key),
-        chassis: isBound ? chassisUuid(misplacedPorts.get(instance.key) ?? location) : undefined,
-        external_ids: { lxd_location: location, lxd_switch: `lxd-net${networkIds.get(instance.network)}-ls-int` },
+        up,
+        chassis: boundOn && chassisUuid(boundOn),
+        external_ids: { lxd_location: location, lxd_switch: switchOf(instance) },
       };
       return [uuidOf('Port_Binding', instance.uuid), row];
     }),
@@ -70,12 +63,15 @@ function routerPorts(state: RackState): Rows {
     };
     addPort(`cr-${name}-lr-lrp-ext`, {
       type: 'chassisredirect',
+      up: gateway !== undefined,
       chassis: gateway && chassisUuid(gateway),
       ha_chassis_group: uuidOf('HA_Chassis_Group', name),
     });
-    for (const port of ['lr-lrp-ext', 'lr-lrp-int', 'ls-ext-lsp-router', 'ls-int-lsp-router']) {
-      addPort(`${name}-${port}`, { type: 'patch' });
-    }
+    const mac = `00:16:3e:00:${network.id.toString(16).padStart(2, '0')}:01`;
+    const ownAddresses = `${network.ipv4.replace('.0/24', '.1/24')} ${network.ipv6.replace('::/', '::1/')}`;
+    addPort(`${name}-lr-lrp-ext`, { type: 'patch', mac: [`${mac} ${network.uplinkIpv4}/24 ${network.uplinkIpv6}/64`] });
+    addPort(`${name}-lr-lrp-int`, { type: 'patch', mac: [`${mac} ${ownAddresses}`] });
+    for (const port of ['ls-ext-lsp-router', 'ls-int-lsp-router']) addPort(`${name}-${port}`, { type: 'patch' });
     addPort(`${name}-ls-ext-lsp-provider`, { type: 'localnet' });
   }
   return rows;
@@ -101,10 +97,12 @@ function gatewayGroups(): Contents {
 }
 
 function serviceMonitors(state: RackState): Rows {
+  const instancesWithPort = listPorts(state).map(({ instance }) => instance);
   const rows: Rows = {};
   for (const { backends, network, port } of loadBalancers) {
     const isBackend = (instance: DemoInstance) => instance.network === network && backends.includes(instance.name);
-    for (const instance of instances.filter(isBackend)) {
+    // ovn-northd deletes the monitor together with the port.
+    for (const instance of instancesWithPort.filter(isBackend)) {
       rows[uuidOf('Service_Monitor', instance.uuid, port)] = {
         logical_port: portNameOf(instance),
         ip: instance.ipv4,

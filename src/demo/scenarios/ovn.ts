@@ -20,6 +20,13 @@ export const ovnScenarios: readonly Scenario[] = [
     'the southbound server of orilla has joined the others',
   ),
   faultScenario(
+    'database-rejoined',
+    'The southbound server of orilla was reinstalled and has joined again. Its old id still counts in the majority.',
+    addToSet((state) => state.faults.rejoinedDatabases, 'OVN_Southbound/orilla'),
+    'the southbound server of orilla joins with a new id',
+    'the old id is removed with cluster/kick',
+  ),
+  faultScenario(
     'northd-stuck',
     'The active ovn-northd hangs.',
     addToSet((state) => state.faults.stuckNorthds, 'abydos'),

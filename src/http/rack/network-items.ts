@@ -2,6 +2,7 @@ import { thingId } from '../../checks/things.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { listAt } from '../../engine/list-at.ts';
 import { type Egress, egressPaths } from '../../insights/egress.ts';
+import { networkTitle } from '../../insights/index-of-networks.ts';
 import { createMemberLookup, type ServerMembers } from '../../insights/survival/server-members.ts';
 import {
   type DatabaseFacts,
@@ -19,7 +20,9 @@ export function networkItems(facts: FactsView, serverMembers: ServerMembers): Pl
     const target = thingId('target', 'ovn', name);
     return [
       ...databases.flatMap((database) => databaseItems(database, memberOf, target)),
-      ...gateways.map((gateway) => gatewayItem(gateway, target, paths.get(gateway.network))),
+      ...gateways.map((gateway) =>
+        gatewayItem(gateway, networkTitle(facts, gateway.network), target, paths.get(gateway.network)),
+      ),
       ...tunnelItems(tunnels, target),
     ];
   });
@@ -63,18 +66,24 @@ const segmentNames: Readonly<Record<NonNullable<Egress['cutAt']>, string>> = {
 const describePath = ({ cutAt, path }: Egress): string =>
   cutAt === undefined ? path : [path, `cut at ${segmentNames[cutAt]}`].filter(Boolean).join(', ');
 
-const gatewayItem = ({ active, network }: GatewayFacts, target: string, egress: Egress | undefined): PlacedItem => ({
+const gatewayItem = (
+  { active, network }: GatewayFacts,
+  title: string,
+  target: string,
+  egress: Egress | undefined,
+): PlacedItem => ({
   member: active?.member ?? '',
   item: {
     id: thingId('gateway', network),
     kind: 'gateway',
     variables: { network },
-    name: `gateway of ${network}`,
+    name: `gateway of ${title}`,
     target,
-    label: network.replace(/^(lxd|incus)-net/, 'gw '),
+    label: `gw ${title}`,
     status: active ? `on ${active.member}` : 'not active on any member',
     details: [
-      ['Network', network],
+      ['Network', title],
+      ['Name in OVN', title === network ? undefined : network],
       ['Path to the internet', egress && describePath(egress)],
     ],
   },

@@ -5,6 +5,7 @@ import type { FactsView, HasSeen } from '../../engine/insight.ts';
 import { type Emit, gauge } from '../../engine/metric.ts';
 import { AbsenceTimer } from './absence-timer.ts';
 import type { ExpectationsConfig } from './config.ts';
+import { isDeleted } from './deleted-things.ts';
 import { listers as allListers } from './index.ts';
 import { type KnownThing, matches, ThingMemory } from './memory.ts';
 import { takeAcceptances } from './state-file.ts';
@@ -58,7 +59,7 @@ export interface ExpectationsOptions {
 /**
  * Detects missing things. A thing is expected if it was seen before or is listed in the configuration. The state file,
  * if there is one, keeps the things across restarts. A missing thing is reported until it returns, is accepted (in the
- * configuration or with `rackwatch accept`), or is forgotten after `forget_after`.
+ * configuration or with `rackwatch accept`), is deleted by its owner, or is forgotten after `forget_after`.
  */
 export class Expectations {
   readonly #memory = new ThingMemory();
@@ -107,7 +108,7 @@ export class Expectations {
     for (const list of this.#listers) for (const inventories of list(facts)) this.#learnInventories(inventories, nowMs);
     const monotonicMs = this.#clock?.monotonic() ?? nowMs;
     this.#absenceTimer.update(this.#memory.all(), monotonicMs);
-    this.#forgetExpiredAndAccepted();
+    this.#forgetObsolete(facts);
     this.#store.saveIfDue(this.#config.state_file, this.#stateContent(), monotonicMs);
   }
 
@@ -193,13 +194,15 @@ export class Expectations {
     return this.#config.accepted.some((pattern) => matches(pattern, thing));
   }
 
-  #forgetExpiredAndAccepted(): void {
+  /** Forgets missing things that have expired, were accepted, or were deleted by their owner. */
+  #forgetObsolete(facts: FactsView): void {
     const { expected: configured, forget_after, state_file } = this.#config;
     const acceptances = this.#writesStateFile && state_file !== undefined ? this.#takeAcceptances(state_file) : [];
     const isConfigured = (thing: KnownThing) =>
       configured.some((entry) => matches(entry, thing)) || this.#isConfigured(thing);
     this.#memory.forget((thing) => {
       if (thing.missingSinceMs === undefined || isConfigured(thing)) return false;
+      if (isDeleted(thing, facts)) return true;
       return (
         this.#absenceTimer.observedMsOf(thing) >= forget_after || acceptances.some((pattern) => matches(pattern, thing))
       );

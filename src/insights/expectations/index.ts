@@ -1,18 +1,27 @@
-import { lxdFacts } from '../../sources/lxd/facts.ts';
+import type { FactsView } from '../../engine/insight.ts';
+import { type LinkFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import { nsdFacts } from '../../sources/nsd/facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
+import { networksByName } from '../index-of-networks.ts';
 import { bmcThings } from './bmc-things.ts';
 import { cephThings } from './ceph-things.ts';
 import { frrThings } from './frr-things.ts';
 import { switchThings } from './switch-things.ts';
-import { createLister, type Lister } from './things.ts';
+import { createLister, type Lister, type Thing } from './things.ts';
 
 /** Members, storage pools and configured network links. */
-export const lxdThings = createLister(lxdFacts, ({ links, linksComplete, members, pools }) => [
+export const lxdThings = createLister(lxdFacts, ({ links, linksComplete, members, pools }, view) => [
   members && { kind: 'member', things: members.map(({ name }) => ({ name })) },
   pools && { kind: 'storage_pool', things: pools.map(({ name }) => ({ name })) },
-  links && linksComplete && { kind: 'link', things: links.map(({ device, member }) => ({ name: device, member })) },
+  links && linksComplete && { kind: 'link', things: links.map((link) => toLinkThing(link, view)) },
 ]);
+
+/** A managed bridge belongs to its network, and disappears with it. */
+const toLinkThing = ({ device: name, member }: LinkFacts, view: FactsView): Thing => ({
+  name,
+  member,
+  ...(networksByName(view).get(`default/${name}`)?.kind === 'bridge' && { of: { kind: 'network', name } }),
+});
 
 /** Registered chassis, and gateways of networks. */
 export const ovnThings = createLister(ovnFacts, ({ chassis, gateways }) => [

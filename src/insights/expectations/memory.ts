@@ -82,7 +82,7 @@ export class ThingMemory {
     const present = new Map(things.map((thing) => [thing.name, thing]));
     for (const [name, { formerly, slot, ...thing }] of present) {
       const known = group.get(name) ?? (formerly === undefined ? undefined : group.get(formerly));
-      if (known?.name === name && known.missingSinceMs === undefined && known.member === thing.member) continue;
+      if (known && isUpToDate(known, thing)) continue;
       if (known && known.name !== name) this.#delete(known);
       if (!known && slot !== undefined) this.#forgetPredecessor(group, slot, present);
       this.put({ ...thing, kind, source, target, sinceMs: known?.sinceMs ?? nowMs });
@@ -162,6 +162,10 @@ export class ThingMemory {
     return group;
   }
 }
+
+/** A parent that is known stays known, even if the source no longer names it. */
+const isUpToDate = (known: KnownThing, { member, name, of: parent }: Thing): boolean =>
+  known.name === name && known.missingSinceMs === undefined && known.member === member && (!parent || !!known.of);
 
 /** A parent can go missing a few cycles after its children. A child that went missing much earlier is unrelated. */
 const MAX_DETECTION_DELAY_MS = 5 * 60_000;

@@ -50,7 +50,7 @@ export type Lister = (facts: FactsView) => readonly TargetInventories[];
  */
 export function createLister<F extends object>(
   source: FactsOf<F>,
-  list: (facts: Partial<F>) => readonly (Inventory | undefined | false)[],
+  list: (facts: Partial<F>, view: FactsView) => readonly (Inventory | undefined | false)[],
 ): Lister {
   const cache = new WeakMap<object, TargetInventories>();
   return (view) =>
@@ -60,7 +60,7 @@ export function createLister<F extends object>(
       .map(({ facts, source: name = source.source, target }: TargetFacts<F>) => {
         const cached = cache.get(facts);
         if (cached?.target === target) return cached;
-        const inventories = list(facts).filter((inventory) => typeof inventory === 'object');
+        const inventories = list(facts, view).filter((inventory) => typeof inventory === 'object');
         const targetInventories = { source: name, target, inventories };
         cache.set(facts, targetInventories);
         return targetInventories;

@@ -2,7 +2,7 @@ import type { MemberLoss, OsdLoss, Redundancy } from './next-failure.ts';
 
 export function describeRedundancy(row: Redundancy): string {
   const { component, current, expected, faults_tolerated: tolerated, member, minimum, name } = row;
-  const subject = [component, member, name].filter((part) => part !== null).join(' ');
+  const subject = [component, member, row.title ?? name].filter((part) => part !== null).join(' ');
   const impact = tolerated < 0 ? 'this is an outage' : 'the next failure is an outage';
   return `${subject}: ${current} of ${expected} working, ${minimum} needed: ${impact}`;
 }

@@ -25,6 +25,8 @@ export interface Redundancy {
   readonly component: string;
   readonly member: string | null;
   readonly name: string | null;
+  /** Only set if users know the component under another name than `name`. */
+  readonly title?: string;
   readonly current: number;
   readonly expected: number;
   readonly minimum: number;
@@ -78,6 +80,7 @@ export const listRedundancy = (rows: readonly RedundancyRow[]): Redundancy[] =>
       component: row.component,
       member: row.member || null,
       name: row.name || null,
+      ...(row.title !== undefined && { title: row.title }),
       current: row.current,
       expected: row.expected,
       minimum: row.minimum,

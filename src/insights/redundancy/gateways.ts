@@ -16,17 +16,19 @@ const MAX_CONFIRMATION_DELAY_SECONDS = 15;
 
 /**
  * Lists the chassis that OVN allows to host the gateway of each network. One is sufficient. A chassis counts as working
- * if it is registered, confirms new configurations in time, and its member responds and has a working uplink. A failed
+ * if it is registered, confirms new configurations and ports in time, and its member responds and has a working uplink. A failed
  * chassis stays registered but stops confirming.
  */
 export function gatewayRedundancies(facts: FactsView, nowMs: number): readonly GatewayRedundancy[] {
   const lagging = new Set(facts.of(ovnFacts).flatMap((target) => chassisBehind(target.facts.chassis ?? [], nowMs)));
+  const stalled = new Set(knownList(facts, ovnFacts, 'stalledControllers')?.map(({ member }) => member));
   return (knownList(facts, ovnFacts, 'gateways') ?? []).map(({ active, candidates, network }) => {
     // Without a group of candidates, the gateway cannot move.
     const hosts = candidates.length === 0 && active ? [active] : candidates;
     const available = hosts.flatMap(({ chassis, member }) =>
       member !== undefined &&
       !lagging.has(chassis) &&
+      !stalled.has(member) &&
       !isMemberDown(facts, member) &&
       uplinkOf(facts, network, member)?.works !== false
         ? [member]

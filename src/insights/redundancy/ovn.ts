@@ -1,12 +1,13 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { type DatabaseFacts, type NorthdFacts, ovnFacts } from '../../sources/ovn/facts.ts';
-import { knownList } from '../known-list.ts';
+import { type NorthdFacts, ovnFacts } from '../../sources/ovn/facts.ts';
+import { networkTitle } from '../index-of-networks.ts';
+import { databaseQuorum, knownDatabases } from '../ovn-voters.ts';
 import { gatewayRedundancies } from './gateways.ts';
-import { type Component, majorityOf, type Quorum, type RedundancyRow, toRow } from './row.ts';
+import { type Component, type RedundancyRow, toRow } from './row.ts';
 
 /** Database servers, northd and gateways of all OVN targets. */
 export const ovnRows = (facts: FactsView, nowMs: number): RedundancyRow[] => [
-  ...(knownList(facts, ovnFacts, 'databases') ?? []).flatMap((database) => {
+  ...knownDatabases(facts).flatMap((database) => {
     const quorum = databaseQuorum(database);
     return quorum ? [toRow(databaseComponents[database.db], quorum)] : [];
   }),
@@ -15,6 +16,7 @@ export const ovnRows = (facts: FactsView, nowMs: number): RedundancyRow[] => [
     ({ available, expected, network }): RedundancyRow => ({
       component: 'ovn_gateway',
       name: network,
+      title: networkTitle(facts, network),
       current: available.length,
       expected,
       minimum: 1,
@@ -23,21 +25,6 @@ export const ovnRows = (facts: FactsView, nowMs: number): RedundancyRow[] => [
 ];
 
 const databaseComponents = { northbound: 'ovn_nb', southbound: 'ovn_sb' } as const satisfies Record<string, Component>;
-
-/**
- * Counts the configured servers of the database, except relays, which have no vote. A clustered database needs a
- * majority, and a standalone database needs one server. If one server is connected to a majority, the quorum exists,
- * even if the other servers are unreachable for rackwatch or not configured. Returns undefined if no server responds,
- * because rackwatch itself may be disconnected.
- */
-export function databaseQuorum({ servers }: DatabaseFacts): Quorum | undefined {
-  const voters = servers.filter(({ model }) => model !== 'relay');
-  if (!voters.some(({ up }) => up)) return undefined;
-  const working = voters.filter(({ connected, up }) => up && connected).map(({ server }) => server);
-  const required = voters.some(({ model }) => model === 'standalone') ? 1 : majorityOf(voters.length);
-  const minimum = Math.min(required, working.length || required);
-  return { working, expected: voters.length, minimum };
-}
 
 /**
  * Counts the ovn-northd processes. rackwatch only sees the one whose control socket is configured. If it is in standby,

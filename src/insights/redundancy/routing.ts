@@ -3,10 +3,11 @@ import type { FactsView } from '../../engine/insight.ts';
 import { listAt } from '../../engine/list-at.ts';
 import { type FrrPeer, frrFacts } from '../../sources/frr/facts.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
-import { isRunning } from '../cluster-view.ts';
+import { isRunning, viewCluster } from '../cluster-view.ts';
 import { servesDns } from '../dns.ts';
 import { knownInstances } from '../index-of-instances.ts';
 import { isMemberDown } from '../index-of-members.ts';
+import { isStoppedOnPurpose } from '../instances.ts';
 import { routesOfInstances } from '../routes/plan.ts';
 import { parsePrefix } from '../routes/prefix.ts';
 import { isLinkLocal, virtualAddresses } from '../vrrp.ts';
@@ -68,8 +69,9 @@ const uniquePeerName = (router: string, peer: string): string =>
   isIP(peer) && !isLinkLocal(peer) ? peer : `${router} ${peer}`;
 
 /**
- * Counts the instances that share an external route. One is sufficient. An instance counts as working if it runs on a
- * reachable member and its route is announced. A monitored DNS server must also respond correctly.
+ * Counts the instances that share an external route, except those that were stopped on purpose. One is sufficient. An
+ * instance counts as working if it runs on a reachable member and its route is announced. A monitored DNS server must
+ * also respond correctly.
  */
 function countAnycastOrigins(facts: FactsView, nowMs: number): readonly RedundancyRow[] {
   const works = (instance: InstanceFacts, route: string) =>
@@ -107,6 +109,7 @@ function isWithdrawn(facts: FactsView, { name, project }: InstanceFacts, route: 
 function instancesByExternalRoute(facts: FactsView): ReadonlyMap<string, readonly InstanceFacts[]> {
   const byRoute = new Map<string, InstanceFacts[]>();
   for (const instance of knownInstances(facts) ?? []) {
+    if (isStoppedOnPurpose(instance, viewCluster(facts))) continue;
     const routes = new Set(instance.nics.flatMap(({ externalRoutes }) => externalRoutes));
     for (const route of routes) listAt(byRoute, route).push(instance);
   }

@@ -13,6 +13,8 @@ export interface RedundancyRow {
   readonly component: Component;
   readonly member?: string;
   readonly name?: string;
+  /** Replaces `name` in texts, if users know the component under another name. */
+  readonly title?: string;
   /** Working units. */
   readonly current: number;
   /** Configured units, whether they work or not. */

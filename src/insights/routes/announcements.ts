@@ -31,17 +31,20 @@ const isAnnounced = ({ kind, uplink }: NetworkFacts, hasPeers: boolean): boolean
  * the listen addresses of forwards and load balancers that are not in a subnet with NAT.
  * https://documentation.ubuntu.com/lxd/latest/howto/network_bgp/
  */
-export function announcementsOfNetwork(network: NetworkFacts, hasPeers: boolean): Announcement[] {
+export function announcementsOfNetwork(network: NetworkFacts, hasPeers: boolean, isIncus = false): Announcement[] {
   if (!isAnnounced(network, hasPeers)) return [];
   const announceListeners = (listeners: readonly ListenerFacts[], origin: Origin) =>
     listeners.flatMap(({ address, hasNoPorts }) =>
       isBehindNat(network, address) ? [] : announce(network, address, origin, hasNoPorts ? undefined : true),
     );
-  return [
+  const announcements = [
     ...families.flatMap((family) => announceSubnet(network, family)),
     ...announceListeners(network.forwards, 'forward'),
     ...announceListeners(network.loadBalancers, 'load_balancer'),
   ];
+  // Incus 6.0.4 and later skip a bridge without peers of its own when they start it. Incus 6.0.2 announces it.
+  const isOptional = isIncus && network.kind === 'bridge' && !network.hasBgpPeers;
+  return announcements.map((route) => (isOptional && route.isRequired ? { ...route, isRequired: undefined } : route));
 }
 
 /** External routes of an instance are announced while it runs, with the next hop of its network. */

@@ -54,11 +54,12 @@ export function planRoutes(facts: FactsView, { expect, ignore, origins }: PlanOp
   const isIgnored = coveredBy(ignore.flatMap((text) => parsePrefix(text) ?? []));
   const networks = knownList(facts, lxdFacts, 'networks') ?? [];
   const hasPeers = hasBgpPeers(networks);
+  const isIncus = facts.of(lxdFacts).some(({ source }) => source === 'incus');
   const requiredOrigins = new Set<string>([...(hasPeers || mayHostsAnnounce(facts) ? origins : []), 'config']);
   const instanceAnnouncements = announcementsOfInstances(facts);
   const announcements = [
     ...configuredAnnouncements(expect),
-    ...networks.flatMap((network) => announcementsOfNetwork(network, hasPeers)),
+    ...networks.flatMap((network) => announcementsOfNetwork(network, hasPeers, isIncus)),
     ...(instanceAnnouncements?.flat() ?? []),
   ]
     .filter(({ prefix }) => !isIgnored(prefix))

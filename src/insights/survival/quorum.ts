@@ -1,12 +1,10 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
-import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { membersByName } from '../index-of-members.ts';
-import { knownList } from '../known-list.ts';
+import { databaseQuorum, knownDatabases } from '../ovn-voters.ts';
 import { monitorQuorum } from '../redundancy/ceph.ts';
 import { gatewayRedundancies } from '../redundancy/gateways.ts';
 import { voterQuorum } from '../redundancy/lxd.ts';
-import { databaseQuorum } from '../redundancy/ovn.ts';
 import type { Quorum } from '../redundancy/row.ts';
 import type { Loss, Resource } from './loss.ts';
 import { createMemberLookup, type ServerMembers } from './server-members.ts';
@@ -22,7 +20,7 @@ export function quorumLosses(facts: FactsView, servers: ServerMembers): Loss[] {
     ...facts
       .of(cephFacts)
       .flatMap((target) => lossesOf(facts, 'ceph_quorum', monitorQuorum(target.facts), ({ member }) => member)),
-    ...(knownList(facts, ovnFacts, 'databases') ?? []).flatMap((database) =>
+    ...knownDatabases(facts).flatMap((database) =>
       lossesOf(facts, databaseResources[database.db], databaseQuorum(database), (server) => memberOf(server) ?? ''),
     ),
   ];

@@ -45,4 +45,4 @@ function knownAddresses(facts: FactsView): readonly { readonly address: string; 
 }
 
 /** Removes the port from `10.0.0.11:6641` and `[2001:db8::11]:6641`. */
-const hostOf = (server: string): string => server.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1');
+export const hostOf = (server: string): string => server.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1');

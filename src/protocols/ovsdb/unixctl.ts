@@ -1,4 +1,4 @@
-import { readdirSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Duplex } from 'node:stream';
 import { codeOf, SourceError } from '../../engine/errors.ts';
@@ -46,13 +46,17 @@ export async function readStartTime(pattern: string, signal: AbortSignal): Promi
 }
 
 /**
- * Ignores the errors of a daemon that hangs or was killed. Rethrows all other errors, because a missing socket, for
- * example, can mean that the configuration is wrong.
+ * The state of a daemon whose command has failed: `silent` if it hangs or was killed, and `stopped` if it has removed
+ * its socket. Rethrows all other errors, such as a missing folder, which means that the configuration is wrong.
  */
-export function ignoreStoppedDaemon(error: unknown): undefined {
-  if (codeOf(error) !== 'timeout' && (error as { code?: unknown } | undefined)?.code !== 'ECONNREFUSED') throw error;
-  return undefined;
+export function stateAfterError(pattern: string, error: unknown): 'silent' | 'stopped' {
+  const { code } = (error ?? {}) as { code?: unknown };
+  if (codeOf(error) === 'timeout' || code === 'ECONNREFUSED') return 'silent';
+  if (error instanceof NoSocketError || (code === 'ENOENT' && existsSync(dirname(pattern)))) return 'stopped';
+  throw error;
 }
+
+class NoSocketError extends SourceError {}
 
 /** Tries each matching socket in turn, because killed daemons leave sockets behind that refuse connections. */
 async function connectFirst(pattern: string, signal: AbortSignal): Promise<{ path: string; stream: Duplex }> {
@@ -74,7 +78,7 @@ function findSockets(pattern: string): readonly string[] {
   if (others.length > 0) throw new SourceError('not_found', `${pattern}: more than one *`);
   const folder = dirname(pattern);
   const names = readFolder(folder).filter((name) => name.startsWith(prefix) && name.endsWith(suffix));
-  if (names.length === 0) throw new SourceError('not_found', `${pattern}: no socket matches`);
+  if (names.length === 0) throw new NoSocketError('not_found', `${pattern}: no socket matches`);
   const sockets = names.map((name) => join(folder, name)).map((path) => ({ path, time: modifiedAt(path) }));
   return sockets.sort((a, b) => b.time - a.time).map(({ path }) => path);
 }

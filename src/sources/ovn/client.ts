@@ -4,7 +4,7 @@ import { type ClusterStatus, parseClusterStatus } from '../../protocols/ovsdb/cl
 import { Database, type DatabaseOptions } from '../../protocols/ovsdb/database.ts';
 import type { RowOf, TableSpecs } from '../../protocols/ovsdb/tables.ts';
 import { connect, parseRemote, serverOf, type TlsFiles } from '../../protocols/ovsdb/transport.ts';
-import { ignoreStoppedDaemon, readStartTime, runUnixctl } from '../../protocols/ovsdb/unixctl.ts';
+import { readStartTime, runUnixctl, stateAfterError } from '../../protocols/ovsdb/unixctl.ts';
 import { ChassisWriters } from './chassis-writers.ts';
 import type { OvnSettings } from './config.ts';
 import type { OvnFacts } from './facts.ts';
@@ -34,13 +34,16 @@ export type DatabaseName = keyof typeof databaseNames;
 /** Value of `model` for a server that relays a database (ovsdb(7), "Relay Service Model"). */
 export const RELAY = 'relay';
 
+/** Southbound tables in which only ovn-northd adds and deletes rows. */
+const northdTables = ['Datapath_Binding', 'Port_Binding', 'Load_Balancer'];
+
+const networkTables = ['Logical_Switch', 'HA_Chassis', 'Load_Balancer'];
+
 export type NorthdStatus = NonNullable<Awaited<ReturnType<OvnClient['readNorthdStatus']>>>;
 
 type ChassisRow = RowOf<typeof southboundTables.Chassis>;
 
-interface OpenOptions extends Pick<DatabaseOptions<TableSpecs>, 'avoidedServers' | 'maxLoadingWaitMs'> {
-  readonly observe?: (table: string, row: object) => void;
-}
+interface OpenOptions extends Pick<DatabaseOptions<TableSpecs>, 'avoidedServers' | 'maxLoadingWaitMs' | 'observe'> {}
 
 export type OvnCollector = Collector<OvnClient, OvnFacts, OvnSettings>;
 
@@ -48,6 +51,10 @@ export type OvnCollector = Collector<OvnClient, OvnFacts, OvnSettings>;
 export class OvnClient {
   readonly northbound: Database<typeof northboundTables> | undefined;
   readonly southbound: Database<typeof southboundTables> | undefined;
+  /** Rows that ovn-northd has added to the southbound database or deleted from it. An increase proves that it works. */
+  northdWrites = 0;
+  /** Rows that were added or deleted because a network, a forward or a load balancer was created or deleted. */
+  networkEdits = 0;
   readonly #options: OvnClientOptions;
   readonly #gatewayMoves: GatewayMoves;
   readonly #writers = new ChassisWriters();
@@ -56,11 +63,16 @@ export class OvnClient {
   constructor(options: OvnClientOptions) {
     this.#options = options;
     this.#gatewayMoves = new GatewayMoves((uuid) => this.southbound?.replica.table('Chassis').rows.get(uuid)?.name);
-    this.northbound = this.#open('northbound', northboundTables);
+    this.northbound = this.#open('northbound', northboundTables, {
+      observe: (table, before, row) => {
+        if (networkTables.includes(table) && !(before && row)) this.networkEdits++;
+      },
+    });
     this.southbound = this.#open('southbound', southboundTables, {
-      observe: (table, row) => {
-        if (table === 'Port_Binding') this.#gatewayMoves.observe(row as PortBinding);
-        if (table === 'Chassis') this.#observeChassis(row as ChassisRow);
+      observe: (table, before, row) => {
+        if (northdTables.includes(table) && !(before && row)) this.northdWrites++;
+        if (row && table === 'Port_Binding') this.#gatewayMoves.observe(row as PortBinding);
+        if (row && table === 'Chassis') this.#observeChassis(row as ChassisRow);
       },
     });
   }
@@ -113,6 +125,13 @@ export class OvnClient {
     return [...(this.southbound?.replica.table('Chassis').rows.values() ?? [])].find((row) => row.name === name);
   }
 
+  /** Returns the latest known version that the active ovn-northd has written to the southbound database. */
+  async readNorthdVersion(signal: AbortSignal): Promise<string | undefined> {
+    await this.southbound?.waitUntilReady(signal);
+    const [global] = this.southbound?.replica.table('SB_Global').rows.values() ?? [];
+    return global?.options.get('northd_internal_version');
+  }
+
   /** Number of times that a gateway port has moved to another chassis since the start of rackwatch. */
   countMoves(logicalPort: string): number {
     return this.#gatewayMoves.count(logicalPort);
@@ -142,9 +161,10 @@ export class OvnClient {
     const { northd } = this.#options.unixctl;
     if (northd === undefined) return undefined;
     const run = async (command: string) => (await this.#runCommand('northd', command, [], signal))?.trim() ?? '';
+    const answer = await run('status').catch((error: unknown) => ({ status: stateAfterError(northd, error) }));
+    if (typeof answer !== 'string') return { status: answer.status };
     /** `active`, `standby` or `paused`. */
-    const status = (await run('status').catch(ignoreStoppedDaemon))?.replace(/^Status: /, '');
-    if (status === undefined) return { status: 'silent' };
+    const status = answer.replace(/^Status: /, '');
     const [nbStatus, sbStatus, startMs] = await Promise.all([
       run('nb-connection-status'),
       run('sb-connection-status'),
@@ -172,11 +192,7 @@ export class OvnClient {
     return path === undefined ? undefined : runUnixctl(path, command, args, { answerTimeoutMs, signal });
   }
 
-  #open<S extends TableSpecs>(
-    name: DatabaseName,
-    specs: S,
-    { observe = () => {}, ...options }: OpenOptions = {},
-  ): Database<S> | undefined {
+  #open<S extends TableSpecs>(name: DatabaseName, specs: S, options: OpenOptions = {}): Database<S> | undefined {
     const { answerTimeoutMs, maxMessageBytes, tls } = this.#options;
     const servers = this.#options[name].map((address) => ({ server: serverOf(address), remote: parseRemote(address) }));
     if (servers.length === 0) return undefined;
@@ -188,7 +204,6 @@ export class OvnClient {
       servers: servers.map(({ remote, server }) => ({ server, connect: (signal) => connect(remote, tls, signal) })),
       answerTimeoutMs,
       maxMessageBytes,
-      observe: (table, _before, after) => after && observe(table, after),
       ...options,
     });
   }

@@ -2,7 +2,8 @@ import { defineFacts } from '../../engine/insight.ts';
 
 /**
  * Facts of OVN. Networks have their OVN names, such as `lxd-net5`, where 5 is an id that LXD does not expose. To find
- * the LXD name of a network, look up the instance (`volatile.uuid`) and the device of one of its ports in LXD.
+ * the LXD name of a network, look up the instance (`volatile.uuid`) and the device of one of its ports in LXD, or the
+ * addresses of its router.
  */
 export interface OvnFacts {
   readonly databases: readonly DatabaseFacts[];
@@ -12,6 +13,7 @@ export interface OvnFacts {
   readonly northd: NorthdFacts;
   readonly chassis: readonly ChassisFacts[];
   readonly gateways: readonly GatewayFacts[];
+  readonly routers: readonly RouterFacts[];
   /** Names such as `lxd-net5`, or `other` for objects that LXD did not create. */
   readonly networks: readonly { readonly network: string }[];
   readonly addressPools: readonly AddressPoolFacts[];
@@ -28,6 +30,12 @@ export interface OvnFacts {
   readonly nextHops: readonly NextHopFacts[];
   /** Time at which ovn-northd was first seen stalled, in milliseconds since the epoch. Absent if it has caught up. */
   readonly northdStalledSinceMs: number;
+  /** Time of the last read that found a new or deleted network, forward or load balancer. */
+  readonly lastChangeAtMs: number;
+  /** Set while changes are waiting that were already waiting at the first read, so that their age is unknown. */
+  readonly hasChangesOfUnknownAge: true;
+  /** Members whose ovn-controller has not bound new ports of Incus in time. */
+  readonly stalledControllers: readonly { readonly member: string; readonly sinceMs: number }[];
   /** Time at which ovn-northd last wrote a configuration to the southbound database, in seconds since the epoch. */
   readonly newestConfigAtSeconds: number;
   /** Tunnels of each member whose Open vSwitch is monitored. */
@@ -50,7 +58,8 @@ export interface VswitchFacts {
   /** Bridges to physical networks, from `ovn-bridge-mappings`. */
   readonly uplinks: readonly UplinkFacts[];
   /**
-   * State of ovn-controller's connection to the southbound database, or `silent` if the process hangs or was killed.
+   * State of ovn-controller's connection to the southbound database; `silent` if the process hangs or was killed;
+   * `stopped` if its socket is gone; `mismatched` if it ignores the database until it has the version of ovn-northd.
    * Absent if its control socket is not configured.
    */
   readonly controller?: ControllerState | undefined;
@@ -58,7 +67,7 @@ export interface VswitchFacts {
   readonly connectionsRatio?: number | undefined;
 }
 
-export type ControllerState = 'connected' | 'disconnected' | 'silent';
+export type ControllerState = 'connected' | 'disconnected' | 'silent' | 'stopped' | 'mismatched';
 
 interface NextHopFacts {
   /** Port of the logical router. */
@@ -119,15 +128,26 @@ export interface DatabaseFacts {
   readonly servers: readonly DatabaseServerFacts[];
 }
 
-interface RaftServerFacts {
+export interface RaftServerFacts {
   readonly db: DatabaseFacts['db'];
   readonly server: string;
   /** Membership state: `member`, `joining`, `leaving`, `left`, `failed` or `disconnected`. */
   readonly status: string;
+  /** The servers that its cluster lists, which all count in the majority. Absent if it is not one of them. */
+  readonly members?: readonly RaftMemberFacts[];
+}
+
+export interface RaftMemberFacts {
+  /** The first four digits of the server id. */
+  readonly id: string;
+  /** Address and port for RAFT. A reinstalled server has the same address as before, and a new id. */
+  readonly address: string;
+  /** Whether the local server is in contact with it. */
+  readonly isInContact: boolean;
 }
 
 export interface NorthdFacts {
-  /** `active`, `standby` (another northd has the lock), `paused`, or `silent` if it hangs or was killed. */
+  /** `active`, `standby` (another northd has the lock), `paused`, `stopped`, or `silent` if it hangs or was killed. */
   readonly status: string;
   /** Whether it is connected to both databases. */
   readonly connected: boolean;
@@ -143,6 +163,8 @@ export interface DatabaseServerFacts {
   readonly leader?: boolean | undefined;
   /** `clustered`, `standalone` or `relay`. */
   readonly model?: string;
+  /** The first four digits of its server id in a cluster. */
+  readonly id?: string | undefined;
   /** Index of the newest RAFT log entry that it has applied. */
   readonly index?: number | undefined;
 }
@@ -173,6 +195,15 @@ export interface GatewayFacts {
   readonly active?: { readonly chassis: string; readonly member: string };
   /** Chassis that can host the gateway, in OVN's order of preference. */
   readonly candidates: readonly GatewayCandidate[];
+}
+
+/** The router of a network of LXD or Incus. Addresses have no prefix length. */
+export interface RouterFacts {
+  readonly network: string;
+  /** Addresses on the uplink; empty for an isolated network. */
+  readonly external: readonly string[];
+  /** Addresses in the network itself. */
+  readonly internal: readonly string[];
 }
 
 export interface GatewayCandidate {
@@ -206,3 +237,10 @@ export const ovnFacts = defineFacts<OvnFacts>('ovn');
  */
 export const isMisplaced = ({ location, member }: Pick<PortFacts, 'location' | 'member'>): boolean =>
   location !== undefined && location !== 'none' && member !== undefined && location !== member;
+
+/** The network whose external router port or gateway has this name. Undefined unless LXD or Incus has created it. */
+export const networkOfExternalPort = (port: string): string | undefined =>
+  /^(?:cr-)?((?:lxd|incus)-net\d+)-lr-lrp-ext$/.exec(port)?.[1];
+
+/** ovn-northd and ovn-controller process even a large change within seconds. */
+export const MAX_CHANGE_DELAY_MS = 60_000;

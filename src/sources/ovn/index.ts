@@ -81,10 +81,19 @@ function open(config: OvnSettings): OpenSource<OvnClient | VswitchClient> {
     const members = withFqdnMembers(replica, config.members);
     return { member: memberOf(members, row), isStale: findStaleChassis(replica, members).has(name) };
   };
+  const readNorthdVersion = (signal: AbortSignal) => client.readNorthdVersion(signal);
   const vswitchTargets = config.vswitches.map(({ controller, database, member, vswitchd }) => ({
     name: member,
     scope: 'vswitch',
-    client: new VswitchClient({ member, database, vswitchd, controller, findPeer, ...connectionOptions }),
+    client: new VswitchClient({
+      member,
+      database,
+      vswitchd,
+      controller,
+      findPeer,
+      readNorthdVersion,
+      ...connectionOptions,
+    }),
   }));
   const targets = [{ name: DATABASES_TARGET, client }, ...vswitchTargets];
   const close = async () => {

@@ -19,9 +19,6 @@ export function parseInstancePort(name: string): { network: string; instanceUuid
   return { network, instanceUuid, device };
 }
 
-/** Whether a router port is the external port of a network that LXD or Incus created. */
-export const isExternalPort = (port: string): boolean => /^(lxd|incus)-net\d+-lr-lrp-ext$/.test(port);
-
 /** Reads `lxd_KEY` or `incus_KEY` from `external_ids`, for example `lxd_location`. */
 export const lxdExternalId = (externalIds: ReadonlyMap<string, string>, key: string): string | undefined =>
   externalIds.get(`lxd_${key}`) ?? externalIds.get(`incus_${key}`);

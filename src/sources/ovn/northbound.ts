@@ -28,15 +28,16 @@ export const northboundTables = {
       other_config: dictionary,
     },
   },
-  // Monitors only disabled ports, which are rare.
-  Logical_Switch_Port: { columns: { name: text, enabled: maybeFlag }, where: [['enabled', '==', false]] },
+  Logical_Switch_Port: { columns: { name: text, enabled: maybeFlag, up: maybeFlag } },
   Logical_Router: {
     columns: { name: text, nat: texts, static_routes: texts, policies: texts, load_balancer: texts },
   },
   Port_Group: { columns: { name: text, acls: texts } },
   ACL: { columns: { action: text } },
   NAT: { columns: { type: text } },
-  Load_Balancer: { columns: { name: text, protocol: maybeText, vips: dictionary } },
+  Load_Balancer: { columns: { name: text, protocol: maybeText, vips: dictionary, health_check: texts } },
+  Load_Balancer_Health_Check: { columns: { vip: text } },
+  HA_Chassis: { columns: { priority: integer } },
   Address_Set: { columns: { name: text } },
   DHCP_Options: { columns: { external_ids: dictionary } },
 } as const;

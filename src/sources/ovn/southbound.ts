@@ -12,7 +12,7 @@ import {
 
 /** Monitored columns of OVN_Southbound (ovn-sb(5)). Excludes logical flows, which make up most of the data. */
 export const southboundTables = {
-  SB_Global: { columns: { nb_cfg: integer } },
+  SB_Global: { columns: { nb_cfg: integer, options: dictionary } },
   Chassis: {
     columns: { name: text, hostname: text, encaps: texts, external_ids: dictionary, other_config: dictionary },
   },
@@ -35,6 +35,7 @@ export const southboundTables = {
   Service_Monitor: {
     columns: { logical_port: text, ip: text, port: integer, protocol: maybeText, status: maybeText },
   },
+  Load_Balancer: { columns: { name: text, vips: dictionary } },
   Datapath_Binding: { columns: { tunnel_key: integer, external_ids: dictionary } },
 } as const;
 

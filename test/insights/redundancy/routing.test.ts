@@ -100,7 +100,7 @@ test('anycast: prefixes of several instances, counted by instances on responding
     instance('dns1', 'a', 'running', '203.0.113.53/32', '2001:db8::53/128'),
     instance('dns2', 'b', 'ready', '203.0.113.53/32'),
     instance('dns3', 'c', 'running', '203.0.113.53/32'),
-    instance('dns4', 'd', 'stopped', '203.0.113.53/32'),
+    { ...instance('dns4', 'd', 'stopped', '203.0.113.53/32'), autostart: true },
     instance('mail', 'a', 'running', '203.0.113.25/32'),
   ];
   const lxd = [

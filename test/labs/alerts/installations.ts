@@ -49,6 +49,20 @@ const cases: readonly Case[] = [
     alertname: 'RackwatchReplicaDown',
     count: 0,
   },
+  ...[0, 2].flatMap((overdue) =>
+    ['OvnNorthdStuck', 'OvnChassisBehind'].map((alertname) => ({
+      name: `Incus leaves nb_cfg at 0, and ${overdue} changes are overdue, ${alertname}`,
+      series: {
+        ovn_nb_cfg: 0,
+        ovn_sb_cfg: 0,
+        'ovn_chassis_nb_cfg_lag{chassis="c",member="a"}': 0,
+        ovn_northd_overdue_changes: overdue,
+        'ovn_controller_overdue_ports{member="a"}': overdue,
+      },
+      alertname,
+      count: Math.sign(overdue),
+    })),
+  ),
   ...['CephOsdNearlyFull', 'CephOsdFull'].map((alertname) => ({
     name: `two rackwatch processes have different labels, ${alertname}`,
     series: {

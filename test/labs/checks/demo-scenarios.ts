@@ -81,6 +81,7 @@ const expected: Readonly<Record<string, Bad>> = {
   'flag-left': { storage: 'degraded' },
   'scrub-paused': { storage: 'degraded' },
   'raft-lost': { network: 'broken' },
+  'database-rejoined': { network: 'degraded' },
   'database-split': { network: 'broken' },
   'gateway-lost': { network: 'broken' },
   'port-down': { network: 'degraded' },

@@ -33,6 +33,8 @@ test('reads the status of a leader', () => {
     address: '127.0.0.1:6643',
     role: 'leader',
     status: 'cluster member',
+    leader: 'self',
+    connections: ['<-7b61', '->7b61', '->c090'],
     term: 12,
     electionTimerSeconds: 1,
     logEntries: 135,
@@ -40,9 +42,9 @@ test('reads the status of a leader', () => {
     unapplied: 0,
     disconnections: 3,
     peers: [
-      { address: '127.0.0.3:6643', self: false, matchIndex: 120, lastMessageAgeSeconds: 4.134 },
-      { address: '127.0.0.1:6643', self: true, matchIndex: 136, lastMessageAgeSeconds: undefined },
-      { address: '[2001:db8::2]:6643', self: false, matchIndex: 136, lastMessageAgeSeconds: 0.134 },
+      { id: 'c090', address: '127.0.0.3:6643', self: false, matchIndex: 120, lastMessageAgeSeconds: 4.134 },
+      { id: 'e035', address: '127.0.0.1:6643', self: true, matchIndex: 136, lastMessageAgeSeconds: undefined },
+      { id: '7b61', address: '[2001:db8::2]:6643', self: false, matchIndex: 136, lastMessageAgeSeconds: 0.134 },
     ],
   });
 });

@@ -3,7 +3,7 @@ import { createServer, type Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { ignoreStoppedDaemon, readStartTime, runUnixctl } from '../../../src/protocols/ovsdb/unixctl.ts';
+import { readStartTime, runUnixctl, stateAfterError } from '../../../src/protocols/ovsdb/unixctl.ts';
 import { generousTimeout } from '../../eventually.ts';
 
 let folder: string;
@@ -59,18 +59,21 @@ test('reports the reason if no socket has a listener', async () => {
   await expect(runStatus('*.*.ctl')).rejects.toThrow(/more than one/);
 });
 
-test('a killed or hanging daemon has stopped, and a missing socket may be a wrong path', async () => {
+test('a killed or hanging daemon is silent, one without a socket has stopped, and a missing folder is an error', async () => {
+  const stateOf = (name: string, answerTimeoutMs = 60_000) =>
+    runUnixctl(join(folder, name), 'status', [], { answerTimeoutMs, signal: generousTimeout() }).catch(
+      (error: unknown) => stateAfterError(join(folder, name), error),
+    );
   await leaveSocket('ovn-northd.111.ctl');
-  await expect(runStatus('ovn-northd.*.ctl').catch(ignoreStoppedDaemon)).resolves.toBeUndefined();
-  await expect(runStatus('ovn-controller.*.ctl').catch(ignoreStoppedDaemon)).rejects.toThrow(/no socket matches/);
-  await expect(runStatus('ovn-northd.ctl').catch(ignoreStoppedDaemon)).rejects.toThrow(/ENOENT/);
+  expect(await stateOf('ovn-northd.*.ctl')).toBe('silent');
+  expect(await stateOf('ovn-controller.*.ctl')).toBe('stopped');
+  expect(await stateOf('ovn-northd.ctl')).toBe('stopped');
+  await expect(stateOf('typo/ovn-northd.ctl')).rejects.toThrow(/ENOENT/);
+  await expect(stateOf('typo/ovn-northd.*.ctl')).rejects.toThrow(/cannot be read/);
   const hanging = createServer((socket) => socket.on('error', () => {}));
   await new Promise<void>((resolve) => hanging.listen(join(folder, 'hanging.ctl'), resolve));
   servers.push(hanging);
-  const options = { answerTimeoutMs: 50, signal: generousTimeout() };
-  await expect(runUnixctl(join(folder, 'hanging.ctl'), 'status', [], options).catch(ignoreStoppedDaemon)).resolves.toBe(
-    undefined,
-  );
+  expect(await stateOf('hanging.ctl', 50)).toBe('silent');
 });
 
 test('the start time of a daemon is that of its working socket', async () => {

@@ -8,25 +8,32 @@ import type { OvnFacts } from '../../../src/sources/ovn/facts.ts';
 import { ovn } from '../../../src/sources/ovn/index.ts';
 import type { Rows } from './replicas.ts';
 
+type Members = ReadonlyMap<string, string>;
+
 /**
  * Runs a collector, and checks that it succeeds without duplicate series.
  * @param members members of LXD by chassis or host name
  */
-export async function collect(name: string, client: OvnClient, members: ReadonlyMap<string, string> = new Map()) {
-  const { facts, lines, outcome } = await collectPartly(name, client, members);
+export async function collect(name: string, client: OvnClient, members: Members = new Map(), clock = systemClock) {
+  const { facts, lines, outcome } = await collectPartly(name, client, members, clock);
   const { collector, failure, duplicates } = outcome ?? {};
   expect({ collector, failure, duplicates }).toEqual({ collector: name, failure: undefined, duplicates: 0 });
   return { lines, facts };
 }
 
 /** Runs a collector that may fail or lack some data, and also returns its outcome. */
-export async function collectPartly(name: string, client: OvnClient, members: ReadonlyMap<string, string> = new Map()) {
+export async function collectPartly(
+  name: string,
+  client: OvnClient,
+  members: Members = new Map(),
+  clock = systemClock,
+) {
   const snapshot = await runCycle({
     source: { name: 'ovn', collectors: ovn.collectors.filter((collector) => collector.name === name) },
     spec: { name: 'ovn', client },
     settings: { members, timeout: 10_000 },
     log: pino({ enabled: false }),
-    clock: systemClock,
+    clock,
   });
   const lines = Buffer.concat(expose(snapshot.texts)).toString().split('\n');
   return {

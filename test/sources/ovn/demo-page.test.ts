@@ -88,6 +88,9 @@ test('the facts are complete for insights', async () => {
     'nextHops',
     'northd',
     'ports',
+    'raftServers',
+    'routers',
+    'stalledControllers',
     'virtualServices',
   ]);
   const port = target?.facts.ports?.find(({ member }) => member === 'abydos');

@@ -9,7 +9,12 @@ export type Rows = Readonly<Record<string, Readonly<Record<string, Readonly<Reco
 
 const keys = { string: 'string', number: 'integer', boolean: 'boolean' } as const;
 
-export function createReplica<S extends TableSpecs>(specs: S, contents: Rows): Replica<S> {
+/** @param replica an existing one, whose rows are replaced */
+export function createReplica<S extends TableSpecs>(
+  specs: S,
+  contents: Rows,
+  replica = new Replica(specs),
+): Replica<S> {
   const tables = Object.entries(specs).map(([table, { columns }]) => [
     table,
     {
@@ -27,7 +32,6 @@ export function createReplica<S extends TableSpecs>(specs: S, contents: Rows): R
       ),
     },
   ]);
-  const replica = new Replica(specs);
   const schema = decodeSchema({ name: 'test', version: '1.0.0', tables: Object.fromEntries(tables) });
   const selected = Object.entries(contents).filter(([table]) => table in specs);
   const initial = selected.map(([table, rows]) => [

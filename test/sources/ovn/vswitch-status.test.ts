@@ -78,6 +78,7 @@ test('an ovn-controller before OVN 21.06 has no statistics, and reports its conn
     vswitchd: undefined,
     controller: path,
     findPeer: async () => undefined,
+    readNorthdVersion: async () => undefined,
   });
   try {
     expect(await client.readControllerStatus(generousTimeout())).toMatchObject({ state: 'disconnected' });

@@ -7,6 +7,8 @@ import { stopPid } from './process.ts';
 
 /** Incus 6.0.4 of Debian 13, 7.0.2 of its backports, and 7.5 of Debian's experimental. */
 export type Release = '6' | '7' | '75';
+/** Further clusters of Incus 6 and 7, with OVN. */
+export type OvnClusterId = '106' | '107';
 export type Member = 'm1' | 'm2' | 'm3';
 
 /**
@@ -39,7 +41,7 @@ export interface IncusLab {
   setLink(member: Member, state: 'up' | 'down'): Promise<string>;
 }
 
-export function incusLab(release: Release): IncusLab {
+export function incusLab(release: Release | OvnClusterId): IncusLab {
   const folder = join(newerFolder, `incus${release}`);
   const cli = fileURLToPath(new URL('newer/incus/cli.sh', import.meta.url));
   const incus = (member: Member, ...args: string[]) => run('bash', [cli, release, member, 'incus', '-q', ...args]);

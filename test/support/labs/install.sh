@@ -35,7 +35,7 @@ newer_releases_of() {
     frr) echo frr103 frr107 ;;
     incus) echo incus6 incus7 incus75 ovn25 ;;
     lxd) echo incus6 ;;
-    ovn) echo ovn25 newest ;;
+    ovn) echo ovn25 newest incus6 incus7 ;;
     packaging) echo systemd13 newest ;;
     services) echo services13 ;;
   esac

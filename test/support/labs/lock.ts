@@ -10,6 +10,7 @@ const exclusive: readonly LabName[] = [
   'incus6',
   'incus7',
   'incus75',
+  'incus ovn',
   'ceph',
   'ceph18',
   'ceph20',

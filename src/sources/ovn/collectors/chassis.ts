@@ -93,22 +93,26 @@ export function findStaleChassis(southbound: Southbound, members: ReadonlyMap<st
 }
 
 /**
- * If a host has several chassis, for example after a change of its system-id, those with a larger lag are stale. A
- * chassis with instance ports is never stale: ports move to the new system-id, so such a chassis belongs to another
- * host with the same name.
+ * If a host has several chassis, for example after a change of its system-id, those with a larger lag are stale. With
+ * Incus, no chassis lags, so the chassis that has bound ports of Incus is the current one. A chassis with instance ports
+ * is never stale: ports move to the new system-id, so such a chassis belongs to another host with the same name.
  */
 function selectStale(chassisFacts: readonly ChassisFacts[], southbound: Southbound): ReadonlySet<string> {
   const minLags = new Map<string, number>();
   for (const { configLag: lag, member } of chassisFacts)
     if (lag !== undefined) minLags.set(member, Math.min(lag, minLags.get(member) ?? lag));
-  const laggingChassis = chassisFacts.filter(
-    ({ configLag: lag = 0, member }) => member !== '' && lag > (minLags.get(member) ?? lag),
-  );
-  if (laggingChassis.length === 0) return new Set();
+  if (new Set(chassisFacts.map(({ member }) => member)).size === chassisFacts.length) return new Set();
   const ports = [...southbound.table('Port_Binding').rows.values()].filter(({ type }) => type === '');
   const uuidsWithPorts = new Set(ports.map((port) => port.chassis));
-  const uuids = new Map([...southbound.table('Chassis').rows].map(([uuid, { name }]) => [name, uuid]));
-  return new Set(laggingChassis.map(({ chassis }) => chassis).filter((name) => !uuidsWithPorts.has(uuids.get(name))));
+  const { rows } = southbound.table('Chassis');
+  const incusPorts = ports.filter(({ logical_port }) => logical_port.startsWith('incus-'));
+  const hostsWithIncusPorts = new Set(incusPorts.flatMap((port) => rows.get(port.chassis ?? '')?.hostname ?? []));
+  const replaced = chassisFacts.filter(
+    ({ configLag: lag = 0, hostname = '', member }) =>
+      member !== '' && (lag > (minLags.get(member) ?? lag) || hostsWithIncusPorts.has(hostname)),
+  );
+  const uuids = new Map([...rows].map(([uuid, { name }]) => [name, uuid]));
+  return new Set(replaced.map(({ chassis }) => chassis).filter((name) => !uuidsWithPorts.has(uuids.get(name))));
 }
 
 function readRows(southbound: Southbound, members: ReadonlyMap<string, string>): readonly ChassisFacts[] {

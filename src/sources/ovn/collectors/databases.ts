@@ -58,8 +58,7 @@ export const databases: OvnCollector = {
     ...[loading, upstream, ...Object.values(databaseCounters)],
   ],
   async collect({ client, emit, log, signal }) {
-    const collectDatabase = async (db: DatabaseName, database: Database<TableSpecs>) => {
-      const views = await database.queryServers(signal);
+    const collectDatabase = (db: DatabaseName, database: Database<TableSpecs>, views: readonly ServerView[]) => {
       for (const view of views) {
         const { failure, server } = view;
         if (failure) log.debug({ db, server, code: failure.code, reason: failure.message }, 'a server does not answer');
@@ -73,7 +72,11 @@ export const databases: OvnCollector = {
       emitValues(emit, databaseCounters, { db }, database);
       return { db, servers: views.map((view) => toFacts(view, relays.has(view))) };
     };
-    return { databases: await Promise.all(client.databases.map(([db, database]) => collectDatabase(db, database))) };
+    // Waits for both databases first, so that the order of the samples does not depend on which answers first.
+    const views = await Promise.all(client.databases.map(([, database]) => database.queryServers(signal)));
+    return {
+      databases: client.databases.map(([db, database], index) => collectDatabase(db, database, views[index] ?? [])),
+    };
   },
 };
 
@@ -98,8 +101,9 @@ function emitServer(emit: Emit, db: DatabaseName, view: ServerView): void {
 
 function toFacts({ answer, server }: ServerView, isKnownRelay: boolean): DatabaseServerFacts {
   if (!answer) return { server, up: false, ...(isKnownRelay && { model: RELAY }) };
-  const { connected, leader, model } = answer.state;
-  return { server, up: true, connected, model, leader: model === RELAY ? undefined : leader, index: answer.index };
+  const { connected, leader, model, sid } = answer.state;
+  const facts = { server, up: true, connected, model, index: answer.index };
+  return model === RELAY ? facts : { ...facts, leader, id: sid?.slice(0, 4) };
 }
 
 /** Servers that last reported the model `relay`, per client. An unreachable server cannot report its model. */

@@ -1,8 +1,14 @@
 import { counter, type Emit, gauge } from '../../../engine/metric.ts';
 import type { OvnCollector } from '../client.ts';
 import type { OvnSettings } from '../config.ts';
-import type { GatewayCandidate, GatewayFacts } from '../facts.ts';
-import { isExternalPort, memberOf, networkOf } from '../lxd-names.ts';
+import {
+  type GatewayCandidate,
+  type GatewayFacts,
+  networkOfExternalPort,
+  type OvnFacts,
+  type RouterFacts,
+} from '../facts.ts';
+import { memberOf } from '../lxd-names.ts';
 import type { Southbound } from '../southbound.ts';
 import { withFqdnMembers } from './member-names.ts';
 import { createRevisionCache } from './revision-cache.ts';
@@ -42,13 +48,16 @@ export const gateways: OvnCollector = {
     const tables = (['Port_Binding', 'HA_Chassis_Group', 'HA_Chassis', 'Chassis'] as const).map((name) =>
       southbound.table(name),
     );
-    const gatewayFacts = readCached(client, tables, () => readGateways(southbound, members));
-    for (const gateway of gatewayFacts) emitGateway(emit, gateway, client.countMoves(gateway.logicalPort));
-    return { gateways: gatewayFacts };
+    const facts = readCached(client, tables, () => ({
+      gateways: readGateways(southbound, members),
+      routers: readRouters(southbound),
+    }));
+    for (const gateway of facts.gateways) emitGateway(emit, gateway, client.countMoves(gateway.logicalPort));
+    return facts;
   },
 };
 
-const readCached = createRevisionCache<readonly GatewayFacts[]>();
+const readCached = createRevisionCache<Pick<OvnFacts, 'gateways' | 'routers'>>();
 
 function emitGateway(emit: Emit, gateway: GatewayFacts, moveCount: number): void {
   const { active: activeChassis, candidates, network } = gateway;
@@ -78,11 +87,24 @@ function readGateways(southbound: Southbound, members: Members): readonly Gatewa
       return {
         logicalPort: binding.logical_port,
         // LXD creates one gateway per network. Other gateways are named after their router port.
-        network: isExternalPort(routerPort) ? networkOf(routerPort) : routerPort,
+        network: networkOfExternalPort(routerPort) ?? routerPort,
         candidates: readCandidates(southbound, binding.ha_chassis_group, members),
         ...(chassis && { active: { chassis: chassis.name, member: memberOf(members, chassis) } }),
       };
     });
+}
+
+/** The column `mac` of a router port is `MAC ADDRESS/LENGTH…`. */
+function readRouters(southbound: Southbound): readonly RouterFacts[] {
+  const routers = new Map<string, RouterFacts>();
+  for (const { logical_port, mac } of southbound.table('Port_Binding').rows.values()) {
+    const [, network, side] = /^((?:lxd|incus)-net\d+)-lr-lrp-(ext|int)$/.exec(logical_port) ?? [];
+    if (network === undefined) continue;
+    const addresses = [...mac].flatMap((text) => text.split(' ').slice(1)).map((cidr) => cidr.replace(/\/.*/, ''));
+    const router = routers.get(network) ?? { network, external: [], internal: [] };
+    routers.set(network, { ...router, [side === 'ext' ? 'external' : 'internal']: addresses });
+  }
+  return [...routers.values()];
 }
 
 function readCandidates(

@@ -1,5 +1,5 @@
 import { emitValues, gauge } from '../../../engine/metric.ts';
-import type { OvnCollector } from '../client.ts';
+import type { OvnClient, OvnCollector } from '../client.ts';
 import { isSharedAcl, lxdExternalId, networkOf, sharedAclOf } from '../lxd-names.ts';
 import { type Northbound, northboundTables } from '../northbound.ts';
 import { createRevisionCache } from './revision-cache.ts';
@@ -33,7 +33,7 @@ export const networks: OvnCollector = {
   help: 'Objects of each network: routers, switches, ACLs, NAT rules, load balancers, routes.',
   metrics: [...Object.values(countMetrics), aclCount, natCount],
   isNeeded: ({ northbound }) => northbound.length > 0,
-  async collect({ client, emit, signal }) {
+  async collect({ client, clock, emit, signal }) {
     const northbound = await client.readNorthbound(signal);
     if (!northbound) return undefined;
     const tables = tableNames.map((name) => northbound.table(name));
@@ -43,13 +43,24 @@ export const networks: OvnCollector = {
       for (const [action, count] of aclsByAction) emit(aclCount, { network, action }, count);
       for (const [kind, count] of natByKind) emit(natCount, { network, kind }, count);
     }
-    return { networks: tallies };
+    const lastChangeAtMs = trackEdits(client, clock.now());
+    return { networks: tallies, ...(lastChangeAtMs !== undefined && { lastChangeAtMs }) };
   },
 };
 
-/** Tables that invalidate the cache. NB_Global changes with every other table, and ports are not counted here. */
+const edits = new WeakMap<OvnClient, { readonly count: number; readonly atMs?: number }>();
+
+/** The rows of the first read are no change. */
+function trackEdits(client: OvnClient, nowMs: number): number | undefined {
+  const count = client.networkEdits;
+  const previous = edits.get(client);
+  if (!previous || previous.count !== count) edits.set(client, { count, ...(previous && { atMs: nowMs }) });
+  return edits.get(client)?.atMs;
+}
+
+/** Tables that invalidate the cache. NB_Global changes with every other table, and ports and chassis are not counted here. */
 const tableNames = (Object.keys(northboundTables) as (keyof typeof northboundTables)[]).filter(
-  (name) => name !== 'NB_Global' && name !== 'Logical_Switch_Port',
+  (name) => !['NB_Global', 'Logical_Switch_Port', 'HA_Chassis'].includes(name),
 );
 
 type Tally = ReturnType<typeof createTally>;

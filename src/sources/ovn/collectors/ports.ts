@@ -26,10 +26,11 @@ export const ports: OvnCollector = {
   async collect({ client, config, emit, signal }) {
     const [northbound, southbound] = await Promise.all([client.readNorthbound(signal), client.readSouthbound(signal)]);
     if (!southbound) return undefined;
-    const disabledPorts = northbound?.table('Logical_Switch_Port');
-    const tables = [southbound.table('Port_Binding'), southbound.table('Chassis'), disabledPorts ?? { revision: 0 }];
+    const switchPorts = northbound?.table('Logical_Switch_Port');
+    const tables = [southbound.table('Port_Binding'), southbound.table('Chassis'), switchPorts ?? { revision: 0 }];
     const { countsByNetwork, portFacts } = readCached(client, tables, () => {
-      const disabledNames = new Set([...(disabledPorts?.rows.values() ?? [])].map(({ name }) => name));
+      const disabledPorts = [...(switchPorts?.rows.values() ?? [])].filter(({ enabled }) => enabled === false);
+      const disabledNames = new Set(disabledPorts.map(({ name }) => name));
       return readPorts(southbound, disabledNames, withFqdnMembers(southbound, config.members));
     });
     for (const [network, counts] of countsByNetwork) {
@@ -92,6 +93,7 @@ function readPort(
 function readRow(row: PortBinding): PortFacts | undefined {
   const port = row.type === '' ? parseInstancePort(row.logical_port) : undefined;
   if (!port) return undefined;
-  const state = row.up === undefined ? undefined : row.up ? 'up' : 'down';
+  // `up` stays true if ovn-controller stops and removes its chassis.
+  const state = row.up === undefined ? undefined : row.up && row.chassis !== undefined ? 'up' : 'down';
   return { ...port, state, location: lxdExternalId(row.external_ids, 'location') };
 }

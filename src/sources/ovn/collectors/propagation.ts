@@ -1,11 +1,10 @@
 import { type Emit, emitKnown, gauge, info } from '../../../engine/metric.ts';
 import type { RowOf } from '../../../protocols/ovsdb/tables.ts';
 import type { OvnClient, OvnCollector } from '../client.ts';
-import type { OvnSettings } from '../config.ts';
 import { memberOf } from '../lxd-names.ts';
 import type { northboundTables } from '../northbound.ts';
-import type { Southbound } from '../southbound.ts';
 import { withFqdnMembers } from './member-names.ts';
+import { collectOverdueChanges, type Databases, overdueMetrics } from './overdue-changes.ts';
 
 /** Sequence numbers in NB_Global, in the order in which a change passes through OVN (ovn-nb(5)). */
 const stages = (
@@ -42,13 +41,13 @@ export const propagation: OvnCollector = {
   metrics: [
     ...stages.map(({ sequenceGauge }) => sequenceGauge),
     ...stages.map(({ timestampGauge }) => timestampGauge),
-    ...[northdDelay, slowestDelay, chassisDelay, northdInfo],
+    ...[northdDelay, slowestDelay, chassisDelay, northdInfo, ...overdueMetrics],
   ],
   isNeeded: ({ northbound }) => northbound.length > 0,
   async collect({ client, clock, config, emit, signal }) {
     const [northbound, southbound] = await Promise.all([client.readNorthbound(signal), client.readSouthbound(signal)]);
     const [nbGlobal] = northbound?.table('NB_Global').rows.values() ?? [];
-    if (!nbGlobal) return undefined;
+    if (!northbound || !nbGlobal) return undefined;
     for (const { column, sequenceGauge, timestampGauge } of stages) {
       emit(sequenceGauge, {}, nbGlobal[column]);
       const timeMs = nbGlobal[`${column}_timestamp`];
@@ -56,11 +55,15 @@ export const propagation: OvnCollector = {
     }
     emitKnown(emit, northdDelay, {}, delaySeconds(nbGlobal, nbGlobal.sb_cfg, nbGlobal.sb_cfg_timestamp));
     emitKnown(emit, slowestDelay, {}, delaySeconds(nbGlobal, nbGlobal.hv_cfg, nbGlobal.hv_cfg_timestamp));
-    if (southbound) emitChassisDelays(emit, nbGlobal, southbound, withFqdnMembers(southbound, config.members));
+    const databases = southbound && { northbound, southbound, members: withFqdnMembers(southbound, config.members) };
+    if (databases) emitChassisDelays(emit, nbGlobal, databases);
     const version = nbGlobal.options.get('northd_internal_version');
     if (version) emit(northdInfo, { version }, 1);
-    const stalledSinceMs = trackStall(client, nbGlobal, clock.now());
+    const nowMs = clock.now();
+    const overdue = databases && collectOverdueChanges(client, databases, emit, nowMs);
+    const stalledSinceMs = trackStall(client, nbGlobal, nowMs);
     return {
+      ...overdue,
       ...(stalledSinceMs === undefined ? {} : { northdStalledSinceMs: stalledSinceMs }),
       ...(nbGlobal.sb_cfg_timestamp > 0 ? { newestConfigAtSeconds: nbGlobal.sb_cfg_timestamp / 1000 } : {}),
     };
@@ -87,12 +90,7 @@ function delaySeconds(nbGlobal: NbGlobal, appliedSequence: number, appliedAtMs: 
   return Math.max(0, appliedAtMs - nbGlobal.nb_cfg_timestamp) / 1000;
 }
 
-function emitChassisDelays(
-  emit: Emit,
-  nbGlobal: NbGlobal,
-  southbound: Southbound,
-  members: OvnSettings['members'],
-): void {
+function emitChassisDelays(emit: Emit, nbGlobal: NbGlobal, { members, southbound }: Databases): void {
   const chassisByName = new Map([...southbound.table('Chassis').rows.values()].map((row) => [row.name, row]));
   for (const { name, nb_cfg, nb_cfg_timestamp } of southbound.table('Chassis_Private').rows.values()) {
     const row = chassisByName.get(name);

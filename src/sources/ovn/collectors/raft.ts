@@ -1,6 +1,7 @@
 import { counter, type Emit, emitKnown, emitState, emitValues, gauge } from '../../../engine/metric.ts';
-import type { ClusterStatus } from '../../../protocols/ovsdb/cluster-status.ts';
-import type { DatabaseName, NorthdStatus, OvnCollector } from '../client.ts';
+import { type ClusterStatus, isInContact } from '../../../protocols/ovsdb/cluster-status.ts';
+import type { NorthdStatus, OvnCollector } from '../client.ts';
+import type { RaftServerFacts } from '../facts.ts';
 
 const serverLabels = ['db', 'server'] as const;
 const peerLabels = ['db', 'server', 'peer'] as const;
@@ -73,20 +74,21 @@ export const raft: OvnCollector = {
   provesReachable: false,
   isNeeded: ({ unixctl }) => Object.values(unixctl).some((path) => path !== undefined),
   async collect({ client, emit, reportItemError, signal }) {
-    const collectCluster = async (db: DatabaseName) => {
-      const status = await client.readClusterStatus(db, signal);
+    const [northd, ...statuses] = await Promise.all([
+      client.readNorthdStatus(signal).catch((error: unknown) => reportItemError('ovn-northd', error)),
+      ...databaseNames.map((db) =>
+        client.readClusterStatus(db, signal).catch((error: unknown) => reportItemError(db, error)),
+      ),
+    ]);
+    const raftServers = databaseNames.flatMap((db, index) => {
+      const status = statuses[index];
       if (!status) return [];
       // Prefers the configured address of the server, so that the label matches that of the `ovn_db_*` metrics.
       const connection = client[db]?.connections.find(({ state }) => state?.sid === status.serverId);
       const labels = { db, server: connection?.server ?? status.address };
       emitCluster(emit, labels, status);
-      return [{ ...labels, status: membershipOf(status) }];
-    };
-    const [northd, ...clusters] = await Promise.all([
-      client.readNorthdStatus(signal).catch((error: unknown) => reportItemError('ovn-northd', error)),
-      ...databaseNames.map((db) => collectCluster(db).catch((error: unknown) => reportItemError(db, error))),
-    ]);
-    const raftServers = clusters.flatMap((servers) => servers ?? []);
+      return [{ ...labels, status: membershipOf(status), ...listMembers(status) }];
+    });
     if (northd) emitNorthd(emit, northd);
     return {
       ...(raftServers.length > 0 ? { raftServers } : {}),
@@ -105,6 +107,18 @@ export const raft: OvnCollector = {
 const membershipOf = ({ status }: ClusterStatus): string =>
   Object.entries(membershipPrefixes).find(([, text]) => status.startsWith(text))?.[0] ?? status;
 
+/** A server that is joining, has left or has failed does not know the current members. */
+function listMembers(status: ClusterStatus): Pick<RaftServerFacts, 'members'> {
+  if (!['member', 'disconnected'].includes(membershipOf(status)) || !status.peers.some(({ self }) => self)) return {};
+  return {
+    members: status.peers.map((peer) => ({
+      id: peer.id,
+      address: peer.address,
+      isInContact: isInContact(status, peer),
+    })),
+  };
+}
+
 function emitNorthd(emit: Emit, { connected, startedAt, status }: NorthdStatus): void {
   if (!connected) return;
   emitState(emit, northdStatus, {}, 'status', northdStates, status);
@@ -117,7 +131,11 @@ function emitCluster(emit: Emit, labels: { db: string; server: string }, status:
   emitState(emit, role, labels, 'role', roles, status.role);
   emitState(emit, membership, labels, 'status', Object.keys(membershipPrefixes), membershipOf(status));
   const leaderIndex = status.role === 'leader' ? status.peers.find(({ self }) => self)?.matchIndex : undefined;
-  for (const { address: peer, lastMessageAgeSeconds, matchIndex } of status.peers.filter(({ self }) => !self)) {
+  // Of several servers with the same address, the one that is in contact comes last and is exposed.
+  const peers = status.peers
+    .filter(({ self }) => !self)
+    .toSorted((a, b) => Number(isInContact(status, a)) - Number(isInContact(status, b)));
+  for (const [peer, { lastMessageAgeSeconds, matchIndex }] of new Map(peers.map((one) => [one.address, one]))) {
     emitKnown(emit, peerMessageAge, { ...labels, peer }, lastMessageAgeSeconds);
     if (leaderIndex !== undefined && matchIndex !== undefined)
       emit(peerLag, { ...labels, peer }, Math.max(0, leaderIndex - matchIndex));

@@ -75,8 +75,8 @@ export const vswitches: VswitchCollector = {
       emitValues(emit, datapathGauges, labels, datapath);
     }
     if (controller) {
-      if (controller.state !== 'silent')
-        emit(controllerConnected, { member }, controller.state === 'connected' ? 1 : 0);
+      if (controller.state !== 'silent' && controller.state !== 'stopped')
+        emit(controllerConnected, { member }, controller.state === 'disconnected' ? 0 : 1);
       emitKnown(emit, computations, { member, kind: 'full' }, controller.recomputed);
       emitKnown(emit, computations, { member, kind: 'incremental' }, controller.updated);
     }

@@ -4,7 +4,7 @@ import { Database } from '../../../protocols/ovsdb/database.ts';
 import type { Replica } from '../../../protocols/ovsdb/replica.ts';
 import { dictionary, maybeText, numbers, text, texts } from '../../../protocols/ovsdb/tables.ts';
 import { connect, parseRemote, serverOf, type TlsFiles } from '../../../protocols/ovsdb/transport.ts';
-import { ignoreStoppedDaemon, runUnixctl } from '../../../protocols/ovsdb/unixctl.ts';
+import { runUnixctl, stateAfterError } from '../../../protocols/ovsdb/unixctl.ts';
 import type { OvnSettings } from '../config.ts';
 import type { ControllerState, OvnFacts } from '../facts.ts';
 import { type Datapath, parseComputations, parseDatapaths, parseFlowLimits } from './status.ts';
@@ -41,6 +41,8 @@ interface VswitchOptions {
   readonly controller: string | undefined;
   /** Looks up a chassis in the southbound database by its system-id. Returns undefined if it is not found. */
   readonly findPeer: (chassis: string, signal: AbortSignal) => Promise<ChassisPeer | undefined>;
+  /** The internal version of the active ovn-northd, such as `25.03.0-20.41.0-77.6`. */
+  readonly readNorthdVersion: (signal: AbortSignal) => Promise<string | undefined>;
 }
 
 interface ChassisPeer {
@@ -111,11 +113,26 @@ export class VswitchClient {
       run('connection-status'),
       // Requires OVN 21.06 or later.
       run('inc-engine/show-stats').catch(ignoreCommandError),
-    ]).catch(ignoreStoppedDaemon);
-    const [connection, engineStats = ''] = answers ?? [];
-    const state: ControllerState =
-      connection === undefined ? 'silent' : connection.trim() === 'connected' ? 'connected' : 'disconnected';
+    ]).catch((error: unknown) => stateAfterError(controller, error));
+    if (typeof answers === 'string') return { state: answers, ...parseComputations('') };
+    const [connection, engineStats = ''] = answers;
+    let state: ControllerState = connection.trim() === 'connected' ? 'connected' : 'disconnected';
+    if (state === 'connected' && (await this.#waitsForVersion(run, signal))) state = 'mismatched';
     return { state, ...parseComputations(engineStats) };
+  }
+
+  /**
+   * With `ovn-match-northd-version`, an ovn-controller of another release than ovn-northd stays connected and ignores
+   * all changes (ovn-controller(8)).
+   */
+  async #waitsForVersion(run: (command: string) => Promise<string>, signal: AbortSignal): Promise<boolean> {
+    const [settings] = (await this.read(signal)).table('Open_vSwitch').rows.values();
+    const ids = settings?.external_ids;
+    const key = 'ovn-match-northd-version';
+    if ((ids?.get(`${key}-${ids.get('system-id')}`) ?? ids?.get(key))?.toLowerCase() !== 'true') return false;
+    const own = /^ovn-controller (\S+)/.exec((await run('version').catch(ignoreCommandError)) ?? '')?.[1];
+    const northd = await this.#options.readNorthdVersion(signal);
+    return own !== undefined && northd !== undefined && !northd.startsWith(`${own}-`);
   }
 
   close(): void {

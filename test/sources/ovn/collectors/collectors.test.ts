@@ -69,6 +69,7 @@ test('a delay is only exposed for the newest configuration, and never negative',
     'ovn_nb_cfg 20',
     'ovn_nb_cfg_timestamp_seconds 1000.5',
     'ovn_northd_delay_seconds 0',
+    'ovn_northd_overdue_changes 0',
     'ovn_sb_cfg 20',
     'ovn_sb_cfg_timestamp_seconds 1000.493',
   ]);

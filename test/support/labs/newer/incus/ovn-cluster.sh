@@ -1,7 +1,7 @@
 #!/bin/bash
 # ovn-cluster.sh 106|107 : a cluster of Incus 6 or 7 that creates its own networks and ports in OVN 25.03. Each member has
-# Open vSwitch with the userspace datapath, so tunnels, BFD and DHCP work without a kernel module. Keeps running daemons,
-# and restarts stopped ones.
+# Open vSwitch with the userspace datapath, so tunnels, BFD and DHCP work without a kernel module. The members announce
+# their routes to a bgpd. Keeps running daemons, and restarts stopped ones.
 # ovn-cluster.sh 106|107 northd | controller MEMBER [old] : starts only this daemon. `old` is the release of Debian 12.
 V=$1; set -eu; HERE=$(cd "$(dirname "$0")" && pwd); . "$HERE/lib.sh"
 use_tree ovn25
@@ -36,16 +36,29 @@ chassis() { # MEMBER
   controller "$n"
   inc "$n" incus config set network.ovs.connection="unix:$d/db.sock"; }
 
+router() {
+  local d=$OVN/router; alive "$d/bgpd.pid" && return
+  mkdir -p "$d"
+  { printf '%s\n' 'router bgp 65000' ' bgp router-id 10.255.0.1' ' no bgp ebgp-requires-policy' ' bgp disable-ebgp-connected-route-check'
+    for n in m1 m2 m3; do echo " neighbor $(addr $n) remote-as 65010"; done; } > "$d/bgpd.conf"
+  nsenter --net="/run/netns/$NS-fab" /usr/lib/frr/bgpd -d -S -Z -P 0 -f "$d/bgpd.conf" -i "$d/bgpd.pid" --vty_socket "$d"; }
+
 [ $# = 1 ] || { "${@:2}"; exit; }
 bash "$HERE/up.sh" "$V" empty
 database "$CENTRAL" nb ovn/ovn-nb.ovsschema
 database "$CENTRAL" sb ovn/ovn-sb.ovsschema
 northd
+router
 for n in m1 m2 m3; do chassis $n; done
 inc m1 incus config set network.ovn.northbound_connection="unix:$CENTRAL/nb.sock"
 if ! inc m1 incus network show UPLINK > /dev/null 2>&1; then
-  for n in m1 m2 m3; do inc m1 incus network create UPLINK --type physical parent=br-ex --target $n; done
+  for n in m1 m2 m3; do
+    inc $n incus config set core.bgp_address="$(addr $n):179" core.bgp_routerid="$(addr $n)"
+    inc m1 incus network create UPLINK --type physical parent=br-ex --target $n
+  done
+  inc m1 incus config set core.bgp_asn=65010
   inc m1 incus network create UPLINK --type physical ovn.ingress_mode=routed ipv4.gateway=198.51.100.1/24 \
-    ipv4.ovn.ranges=198.51.100.10-198.51.100.99 ipv4.routes=203.0.113.0/24 ipv4.routes.anycast=true
+    ipv4.ovn.ranges=198.51.100.10-198.51.100.99 ipv4.routes=203.0.113.0/24 ipv4.routes.anycast=true \
+    bgp.peers.router.address="10.197.$V.1" bgp.peers.router.asn=65000
 fi
 say "Incus and OVN are up"

@@ -1,0 +1,72 @@
+import { type Emit, gauge } from '../../../engine/metric.ts';
+import type { OvnClient } from '../client.ts';
+import type { OvnFacts } from '../facts.ts';
+import type { Northbound } from '../northbound.ts';
+import { listPortRequests, PortClaims, type PortRequest } from '../port-claims.ts';
+import type { Southbound } from '../southbound.ts';
+import { StallTimer } from '../stall-timer.ts';
+import { listWaitingChanges } from '../waiting-changes.ts';
+import { createRevisionCache } from './revision-cache.ts';
+
+const overdueChanges = gauge('ovn_northd_overdue_changes', {
+  help: 'Changes of switches, ports and load balancers that ovn-northd has not processed for over a minute.',
+});
+const overduePorts = gauge('ovn_controller_overdue_ports', {
+  help: 'New ports of Incus that the ovn-controller of the member has not bound for over a minute.',
+  labels: ['member'],
+});
+
+export const overdueMetrics = [overdueChanges, overduePorts];
+
+export interface Databases {
+  readonly northbound: Northbound;
+  readonly southbound: Southbound;
+  readonly members: ReadonlyMap<string, string>;
+}
+
+type StallFacts = Partial<Pick<OvnFacts, 'northdStalledSinceMs' | 'hasChangesOfUnknownAge' | 'stalledControllers'>>;
+
+/** Follows changes through OVN by their results, which works without sequence numbers. */
+export function collectOverdueChanges(client: OvnClient, databases: Databases, emit: Emit, nowMs: number): StallFacts {
+  const { changes, requests } = readWork(client, databases);
+  const history = histories.get(client) ?? createHistory(client, nowMs);
+  histories.set(client, history);
+  const { overdue, sinceMs } = history.northd.update(changes, client.northdWrites !== history.northdWrites, nowMs);
+  history.northdWrites = client.northdWrites;
+  emit(overdueChanges, {}, overdue);
+  const controllers = history.claims.update(requests, nowMs);
+  for (const { member, overdue: count } of controllers) emit(overduePorts, { member }, count);
+  return {
+    ...(sinceMs !== undefined && { northdStalledSinceMs: sinceMs }),
+    ...(sinceMs === history.firstReadMs && { hasChangesOfUnknownAge: true }),
+    stalledControllers: controllers.flatMap((controller) =>
+      controller.overdue > 0 ? [{ member: controller.member, sinceMs: controller.sinceMs ?? nowMs }] : [],
+    ),
+  };
+}
+
+const createHistory = ({ northdWrites }: OvnClient, firstReadMs: number) => ({
+  firstReadMs,
+  northdWrites,
+  northd: new StallTimer(),
+  claims: new PortClaims(),
+});
+
+const histories = new WeakMap<OvnClient, ReturnType<typeof createHistory>>();
+
+const readCached = createRevisionCache<{ changes: readonly string[]; requests: readonly PortRequest[] }>();
+
+function readWork(client: OvnClient, { members, northbound, southbound }: Databases) {
+  const tables = [
+    ...(['Logical_Switch', 'Logical_Switch_Port', 'Logical_Router', 'Load_Balancer'] as const).map((name) =>
+      northbound.table(name),
+    ),
+    ...(['Datapath_Binding', 'Port_Binding', 'Load_Balancer', 'Chassis'] as const).map((name) =>
+      southbound.table(name),
+    ),
+  ];
+  return readCached(client, tables, () => ({
+    changes: listWaitingChanges(northbound, southbound),
+    requests: listPortRequests(northbound, southbound, members),
+  }));
+}
