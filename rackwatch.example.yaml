@@ -161,6 +161,8 @@ sources:
       # images: true
       # Managed networks of all projects with their forwards, load balancers, backends and peers.
       # networks: true
+      # Status of the managed networks on each member, and the carrier of the uplinks of OVN. Needs `networks`.
+      # local-networks: true
       # Expiry of the certificates of the cluster, of rackwatch, of the trust store and of identities.
       # certificates: true
       # Warnings of the server by type.
@@ -244,6 +246,8 @@ sources:
       # images: true
       # Managed networks of all projects with their forwards, load balancers, backends and peers.
       # networks: true
+      # Status of the managed networks on each member, and the carrier of the uplinks of OVN. Needs `networks`.
+      # local-networks: true
       # Expiry of the certificates of the cluster, of rackwatch, of the trust store and of identities.
       # certificates: true
       # Warnings of the server by type.
@@ -1019,6 +1023,9 @@ sources:
 
   # Cables between switches and members, and contradictions between both ends.
   # cables: true
+
+  # Carriers that a server cannot report, from the switch or from relayed metrics of node_exporter.
+  # links: true
 
   # Number of failures that each component tolerates.
   # redundancy: true

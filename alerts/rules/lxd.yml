@@ -39,9 +39,9 @@ groups:
       - record: rackwatch_scrapes:instance_out_of_memory
         expr: max without (instance, replica, job) (increase(lxd_memory_OOM_kills_total[15m]) and lxd_memory_OOM_kills_total or increase(incus_memory_OOM_kills_total[15m]) and incus_memory_OOM_kills_total) or rackwatch_scrapes:instance_out_of_memory and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:instance_out_of_memory[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:link_bond_legs_lost
-        expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_link_bond_legs"} - {__name__=~"(lxd|incus)_link_bond_legs_up"}) or rackwatch_scrapes:link_bond_legs_lost and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:link_bond_legs_lost[5m]) and on (cluster) lxd:rackwatch_scrapes:down
+        expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_link_bond_legs"}) - min without (instance, replica, job) ({__name__=~"(lxd|incus|rackwatch)_link_bond_legs_up"}) or rackwatch_scrapes:link_bond_legs_lost and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:link_bond_legs_lost[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:link_up
-        expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_link_up"}) or rackwatch_scrapes:link_up and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:link_up[5m]) and on (cluster) lxd:rackwatch_scrapes:down
+        expr: max without (instance, replica, job) ({__name__=~"(lxd|incus|rackwatch)_link_up"}) or rackwatch_scrapes:link_up and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:link_up[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:local_pool_inodes_used_ratio
         expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_storage_pool_inodes_used", driver!~"ceph.*"} / ({__name__=~"(lxd|incus)_storage_pool_inodes", driver!~"ceph.*"} > 0)) or rackwatch_scrapes:local_pool_inodes_used_ratio and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:local_pool_inodes_used_ratio[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:local_pool_used_ratio
@@ -73,7 +73,7 @@ groups:
       - record: rackwatch_scrapes:network_peer_state
         expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_network_peer_state"}) or rackwatch_scrapes:network_peer_state and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:network_peer_state[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:network_up
-        expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_network_up"}) or rackwatch_scrapes:network_up and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:network_up[5m]) and on (cluster) lxd:rackwatch_scrapes:down
+        expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_network_(up|member_up)"}) or rackwatch_scrapes:network_up and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:network_up[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:operations_oldest_start_timestamp_seconds
         expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_operations_oldest_start_timestamp_seconds"}) or rackwatch_scrapes:operations_oldest_start_timestamp_seconds and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:operations_oldest_start_timestamp_seconds[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:project_images_auto_updated_timestamp_seconds
@@ -215,7 +215,7 @@ groups:
         labels: { severity: warning, component: lxd }
         annotations:
           summary: "{{ $labels.member }} is blocked"
-          description: "{{ $labels.member }} has waited for half an hour for other members with an older version of the server. Until they are upgraded, its API does not work. Compare snap list lxd, or incus version, on all members, and upgrade the older ones."
+          description: "{{ $labels.member }} has had a different version than other members for half an hour. Upgraded members wait for the older ones, and their API does not work until then. Incus and LXD 5.0 only mark the older members as blocked. Later LXD marks both sides, and lxc cluster list says which one is older. Upgrade the older members."
           runbook_url: /runbooks/MemberBlocked.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "86611" # Members
@@ -508,8 +508,8 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: network, maintenance: expected }
         annotations:
-          summary: Network {{ $labels.network }} ({{ $labels.project }}) is not started
-          description: The server has not been able to start network {{ $labels.network }} of project {{ $labels.project }} for ten minutes, or has not created it on every member. Its instances start without a network, or not at all. lxc (or incus) network show {{ $labels.network }} --project {{ $labels.project }} shows its status.
+          summary: Network {{ $labels.network }} ({{ $labels.project }}) is not started{{ with $labels.member }} on {{ . }}{{ end }}
+          description: The server has not been able to start network {{ $labels.network }} of project {{ $labels.project }} for ten minutes, or has not created it on every member. Its instances start without a network, or not at all. lxc (or incus) network show {{ $labels.network }} --project {{ $labels.project }}{{ with $labels.member }} --target {{ . }}{{ end }} shows its status.
           runbook_url: /runbooks/NetworkUnavailable.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "19541" # Path to the internet

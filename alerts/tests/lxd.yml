@@ -307,7 +307,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: 'abydos is blocked'
-              description: abydos has waited for half an hour for other members with an older version of the server. Until they are upgraded, its API does not work. Compare snap list lxd, or incus version, on all members, and upgrade the older ones.
+              description: abydos has had a different version than other members for half an hour. Upgraded members wait for the older ones, and their API does not work until then. Incus and LXD 5.0 only mark the older members as blocked. Later LXD marks both sides, and lxc cluster list says which one is older. Upgrade the older members.
               runbook_url: '/runbooks/MemberBlocked.md'
               dashboard_url: '/d/rackwatch-cluster'
               dashboard_panel: '86611'
@@ -1407,6 +1407,44 @@ tests:
         eval_time: 85m
         exp_samples:
           - labels: 'ALERTS{alertname="NetworkUnavailable", alertstate="firing", component="network", maintenance="expected", network="cdn", project="web", severity="warning"}'
+            value: 1
+
+  # On one member
+  - name: NetworkUnavailable
+    interval: 1m
+    input_series:
+      - series: 'incus_network_up{project="web",network="cdn"}'
+        values: '1x20'
+      - series: 'incus_network_member_up{project="web",network="cdn",member="abydos"}'
+        values: '1x20'
+      - series: 'incus_network_member_up{project="web",network="cdn",member="orilla"}'
+        values: '0x20'
+    promql_expr_test:
+      - expr: 'count by (member) (ALERTS{alertname="NetworkUnavailable", alertstate="firing"})'
+        eval_time: 15m
+        exp_samples:
+          - labels: '{member="orilla"}'
+            value: 1
+
+  # With carriers from the switch, which can come from another job, or without any
+  - name: BondLegLost
+    interval: 1m
+    input_series:
+      - series: 'incus_link_bond_legs{job="incus",member="abydos",device="bond0",role="lan"}'
+        values: '2x20'
+      - series: 'incus_link_bond_legs{job="incus",member="orilla",device="bond0",role="lan"}'
+        values: '2x20'
+      - series: 'rackwatch_link_bond_legs_up{job="rackwatch",member="abydos",device="bond0",role="lan"}'
+        values: '1x20'
+      - series: 'rackwatch_link_up{job="rackwatch",member="langara",device="eth0",role="wan"}'
+        values: '0x20'
+    promql_expr_test:
+      - expr: 'count by (alertname, member) (ALERTS{alertname=~"BondLegLost|LinkDown", alertstate="firing"})'
+        eval_time: 15m
+        exp_samples:
+          - labels: '{alertname="BondLegLost", member="abydos"}'
+            value: 1
+          - labels: '{alertname="LinkDown", member="langara"}'
             value: 1
 
   - name: NetworkPeerDown

@@ -141,7 +141,9 @@ function findFailedUplink(facts: FactsView, network: string, member: string): re
       // A VLAN such as `bond0.51` also fails if its parent `bond0` fails.
       dependsOn: [
         thingId('server', member),
-        ...ports.flatMap((port) => [port, port.replace(/\.\d+$/, '')]).map((port) => thingId('link', member, port)),
+        ...[...ports.flatMap((port) => [port, port.replace(/\.\d+$/, '')]), ...uplink.lowerDevices].map((device) =>
+          thingId('link', member, device),
+        ),
       ],
     },
   ];

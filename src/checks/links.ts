@@ -1,13 +1,18 @@
 import type { FactsView } from '../engine/insight.ts';
+import { groupBy } from '../engine/list-at.ts';
 import { findCables } from '../insights/cables.ts';
 import { networksByName } from '../insights/index-of-networks.ts';
-import { meshLinks } from '../insights/survival/absences.ts';
+import { linksAndBonds } from '../insights/links.ts';
+import { meshLinks } from '../insights/mesh-links.ts';
+import { oncePerView } from '../insights/once-per-view.ts';
 import { type LinkFacts, lxdFacts } from '../sources/lxd/facts.ts';
 import { type Check, checkTargetsOf, type TargetCheckOptions } from './check.ts';
-import type { Fault } from './finding.ts';
+import { type Fault, ofMember } from './finding.ts';
 import { thingId } from './things.ts';
 
 const checkLxd = checkTargetsOf(lxdFacts, 'network');
+
+const linksByMember = oncePerView((facts) => groupBy(linksAndBonds(facts), ({ member }) => member));
 
 /** Defines a check of the network links of all reachable members. */
 const checkLinks = (
@@ -15,53 +20,58 @@ const checkLinks = (
   isFaulty: (link: LinkFacts) => boolean,
   describe: (link: LinkFacts) => Pick<Fault, 'state' | 'text' | 'isAbsent'>,
 ): Check =>
-  checkLxd(options, ({ links = [] }, { facts, previousFindings = [] }) =>
-    links
-      .filter((link) => isFaulty(link) && !isBeingCreated(facts, link))
-      .map((link) => {
-        const { device, member } = link;
-        const thing = linkId(link);
-        // A mesh link also goes down when the member at its other end (`absent`) is off. The facts about that member
-        // expire after some minutes, so `dependsOn` of the previous finding is kept.
-        const peers = meshLinks(facts).filter((other) => other.member === member && other.device === device);
-        const servers = [member, ...peers.map(({ absent }) => absent)].map((name) => thingId('server', name));
-        const previousCauses = previousFindings.find((finding) => finding.thing === thing)?.dependsOn ?? [];
-        const dependsOn = [...new Set([...servers, ...findUnderlyingLink(link, links), ...previousCauses])];
-        // Both ends of a mesh link report the same fault, so the end on the member that sorts first is the cause.
-        const farEnds = meshLinks(facts).filter(
-          (other) =>
-            other.absent === member && other.member < member && peers.some(({ absent }) => absent === other.member),
-        );
-        const lost = [...listFailedLegs(link), ...listDisabledPorts(facts, link), ...farEnds.map(linkId)];
-        return { thing, name: `${device} of ${member}`, member, dependsOn, lost, ...describe(link) };
-      }),
-  );
+  checkLxd(options, (_, { facts, previousFindings = [], target }) => {
+    const links = linksByMember(facts).get(target) ?? [];
+    const faulty = links.filter((link) => isFaulty(link) && !isBeingCreated(facts, link));
+    return faulty.map((link) => {
+      const { device, member } = link;
+      const thing = linkId(link);
+      // A mesh link also goes down when the member at its other end (`absent`) is off. The facts about that member
+      // expire after some minutes, so `dependsOn` of the previous finding is kept.
+      const peers = meshLinks(facts).filter((other) => other.member === member && other.device === device);
+      const servers = [member, ...peers.map(({ absent }) => absent)].map((name) => thingId('server', name));
+      const previousCauses = previousFindings.find((finding) => finding.thing === thing)?.dependsOn ?? [];
+      const dependsOn = [...new Set([...servers, ...findUnderlyingLink(link, links), ...previousCauses])];
+      // Both ends of a mesh link report the same fault, so the end on the member that sorts first is the cause.
+      const farEnds = meshLinks(facts).filter(
+        (other) =>
+          other.absent === member && other.member < member && peers.some(({ absent }) => absent === other.member),
+      );
+      const lost = [...listFailedLegs(link), ...listDisabledPorts(facts, link), ...farEnds.map(linkId)];
+      return { thing, name: `${device} of ${member}`, member, dependsOn, lost, ...describe(link) };
+    });
+  });
 
 /** The server lists a managed bridge before it has created it. */
 const isBeingCreated = (facts: FactsView, { device }: LinkFacts): boolean =>
   networksByName(facts).get(`default/${device}`)?.isIncomplete === true;
 
 /**
- * If all ports of a link are down, so are the other links that use them, such as the VLANs of a bond. Returns the id of
- * the link that counts as their cause: the bond, or else a port, or else the first VLAN by name.
+ * A link fails with the links below it, and with all other links that use its ports, such as the VLANs of a bond.
+ * Returns the id of the link that counts as their cause: the bond, or else a port, or else the lowest one, by name.
  */
-function findUnderlyingLink({ device, ports }: LinkFacts, links: readonly LinkFacts[]): readonly string[] {
-  if (ports.some(({ up }) => up)) return [];
+function findUnderlyingLink(link: LinkFacts, links: readonly LinkFacts[]): readonly string[] {
+  const { device, lowerDevices = [], ports } = link;
+  if (link.up !== false) return [];
   const names = ports.map((port) => port.device);
-  const layerOf = (link: LinkFacts) => (link.bondLegs ? 0 : names.includes(link.device) ? 1 : 2);
+  const mayHaveLostPorts = !ports.some(({ up }) => up);
+  const isRelated = (other: LinkFacts) =>
+    mayHaveLostPorts ? other.ports.some((port) => names.includes(port.device)) : lowerDevices.includes(other.device);
+  const layerOf = (other: LinkFacts) =>
+    other.bondLegs ? 0 : names.includes(other.device) ? 1 : 2 + (other.lowerDevices?.length ?? 0);
   const [lowest] = links
-    .filter((link) => !link.up && link.ports.some((port) => names.includes(port.device)))
+    .filter((other) => other.up === false && isRelated(other))
     .toSorted((a, b) => layerOf(a) - layerOf(b) || (a.device < b.device ? -1 : 1));
   return lowest && lowest.device !== device ? [linkId(lowest)] : [];
 }
 
 /** Ids of the failed legs (ports) of a bond that is up. A leg has its own finding if it is configured as a link. */
 const listFailedLegs = ({ member, ports, up }: LinkFacts): readonly string[] =>
-  up ? ports.filter((port) => !port.up).map(({ device }) => linkId({ device, member })) : [];
+  up ? ports.filter((port) => port.up === false).map(({ device }) => linkId({ device, member })) : [];
 
 /** Ids of the switch ports behind the link's down ports. Empty unless all of these switch ports are err-disabled. */
 function listDisabledPorts(facts: FactsView, { member, ports }: LinkFacts): readonly string[] {
-  const down = ports.filter(({ up }) => !up).map(({ device }) => device);
+  const down = ports.filter(({ up }) => up === false).map(({ device }) => device);
   const disabled = findCables(facts).filter(
     (cable) => cable.isErrDisabled && cable.member === member && down.includes(cable.device),
   );
@@ -89,12 +99,22 @@ const describeFailedLegs = (link: LinkFacts) => ({
 export const linkChecks: readonly Check[] = [
   checkLinks(
     { name: 'LinkDown', needs: ['links'], subject: 'the state of the links' },
-    (link) => !link.up && !isMesh(link),
+    (link) => link.up === false && !isMesh(link),
     describeDown,
   ),
-  checkLinks({ name: 'MeshLinkDown' }, (link) => !link.up && isMesh(link), describeDown),
+  checkLinks({ name: 'MeshLinkDown' }, (link) => link.up === false && isMesh(link), describeDown),
   checkLinks({ name: 'BondLegLost' }, (link) => countFailedLegs(link) > 0 && !isMesh(link), describeFailedLegs),
   checkLinks({ name: 'MeshBondLegLost' }, (link) => countFailedLegs(link) > 0 && isMesh(link), describeFailedLegs),
+  checkLxd({ name: 'NetworkUnavailable' }, ({ failedNetworks = [] }) =>
+    failedNetworks.map(({ member, name, project }) => ({
+      state: 'degraded',
+      thing: thingId('network', project, name, member),
+      name: `${project}/${name} on ${member}`,
+      text: `the network ${project}/${name} is not started on ${member}`,
+      many: 'networks are not started',
+      ...ofMember(member),
+    })),
+  ),
   checkLxd({ name: 'NetworkPeerDown' }, ({ networkPeers = [] }) =>
     networkPeers
       .filter(({ state }) => state === 'pending' || state === 'errored')

@@ -21,7 +21,7 @@ const checkInstances = checkTargetsOf(lxdFacts, 'instances');
 /** Checks that compare values of LXD and Incus with a threshold. */
 export const lxdLimitChecks: readonly Check[] = [
   checkMembers({ name: 'MemberMemoryFull' }, ({ host }, { limits }) => {
-    if (!host) return [];
+    if (host?.memoryUsedBytes === undefined) return [];
     const { member, memoryTotalBytes, memoryUsedBytes } = host;
     const ratio = memoryUsedBytes / memoryTotalBytes;
     if (ratio <= limits.MemberMemoryFull) return [];
@@ -130,9 +130,14 @@ function findWarningCauses(type: string, member: string, input: CheckInput): rea
       .filter((pool) => (pool.member ?? member) === member)
       .map((pool) => poolFields(pool).thing);
   if (type === 'Network unavailable')
-    return currentList(facts, lxdFacts, 'networks')
-      .filter(({ up }) => up === false)
-      .map(({ name, project }) => thingId('network', project, name));
+    return [
+      ...currentList(facts, lxdFacts, 'networks')
+        .filter(({ up }) => up === false)
+        .map(({ name, project }) => thingId('network', project, name)),
+      ...currentList(facts, lxdFacts, 'failedNetworks')
+        .filter((network) => network.member === member)
+        .map(({ name, project }) => thingId('network', project, name, member)),
+    ];
   // "Failed to autostart instance" or "Failed autostarting instance"
   if (type.includes('autostart'))
     return (viewCluster(facts).instances ?? [])
@@ -143,8 +148,7 @@ function findWarningCauses(type: string, member: string, input: CheckInput): rea
 }
 
 /** Commands and consoles run for as long as a user keeps them open. */
-const isInteractive = (description: string): boolean =>
-  ['Executing command', 'Showing console'].includes(description);
+const isInteractive = (description: string): boolean => ['Executing command', 'Showing console'].includes(description);
 
 /**
  * Warnings about missing features of the kernel, the host or dnsmasq. Offline members are also ignored here, because

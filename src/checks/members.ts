@@ -13,7 +13,7 @@ import { dependingOn, enumerate, type Fault, ofMember } from './finding.ts';
 import { thingId } from './things.ts';
 
 /** The worst fault of a member, and the check that reports it. */
-type MemberFault = Pick<Fault, 'state' | 'text' | 'isAbsent'> & { readonly check: string };
+type MemberFault = Pick<Fault, 'state' | 'text' | 'isAbsent' | 'lost'> & { readonly check: string };
 
 /** Reports the members whose worst fault belongs to this check. */
 const checkMembers = (options: Pick<Check, 'name' | 'needs'>): Check =>
@@ -109,6 +109,11 @@ const phaseTexts = {
   restoring: 'is being restored',
 } as const;
 
+const versionTexts = {
+  older: 'has an older version than other members, and must be upgraded',
+  newer: 'has a newer version, and waits until the other members are upgraded',
+} as const;
+
 /** Undefined for a healthy member. */
 function findWorstFault(
   member: MemberFacts,
@@ -131,13 +136,17 @@ function findWorstFault(
       ? { check: 'EvacuatedMemberUnreachable', state: 'degraded', text: `${text} and does not answer`, isAbsent: true }
       : { check: 'MemberInMaintenance', state: 'degraded', text, isAbsent: true };
   }
+  // An upgraded member waits for the older ones, and may not answer until then.
+  const lost = (view.members ?? []).flatMap((other) =>
+    other.version === 'older' ? thingId('server', other.name) : [],
+  );
   if (status === 'blocked') {
-    const text = `${name} is blocked until all members have the same version`;
-    return { check: 'MemberBlocked', state: 'degraded', text };
+    const text = `${name} ${versionTexts[member.version ?? 'older']}`;
+    return { check: 'MemberBlocked', state: 'degraded', text, ...(member.version === 'newer' && { lost }) };
   }
-  return isUnreachable
-    ? { check: 'MemberSilent', state: 'unknown', text: `${name} does not answer rackwatch`, isAbsent: true }
-    : undefined;
+  if (!isUnreachable) return undefined;
+  const text = `${name} does not answer rackwatch`;
+  return { check: 'MemberSilent', state: 'unknown', text, isAbsent: true, ...(lost.length > 0 && { lost }) };
 }
 
 function describeHealed(member: MemberFacts, view: ClusterView, isPowered: boolean | undefined): MemberFault {

@@ -1,10 +1,12 @@
 import type { FactsView } from '../engine/insight.ts';
+import { instanceName } from '../insights/index-of-instances.ts';
+import { instancesByPrefix } from '../insights/routes/plan.ts';
 import { createPeerMemberLookup, findRouterOf, instancesOfRouters } from '../insights/survival/absences.ts';
 import { createMemberLookup } from '../insights/survival/server-members.ts';
 import { countMasters, isLinkLocal } from '../insights/vrrp.ts';
 import { type FrrBfdSession, type FrrPeer, frrFacts } from '../sources/frr/facts.ts';
 import { policyMissing } from './alerts.ts';
-import { type Check, checkTargetsOf, defineCheck, type TargetCheckOptions } from './check.ts';
+import { type Check, type CheckInput, checkTargetsOf, defineCheck, type TargetCheckOptions } from './check.ts';
 import { dependingOn, enumerate, type Fault, ofMember } from './finding.ts';
 import { instanceId } from './instances.ts';
 import { thingId } from './things.ts';
@@ -121,7 +123,7 @@ export const routingChecks: readonly Check[] = [
       dependsOn: [thingId('daemon', router, 'bgpd'), thingId('prefix', prefix)],
     })),
   ),
-  defineCheck({ name: 'PrefixUnreachable', part: 'routing' }, ({ missingRoutes, unreachablePrefixes = [] }) =>
+  defineCheck({ name: 'PrefixUnreachable', part: 'routing' }, ({ facts, missingRoutes, unreachablePrefixes = [] }) =>
     unreachablePrefixes.map((prefix) => ({
       state: 'broken',
       thing: thingId('prefix', prefix),
@@ -129,9 +131,7 @@ export const routingChecks: readonly Check[] = [
       isAbsent: true,
       text: `no router has a route to ${prefix}`,
       many: 'prefixes have no route on any router',
-      dependsOn: missingRoutes
-        .filter((route) => route.prefix === prefix)
-        .map(({ router }) => thingId('daemon', router, 'bgpd')),
+      ...describeOrigins(facts, prefix, missingRoutes),
     })),
   ),
   defineCheck({ name: 'RouteUnexpected', part: 'routing' }, ({ strayRoutes = [] }) =>
@@ -144,6 +144,20 @@ export const routingChecks: readonly Check[] = [
     })),
   ),
 ];
+
+/** Names the instances that have the prefix. Its possible causes are bgpd of the routers, and their silent members. */
+function describeOrigins(facts: FactsView, prefix: string, missingRoutes: CheckInput['missingRoutes']) {
+  const instances = instancesByPrefix(facts).get(prefix) ?? [];
+  const routers = missingRoutes.filter((route) => route.prefix === prefix).map(({ router }) => router);
+  const members = instances.flatMap(({ configUnknown, member }) => (configUnknown ? [member] : []));
+  return {
+    dependsOn: [
+      ...routers.map((name) => thingId('daemon', name, 'bgpd')),
+      ...members.map((name) => thingId('server', name)),
+    ],
+    ...(instances.length > 0 && { details: [`It belongs to ${enumerate(instances.map(instanceName))}.`] }),
+  };
+}
 
 export const sessionId = (router: string, { name, vrf }: Pick<FrrPeer, 'name' | 'vrf'>): string =>
   thingId('session', router, vrf, name);

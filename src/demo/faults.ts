@@ -128,7 +128,7 @@ export const noFaults = () => ({
   misplacedPorts: new Map<string, string>(),
 
   // LXD
-  /** Members that are blocked until the other members are upgraded. */
+  /** Members that have an older version than the others. */
   blockedMembers: new Set<string>(),
   /** Ratio of used memory, by member. */
   hostMemoryRatios: new Map<string, number>(),
@@ -152,7 +152,7 @@ export const noFaults = () => ({
   expiringCertificates: new Set<string>(),
   /** Virtual machines whose agent does not answer: `lab/vm-win`. */
   silentAgents: new Set<string>(),
-  /** Networks that LXD could not start: `web/cdn`. */
+  /** Networks that LXD could not start on a member: `langara/web/cdn`. */
   failedNetworks: new Set<string>(),
   /** Networks whose peering was deleted by the peer network: `home/home`. */
   deletedPeers: new Set<string>(),

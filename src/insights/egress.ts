@@ -71,7 +71,8 @@ function followToSwitch(
   const ports = uplink.ports.map(({ name }) => name);
   const path = [member, ...(ports.length > 0 ? [ports.join(', ')] : [])];
   if (!uplink.works) return { path, cutAt: 'uplink_port' };
-  const cables = findCables(facts).filter((cable) => cable.member === member && ports.includes(cable.device));
+  const devices = [...ports, ...uplink.lowerDevices];
+  const cables = findCables(facts).filter((cable) => cable.member === member && devices.includes(cable.device));
   if (cables.length === 0) return { path };
   path.push(cables.map((cable) => `${cable.switch} ${cable.ifName}`).join(', '));
   return cables.some(({ isUpAtSwitch }) => isUpAtSwitch) ? { path } : { path, cutAt: 'switch_port' };

@@ -5,6 +5,16 @@ import { oncePerView } from './once-per-view.ts';
 /** Latest list of all instances; undefined if LXD has never returned one. */
 export const knownInstances = oncePerView((facts) => knownList(facts, lxdFacts, 'instances'));
 
+/** False while instances are unlisted, or on a member that has not answered since rackwatch started. */
+export const knowsAllDevices = oncePerView(
+  (facts): boolean =>
+    !facts.of(lxdFacts).some((target) => target.facts.instancesPartial) &&
+    knownInstances(facts)?.some(lacksDevices) === false,
+);
+
+export const lacksDevices = ({ configUnknown, lastKnownState }: InstanceFacts): boolean =>
+  configUnknown === true && lastKnownState === undefined;
+
 /** Instances by `volatile.uuid`, which is part of the names of their OVN ports. */
 export const instancesByUuid = oncePerView(
   (facts): ReadonlyMap<string, InstanceFacts> =>

@@ -6,6 +6,7 @@ import { egressInsight } from './egress.ts';
 import { healed } from './healing.ts';
 import { instances } from './instances.ts';
 import { joins } from './joins.ts';
+import { links } from './links.ts';
 import { maintenance } from './maintenance.ts';
 import { networks, ports } from './networks.ts';
 import { placement } from './placement.ts';
@@ -26,6 +27,7 @@ export const insights: readonly AnyInsight[] = [
   joins,
   placement,
   cables,
+  links,
   redundancy,
   survival,
   routes,

@@ -6,7 +6,7 @@ import {
   describeOsdLoss,
   describeRedundancy,
 } from '../../insights/next-failure/next-failure-text.ts';
-import type { NotVerified } from '../../insights/not-verified.ts';
+import type { NotVerified } from '../../insights/not-verified/item.ts';
 import type { UnconfiguredSource } from '../alerts/not-configured.ts';
 import type { AlertsThatCannotFire, HealthCheck, Missing, Report, TargetReport, UnreportedValues } from './report.ts';
 import { describeSeries } from './series.ts';

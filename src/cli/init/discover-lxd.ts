@@ -71,7 +71,7 @@ export async function discoverLxd(access: LxdAccess, signal: AbortSignal, needsB
         .filter(({ driver }) => driver === 'ceph')
         .map((pool) => pool.config?.['ceph.osd.pool_name'] ?? pool.name),
       routers: await findRouters(cluster, signal),
-      uplinks: findUplinks(networks),
+      uplinks: await findUplinks(cluster, topology, networks, signal),
       hosts: await readHosts(cluster, topology, networks, signal),
       membersByBoardUuid: needsBoardUuids ? await readBoardUuids(cluster, topology, signal) : new Map(),
     };
@@ -146,9 +146,22 @@ const hasFolder = (cluster: LxdCluster, { name, project }: Instance, path: strin
 const listNetworks = (cluster: LxdCluster, signal: AbortSignal): Promise<readonly Network[]> =>
   cluster.get<readonly Network[]>('/1.0/networks', signal, { recursion: 1 }).catch(() => []);
 
-function findUplinks(networks: readonly Network[]): readonly string[] {
-  const parents = networks
-    .filter(({ managed, type }) => managed && type === 'physical')
-    .flatMap(({ config }) => config?.['parent'] ?? []);
-  return [...new Set(parents)];
+/** The parents of the physical networks. In a cluster, only the request for one network on one member returns them. */
+async function findUplinks(
+  cluster: LxdCluster,
+  { clustered, members }: Topology,
+  networks: readonly Network[],
+  signal: AbortSignal,
+): Promise<readonly string[]> {
+  const physical = networks.filter(({ managed, type }) => managed && type === 'physical');
+  const requests = (clustered ? members : []).flatMap(({ server_name: target }) =>
+    physical.map((network) =>
+      cluster
+        .get<Network>(`/1.0/networks/${encodeURIComponent(network.name)}`, signal, { target })
+        .catch(() => network),
+    ),
+  );
+  return [
+    ...new Set([...physical, ...(await Promise.all(requests))].flatMap(({ config }) => config?.['parent'] ?? [])),
+  ];
 }

@@ -18,7 +18,14 @@ export function listWarnings({ addresses, state }: Pick<ApiRequest, 'addresses' 
   const offlineWarnings = members.flatMap(({ name }) =>
     state.outagesOf(name).flatMap((outage) => describeOutage(name, outage, addresses.get(name) ?? '', state)),
   );
-  return [...cgroupWarnings, ...[...state.warnings].map((warning) => describeWarning(warning)), ...offlineWarnings];
+  const networkWarnings = [...state.faults.failedNetworks].map((key) => {
+    const [member = '', project = ''] = key.split('/');
+    const message = 'Failed starting: Failed getting OVN client';
+    const at = state.bootedAt(member);
+    return describeWarning({ type: 'Network unavailable', severity: 'high', message, member, project, at });
+  });
+  const otherWarnings = [...state.warnings].map((warning) => describeWarning(warning));
+  return [...cgroupWarnings, ...networkWarnings, ...otherWarnings, ...offlineWarnings];
 }
 
 const describeWarning = (

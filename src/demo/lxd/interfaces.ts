@@ -2,7 +2,7 @@ import { type HostLink, linkStateOf } from '../links.ts';
 import { members } from '../rack.ts';
 import type { RackState } from '../state.ts';
 
-/** State of a host interface. LXD does not report its speed, or counters of errors and drops. */
+/** State of a host interface. `state` is the administrative state, which stays `up` without a carrier. */
 export function interfaceState(member: string, link: HostLink, state: RackState) {
   const { receivedBytes, receivedPackets, sentBytes, sentPackets, up } = linkStateOf(member, link, state);
   const address = ipAddressOf(member, link.name);
@@ -16,7 +16,7 @@ export function interfaceState(member: string, link: HostLink, state: RackState)
     },
     hwaddr: hardwareAddress(member, link.name),
     mtu: link.mtu,
-    state: up ? 'up' : 'down',
+    state: 'up',
     type: 'broadcast',
     bond: link.kind === 'bond' ? describeBond(link, up) : null,
     bridge: link.kind === 'bridge' ? describeBridge(member, link) : null,

@@ -1,21 +1,36 @@
 import { hostLinks } from '../links.ts';
 import { type DemoListener, type DemoNetwork, forwards, instances, loadBalancers, members, networks } from '../rack.ts';
-import type { RackState } from '../state.ts';
 import { interfaceState, loopbackState } from './interfaces.ts';
 import { allProjects } from './projects.ts';
 import { ApiError, type ApiRequest, isForAllProjects, projectOf, urlOf } from './request.ts';
 
 const memberNames = members.map(({ name }) => name);
 
-/** `GET /1.0/networks?recursion=1`: host interfaces are only listed in the default project. */
+/** `GET /1.0/networks`: host interfaces are only listed in the default project. */
 export function listNetworks(request: ApiRequest): unknown[] {
-  const describe = (network: DemoNetwork) => describeNetwork(network, request.state);
+  const listed = selectNetworks(request);
+  return request.query.has('recursion') ? listed : listed.map(({ name }) => urlOf('networks', name, 'default'));
+}
+
+function selectNetworks(request: ApiRequest) {
   const project = projectOf(request);
-  if (isForAllProjects(request)) return [uplink, ...networks.map(describe), ...hostDevices];
+  if (isForAllProjects(request)) return [uplink, ...networks.map(describeNetwork), ...hostDevices];
   if (!allProjects.includes(project)) throw new ApiError(404, 'Project not found');
   if (project === 'default') return [uplink, ...hostDevices];
-  return networks.filter((network) => network.project === project).map(describe);
+  return networks.filter((network) => network.project === project).map(describeNetwork);
 }
+
+/** `GET /1.0/networks/NAME`. Only with `target` does it have the status and the keys of a member. */
+export function showNetwork(request: ApiRequest) {
+  const isLocal = request.query.has('target');
+  if (request.path[0] === uplink.name && projectOf(request) === 'default')
+    return isLocal ? { ...uplink, config: { ...uplink.config, ...uplinkKeysOfMember } } : uplink;
+  const network = findNetwork(request);
+  const hasFailed = request.state.faults.failedNetworks.has(`${request.member}/${network.project}/${network.name}`);
+  return { ...describeNetwork(network), ...(isLocal && hasFailed && { status: 'Unavailable' }) };
+}
+
+const uplinkKeysOfMember = { parent: 'bond-sw01.51' };
 
 /** The physical network that the OVN routers use as uplink. */
 const uplink = {
@@ -26,7 +41,6 @@ const uplink = {
     'ipv4.routes': '10.96.0.0/12,203.0.113.0/24',
     'ipv6.gateway': '2001:db8:17::1/64',
     'ipv6.routes': '2001:db8:100::/40',
-    parent: 'bond-sw01.51',
     'volatile.last_state.created': 'false',
   },
   description: '',
@@ -38,7 +52,7 @@ const uplink = {
   locations: memberNames,
 };
 
-const describeNetwork = (network: DemoNetwork, { faults }: RackState) => ({
+const describeNetwork = (network: DemoNetwork) => ({
   config: {
     'bridge.mtu': '1442',
     'ipv4.address': network.ipv4.replace('.0/24', '.1/24'),
@@ -56,7 +70,7 @@ const describeNetwork = (network: DemoNetwork, { faults }: RackState) => ({
     .filter((instance) => instance.network === network.name)
     .map(({ name, project }) => urlOf('instances', name, project)),
   managed: true,
-  status: faults.failedNetworks.has(`${network.project}/${network.name}`) ? 'Unavailable' : 'Created',
+  status: 'Created',
   locations: memberNames,
 });
 

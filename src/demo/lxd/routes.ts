@@ -2,7 +2,7 @@ import { listOperations, listWarnings } from './activity.ts';
 import { listCertificates } from './certificates.ts';
 import { listImages } from './images.ts';
 import { listFiles, listInstances, showInstance } from './instances.ts';
-import { listForwards, listLoadBalancers, listNetworks, listPeers, showNetworkState } from './networks.ts';
+import { listForwards, listLoadBalancers, listNetworks, listPeers, showNetwork, showNetworkState } from './networks.ts';
 import { listProjects, showProjectState } from './projects.ts';
 import { ApiError, type ApiRequest } from './request.ts';
 import { showResources } from './resources.ts';
@@ -25,6 +25,7 @@ const routes: Readonly<Record<string, Handler>> = {
   '/1.0/instances/*': showInstance,
   '/1.0/instances/*/files': listFiles,
   '/1.0/networks': listNetworks,
+  '/1.0/networks/*': showNetwork,
   '/1.0/networks/*/forwards': listForwards,
   '/1.0/networks/*/load-balancers': listLoadBalancers,
   '/1.0/networks/*/peers': listPeers,

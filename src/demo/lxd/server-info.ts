@@ -137,8 +137,7 @@ function memberStatus(name: string, { state }: ApiRequest): { status: string; me
   if (state.server === 'incus' && maintenance && maintenance.kind !== 'heal')
     return { status: maintenance.kind === 'evacuate' ? 'Evacuating' : 'Restoring', message };
   if (state.isEvacuated(name)) return { status: 'Evacuated', message };
-  if (state.faults.blockedMembers.has(name))
-    return { status: 'Blocked', message: 'Waiting for other members to be upgraded' };
+  if (state.faults.blockedMembers.has(name)) return { status: 'Blocked', message: 'Needs updating to newer version' };
   const outage = state.outagesOf(name).at(-1);
   const offlineMs = outage && outage.to === undefined ? (state.clock.now() - outage.from) * state.speed : 0;
   if (!outage || offlineMs < OFFLINE_AFTER_MS) return { status: 'Online', message: 'Fully operational' };

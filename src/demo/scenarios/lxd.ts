@@ -98,7 +98,7 @@ export const lxdScenarios: readonly Scenario[] = [
   ),
   faultScenario(
     'member-blocked',
-    'orilla waits for the other members to be upgraded.',
+    'orilla has not been upgraded with the other members.',
     addToSet((state) => state.faults.blockedMembers, 'orilla'),
     'orilla is blocked',
     'orilla is online',
@@ -133,8 +133,8 @@ export const lxdScenarios: readonly Scenario[] = [
   ),
   faultScenario(
     'network-fails',
-    'LXD cannot start a network.',
-    addToSet((state) => state.faults.failedNetworks, 'web/cdn'),
+    'langara cannot start a network.',
+    addToSet((state) => state.faults.failedNetworks, 'langara/web/cdn'),
     'the network cdn is not started',
     'the network cdn is started',
   ),

@@ -5,6 +5,7 @@ import type { FactsView } from '../../engine/insight.ts';
 import { isRunning, viewCluster } from '../../insights/cluster-view.ts';
 import { instanceName } from '../../insights/index-of-instances.ts';
 import { membersByName } from '../../insights/index-of-members.ts';
+import { linksAndBonds } from '../../insights/links.ts';
 import { type InstanceFacts, type LinkFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import type { StatelessItem } from './item.ts';
 import type { PlacedItem } from './storage-items.ts';
@@ -13,17 +14,24 @@ export const memberItems = (facts: FactsView): PlacedItem[] => {
   const source = facts.of(lxdFacts)[0]?.source ?? lxdFacts.source;
   return [
     ...voterItems(facts, source),
-    ...facts
-      .of(lxdFacts)
-      .flatMap(({ facts: { links = [] }, target }) =>
-        links.map((link) => ({ member: link.member, item: linkItem(link, thingId('target', source, target)) })),
-      ),
+    ...listLinks(facts).map((link) => ({
+      member: link.member,
+      item: linkItem(link, thingId('target', source, link.member)),
+    })),
     ...(viewCluster(facts).instances ?? []).map((instance) => ({
       member: instance.member,
       item: instanceItem(instance, thingId('target', source, 'instances')),
     })),
   ];
 };
+
+/** Includes the last known links of members that do not answer. */
+const listLinks = (facts: FactsView): readonly LinkFacts[] => [
+  ...linksAndBonds(facts),
+  ...facts
+    .of(lxdFacts)
+    .flatMap(({ facts: { links = [], lowerBonds = [] }, up }) => (up ? [] : [...links, ...lowerBonds])),
+];
 
 const voterItems = (facts: FactsView, source: string): PlacedItem[] =>
   [...membersByName(facts).values()].flatMap(({ answers, name, roles }): PlacedItem[] => {
@@ -49,7 +57,7 @@ function linkItem(link: LinkFacts, target: string): StatelessItem {
     label: `${device}${bondSuffix}`,
     name: `link ${device} of ${member}`,
     target,
-    status: up ? `up${bondSuffix}` : 'down',
+    status: up === undefined ? 'carrier not verified' : up ? `up${bondSuffix}` : 'down',
     details: [['Role', role]],
   };
 }

@@ -42,7 +42,10 @@ function buildServer(name: string, facts: FactsView, verdict: Verdict, items: re
   const host = reachable.get(name) === false ? undefined : hostsByMember(facts).get(name);
   const powered = powerByMember(facts).get(name);
   const memberFinding = ownFindings.find(({ part }) => part === 'members');
-  const memoryRatio = host && host.memoryTotalBytes > 0 ? host.memoryUsedBytes / host.memoryTotalBytes : undefined;
+  const memoryRatio =
+    host?.memoryUsedBytes !== undefined && host.memoryTotalBytes > 0
+      ? host.memoryUsedBytes / host.memoryTotalBytes
+      : undefined;
   const bmc = facts.of(bmcFacts).find(({ facts: { member: bmcMember }, up }) => up && bmcMember === name)?.facts;
   const airCelsius = bmc?.airCelsius;
   return {

@@ -1,7 +1,6 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { findCables } from '../cables.ts';
-import { currentList } from '../known-list.ts';
+import { currentLinks } from '../links.ts';
 import { oncePerView } from '../once-per-view.ts';
 
 /** A network port of a member, with the role of the link (interface, bond or VLAN) that uses it. */
@@ -9,7 +8,8 @@ export interface CabledPort {
   readonly role: string;
   /** The switch at the other end. Undefined if none is known: the cable is then assumed to bypass the switches. */
   readonly switch: string | undefined;
-  readonly isUp: boolean;
+  /** Undefined if neither the member nor a switch reports it. */
+  readonly isUp: boolean | undefined;
 }
 
 /** Physical ports of the links that have a configured role. Skips members without any known cable to a switch. */
@@ -17,7 +17,7 @@ export const findCabledPorts = oncePerView((facts): readonly CabledPort[] => {
   const cables = findCables(facts).filter(({ device }) => device !== '' && device !== 'bmc');
   const switches = new Map(cables.map((cable) => [JSON.stringify([cable.member, cable.device]), cable.switch]));
   const members = new Set(cables.map(({ member }) => member));
-  return currentList(facts, lxdFacts, 'links')
+  return currentLinks(facts)
     .filter(({ member, role }) => role !== '' && members.has(member))
     .flatMap(({ member, ports, role }) =>
       ports.map(({ device, up }) => ({ role, switch: switches.get(JSON.stringify([member, device])), isUp: up })),
@@ -34,7 +34,7 @@ interface SwitchLoss {
 
 /** Impact of losing each switch on each role. A role survives if one of its working ports is not on the switch. */
 export function switchLosses(facts: FactsView): readonly SwitchLoss[] {
-  const ports = findCabledPorts(facts).filter(({ isUp }) => isUp);
+  const ports = findCabledPorts(facts).filter(({ isUp }) => isUp !== false);
   const switches = new Set(ports.flatMap((port) => port.switch ?? []));
   return [...switches].flatMap((name) =>
     rolesOf(ports).map((role) => ({

@@ -10,7 +10,7 @@ export interface CableEnd {
   readonly member: string;
   /** Name of the network interface, or `bmc`. Empty if unknown. */
   readonly device: string;
-  readonly isUp?: boolean;
+  readonly isUp?: boolean | undefined;
   /** The bond that `device` belongs to. */
   readonly bond?: string;
 }
@@ -72,7 +72,7 @@ function toEnd(member: string, port: Port | undefined): CableEnd {
 /** Ports by member. A port is only listed once, even if it has several VLANs. */
 function listPorts(facts: FactsView): ReadonlyMap<string, readonly Port[]> {
   const byMember = new Map<string, Map<string, Port>>();
-  for (const link of currentList(facts, lxdFacts, 'links')) {
+  for (const link of [...currentList(facts, lxdFacts, 'links'), ...currentList(facts, lxdFacts, 'lowerBonds')]) {
     const ports = byMember.get(link.member) ?? new Map<string, Port>();
     byMember.set(link.member, ports);
     for (const port of link.ports) ports.set(port.device, { ...ports.get(port.device), ...port, ...bondField(link) });

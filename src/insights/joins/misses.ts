@@ -4,7 +4,7 @@ import { cephFacts } from '../../sources/ceph/facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { isRunning } from '../cluster-view.ts';
-import { instanceName, knownInstances } from '../index-of-instances.ts';
+import { instanceName, knownInstances, lacksDevices } from '../index-of-instances.ts';
 import { knownInstancePorts } from '../index-of-networks.ts';
 import { knownList } from '../known-list.ts';
 
@@ -73,7 +73,8 @@ function joinPorts(facts: FactsView): readonly Join[] {
   return [
     ...measure(
       'instance_port',
-      areInstancesKnown ? ports : [],
+      // Without their UUIDs, the ports of instances on a silent member cannot match.
+      knownInstances(facts)?.some(lacksDevices) === false ? ports : [],
       ({ instance }) => instance !== undefined,
       ({ port: { device, instanceUuid, network } }) => `port ${device} of instance ${instanceUuid} on ${network}`,
     ),

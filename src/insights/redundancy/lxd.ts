@@ -1,13 +1,15 @@
 import type { FactsView } from '../../engine/insight.ts';
+import { groupBy } from '../../engine/list-at.ts';
 import { type LinkFacts, lxdFacts, type MemberFacts } from '../../sources/lxd/facts.ts';
 import { membersByName } from '../index-of-members.ts';
+import { currentLinks, linksAndBonds } from '../links.ts';
 import { majorityOf, type Quorum, type RedundancyRow, toRow } from './row.ts';
 
 /** Redundancy of the configured bonds and mesh links of the members that answer. */
-export const linkRows = (facts: FactsView): readonly RedundancyRow[] =>
-  facts
-    .of(lxdFacts)
-    .flatMap(({ facts: { links = [] }, up }) => (up ? [...links.flatMap(countLegs), ...countMeshLinks(links)] : []));
+export const linkRows = (facts: FactsView): readonly RedundancyRow[] => [
+  ...linksAndBonds(facts).flatMap(countLegs),
+  ...[...groupBy(currentLinks(facts), ({ member }) => member).values()].flatMap(countMeshLinks),
+];
 
 /** Counts the ports (legs) of a bond. One is sufficient. */
 function countLegs({ bondLegs, bondLegsUp, device, member }: LinkFacts): RedundancyRow[] {
@@ -22,7 +24,7 @@ function countLegs({ bondLegs, bondLegsUp, device, member }: LinkFacts): Redunda
 function countMeshLinks(links: readonly LinkFacts[]): RedundancyRow[] {
   const meshLinks = links.filter(({ role }) => role === 'mesh');
   const [first] = meshLinks;
-  if (!first) return [];
+  if (!first || meshLinks.some(({ up }) => up === undefined)) return [];
   const current = meshLinks.filter(({ up }) => up).length;
   return [{ component: 'mesh_link', member: first.member, current, expected: meshLinks.length, minimum: 1 }];
 }

@@ -19,7 +19,7 @@ const countSwitches = (ports: readonly CabledPort[]): readonly RedundancyRow[] =
   rolesOf(ports).flatMap((role) => {
     const rolePorts = ports.filter((port) => port.role === role);
     const countOf = (selected: readonly CabledPort[]) => new Set(selected.map((port) => port.switch)).size;
-    const [current, expected] = [countOf(rolePorts.filter(({ isUp }) => isUp)), countOf(rolePorts)];
+    const [current, expected] = [countOf(rolePorts.filter(({ isUp }) => isUp !== false)), countOf(rolePorts)];
     const needsSwitch = rolePorts.every((port) => port.switch !== undefined);
     return needsSwitch ? [{ component: 'switch', name: role, current, expected, minimum: 1 } as const] : [];
   });

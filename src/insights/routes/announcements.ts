@@ -14,6 +14,8 @@ export interface Announcement {
   readonly origin: Origin | 'config';
   /** True if the route must be announced now, false if it must not be, undefined if both are acceptable or unknown. */
   readonly isRequired: boolean | undefined;
+  /** Set for an instance that ran when its member stopped answering. Its prefix is required if nothing else needs it. */
+  readonly wasRequired?: true;
 }
 
 export const families = ['ipv4', 'ipv6'] as const;
@@ -56,11 +58,14 @@ export function announcementsOfInstance(
   // The route is optional if the instance is frozen (LXD announces it, lxd-bgp does not) or in the state `error` (its
   // member does not respond).
   const isRequired = isRunning(instance) ? true : instance.state === 'stopped' ? false : undefined;
+  const history = isRunning({ ...instance, state: instance.lastKnownState ?? '' }) && ({ wasRequired: true } as const);
   return instance.nics.flatMap(({ externalRoutes, network: name }) => {
     // Skip the lookup in the common case of no external routes.
     const network = name === undefined || externalRoutes.length === 0 ? undefined : networkOf(name);
     if (!network || !isAnnounced(network, hasPeers)) return [];
-    return externalRoutes.flatMap((route) => announce(network, route, 'instance', isRequired));
+    return externalRoutes
+      .flatMap((route) => announce(network, route, 'instance', isRequired))
+      .map((announcement) => ({ ...announcement, ...history }));
   });
 }
 

@@ -1,7 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { groupBy } from '../../engine/list-at.ts';
-import { lxdFacts, type NetworkFacts } from '../../sources/lxd/facts.ts';
-import { knownInstances } from '../index-of-instances.ts';
+import { groupBy, listAt } from '../../engine/list-at.ts';
+import { type InstanceFacts, lxdFacts, type NetworkFacts } from '../../sources/lxd/facts.ts';
+import { knownInstances, knowsAllDevices } from '../index-of-instances.ts';
 import { apiHostOf, membersByName } from '../index-of-members.ts';
 import { networksByName } from '../index-of-networks.ts';
 import { knownList } from '../known-list.ts';
@@ -64,14 +64,15 @@ export function planRoutes(facts: FactsView, { expect, ignore, origins }: PlanOp
   ]
     .filter(({ prefix }) => !isIgnored(prefix))
     // A required route becomes optional if its origin is not in `requiredOrigins`. Forbidden routes stay forbidden.
-    .map((announcement) =>
-      requiredOrigins.has(announcement.origin) || !announcement.isRequired
+    .map((announcement): Announcement => {
+      const { isRequired, nexthop, origin, prefix } = announcement;
+      return requiredOrigins.has(origin) || isRequired === false
         ? announcement
-        : { ...announcement, isRequired: undefined },
-    );
+        : { prefix, nexthop, origin, isRequired: undefined };
+    });
   const groups = groupBy(announcements, ({ prefix }) => prefix.text);
   const destinations = [...groups.values()].map(toDestination);
-  const isInReservedRange = instanceAnnouncements ? coveredBy(reservedPrefixesOf(networks)) : () => false;
+  const isInReservedRange = knowsAllDevices(facts) ? coveredBy(reservedPrefixesOf(networks)) : () => false;
   const prefixes = destinations.map(({ prefix }) => prefix);
   const prefixesOfFamily = (family: Prefix['family']) =>
     prefixes.filter((prefix) => prefix.family === family).map(({ text }) => text);
@@ -91,7 +92,8 @@ export function planRoutes(facts: FactsView, { expect, ignore, origins }: PlanOp
  */
 function toDestination(announcements: readonly Announcement[]): Destination {
   const [{ prefix }] = announcements as [Announcement];
-  const required = announcements.filter(({ isRequired }) => isRequired);
+  const current = announcements.filter(({ isRequired }) => isRequired);
+  const required = current.length > 0 ? current : announcements.filter(({ wasRequired }) => wasRequired);
   const routes = required.map(({ nexthop, origin }) => ({ prefix: prefix.text, nexthop, origin }));
   return {
     prefix,
@@ -119,9 +121,19 @@ export const routesOfInstances = oncePerView((facts) => {
   return removeDuplicates(routes);
 });
 
+/** The instances that have each external route, except stopped ones. */
+export const instancesByPrefix = oncePerView((facts): ReadonlyMap<string, readonly InstanceFacts[]> => {
+  const announcements = announcementsOfInstances(facts) ?? [];
+  const byPrefix = new Map<string, InstanceFacts[]>();
+  for (const [index, instance] of (knownInstances(facts) ?? []).entries()) {
+    const announced = (announcements[index] ?? []).filter(({ isRequired }) => isRequired !== false);
+    for (const prefix of new Set(announced.map((route) => route.prefix.text))) listAt(byPrefix, prefix).push(instance);
+  }
+  return byPrefix;
+});
+
 /**
- * Announcements of each instance, in the order of `instancesOf`. Undefined while the instances are unknown, in which
- * case no route is reported as unexpected.
+ * Announcements of each instance, in the order of `instancesOf`. Undefined while the instances are unknown.
  */
 const announcementsOfInstances = oncePerView((facts): readonly (readonly Announcement[])[] | undefined => {
   const networks = networksByName(facts);

@@ -1,14 +1,14 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { type FrrPeer, frrFacts } from '../../sources/frr/facts.ts';
-import { type InstanceFacts, type LinkFacts, lxdFacts } from '../../sources/lxd/facts.ts';
+import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { findCables } from '../cables.ts';
 import { findName } from '../find-name.ts';
 import { homeMemberOf, instancesByUuid, knownInstances } from '../index-of-instances.ts';
 import { membersByName } from '../index-of-members.ts';
 import { knownList } from '../known-list.ts';
+import { meshLinks } from '../mesh-links.ts';
 import { oncePerView } from '../once-per-view.ts';
-import { parsePrefix } from '../routes/prefix.ts';
 import { createMemberLookup, type ServerMembers } from './server-members.ts';
 
 /** `absent` is the offline member. The other labels identify the affected thing, as in the metrics of its source. */
@@ -63,26 +63,6 @@ const backends = (facts: FactsView): readonly Partial<Absence>[] =>
     const instance = instancesByUuid(facts).get(instanceUuid);
     return instance ? [{ absent: homeMemberOf(instance), network, backend }] : [];
   });
-
-/** Mesh links. `absent` is the member at the other end, found as the only other member in the link's subnet. */
-export const meshLinks = oncePerView((facts): readonly Pick<Absence, 'absent' | 'member' | 'device'>[] => {
-  const links = (knownList(facts, lxdFacts, 'links') ?? []).filter(({ role }) => role === 'mesh');
-  const membersBySubnet = new Map<string, Set<string>>();
-  for (const link of links)
-    for (const subnet of subnetsOf(link))
-      membersBySubnet.set(subnet, (membersBySubnet.get(subnet) ?? new Set()).add(link.member));
-  return links.flatMap((link) => {
-    const { device, member } = link;
-    const peers = subnetsOf(link).flatMap((subnet) => {
-      const others = [...(membersBySubnet.get(subnet) ?? [])].filter((other) => other !== member);
-      return others.length === 1 ? others : [];
-    });
-    return peers[0] === undefined ? [] : [{ absent: peers[0], member, device }];
-  });
-});
-
-const subnetsOf = ({ addresses = [] }: LinkFacts): readonly string[] =>
-  addresses.flatMap((address) => parsePrefix(address)?.text ?? []);
 
 /** Maps each router to the instance of the same name. Omits a router if several projects have such an instance. */
 export const instancesOfRouters = oncePerView((facts): ReadonlyMap<string, InstanceFacts> => {

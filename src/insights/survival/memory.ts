@@ -13,6 +13,7 @@ import { type Loss, marginOf } from './loss.ts';
  *
  * A virtual machine needs its memory limit. A container needs its current usage without page cache, up to its limit.
  * Usage that includes the cache is only an upper bound, so it can prove that the instances fit, but not a shortage.
+ * If a host does not report its used memory, only that of its instances counts, which can prove a shortage, but no fit.
  * There is no result if the memory of an instance or of another member is unknown, or if a placement scriptlet decides.
  */
 export const memoryLosses = oncePerView((facts): readonly Loss[] => {
@@ -27,7 +28,9 @@ export const memoryLosses = oncePerView((facts): readonly Loss[] => {
     !candidates.every(({ name }) => hosts.has(name))
   )
     return [];
-  const isListIncomplete = facts.of(lxdFacts).some((target) => target.facts.instancesPartial);
+  const isOptimistic =
+    facts.of(lxdFacts).some((target) => target.facts.instancesPartial) ||
+    [...hosts.values()].some(({ memoryUsedBytes }) => memoryUsedBytes === undefined);
   const needs = memoryNeedsOf(facts);
   return members.flatMap((member): Loss[] => {
     if (!member.answers) return [];
@@ -36,13 +39,17 @@ export const memoryLosses = oncePerView((facts): readonly Loss[] => {
       .filter(({ name }) => name !== member.name)
       .map(({ name }) => hosts.get(name) as HostFacts);
     const hasStrandedInstance = moving.some(({ members: targets }) => targets?.length === 0);
-    const margin = smallestMargin(moving, otherHosts, needs);
+    const margin = smallestMargin(
+      moving,
+      otherHosts.map((host) => withUsedMemory(host, facts)),
+      needs,
+    );
     if (margin === undefined)
       return hasStrandedInstance ? [{ member: member.name, resource: 'memory', survives: false }] : [];
     const survives = margin >= 0 && !hasStrandedInstance;
     const isExact = moving.every(({ instance }) => needs.get(instance)?.isExact);
     // If the list of instances is incomplete, unlisted ones would move as well, so only a shortage is certain.
-    const isCertain = hasStrandedInstance || (isListIncomplete ? isExact && !survives : isExact || survives);
+    const isCertain = hasStrandedInstance || (isOptimistic ? isExact && !survives : isExact || survives);
     const total = otherHosts.reduce((sum, { memoryTotalBytes }) => sum + memoryTotalBytes, 0);
     return isCertain ? [{ member: member.name, resource: 'memory', survives, margin: marginOf(margin, total) }] : [];
   });
@@ -75,7 +82,13 @@ function neededBytesOf({ kind, memoryLimitBytes: limit }: InstanceFacts, used: n
   return used === undefined ? limit : Math.min(used, limit ?? used);
 }
 
-const freeBytesOf = ({ memoryTotalBytes, memoryUsedBytes }: HostFacts): number =>
+function withUsedMemory(host: HostFacts, facts: FactsView): HostFacts {
+  if (host.memoryUsedBytes !== undefined) return host;
+  const instances = facts.of(lxdFacts).find(({ target }) => target === host.member)?.facts.memoryWithoutCache ?? [];
+  return { ...host, memoryUsedBytes: sum(instances.map(({ bytes }) => bytes)) };
+}
+
+const freeBytesOf = ({ memoryTotalBytes, memoryUsedBytes = 0 }: HostFacts): number =>
   Math.max(0, memoryTotalBytes - memoryUsedBytes);
 
 /** Smallest margin (free minus needed bytes) of any set of destination members. Undefined if it is unknown. */

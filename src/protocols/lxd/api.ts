@@ -31,6 +31,7 @@ export interface ClusterMember {
   readonly server_name: string;
   readonly url: string;
   readonly status: string;
+  readonly message?: string;
   readonly roles?: readonly string[];
   readonly architecture?: string;
   readonly failure_domain?: string;
@@ -60,7 +61,11 @@ export interface Resources {
 
 export interface NetworkPort {
   readonly id: string;
-  /** Mbit/s; 0 without link. */
+  /** Permanent MAC address. */
+  readonly address?: string;
+  /** The carrier, from ethtool. */
+  readonly link_detected?: boolean;
+  /** Mbit/s; absent without a carrier. */
   readonly link_speed?: number;
 }
 

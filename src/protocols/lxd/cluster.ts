@@ -17,9 +17,11 @@ import {
 import { canChangeInstance, type LxdEvent, outdatedPaths } from './events/event.ts';
 import { EventFeed } from './events/event-feed.ts';
 import { Journal } from './events/journal.ts';
+import { releaseWithFrozenResources } from './frozen-resources.ts';
 import { listInstances } from './instance-list.ts';
 import { InstanceReader } from './instance-reader.ts';
 import { isEvacuated, maintenanceOf, readUnlistedMaintenance } from './maintenance.ts';
+import { ManagedNetworks } from './managed-networks.ts';
 import type { LxdMember, MemberContext } from './member.ts';
 import { type ClusterOptions, decodeMembers, type MemberList, MemberSet, standaloneMember } from './member-set.ts';
 import { LxdServer } from './server.ts';
@@ -47,6 +49,7 @@ export class LxdCluster extends AnyServer implements MemberContext {
   #info: ServerInfo | undefined;
   /** Whether a member was not online when the members were last read. */
   #hadAbsentMember = false;
+  #lastWarnings: readonly Warning[] = [];
   readonly #memo = new Memo();
   /** Configured type of server. */
   readonly server: ServerName;
@@ -54,6 +57,7 @@ export class LxdCluster extends AnyServer implements MemberContext {
   canListInstances = true;
   readonly journal = new Journal();
   readonly instances = new InstanceReader();
+  readonly networks: ManagedNetworks = new ManagedNetworks(this, this.#memo);
   readonly schedules = { instances: new ScheduleHistory(), volumes: new ScheduleHistory() };
   readonly events = new EventFeed({
     connect: (signal) => this.openEvents(signal),
@@ -125,6 +129,20 @@ export class LxdCluster extends AnyServer implements MemberContext {
     return this.#info?.environment?.server_clustered ?? false;
   }
 
+  get frozenRelease(): string | undefined {
+    return this.#info && releaseWithFrozenResources(this.#info);
+  }
+
+  hasNetworkWarning(member: string, project: string): boolean {
+    return this.#lastWarnings.some(
+      (warning) =>
+        warning.type === 'Network unavailable' &&
+        warning.status !== 'resolved' &&
+        warning.location === member &&
+        warning.project === project,
+    );
+  }
+
   hasExtension(extension: string): boolean {
     return this.#info?.api_extensions.includes(extension) ?? false;
   }
@@ -152,8 +170,10 @@ export class LxdCluster extends AnyServer implements MemberContext {
     return this.#memo.read('operations', maxAge.scrape, () => this.#readOperations(members, requestedAt, signal));
   }
 
-  warnings(signal: AbortSignal): Promise<readonly Warning[]> {
-    return this.getCached('/1.0/warnings?recursion=1', signal, maxAge.scrape);
+  async warnings(signal: AbortSignal): Promise<readonly Warning[]> {
+    const warnings = await this.getCached<readonly Warning[]>('/1.0/warnings?recursion=1', signal, maxAge.scrape);
+    this.#lastWarnings = Array.isArray(warnings) ? warnings : [];
+    return warnings;
   }
 
   override async close(): Promise<void> {

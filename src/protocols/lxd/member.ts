@@ -2,6 +2,8 @@ import { codeOf } from '../../engine/errors.ts';
 import { Memo } from '../memo.ts';
 import { maxAge } from './ages.ts';
 import type { Resources, ServerName, StoragePool } from './api.ts';
+import { HostDevices } from './host-devices.ts';
+import type { ManagedNetworks } from './managed-networks.ts';
 import type { LxdApi, LxdServer, Query, ServerDescription } from './server.ts';
 
 /** Properties of the cluster that a member needs. */
@@ -10,7 +12,12 @@ export interface MemberContext {
   /** The member whose cluster-wide metrics are exposed. All members return the same values for them. */
   readonly clusterMetricsMember: string | undefined;
   readonly isClustered: boolean;
+  /** Name of the release if it never refreshes `/1.0/resources`. */
+  readonly frozenRelease: string | undefined;
   hasExtension(extension: string): boolean;
+  readonly networks: Pick<ManagedNetworks, 'all'>;
+  /** Whether the last list of warnings names a network of the project that the member could not start. */
+  hasNetworkWarning(member: string, project: string): boolean;
   /** Whether all members share the data of a pool, according to the server's list of drivers. */
   isShared(pool: Pick<StoragePool, 'driver'>): boolean;
   /** False for identities that can only read metrics. */
@@ -61,6 +68,7 @@ export class LxdMember {
   readonly #options: MemberOptions;
   /** Cached responses of this member. */
   readonly memo = new Memo();
+  readonly devices = new HostDevices(this);
 
   constructor(options: MemberOptions) {
     this.name = options.name;
@@ -117,6 +125,10 @@ export class LxdMember {
   /** Costs LXD at least 0.1 s of CPU time. */
   resources(signal: AbortSignal): Promise<Resources> {
     return this.memo.read('resources', maxAge.list, () => this.get<Resources>('/1.0/resources', signal));
+  }
+
+  forgetResources(): void {
+    this.memo.forget('resources');
   }
 
   /** Lists objects with all their fields. */

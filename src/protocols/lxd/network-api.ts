@@ -4,9 +4,35 @@ export interface Network {
   readonly name: string;
   readonly type: string;
   readonly managed: boolean;
-  /** Created, Pending, Errored, Unavailable, Unknown; empty for unmanaged networks. */
+  /**
+   * Created, Pending, Errored, Unavailable, Unknown; empty for unmanaged networks. In a cluster, only a request for one
+   * network with `?target=` returns the status on a member, and the keys that differ between members, such as `parent`.
+   */
   readonly status?: string;
   readonly config?: Readonly<Record<string, string>> | null;
+}
+
+export interface ProjectNetwork {
+  readonly project: string;
+  readonly network: Network;
+}
+
+/** The names in a response to `GET /1.0/networks`, which lists URLs. */
+export const networkNamesOf = (entries: readonly unknown[] | null): readonly string[] =>
+  (entries ?? []).flatMap((entry) => nameOf(entry) ?? []);
+
+/** Not all releases escape the names in the URLs. */
+function nameOf(entry: unknown): string | undefined {
+  if (typeof entry !== 'string') {
+    const name = (entry as { readonly name?: unknown } | null)?.name;
+    return typeof name === 'string' ? name : undefined;
+  }
+  const name = /^\/1\.0\/networks\/([^?]+)/.exec(entry)?.[1];
+  try {
+    return name && decodeURIComponent(name);
+  } catch {
+    return name;
+  }
 }
 
 /** A forward (extension network_forward) or load balancer (network_load_balancer). */
@@ -76,6 +102,7 @@ export interface NetworkIntegration {
 }
 
 export interface NetworkState {
+  /** The administrative state, `up` or `down`. It does not follow the carrier. */
   readonly state: string;
   readonly mtu: number;
   readonly hwaddr?: string;
@@ -86,6 +113,14 @@ export interface NetworkState {
     readonly packets_received: number;
     readonly packets_sent: number;
   };
-  readonly bond?: { readonly lower_devices?: readonly string[] | null } | null;
+  readonly bond?: {
+    readonly mode?: string;
+    /** The carrier of the whole bond: `up` or `down`. */
+    readonly mii_state?: string;
+    /** Interval at which the kernel checks the carriers of the ports, in milliseconds; 0 if it does not. */
+    readonly mii_frequency?: number;
+    readonly lower_devices?: readonly string[] | null;
+  } | null;
+  readonly bridge?: { readonly upper_devices?: readonly string[] | null } | null;
   readonly vlan?: { readonly lower_device: string } | null;
 }

@@ -11,7 +11,6 @@ import type {
   NetworkListener,
   NetworkPeer,
 } from './network-api.ts';
-import { listInProject } from './project-lists.ts';
 
 /** Result of the health check of a backend, for one address and port of a load balancer. */
 export interface BackendHealth {
@@ -34,8 +33,7 @@ export async function listNetworks(
   signal: AbortSignal,
 ): Promise<ListedNetwork[]> {
   await cluster.topology(signal);
-  const networks = (await listInProject<Network>(cluster, 'networks', project, signal)) ?? [];
-  const managed = networks.filter((network) => network.managed);
+  const managed = await cluster.networks.of(project, signal);
   const current = await Promise.all(managed.map((network) => refreshIncomplete(cluster, project, network, signal)));
   return Promise.all(current.map((network) => readNetwork(cluster, project, network, signal)));
 }

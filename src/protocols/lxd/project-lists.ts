@@ -1,7 +1,12 @@
 import { codeOf } from '../../engine/errors.ts';
 import type { Project } from './api.ts';
-import type { LxdCluster } from './cluster.ts';
 import { parseBoolean } from './limits.ts';
+
+/** The part of `LxdCluster` that reads projects and their lists. */
+export interface ProjectReader {
+  projects(signal: AbortSignal): Promise<readonly Project[]>;
+  getCached<T>(path: string, signal: AbortSignal): Promise<T>;
+}
 
 /** Object types for which a project either has its own objects or uses those of the `default` project. */
 export type ProjectFeature = 'images' | 'networks';
@@ -15,7 +20,7 @@ export const hasFeature = ({ config, name }: Project, feature: ProjectFeature): 
 
 /** Names of the projects with their own objects of this type. */
 export const projectsWithFeature = async (
-  cluster: LxdCluster,
+  cluster: ProjectReader,
   feature: ProjectFeature,
   signal: AbortSignal,
 ): Promise<readonly string[]> =>
@@ -23,7 +28,7 @@ export const projectsWithFeature = async (
 
 /** Lists the objects of a project; undefined if the project was deleted. */
 export async function listInProject<T>(
-  cluster: LxdCluster,
+  cluster: ProjectReader,
   feature: ProjectFeature,
   project: string,
   signal: AbortSignal,

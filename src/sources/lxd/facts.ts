@@ -2,11 +2,16 @@ import { defineFacts } from '../../engine/insight.ts';
 import type { MemberJournal, RecentEvent } from '../../protocols/lxd/events/journal.ts';
 import type { Maintenance } from '../../protocols/lxd/maintenance.ts';
 import type { LimitFacts } from './limit-facts.ts';
+import type { HostNetworkFacts } from './link-facts.ts';
+
+export { anyUp, countUp, type HostPortFacts, type LinkFacts, type UplinkLinkFacts } from './link-facts.ts';
 
 /** Facts of LXD or Incus; "LXD" stands for both. Sizes are in bytes, and times in seconds since the epoch. */
-export interface LxdFacts extends LimitFacts {
+export interface LxdFacts extends LimitFacts, HostNetworkFacts {
   readonly clustered: boolean;
   readonly serverVersion: string;
+  /** Name of the release, such as `Incus 6.0.4`, if it never refreshes `/1.0/resources`. */
+  readonly frozenRelease: string;
   /** `cluster.healing_threshold`; 0 if healing is disabled, missing if the configuration is unreadable. */
   readonly healingAfterSeconds: number;
   readonly members: readonly MemberFacts[];
@@ -54,12 +59,6 @@ export interface LxdFacts extends LimitFacts {
   readonly host: HostFacts;
   /** Only on member targets. LXD 5.0 does not report it. */
   readonly boot: BootFacts;
-  /** Only on member targets. */
-  readonly links: readonly LinkFacts[];
-  /** Names of all ports, bonds, VLANs and networks of a member. Only on member targets. */
-  readonly devices: readonly string[];
-  /** Whether `links` has every link that the configuration selects; false if one was unreadable. */
-  readonly linksComplete: boolean;
 }
 
 export interface MemberFacts {
@@ -74,6 +73,8 @@ export interface MemberFacts {
    * if the instance targets one of the member's cluster groups. Absent for the default, `all`.
    */
   readonly scheduling?: 'manual' | 'group';
+  /** For the status `blocked`: how the version of the member compares with that of others. */
+  readonly version?: 'older' | 'newer';
 }
 
 /** `startedAt` is in seconds here, but in milliseconds in `Maintenance`. */
@@ -193,7 +194,8 @@ export interface HostFacts {
   readonly member: string;
   readonly cpus: number;
   readonly memoryTotalBytes: number;
-  readonly memoryUsedBytes: number;
+  /** Absent with `frozenRelease`. */
+  readonly memoryUsedBytes?: number;
   /** Load average of the last minute per CPU, rounded to a tenth, so that it changes rarely. */
   readonly loadPerCpu?: number;
 }
@@ -213,6 +215,11 @@ export interface InstanceFacts {
   readonly state: string;
   /** Set if LXD returned the instance without its configuration, because the instance's member does not answer. */
   readonly configUnknown?: true;
+  /**
+   * With `configUnknown`: the state when its member last answered. `nics`, `pools` and `uuid` are then from that time.
+   * Absent if the member has not answered since rackwatch started.
+   */
+  readonly lastKnownState?: string;
   /** Time at which the instance was last started, on any member. */
   readonly lastUsedAt?: number;
   /** Set for a new instance or a copy that has not been started yet. */
@@ -261,27 +268,6 @@ export interface NicFacts {
   readonly addresses: readonly string[];
   /** `ipv4.routes.external` and `ipv6.routes.external`. */
   readonly externalRoutes: readonly string[];
-}
-
-export interface LinkFacts {
-  readonly member: string;
-  readonly device: string;
-  readonly role: string;
-  readonly up: boolean;
-  /** Global addresses with prefix length: `10.0.0.11/24`; absent if there are none. */
-  readonly addresses?: readonly string[];
-  /** Physical ports: the ports of a bond, the ports of a VLAN's parent, or else the device itself. */
-  readonly ports: readonly HostPortFacts[];
-  /** Number of ports in the bond. */
-  readonly bondLegs?: number;
-  readonly bondLegsUp?: number;
-}
-
-export interface HostPortFacts {
-  readonly device: string;
-  readonly up: boolean;
-  /** Not unique: ports of a bond can have the same address. */
-  readonly hwaddr?: string;
 }
 
 export const lxdFacts = defineFacts<LxdFacts>('lxd', 'incus');

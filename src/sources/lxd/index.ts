@@ -20,6 +20,7 @@ import { hosts } from './collectors/hosts.ts';
 import { images } from './collectors/images.ts';
 import { instances } from './collectors/instances.ts';
 import { links } from './collectors/links.ts';
+import { localNetworks } from './collectors/local-networks.ts';
 import { members } from './collectors/members.ts';
 import { native } from './collectors/native.ts';
 import { networks } from './collectors/networks.ts';
@@ -124,6 +125,7 @@ const defineServerSource = (server: ServerName, conflictsWith: ServerName) =>
       withMetricPrefix(projects, server),
       withMetricPrefix(images, server),
       withMetricPrefix(networks, server),
+      withMetricPrefix(localNetworks, server),
       withMetricPrefix(certificates, server),
       withMetricPrefix(warnings, server),
       withMetricPrefix(operations, server),

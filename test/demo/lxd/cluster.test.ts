@@ -159,12 +159,12 @@ test('the links of a host have legs, VLANs and a carrier', async () => {
   expect(await state('bond-sw01')).toMatchObject({ state: 'up', bond: { lower_devices: ['eno1', 'eno2'] } });
   expect(await state('bond-sw01.51')).toMatchObject({ vlan: { lower_device: 'bond-sw01', vid: 51 } });
   expect(await state('eno1')).toMatchObject({ state: 'up' });
-  expect(await state('eno2')).toMatchObject({ state: 'down' });
-  expect(await rack.get('/1.0/networks/eno2/state', 'abydos')).toMatchObject({ state: 'up' });
+  expect(await state('eno2')).toMatchObject({ state: 'up' });
   const { network } = await rack.get('/1.0/resources', 'orilla');
   const ports = network.cards.flatMap((card: { ports: object[] }) => card.ports);
   expect(ports).toHaveLength(6);
   expect(ports).toContainEqual(expect.objectContaining({ id: 'eno1', link_detected: true, link_speed: 1000 }));
+  expect(ports).toContainEqual(expect.objectContaining({ id: 'eno2', link_detected: false }));
   expect(ports.find(({ id }: { id: string }) => id === 'eno2')).not.toHaveProperty('link_speed');
 });
 

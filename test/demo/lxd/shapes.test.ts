@@ -106,6 +106,12 @@ const cases: readonly Case[] = [
       '.addresses[].scope: string',
     ],
   },
+  {
+    name: 'network-of-member',
+    path: '/1.0/networks/UPLINK?target=abydos',
+    release: 'incus-6.0.4',
+    less: ['.project: string'],
+  },
   { name: 'bridge-state', path: '/1.0/networks/br-hosts/state' },
   { name: 'warnings', path: '/1.0/warnings?recursion=1' },
   {

@@ -6,6 +6,7 @@ const link = (device: string, role: string, up: boolean, legs?: readonly [up: nu
   device,
   role,
   up,
+  ports: [],
   ...(legs ? { bondLegsUp: legs[0], bondLegs: legs[1] } : {}),
 });
 const links = (up: boolean, ...list: object[]) => ({ lxd: [{ target: 'abydos', up, facts: { links: list } }] });

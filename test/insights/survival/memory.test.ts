@@ -184,3 +184,16 @@ test('memory: only possible destinations of an instance count', () => {
   for (const member of cluster.facts.members) member.groups = member.name === 'c' ? [] : ['gpu'];
   expect(memberLosses(observed)['a memory']).toEqual([0, -5, -5 / 200]);
 });
+
+test('hosts that do not report their used memory can prove a shortage, but no fit', () => {
+  const withoutUsage = (instances: readonly Instance[]) => {
+    const targets = lxd({ a: {}, b: {} }, instances).lxd;
+    const hosts = ['a', 'b'].map((member) => {
+      const memoryWithoutCache = instances.filter(({ facts }) => facts.member === member).flatMap(takeAll);
+      return { target: member, facts: { host: { member, cpus: 1, memoryTotalBytes: 100 }, memoryWithoutCache } };
+    });
+    return memberLosses({ lxd: [...targets.slice(0, 2), ...hosts] });
+  };
+  expect(withoutUsage([instance('a', 40), instance('b', 50)])).toEqual({});
+  expect(withoutUsage([instance('a', 60), instance('b', 50)])).toMatchObject({ 'a memory': [0, -10, -0.1] });
+});

@@ -115,6 +115,7 @@ const expected: Readonly<Record<string, Bad>> = {
   'lxd-warns': { members: 'degraded' },
   'peer-deleted': { network: 'degraded' },
   'link-lost': { network: 'degraded' },
+  'network-fails': { network: 'degraded' },
   'mesh-lost': { network: 'degraded' },
   'switch-leg-lost': { network: 'degraded' },
   'switch-lost': { network: 'degraded' },
@@ -148,7 +149,7 @@ const expected: Readonly<Record<string, Bad>> = {
 };
 
 /** Checks that need minutes of real time, which unit tests cover. */
-const seenLater: readonly string[] = ['log-critical', 'network-fails', 'zone-old'];
+const seenLater: readonly string[] = ['log-critical', 'zone-old'];
 
 /** Only known from an event, which is lost if the connection restarts because a minute passes at once. */
 const byEvent: readonly string[] = ['instance-ends'];

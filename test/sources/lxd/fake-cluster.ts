@@ -89,12 +89,12 @@ export const cluster: Answers = {
       cards: [
         {
           ports: [
-            { id: 'eth0', link_speed: 1000 },
-            { id: 'eth1', link_speed: 1000 },
+            { id: 'eth0', link_detected: true, link_speed: 1000 },
+            { id: 'eth1', link_detected: true, link_speed: 1000 },
           ],
         },
         { ports: null },
-        { ports: [{ id: 'eth2', link_speed: 0, link_detected: false }] },
+        { ports: [{ id: 'eth2', link_detected: false }] },
       ],
     },
   },
@@ -231,20 +231,17 @@ export const cluster: Answers = {
   },
   // No events, because it would be random whether they arrive before the page is created.
   events: [],
-  '/1.0/networks?recursion=1&target=m1': ['lo', 'eth0', 'bond0', 'bond0.50', 'br9'].map((name) => ({
-    name,
-    managed: false,
-  })),
-  '/1.0/networks?recursion=1&target=m2': [{ name: 'eth0', managed: false }],
+  '/1.0/networks?target=m1': ['lo', 'eth0', 'bond0', 'bond0.50', 'br9'].map((name) => `/1.0/networks/${name}`),
+  '/1.0/networks?target=m2': ['/1.0/networks/eth0'],
   '/1.0/networks/eth0/state?target=m1': link(),
   '/1.0/networks/eth1/state?target=m1': link(),
-  '/1.0/networks/eth2/state?target=m1': link({ state: 'down' }),
+  '/1.0/networks/eth2/state?target=m1': link(),
   '/1.0/networks/bond0/state?target=m1': link({
     addresses: [
       { family: 'inet', address: '10.1.0.1', netmask: '30', scope: 'global' },
       { family: 'inet6', address: 'fe80::1', netmask: '64', scope: 'link' },
     ],
-    bond: { lower_devices: ['eth0', 'eth1', 'eth2'] },
+    bond: { mii_state: 'up', lower_devices: ['eth0', 'eth1', 'eth2'] },
   }),
   '/1.0/networks/bond0.50/state?target=m1': link({ mtu: 1500, vlan: { lower_device: 'bond0' } }),
   '/1.0/networks/eth0/state?target=m2': link({ state: 'down' }),

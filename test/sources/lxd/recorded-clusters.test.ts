@@ -25,7 +25,6 @@ const memberRequests = {
   resources: '/1.0/resources',
   'storage-pools': '/1.0/storage-pools?recursion=1',
   'storage-pool-resources': '/1.0/storage-pools/default/resources',
-  networks: '/1.0/networks?recursion=1',
   'interface-state': '/1.0/networks/eth0/state',
 };
 const members = ['m1', 'm2', 'm3'];
@@ -47,6 +46,7 @@ function readRecording(release: string): Answers {
     ...Object.fromEntries(
       members.flatMap((member) => [
         [`/1.0/metrics?target=${member}`, read('metrics.prom')],
+        [`/1.0/networks?target=${member}`, ['/1.0/networks/eth0']],
         ...Object.entries(memberRequests).map(([name, path]) => [
           `${path.replace('NAME', member)}${path.includes('?') ? '&' : '?'}target=${member}`,
           readResponse(name),

@@ -5,7 +5,7 @@ import { maxAge } from '../../../protocols/lxd/ages.ts';
 import type { MemberState, Resources } from '../../../protocols/lxd/api.ts';
 import { isConnectionError, type LxdMember } from '../../../protocols/lxd/member.ts';
 import { withTimeout } from '../../../protocols/with-timeout.ts';
-import type { HostFacts } from '../facts.ts';
+import { type HostFacts, knownFacts } from '../facts.ts';
 import { itemTimeoutMs, type MemberCollector } from './collector.ts';
 
 const labels = ['member'] as const;
@@ -47,16 +47,20 @@ export const hosts: MemberCollector = {
     }
     if (resourcesResult.status === 'rejected') reportItemError('resources of the member', resourcesResult.reason);
     const member = client.name;
-    const loads = state?.load_averages ?? loadsOf(resources);
+    const usage = client.cluster.frozenRelease === undefined ? resources : undefined;
+    const loads = state?.load_averages ?? loadsOf(usage);
     for (const [index, window] of windows.entries()) emitKnown(emit, loadAverage, { member, window }, loads[index]);
     emitKnown(emit, uptime, { member }, state?.uptime);
     const host = readHost(member, state, resources);
     emitKnown(emit, cpuCount, { member }, host.cpus);
     emitKnown(emit, memoryTotal, { member }, host.memoryTotalBytes);
-    emitKnown(emit, memoryUsed, { member }, host.memoryUsedBytes);
+    const memoryUsedBytes = usage?.memory.used;
+    emitKnown(emit, memoryUsed, { member }, memoryUsedBytes);
     client.memoryTotalBytes = host.memoryTotalBytes ?? client.memoryTotalBytes;
     return {
-      ...(isComplete(host) ? { host: { ...host, ...loadPerCpu(loads[0], host.cpus) } } : {}),
+      ...(isComplete(host)
+        ? { host: { ...host, ...knownFacts({ memoryUsedBytes }), ...loadPerCpu(loads[0], host.cpus) } }
+        : {}),
       ...(state?.uptime === undefined ? {} : { boot: { member, at: clock.now() / 1000 - state.uptime } }),
     };
   },
@@ -67,7 +71,6 @@ const readHost = (member: string, state: SystemState | undefined, resources: Res
   cpus: state?.logical_cpus ?? resources?.cpu.total,
   // The total in `/1.0/resources` includes memory that the kernel reserves at boot.
   memoryTotalBytes: state?.total_ram ?? resources?.memory.total,
-  memoryUsedBytes: resources?.memory.used,
 });
 
 const isComplete = (host: ReturnType<typeof readHost>): host is HostFacts =>

@@ -1,4 +1,4 @@
-import type { Instance } from '../../../protocols/lxd/api.ts';
+import type { Instance, ServerName } from '../../../protocols/lxd/api.ts';
 import { parseBoolean, parseBytes, parseCpus, parseTimestamp } from '../../../protocols/lxd/limits.ts';
 import { type InstanceFacts, knownFacts, type NicFacts } from '../facts.ts';
 
@@ -14,6 +14,7 @@ export function readInstanceFacts(
   instance: Instance,
   standaloneName: string,
   memoryOf: (member: string) => number | undefined,
+  server: ServerName,
 ): InstanceFacts {
   const config = instance.expanded_config ?? {};
   const usesVmDefaults = instance.type === 'virtual-machine' && instance.expanded_config;
@@ -43,7 +44,7 @@ export function readInstanceFacts(
       uuid: config['volatile.uuid'],
       evacuateOrigin: config['volatile.evacuate.origin'],
       evacuate: readText('cluster.evacuate'),
-      hasLocalDevice: devices.some(preventsMigration) || undefined,
+      hasLocalDevice: devices.some((device) => preventsMigration(device, server)) || undefined,
       parentBridges: parentBridges.length > 0 ? parentBridges : undefined,
       memoryLimitBytes: parseBytes(config['limits.memory'] || defaultMemory, memoryOf(member)),
       cpuLimit: parseCpus(config['limits.cpu'] || defaultCpus),
@@ -84,21 +85,29 @@ function readPools({ expanded_devices: devices }: Instance): string[] {
 const isOnParentBridge = ({ nictype, type }: Readonly<Record<string, string>>): boolean =>
   type === 'nic' && nictype === 'bridged';
 
+const isVirtualDisk = ({ source = '' }: Readonly<Record<string, string>>): boolean =>
+  /^(cloud-init|agent|tmpfs|tmpfs-overlay):/.test(source);
+
 /**
  * Whether LXD would not migrate the instance because of this device (`CanMigrate` of lxd/device). Ignores disks in
  * storage pools and devices on a bridge, because the result would depend on the pool or bridge.
  */
-function preventsMigration(device: Readonly<Record<string, string>>): boolean {
+function preventsMigration(device: Readonly<Record<string, string>>, server: ServerName): boolean {
   switch (device['type']) {
     case 'nic':
       return !device['network'] && device['nictype'] !== 'ovn' && !isOnParentBridge(device);
     case 'disk':
-      return (
-        !device['pool'] &&
-        device['path'] !== '/' &&
-        !/^(ceph|cephfs|cloud-init|agent|tmpfs|tmpfs-overlay):/.test(device['source'] ?? '')
-      );
+      // This includes disks with the sources `ceph:` and `cephfs:`, although all members can reach them.
+      return !device['pool'] && device['path'] !== '/' && !(server === 'incus' && isVirtualDisk(device));
     default:
       return device['type'] !== 'none' && device['type'] !== 'tpm';
   }
+}
+
+/** Adds the devices from the last answer of its member to an instance that was listed without a configuration. */
+export function withLastKnownDevices(instance: InstanceFacts, previous: InstanceFacts | undefined): InstanceFacts {
+  const lastKnownState = previous?.configUnknown ? previous.lastKnownState : previous?.state;
+  if (!instance.configUnknown || !previous || lastKnownState === undefined) return instance;
+  const { nics, pools, uuid } = previous;
+  return { ...instance, nics, pools, lastKnownState, ...knownFacts({ uuid }) };
 }

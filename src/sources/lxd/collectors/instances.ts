@@ -8,7 +8,7 @@ import { newestCreatedAt, snapshotDeadline } from '../../../protocols/lxd/snapsh
 import type { InstanceFacts } from '../facts.ts';
 import type { FilesystemFacts, SnapshotDeadlineFacts } from '../limit-facts.ts';
 import { type ClusterCollector, itemTimeoutMs } from './collector.ts';
-import { readInstanceFacts } from './instance-facts.ts';
+import { readInstanceFacts, withLastKnownDevices } from './instance-facts.ts';
 
 const labels = ['project', 'name'] as const;
 const states = ['running', 'stopped', 'frozen', 'error'] as const;
@@ -60,6 +60,9 @@ const metrics = {
   }),
 };
 
+/** The instances of each cluster in its last cycle. */
+const previousFacts = new WeakMap<LxdCluster, ReadonlyMap<string, InstanceFacts>>();
+
 export const instances: ClusterCollector = {
   name: 'instances',
   help: 'Instances of all projects: state, location, limits, processes, disk usage, snapshots.',
@@ -95,8 +98,9 @@ export const instances: ClusterCollector = {
     schedules.update(configs, clock.now() / 1000);
     for (const instance of listedInstances) {
       try {
+        const listed = readInstanceFacts(instance, serverName, (name) => client.memoryTotalBytes(name), client.server);
         const instanceFacts: InstanceFacts = {
-          ...readInstanceFacts(instance, serverName, (member) => client.memoryTotalBytes(member)),
+          ...withLastKnownDevices(listed, previousFacts.get(client)?.get(keyOf(instance))),
           ...(standbyProjects.has(instance.project) ? { startProtected: true } : {}),
         };
         emitInstance(emit, instance, instanceFacts);
@@ -111,6 +115,7 @@ export const instances: ClusterCollector = {
       }
       await yieldIfNeeded();
     }
+    previousFacts.set(client, new Map(facts.map((instance) => [keyOf(instance), instance])));
     return {
       instances: facts,
       memoryUsedBytes,
@@ -157,7 +162,7 @@ function emitInstance(emit: Emit, instance: Instance, facts: InstanceFacts): voi
   emitDisks(emit, instance, instanceLabels);
 }
 
-const keyOf = ({ name, project }: Instance): string => `${project}/${name}`;
+const keyOf = ({ name, project }: Pick<Instance, 'name' | 'project'>): string => `${project}/${name}`;
 
 /** Returns the time after which the next scheduled snapshot is overdue. */
 function emitSnapshots(emit: Emit, instance: Instance, scheduledSince: number): number | undefined {

@@ -1,13 +1,11 @@
-import { codeOf } from '../../../engine/errors.ts';
-import { counter, type Emit, gauge } from '../../../engine/metric.ts';
-import type { Resources } from '../../../protocols/lxd/api.ts';
-import type { LxdMember } from '../../../protocols/lxd/member.ts';
-import type { Network, NetworkState } from '../../../protocols/lxd/network-api.ts';
+import { counter, type Emit, emitKnown, gauge } from '../../../engine/metric.ts';
+import type { HostDevice } from '../../../protocols/lxd/host-devices.ts';
 import { readEach } from '../../../protocols/lxd/read-each.ts';
 import { matchesWildcard } from '../../../protocols/wildcard.ts';
-import { withTimeout } from '../../../protocols/with-timeout.ts';
-import type { HostPortFacts, LinkFacts } from '../facts.ts';
+import type { LxdConfig } from '../config.ts';
+import type { LinkFacts } from '../facts.ts';
 import { itemTimeoutMs, type MemberCollector } from './collector.ts';
+import { descendantsOf, describeLink, speedOf } from './describe-link.ts';
 
 const labels = ['member', 'device', 'role'] as const;
 
@@ -15,11 +13,14 @@ const receivedBytes = counter('lxd_link_receive_bytes_total', { help: 'Bytes tha
 const sentBytes = counter('lxd_link_transmit_bytes_total', { help: 'Bytes that the link sent.', labels });
 const receivedPackets = counter('lxd_link_receive_packets_total', { help: 'Packets that the link received.', labels });
 const sentPackets = counter('lxd_link_transmit_packets_total', { help: 'Packets that the link sent.', labels });
-const up = gauge('lxd_link_up', { help: '1 if the link is up, 0 if it is down.', labels });
+const up = gauge('lxd_link_up', {
+  help: '1 if the link is enabled and one of its ports has a carrier, 0 if not.',
+  labels,
+});
 const mtu = gauge('lxd_link_mtu_bytes', { help: 'MTU of the link.', labels });
 const speed = gauge('lxd_link_speed_bytes_per_second', { help: 'Speed of the link.', labels });
 const bondLegs = gauge('lxd_link_bond_legs', { help: 'Number of ports in the bond.', labels });
-const bondLegsUp = gauge('lxd_link_bond_legs_up', { help: 'Ports of the bond that are up.', labels });
+const bondLegsUp = gauge('lxd_link_bond_legs_up', { help: 'Ports of the bond that have a carrier.', labels });
 
 export const links: MemberCollector = {
   name: 'links',
@@ -29,120 +30,76 @@ export const links: MemberCollector = {
   isNeeded: (config) => config.links.length > 0,
   async collect({ client, config, emit, reportItemError, signal }) {
     await client.checkReachable(signal);
-    const networks = await client.list<Network>('/1.0/networks', signal);
-    // Devices without a name cannot be selected.
-    const devices = networks.map(({ name }) => name).filter((name) => typeof name === 'string');
-    const selectedLinks = devices.flatMap((device) => {
-      const role = config.links.find((entry) => matchesWildcard(entry.device, device))?.role;
-      return role === undefined ? [] : [{ device, role }];
-    });
-    const timeoutMs = itemTimeoutMs(config);
-    const reader = createDeviceReader(client, withTimeout(signal, timeoutMs), reportItemError);
-    const facts = await readEach({
-      items: selectedLinks,
+    const devices = await client.devices.names(signal);
+    const selected = selectLinks(devices, config.links);
+    const resourcesErrors: unknown[] = [];
+    const options = { cycle: signal, onResourcesError: (error: unknown) => void resourcesErrors.push(error) };
+    const read = await readEach({
+      items: selected,
       signal,
-      timeoutMs,
-      read: (link) => readLink(emit, client.name, link, reader),
-      onFailure: ({ device }, error) => reportItemError(`link ${device}`, error),
+      timeoutMs: itemTimeoutMs(config),
+      async read({ name, role }, deadline) {
+        const device = await client.devices.read(name, { ...options, signal: deadline });
+        const link = describeLink(device, client.name, role);
+        emitLink(emit, link, device);
+        return { device, link };
+      },
+      onFailure: ({ name }, error) => reportItemError(`link ${name}`, error),
     });
-    return { links: facts, linksComplete: facts.length === selectedLinks.length, devices };
+    if (resourcesErrors.length > 0) reportItemError('carrier and speed of the ports', resourcesErrors[0]);
+    const lowerBonds = findLowerBonds(read, selected);
+    for (const bond of lowerBonds) emitLegs(emit, bond);
+    return { links: read.map(({ link }) => link), linksComplete: read.length === selected.length, lowerBonds, devices };
   },
 };
 
-type DeviceReader = ReturnType<typeof createDeviceReader>;
-
-/** Reads devices of a host. Caches their states, because several bonds and VLANs can use the same device. */
-function createDeviceReader(
-  client: LxdMember,
-  signal: AbortSignal,
-  reportItemError: (item: string, error: unknown) => void,
-) {
-  const states = new Map<string, Promise<NetworkState>>();
-  let resources: Promise<Resources | undefined> | undefined;
-  return {
-    state(device: string): Promise<NetworkState> {
-      const path = `/1.0/networks/${encodeURIComponent(device)}/state`;
-      const state = states.get(device) ?? client.get<NetworkState>(path, signal);
-      states.set(device, state);
-      return state;
-    },
-    async portSpeed(device: string): Promise<number | undefined> {
-      // If `/1.0/resources` fails, only the speed of the ports is missing.
-      resources ??= client.resources(signal).catch((error: unknown) => {
-        reportItemError('speed of the ports', error);
-        return undefined;
-      });
-      const ports = (await resources)?.network.cards?.flatMap((card) => card.ports ?? []);
-      const megabits = ports?.find(({ id }) => id === device)?.link_speed ?? 0;
-      return megabits > 0 ? (megabits * 1e6) / 8 : undefined;
-    },
-  };
+interface SelectedLink {
+  readonly name: string;
+  readonly role: string;
 }
 
-/** Reports a device as down if the API lists it but cannot find it, such as a bridge on an evacuated Incus member. */
-async function readLink(
-  emit: Emit,
-  member: string,
-  link: { device: string; role: string },
-  reader: DeviceReader,
-): Promise<LinkFacts> {
-  try {
-    return await emitLink(emit, member, link, reader);
-  } catch (error) {
-    if (codeOf(error) !== 'not_found') throw error;
-    emit(up, { member, ...link }, 0);
-    return { member, ...link, up: false, ports: [] };
-  }
-}
-
-async function emitLink(
-  emit: Emit,
-  member: string,
-  { device, role }: { device: string; role: string },
-  reader: DeviceReader,
-): Promise<LinkFacts> {
-  const linkLabels = { member, device, role };
-  const state = await reader.state(device);
-  const isUp = state.state === 'up';
-  emit(receivedBytes, linkLabels, state.counters.bytes_received);
-  emit(sentBytes, linkLabels, state.counters.bytes_sent);
-  emit(receivedPackets, linkLabels, state.counters.packets_received);
-  emit(sentPackets, linkLabels, state.counters.packets_sent);
-  emit(up, linkLabels, isUp ? 1 : 0);
-  emit(mtu, linkLabels, state.mtu);
-  const ports = await findPorts(device, reader);
-  const bytesPerSecond = await sumSpeeds(ports, reader);
-  if (bytesPerSecond !== undefined) emit(speed, linkLabels, bytesPerSecond);
-  const linkFacts = { ...linkLabels, ...addressesOf(state), up: isUp, ports };
-  if (!state.bond) return linkFacts;
-  const portCount = ports.length;
-  const upPortCount = ports.filter((port) => port.up).length;
-  emit(bondLegs, linkLabels, portCount);
-  emit(bondLegsUp, linkLabels, upPortCount);
-  return { ...linkFacts, bondLegs: portCount, bondLegsUp: upPortCount };
-}
-
-function addressesOf({ addresses }: NetworkState): Pick<LinkFacts, 'addresses'> {
-  const globalAddresses = (addresses ?? []).filter(({ scope }) => scope === 'global');
-  const cidrs = globalAddresses.map(({ address, netmask }) => `${address}/${netmask}`);
-  return cidrs.length === 0 ? {} : { addresses: cidrs };
-}
-
-/** Resolves VLANs and bonds recursively to their physical ports. Any other device is its own port. */
-async function findPorts(device: string, reader: DeviceReader): Promise<readonly HostPortFacts[]> {
-  const state = await reader.state(device).catch((error: unknown) => {
-    if (codeOf(error) === 'not_found') return undefined;
-    throw error;
+/** The first matching entry applies. */
+const selectLinks = (devices: readonly string[], entries: LxdConfig['links']): readonly SelectedLink[] =>
+  devices.flatMap((name) => {
+    const role = entries.find((entry) => matchesWildcard(entry.device, name))?.role;
+    return role === undefined ? [] : [{ name, role }];
   });
-  if (state?.vlan) return findPorts(state.vlan.lower_device, reader);
-  if (state?.bond)
-    return (await Promise.all((state.bond.lower_devices ?? []).map((lower) => findPorts(lower, reader)))).flat();
-  const { hwaddr } = state ?? {};
-  return [{ device, up: state?.state === 'up', ...(hwaddr ? { hwaddr } : {}) }];
+
+/** Omits a bond that is down, because the links above it report that. */
+function findLowerBonds(
+  read: readonly { readonly device: HostDevice; readonly link: LinkFacts }[],
+  selected: readonly SelectedLink[],
+): readonly LinkFacts[] {
+  const knownNames = new Set(selected.map(({ name }) => name));
+  const bonds: LinkFacts[] = [];
+  // Sorted, so that the role of a bond does not depend on the order of the server's list.
+  for (const { device, link } of read.toSorted((a, b) => (a.link.device < b.link.device ? -1 : 1))) {
+    for (const lower of descendantsOf(device)) {
+      if (lower.kind !== 'bond' || knownNames.has(lower.name)) continue;
+      knownNames.add(lower.name);
+      bonds.push(describeLink(lower, link.member, link.role));
+    }
+  }
+  return bonds.filter((bond) => bond.up !== false);
 }
 
-async function sumSpeeds(ports: readonly HostPortFacts[], reader: DeviceReader): Promise<number | undefined> {
-  const speeds = await Promise.all(ports.filter(({ up }) => up).map(({ device }) => reader.portSpeed(device)));
-  const knownSpeeds = speeds.filter((value) => value !== undefined);
-  return knownSpeeds.length > 0 ? knownSpeeds.reduce((sum, value) => sum + value, 0) : undefined;
+/** A device that the API lists but cannot find is down, such as a bridge on an evacuated Incus member. */
+function emitLink(emit: Emit, link: LinkFacts, device: HostDevice): void {
+  const linkLabels = { member: link.member, device: link.device, role: link.role };
+  const { state } = device;
+  if (state) {
+    emit(receivedBytes, linkLabels, state.counters.bytes_received);
+    emit(sentBytes, linkLabels, state.counters.bytes_sent);
+    emit(receivedPackets, linkLabels, state.counters.packets_received);
+    emit(sentPackets, linkLabels, state.counters.packets_sent);
+  }
+  emitKnown(emit, up, linkLabels, link.up === undefined ? undefined : Number(link.up));
+  emitKnown(emit, mtu, linkLabels, state?.mtu);
+  emitKnown(emit, speed, linkLabels, speedOf(device));
+  emitLegs(emit, link);
+}
+
+function emitLegs(emit: Emit, { device, member, role, ...bond }: LinkFacts): void {
+  emitKnown(emit, bondLegs, { member, device, role }, bond.bondLegs);
+  emitKnown(emit, bondLegsUp, { member, device, role }, bond.bondLegsUp);
 }

@@ -36,6 +36,7 @@ export const members: ClusterCollector = {
           architecture: architecture || undefined,
           groups: groups ?? undefined,
           scheduling: readScheduling(member, client.server),
+          version: compareVersion(member),
         }),
       };
     });
@@ -53,6 +54,7 @@ export const members: ClusterCollector = {
     return {
       clustered: topology.clustered,
       serverVersion: environment?.server_version ?? '',
+      ...knownFacts({ frozenRelease: client.frozenRelease }),
       members: facts,
       statesShowMaintenance,
       ...(config?.['instances.placement.scriptlet'] ? { placementScriptlet: true } : {}),
@@ -69,6 +71,10 @@ function readRoles({ roles }: ClusterMember): readonly string[] {
   const legacyRoles = (roles ?? []).map((role) => (role === 'database-voter' ? 'database' : role));
   return legacyRoles.includes('database-leader') ? [...new Set([...legacyRoles, 'database'])] : legacyRoles;
 }
+
+/** Incus and LXD 5.0 only block members with an older version. Later LXD blocks both sides, with different messages. */
+const compareVersion = ({ message = '', status }: ClusterMember): MemberFacts['version'] =>
+  status !== 'Blocked' ? undefined : /is newer than/.test(message) ? 'newer' : 'older';
 
 /** LXD never evacuates to a member with `scheduler.instance: group`, even if the instance has a matching group. */
 function readScheduling({ config }: ClusterMember, server: ServerName): MemberFacts['scheduling'] {

@@ -9,8 +9,8 @@ import type { LxdConfig } from '../config.ts';
 import type { MemoryFacts } from '../facts.ts';
 import type { FilesystemFacts } from '../limit-facts.ts';
 import { itemTimeoutMs, type MemberCollector } from './collector.ts';
+import { readCarriers, readInstanceFilesystems, readInstanceMemory } from './native-facts.ts';
 import { allowedLabelsOf, type FamilyScope, type NativeRules, scopeOfFamily } from './native-families.ts';
-import { readInstanceFilesystems, readInstanceMemory } from './native-instances.ts';
 
 const impossibleSamples = gauge('rackwatch_impossible_samples', {
   help: 'Samples of `/1.0/metrics` that were dropped in the last collection because their value was impossible.',
@@ -51,7 +51,8 @@ export const native: MemberCollector = {
     emit(refusedSamples, labels, relay.refused);
     emit(trimmedSamples, labels, relay.trimmed);
     client.sampleFaults = { refused: relay.refused, trimmed: relay.trimmed, impossible: relay.impossible };
-    return { filesystems: relay.filesystems, memoryWithoutCache: relay.memory };
+    const { carriers, filesystems, memory } = relay;
+    return { filesystems, memoryWithoutCache: memory, ...(carriers.size > 0 && { relayedCarriers: carriers }) };
   },
 };
 
@@ -86,6 +87,7 @@ class NativeRelay {
   hasInstances = false;
   readonly memory: MemoryFacts[] = [];
   readonly filesystems: FilesystemFacts[] = [];
+  carriers: ReadonlyMap<string, boolean> = new Map();
   readonly #input: CollectInput<LxdMember, LxdConfig>;
 
   constructor(input: CollectInput<LxdMember, LxdConfig>) {
@@ -122,7 +124,10 @@ class NativeRelay {
       await this.#emit(text, { ...clusterOptions, keep: selectNative('cluster'), onlyCounts: true });
     // No `onlyCounts` here: metrics of the host, such as temperatures and clock offsets, can be negative.
     const isHostFamily = (name: string) => !isNative(name) && scopeOfFamily(name, rules) === 'member';
-    if (text.includes('\nnode_')) await this.#emit(text, { ...memberOptions, keep: isHostFamily });
+    if (text.includes('\nnode_')) {
+      await this.#emit(text, { ...memberOptions, keep: isHostFamily });
+      this.carriers = readCarriers(text);
+    }
     // Only samples of instances have another label before `project`.
     this.hasInstances ||= text.includes('",project="');
     this.memory.push(...readInstanceMemory(text, prefix));

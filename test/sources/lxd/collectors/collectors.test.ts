@@ -124,6 +124,7 @@ test('the facts contain the data for insights', async () => {
     up: true,
     addresses: ['10.1.0.1/30'],
     ports: expect.any(Array),
+    lowerDevices: ['eth0', 'eth1', 'eth2'],
     bondLegs: 3,
     bondLegsUp: 2,
   });

@@ -8,7 +8,7 @@ import { cluster } from '../fake-cluster.ts';
 const info = cluster['/1.0'] as { environment: object; api_extensions: readonly string[] };
 const incusCluster = {
   ...cluster,
-  '/1.0': { ...info, environment: { ...info.environment, server: 'incus', server_version: '6.0.4' } },
+  '/1.0': { ...info, environment: { ...info.environment, server: 'incus', server_version: '6.0.6' } },
   '/1.0/metrics?target=m1': 'incus_procs_total{name="plain",project="web",type="container"} 3\nlxd_procs_total 1\n',
 };
 

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
+import type { ServerName } from '../../../../src/protocols/lxd/api.ts';
 import { readInstanceFacts } from '../../../../src/sources/lxd/collectors/instance-facts.ts';
 
-const readFactsWith = (device: Readonly<Record<string, string>>, properties: object = {}) =>
+const readFactsWith = (device: Readonly<Record<string, string>>, properties: object = {}, server: ServerName = 'lxd') =>
   readInstanceFacts(
     {
       name: 'c1',
@@ -16,6 +17,7 @@ const readFactsWith = (device: Readonly<Record<string, string>>, properties: obj
     },
     'm1',
     () => undefined,
+    server,
   );
 
 test.each([
@@ -26,12 +28,21 @@ test.each([
   ['a managed network', { type: 'nic', network: 'web' }, undefined],
   ['an OVN port without a network', { type: 'nic', nictype: 'ovn' }, undefined],
   ['a volume in a pool', { type: 'disk', pool: 'local', source: 'v', path: '/srv' }, undefined],
-  ['CephFS', { type: 'disk', source: 'cephfs:fs/path', path: '/srv' }, undefined],
-  ['a file system in memory', { type: 'disk', source: 'tmpfs:', path: '/run/x' }, undefined],
   ['a TPM', { type: 'tpm' }, undefined],
   ['a masked device', { type: 'none' }, undefined],
 ])('%s binds an instance to its member, or not', (_name, device, expected) => {
   expect(readFactsWith(device).hasLocalDevice).toBe(expected);
+});
+
+test.each([
+  ['cephfs:fs/path', true, true],
+  ['ceph:pool/image', true, true],
+  ['cloud-init:config', true, undefined],
+  ['agent:config', true, undefined],
+  ['tmpfs:', true, undefined],
+])('a disk with the source %s prevents a move with LXD: %s, with Incus: %s', (source, ...expected) => {
+  const servers = ['lxd', 'incus'] as const;
+  expect(servers.map((server) => readFactsWith({ type: 'disk', source }, {}, server).hasLocalDevice)).toEqual(expected);
 });
 
 test('missing configuration is undefined', () => {

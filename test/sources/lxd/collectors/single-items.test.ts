@@ -150,14 +150,17 @@ test('used memory comes from the resources of the member, not from its state', a
 test('a host whose resources fail keeps its state and links, and vice versa', async () => {
   const withoutResources = await collectOnce({ ...cluster, '/1.0/resources?target=m1': 500 }, links);
   expect(withoutResources.failures['m1 hosts']?.message).toMatch(/^resources of the member: /);
-  expect(withoutResources.failures['m1 links']?.message).toMatch(/^speed of the ports: (?!.*speed of the ports)/);
+  expect(withoutResources.failures['m1 links']?.message).toMatch(/^carrier and speed of the ports: (?!.*of the ports)/);
   const result = withoutResources.page.split('\n').filter((line) => /^lxd_cluster_member_\w+\{member="m1"/.test(line));
   expect(result).toContain('lxd_cluster_member_memory_total_bytes{member="m1"} 16000');
   expect(result).toContain('lxd_cluster_member_uptime_seconds{member="m1"} 3600');
   expect(result.join()).not.toContain('memory_used');
   expect(withoutResources.facts['m1']).toMatchObject({ boot: { member: 'm1' }, linksComplete: true });
-  expect(withoutResources.facts['m1']?.host).toBeUndefined();
-  expect(lines(withoutResources.page, 'lxd_link_bond_legs_up')).toHaveLength(1);
+  expect(withoutResources.facts['m1']?.host).not.toHaveProperty('memoryUsedBytes');
+  expect(lines(withoutResources.page, 'lxd_link_bond_legs_up')).toEqual([]);
+  expect(lines(withoutResources.page, 'lxd_link_up')).toContain(
+    'lxd_link_up{member="m1",device="bond0",role="uplink"} 1',
+  );
   const withoutState = await collectOnce({ ...cluster, '/1.0/cluster/members/m1/state?target=m1': 403 });
   expect(withoutState.failures['m1 hosts']).toMatchObject({ code: 'forbidden' });
   expect(withoutState.facts['m1']?.host).toMatchObject({ memoryUsedBytes: 10_000 });
@@ -251,7 +254,7 @@ test('a request without a response does not affect others', async () => {
 });
 
 test('a device of the host without a name does not affect links', async () => {
-  const path = '/1.0/networks?recursion=1&target=m1';
+  const path = '/1.0/networks?target=m1';
   const links = '    links: [{ device: "eth*", role: port }]\n';
   const { failures, page } = await collectOnce({ ...cluster, [path]: [{}, ...(cluster[path] as object[])] }, links);
   expect(failures).toEqual({});
@@ -259,8 +262,8 @@ test('a device of the host without a name does not affect links', async () => {
 });
 
 test('a bridge that the server manages is a device of the host, because it can be configured as a link', async () => {
-  const path = '/1.0/networks?recursion=1&target=m1';
-  const managed = { ...cluster, [path]: [{ name: 'bond0', managed: true }] };
+  const path = '/1.0/networks?target=m1';
+  const managed = { ...cluster, [path]: ['/1.0/networks/bond0?project=default'] };
   const { facts, page } = await collectOnce(managed, '    links: [{ device: "bond*", role: bridge }]\n');
   expect(lines(page, 'lxd_link_up')).toEqual(['lxd_link_up{member="m1",device="bond0",role="bridge"} 1']);
   expect(facts['m1']?.devices).toEqual(['bond0']);

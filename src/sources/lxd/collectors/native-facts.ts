@@ -34,20 +34,40 @@ export function readInstanceFilesystems(text: Buffer, metricPrefix: string): Fil
   );
 }
 
-interface InstanceSample {
+/** The carriers of the host's devices, if the server relays node_exporter, as IncusOS does. */
+export const readCarriers = (text: Buffer): ReadonlyMap<string, boolean> =>
+  new Map(
+    readGauge(text, 'node_network_carrier').map(({ labels, value }) => [labels.get('device') ?? '', value === 1]),
+  );
+
+interface Sample {
   readonly labels: ReadonlyMap<string, string>;
-  readonly project: string;
-  readonly name: string;
   readonly value: number;
 }
 
+interface InstanceSample extends Sample {
+  readonly project: string;
+  readonly name: string;
+}
+
+/** The samples of instances in a family, keyed by their labels. */
+function readSamples(text: Buffer, family: string): ReadonlyMap<string, InstanceSample> {
+  const samples = new Map<string, InstanceSample>();
+  for (const { labels, value } of readGauge(text, family)) {
+    const [project, name] = [labels.get('project'), labels.get('name')];
+    if (project !== undefined && name !== undefined)
+      samples.set(JSON.stringify([...labels]), { labels, project, name, value });
+  }
+  return samples;
+}
+
 /**
- * Returns the samples that directly follow the `# TYPE` line of the family, keyed by their labels. A guest can inject
+ * Returns the samples that directly follow the `# TYPE` line of the family. A guest can inject
  * lines through names that it controls, such as disk names. If there are two `# TYPE` lines, one of them is injected,
  * and the family is ignored.
  */
-function readSamples(text: Buffer, family: string): ReadonlyMap<string, InstanceSample> {
-  const samples = new Map<string, InstanceSample>();
+function readGauge(text: Buffer, family: string): readonly Sample[] {
+  const samples: Sample[] = [];
   const typeLine = `# TYPE ${family} gauge\n`;
   const typeLineIndex = text.indexOf(typeLine);
   if (typeLineIndex < 0 || text.includes(typeLine, typeLineIndex + 1)) return samples;
@@ -60,11 +80,8 @@ function readSamples(text: Buffer, family: string): ReadonlyMap<string, Instance
     position = end + 1;
     const sample = parseSample(line.trimEnd());
     const value = Number(sample?.value);
-    const { labels = new Map<string, string>() } = sample ?? {};
-    const [project, name] = [labels.get('project'), labels.get('name')];
     // Negative values can appear as unsigned numbers above 2^63.
-    if (project === undefined || name === undefined || !(value >= 0 && value < 2 ** 63)) continue;
-    samples.set(JSON.stringify([...labels]), { labels, project, name, value });
+    if (sample && value >= 0 && value < 2 ** 63) samples.push({ labels: sample.labels, value });
   }
   return samples;
 }

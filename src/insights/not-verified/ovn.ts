@@ -1,9 +1,10 @@
-import type { FactsView } from '../engine/insight.ts';
-import { type OvnFacts, ovnFacts } from '../sources/ovn/facts.ts';
-import { listDatabases } from './ovn-voters.ts';
+import type { FactsView } from '../../engine/insight.ts';
+import { type OvnFacts, ovnFacts } from '../../sources/ovn/facts.ts';
+import { listDatabases } from '../ovn-voters.ts';
+import type { NotVerified } from './item.ts';
 
-/** What the configuration and Incus hide of OVN, for `listNotVerified`. */
-export function ovnNotVerified(facts: FactsView) {
+/** What the configuration and Incus hide of OVN. */
+export function ovnNotVerified(facts: FactsView): readonly NotVerified[] {
   const targets = facts.of(ovnFacts).flatMap((target) => (target.up ? [target.facts] : []));
   const watchedControllers = new Set(targets.flatMap(({ vswitch }) => (vswitch?.controller ? [vswitch.member] : [])));
   return targets

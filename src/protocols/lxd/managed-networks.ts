@@ -1,0 +1,94 @@
+import { codeOf } from '../../engine/errors.ts';
+import type { Memo } from '../memo.ts';
+import { maxAge } from './ages.ts';
+import { type Network, networkNamesOf, type ProjectNetwork } from './network-api.ts';
+import { listInProject, type ProjectReader, projectsWithFeature } from './project-lists.ts';
+import type { LxdApi } from './server.ts';
+
+const PATH = '/1.0/networks';
+
+/** Interfaces of instances, which come and go. */
+const instanceInterface = /^(veth|tap)[0-9a-f]{8}$/;
+
+/** The whole list is also read this often, in case a change has left the list of names as it was. */
+const MAX_CLASSIFICATION_AGE_MS = 3_600_000;
+
+/** Which networks of the project `default` are managed, valid while the list of all names stays the same. */
+interface Classification {
+  readonly at: number;
+  readonly allNames: string;
+  readonly managedNames: readonly string[];
+}
+
+/** Lists the managed networks of a cluster. */
+export class ManagedNetworks {
+  readonly #cluster: ProjectReader & Pick<LxdApi, 'get'>;
+  readonly #memo: Memo;
+  #classification: Classification | undefined;
+  #last: readonly ProjectNetwork[] = [];
+
+  constructor(cluster: ProjectReader & Pick<LxdApi, 'get'>, memo: Memo) {
+    this.#cluster = cluster;
+    this.#memo = memo;
+  }
+
+  /** The networks of a project that has its own. Empty if the project was deleted. */
+  async of(project: string, signal: AbortSignal): Promise<readonly Network[]> {
+    if (project === 'default') return this.#memo.read(`${PATH} of default`, maxAge.list, () => this.#ofDefault(signal));
+    return ((await listInProject<Network>(this.#cluster, 'networks', project, signal)) ?? []).filter(isManaged);
+  }
+
+  /** The networks of all readable projects. After an error, which `of` also throws, returns the last known ones. */
+  async all(signal: AbortSignal): Promise<readonly ProjectNetwork[]> {
+    // Caches errors as well, so that a cluster without a quorum does not delay each read of its members.
+    const list = () => this.#listAll(signal).catch(() => this.#last);
+    this.#last = await this.#memo.read(`${PATH} of all projects`, maxAge.list, list);
+    return this.#last;
+  }
+
+  async #listAll(signal: AbortSignal): Promise<readonly ProjectNetwork[]> {
+    const lists = (await projectsWithFeature(this.#cluster, 'networks', signal)).map((project) =>
+      this.of(project, signal).then(
+        (networks) => networks.map((network) => ({ project, network })),
+        () => this.#last.filter((entry) => entry.project === project),
+      ),
+    );
+    return (await Promise.all(lists)).flat();
+  }
+
+  /**
+   * The list of `default` includes the interfaces of the host, and the server searches all instances for each entry. If
+   * they are the majority, it is cheaper to read the managed networks one by one.
+   */
+  async #ofDefault(signal: AbortSignal): Promise<readonly Network[]> {
+    const known = await this.#readKnown(signal).catch((error: unknown) => {
+      if (codeOf(error) !== 'not_found') throw error;
+    });
+    if (known) return known;
+    const listed = await this.#cluster.get<readonly Network[]>(PATH, signal, { recursion: 1, project: 'default' });
+    const managed = listed.filter(isManaged);
+    const [allNames, managedNames] = [joinNames(listed.map(({ name }) => name)), managed.map(({ name }) => name)];
+    this.#classification =
+      2 * managed.length < listed.length ? { at: performance.now(), allNames, managedNames } : undefined;
+    return managed;
+  }
+
+  /** Returns undefined if the networks or interfaces have changed. */
+  async #readKnown(signal: AbortSignal): Promise<readonly Network[] | undefined> {
+    const known = this.#classification;
+    if (!known || performance.now() - known.at >= MAX_CLASSIFICATION_AGE_MS) return undefined;
+    const query = { project: 'default' };
+    if (joinNames(networkNamesOf(await this.#cluster.get(PATH, signal, query))) !== known.allNames) return undefined;
+    const networks = await Promise.all(
+      known.managedNames.map((name) =>
+        this.#cluster.get<Network>(`${PATH}/${encodeURIComponent(name)}`, signal, query),
+      ),
+    );
+    return networks.every(isManaged) ? networks : undefined;
+  }
+}
+
+const isManaged = ({ managed }: Network): boolean => managed;
+
+/** Keeps the order, which changes if a new network takes the name of an interface. */
+const joinNames = (names: readonly string[]): string => names.filter((name) => !instanceInterface.test(name)).join('/');
