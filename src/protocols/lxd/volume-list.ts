@@ -1,6 +1,6 @@
 import { codeOf } from '../../engine/errors.ts';
 import { maxAge } from './ages.ts';
-import type { ClusterMember, FullStorageVolume, Snapshot, StoragePool, StorageVolume } from './api.ts';
+import type { ClusterMember, FullStorageVolume, StoragePool, StorageVolume } from './api.ts';
 import type { LxdCluster } from './cluster.ts';
 import type { LxdMember } from './member.ts';
 import { poolErrorTtlMs } from './pool-list.ts';
@@ -13,13 +13,54 @@ export const fullVolumeExtension = 'storage_volume_full';
 
 const pathOf = (pool: string): string => `/1.0/storage-pools/${encodeURIComponent(pool)}/volumes/custom`;
 
+/** Incus 7.0 fails to report the usage of a CephFS volume without a quota, and then also fails the whole list. */
+const isQuotaMissing = (error: unknown): boolean =>
+  error instanceof Error && error.message.includes('getfattr -n ceph.quota.max_bytes');
+
 /** Lists the volumes of a shared pool with their usage. */
-export const listSharedVolumes = (
+export async function listSharedVolumes(
   cluster: LxdCluster,
   pool: string,
   signal: AbortSignal,
-): Promise<readonly FullStorageVolume[]> =>
-  cluster.getCached(`${pathOf(pool)}?recursion=2&all-projects=true`, signal, maxAge.state, poolErrorTtlMs);
+): Promise<readonly FullStorageVolume[]> {
+  const path = `${pathOf(pool)}?recursion=2&all-projects=true`;
+  try {
+    return await cluster.getCached(path, signal, maxAge.state, poolErrorTtlMs);
+  } catch (error) {
+    if (!isQuotaMissing(error)) throw error;
+    const partsOf = ({ config }: StorageVolume) => ['snapshots', 'backups', ...(config?.['size'] ? ['state'] : [])];
+    return listWithParts(cluster, pool, partsOf, signal);
+  }
+}
+
+const listPlain = (cluster: LxdCluster, pool: string, signal: AbortSignal): Promise<readonly StorageVolume[]> =>
+  cluster.getCached(`${pathOf(pool)}?recursion=1&all-projects=true`, signal);
+
+/** Reads parts of the full list, such as `snapshots`, with one request per volume and part. */
+async function listWithParts(
+  cluster: LxdCluster,
+  pool: string,
+  partsOf: (volume: StorageVolume) => readonly string[],
+  signal: AbortSignal,
+): Promise<readonly FullStorageVolume[]> {
+  const readPart = async ({ name, project = 'default' }: StorageVolume, part: string) => {
+    const path = `${pathOf(pool)}/${encodeURIComponent(name)}/${part}?recursion=1&project=${encodeURIComponent(project)}`;
+    return [part, await cluster.getCached(path, signal, maxAge.state)] as const;
+  };
+  const results = await Promise.all(
+    (await listPlain(cluster, pool, signal)).map(async (volume) => {
+      try {
+        const parts = await Promise.all(partsOf(volume).map((part) => readPart(volume, part)));
+        return [{ ...volume, ...Object.fromEntries(parts) }];
+      } catch (error) {
+        // The volume was deleted after the list was read.
+        if (codeOf(error) === 'not_found') return [];
+        throw error;
+      }
+    }),
+  );
+  return results.flat();
+}
 
 /**
  * Lists the volumes of one member with their usage. If the list included other members, the server would open a
@@ -62,28 +103,10 @@ export async function listVolumesWithSnapshots(
   signal: AbortSignal,
 ): Promise<readonly FullStorageVolume[]> {
   if (member) return listMemberVolumes(member, pool.name, signal);
-  const hasFullList = cluster.hasExtension(fullVolumeExtension);
+  if (!cluster.hasExtension(fullVolumeExtension)) return joinSnapshots(await listPlain(cluster, pool.name, signal));
   // Avoids the full list for Ceph: to report the usage, the server would count all objects of unmounted volumes.
-  if (hasFullList && pool.driver !== 'ceph') return listSharedVolumes(cluster, pool.name, signal);
-  const path = pathOf(pool.name);
-  const volumes = await cluster.getCached<readonly StorageVolume[]>(`${path}?recursion=1&all-projects=true`, signal);
-  if (!hasFullList) return joinSnapshots(volumes);
-  const results = await Promise.all(
-    volumes.map(async (volume) => {
-      const query = `recursion=1&project=${encodeURIComponent(volume.project ?? 'default')}`;
-      const snapshotPath = `${path}/${encodeURIComponent(volume.name)}/snapshots?${query}`;
-      try {
-        return [
-          { ...volume, snapshots: await cluster.getCached<readonly Snapshot[]>(snapshotPath, signal, maxAge.state) },
-        ];
-      } catch (error) {
-        // The volume was deleted after the list was read.
-        if (codeOf(error) === 'not_found') return [];
-        throw error;
-      }
-    }),
-  );
-  return results.flat();
+  if (pool.driver === 'ceph') return listWithParts(cluster, pool.name, () => ['snapshots'], signal);
+  return listSharedVolumes(cluster, pool.name, signal);
 }
 
 /** Assigns the snapshots in a list, named VOLUME/SNAPSHOT, to their volumes. */

@@ -183,11 +183,13 @@ async function emitVolumes(
     signal,
     timeoutMs: itemTimeoutMs(config),
     hasAnswered: true,
-    async read({ name: pool }, itemSignal) {
+    async read({ driver, name: pool }, itemSignal) {
+      // For CephFS, Incus reports the quota as the usage.
+      const hasUsage = driver !== 'cephfs';
       for (const { backups, name: volume, project = 'default', state } of await listVolumes(pool, itemSignal)) {
         const volumeLabels = { project, pool, volume, member: memberLabel };
         // The server omits unknown values and reports 0 for volumes without a size.
-        if (state?.usage?.used) emit(volumeUsed, volumeLabels, state.usage.used);
+        if (hasUsage && state?.usage?.used) emit(volumeUsed, volumeLabels, state.usage.used);
         if (state?.usage?.total) emit(volumeSize, volumeLabels, state.usage.total);
         emitKnown(emit, newestVolumeBackup, volumeLabels, newestCreatedAt(backups ?? []));
       }

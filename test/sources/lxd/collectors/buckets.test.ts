@@ -93,3 +93,29 @@ test('counts snapshots of volumes if the server omits them in the plain list', a
     'lxd_volume_snapshots{project="web",pool="local",volume="data",member="m2"} 0',
   ]);
 });
+
+test('Incus 7.0.2 reports the quota of a CephFS volume as its usage, and fails the full list without one', async () => {
+  const path = '/1.0/storage-pools/objects/volumes/custom';
+  const file = '/var/lib/incus/storage-pools/shared/custom/web_files';
+  const error = `Failed to run: getfattr -n ceph.quota.max_bytes --only-values ${file}: exit status 1 (${file}: ceph.quota.max_bytes: No such attribute)`;
+  const { failures, page } = await collectOnce({
+    ...withVolumes,
+    '/1.0/storage-pools?recursion=1': [{ name: 'objects', driver: 'cephfs', status: 'Created' }],
+    [`${path}?recursion=2&all-projects=true`]: { status: 500, error },
+    [`${path}?recursion=1&all-projects=true`]: [
+      { name: 'files', project: 'web', config: {} },
+      { name: 'mail', project: 'web', config: { size: '1000B' } },
+    ],
+    [`${path}/files/state?recursion=1&project=web`]: { status: 500, error },
+    [`${path}/files/snapshots?recursion=1&project=web`]: [],
+    [`${path}/files/backups?recursion=1&project=web`]: [{ created_at: '2026-03-01T00:00:00Z' }],
+    [`${path}/mail/state?recursion=1&project=web`]: { usage: { used: 1000, total: 1000 } },
+    [`${path}/mail/snapshots?recursion=1&project=web`]: [],
+    [`${path}/mail/backups?recursion=1&project=web`]: [],
+  });
+  expect(failures).toEqual({});
+  expect(lines(page, /^lxd_volume_.*pool="objects"/).sort()).toEqual([
+    'lxd_volume_newest_backup_timestamp_seconds{project="web",pool="objects",volume="files"} 1772323200',
+    'lxd_volume_size_bytes{project="web",pool="objects",volume="mail"} 1000',
+  ]);
+});
