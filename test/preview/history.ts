@@ -13,10 +13,13 @@ const rules = fileURLToPath(new URL('../../alerts/rules/', import.meta.url));
 const MINUTE_MS = 60_000;
 const DEFAULT_MINUTES = 20;
 
-/** A Prometheus with data, and the time range to show: milliseconds since the epoch, or relative as in `now-6h`. */
+/** A Prometheus with data. */
 export interface History {
   readonly prometheus: string;
-  readonly range?: { readonly from: string; readonly to: string };
+  /** Length of the time range; by default that of each dashboard. */
+  readonly minutes: number | undefined;
+  /** End of the data in milliseconds since the epoch, if it is in the past. */
+  readonly endMs?: number;
   stop(): Promise<void>;
 }
 
@@ -28,7 +31,7 @@ export async function openHistory(folder: string, options: Options, log: (line: 
   const { from, to } = JSON.parse(readFileSync(rangeFile, 'utf8')) as Record<'from' | 'to', number>;
   const end = options.minutes === undefined ? to : Math.min(to, from + options.minutes * MINUTE_MS);
   const { stop, url } = await startPrometheus(folder, {});
-  return { prometheus: url, range: { from: String(from), to: String(end) }, stop };
+  return { prometheus: url, minutes: Math.round((end - from) / MINUTE_MS), endMs: end, stop };
 }
 
 /** Scrapes the simulated rack with the shipped intervals and rules, and returns the time range. */

@@ -35,10 +35,7 @@ async function main(options: Options): Promise<void> {
 
 async function historyOf(options: Options): Promise<History> {
   const { data, minutes, prometheus } = options;
-  if (prometheus !== undefined) {
-    const range = minutes === undefined ? {} : { range: { from: `now-${Math.round(minutes * 60)}s`, to: 'now' } };
-    return { prometheus, ...range, stop: async () => undefined };
-  }
+  if (prometheus !== undefined) return { prometheus, minutes, stop: async () => undefined };
   if (data !== undefined) return openHistory(resolve(data), options, log);
   const temporary = mkdtempSync(join(tmpdir(), 'rackwatch-preview-'));
   process.on('exit', () => rmSync(temporary, { recursive: true, force: true }));

@@ -5,7 +5,7 @@ export const usage = `Renders the dashboards as PNG files, with Grafana's npm pa
 Usage: npm run dashboards:preview -- [options]
   --only NAME         render only this dashboard (overview, storage, …); can be repeated
   --expand            also render the panels of collapsed rows
-  --url QUERY         parameters of a link: var-member=langara, viewPanel=59633
+  --url QUERY         parameters of a link: var-member=langara, viewPanel=59633, from=now-5m
   --minutes N         minutes of history to collect and show (default: 20)
   --data FOLDER       keep the history in this folder; if it has one already, show that, or its first minutes
   --scenario NAME     scenario to start after two thirds of the time: rolling-reboot, member-dies, …

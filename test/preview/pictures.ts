@@ -1,6 +1,5 @@
 import { join } from 'node:path';
 import { type Browser, chromium, type Page } from 'playwright-core';
-import type { History } from './history.ts';
 import type { Dashboard, PageOptions } from './page/model.ts';
 import { openSite } from './site.ts';
 
@@ -13,7 +12,7 @@ export interface RenderOptions {
   readonly chromium: string;
   readonly dashboards: readonly (readonly [name: string, dashboard: object])[];
   readonly out: string;
-  readonly history: History;
+  readonly history: { readonly prometheus: string; readonly minutes: number | undefined; readonly endMs?: number };
   readonly expand: boolean;
   readonly url: string;
   readonly log: (line: string) => void;
@@ -22,12 +21,13 @@ export interface RenderOptions {
 /** Saves a picture of each dashboard as `<out>/<name>.png`; returns errors by dashboard. */
 export async function renderAll(options: RenderOptions): Promise<readonly string[]> {
   const { dashboards, expand, history, log, out, url } = options;
+  const from = history.minutes === undefined ? undefined : `now-${Math.ceil(history.minutes)}m`;
   const pages = dashboards.map(([name, dashboard]) => {
     const parameters = {
       ...(name === 'instance' ? BUSY_INSTANCE : {}),
       ...Object.fromEntries(new URLSearchParams(url)),
     };
-    const pageOptions: PageOptions = { dashboard: dashboard as Dashboard, expand, parameters, range: history.range };
+    const pageOptions: PageOptions = { dashboard: dashboard as Dashboard, expand, parameters, from };
     return [name, pageOptions] as const;
   });
   const [first] = pages;
@@ -40,7 +40,7 @@ export async function renderAll(options: RenderOptions): Promise<readonly string
     for (const [name, pageOptions] of pages) {
       site.pageOptions = pageOptions;
       const path = join(out, `${name}.png`);
-      errors.push(...(await draw(browser, site.url, path)).map((text) => `${name}: ${text}`));
+      errors.push(...(await draw(browser, site.url, path, history.endMs)).map((text) => `${name}: ${text}`));
       log(path);
     }
   } finally {
@@ -53,12 +53,13 @@ export async function renderAll(options: RenderOptions): Promise<readonly string
 /** The first instance of the simulated rack has little data. */
 const BUSY_INSTANCE = { 'var-project': 'infra', 'var-name': 'frr1' };
 
-async function draw(browser: Browser, url: string, path: string): Promise<readonly string[]> {
+async function draw(browser: Browser, url: string, path: string, nowMs?: number): Promise<readonly string[]> {
   const page = await browser.newPage({ viewport: { width: WIDTH, height: 900 } });
   page.setDefaultTimeout(TIMEOUT_MS);
   const errors: string[] = [];
   page.on('pageerror', ({ message }) => errors.push(message));
   try {
+    if (nowMs !== undefined) await page.clock.setSystemTime(nowMs);
     await page.goto(url);
     await page.waitForFunction(() => window.progress?.isDone());
     // As high as the dashboard, because tables only render visible rows.

@@ -1,4 +1,4 @@
-import { type DataFrame, DataFrameView, type GrafanaTheme2 } from '@grafana/data';
+import { colorManipulator, type DataFrame, DataFrameView, type GrafanaTheme2 } from '@grafana/data';
 import type { UPlotConfigBuilder } from '@grafana/ui';
 
 interface Region {
@@ -7,7 +7,7 @@ interface Region {
   readonly timeEnd: number;
 }
 
-/** Draws dashed lines at start and end of an annotation, and a bar below the graph. */
+/** Shades the period of each annotation, with dashed lines at its ends, like `timeseries/plugins/AnnotationsPlugin2.tsx`. */
 export function drawRegions(builder: UPlotConfigBuilder, frames: readonly DataFrame[], theme: GrafanaTheme2): void {
   const regions = frames.flatMap((frame) => new DataFrameView<Region>(frame).toArray());
   builder.addHook('draw', (plot) => {
@@ -19,8 +19,8 @@ export function drawRegions(builder: UPlotConfigBuilder, frames: readonly DataFr
     for (const { color, time: from, timeEnd: to } of regions) {
       const cssColor = theme.visualization.getColorByName(color);
       ctx.strokeStyle = cssColor;
-      ctx.fillStyle = cssColor;
-      ctx.fillRect(xOf(from), top + height, Math.max(2, xOf(to) - xOf(from)), 3);
+      ctx.fillStyle = colorManipulator.alpha(cssColor, 0.1);
+      ctx.fillRect(xOf(from), top, xOf(to) - xOf(from), height);
       for (const x of new Set([xOf(from), xOf(to)])) {
         ctx.beginPath();
         ctx.moveTo(x, top);

@@ -59,8 +59,8 @@ export interface Annotation {
 /** Parameters of the page. */
 export interface PageOptions {
   readonly dashboard: Dashboard;
-  /** Replaces the time range of the dashboard. */
-  readonly range?: { readonly from: string; readonly to: string };
+  /** Replaces the start of the time range: `now-20m`. */
+  readonly from?: string;
   /** Parameters of the URL: `var-member`, `viewPanel`. */
   readonly parameters: Readonly<Record<string, string>>;
   /** Whether to open collapsed rows. */

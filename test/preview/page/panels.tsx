@@ -136,7 +136,7 @@ function Graph(props: PanelProps) {
   return (
     <TimeSeries
       {...{ frames, height, legend: options.legend, options, timeRange, timeZone, width }}
-      key={data.annotations?.length}
+      key={data.annotations?.map(({ length }) => length).join()}
       structureRev={data.structureRev}
     >
       {(builder) => {
@@ -191,6 +191,7 @@ function register(pluginId: string, component: ComponentType<PanelProps>, custom
       }
     },
   });
+  plugin.setDataSupport({ annotations: pluginId === 'timeseries' });
   sceneUtils.registerRuntimePanelPlugin({ pluginId, plugin });
 }
 

@@ -30,13 +30,17 @@ import type { PageOptions, Panel, Variable } from './model.ts';
 const datasource = { uid: 'prometheus', type: 'prometheus' };
 
 /** Creates a scene from a dashboard in the classic model, and applies the parameters of the URL. */
-export function sceneOf({ dashboard, expand, parameters, range }: PageOptions): EmbeddedScene {
-  const { from, to } = range ?? dashboard.time;
+export function sceneOf({ dashboard, expand, from, parameters }: PageOptions): EmbeddedScene {
   const layers = dashboard.annotations.list.map(
-    (query) => new dataLayers.AnnotationsDataLayer({ name: query.name, query: { ...query, datasource } }),
+    (query) =>
+      new dataLayers.AnnotationsDataLayer({
+        name: query.name,
+        isEnabled: query.enable,
+        query: { ...query, datasource },
+      }),
   );
   const scene = new EmbeddedScene({
-    $timeRange: new SceneTimeRange({ from: timeOf(from), to: timeOf(to), timeZone: 'utc' }),
+    $timeRange: new SceneTimeRange({ from: from ?? dashboard.time.from, to: 'now', timeZone: 'utc' }),
     $variables: new SceneVariableSet({ variables: dashboard.templating.list.map(variableOf) }),
     $data: new SceneDataLayerSet({ layers }),
     controls: [
@@ -47,22 +51,17 @@ export function sceneOf({ dashboard, expand, parameters, range }: PageOptions): 
       new Menu({ links: dashboard.links }),
     ],
     body: new SceneGridLayout({
-      children: rowsOf(from.startsWith('now') ? dashboard.panels : dashboard.panels.map(withoutOwnRange), expand),
+      children: rowsOf(dashboard.panels, expand),
     }),
+  });
+  // The switches that would activate the layers are in a menu of Grafana.
+  scene.addActivationHandler(() => {
+    for (const layer of layers) layer.activate();
   });
   sceneUtils.syncStateFromSearchParams(scene, new URLSearchParams(parameters));
   if (parameters.viewPanel !== undefined) viewPanel(scene, parameters.viewPanel);
   return scene;
 }
-
-/** The time range of a panel only replaces a relative one. */
-const withoutOwnRange = (panel: Panel): Panel => ({
-  ...panel,
-  timeFrom: undefined,
-  panels: panel.panels?.map(withoutOwnRange),
-});
-
-const timeOf = (text: string): string => (text.startsWith('now') ? text : new Date(Number(text)).toISOString());
 
 /** Like `findVizPanelByPathId` in `utils/pathId.ts`, this searches the whole scene, including collapsed rows. */
 function viewPanel(scene: EmbeddedScene, id: string): void {

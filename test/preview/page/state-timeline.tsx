@@ -46,7 +46,7 @@ export function StateTimeline(props: PanelProps) {
   });
   const labels = LABEL_GAP + CHARACTER_WIDTH * Math.max(...rows.map(({ name }) => name.length));
   const rowHeight = (height - AXIS - LEGEND) / rows.length;
-  const xOf = (time: number) => labels + ((Math.max(from, time) - from) / (to - from)) * (width - labels - 12);
+  const xOf = (time: number) => labels + ((Math.max(from, time) - from) / (to - from)) * (width - labels - 18);
   const color = theme.colors.text.secondary;
   return (
     <svg
