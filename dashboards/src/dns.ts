@@ -7,7 +7,11 @@ import { type FaultScope, faultRow, worstFault } from './kit/findings.ts';
 import { line, row, top } from './kit/layout.ts';
 import { job, jobsOf, variable } from './kit/shared.ts';
 
-const faults: FaultScope = { subjects: 'services', part: 'services' };
+const faults: FaultScope = {
+  subjects: 'services',
+  part: 'services',
+  checks: { pattern: '(Dns|Nsd|Unbound).+', isRead: `dns_up{${job}}` },
+};
 
 export const dns = defineDashboard({
   name: 'dns',

@@ -131,7 +131,11 @@ const failedReloads = graph({
   count: true,
 });
 
-const faults: FaultScope = { subjects: 'services', part: 'services' };
+const faults: FaultScope = {
+  subjects: 'services',
+  part: 'services',
+  checks: { pattern: 'Haproxy.+', isRead: `haproxy_up{${job}}` },
+};
 
 export const haproxy = defineDashboard({
   name: 'haproxy',

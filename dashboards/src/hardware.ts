@@ -2,13 +2,19 @@ import * as cooling from './hardware/cooling.ts';
 import * as log from './hardware/event-log.ts';
 import * as health from './hardware/health.ts';
 import * as power from './hardware/power.ts';
+import { isSelectedAnswering } from './hardware/selectors.ts';
 import * as tables from './hardware/tables.ts';
 import { defineDashboard } from './kit/dashboard.ts';
 import { type FaultScope, faultRow, worstFault } from './kit/findings.ts';
 import { collapsed, line, row, top } from './kit/layout.ts';
 import { jobsOf, membersOf, ofMembers } from './kit/shared.ts';
 
-const faults: FaultScope = { subjects: 'the hardware', part: 'hardware', members: 'selected' };
+const faults: FaultScope = {
+  subjects: 'the hardware',
+  part: 'hardware',
+  members: 'selected',
+  checks: { pattern: 'Bmc.+', isRead: isSelectedAnswering },
+};
 
 export const hardware = defineDashboard({
   name: 'hardware',

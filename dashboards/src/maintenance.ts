@@ -26,6 +26,7 @@ const longestMaintenance = stat({
     ),
   },
   unit: 's',
+  decimals: 0,
   thresholds: steps([0, 'good'], [3600, 'warning'], [7200, 'bad']),
 });
 
@@ -154,12 +155,12 @@ export const maintenance = defineDashboard({
       line(5, reachable),
       line(7, instancesByMember, componentsWithoutRedundancy, cephRecovery),
     ),
-    row(
-      'Outstanding maintenance',
-      line(5, readyForReboot),
-      line(7, [outstanding.versionsAndClocks, 13], outstanding.certificates),
-    ),
+    row('Outstanding maintenance', line(7, [outstanding.versionsAndClocks, 13], outstanding.certificates)),
     faultRow(faults, line(6, outstanding.serverWarnings)),
-    collapsed('Events, roles and time without redundancy', line(8, events, outstanding.roles, timeWithoutRedundancy)),
+    collapsed(
+      'Readiness, events and roles',
+      line(5, readyForReboot),
+      line(8, events, outstanding.roles, timeWithoutRedundancy),
+    ),
   ],
 });

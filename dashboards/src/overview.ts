@@ -24,7 +24,7 @@ const partStates = stat({
   ),
   mappings: verdictTexts,
   showNames: true,
-  textSizes: { name: 13, value: 14 },
+  textSizes: { name: 13, value: 13 },
 });
 
 /** Rows that only need LXD or Incus and Ceph come first. */

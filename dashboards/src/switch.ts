@@ -6,8 +6,13 @@ import * as fibres from './switch/fibres.ts';
 import * as health from './switch/health.ts';
 import * as parts from './switch/parts.ts';
 import * as ports from './switch/ports.ts';
+import { hasSwitch } from './switch/selectors.ts';
 
-const faults: FaultScope = { subjects: 'links and networks', part: 'network' };
+const faults: FaultScope = {
+  subjects: 'links and networks',
+  part: 'network',
+  checks: { pattern: 'Switch.+', isRead: hasSwitch },
+};
 
 export const switchDashboard = defineDashboard({
   name: 'switch',

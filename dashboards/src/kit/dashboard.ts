@@ -105,30 +105,28 @@ function createVariable({ label, multi, name, regex, values }: Variable): QueryV
 const allowAll = (variable: QueryVariableBuilder): QueryVariableBuilder =>
   variable.multi(true).includeAll(true).allValue('.*').current({ text: 'All', value: '$__all', selected: true });
 
-/** Marks maintenance and new alerts in graphs. */
-function annotations(): AnnotationQueryBuilder[] {
-  const annotation = (name: string, color: string, expr: string, text: string) =>
-    new AnnotationQueryBuilder()
-      .name(name)
-      .datasource(datasource)
-      .enable(true)
-      .iconColor(color)
-      .expr(expr)
-      .step('60s')
-      .titleFormat(name)
-      .textFormat(text);
-  return [
-    annotation(
-      'Maintenance',
-      'blue',
-      `max by (member) (rackwatch_member_maintenance{${ofCluster}}) == 1`,
-      '{{member}}',
-    ),
-    annotation(
-      'Alerts',
-      'red',
-      `max by (alertname, member) (${firingAlerts('severity=~"critical|warning"')})`,
-      '{{alertname}} {{member}}',
-    ),
-  ];
-}
+const annotation = (name: string, color: string, expr: string, text: string) =>
+  new AnnotationQueryBuilder()
+    .name(name)
+    .datasource(datasource)
+    .enable(true)
+    .iconColor(color)
+    .expr(expr)
+    .step('60s')
+    .titleFormat(name)
+    .textFormat(text);
+
+const alertAnnotation = (name: string, color: string, severity: string) =>
+  annotation(
+    name,
+    color,
+    `max by (alertname, member) (${firingAlerts(`severity="${severity}"`)})`,
+    '{{alertname}} {{member}}',
+  );
+
+/** Grafana shades a graph once for each alert. Warnings are off at first, because a dead server causes dozens. */
+const annotations = (): AnnotationQueryBuilder[] => [
+  annotation('Maintenance', 'blue', `max by (member) (rackwatch_member_maintenance{${ofCluster}}) == 1`, '{{member}}'),
+  alertAnnotation('Critical', 'red', 'critical'),
+  alertAnnotation('Warnings', 'orange', 'warning').enable(false),
+];

@@ -20,16 +20,24 @@ export interface FaultScope {
   /** Completes "faults of". */
   readonly subjects: string;
   readonly part?: string;
+  /**
+   * For a dashboard about one source: the tile shows the checks whose names match `pattern`, whatever their part, and
+   * "No faults" only while `isRead` has a result.
+   */
+  readonly checks?: { readonly pattern: string; readonly isRead: string };
   /** Whether the variable `member` selects any number of members, or exactly one. */
   readonly members?: 'selected' | 'one';
   /** Whether to omit faults that are caused by another fault. */
   readonly causesOnly?: boolean;
 }
 
-const selectorOf = ({ members, part }: FaultScope): string =>
-  [job, part && `part="${part}"`, members && (members === 'one' ? 'member="$member"' : memberOrNone)]
-    .filter(Boolean)
-    .join(', ');
+function selectorOf({ members }: FaultScope, matcher: string | undefined): string {
+  const ofMembers = members && (members === 'one' ? 'member="$member"' : memberOrNone);
+  return [job, matcher, ofMembers].filter(Boolean).join(', ');
+}
+
+const ofPart = ({ part }: FaultScope) => part && `part="${part}"`;
+const ofChecks = ({ checks }: FaultScope) => checks && `check=~"${checks.pattern}"`;
 
 /** The cause of a fault can be a maintenance, which is no fault. Its effects are shown then. */
 const causesAmong = (faults: string): string => `(${faults} unless ${isEffect} or on() ${faults})`;
@@ -39,7 +47,11 @@ const verdictOfScope = ({ part = 'cluster' }: FaultScope, states: string): strin
 
 /** A table of the current findings with their start times. The name of each check links to its runbook. */
 function faultTable(scope: FaultScope): PanelDefinition {
-  const faults = findingsOf(selectorOf(scope), 'broken|degraded|unknown', 'name, member, state');
+  const matching = (matcher: string | undefined) =>
+    findingsOf(selectorOf(scope, matcher), 'broken|degraded|unknown', 'name, member, state');
+  const faults = scope.checks
+    ? `(${matching(ofPart(scope))} or ${matching(ofChecks(scope))})`
+    : matching(ofPart(scope));
   const shown = scope.causesOnly ? causesAmong(faults) : faults;
   return table({
     title: FAULTS_TITLE,
@@ -70,7 +82,7 @@ const marks = { broken: '✗', degraded: '△', unknown: '?' } as const;
 
 /** A tile with the name and start of the worst fault: by state, then causes before effects, then the oldest. */
 export function worstFault(scope: FaultScope): PanelDefinition {
-  const selector = selectorOf(scope);
+  const selector = selectorOf(scope, ofChecks(scope) ?? ofPart(scope));
   const byState = Object.entries(marks).map(
     ([state, mark], rank) =>
       `label_replace(${2 * rank + 2} * ${findingsOf(selector, state, 'name')}, "mark", "${mark}", "", "")`,
@@ -78,13 +90,16 @@ export function worstFault(scope: FaultScope): PanelDefinition {
   const faults = `(${byState.join(' or ')})`;
   const ranks = `(${faults} unless ${isEffect} or ${faults} + 1)`;
   const worst = `bottomk(1, 1e13 * ${ranks} + on(${THING}) group_left() ${since}) % 1e13`;
-  const withoutFault = `0 * max(${verdictOfScope(scope, scope.members ? '.+' : 'ok')})`;
+  const named = `label_join(label_join(${worst}, "fault", ": ", "name", "check"), "fault", " ", "mark", "fault")`;
+  // Faults outside the scope, and maintenance, can be the reason for another state than ok.
+  const isKnown = verdictOfScope(scope, 'ok|degraded|broken');
+  const withoutFault = `0 * max(${scope.checks ? `${isKnown} and on() ${scope.checks.isRead}` : isKnown})`;
   return stat({
     title: 'Worst fault',
-    description: `Name and start of the most severe fault of ${scope.subjects}. Click it to see all faults.`,
+    description: `Name and start of the most severe fault. Click it to see all faults of ${scope.subjects}.`,
     details: FAULTS_TITLE,
     queries: {
-      '{{fault}}': `label_join(${worst}, "fault", " ", "mark", "name", "check") or on() label_replace(${withoutFault}, "fault", " ", "", "")`,
+      '{{fault}}': `${named} or on() label_replace(${withoutFault}, "fault", " ", "", "")`,
     },
     unit: 'dateTimeFromNow',
     mappings: texts({ value: 0, text: '✓ No faults', color: 'good' }),

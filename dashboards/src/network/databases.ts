@@ -48,8 +48,8 @@ export const delay = graph({
   title: 'Delay of northd and chassis',
   description: 'Time until northd and each chassis have applied the latest change.',
   queries: {
-    northd: `max(ovn_northd_delay_seconds{${job}})`,
     '{{member}}': `max by (member) (ovn_chassis_delay_seconds{${ofMembers}})`,
+    northd: `max(ovn_northd_delay_seconds{${job}})`,
   },
   lines: true,
   unit: 's',
@@ -59,8 +59,8 @@ export const pendingChanges = graph({
   title: 'Pending changes',
   description: 'Number of configuration changes that northd and each ovn-controller have not applied.',
   queries: {
-    northd: `max(ovn_nb_cfg{${job}}) - max(ovn_sb_cfg{${job}})`,
     '{{member}}': `max by (member) (ovn_chassis_nb_cfg_lag{${ofMembers}})`,
+    northd: `max(ovn_nb_cfg{${job}}) - max(ovn_sb_cfg{${job}})`,
   },
   count: true,
 });

@@ -6,8 +6,10 @@ import { established, SESSION, selected } from './selectors.ts';
 
 export const routersUnreachable = stat({
   title: 'Routers unreachable',
-  description: 'Routers whose FRR does not answer. The state of their sessions is unknown.',
-  queries: { routers: `sum(max by (router) (frr_status_up{${selected}}) == bool 0)` },
+  description: 'Routers that do not answer, or whose FRR does not. The state of their sessions is unknown.',
+  queries: {
+    routers: `sum(max by (router) (frr_status_up{${selected}} or label_replace(rackwatch_target_up{${job}, source="frr", target=~"$router"} == 0, "router", "$1", "target", "(.+)")) == bool 0)`,
+  },
   thresholds: badAbove0,
 });
 

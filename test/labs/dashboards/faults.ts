@@ -15,27 +15,39 @@ const shows = (series: Case['series'], values: Readonly<Record<string, number>>)
   results: [[tile, values]],
 });
 
-/** Test for promtool: the tile names the worst fault and its start, and shows "No faults" only if the state is ok. */
+/** Test for promtool: the tile names the worst fault and its start, and shows "No faults" only if the state is known. */
 export const worstFault = (): string =>
   toTestFile(
     shows({ ...verdict('ok'), ...finding('Note', 'info', 1) }, { '{fault=" "}': 0 }),
     shows(verdict('unknown'), {}),
     shows({}, {}),
+    {
+      series: {
+        'rackwatch_verdict{part="services", state="degraded"}': '1x10',
+        dns_up: '0x10',
+        ...finding('DnsServiceDown', 'degraded', 1),
+      },
+      results: [
+        [`max by (fault) (${queryOf('dns', 'Worst fault')})`, { '{fault="△ langara: DnsServiceDown"}': 1000 }],
+        // HAProxy belongs to the same part, and is not monitored.
+        [queryOf('haproxy', 'Worst fault'), {}],
+      ],
+    },
     shows(
       {
         ...finding('Old', 'degraded', 1),
         ...finding('Effect', 'broken', 2, 'Cause'),
         ...finding('Cause', 'broken', 1_800_000_000),
       },
-      { '{fault="✗ langara Cause"}': 1_800_000_000_000 },
+      { '{fault="✗ langara: Cause"}': 1_800_000_000_000 },
     ),
     shows(
       { ...finding('Cause', 'degraded', 1), ...finding('Effect', 'broken', 2, 'Cause') },
-      { '{fault="✗ langara Effect"}': 2000 },
+      { '{fault="✗ langara: Effect"}': 2000 },
     ),
     shows(
       { ...finding('Silent', 'unknown', 1), ...finding('Old', 'degraded', 2), ...finding('New', 'degraded', 3) },
-      { '{fault="△ langara Old"}': 2000 },
+      { '{fault="△ langara: Old"}': 2000 },
     ),
   );
 

@@ -63,16 +63,19 @@ export const serverColors = (): string =>
     ],
   });
 
-/** Test for promtool: the instances of a member that does not answer are down on every dashboard. */
+/** Test for promtool: the instances and the router of a member that does not answer are down on every dashboard. */
 export const deadMember = (): string =>
   toTestFile({
     series: {
       'rackwatch_target_up{source="lxd"}': '1x10',
+      'rackwatch_target_up{source="frr", target="frr2"}': '0x10',
+      'frr_status_up{router="frr1"}': '1x10',
       'lxd_instance_info{project="p", name="web", member="dead"}': '1x10',
       'lxd_instance_state{project="p", name="web", state="error"}': '1x10',
     },
     results: [
       [queryOf('cluster', 'Instances down'), { '{}': 1 }],
+      [queryOf('routing', 'Routers unreachable'), { '{}': 1 }],
       [queryOf('instances', 'Down'), { '{}': 1 }],
       [queryOf('server', 'Instances', { member: 'dead' }, 'B'), { '{project="p", name="web"}': 1 }],
       [queryOf('instance', 'Expected state', { project: 'p', name: 'web' }), { '{}': 1 }],

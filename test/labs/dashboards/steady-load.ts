@@ -1,6 +1,7 @@
 import { stringify } from 'yaml';
 import { readShippedRules } from '../../../src/cli/alerts/shipped-rules.ts';
 import { sources } from '../../../src/sources/index.ts';
+import { secondsOf } from '../../alerts/shipped.ts';
 import { built, contentPanels } from '../../dashboards/built.ts';
 
 /** In seconds. At 45 and 55 s, a `min_age` of a minute means the longest time between two reads. */
@@ -10,9 +11,6 @@ const SCRAPE_INTERVALS = [15, 20, 25, 30, 40, 45, 55, 60, 90, 120];
 const cachePeriods: Readonly<Record<string, number>> = { ceph: 15.3, incus: 8.1, lxd: 8.1, ovn: 5.1 };
 
 const DURATION = 5400;
-
-const secondsOf = (text = '0s'): number =>
-  Number.parseFloat(text) * ({ m: 60, h: 3600, d: 86_400 }[text.at(-1) ?? ''] ?? 1);
 
 /** Native metrics are not declared. IncusOS relays those of node_exporter. */
 const sourceOf = (family: string) =>
@@ -39,8 +37,8 @@ const queriesAt = (scrapeInterval: number): readonly Query[] => [
   ...built.flatMap(([name, dashboard]) =>
     contentPanels(dashboard).flatMap(({ interval, targets = [], title }) =>
       targets.map((target) => {
-        const minStep = secondsOf(target.interval) || scrapeInterval;
-        const rateInterval = Math.max((secondsOf(interval) || scrapeInterval) + minStep, 4 * minStep);
+        const minStep = target.interval ? secondsOf(target.interval) : scrapeInterval;
+        const rateInterval = Math.max((interval ? secondsOf(interval) : scrapeInterval) + minStep, 4 * minStep);
         return { expr: target.expr, place: `${name}: ${title}`, rateInterval };
       }),
     ),
@@ -51,7 +49,7 @@ const queriesAt = (scrapeInterval: number): readonly Query[] => [
 /** One place for each combination of source and window. */
 function windowsAt(scrapeInterval: number) {
   const rates = queriesAt(scrapeInterval).flatMap(({ expr, place, rateInterval }) =>
-    [...expr.matchAll(/\brate\((\w+)(?:\{[^}]*\})?\[([^\]]+)\]/g)].flatMap(([, family = '', window]) => {
+    [...expr.matchAll(/\brate\((\w+)(?:\{[^}]*\})?\[([^\]]+)\]/g)].flatMap(([, family = '', window = '']) => {
       const source = sourceOf(family);
       const seconds = window === '$__rate_interval' ? (rateInterval ?? 0) : secondsOf(window);
       return source && seconds < DURATION / 2 ? [{ place, seconds, source }] : [];
