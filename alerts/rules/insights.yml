@@ -85,8 +85,9 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: redundancy, maintenance: expected }
         annotations:
-          summary: The next failure of {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} is an outage
-          description: The component {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} has only the minimum number of working units left. Users notice nothing yet. The dashboard about redundancy shows the missing ones. Repair them before any maintenance.
+          # The name of a gateway is that of its network in OVN. The texts look up the name in LXD or Incus.
+          summary: The next failure of {{ $labels.part }}{{ with $labels.name }} {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster . | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ . }}{{ end }}{{ end }} is an outage
+          description: The component {{ $labels.part }}{{ with $labels.name }} {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster . | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ . }}{{ end }}{{ end }} has only the minimum number of working units left. Users notice nothing yet. The dashboard about redundancy shows the missing ones. Repair them before any maintenance.
           runbook_url: /runbooks/RedundancyExhausted.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "30050" # Redundancy

@@ -2,16 +2,14 @@ import type { ClusterPart, SourceProfile } from '../engine/cluster-part.ts';
 import type { FactsView } from '../engine/insight.ts';
 import type { TargetView } from '../engine/target.ts';
 import { findCables } from '../insights/cables.ts';
-import { instanceOfTarget, networksWithoutGateway } from '../insights/expectations/deleted-things.ts';
+import { instanceOfTarget } from '../insights/expectations/deleted-things.ts';
 import type { KnownThing } from '../insights/expectations/memory.ts';
 import { homeMemberOf } from '../insights/index-of-instances.ts';
-import { networkNames, networkTitle } from '../insights/index-of-networks.ts';
 import { currentList } from '../insights/known-list.ts';
 import { instancesOfRouters } from '../insights/survival/absences.ts';
 import { bmcFacts } from '../sources/bmc/facts.ts';
 import { cephFacts } from '../sources/ceph/facts.ts';
 import { frrFacts } from '../sources/frr/facts.ts';
-import { networkOfExternalPort } from '../sources/ovn/facts.ts';
 import { type Check, type CheckInput, defineCheck, type WatchedTarget } from './check.ts';
 import { type Fault, type Finding, ofMember } from './finding.ts';
 import { instanceId } from './instances.ts';
@@ -122,7 +120,7 @@ export const expectationChecks: readonly Check[] = [
     missing.map((thing) => {
       const profile = targets.find(({ source }) => source === thing.source)?.profile;
       return {
-        ...describeMissing(thing, facts, profile && partsOfSource(profile)[0]),
+        ...describeMissing(thing, profile && partsOfSource(profile)[0]),
         ...findCausesOfMissing(thing, facts),
       };
     }),
@@ -146,9 +144,9 @@ function findCausesOfMissing(thing: KnownThing, facts: FactsView): Partial<Cause
 export const missingThingId = ({ kind, name, source, target }: KnownThing): string =>
   thingId('missing', source, target, kind, name);
 
-function describeMissing(missing: KnownThing, facts: FactsView, part: ClusterPart | undefined): Fault {
+function describeMissing(missing: KnownThing, part: ClusterPart | undefined): Fault {
   const { kind, member, name, target } = missing;
-  const network = kind === 'gateway' ? findNetworkOfGateway(name, facts) : undefined;
+  const network = kind === 'gateway' ? missing.of?.name : undefined;
   const fullName = network ?? (target === '' ? name : `${name} of ${target}`);
   const noun = nounOf(kind);
   return {
@@ -160,15 +158,6 @@ function describeMissing(missing: KnownThing, facts: FactsView, part: ClusterPar
     ...ofMember(member),
     ...(part && { part }),
   };
-}
-
-/** Name of the network in LXD: that of its remaining ports, or of the only listed network without a gateway. */
-function findNetworkOfGateway(port: string, facts: FactsView): string | undefined {
-  const network = networkOfExternalPort(port);
-  if (network === undefined) return undefined;
-  if (networkNames(facts).has(network)) return networkTitle(facts, network);
-  const [only, ...others] = networksWithoutGateway(facts) ?? [];
-  return only && others.length === 0 ? `${only.project}/${only.name}` : undefined;
 }
 
 /** Turns `bgp_peer` into `BGP peer`. */

@@ -98,6 +98,18 @@ test('the gateway of a deleted network is forgotten, and that of a listed one is
   const before = cluster({ networks }, withGateways(3, 4));
   const gone = cluster({ networks }, withGateways(3));
   expect(missingAfter(before, gone)).toEqual(['the gateway of web/b is gone']);
+  expect(missingAfter(before, cluster({ networks: networks.slice(1) }, withGateways()))).toEqual([
+    'the gateway of web/b is gone',
+  ]);
+  const createdAgain = {
+    gateways: [gateway(3), gateway(5)],
+    routers: [router(3), { ...router(4), network: 'incus-net5' }],
+  };
+  expect(missingAfter(before, cluster({ networks }, createdAgain))).toEqual([]);
+  // Earlier releases have not stored the name of the network.
+  const unnamed = cluster({}, withGateways(3, 4));
+  expect(missingAfter(unnamed, gone)).toEqual(['the gateway cr-incus-net4-lr-lrp-ext of ovn is gone']);
+  expect(missingAfter(unnamed, cluster({ networks: networks.slice(0, 1) }, withGateways(3)))).toEqual([]);
   const deleted = { networks: networks.slice(0, 1) };
   expect(missingAfter(before, gone, cluster(deleted, withGateways(3)))).toEqual([]);
   expect(missingAfter(before, cluster({ ...deleted, networksComplete: false }, withGateways(3)))).toHaveLength(1);

@@ -16,9 +16,7 @@ export function isDeleted(thing: KnownThing, facts: FactsView): boolean {
   if (kind === 'storage_pool') return true;
   if (kind === 'link')
     return owner !== undefined && hasAllNetworks(facts) && !networksByName(facts).has(`default/${owner.name}`);
-  // The id of a network is only known through its gateway. If each listed network has one, the others were deleted.
-  if (kind === 'gateway')
-    return networkOfExternalPort(name) !== undefined && networksWithoutGateway(facts)?.length === 0;
+  if (kind === 'gateway') return networkOfExternalPort(name) !== undefined && isNetworkDeleted(owner?.name, facts);
   const instance = instanceOfTarget(thing);
   if (instance === undefined) return false;
   const view = viewCluster(facts);
@@ -26,11 +24,18 @@ export function isDeleted(thing: KnownThing, facts: FactsView): boolean {
   return listed ? isStoppedOnPurpose(listed, view) : view.instances !== undefined;
 }
 
+/**
+ * A network that was created again has a new gateway under the same name.
+ * @param network `PROJECT/NAME`; if it was never known, it can be any listed network without a gateway
+ */
+const isNetworkDeleted = (network: string | undefined, facts: FactsView): boolean =>
+  networksWithoutGateway(facts)?.every(({ name, project }) => network && network !== `${project}/${name}`) ?? false;
+
 const hasAllNetworks = (facts: FactsView): boolean =>
   facts.of(lxdFacts).some((target) => target.up && target.facts.networksComplete);
 
 /** Networks with an uplink that LXD lists and OVN does not have. Undefined if the list is incomplete. */
-export const networksWithoutGateway = oncePerView((facts): readonly NetworkFacts[] | undefined => {
+const networksWithoutGateway = oncePerView((facts): readonly NetworkFacts[] | undefined => {
   if (!hasAllNetworks(facts)) return undefined;
   const gateways = new Set(knownList(facts, ovnFacts, 'gateways')?.map(({ network }) => network));
   const withGateway = new Map([...networkNames(facts)].filter(([network]) => gateways.has(network)));

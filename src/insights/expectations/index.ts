@@ -1,8 +1,8 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { type LinkFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import { nsdFacts } from '../../sources/nsd/facts.ts';
-import { ovnFacts } from '../../sources/ovn/facts.ts';
-import { networksByName } from '../index-of-networks.ts';
+import { type GatewayFacts, ovnFacts } from '../../sources/ovn/facts.ts';
+import { networkNames, networksByName, networkTitle } from '../index-of-networks.ts';
 import { bmcThings } from './bmc-things.ts';
 import { cephThings } from './ceph-things.ts';
 import { frrThings } from './frr-things.ts';
@@ -24,13 +24,19 @@ const toLinkThing = ({ device: name, member }: LinkFacts, view: FactsView): Thin
 });
 
 /** Registered chassis, and gateways of networks. */
-export const ovnThings = createLister(ovnFacts, ({ chassis, gateways }) => [
+export const ovnThings = createLister(ovnFacts, ({ chassis, gateways }, view) => [
   chassis && {
     kind: 'chassis',
     things: chassis.filter(({ stale }) => !stale).map(({ chassis: name, member }) => ({ name, member })),
   },
-  gateways && { kind: 'gateway', things: gateways.map(({ logicalPort }) => ({ name: logicalPort })) },
+  gateways && { kind: 'gateway', things: gateways.map((gateway) => toGatewayThing(gateway, view)) },
 ]);
+
+/** Stores the name of the network in LXD, which cannot be found out after the gateway is gone. */
+const toGatewayThing = ({ logicalPort, network }: GatewayFacts, view: FactsView): Thing => ({
+  name: logicalPort,
+  ...(networkNames(view).has(network) && { of: { kind: 'network', name: networkTitle(view, network) } }),
+});
 
 /** Zones of an NSD server, with normalized names. A zone that is gone from all servers counts as removed on purpose. */
 const nsdThings = createLister(nsdFacts, ({ zones }) => [

@@ -165,7 +165,10 @@ export class ThingMemory {
 
 /** A parent that is known stays known, even if the source no longer names it. */
 const isUpToDate = (known: KnownThing, { member, name, of: parent }: Thing): boolean =>
-  known.name === name && known.missingSinceMs === undefined && known.member === member && (!parent || !!known.of);
+  known.name === name &&
+  known.missingSinceMs === undefined &&
+  known.member === member &&
+  (!parent || parent.name === known.of?.name);
 
 /** A parent can go missing a few cycles after its children. A child that went missing much earlier is unrelated. */
 const MAX_DETECTION_DELAY_MS = 5 * 60_000;
