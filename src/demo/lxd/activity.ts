@@ -18,14 +18,19 @@ export function listWarnings({ addresses, state }: Pick<ApiRequest, 'addresses' 
   const offlineWarnings = members.flatMap(({ name }) =>
     state.outagesOf(name).flatMap((outage) => describeOutage(name, outage, addresses.get(name) ?? '', state)),
   );
-  const networkWarnings = [...state.faults.failedNetworks].map((key) => {
-    const [member = '', project = ''] = key.split('/');
-    const message = 'Failed starting: Failed getting OVN client';
-    const at = state.bootedAt(member);
-    return describeWarning({ type: 'Network unavailable', severity: 'high', message, member, project, at });
-  });
   const otherWarnings = [...state.warnings].map((warning) => describeWarning(warning));
-  return [...cgroupWarnings, ...networkWarnings, ...otherWarnings, ...offlineWarnings];
+  return [...cgroupWarnings, ...listStartWarnings(state), ...otherWarnings, ...offlineWarnings];
+}
+
+/** Warnings about networks and pools that a member could not start. */
+function listStartWarnings(state: RackState) {
+  const warn = (type: string, message: string, member: string, project = '') =>
+    describeWarning({ type, severity: 'high', message, member, project, at: state.bootedAt(member) });
+  const networks = [...state.faults.failedNetworks].map((key) => key.split('/'));
+  return [
+    ...networks.map(([member = '', project]) => warn('Network unavailable', 'Failed starting', member, project)),
+    ...[...state.faults.failedPools].map((member) => warn('Storage pool unavailable', 'Failed to mount', member)),
+  ];
 }
 
 const describeWarning = (

@@ -7,7 +7,7 @@ import { listProjects, showProjectState } from './projects.ts';
 import { ApiError, type ApiRequest } from './request.ts';
 import { showResources } from './resources.ts';
 import { listClusterMembers, showCluster, showClusterMemberState, showServer } from './server-info.ts';
-import { listStoragePools, showStoragePoolResources } from './storage.ts';
+import { listStoragePools, showStoragePool, showStoragePoolResources } from './storage.ts';
 import { listBuckets, listVolumes } from './volumes.ts';
 
 type Handler = (request: ApiRequest) => unknown;
@@ -35,6 +35,7 @@ const routes: Readonly<Record<string, Handler>> = {
   '/1.0/projects/*/state': showProjectState,
   '/1.0/resources': showResources,
   '/1.0/storage-pools': listStoragePools,
+  '/1.0/storage-pools/*': showStoragePool,
   '/1.0/storage-pools/*/buckets': listBuckets,
   '/1.0/storage-pools/*/resources': showStoragePoolResources,
   '/1.0/storage-pools/*/volumes/custom': listVolumes,

@@ -54,11 +54,17 @@ export const listStoragePools = () =>
     locations: members.map((member) => member.name),
   }));
 
-/** `GET /1.0/storage-pools/NAME/resources` */
+/** `GET /1.0/storage-pools/NAME`. Only with `target` does it have the status on a member. */
+export function showStoragePool({ member, path: [name], query, state }: ApiRequest) {
+  const pool = listStoragePools().find((listed) => listed.name === name);
+  if (!pool) throw new ApiError(404, 'Storage pool not found');
+  const hasFailed = query.has('target') && name === 'local' && state.faults.failedPools.has(member);
+  return hasFailed ? { ...pool, status: 'Unavailable' } : pool;
+}
+
+/** `GET /1.0/storage-pools/NAME/resources`, which also succeeds for a pool that is not mounted. */
 export function showStoragePoolResources({ member, path: [name = ''], state }: ApiRequest) {
   if (!storagePools.some((pool) => pool.name === name)) throw new ApiError(404, 'Storage pool not found');
-  if (name === 'local' && state.faults.failedPools.has(member))
-    throw new ApiError(503, 'Storage pool is unavailable on this server');
   return resourcesOfPool(name, member, state);
 }
 

@@ -133,14 +133,9 @@ export class LxdCluster extends AnyServer implements MemberContext {
     return this.#info && releaseWithFrozenResources(this.#info);
   }
 
-  hasNetworkWarning(member: string, project: string): boolean {
-    return this.#lastWarnings.some(
-      (warning) =>
-        warning.type === 'Network unavailable' &&
-        warning.status !== 'resolved' &&
-        warning.location === member &&
-        warning.project === project,
-    );
+  hasWarning(type: string, member: string, project = ''): boolean {
+    const openWarnings = this.#lastWarnings.filter(({ status }) => status !== 'resolved');
+    return openWarnings.some((open) => open.type === type && open.location === member && open.project === project);
   }
 
   hasExtension(extension: string): boolean {

@@ -68,24 +68,33 @@ export class ManagedNetworks {
     const listed = await this.#cluster.get<readonly Network[]>(PATH, signal, { recursion: 1, project: 'default' });
     const managed = listed.filter(isManaged);
     const [allNames, managedNames] = [joinNames(listed.map(({ name }) => name)), managed.map(({ name }) => name)];
-    this.#classification =
-      2 * managed.length < listed.length ? { at: performance.now(), allNames, managedNames } : undefined;
+    this.#classification = { at: performance.now(), allNames, managedNames };
     return managed;
   }
 
-  /** Returns undefined if the networks or interfaces have changed. */
+  /** Returns undefined if it is not known which networks are managed. */
   async #readKnown(signal: AbortSignal): Promise<readonly Network[] | undefined> {
-    const known = this.#classification;
-    if (!known || performance.now() - known.at >= MAX_CLASSIFICATION_AGE_MS) return undefined;
     const query = { project: 'default' };
-    if (joinNames(networkNamesOf(await this.#cluster.get(PATH, signal, query))) !== known.allNames) return undefined;
+    const names = networkNamesOf(await this.#cluster.get(PATH, signal, query));
+    const known = this.#classification;
+    const isCurrent = known?.allNames === joinNames(names) && performance.now() - known.at < MAX_CLASSIFICATION_AGE_MS;
+    const managedNames = isCurrent ? known.managedNames : namesBeforeInterfaces(names);
+    if (!managedNames || 2 * managedNames.length >= names.length) return undefined;
     const networks = await Promise.all(
-      known.managedNames.map((name) =>
-        this.#cluster.get<Network>(`${PATH}/${encodeURIComponent(name)}`, signal, query),
-      ),
+      managedNames.map((name) => this.#cluster.get<Network>(`${PATH}/${encodeURIComponent(name)}`, signal, query)),
     );
     return networks.every(isManaged) ? networks : undefined;
   }
+}
+
+/**
+ * LXD and Incus list the managed networks first, and then the interfaces in the order of the kernel, which starts with
+ * `lo`. The API does not promise that, so a list that is sorted or starts with `lo` is not interpreted.
+ */
+function namesBeforeInterfaces(names: readonly string[]): readonly string[] | undefined {
+  const index = names.indexOf('lo');
+  const isSorted = names.every((name, position) => (names[position - 1] ?? '') <= name);
+  return index > 0 && !isSorted ? names.slice(0, index) : undefined;
 }
 
 const isManaged = ({ managed }: Network): boolean => managed;

@@ -16,8 +16,8 @@ export interface MemberContext {
   readonly frozenRelease: string | undefined;
   hasExtension(extension: string): boolean;
   readonly networks: Pick<ManagedNetworks, 'all'>;
-  /** Whether the last list of warnings names a network of the project that the member could not start. */
-  hasNetworkWarning(member: string, project: string): boolean;
+  /** Whether the last list of warnings has such a one that is not resolved. */
+  hasWarning(type: string, member: string, project?: string): boolean;
   /** Whether all members share the data of a pool, according to the server's list of drivers. */
   isShared(pool: Pick<StoragePool, 'driver'>): boolean;
   /** False for identities that can only read metrics. */

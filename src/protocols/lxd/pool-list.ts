@@ -2,6 +2,7 @@ import { codeOf } from '../../engine/errors.ts';
 import { maxAge } from './ages.ts';
 import type { StoragePool } from './api.ts';
 import type { LxdCluster } from './cluster.ts';
+import type { LxdMember } from './member.ts';
 import type { LxdApi } from './server.ts';
 
 const PATH = '/1.0/storage-pools';
@@ -14,6 +15,18 @@ export const poolErrorTtlMs = (error: unknown): number => (isPoolError(error) ? 
 
 export const listPools = (cluster: LxdCluster, signal: AbortSignal): Promise<readonly StoragePool[]> =>
   withPerPoolFallback(cluster, cluster.getCached(`${PATH}?recursion=1`, signal), signal);
+
+/**
+ * Returns the pool with its status on a member. In a cluster, the list has a pool as `Created` even if the member
+ * could not mount it. After an error, the listed status remains.
+ */
+export async function withStatusOn(member: LxdMember, pool: StoragePool, signal: AbortSignal): Promise<StoragePool> {
+  if (!member.cluster.isClustered || pool.status !== 'Created') return pool;
+  const path = `${PATH}/${encodeURIComponent(pool.name)}`;
+  const request = () => member.get<StoragePool>(path, signal, { target: member.name });
+  const local = await member.memo.read(path, maxAge.list, request, () => maxAge.list).catch(() => pool);
+  return local?.status === 'Unavailable' ? { ...pool, status: local.status } : pool;
+}
 
 /**
  * Returns the result of `list`. If it fails because the server cannot load one of the pools, such as a ZFS pool without

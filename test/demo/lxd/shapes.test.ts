@@ -85,6 +85,7 @@ const cases: readonly Case[] = [
     less: ['[].type: string'],
   },
   { name: 'storage-pools', path: '/1.0/storage-pools?recursion=1', more: ['[].config.*: string'] },
+  { name: 'storage-pool-of-member', path: '/1.0/storage-pools/ssd?target=abydos', release: 'incus-6.0.4' },
   { name: 'storage-pool-resources', path: '/1.0/storage-pools/ssd/resources' },
   { name: 'networks', path: '/1.0/networks?recursion=1' },
   {

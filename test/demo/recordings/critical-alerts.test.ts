@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { alerts } from '../../alerts/shipped.ts';
 import { fixturePath } from './recorded-fault.ts';
-import { faultTables, filesWithoutTable } from './tables/index.ts';
+import { faultTables } from './tables/index.ts';
 
 const faults = faultTables.flatMap(({ recorded }) => recorded);
 const recorded = faults.flatMap((fault) => fault.alerts);
@@ -10,7 +10,7 @@ const unrecorded = faultTables.flatMap((table) => Object.keys(table.unrecorded ?
 const critical = alerts.filter(({ labels }) => labels['severity'] === 'critical');
 
 test('every critical alert has a recording of a real daemon, or a reason why it has none', () => {
-  const names = critical.filter(({ file }) => !filesWithoutTable.includes(file)).map(({ alert }) => alert);
+  const names = critical.map(({ alert }) => alert);
   expect(names.filter((name) => !recorded.includes(name) && !unrecorded.includes(name))).toEqual([]);
 });
 

@@ -80,6 +80,18 @@ test.each([
   expect(Object.keys(values('link_up')).filter((device) => values('link_up')[device] === 0)).toEqual(downLinks);
 });
 
+test.each([
+  ['one-leg-pulled', 'BondLegLost link.orilla.bond-sw01'],
+  ['switch-bond-pulled', 'LinkDown link.orilla.bond-sw01'],
+  ['uplink-vlan-down', 'LinkDown link.orilla.br-uplink'],
+  ['mesh-bond-pulled', 'MeshLinkDown link.orilla.bond-mesh02'],
+])('Incus 7.0.2: %s is one fault', async (state, cause) => {
+  const host = await watchHost({ release: 'incus-7.0.2', answers: readHost('incus-7.0.2', 'healthy') });
+  expect([(await host.read()).causes, notVerifiedOf(host)]).toEqual([[], []]);
+  host.change(readHost('incus-7.0.2', state));
+  expect((await host.read()).causes).toEqual([cause]);
+});
+
 test('Incus 6.0.4: frozen values have no sample, leave the state ok, and are listed as not verified', async () => {
   const links = ['bond-sw01', 'eth2'].map((device) => ({ device, role: 'wan' }));
   const host = await watchHost({ release: 'incus-6.0.4', links, answers: ofIncus('one-leg-pulled') });

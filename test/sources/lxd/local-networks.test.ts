@@ -10,6 +10,8 @@ const UPLINK = '/1.0/networks/UPLINK?project=default&target=orilla';
 const CORE = '/1.0/networks/core?project=default&target=orilla';
 const LIST = '/1.0/networks?recursion=1&project=default';
 const healthy = readHost('incus-6.0.4', 'healthy');
+const NAMES = '/1.0/networks?project=default';
+const names = healthy['/1.0/networks'] as readonly string[];
 const uplink = healthy['/1.0/networks/UPLINK'] as object;
 const vlanDown = readHost('incus-6.0.4', 'uplink-vlan-down');
 
@@ -104,14 +106,32 @@ test.each([403, 404])('a network whose status on the member is hidden (%i) is no
   expect([causes, values('network_member_up')]).toEqual([[], { UPLINK: 1 }]);
 });
 
-test('the networks are listed with recursion again when their names change', async () => {
+test('managed networks are read one by one, and a new one is found', async () => {
   const host = await watchHost({ release: 'incus-7.0.2' });
-  const names = healthy['/1.0/networks'] as readonly string[];
   await host.read();
-  host.change({ '/1.0/networks?project=default': [...names, '/1.0/networks/tap0a1b2c3d'] });
-  await host.read();
-  expect(host.requests.filter((path) => path === LIST)).toHaveLength(1);
   const added = { name: 'new', type: 'bridge', managed: true, status: 'Created' };
-  host.change({ '/1.0/networks?project=default': ['/1.0/networks/new', ...names], [LIST]: [added] });
-  expect((await host.read()).values('network_up')).toEqual({ new: 1 });
+  host.change({ [NAMES]: ['/1.0/networks/new', ...names], '/1.0/networks/new?project=default': added });
+  expect((await host.read()).values('network_up')).toEqual({ new: 1, UPLINK: 1, core: 1 });
+  expect(host.requests).not.toContain(LIST);
+});
+
+test.each([
+  ['is sorted', names.toSorted()],
+  ['starts with an interface', [names[3], ...names.filter((url) => url !== names[3])]],
+  ['starts with lo', [...names.slice(2), ...names.slice(0, 2)]],
+])('if the list of names %s, the whole list is read once', async (_what, urls) => {
+  const listed = urls.map((url = '') => {
+    const name = url.split('/').at(-1) ?? '';
+    return { name, type: 'bridge', status: 'Created', managed: ['UPLINK', 'core'].includes(name) };
+  });
+  const answers = {
+    [NAMES]: urls,
+    [LIST]: listed,
+    '/1.0/networks/eth0?project=default': { name: 'eth0', managed: false },
+  };
+  const host = await watchHost({ release: 'incus-7.0.2', answers });
+  await host.read();
+  host.change({ [NAMES]: [...urls, '/1.0/networks/tap0a1b2c3d'] });
+  expect((await host.read()).values('network_up')).toEqual({ UPLINK: 1, core: 1 });
+  expect(host.requests.filter((path) => path === LIST)).toHaveLength(1);
 });

@@ -24,6 +24,8 @@ interface Options {
   readonly release: string;
   readonly links?: readonly object[];
   readonly answers?: Answers;
+  /** Collectors to enable in addition to those for links, networks, hosts and instances. */
+  readonly collectors?: Readonly<Record<string, true>>;
 }
 
 const otherCollectors = 'software shared-storage local-storage volumes buckets projects images certificates events';
@@ -56,7 +58,7 @@ function clusterOf(release: string, host: Answers): Answers {
 }
 
 /** Monitors a cluster whose only member, orilla, has the recorded healthy devices. Time passes with each `read`. */
-export async function watchHost({ answers = {}, links = referenceLinks, release }: Options) {
+export async function watchHost({ answers = {}, collectors: enabled, links = referenceLinks, release }: Options) {
   vi.useFakeTimers({ toFake: ['performance'] });
   const healthy = readHost('incus-6.0.4', 'healthy');
   const responses: Record<string, unknown> = { ...clusterOf(release, healthy) };
@@ -68,7 +70,13 @@ export async function watchHost({ answers = {}, links = referenceLinks, release 
   change({ ...healthy, ...answers });
   const http = await serveLxd(responses);
   const collectors = Object.fromEntries(otherCollectors.split(' ').map((name) => [name, false]));
-  const source = { endpoints: [http.endpoint], links, collectors, timeout: '5m', stale_after: '1h' };
+  const source = {
+    endpoints: [http.endpoint],
+    links,
+    collectors: { ...collectors, ...enabled },
+    timeout: '5m',
+    stale_after: '1h',
+  };
   const text = JSON.stringify({ scrape_timeout: '5m', sources: { [release.split('-')[0] ?? '']: source } });
   const config = parseConfig(configSchema(sources, insights), text, 'test');
   const app = new App({ config, sources, insights, log: createLogger('silent') });

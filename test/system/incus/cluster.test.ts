@@ -63,7 +63,7 @@ function describeRelease(release: Release, showsMaintenance: boolean): void {
       expect(initialPage.find(family).length).toBeLessThanOrEqual(1);
   });
 
-  test('used memory is that of the kernel, without page cache', async () => {
+  test('used memory is that of the kernel, without page cache, or absent if it is frozen', async () => {
     const page = await rackwatch.scrape();
     const meminfo = new Map(
       readFileSync('/proc/meminfo', 'utf8')
@@ -74,6 +74,10 @@ function describeRelease(release: Release, showsMaintenance: boolean): void {
     const readMemory = (name: string) => meminfo.get(name) ?? Number.NaN;
     for (const member of members) {
       expect(page.value('incus_cluster_member_memory_total_bytes', { member })).toBe(readMemory('MemTotal'));
+      if (release === '6') {
+        expect(page.find('incus_cluster_member_memory_used_bytes')).toEqual([]);
+        continue;
+      }
       // The value can be a minute old on a busy machine. The page cache is much larger than the allowed difference.
       const used = page.value('incus_cluster_member_memory_used_bytes', { member }) ?? Number.NaN;
       const now = readMemory('MemTotal') - readMemory('MemFree') - readMemory('Cached') - readMemory('Buffers');

@@ -80,7 +80,8 @@ async function readOnMember(
   const dueAt = (entry: ProjectNetwork): number => {
     // Uplinks come first.
     const { at = entry.network.type === 'ovn' ? -1e9 : -2e9, network } = readings.get(keyOf(entry)) ?? {};
-    const isSettled = network?.status === 'Created' && !client.cluster.hasNetworkWarning(client.name, entry.project);
+    const isSettled =
+      network?.status === 'Created' && !client.cluster.hasWarning('Network unavailable', client.name, entry.project);
     return at + (entry.network.type === 'ovn' && isSettled ? STARTED_OVN_MAX_AGE_MS : maxAge.list);
   };
   const due = networks.filter((entry) => dueAt(entry) <= now).toSorted((a, b) => dueAt(a) - dueAt(b));

@@ -4,10 +4,17 @@ import type { CollectInput } from '../../../engine/source.ts';
 import { maxAge } from '../../../protocols/lxd/ages.ts';
 import type { FullStorageVolume, PoolResources, StoragePool } from '../../../protocols/lxd/api.ts';
 import type { MemberContext } from '../../../protocols/lxd/member.ts';
-import { isPoolError, listPools, poolErrorTtlMs, withPerPoolFallback } from '../../../protocols/lxd/pool-list.ts';
+import {
+  isPoolError,
+  listPools,
+  poolErrorTtlMs,
+  withPerPoolFallback,
+  withStatusOn,
+} from '../../../protocols/lxd/pool-list.ts';
 import { readEach } from '../../../protocols/lxd/read-each.ts';
 import { newestCreatedAt } from '../../../protocols/lxd/snapshot-schedule.ts';
 import { fullVolumeExtension, listMemberVolumes, listSharedVolumes } from '../../../protocols/lxd/volume-list.ts';
+import { withTimeout } from '../../../protocols/with-timeout.ts';
 import type { LxdConfig } from '../config.ts';
 import type { FailedPoolFacts, LxdFacts } from '../facts.ts';
 import type { PoolUseFacts } from '../limit-facts.ts';
@@ -85,10 +92,16 @@ export const localStorage: MemberCollector = {
     const { client, signal } = input;
     await client.checkReachable(signal);
     const pools = await withPerPoolFallback(client, client.list('/1.0/storage-pools', signal), signal);
-    const localPools = pools.filter((pool) => !client.cluster.isShared(pool));
+    const isLocal = (pool: StoragePool) => !client.cluster.isShared(pool);
+    // A single member can also fail to mount a shared pool, which causes a warning.
+    const hasWarning = client.cluster.isClustered && client.cluster.hasWarning('Storage pool unavailable', client.name);
+    const deadline = withTimeout(signal, itemTimeoutMs(input.config) / 2);
+    const onMember = await Promise.all(
+      pools.filter((pool) => isLocal(pool) || hasWarning).map((pool) => withStatusOn(client, pool, deadline)),
+    );
     return emitPools(input, {
       cluster: client.cluster,
-      pools: localPools,
+      pools: onMember.filter((pool) => isLocal(pool) || pool.status === 'Unavailable'),
       member: client.name,
       readResources: (path, itemSignal) => client.memo.read(path, maxAge.list, () => client.get(path, itemSignal)),
       listVolumes: (pool, itemSignal) => listMemberVolumes(client, pool, itemSignal),
@@ -164,7 +177,8 @@ function emitPool(
 ): void {
   emit(up, poolLabels, 1);
   emit(size, poolLabels, space.total);
-  emitKnown(emit, used, poolLabels, space.used);
+  // The server omits 0.
+  emit(used, poolLabels, space.used ?? 0);
   if (!inodes || inodes.total === 0) return;
   emit(inodesTotal, poolLabels, inodes.total);
   emitKnown(emit, inodesUsed, poolLabels, inodes.used);

@@ -2,6 +2,7 @@ import type { FaultTable } from '../recorded-fault.ts';
 import { bmcFaults } from './bmc.ts';
 import { cephFaults } from './ceph.ts';
 import { frrFaults } from './frr.ts';
+import { lxdFaults } from './lxd.ts';
 import { ovnFaults } from './ovn.ts';
 import { rackwatchFaults } from './rackwatch.ts';
 import { dnsFaults, haproxyFaults } from './services.ts';
@@ -13,10 +14,7 @@ export const faultTables: readonly FaultTable[] = [
   dnsFaults,
   frrFaults,
   haproxyFaults,
+  lxdFaults,
   ovnFaults,
-  // One table per line.
   rackwatchFaults,
 ];
-
-/** Rule files whose critical alerts have no table yet. Delete the line of a file when you add its table. */
-export const filesWithoutTable: readonly string[] = ['lxd.yml'];

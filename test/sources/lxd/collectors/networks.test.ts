@@ -77,6 +77,7 @@ test('networks are always read from the project default, and not from projects t
     '/1.0/projects/default/state': { resources: {} },
   });
   expect(requests.filter((path) => path.startsWith('/1.0/networks?') && path.includes('project='))).toEqual([
+    '/1.0/networks?project=default',
     '/1.0/networks?recursion=1&project=default',
   ]);
 });
