@@ -7,7 +7,7 @@ const FIRST = [
   ...['e2e/rolling-reboot', 'e2e/rack', 'incus/cluster', 'ceph/releases', 'services/servers'],
   ...['packaging/debian-package', 'ceph/drills', 'lxd/cluster', 'frr/newer', 'incus/rights', 'frr/cluster'],
   ...['insights/redundancy', 'ovn/failover', 'packaging/lxd-instance', 'frr/large-router', 'lxd/maintenance'],
-  ...['ceph/preflight', 'http/browser'],
+  ...['ceph/preflight', 'http/browser', 'ovn/ordinary-work', 'ovn/incus-daemons'],
   ...['rolling-reboot', 'real-faults', 'every-alert', 'live', 'newest-delivery', 'delivery'].map(
     (name) => `scenarios/${name}`,
   ),

@@ -13,7 +13,9 @@ describeLab('incus ovn', () => {
 
   beforeAll(async () => {
     await lab.start();
-    await lab.incus('network create core --type ovn network=UPLINK ipv4.address=10.10.1.1/24 ipv6.address=none');
+    await lab.incus(
+      'network create core --type ovn network=UPLINK ipv4.address=10.10.1.1/24 ipv4.nat=true ipv6.address=none',
+    );
     await lab.incus('profile device set default eth0 network=core');
     for (const n of [1, 2, 3]) await lab.incus(`launch bb @a${n} --target m${n} -d eth0,ipv4.address=10.10.1.1${n}`);
     [remote, local] = await Promise.all([startRackwatch(configOf(false)), startRackwatch(configOf(true))]);
