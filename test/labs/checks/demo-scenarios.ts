@@ -118,7 +118,7 @@ const expected: Readonly<Record<string, Bad>> = {
   'network-fails': { network: 'degraded' },
   'mesh-lost': { network: 'degraded' },
   'switch-leg-lost': { network: 'degraded' },
-  'switch-lost': { network: 'degraded' },
+  'switch-lost': { network: 'broken' },
   'dns-server-dies': { services: 'degraded' },
   'dns-lost': { services: 'broken', routing: 'broken' },
   'zone-expires': { services: 'degraded' },
