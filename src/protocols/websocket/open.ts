@@ -2,6 +2,7 @@ import type { ClientRequest, IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import { type ClientOptions, WebSocket } from 'ws';
 import { codeOf, describeError, SourceError } from '../../engine/errors.ts';
+import { normalizeHost } from '../address.ts';
 import { createConnector, socketPathOf, type TlsOptions } from '../tls/connector.ts';
 
 export interface WebSocketOptions extends TlsOptions {
@@ -59,9 +60,10 @@ export function openWebSocket(options: WebSocketOptions, signal: AbortSignal): P
 
 function createSocket({ authorization, endpoint, maxMessageBytes, path, ...tls }: WebSocketOptions): WebSocket {
   const connect = createConnector(endpoint, tls);
-  const { hostname, host, port, protocol } = new URL(
-    socketPathOf(endpoint) === undefined ? endpoint : 'http://localhost',
-  );
+  const url = new URL(socketPathOf(endpoint) === undefined ? endpoint : 'http://localhost');
+  const { host, port, protocol } = url;
+  // With its brackets, an IPv6 address would be resolved as a name.
+  const hostname = normalizeHost(url.hostname);
   // `closeTimeout` is missing in the types of ws.
   const settings: ClientOptions & { closeTimeout: number } = {
     closeTimeout: CLOSE_TIMEOUT_MS,

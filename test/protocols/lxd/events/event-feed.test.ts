@@ -1,9 +1,12 @@
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { afterEach, expect, test, vi } from 'vitest';
 import type { LxdEvent } from '../../../../src/protocols/lxd/events/event.ts';
 import { EventFeed } from '../../../../src/protocols/lxd/events/event-feed.ts';
 import { LxdServer } from '../../../../src/protocols/lxd/server.ts';
-import { eventually } from '../../../eventually.ts';
+import { eventually, generousTimeout } from '../../../eventually.ts';
 import { type FakeHttp, httpOnSocket } from '../../../fakes/http-on-socket.ts';
 import { acceptWebSocket, clientFrames, frame, refusal } from '../../../fakes/websocket.ts';
 
@@ -65,6 +68,24 @@ test('returns every event, and answers pings with their payload', async () => {
   );
   expect(feed.isConnected).toBe(true);
   expect(feed.failure).toBeUndefined();
+});
+
+test('opens the stream at an IPv6 address', async () => {
+  const listener = createServer().on('upgrade', (request, socket) => {
+    acceptWebSocket(request, socket);
+    socket.end(event('a'));
+  });
+  await once(listener.listen(0, '::1'), 'listening');
+  const endpoint = `http://[::1]:${(listener.address() as AddressInfo).port}`;
+  const server = new LxdServer({ endpoint, maxBodyBytes: 1000 });
+  cleanups.push(
+    async () => void listener.close(),
+    () => server.close(),
+  );
+  const socket = await server.openWebSocket('/1.0/events', generousTimeout());
+  cleanups.push(async () => socket.terminate());
+  socket.resume();
+  expect(String((await once(socket, 'message'))[0])).toContain('"action":"a"');
 });
 
 test('after a stream ends, fails or sends invalid data, it is opened again, and the state is read again', async () => {
