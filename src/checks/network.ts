@@ -3,10 +3,12 @@ import { isRunning } from '../insights/cluster-view.ts';
 import { instanceName, instancesByUuid } from '../insights/index-of-instances.ts';
 import { networkTitle } from '../insights/index-of-networks.ts';
 import { currentList } from '../insights/known-list.ts';
+import { meshLinks } from '../insights/mesh-links.ts';
 import { lxdFacts } from '../sources/lxd/facts.ts';
 import { isMisplaced, networkOfExternalPort, ovnFacts, type PortFacts } from '../sources/ovn/facts.ts';
 import { type Check, type CheckInput, checkTargetsOf, defineCheck } from './check.ts';
 import type { Fault } from './finding.ts';
+import { linkId } from './links.ts';
 import { missingThingId } from './monitoring.ts';
 import { nextHopDown } from './ovn-alerts.ts';
 import { ovnDatabaseChecks } from './ovn-databases.ts';
@@ -72,22 +74,27 @@ export const networkChecks: readonly Check[] = [
         };
       }),
   ),
-  checkOvn({ name: 'OvnTunnelDown', needs: ['tunnels'], subject: 'the state of the tunnels' }, ({ tunnels = [] }) =>
-    tunnels
-      .filter(({ up }) => up === false)
-      .map(({ member, peer }) => ({
-        state: 'degraded',
-        thing: thingId('tunnel', member, peer),
-        name: `${member} to ${peer}`,
-        member,
-        text: `${member} does not reach ${peer} through their tunnel`,
-        many: 'tunnels are down',
-        dependsOn: [thingId('server', peer), thingId('server', member)],
-        // Both ends report the same fault. The finding of the member whose name sorts first counts as the cause.
-        lost: peer < member ? [thingId('tunnel', peer, member)] : [],
-      })),
+  checkOvn(
+    { name: 'OvnTunnelDown', needs: ['tunnels'], subject: 'the state of the tunnels' },
+    ({ tunnels = [] }, { facts }) =>
+      tunnels
+        .filter(({ up }) => up === false)
+        .map(({ member, peer }) => ({
+          state: 'degraded',
+          thing: thingId('tunnel', member, peer),
+          name: `${member} to ${peer}`,
+          member,
+          text: `${member} does not reach ${peer} through their tunnel`,
+          many: 'tunnels are down',
+          dependsOn: [thingId('server', peer), thingId('server', member), ...meshLinksBetween(facts, member, peer)],
+          // Both ends report the same fault. The finding of the member whose name sorts first counts as the cause.
+          lost: peer < member ? [thingId('tunnel', peer, member)] : [],
+        })),
   ),
 ];
+
+const meshLinksBetween = (facts: CheckInput['facts'], member: string, peer: string): readonly string[] =>
+  meshLinks(facts).flatMap((link) => (link.member === member && link.absent === peer ? [linkId(link)] : []));
 
 /** Same thresholds as the alert NetworkAddressesFew. Networks with at most eight addresses are meant to be full. */
 const isNearlyExhausted = ({ free, size }: { readonly size: number; readonly free: number }): boolean =>

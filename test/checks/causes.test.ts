@@ -169,12 +169,18 @@ test('wrong answers are explained by an expired zone or by failing recursion', (
   ]);
 });
 
-test('both ends of a tunnel are one fault', () => {
+test('both ends of a tunnel are one fault, which the mesh link below it explains', () => {
   const tunnel = (member: string, peer: string) => ({
     target: member,
     facts: { tunnels: [{ member, peer, interface: 'ovn-0', up: false }] },
   });
-  expect(causesOf({ ovn: [tunnel('b', 'a'), tunnel('a', 'b')] })).toEqual(['OvnTunnelDown tunnel.a.b']);
+  const ovn = [tunnel('b', 'a'), tunnel('a', 'b')];
+  expect(causesOf({ ovn })).toEqual(['OvnTunnelDown tunnel.a.b']);
+  const mesh = (member: string, address: string) => ({
+    links: [{ member, device: 'mesh0', role: 'mesh', up: false, ports: [], addresses: [address] }],
+  });
+  const hosts = lxd({}, mesh('a', '10.9.0.1/30'), mesh('b', '10.9.0.2/30'));
+  expect(causesOf({ ovn, lxd: hosts })).toEqual(['MeshLinkDown link.a.mesh0']);
 });
 
 test.each([
