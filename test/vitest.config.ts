@@ -36,10 +36,13 @@ const unit = {
   env: { TMPDIR: process.env.RACKWATCH_TEST_FOLDER },
 };
 
+/** The QEMU guests need both cores, and would delay other labs. */
+const guestFiles = 'test/system/guest/**/*.test.ts';
+
 /**
  * Tests with other programs. Most of them wait, so more files than cores run concurrently, but only one per lab
  * (support/labs/lock.ts). Files in a folder `scenarios` use shortened intervals, which other tests must not delay. They
- * run afterwards.
+ * run afterwards, and the guests last.
  */
 function labProjects(tier: 'labs' | 'system', groupOrder: number) {
   const scenarios = `test/${tier}/*/scenarios/**/*.test.ts`;
@@ -51,7 +54,7 @@ function labProjects(tier: 'labs' | 'system', groupOrder: number) {
       ...common,
       name: tier,
       include: [`test/${tier}/**/*.test.ts`],
-      exclude: [scenarios],
+      exclude: [scenarios, guestFiles],
       // Includes the workers that wait for a lab.
       maxWorkers: 9,
       sequence: { groupOrder },
@@ -64,6 +67,9 @@ function labProjects(tier: 'labs' | 'system', groupOrder: number) {
       maxWorkers: 2,
       sequence: { groupOrder: groupOrder + 1 },
     },
+    ...(tier === 'system'
+      ? [{ ...common, name: 'system guest', include: [guestFiles], sequence: { groupOrder: groupOrder + 2 } }]
+      : []),
   ];
 }
 

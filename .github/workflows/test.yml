@@ -34,3 +34,5 @@ jobs:
         run: .ci/run
       - if: env.FULL == 'true'
         run: .ci/run full
+      - if: env.FULL == 'true'
+        run: .ci/run full guest

@@ -33,6 +33,7 @@ newer_releases_of() {
     ceph) echo ceph18 ceph20 ;;
     e2e) echo ovn25 frr103 ;;
     frr) echo frr103 frr107 ;;
+    guest) echo guest6 ;;
     incus) echo incus6 incus7 incus75 ovn25 ;;
     lxd) echo incus6 ;;
     ovn) echo ovn25 newest incus6 incus7 ;;
@@ -50,6 +51,7 @@ if [ ! -e "$policy" ]; then
 fi
 
 [ $# -eq 0 ] || packages+=("${system_packages[@]}")
+[[ " $* " != *' guest '* ]] || packages+=(qemu-system-x86 qemu-utils e2fsprogs)
 apt=(apt-get -qq -o Acquire::Retries=3 -o Dpkg::Use-Pty=0)
 "${apt[@]}" update
 "${apt[@]}" install -y --no-install-recommends "${packages[@]}" >/dev/null

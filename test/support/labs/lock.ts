@@ -20,6 +20,7 @@ const exclusive: readonly LabName[] = [
   'bmc',
   'services',
   'snmp',
+  'guest',
 ];
 
 /** Labs that many files use one after the other, so that the duration of the whole run depends on them. */

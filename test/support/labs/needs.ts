@@ -42,6 +42,7 @@ const binaries = {
   frr103: tree('frr103', 'usr/bin/prometheus-frr-exporter'),
   frr107: `${tree('frr107', 'usr/lib/frr/bgpd')} vtysh gobgp gobgpd`,
   services: `${tree('services13', 'usr/sbin/unbound')} unbound unbound-control-setup nsd nsd-control haproxy dnsperf dig socat openssl gcc`,
+  guest: `${tree('guest6', 'usr/libexec/incus/incusd')} qemu-system-x86_64 qemu-img mke2fs tc socat`,
   reboot: 'ethtool rados unbound busybox dig curl jq',
   pyghmi: 'fakebmc ipmitool',
   snmp: 'snmpd snmpsimd snmpget snmpwalk',

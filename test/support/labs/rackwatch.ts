@@ -38,8 +38,22 @@ export interface Rackwatch {
   stop(): Promise<number | string>;
 }
 
-/** Starts `rackwatch serve`. The configuration is written as JSON, which is valid YAML. */
-export async function startRackwatch(initialConfig: object): Promise<Rackwatch> {
+/** Command and arguments that run Node, in a network namespace if there is one. */
+const node = (args: readonly string[], namespace?: string): [string, readonly string[]] =>
+  namespace === undefined ? [process.execPath, args] : ['ip', ['netns', 'exec', namespace, process.execPath, ...args]];
+
+/** Forwards a port of 127.0.0.1 to the same port in a network namespace. */
+const forwardPort = (port: number, namespace: string): Running =>
+  start('forward', 'socat', [
+    `TCP-LISTEN:${port},bind=127.0.0.1,fork,reuseaddr`,
+    `EXEC:ip netns exec ${namespace} socat - TCP\\:127.0.0.1\\:${port}`,
+  ]);
+
+/**
+ * Starts `rackwatch serve`. The configuration is written as JSON, which is valid YAML.
+ * @param namespace network namespace in which it runs
+ */
+export async function startRackwatch(initialConfig: object, namespace?: string): Promise<Rackwatch> {
   const folder = mkdtempSync(join(tmpdir(), 'rackwatch-test-'));
   const file = join(folder, 'rackwatch.yaml');
   const configure = (config: unknown) =>
@@ -51,7 +65,8 @@ export async function startRackwatch(initialConfig: object): Promise<Rackwatch> 
   const port = await freePort();
   const url = `http://127.0.0.1:${port}`;
   const args = ['--enable-source-maps', program, 'serve', '--config', file, '--listen', `127.0.0.1:${port}`];
-  const child = start('rackwatch', process.execPath, args);
+  const child = start('rackwatch', ...node(args, namespace));
+  if (namespace !== undefined) void child.ended.then(forwardPort(port, namespace).stop);
   await waitHealthy(url, child);
   return {
     url,
@@ -77,7 +92,7 @@ export interface Dump {
 
 /** Runs `rackwatch dump`, which prints the metrics and the reasons of failures. */
 export async function dump(config: object): Promise<Dump> {
-  const { code, stdout, stderr } = await runOnce('dump', config);
+  const { code, stdout, stderr } = await runOnce(['dump'], config);
   return { code, page: new Page(stdout), errors: stderr.split('\n').filter(Boolean) };
 }
 
@@ -88,18 +103,18 @@ export interface Diagnosis {
 }
 
 /** Runs `rackwatch doctor --json`. */
-export async function doctor(config: object): Promise<Diagnosis> {
-  const { code, stdout } = await runOnce('doctor', config, '--json');
+export async function doctor(config: object, namespace?: string): Promise<Diagnosis> {
+  const { code, stdout } = await runOnce(['doctor', '--json'], config, namespace);
   return { code, report: JSON.parse(stdout) as Report };
 }
 
 /** Runs a command with a configuration that is written as JSON. */
-async function runOnce(command: string, config: object, ...options: readonly string[]) {
+async function runOnce(command: readonly string[], config: object, namespace?: string) {
   const folder = mkdtempSync(join(tmpdir(), 'rackwatch-test-'));
   const file = join(folder, 'rackwatch.yaml');
   writeFileSync(file, JSON.stringify(config));
   try {
-    return await execute(process.execPath, [...shortRunFlags, program, command, '--config', file, ...options]);
+    return await execute(...node([...shortRunFlags, program, ...command, '--config', file], namespace));
   } finally {
     rmSync(folder, { recursive: true });
   }

@@ -6,6 +6,7 @@
 #   systemd13                    Debian 13 (systemd 257, Node 20), for the Debian package
 #   incus7                       Debian 13 with backports (Incus 7.0.2)
 #   incus75                      the same with Incus of experimental (last tested: 7.5.1)
+#   guest6 guest7                Incus 6.0.4 or 7.0.2 with Ceph, OVN, FRR, snmpd and the kernel of Debian 13, for the guests
 #   ceph20 frr107                sid (last tested: Ceph 20.2.4, FRR 10.7.1; the script prints the installed versions)
 . "$(cd "$(dirname "$0")" && pwd)/lib.sh"
 set -euo pipefail
@@ -53,6 +54,15 @@ copy_tree() { # NAME
   find "$trees/$1" -mindepth 1 -maxdepth 1 ! -name usr ! -name .done -exec cp -a -t "$root" {} +
 }
 
+# Only unpacks the kernel: installing it would build an initramfs that the guests do not need.
+unpack_kernel() {
+  in_tree bash -ec 'cd /tmp
+    apt-get download $(apt-cache depends linux-image-amd64 | sed -n "s/.*Depends: //p")
+    dpkg-deb --fsys-tarfile linux-image-*.deb | tar -x --keep-directory-symlink -C /
+    rm linux-image-*.deb
+    depmod $(ls /usr/lib/modules)'
+}
+
 incus=(incus-base incus-client dnsmasq-base nftables busybox-static squashfs-tools xz-utils btrfs-progs attr rsync)
 ceph=(ceph-mon ceph-mgr ceph-osd ceph-mds ceph-mgr-dashboard ceph-common ceph-mgr-modules-core nftables)
 
@@ -67,6 +77,15 @@ create() {
       ;;
     incus7) copy_tree base-trixie; add_suite trixie-backports; install_packages -t trixie-backports "${incus[@]}" ;;
     incus75) copy_tree incus7; add_suite experimental; install_packages incus-{base,client}/experimental ;;
+    guest6)
+      copy_tree base-trixie
+      install_packages "${incus[@]}" ovn-central ovn-host openvswitch-switch frr snmpd kmod socat cpio \
+        ceph-{mon,mgr,osd,mds,common,mgr-modules-core}
+      unpack_kernel
+      # On Python 3.13, the modules of ceph-mgr cannot import bcrypt. They only need it for passwords of the dashboard.
+      rm -r "$root"/usr/lib/python3/dist-packages/bcrypt/*
+      ;;
+    guest7) copy_tree guest6; add_suite trixie-backports; install_packages incus-{base,client}/trixie-backports ;;
     ceph18) copy_tree base-trixie; install_packages "${ceph[@]}" ;;
     ceph20) copy_tree base-sid; install_packages "${ceph[@]}" ;;
     ovn25) copy_tree base-trixie; install_packages ovn-central ovn-host openvswitch-switch openvswitch-pki ;;
