@@ -13,7 +13,7 @@ groups:
       - record: project:network_transmit_bytes:rate5m
         expr: sum by (cluster, project) (max without (instance, replica, job) (rate(lxd_network_transmit_bytes_total{device!="lo"}[5m]) or rate(incus_network_transmit_bytes_total{device!="lo"}[5m])))
       # rackwatch reads a switch every one to two minutes, and the window must contain three reads. At a scrape
-      # interval of 15 s, its samples span exactly eight reads, so a steady load has no ripple.
+      # interval of 15 s, its samples span exactly eight reads.
       - record: role:switch_receive_bytes:rate8m
         expr: sum by (cluster, role) (max by (cluster, switch, ifName) (rate(ifHCInOctets[8m15s])) * on (cluster, switch, ifName) group_left (role) max by (cluster, switch, ifName, role) (switch_port_info))
       - record: role:switch_transmit_bytes:rate8m

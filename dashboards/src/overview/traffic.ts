@@ -9,8 +9,9 @@ const atMembers = (direction: Direction, role: string): string =>
   `role:link_${direction}_bytes:rate5m{${ofCluster}, role="${role}"}`;
 const atSwitch = (direction: Direction): string => `role:switch_${direction}_bytes:rate8m{${ofCluster}, role="wan"}`;
 
-const bits = (series: string): string => `8 * max(${series})`;
-const percentile = (series: string): string => bits(`quantile_over_time(0.95, ${series}[$__range] @ end())`);
+/** The mean removes the ripple of a recording whose window contains sometimes one read more. */
+const bits = (series: string): string => `8 * max(avg_over_time(${series}[2m]))`;
+const percentile = (series: string): string => `8 * max(quantile_over_time(0.95, ${series}[$__range] @ end()))`;
 
 /** @param queryOf applies `show` to the recorded bytes per second of one direction */
 const trafficGraph = (

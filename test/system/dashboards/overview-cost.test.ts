@@ -15,7 +15,7 @@ import { type Prometheus, startPrometheus } from '../../support/labs/prometheus.
 
 const BUSIEST = 'Top instances by CPU';
 const SIZES = [63, 1000];
-/** Each range of the queries contains three samples of a series. */
+/** Replaces the variable ranges of the queries, which then contain three samples of a series. */
 const WINDOW = '45s';
 
 const overview = dashboardOf('overview');
