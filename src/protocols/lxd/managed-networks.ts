@@ -25,7 +25,7 @@ export class ManagedNetworks {
   readonly #cluster: ProjectReader & Pick<LxdApi, 'get'>;
   readonly #memo: Memo;
   #classification: Classification | undefined;
-  #last: readonly ProjectNetwork[] = [];
+  #last: readonly ProjectNetwork[] | undefined;
 
   constructor(cluster: ProjectReader & Pick<LxdApi, 'get'>, memo: Memo) {
     this.#cluster = cluster;
@@ -38,19 +38,24 @@ export class ManagedNetworks {
     return ((await listInProject<Network>(this.#cluster, 'networks', project, signal)) ?? []).filter(isManaged);
   }
 
-  /** The networks of all readable projects. After an error, which `of` also throws, returns the last known ones. */
+  /**
+   * The last known networks of all readable projects. Only waits for the first list, so that a cluster without a quorum
+   * does not delay the reads of its members. Ignores errors, which `of` throws as well.
+   */
   async all(signal: AbortSignal): Promise<readonly ProjectNetwork[]> {
-    // Caches errors as well, so that a cluster without a quorum does not delay each read of its members.
-    const list = () => this.#listAll(signal).catch(() => this.#last);
-    this.#last = await this.#memo.read(`${PATH} of all projects`, maxAge.list, list);
-    return this.#last;
+    const refresh = async () => {
+      this.#last = await this.#listAll(signal).catch(() => this.#last ?? []);
+    };
+    const refreshing = this.#memo.read(`${PATH} of all projects`, maxAge.list, refresh);
+    if (!this.#last) await refreshing;
+    return this.#last ?? [];
   }
 
   async #listAll(signal: AbortSignal): Promise<readonly ProjectNetwork[]> {
     const lists = (await projectsWithFeature(this.#cluster, 'networks', signal)).map((project) =>
       this.of(project, signal).then(
         (networks) => networks.map((network) => ({ project, network })),
-        () => this.#last.filter((entry) => entry.project === project),
+        () => this.#last?.filter((entry) => entry.project === project) ?? [],
       ),
     );
     return (await Promise.all(lists)).flat();

@@ -118,8 +118,8 @@ describeLab('lxd', () => {
 
   test('a metrics certificate can only read /1.0/metrics, and the reason for missing data is reported', async () => {
     const result = await collectAs('metrics');
-    // `software` also works, because every response contains the time. `local-networks` has no networks to read.
-    expect(findWorking(result)).toEqual(['local-networks', 'native', 'software']);
+    // `software` also works, because every response contains the time.
+    expect(findWorking(result)).toEqual(['native', 'software']);
     expect(result.page.labelValues('lxd_procs_total', 'name')).toEqual(runningInstances);
     expect(result.page.labelValues('lxd_procs_total', 'member')).toEqual(['10.199.0.10']);
     expect(result.errors.join('\n')).toMatch(/members: .*lab-metrics.* can only read \/1\.0\/metrics.*\(forbidden\)/);

@@ -1,4 +1,4 @@
-import { codeOf } from '../../../engine/errors.ts';
+import { codeOf, SourceError } from '../../../engine/errors.ts';
 import { gauge } from '../../../engine/metric.ts';
 import { maxAge } from '../../../protocols/lxd/ages.ts';
 import type { DeviceReadOptions } from '../../../protocols/lxd/host-devices.ts';
@@ -38,8 +38,9 @@ export const localNetworks: MemberCollector = {
   isNeeded: ({ collectors }) => collectors['networks'] !== false,
   async collect({ client, config, emit, reportItemError, signal }) {
     await client.checkReachable(signal);
+    if (!client.cluster.canListInstances) throw new SourceError('forbidden', 'the identity can only read /1.0/metrics');
     const timeoutMs = itemTimeoutMs(config);
-    const listed = await client.cluster.networks.all(withTimeout(signal, timeoutMs / 2));
+    const listed = await client.cluster.networks.all(withTimeout(signal, timeoutMs));
     const onFailure = (entry: ProjectNetwork, error: unknown) => reportItemError(`network ${keyOf(entry)}`, error);
     const each = { signal, timeoutMs: timeoutMs / 2, hasAnswered: true, onFailure };
     // A standalone server has already returned its own status and keys in the list.
@@ -78,7 +79,7 @@ async function readOnMember(
   readingsByMember.set(client, readings);
   const now = performance.now();
   const dueAt = (entry: ProjectNetwork): number => {
-    // Uplinks come first.
+    // Unread networks are long overdue, and uplinks most of all.
     const { at = entry.network.type === 'ovn' ? -1e9 : -2e9, network } = readings.get(keyOf(entry)) ?? {};
     const isSettled =
       network?.status === 'Created' && !client.cluster.hasWarning('Network unavailable', client.name, entry.project);

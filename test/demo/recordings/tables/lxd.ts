@@ -23,7 +23,7 @@ export const memberFaults = [
 export const linkFaults = [
   fault('incus-7.0.2/hosts', 'switch-leg-lost', 'one-leg-pulled', ['BondLegLost']),
   fault('incus-7.0.2/hosts', 'link-lost', 'one-leg-pulled', ['MeshBondLegLost']),
-  fault('incus-7.0.2/hosts', 'switch-lost', 'switch-bond-pulled', ['LinkDown']),
+  fault('incus-7.0.2/hosts', 'switch-lost', 'switch-bond-pulled', ['LinkDown', 'OvnUplinkDown']),
   fault('incus-7.0.2/hosts', 'mesh-lost', 'mesh-bond-pulled', ['MeshLinkDown']),
 ];
 

@@ -27,5 +27,4 @@ export const raftFaults = [
 
 export const ovnFaults: FaultTable = {
   recorded: [...incusFaults, ...lxdFaults, ...raftFaults],
-  unrecorded: { OvnUplinkDown: 'rests on the carrier of the links, which LXD or Incus reports' },
 };
