@@ -36,6 +36,19 @@ groups:
           (sum by (cluster, member) (member_project_name:cpu_seconds:rate5m) or 0 * max by (cluster, member) (rackwatch_member_reachable))
           / max by (cluster, member) ({__name__=~"(lxd|incus)_cluster_member_cpus"})
           and on (cluster, member) rackwatch_member_reachable == 1
+  - name: memory
+    rules:
+      # Some releases of Incus do not report the used memory of a host.
+      - record: member:memory_used:bytes
+        expr: >-
+          max by (cluster, member) ({__name__=~"(lxd|incus)_cluster_member_memory_used_bytes"})
+          or max by (cluster, member) (node_memory_MemTotal_bytes{member!=""} - node_memory_MemAvailable_bytes)
+      # A member without running instances has the value 0.
+      - record: member:instances_memory_used:bytes
+        expr: >-
+          (sum by (cluster, member) (max without (instance, replica, job) ({__name__=~"(lxd|incus)_memory_MemTotal_bytes"} - {__name__=~"(lxd|incus)_memory_MemAvailable_bytes"}))
+          or 0 * max by (cluster, member) (rackwatch_member_reachable))
+          and on (cluster, member) rackwatch_member_reachable == 1
   - name: storage
     rules:
       # The average of all operations of a class. With the average of the OSDs' averages, idle OSDs would count as much as busy

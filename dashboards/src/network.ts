@@ -15,8 +15,8 @@ export const network = defineDashboard({
   name: 'network',
   description: 'WAN, uplink and mesh links of the members; databases, controllers, gateways and ports of OVN.',
   variables: [
-    jobsOf('(lxd|incus)_link_up'),
-    membersOf('(lxd|incus)_link_up'),
+    jobsOf('(lxd|incus)_link_mtu_bytes'),
+    membersOf('(lxd|incus)_link_mtu_bytes'),
     variable('network', 'Network', '(ovn_network_info|lxd_network_up|incus_network_up)'),
   ],
   rows: [

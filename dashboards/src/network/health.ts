@@ -11,7 +11,7 @@ export const linksDown = stat({
   description: 'Network links that have no carrier, on the selected members. A bond counts as one link.',
   queries: {
     links: orZero(
-      `sum(max by (member, device) ({__name__=~"(lxd|incus)_link_up", ${ofMembers}}) == bool 0)`,
+      `sum(max by (member, device) ({__name__=~"(lxd|incus|rackwatch)_link_up", ${ofMembers}}) == bool 0)`,
       isAnswering('lxd|incus'),
     ),
   },
@@ -24,7 +24,7 @@ export const bondPortsDown = stat({
   description: 'Bond ports that have no carrier. Their bond has less bandwidth and redundancy.',
   queries: {
     legs: orZero(
-      `sum(max by (member, device) ({__name__=~"(lxd|incus)_link_bond_legs", ${ofMembers}}) - min by (member, device) ({__name__=~"(lxd|incus)_link_bond_legs_up", ${ofMembers}}))`,
+      `sum(max by (member, device) ({__name__=~"(lxd|incus)_link_bond_legs", ${ofMembers}}) - min by (member, device) ({__name__=~"(lxd|incus|rackwatch)_link_bond_legs_up", ${ofMembers}}))`,
       isAnswering('lxd|incus'),
     ),
   },

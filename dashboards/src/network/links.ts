@@ -51,8 +51,8 @@ export const linksByMember = table({
   title: 'Links by member',
   description: 'State of each link, its bond ports, and the usage of the busier direction in the last five minutes.',
   queries: [
-    `max by (member, device, role) ({__name__=~"(lxd|incus)_link_up", ${ofMembers}})`,
-    `min by (member, device, role) ({__name__=~"(lxd|incus)_link_bond_legs_up", ${ofMembers}})`,
+    `max by (member, device, role) ({__name__=~"(lxd|incus|rackwatch)_link_up", ${ofMembers}})`,
+    `min by (member, device, role) ({__name__=~"(lxd|incus|rackwatch)_link_bond_legs_up", ${ofMembers}})`,
     `max by (member, device, role) ({__name__=~"(lxd|incus)_link_bond_legs", ${ofMembers}})`,
     `8 * max by (member, device, role) ({__name__=~"(lxd|incus)_link_speed_bytes_per_second", ${ofMembers}})`,
     `max by (member, device, role) ({__name__=~"(lxd|incus)_link_mtu_bytes", ${ofMembers}})`,

@@ -24,36 +24,48 @@ export const perMember = (expr: string, members = allMembers): string =>
 /** Marks values that only include the instances of a server. Legends show the label `scope`. */
 export const asInstancesOnly = (expr: string): string => `label_replace(${expr}, "scope", "(instances)", "", "")`;
 
-export function cpu(title: string, members: Members): PanelDefinition {
-  const host = `member:node_cpu_used:ratio5m{${members.recorded}}`;
-  const instances = `max by (member) (member:instances_cpu_used:ratio5m{${members.recorded}})`;
-  const used = perMember(preferring(`max by (member) (${host})`, host, instances, 'member'), members);
+/** The value of each host or, for a host that has none in the time range, the marked sum of its instances. */
+function hostOrInstances(host: string, instances: string, members: Members): string {
+  const byMember = (selector: string): string => `max by (member) (${selector})`;
+  const used = perMember(preferring(byMember(host), host, byMember(instances), 'member'), members);
   const scopes = `${asInstancesOnly(`${listOf(members)} unless on(member) ${lastInRange(host)}`)} or on(member) ${listOf(members)}`;
-  return graph({
+  return `${used} * on(member) group_left(scope) (${scopes})`;
+}
+
+export const cpu = (title: string, members: Members): PanelDefinition =>
+  graph({
     title,
     description:
       'CPU usage of each host, from node_exporter or IncusOS. “(instances)” marks a host without them: its line is the sum of its instances, and lacks OSDs, OVN and other daemons.',
-    queries: { '{{member}} {{scope}}': `${used} * on(member) group_left(scope) (${scopes})` },
-    unit: 'percentunit',
-  });
-}
-
-const memberMetric = (family: string, matchers: string): string =>
-  `max by (member) ({__name__=~"(lxd|incus)_cluster_member_${family}", ${matchers}})`;
-
-export const memory = (title: string, members: Members): PanelDefinition =>
-  graph({
-    title,
-    description: 'Used memory of each host without page cache, as a share of its total.',
     queries: {
-      '{{member}}': perMember(
-        `${memberMetric('memory_used_bytes', members.scraped)} / ${memberMetric('memory_total_bytes', members.scraped)}`,
+      '{{member}} {{scope}}': hostOrInstances(
+        `member:node_cpu_used:ratio5m{${members.recorded}}`,
+        `member:instances_cpu_used:ratio5m{${members.recorded}}`,
         members,
       ),
     },
     unit: 'percentunit',
+  });
+
+const memberMetric = (family: string, matchers: string): string =>
+  `max by (member) ({__name__=~"(lxd|incus)_cluster_member_${family}", ${matchers}})`;
+
+export function memory(title: string, members: Members): PanelDefinition {
+  const used = hostOrInstances(
+    `member:memory_used:bytes{${members.recorded}}`,
+    `member:instances_memory_used:bytes{${members.recorded}}`,
+    members,
+  );
+  const total = perMember(memberMetric('memory_total_bytes', members.scraped), members);
+  return graph({
+    title,
+    description:
+      'Used memory of each host without page cache, as a share of its total. “(instances)” marks a host that does not report it: its line is the sum of its instances.',
+    queries: { '{{member}} {{scope}}': `${used} / on(member) group_left() ${total}` },
+    unit: 'percentunit',
     max: 1,
   });
+}
 
 export const load = graph({
   title: 'Load',

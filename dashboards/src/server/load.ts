@@ -64,8 +64,8 @@ export const links = table({
   needs: 'links in the configuration',
   description: "State of the member's links and their bond ports.",
   queries: [
-    `max by (device, role) ({__name__=~"(lxd|incus)_link_up", ${selected}})`,
-    `min by (device, role) ({__name__=~"(lxd|incus)_link_bond_legs_up", ${selected}})`,
+    `max by (device, role) ({__name__=~"(lxd|incus|rackwatch)_link_up", ${selected}})`,
+    `min by (device, role) ({__name__=~"(lxd|incus|rackwatch)_link_bond_legs_up", ${selected}})`,
     `max by (device, role) ({__name__=~"(lxd|incus)_link_bond_legs", ${selected}})`,
   ],
   columns: [

@@ -6,6 +6,7 @@ import { asInstancesOnly } from '../overview/servers.ts';
 import { host, selected } from './selectors.ts';
 
 const hostCpu = `member:node_cpu_used:ratio5m{${host}}`;
+const hostMemory = `member:memory_used:bytes{${host}}`;
 const memberMetric = (family: string, matchers = selected): string =>
   `max({__name__=~"(lxd|incus)_cluster_member_${family}", ${matchers}})`;
 
@@ -28,8 +29,16 @@ export const load = graph({
 
 export const memory = graph({
   title: 'Memory',
-  description: 'Used memory of the host without page cache, and total memory.',
-  queries: { used: memberMetric('memory_used_bytes'), total: memberMetric('memory_total_bytes') },
+  description:
+    'Used memory of the host without page cache, and total memory. “(instances)” marks a host that does not report its usage: the line is the sum of its instances.',
+  queries: {
+    'used {{scope}}': preferring(
+      `max(${hostMemory})`,
+      hostMemory,
+      asInstancesOnly(`max(member:instances_memory_used:bytes{${host}})`),
+    ),
+    total: memberMetric('memory_total_bytes'),
+  },
   styles: { total: limitStyle },
   unit: 'bytes',
 });
@@ -46,7 +55,7 @@ export const traffic = graph({
   queries: {
     '{{role}}': preferring(
       `8 * sum by (role) (max by (device, role) (${bothDirections('link')}))`,
-      `{__name__=~"(lxd|incus)_link_up", ${selected}}`,
+      `{__name__=~"(lxd|incus)_link_mtu_bytes", ${selected}}`,
       `label_replace(8 * ${sumOfInstances(bothDirections('network', `${selected}, device!="lo"`))}, "role", "sum of instances", "", "")`,
     ),
   },

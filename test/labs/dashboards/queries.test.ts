@@ -4,7 +4,7 @@ import { describeLab } from '../../support/labs/lab.ts';
 import { endedClusters } from './ended-clusters.ts';
 import { failedSupplies } from './failed-supplies.ts';
 import { foreignAlerts, worstFault } from './faults.ts';
-import { deadMember, hostCpu, serverColors } from './servers.ts';
+import { deadMember, hostCpu, hostMemory, serverColors, witnessedLink } from './servers.ts';
 import { silentBmc } from './silent-bmc.ts';
 import { steadyLoad } from './steady-load.ts';
 
@@ -16,6 +16,8 @@ describeLab('promtool', () => {
     ['dashboards name the worst fault', worstFault],
     ['dashboards ignore the alerts of other rules', foreignAlerts],
     ['dashboards show the CPU usage of hosts, or mark the sum of their instances', hostCpu],
+    ['dashboards show the used memory of hosts, or mark the sum of their instances', hostMemory],
+    ['dashboards count links whose state comes from a switch or node_exporter', witnessedLink],
     ['dashboards give a server the same colour in each panel of the overview', serverColors],
     ['dashboards show the instances of a dead member as down', deadMember],
     ['dashboards show a steady load as a flat line', steadyLoad],

@@ -49,6 +49,47 @@ export const hostCpu = (): string =>
     ],
   });
 
+const memoryOf = (name: string) => ({
+  ...member(name),
+  [`incus_cluster_member_memory_total_bytes{member="${name}"}`]: '1000x10',
+  [`incus_memory_MemTotal_bytes{member="${name}", project="p", name="on-${name}"}`]: '300x10',
+  [`incus_memory_MemAvailable_bytes{member="${name}", project="p", name="on-${name}"}`]: '200x10',
+});
+
+/** Test for promtool: the used memory is that of the server, of node_exporter, or else the marked sum of the instances. */
+export const hostMemory = (): string =>
+  toTestFile({
+    series: {
+      ...{ ...memoryOf('fresh'), ...memoryOf('exporter'), ...memoryOf('frozen') },
+      'incus_cluster_member_memory_used_bytes{member="fresh"}': '500x10',
+      'node_memory_MemTotal_bytes{member="exporter", job="node"}': '1000x10',
+      'node_memory_MemAvailable_bytes{member="exporter", job="node"}': '600x10',
+    },
+    results: [
+      [
+        inPercent(queryOf('overview', 'RAM')),
+        { '{member="fresh"}': 50, '{member="exporter"}': 40, '{member="frozen", scope="(instances)"}': 10 },
+      ],
+      [queryOf('server', 'Memory', { member: 'exporter' }), { '{}': 400 }],
+      [queryOf('server', 'Memory', { member: 'frozen' }), { '{scope="(instances)"}': 100 }],
+    ],
+  });
+
+/** Test for promtool: a link whose state only a switch or node_exporter knows is counted. */
+export const witnessedLink = (): string =>
+  toTestFile({
+    series: {
+      'rackwatch_target_up{source="incus"}': '1x10',
+      'rackwatch_link_up{member="a", device="eth0", role="uplink"}': '0x10',
+      'incus_link_bond_legs{member="a", device="bond0", role="mesh"}': '2x10',
+      'rackwatch_link_bond_legs_up{member="a", device="bond0", role="mesh"}': '1x10',
+    },
+    results: [
+      [queryOf('network', 'Links down'), { '{}': 1 }],
+      [queryOf('network', 'Bond ports down'), { '{}': 1 }],
+    ],
+  });
+
 /** Test for promtool: a panel has a series for each member and no others, because Grafana colours them by position. */
 export const serverColors = (): string =>
   toTestFile({
