@@ -6,23 +6,28 @@ import type { SourceSettings } from '../engine/source.ts';
 
 const MIN_INTERVAL_MS = 1000;
 
-/** How often to look at `read_interval` while it is false, because a reload can change it. */
-const DISABLED_INTERVAL_MS = 5000;
+/** How often to look at `read_interval`, because a reload can change it. */
+const CONFIG_INTERVAL_MS = 5000;
 
 /** Reads the targets that nobody scrapes, at once and then every `read_interval`, until `signal` aborts. Never rejects. */
 export async function readOnOwnClock(
   app: Pick<App, 'config' | 'log' | 'readUnscraped'>,
   signal: AbortSignal,
 ): Promise<void> {
+  let lastAt = Number.NEGATIVE_INFINITY;
   while (!signal.aborted) {
     const intervalMs = intervalOf(app.config);
-    const nextAt = systemClock.monotonic() + (intervalMs ?? DISABLED_INTERVAL_MS);
+    const waitMs = intervalMs === undefined ? CONFIG_INTERVAL_MS : lastAt + intervalMs - systemClock.monotonic();
+    if (intervalMs === undefined || waitMs > 0) {
+      await delay(Math.min(waitMs, CONFIG_INTERVAL_MS), signal);
+      continue;
+    }
+    lastAt = systemClock.monotonic();
     try {
-      if (intervalMs !== undefined) await app.readUnscraped(intervalMs, signal);
+      await app.readUnscraped(intervalMs, signal);
     } catch (error) {
       app.log.error({ reason: describeError(error) }, 'cannot evaluate the targets');
     }
-    await delay(nextAt - systemClock.monotonic(), signal);
   }
 }
 

@@ -140,6 +140,13 @@ test('follows read_interval and min_age, and stops with the server', async () =>
   expect(reads.a).toBe(4);
 });
 
+test('follows a shorter read_interval within five seconds of a reload', async () => {
+  const { app, reads } = await start('read_interval: 40s');
+  vi.spyOn(app, 'config', 'get').mockReturnValue({ ...app.config, read_interval: 2000 });
+  await vi.advanceTimersByTimeAsync(5000);
+  expect(reads.a).toBe(2);
+});
+
 test('with read_interval: false, a system that was not asked is not reported as silent', async () => {
   const { app, reads, scrape, silent } = await start('read_interval: false');
   const texts = () => [...new Set(findingsOf(app.verdict()).map(({ text }) => text.replace(/.* has/, 'has')))];
