@@ -1,5 +1,6 @@
 import type { FactsView } from '../engine/insight.ts';
 import { currentList } from '../insights/known-list.ts';
+import { changesInstance } from '../protocols/lxd/events/event.ts';
 import { lxdFacts } from '../sources/lxd/facts.ts';
 import { ovnFacts } from '../sources/ovn/facts.ts';
 import { findCauses } from './causes.ts';
@@ -8,9 +9,6 @@ import type { DatedFinding } from './finding.ts';
 
 /** Time in which a change reaches all layers: LXD or Incus, OVN with its tunnels, the routers, and Ceph. */
 const SETTLE_MS = 30_000;
-
-/** Operations that change the state of an instance before the server sends an event about it. */
-const changingOperations = /^(Starting|Stopping|Restarting|Migrating|Live-migrating|Renaming|Deleting) instance$/;
 
 /** Checks that compare layers or see intermediate states while something is created, stopped, moved or deleted. */
 const affectedChecks: ReadonlySet<string> = new Set([
@@ -58,6 +56,6 @@ function observeWork(facts: FactsView, nowMs: number) {
   const readAtMs = nowMs - 1000 * Math.min(...targets.map(({ ageSeconds = 0 }) => ageSeconds));
   const isWorking =
     targets.some(({ facts: { lastChangeAtMs = 0 } }) => readAtMs - lastChangeAtMs < SETTLE_MS) ||
-    currentList(facts, lxdFacts, 'operations').some(({ description }) => changingOperations.test(description));
+    currentList(facts, lxdFacts, 'operations').some(changesInstance);
   return { isWorking, readAtMs: targets.length === 0 ? nowMs : readAtMs };
 }

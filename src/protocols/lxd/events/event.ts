@@ -26,7 +26,13 @@ export type LxdEvent =
       readonly id?: string;
       readonly succeeded: boolean;
       readonly at: number;
-    };
+    }
+  /** An operation changes an instance. LXD 5.0 only lists the operations of the default project. */
+  | { readonly kind: 'change'; readonly at: number };
+
+/** Whether the operation changes the state of an instance before the server sends a lifecycle event about it. */
+export const changesInstance = ({ description }: Pick<Operation, 'description'>): boolean =>
+  /^(Starting|Stopping|Restarting|Migrating|Live-migrating|Renaming|Deleting) instance$/.test(description);
 
 /** Actions that only read data, or that access the console, files or programs of an instance. */
 const readOnlyActions = /^instance-(?:console|exec|file|log|metadata)|-retrieved$/;
@@ -63,6 +69,7 @@ export function decodeEvent(text: string): LxdEvent | undefined {
   if (type === 'lifecycle') return decodeLifecycle(metadata, at);
   if (type !== 'operation' || typeof metadata['description'] !== 'string') return undefined;
   const operation = metadata as unknown as Operation;
+  if (changesInstance(operation)) return { kind: 'change', at };
   const maintenance = maintenanceOf(operation);
   const { id, status } = operation;
   return maintenance && { kind: 'maintenance', maintenance, ...(id && { id }), succeeded: status === 'Success', at };

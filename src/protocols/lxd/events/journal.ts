@@ -79,6 +79,10 @@ export class Journal {
       this.#addLifecycle(event);
       return;
     }
+    if (event.kind === 'change') {
+      this.lastChangeAt = event.at;
+      return;
+    }
     const { at, id, maintenance, succeeded } = event;
     const { kind, member } = maintenance;
     this.#addMaintenance(maintenance);

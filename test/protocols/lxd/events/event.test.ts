@@ -52,7 +52,12 @@ test.each([
     operation({ resources: { cluster_members: ['/1.0/cluster/members/m%204'] } }),
     { kind: 'maintenance', id, at, succeeded: false, maintenance: { member: 'm 4', kind: 'evacuating', startedAt } },
   ],
-  ['another operation', operation({ description: 'Starting instance' }), undefined],
+  [
+    'a change of an instance',
+    operation({ description: 'Deleting instance' }),
+    { kind: 'change', at: Date.parse(timestamp) },
+  ],
+  ['another operation', operation({ description: 'Downloading image' }), undefined],
   ['a program in an instance', operation({ description: 'Executing command' }), undefined],
   [
     'a snapshot of an instance',

@@ -123,3 +123,9 @@ test('keeps the last fifty events of members and instances, the newest first', (
   expect(journal.recentEvents).toHaveLength(50);
   expect(journal.recentEvents[0]?.at).toBe(99);
 });
+
+test('an operation that changes an instance counts as a change before its lifecycle event', () => {
+  const journal = new Journal();
+  journal.add({ kind: 'change', at: 7 });
+  expect([journal.lastChangeAt, journal.recentEvents]).toEqual([7, []]);
+});
