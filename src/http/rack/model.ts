@@ -51,7 +51,7 @@ function buildServer(name: string, facts: FactsView, verdict: Verdict, items: re
   return {
     name,
     state: stateOf(ownFindings),
-    status: memberFinding?.text.replace(`${name} `, '') ?? member?.status ?? 'not a member',
+    status: (memberFinding && withoutSubject(memberFinding.text, name)) ?? member?.status ?? 'not a member',
     powered,
     memoryRatio,
     loadPerCpu: host?.loadPerCpu,
@@ -68,3 +68,6 @@ function buildServer(name: string, facts: FactsView, verdict: Verdict, items: re
     items,
   };
 }
+
+const withoutSubject = (text: string, name: string): string =>
+  text.startsWith(`${name} `) ? text.slice(name.length + 1) : text;
