@@ -7,8 +7,8 @@
 # Timeout of a scrape if the request has no header X-Prometheus-Scrape-Timeout-Seconds.
 # scrape_timeout: 10s
 
-# How often `serve` reads a target that nobody scrapes, at least 1s. `min_age` still applies. With `false`, only
-# scrapes read the targets.
+# How often `serve` reads a target that nobody scrapes, from 1s to a quarter of the shortest `stale_after`.
+# `min_age` still applies. With `false`, only requests such as scrapes read the targets.
 # read_interval: 15s
 
 # Allowed host names in requests: `[rackwatch.example.net]`. IP addresses, localhost, names without a dot and

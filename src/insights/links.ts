@@ -1,6 +1,13 @@
 import { defineInsight, type FactsView } from '../engine/insight.ts';
 import { emitKnown, gauge } from '../engine/metric.ts';
-import { anyUp, countUp, type LinkFacts, lxdFacts, type UplinkLinkFacts } from '../sources/lxd/facts.ts';
+import {
+  anyUp,
+  countUp,
+  isDownWithLinkAbove,
+  type LinkFacts,
+  lxdFacts,
+  type UplinkLinkFacts,
+} from '../sources/lxd/facts.ts';
 import { switchFacts } from '../sources/switch/facts.ts';
 import { findCables } from './cables.ts';
 import { currentList } from './known-list.ts';
@@ -42,7 +49,7 @@ export const linksAndBonds = oncePerView((facts): readonly LinkFacts[] => [
   ...currentLinks(facts),
   ...currentList(facts, lxdFacts, 'lowerBonds')
     .map((bond) => withWitnesses(facts, bond))
-    .filter((bond) => bond.up !== false),
+    .filter((bond) => !isDownWithLinkAbove(bond, currentLinks(facts))),
 ]);
 
 /** The parents of the physical networks on the members that answer. */

@@ -155,6 +155,18 @@ export class LxdCluster extends AnyServer implements MemberContext {
     return current.some(isExpectedInMetrics);
   }
 
+  async isHostNameOfInstance(member: string, device: string, signal: AbortSignal): Promise<boolean> {
+    const { listed } = this.instances;
+    // The cached list is empty in the first cycle. The collector `instances` reports errors.
+    const list = () => listInstances(this, { signal, brief: true }).catch(() => []);
+    const instances = listed.length > 0 ? listed : await this.#memo.read('instances', maxAge.list, list);
+    return instances.some(
+      ({ expanded_devices: devices, location }) =>
+        (location === member || !this.isClustered) &&
+        Object.values(devices ?? {}).some(({ host_name: hostName }) => hostName === device),
+    );
+  }
+
   /**
    * Returns running operations. Reads the members first, because a member is online as soon as its restore starts. In
    * the reverse order, a restore that starts between the two requests would look complete.

@@ -15,6 +15,8 @@ export interface HostDevice {
   readonly port?: NetworkPort;
   /** Only for ports whose state was read more than once. */
   readonly reception?: Reception;
+  /** The device is the host's end of an interface of an instance. */
+  readonly isOfInstance?: true;
   readonly lower: readonly HostDevice[];
 }
 
@@ -24,8 +26,11 @@ type Reception = 'receiving' | 'silent';
 /** Three intervals of slow LACP, after which the kernel also removes a port from its bond (IEEE 802.1AX). */
 const SILENCE_MS = 90_000;
 
-/** Ports of a bridge that lead to no cable: instances, Open vSwitch, the host of IncusOS, and the dummy for the MTU. */
-const innerPort = /^(veth|tap)[0-9a-f]{8}$|^(lxd|incus)ovn\d+a$|^_i[0-9a-f]{12}$|-mtu$/;
+/** The names that the server generates for the interfaces of instances without `host_name`. */
+const instancePort = /^(veth|tap)[0-9a-f]{8}$/;
+
+/** Other ports of a bridge that lead to no cable: Open vSwitch, the host of IncusOS, and the dummy for the MTU. */
+const innerPort = /^(lxd|incus)ovn\d+a$|^_i[0-9a-f]{12}$|-mtu$/;
 
 interface Reading {
   readonly at: number;
@@ -49,8 +54,12 @@ interface Walk {
 
 /** The part of `LxdMember` that `HostDevices` uses. */
 interface Host {
+  readonly name: string;
   readonly memo: Memo;
-  readonly cluster: { readonly frozenRelease: string | undefined };
+  readonly cluster: {
+    readonly frozenRelease: string | undefined;
+    isHostNameOfInstance(member: string, device: string, signal: AbortSignal): Promise<boolean>;
+  };
   get<T>(path: string, signal: AbortSignal): Promise<T>;
   resources(signal: AbortSignal): Promise<Resources>;
   forgetResources(): void;
@@ -110,9 +119,16 @@ export class HostDevices {
     const { reception, state } = reading;
     const above = [...walk.above, name];
     const names = lowerNamesOf(name, state).filter((lower) => lower !== '' && !above.includes(lower));
-    const lower = await Promise.all(names.map((lowerName) => this.#readDevice(lowerName, { ...walk, above })));
+    const below = await Promise.all(names.map((lowerName) => this.#readDevice(lowerName, { ...walk, above })));
+    const lower = below.filter(({ isOfInstance }) => !isOfInstance);
     const kind = kindOf(name, state, walk.ports);
+    if (kind === 'virtual' && (await this.#isOfInstance(name, walk.signal)))
+      return { name, kind, state, lower, isOfInstance: true };
     return { name, kind, state, lower, ...(port && { port }), ...(kind === 'port' && reception && { reception }) };
+  }
+
+  async #isOfInstance(name: string, signal: AbortSignal): Promise<boolean> {
+    return instancePort.test(name) || this.#member.cluster.isHostNameOfInstance(this.#member.name, name, signal);
   }
 
   /** Returns undefined if the device does not exist. */
@@ -152,7 +168,7 @@ function lowerNamesOf(name: string, { bond, bridge, vlan }: NetworkState): reado
   if (vlan) return [bridgeOfIncusOs(vlan.lower_device) ?? vlan.lower_device];
   if (bond) return bond.lower_devices ?? [];
   // Despite their name, these are the ports of the bridge.
-  if (bridge) return (bridge.upper_devices ?? []).filter((port) => !innerPort.test(port));
+  if (bridge) return (bridge.upper_devices ?? []).filter((port) => !innerPort.test(port) && !instancePort.test(port));
   return [bridgeOfIncusOs(name) ?? []].flat();
 }
 

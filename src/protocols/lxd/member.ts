@@ -24,6 +24,8 @@ export interface MemberContext {
   readonly canListInstances: boolean;
   /** Whether the member has instances that have run long enough to appear in its `/1.0/metrics`. */
   expectsInstanceMetrics(member: string, signal: AbortSignal): Promise<boolean>;
+  /** Whether an instance on the member has an interface with this `host_name`. */
+  isHostNameOfInstance(member: string, device: string, signal: AbortSignal): Promise<boolean>;
 }
 
 export interface MemberOptions {

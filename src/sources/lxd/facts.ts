@@ -4,7 +4,14 @@ import type { Maintenance } from '../../protocols/lxd/maintenance.ts';
 import type { LimitFacts } from './limit-facts.ts';
 import type { HostNetworkFacts } from './link-facts.ts';
 
-export { anyUp, countUp, type HostPortFacts, type LinkFacts, type UplinkLinkFacts } from './link-facts.ts';
+export {
+  anyUp,
+  countUp,
+  type HostPortFacts,
+  isDownWithLinkAbove,
+  type LinkFacts,
+  type UplinkLinkFacts,
+} from './link-facts.ts';
 
 /** Facts of LXD or Incus; "LXD" stands for both. Sizes are in bytes, and times in seconds since the epoch. */
 export interface LxdFacts extends LimitFacts, HostNetworkFacts {

@@ -58,3 +58,9 @@ export const anyUp = (states: readonly (boolean | undefined)[]): boolean | undef
 /** Undefined if the carrier of a port is unknown. */
 export const countUp = (ports: readonly HostPortFacts[]): number | undefined =>
   ports.some(({ up }) => up === undefined) ? undefined : ports.filter(({ up }) => up).length;
+
+export const isDownWithLinkAbove = (bond: LinkFacts, links: readonly LinkFacts[]): boolean =>
+  bond.up === false &&
+  links.some(
+    ({ lowerDevices, member, up }) => up === false && member === bond.member && lowerDevices?.includes(bond.device),
+  );

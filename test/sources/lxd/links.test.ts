@@ -192,3 +192,42 @@ test('in a minute, networks are not listed with recursion, and ports are not rea
     '/1.0/networks/UPLINK?project=default&target=orilla': 1,
   });
 });
+
+const listing = (...names: readonly string[]): Answers => ({
+  '/1.0/networks': names.map((name) => `/1.0/networks/${name}`),
+});
+
+test('a wildcard selects neither networks without a device nor the interfaces of instances', async () => {
+  const nic = { type: 'nic', host_name: 'web-nic' };
+  const web = { name: 'web', project: 'default', location: 'orilla', status: 'Stopped', expanded_devices: { nic } };
+  const answers = {
+    ...listing('core', 'web-nic', 'tap0123abcd', 'wg0', 'br-lost'),
+    [statePath('core')]: undefined,
+    ...Object.fromEntries(['web-nic', 'tap0123abcd', 'wg0'].map((name) => [statePath(name), stateOf('eth0')])),
+    '/1.0/instances?recursion=1&all-projects=true': [web],
+    '/1.0/instances?recursion=2&all-projects=true': [web],
+  };
+  const host = await watchHost({ release: 'lxd-5.0.2', links: [{ device: '*', role: 'wan' }], answers });
+  expect((await host.read()).values('link_up')).toEqual({ wg0: 1, 'br-lost': 0 });
+
+  const bridge = { upper_devices: ['web-nic', 'wg0'] };
+  host.change({
+    ...listing('wg0', 'br-lost'),
+    [statePath('br-lost')]: stateOf('br-hosts', { bridge }),
+    [statePath('wg0')]: stateOf('eth0', { state: 'down' }),
+  });
+  expect((await host.read()).values('link_up')).toEqual({ wg0: 0, 'br-lost': 0 });
+});
+
+test('a bond that is down is found below a bridge that has another one', async () => {
+  const bridge = { upper_devices: ['bond-mesh01', 'bond-mesh02'] };
+  const answers = { [statePath('br-hosts')]: stateOf('br-hosts', { bridge }) };
+  const host = await watchHost({ release: 'lxd-5.0.2', links: [{ device: 'br-hosts', role: 'wan' }], answers });
+  expect((await host.read()).causes).toEqual([]);
+  host.change({ [statePath('bond-mesh02')]: ofLxd[statePath('bond-mesh02')] });
+  const { causes, values } = await host.read();
+  expect([causes, values('link_up')]).toEqual([
+    ['LinkDown link.orilla.bond-mesh02'],
+    { 'br-hosts': 1, 'bond-mesh02': 0 },
+  ]);
+});

@@ -1,9 +1,10 @@
 import { counter, type Emit, emitKnown, gauge } from '../../../engine/metric.ts';
 import type { HostDevice } from '../../../protocols/lxd/host-devices.ts';
+import type { LxdMember } from '../../../protocols/lxd/member.ts';
 import { readEach } from '../../../protocols/lxd/read-each.ts';
 import { matchesWildcard } from '../../../protocols/wildcard.ts';
 import type { LxdConfig } from '../config.ts';
-import type { LinkFacts } from '../facts.ts';
+import { isDownWithLinkAbove, type LinkFacts } from '../facts.ts';
 import { itemTimeoutMs, type MemberCollector } from './collector.ts';
 import { descendantsOf, describeLink, speedOf } from './describe-link.ts';
 
@@ -34,38 +35,53 @@ export const links: MemberCollector = {
     const selected = selectLinks(devices, config.links);
     const resourcesErrors: unknown[] = [];
     const options = { cycle: signal, onResourcesError: (error: unknown) => void resourcesErrors.push(error) };
-    const read = await readEach({
+    const results = await readEach({
       items: selected,
       signal,
       timeoutMs: itemTimeoutMs(config),
-      async read({ name, role }, deadline) {
+      async read({ isWildcard, name, role }, deadline) {
         const device = await client.devices.read(name, { ...options, signal: deadline });
+        if (isWildcard && !(await isLinkOfHost(client, device, deadline))) return [];
         const link = describeLink(device, client.name, role);
         emitLink(emit, link, device);
-        return { device, link };
+        return [{ device, link }];
       },
       onFailure: ({ name }, error) => reportItemError(`link ${name}`, error),
     });
     if (resourcesErrors.length > 0) reportItemError('carrier and speed of the ports', resourcesErrors[0]);
+    const read = results.flat();
     const lowerBonds = findLowerBonds(read, selected);
-    for (const bond of lowerBonds) emitLegs(emit, bond);
-    return { links: read.map(({ link }) => link), linksComplete: read.length === selected.length, lowerBonds, devices };
+    for (const bond of lowerBonds) {
+      emitLegs(emit, bond);
+      if (bond.up === false) emit(up, { member: bond.member, device: bond.device, role: bond.role }, 0);
+    }
+    const linksComplete = results.length === selected.length;
+    return { links: read.map(({ link }) => link), linksComplete, lowerBonds, devices };
   },
 };
 
 interface SelectedLink {
   readonly name: string;
   readonly role: string;
+  readonly isWildcard: boolean;
 }
 
 /** The first matching entry applies. */
 const selectLinks = (devices: readonly string[], entries: LxdConfig['links']): readonly SelectedLink[] =>
   devices.flatMap((name) => {
-    const role = entries.find((entry) => matchesWildcard(entry.device, name))?.role;
-    return role === undefined ? [] : [{ name, role }];
+    const entry = entries.find(({ device }) => matchesWildcard(device, name));
+    return entry ? [{ name, role: entry.role, isWildcard: entry.device !== name }] : [];
   });
 
-/** Omits a bond that is down, because the links above it report that. */
+/** The server also lists the interfaces of instances, and networks such as macvlan that have no device of their own. */
+async function isLinkOfHost(client: LxdMember, device: HostDevice, signal: AbortSignal): Promise<boolean> {
+  if (device.kind !== 'missing') return !device.isOfInstance;
+  // The collector `networks` reports errors.
+  const networks = await client.cluster.networks.all(signal).catch(() => []);
+  return !networks.some(({ network }) => network.name === device.name && network.type !== 'bridge');
+}
+
+/** Omits a bond that is down if a link above it reports that. */
 function findLowerBonds(
   read: readonly { readonly device: HostDevice; readonly link: LinkFacts }[],
   selected: readonly SelectedLink[],
@@ -80,7 +96,8 @@ function findLowerBonds(
       bonds.push(describeLink(lower, link.member, link.role));
     }
   }
-  return bonds.filter((bond) => bond.up !== false);
+  const links = read.map(({ link }) => link);
+  return bonds.filter((bond) => !isDownWithLinkAbove(bond, links));
 }
 
 /** A device that the API lists but cannot find is down, such as a bridge on an evacuated Incus member. */
