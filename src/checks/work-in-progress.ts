@@ -1,7 +1,6 @@
 import type { FactsView } from '../engine/insight.ts';
 import { currentList } from '../insights/known-list.ts';
-import { changesInstance } from '../protocols/lxd/events/event.ts';
-import { lxdFacts } from '../sources/lxd/facts.ts';
+import { changesInstance, lxdFacts } from '../sources/lxd/facts.ts';
 import { ovnFacts } from '../sources/ovn/facts.ts';
 import { findCauses } from './causes.ts';
 import type { CheckInput } from './check.ts';

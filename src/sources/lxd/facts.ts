@@ -4,6 +4,7 @@ import type { Maintenance } from '../../protocols/lxd/maintenance.ts';
 import type { LimitFacts } from './limit-facts.ts';
 import type { HostNetworkFacts } from './link-facts.ts';
 
+export { changesInstance } from '../../protocols/lxd/events/event.ts';
 export {
   anyUp,
   countUp,
