@@ -19,12 +19,12 @@ describeLab(['lxd', 'frr'], () => {
   let sockets: string;
   let app: App;
 
-  const open = () => {
+  const open = (collectors: Readonly<Record<string, boolean>> = {}) => {
     const settings = { min_age: '0s', timeout: '30s' };
     const text = stringify({
       scrape_timeout: '30s',
       sources: {
-        lxd: { ...lxdSource(['s1']), ...settings },
+        lxd: { ...lxdSource(['s1']), ...settings, collectors },
         frr: { routers: [{ name: 'r1', sockets }], roles: { host: [64513] }, ...settings },
       },
     });
@@ -95,8 +95,8 @@ describeLab(['lxd', 'frr'], () => {
     await untilAudit('its route has returned', healthyRoutes(subnet, forward, external));
   });
 
-  test('a new route is unexpected until rackwatch reads the change in LXD', async () => {
-    const before = open();
+  test('a new route is expected after its event, and without events only when LXD is read again', async () => {
+    const before = open({ events: false });
     await audit(before);
     await lxc('s1', 'network', 'forward', 'create', 'lxdbr9', '203.0.113.99');
     const late = '203.0.113.99/32';
@@ -105,9 +105,8 @@ describeLab(['lxd', 'frr'], () => {
       [...healthyRoutes(subnet, forward, external), `unexpected ${late} 1`],
       before,
     );
-    const after = open();
-    expect(await audit(after)).toEqual(healthyRoutes(subnet, forward, external, late).sort());
-    await Promise.all([before.close(), after.close()]);
+    expect(await audit()).toEqual(healthyRoutes(subnet, forward, external, late).sort());
+    await before.close();
     await lxc('s1', 'network', 'forward', 'delete', 'lxdbr9', '203.0.113.99');
   });
 
