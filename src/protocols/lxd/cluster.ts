@@ -150,15 +150,14 @@ export class LxdCluster extends AnyServer implements MemberContext {
     const { listed } = this.instances;
     if (listed.length > 0 && !listed.some(isExpectedInMetrics)) return false;
     // Reads the list again: the cached one is empty in the first cycle, and instances may have moved since the last
-    // cycle. Errors are ignored, because the collector `instances` reports them.
-    const current = await listInstances(this, { signal, brief: true }).catch(() => []);
-    return current.some(isExpectedInMetrics);
+    // cycle.
+    return (await this.#listInstancesBriefly(signal)).some(isExpectedInMetrics);
   }
 
   async isHostNameOfInstance(member: string, device: string, signal: AbortSignal): Promise<boolean> {
     const { listed } = this.instances;
-    // The cached list is empty in the first cycle. The collector `instances` reports errors.
-    const list = () => listInstances(this, { signal, brief: true }).catch(() => []);
+    // The cached list is empty in the first cycle.
+    const list = () => this.#listInstancesBriefly(signal);
     const instances = listed.length > 0 ? listed : await this.#memo.read('instances', maxAge.list, list);
     return instances.some(
       ({ expanded_devices: devices, location }) =>
@@ -185,6 +184,11 @@ export class LxdCluster extends AnyServer implements MemberContext {
 
   override async close(): Promise<void> {
     await Promise.allSettled([super.close(), this.events.close(), ...this.members.map((member) => member.close())]);
+  }
+
+  /** Errors are ignored, because the collector `instances` reports them. */
+  #listInstancesBriefly(signal: AbortSignal): Promise<readonly Instance[]> {
+    return listInstances(this, { signal, brief: true }).catch(() => []);
   }
 
   async #readOperations(
