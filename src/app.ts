@@ -1,8 +1,4 @@
 import type { Logger } from 'pino';
-import { Assessment, type AssessmentSettings } from './checks/assessment.ts';
-import type { VerdictHistory } from './checks/history.ts';
-import type { Preflight } from './checks/preflight/preflight.ts';
-import type { Verdict } from './checks/verdict.ts';
 import { configuredInsights, configuredSources, loadConfig, settingsDigests } from './config/load.ts';
 import type { Config } from './config/schema.ts';
 import { type Clock, systemClock } from './engine/clock.ts';
@@ -15,11 +11,15 @@ import type { TargetView } from './engine/target.ts';
 import { allTargets, type DescribedTarget, type TargetFilter, TargetPool } from './engine/target-pool.ts';
 import { expose } from './engine/text/exposition.ts';
 import { SampleBuffer } from './engine/text/sample-buffer.ts';
-import type { FailureImpact } from './insights/next-failure/next-failure.ts';
 import type { InsightResult } from './insights/run-insight.ts';
-import type { ServerMembers } from './insights/survival/server-members.ts';
+import type { FailureImpact } from './model/next-failure/next-failure.ts';
+import type { ServerMembers } from './model/survival/server-members.ts';
 import { createProcessRegistry } from './telemetry/process-metrics.ts';
 import { emitTarget, type ProcessErrors, type ReloadState, renderSelfMetrics } from './telemetry/self-metrics.ts';
+import { Assessment, type AssessmentSettings } from './verdict/assessment.ts';
+import type { VerdictHistory } from './verdict/history.ts';
+import type { Preflight } from './verdict/preflight/preflight.ts';
+import type { Verdict } from './verdict/verdict.ts';
 
 export interface AppOptions {
   readonly config: Config;

@@ -6,7 +6,7 @@ import { createServer } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { createIdentity } from '../src/demo/certificate.ts';
-import { freePort } from './free-port.ts';
+import { freePort } from './support/free-port.ts';
 
 const program = fileURLToPath(new URL('../dist/healthy.js', import.meta.url));
 const servers: Server[] = [];

@@ -8,7 +8,7 @@ import { slowdown } from './support/labs/slowdown.ts';
 // Rejects an invalid seed before anything starts.
 import './support/seed.ts';
 
-// Temporary folder of the tests, which build.ts deletes at the end.
+// Temporary folder of the tests, which support/build.ts deletes at the end.
 process.env.RACKWATCH_TEST_FOLDER ??= mkdtempSync(join(tmpdir(), 'rackwatch-tests-'));
 
 // Tests do not depend on additional CA certificates of the machine, which each started program would parse.
@@ -21,8 +21,7 @@ const setupFiles = [pathOf('support/set-up.ts')];
 const unit = {
   name: 'unit',
   include: ['test/**/*.test.ts'],
-  // test/preview installs packages of its own.
-  exclude: ['test/{labs,system}/**', '**/node_modules/**'],
+  exclude: ['test/{labs,system}/**'],
   setupFiles,
   // Only for hanging tests. A busy machine can be a hundred times slower than an idle one.
   testTimeout: 600_000,
@@ -77,7 +76,7 @@ function labProjects(tier: 'labs' | 'system', groupOrder: number) {
 export default defineConfig({
   test: {
     root: pathOf('..'),
-    globalSetup: [pathOf('build.ts')],
+    globalSetup: [pathOf('support/build.ts')],
     sequence: { sequencer: FileOrder },
     // Keeps translated modules for the next run.
     experimental: { fsModuleCache: true },

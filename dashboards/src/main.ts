@@ -1,4 +1,4 @@
-import { updateFiles } from '../../docs/src/generated-files.ts';
+import { updateFiles } from '../../tools/docs/generated-files.ts';
 import { dashboards } from './index.ts';
 
 const files = Object.entries(dashboards).map(

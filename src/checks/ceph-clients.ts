@@ -1,6 +1,6 @@
 import type { FactsView } from '../engine/insight.ts';
-import { instanceName } from '../insights/index-of-instances.ts';
-import { knownList } from '../insights/known-list.ts';
+import { instanceName } from '../model/index-of-instances.ts';
+import { knownList } from '../model/known-list.ts';
 import { cephFacts } from '../sources/ceph/facts.ts';
 import { lxdFacts } from '../sources/lxd/facts.ts';
 import { type AffectedThing, enumerate, type Fault } from './finding.ts';

@@ -1,4 +1,4 @@
-import { describeCheck } from '../insights/ceph-checks.ts';
+import { describeCheck } from '../model/ceph-checks.ts';
 import type { CephCheckFacts, CephFacts, CephOsdFacts } from '../sources/ceph/facts.ts';
 import type { TargetInput } from './check.ts';
 import { enumerate, type Fault } from './finding.ts';

@@ -1,9 +1,9 @@
 import type { FactsView } from '../engine/insight.ts';
 import { listAt } from '../engine/list-at.ts';
-import { networkTitle } from '../insights/index-of-networks.ts';
-import { currentList } from '../insights/known-list.ts';
-import { chassisBehind } from '../insights/redundancy/gateways.ts';
-import { currentVswitches, uplinkOf } from '../insights/uplinks.ts';
+import { networkTitle } from '../model/index-of-networks.ts';
+import { currentList } from '../model/known-list.ts';
+import { chassisBehind } from '../model/redundancy/gateways.ts';
+import { currentVswitches, uplinkOf } from '../model/uplinks.ts';
 import { ovnFacts, type VswitchFacts } from '../sources/ovn/facts.ts';
 import { type Check, checkTargetsOf, defineCheck } from './check.ts';
 import { enumerate, type Fault, ofMember } from './finding.ts';

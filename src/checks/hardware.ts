@@ -1,6 +1,6 @@
 import type { FactsView } from '../engine/insight.ts';
-import { viewCluster } from '../insights/cluster-view.ts';
-import { isInstalled, removedSupplies, reportsHealth } from '../insights/redundancy/hardware.ts';
+import { viewCluster } from '../model/cluster-view.ts';
+import { isInstalled, removedSupplies, reportsHealth } from '../model/redundancy/hardware.ts';
 import { type BmcFacts, bmcFacts } from '../sources/bmc/facts.ts';
 import { type Check, type CheckInput, defineCheck } from './check.ts';
 import type { Fault } from './finding.ts';

@@ -1,9 +1,9 @@
 import type { FactsView } from '../engine/insight.ts';
-import { hasKnownState, isRunning, viewCluster } from '../insights/cluster-view.ts';
-import { instanceName } from '../insights/index-of-instances.ts';
-import { powerByMember } from '../insights/index-of-members.ts';
 import { displacedInstances, isInService } from '../insights/instances.ts';
-import { instancesWithoutDestination, isPinnedToMember } from '../insights/survival/destinations.ts';
+import { hasKnownState, isRunning, viewCluster } from '../model/cluster-view.ts';
+import { instanceName } from '../model/index-of-instances.ts';
+import { powerByMember } from '../model/index-of-members.ts';
+import { instancesWithoutDestination, isPinnedToMember } from '../model/survival/destinations.ts';
 import { type InstanceFacts, lxdFacts } from '../sources/lxd/facts.ts';
 import { instanceWithoutDestination } from './alerts.ts';
 import { type Check, defineCheck } from './check.ts';

@@ -1,10 +1,10 @@
 import type { FactsView } from '../engine/insight.ts';
 import { groupBy } from '../engine/list-at.ts';
 import { findCables } from '../insights/cables.ts';
-import { networksByName } from '../insights/index-of-networks.ts';
 import { linksAndBonds } from '../insights/links.ts';
-import { meshLinks } from '../insights/mesh-links.ts';
-import { oncePerView } from '../insights/once-per-view.ts';
+import { networksByName } from '../model/index-of-networks.ts';
+import { meshLinks } from '../model/mesh-links.ts';
+import { oncePerView } from '../model/once-per-view.ts';
 import { type LinkFacts, lxdFacts } from '../sources/lxd/facts.ts';
 import { type Check, checkTargetsOf, type TargetCheckOptions } from './check.ts';
 import { type Fault, ofMember } from './finding.ts';

@@ -1,8 +1,8 @@
 import type { FactsView } from '../engine/insight.ts';
-import { type Backend, backendsOf } from '../insights/backends.ts';
-import { isRunning } from '../insights/cluster-view.ts';
-import { instancesByUuid } from '../insights/index-of-instances.ts';
-import { networkTitle } from '../insights/index-of-networks.ts';
+import { type Backend, backendsOf } from '../model/backends.ts';
+import { isRunning } from '../model/cluster-view.ts';
+import { instancesByUuid } from '../model/index-of-instances.ts';
+import { networkTitle } from '../model/index-of-networks.ts';
 import { type Frontend, type HaproxyFacts, haproxyFacts } from '../sources/haproxy/facts.ts';
 import type { InstanceFacts } from '../sources/lxd/facts.ts';
 import { type BackendFacts, type OvnFacts, ovnFacts, type VirtualServiceFacts } from '../sources/ovn/facts.ts';

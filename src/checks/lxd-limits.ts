@@ -1,7 +1,7 @@
-import { isRunning, viewCluster } from '../insights/cluster-view.ts';
-import { instanceName } from '../insights/index-of-instances.ts';
 import { selfStoppedInstances } from '../insights/instances.ts';
-import { currentList } from '../insights/known-list.ts';
+import { isRunning, viewCluster } from '../model/cluster-view.ts';
+import { instanceName } from '../model/index-of-instances.ts';
+import { currentList } from '../model/known-list.ts';
 import { type LxdFacts, lxdFacts } from '../sources/lxd/facts.ts';
 import { type Check, type CheckInput, checkTargetsOf, defineCheck, type FindOnTarget } from './check.ts';
 import { type Fault, memberSuffix, ofMember, plural } from './finding.ts';

@@ -1,11 +1,11 @@
 import type { FactsView } from '../engine/insight.ts';
-import { type ClusterView, viewCluster } from '../insights/cluster-view.ts';
 import { isHealed, mayRunTwice } from '../insights/healing.ts';
-import { powerByMember } from '../insights/index-of-members.ts';
-import { knownList } from '../insights/known-list.ts';
 import { reportedPhase } from '../insights/maintenance.ts';
-import { oncePerView } from '../insights/once-per-view.ts';
-import { type Component, toleratedFailures } from '../insights/redundancy/row.ts';
+import { type ClusterView, viewCluster } from '../model/cluster-view.ts';
+import { powerByMember } from '../model/index-of-members.ts';
+import { knownList } from '../model/known-list.ts';
+import { oncePerView } from '../model/once-per-view.ts';
+import { type Component, toleratedFailures } from '../model/redundancy/row.ts';
 import { cephFacts } from '../sources/ceph/facts.ts';
 import { lxdFacts, type MemberFacts } from '../sources/lxd/facts.ts';
 import { type Check, type CheckInput, checkTargetsOf, defineCheck } from './check.ts';

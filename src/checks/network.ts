@@ -1,9 +1,9 @@
 import { listBridgePools } from '../insights/bridges.ts';
-import { isRunning } from '../insights/cluster-view.ts';
-import { instanceName, instancesByUuid } from '../insights/index-of-instances.ts';
-import { networkTitle } from '../insights/index-of-networks.ts';
-import { currentList } from '../insights/known-list.ts';
-import { meshLinks } from '../insights/mesh-links.ts';
+import { isRunning } from '../model/cluster-view.ts';
+import { instanceName, instancesByUuid } from '../model/index-of-instances.ts';
+import { networkTitle } from '../model/index-of-networks.ts';
+import { currentList } from '../model/known-list.ts';
+import { meshLinks } from '../model/mesh-links.ts';
 import { lxdFacts } from '../sources/lxd/facts.ts';
 import { isMisplaced, networkOfExternalPort, ovnFacts, type PortFacts } from '../sources/ovn/facts.ts';
 import { type Check, type CheckInput, checkTargetsOf, defineCheck } from './check.ts';

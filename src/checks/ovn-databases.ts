@@ -1,5 +1,5 @@
-import { listDatabases, unconfiguredMembers } from '../insights/ovn-voters.ts';
-import { createMemberLookup } from '../insights/survival/server-members.ts';
+import { listDatabases, unconfiguredMembers } from '../model/ovn-voters.ts';
+import { createMemberLookup } from '../model/survival/server-members.ts';
 import { type DatabaseServerFacts, MAX_CHANGE_DELAY_MS, type OvnFacts, ovnFacts } from '../sources/ovn/facts.ts';
 import { type Check, type CheckInput, checkTargetsOf } from './check.ts';
 import { enumerate, type Fault, ofMember } from './finding.ts';

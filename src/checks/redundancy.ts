@@ -1,5 +1,5 @@
 import type { ClusterPart } from '../engine/cluster-part.ts';
-import { type Component, type RedundancyRow, toleratedFailures } from '../insights/redundancy/row.ts';
+import { type Component, type RedundancyRow, toleratedFailures } from '../model/redundancy/row.ts';
 import { enumerate, type Finding, findingKey, memberSuffix } from './finding.ts';
 import { thingId } from './things.ts';
 

@@ -1,7 +1,7 @@
-import { isMemberDown, onlineMembers } from '../insights/index-of-members.ts';
-import { monitorsOf } from '../insights/redundancy/ceph.ts';
-import { isFresh, mayHoldData } from '../insights/redundancy/ceph-pools.ts';
-import { majorityOf } from '../insights/redundancy/row.ts';
+import { isMemberDown, onlineMembers } from '../model/index-of-members.ts';
+import { monitorsOf } from '../model/redundancy/ceph.ts';
+import { isFresh, mayHoldData } from '../model/redundancy/ceph-pools.ts';
+import { majorityOf } from '../model/redundancy/row.ts';
 import { type CephFacts, type CephOsdFacts, type CephPoolFacts, cephFacts } from '../sources/ceph/facts.ts';
 import { managersConflict } from './alerts.ts';
 import { listAffectedClients, listAffectedPools } from './ceph-clients.ts';

@@ -1,7 +1,7 @@
 import type { FactsView } from '../engine/insight.ts';
 import { type Cable, findCables } from '../insights/cables.ts';
-import { oncePerView } from '../insights/once-per-view.ts';
-import { linkedPorts, reportsSupplies } from '../insights/redundancy/switches.ts';
+import { oncePerView } from '../model/once-per-view.ts';
+import { linkedPorts, reportsSupplies } from '../model/redundancy/switches.ts';
 import { type SwitchPartFacts, switchFacts } from '../sources/switch/facts.ts';
 import { type Check, checkTargetsOf, defineCheck, type TargetCheckOptions } from './check.ts';
 import type { Fault } from './finding.ts';

@@ -1,4 +1,4 @@
-import { linkedPorts } from '../insights/redundancy/switches.ts';
+import { linkedPorts } from '../model/redundancy/switches.ts';
 import { type SwitchFacts, switchFacts, type TransceiverFacts } from '../sources/switch/facts.ts';
 import { lightOutOfRange, transceiverFailing } from './alerts.ts';
 import { type Check, checkTargetsOf, type TargetCheckOptions, type TargetInput } from './check.ts';

@@ -1,12 +1,12 @@
 import { z } from 'zod';
-import { appendAcceptance } from '../checks/acceptances.ts';
 import { checkNames } from '../checks/index.ts';
 import { loadConfig } from '../config/load.ts';
 import { suggest } from '../config/messages.ts';
-import { type KnownThing, matches, type Pattern, ThingMemory } from '../insights/expectations/memory.ts';
-import { appendAcceptances, readState, stateFiles } from '../insights/expectations/state-file.ts';
 import { insights } from '../insights/index.ts';
 import { sources } from '../sources/index.ts';
+import { appendAcceptance } from '../verdict/acceptances.ts';
+import { type KnownThing, matches, type Pattern, ThingMemory } from '../verdict/expectations/memory.ts';
+import { appendAcceptances, readState, stateFiles } from '../verdict/expectations/state-file.ts';
 import type { CliOptions } from './options.ts';
 
 /** Accepts a known fault or missing things. The running rackwatch reads the state file at its next scrape. */

@@ -2,9 +2,9 @@ import { App, type AppOptions } from '../app.ts';
 import { ConfigError } from '../config/problems.ts';
 import type { Config } from '../config/schema.ts';
 import type { SourceSettings } from '../engine/source.ts';
-import { partialStateFile } from '../insights/expectations/state-file.ts';
 import { insights } from '../insights/index.ts';
 import { sources } from '../sources/index.ts';
+import { partialStateFile } from '../verdict/expectations/state-file.ts';
 import { checkConfigFiles } from './check.ts';
 
 /** Creates the application. @throws ConfigError with key and line of each problem, if the configuration is the cause */

@@ -1,8 +1,8 @@
 import { enumerate, plural } from '../checks/finding.ts';
-import type { Preflight, Reason } from '../checks/preflight/preflight.ts';
 import { duration } from '../config/duration.ts';
 import { codeOf, describeError } from '../engine/errors.ts';
 import { JsonApi } from '../protocols/prometheus/api.ts';
+import type { Preflight, Reason } from '../verdict/preflight/preflight.ts';
 import type { CliOptions } from './options.ts';
 import { splitUrlCredentials } from './server-url.ts';
 

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import type { AnyInsight } from '../engine/insight.ts';
 import type { AnySource } from '../engine/source.ts';
-import { expectationsConfig } from '../insights/expectations/config.ts';
 import { duration } from './duration.ts';
+import { expectationsConfig } from './expectations.ts';
 import { checkAccess, identityKeys, passwordKeys, serverTrustKeys, tokenKeys } from './http-access.ts';
 import { limitsConfig } from './limits.ts';
 import { hasValidPort, invalidPortMessage } from './port.ts';

@@ -1,10 +1,10 @@
 import { defineInsight, type FactsView } from '../engine/insight.ts';
 import { gauge } from '../engine/metric.ts';
+import { type ClusterView, isRunning, viewCluster } from '../model/cluster-view.ts';
+import { networkProjectLookup } from '../model/index-of-networks.ts';
+import { knownList } from '../model/known-list.ts';
+import { parsePrefix } from '../model/routes/prefix.ts';
 import { lxdFacts, type NetworkFacts } from '../sources/lxd/facts.ts';
-import { type ClusterView, isRunning, viewCluster } from './cluster-view.ts';
-import { networkProjectLookup } from './index-of-networks.ts';
-import { knownList } from './known-list.ts';
-import { parsePrefix } from './routes/prefix.ts';
 
 const labels = ['project', 'network', 'member'] as const;
 

@@ -1,9 +1,9 @@
 import { defineInsight, type FactsView } from '../engine/insight.ts';
 import { listAt } from '../engine/list-at.ts';
 import { gauge } from '../engine/metric.ts';
+import { type CableEnd, createEndFinder } from '../model/cables/ends.ts';
+import { oncePerView } from '../model/once-per-view.ts';
 import { type SwitchFacts, switchFacts } from '../sources/switch/facts.ts';
-import { type CableEnd, createEndFinder } from './cables/ends.ts';
-import { oncePerView } from './once-per-view.ts';
 
 const cableLabels = ['switch', 'ifName', 'member', 'device'] as const;
 

@@ -1,8 +1,8 @@
 import { defineInsight, type FactsView } from '../engine/insight.ts';
 import { groupBy, listAt } from '../engine/list-at.ts';
 import { gauge } from '../engine/metric.ts';
+import { oncePerView } from '../model/once-per-view.ts';
 import { type DnsFacts, dnsFacts, newerBy, type ServerFacts, type ZoneSerial } from '../sources/dns/facts.ts';
-import { oncePerView } from './once-per-view.ts';
 
 const zoneLabels = ['project', 'name', 'member', 'role', 'zone'] as const;
 

@@ -1,16 +1,16 @@
 import { defineInsight, type FactsView } from '../engine/insight.ts';
 import { gauge } from '../engine/metric.ts';
+import { isMemberDown } from '../model/index-of-members.ts';
+import { networkNames, networksByName } from '../model/index-of-networks.ts';
+import { currentList } from '../model/known-list.ts';
+import { oncePerView } from '../model/once-per-view.ts';
+import { exchangedFamilies } from '../model/redundancy/routing.ts';
+import { uplinkOf } from '../model/uplinks.ts';
 import { frrFacts } from '../sources/frr/facts.ts';
 import type { NetworkFacts } from '../sources/lxd/facts.ts';
 import { type GatewayFacts, ovnFacts } from '../sources/ovn/facts.ts';
 import { findCables } from './cables.ts';
-import { isMemberDown } from './index-of-members.ts';
-import { networkNames, networksByName } from './index-of-networks.ts';
-import { currentList } from './known-list.ts';
-import { oncePerView } from './once-per-view.ts';
-import { exchangedFamilies } from './redundancy/routing.ts';
 import { routeFaults } from './routes.ts';
-import { uplinkOf } from './uplinks.ts';
 
 /** Segments of the path from a network to the internet, in order. */
 type PathSegment = 'gateway' | 'member' | 'uplink_port' | 'switch_port' | 'route' | 'provider';

@@ -1,8 +1,8 @@
 import { defineInsight } from '../engine/insight.ts';
 import { gauge } from '../engine/metric.ts';
+import { type ClusterView, runningElsewhere, viewCluster } from '../model/cluster-view.ts';
+import { powerByMember } from '../model/index-of-members.ts';
 import type { MemberFacts } from '../sources/lxd/facts.ts';
-import { type ClusterView, runningElsewhere, viewCluster } from './cluster-view.ts';
-import { powerByMember } from './index-of-members.ts';
 
 const memberHealed = gauge('rackwatch_member_healed', {
   help: '1 if cluster healing has evacuated the member and started its instances on other members.',

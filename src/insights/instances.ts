@@ -1,8 +1,8 @@
 import { defineInsight } from '../engine/insight.ts';
 import { gauge } from '../engine/metric.ts';
+import { type ClusterView, hasKnownState, isRunning, viewCluster } from '../model/cluster-view.ts';
+import { instanceName } from '../model/index-of-instances.ts';
 import type { InstanceFacts } from '../sources/lxd/facts.ts';
-import { type ClusterView, hasKnownState, isRunning, viewCluster } from './cluster-view.ts';
-import { instanceName } from './index-of-instances.ts';
 
 const labels = ['project', 'name', 'member'] as const;
 

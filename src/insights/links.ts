@@ -1,5 +1,7 @@
 import { defineInsight, type FactsView } from '../engine/insight.ts';
 import { emitKnown, gauge } from '../engine/metric.ts';
+import { currentList } from '../model/known-list.ts';
+import { oncePerView } from '../model/once-per-view.ts';
 import {
   anyUp,
   countUp,
@@ -10,8 +12,6 @@ import {
 } from '../sources/lxd/facts.ts';
 import { switchFacts } from '../sources/switch/facts.ts';
 import { findCables } from './cables.ts';
-import { currentList } from './known-list.ts';
-import { oncePerView } from './once-per-view.ts';
 
 const labels = ['member', 'device', 'role'] as const;
 

@@ -1,7 +1,7 @@
 import { defineInsight } from '../engine/insight.ts';
 import { type Emit, emitState, gauge } from '../engine/metric.ts';
+import { type ClusterView, runningElsewhere, viewCluster } from '../model/cluster-view.ts';
 import type { MemberFacts } from '../sources/lxd/facts.ts';
-import { type ClusterView, runningElsewhere, viewCluster } from './cluster-view.ts';
 import { isHealed } from './healing.ts';
 
 const phases = ['evacuating', 'evacuated', 'restoring'] as const;

@@ -1,10 +1,10 @@
 import { defineInsight, type FactsView } from '../engine/insight.ts';
 import { gauge, info } from '../engine/metric.ts';
+import { isRunning } from '../model/cluster-view.ts';
+import { knownInstancePorts, networkNames, portsByNetwork } from '../model/index-of-networks.ts';
+import { knownList } from '../model/known-list.ts';
 import type { InstanceFacts } from '../sources/lxd/facts.ts';
 import { ovnFacts, type PortFacts } from '../sources/ovn/facts.ts';
-import { isRunning } from './cluster-view.ts';
-import { knownInstancePorts, networkNames, portsByNetwork } from './index-of-networks.ts';
-import { knownList } from './known-list.ts';
 
 const networkInfo = info('ovn_network_info', {
   help: 'Name and project of an OVN network in LXD.',

@@ -1,9 +1,9 @@
 import { defineInsight, type FactsView } from '../engine/insight.ts';
 import { info } from '../engine/metric.ts';
+import { knownInstances } from '../model/index-of-instances.ts';
+import { networkNames, networkProjectLookup } from '../model/index-of-networks.ts';
+import { knownList } from '../model/known-list.ts';
 import { ovnFacts } from '../sources/ovn/facts.ts';
-import { knownInstances } from './index-of-instances.ts';
-import { networkNames, networkProjectLookup } from './index-of-networks.ts';
-import { knownList } from './known-list.ts';
 
 const placementInfo = info('rackwatch_instance_placement_info', {
   help: 'Member, network, gateway and storage pool that an instance depends on.',

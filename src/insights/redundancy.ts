@@ -1,14 +1,14 @@
 import { z } from 'zod';
 import { defineInsight, type FactsView, type HasSeen } from '../engine/insight.ts';
 import { gauge } from '../engine/metric.ts';
-import { backendRows } from './backends.ts';
-import { cephRows } from './redundancy/ceph.ts';
-import { hardwareRows } from './redundancy/hardware.ts';
-import { linkRows, voterRows } from './redundancy/lxd.ts';
-import { ovnRows } from './redundancy/ovn.ts';
-import { routingRows } from './redundancy/routing.ts';
-import { components, type RedundancyRow, toleratedFailures } from './redundancy/row.ts';
-import { switchRows } from './redundancy/switches.ts';
+import { backendRows } from '../model/backends.ts';
+import { cephRows } from '../model/redundancy/ceph.ts';
+import { hardwareRows } from '../model/redundancy/hardware.ts';
+import { linkRows, voterRows } from '../model/redundancy/lxd.ts';
+import { ovnRows } from '../model/redundancy/ovn.ts';
+import { routingRows } from '../model/redundancy/routing.ts';
+import { components, type RedundancyRow, toleratedFailures } from '../model/redundancy/row.ts';
+import { switchRows } from '../model/redundancy/switches.ts';
 
 const labels = ['component', 'member', 'name'] as const;
 

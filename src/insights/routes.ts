@@ -2,11 +2,11 @@ import { isIP } from 'node:net';
 import { z } from 'zod';
 import { defineInsight, type FactsView } from '../engine/insight.ts';
 import { type Emit, gauge, info } from '../engine/metric.ts';
+import { families, origins } from '../model/routes/announcements.ts';
+import { type Audit, auditTable, type RouteAudit } from '../model/routes/audit.ts';
+import { type Plan, planRoutes, routesOfInstances } from '../model/routes/plan.ts';
+import { parsePrefix } from '../model/routes/prefix.ts';
 import { type FrrRoutes, frrFacts } from '../sources/frr/facts.ts';
-import { families, origins } from './routes/announcements.ts';
-import { type Audit, auditTable, type RouteAudit } from './routes/audit.ts';
-import { type Plan, planRoutes, routesOfInstances } from './routes/plan.ts';
-import { parsePrefix } from './routes/prefix.ts';
 
 const routeLabels = ['router', 'prefix', 'nexthop'] as const;
 

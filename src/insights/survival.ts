@@ -1,14 +1,14 @@
 import { z } from 'zod';
 import { defineInsight, type InsightInput } from '../engine/insight.ts';
 import { type Emit, gauge, info } from '../engine/metric.ts';
-import { backendLosses, countServersDown } from './backends.ts';
-import { switchLosses } from './cables/cabled-ports.ts';
-import { absenceLabels, absences } from './survival/absences.ts';
-import { instancesWithoutDestination } from './survival/destinations.ts';
-import type { Loss } from './survival/loss.ts';
-import { memoryLosses } from './survival/memory.ts';
-import { gatewayLosses, quorumLosses } from './survival/quorum.ts';
-import { osdLosses, storageLosses } from './survival/storage.ts';
+import { backendLosses, countServersDown } from '../model/backends.ts';
+import { switchLosses } from '../model/cables/cabled-ports.ts';
+import { absenceLabels, absences } from '../model/survival/absences.ts';
+import { instancesWithoutDestination } from '../model/survival/destinations.ts';
+import type { Loss } from '../model/survival/loss.ts';
+import { memoryLosses } from '../model/survival/memory.ts';
+import { gatewayLosses, quorumLosses } from '../model/survival/quorum.ts';
+import { osdLosses, storageLosses } from '../model/survival/storage.ts';
 
 const memberLabels = ['member', 'resource', 'name'] as const;
 const osdLabels = ['osd', 'member', 'device_class'] as const;

@@ -1,9 +1,9 @@
 import { defineInsight, type FactsView } from '../engine/insight.ts';
 import { gauge } from '../engine/metric.ts';
+import { reportsSupplies } from '../model/redundancy/switches.ts';
 import { cephFacts, type UnreportedValue } from '../sources/ceph/facts.ts';
 import { haproxyFacts } from '../sources/haproxy/facts.ts';
 import { switchFacts } from '../sources/switch/facts.ts';
-import { reportsSupplies } from './redundancy/switches.ts';
 
 interface UnreportedOfTarget extends UnreportedValue {
   readonly source: string;

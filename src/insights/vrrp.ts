@@ -1,8 +1,8 @@
 import { defineInsight, type FactsView } from '../engine/insight.ts';
 import { groupBy } from '../engine/list-at.ts';
 import { gauge } from '../engine/metric.ts';
+import { parsePrefix } from '../model/routes/prefix.ts';
 import { type FrrVirtualRouter, frrFacts } from '../sources/frr/facts.ts';
-import { parsePrefix } from './routes/prefix.ts';
 
 const masters = gauge('frr_vrrp_masters', {
   help: 'Number of VRRP masters of a virtual address.',

@@ -1,12 +1,12 @@
 import { verdictStates } from '../checks/finding.ts';
-import type { Preflight } from '../checks/preflight/preflight.ts';
-import type { Verdict } from '../checks/verdict.ts';
 import { counter, type Emit, emitState, gauge, info, type Metric } from '../engine/metric.ts';
 import { countSeries } from '../engine/snapshot.ts';
 import type { TargetView } from '../engine/target.ts';
 import type { Families } from '../engine/text/family-text.ts';
 import { SampleBuffer } from '../engine/text/sample-buffer.ts';
 import type { InsightResult } from '../insights/run-insight.ts';
+import type { Preflight } from '../verdict/preflight/preflight.ts';
+import type { Verdict } from '../verdict/verdict.ts';
 import { revision, version } from '../version.ts';
 
 const targetLabels = ['source', 'target'] as const;

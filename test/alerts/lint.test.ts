@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { buildCatalogue } from '../catalogue.ts';
+import { buildCatalogue } from '../support/catalogue.ts';
 import { type LintedRule, lint } from './lint.ts';
 import { listShipped, readShipped } from './shipped.ts';
 

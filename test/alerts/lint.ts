@@ -1,7 +1,7 @@
 import type { SyntaxNode } from '@lezer/common';
 import { parser } from '@prometheus-io/lezer-promql';
-import type { Catalogue } from '../catalogue.ts';
-import { labelsOf } from '../promql.ts';
+import type { Catalogue } from '../support/catalogue.ts';
+import { labelsOf } from '../support/promql.ts';
 import { isRightOfSet, MAX_SCRAPE_SECONDS, minForSeconds, minKeepSeconds } from './durations.ts';
 import { secondsOf } from './shipped.ts';
 

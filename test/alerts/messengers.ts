@@ -1,6 +1,6 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { freePort } from '../free-port.ts';
+import { freePort } from '../support/free-port.ts';
 import { type Alertmanager, startAlertmanager } from '../support/labs/alertmanager.ts';
 import type { Inbox } from '../support/labs/inbox.ts';
 import { until } from '../support/labs/lab.ts';

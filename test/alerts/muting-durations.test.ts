@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { buildCatalogue } from '../catalogue.ts';
-import { labelsOf } from '../promql.ts';
+import { buildCatalogue } from '../support/catalogue.ts';
+import { labelsOf } from '../support/promql.ts';
 import { endSecondsOf, keepSecondsOf, MAX_SCRAPE_SECONDS, RESEND_SECONDS, startSecondsOf } from './durations.ts';
 import { type Alert, alerts, inhibitRules, type LabelSet, matches, readMatcher } from './shipped.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { scenarios } from '../../src/demo/scenarios/index.ts';
-import { delayOf } from './proof/delays.ts';
-import { monitoringFaults, proofs, realFaults } from './proof/faults.ts';
-import { countMutedKinds } from './proof/muted.ts';
-import { formatSeconds, renderTable } from './proof/table.ts';
+import { delayOf } from '../../tools/proof/delays.ts';
+import { monitoringFaults, proofs, realFaults } from '../../tools/proof/faults.ts';
+import { countMutedKinds } from '../../tools/proof/muted.ts';
+import { formatSeconds, renderTable } from '../../tools/proof/table.ts';
 import { firstFaults, secondFaults } from './real-faults.ts';
 import { type Alert, alerts } from './shipped.ts';
 

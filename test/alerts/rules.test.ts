@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { buildCatalogue } from '../catalogue.ts';
-import { labelsOf } from '../promql.ts';
+import { buildCatalogue } from '../support/catalogue.ts';
+import { labelsOf } from '../support/promql.ts';
 import {
   type Alert,
   alerts,

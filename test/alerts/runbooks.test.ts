@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { type Command, commands, isCommand } from '../../src/cli/commands.ts';
 import { parseCommandLine } from '../../src/cli/options.ts';
-import { buildCatalogue } from '../catalogue.ts';
-import { labelsOf } from '../promql.ts';
+import { buildCatalogue } from '../support/catalogue.ts';
+import { labelsOf } from '../support/promql.ts';
 import { callsOf, runbookCommands } from './runbooks.ts';
 
 const catalogue = buildCatalogue();

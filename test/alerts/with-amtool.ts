@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { run } from '../support/labs/lab.ts';
 import { type AlertLab, programOf } from '../support/labs/needs.ts';
-import { temporaryFile } from '../temporary.ts';
+import { temporaryFile } from '../support/temporary.ts';
 import { alertsFolder, readShipped, uncomment } from './shipped.ts';
 
 const configuration = `--config.file=${alertsFolder}alertmanager.yml`;

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { AlertLab } from '../support/labs/needs.ts';
 import { runPromtool } from '../support/labs/prometheus.ts';
-import { temporaryFile } from '../temporary.ts';
+import { temporaryFile } from '../support/temporary.ts';
 import { isolateTests } from './isolated-tests.ts';
 import { alertsFolder, listShipped } from './shipped.ts';
 

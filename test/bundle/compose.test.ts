@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { createFolders } from '../../src/cli/init/files.ts';
 import { rackwatch } from '../cli/program.ts';
-import { temporaryFile } from '../temporary.ts';
+import { temporaryFile } from '../support/temporary.ts';
 
 interface Service {
   readonly image?: string;

@@ -2,9 +2,9 @@ import type { CheckInput, WatchedTarget } from '../../src/checks/check.ts';
 import type { Finding } from '../../src/checks/finding.ts';
 import { findFaults } from '../../src/checks/index.ts';
 import { toWatchedTarget } from '../../src/checks/monitoring.ts';
-import { computeVerdict, type Verdict } from '../../src/checks/verdict.ts';
 import { limitsConfig } from '../../src/config/limits.ts';
 import { sources } from '../../src/sources/index.ts';
+import { computeVerdict, type Verdict } from '../../src/verdict/verdict.ts';
 import { type ObservedCluster, viewOf } from '../insights/targets.ts';
 
 const profiles = new Map(sources.map(({ name, profile }) => [name, profile]));

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { withoutMember } from '../../src/checks/preflight/without-member.ts';
 import type { FactsView } from '../../src/engine/insight.ts';
-import { listNotVerified } from '../../src/insights/not-verified.ts';
-import { ovnRows } from '../../src/insights/redundancy/ovn.ts';
-import { quorumLosses } from '../../src/insights/survival/quorum.ts';
+import { listNotVerified } from '../../src/model/not-verified.ts';
+import { ovnRows } from '../../src/model/redundancy/ovn.ts';
+import { quorumLosses } from '../../src/model/survival/quorum.ts';
 import { parseClusterStatus } from '../../src/protocols/ovsdb/cluster-status.ts';
 import type { OvnClient } from '../../src/sources/ovn/client.ts';
+import { withoutMember } from '../../src/verdict/preflight/without-member.ts';
 import { viewOf } from '../insights/targets.ts';
 import { collect } from '../sources/ovn/collect.ts';
 import { readServers, recordingPath } from '../sources/ovn/recordings.ts';

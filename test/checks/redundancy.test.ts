@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Finding } from '../../src/checks/finding.ts';
 import { redundancyFindings } from '../../src/checks/redundancy.ts';
-import type { RedundancyRow } from '../../src/insights/redundancy/row.ts';
+import type { RedundancyRow } from '../../src/model/redundancy/row.ts';
 
 const serverDown = (thing: string): Finding => ({
   check: 'HaproxyServerDown',

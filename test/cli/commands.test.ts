@@ -3,8 +3,8 @@ import { chmodSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { type CommandName, commands } from '../../src/cli/commands.ts';
-import { httpOnSocket } from '../fakes/http-on-socket.ts';
-import { temporaryFile } from '../temporary.ts';
+import { httpOnSocket } from '../support/fakes/http-on-socket.ts';
+import { temporaryFile } from '../support/temporary.ts';
 import { configFile, oneSource, rackwatch } from './program.ts';
 import { runCommand } from './run-command.ts';
 

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Report } from '../../src/cli/doctor/report.ts';
 import { renderReport } from '../../src/cli/doctor/text.ts';
 import { type DemoRack, startDemoRack } from '../../src/demo/index.ts';
-import { withFastTimers } from '../fast-timers.ts';
+import { withFastTimers } from '../support/fast-timers.ts';
 import { configFile, rackwatch } from './program.ts';
 import { runCommand } from './run-command.ts';
 

@@ -13,8 +13,8 @@ import { askUser } from '../../src/cli/init/prompt.ts';
 import { readRoles } from '../../src/cli/init/read-roles.ts';
 import { type Discovery, renderConfig } from '../../src/cli/init/render.ts';
 import { type DemoRack, startDemoRack } from '../../src/demo/index.ts';
-import { shortRunFlags } from '../node-flags.ts';
-import { temporaryFile, temporaryFolder } from '../temporary.ts';
+import { shortRunFlags } from '../support/node-flags.ts';
+import { temporaryFile, temporaryFolder } from '../support/temporary.ts';
 import { configFile, main, rackwatch } from './program.ts';
 import { runCommand } from './run-command.ts';
 

@@ -2,14 +2,14 @@ import pino from 'pino';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { z } from 'zod';
 import { App } from '../../src/app.ts';
-import { findingsOf } from '../../src/checks/verdict.ts';
 import { readOnOwnClock } from '../../src/cli/own-clock.ts';
 import { parseConfig } from '../../src/config/problems.ts';
 import { configSchema } from '../../src/config/schema.ts';
 import { SourceError } from '../../src/engine/errors.ts';
 import { type AnySource, defineSource } from '../../src/engine/source.ts';
-import { renderAge, renderTargets } from '../../src/http/targets.ts';
-import { fakeProfile } from '../fakes/profile.ts';
+import { renderAge, renderTargets } from '../../src/ui/targets.ts';
+import { findingsOf } from '../../src/verdict/verdict.ts';
+import { fakeProfile } from '../support/fakes/profile.ts';
 
 const MINUTE = 60_000;
 let stopping: AbortController;

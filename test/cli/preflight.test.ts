@@ -1,9 +1,9 @@
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { Preflight } from '../../src/checks/preflight/preflight.ts';
 import { runCli } from '../../src/cli/run.ts';
-import { withFastTimers } from '../fast-timers.ts';
+import type { Preflight } from '../../src/verdict/preflight/preflight.ts';
+import { withFastTimers } from '../support/fast-timers.ts';
 import { rackwatch } from './program.ts';
 
 const reason = {

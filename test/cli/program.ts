@@ -1,8 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { shortRunFlags } from '../node-flags.ts';
-import { temporaryFile } from '../temporary.ts';
+import { shortRunFlags } from '../support/node-flags.ts';
+import { temporaryFile } from '../support/temporary.ts';
 
 export const main = fileURLToPath(new URL('../../dist/main.js', import.meta.url));
 

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { type Rule, type RuleGroup, readShippedRules } from '../../src/cli/alerts/shipped-rules.ts';
-import { freePort } from '../free-port.ts';
-import { temporaryFile } from '../temporary.ts';
+import { freePort } from '../support/free-port.ts';
+import { temporaryFile } from '../support/temporary.ts';
 import { rackwatch } from './program.ts';
 import { runCommand } from './run-command.ts';
 

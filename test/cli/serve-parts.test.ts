@@ -2,8 +2,8 @@ import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { startDemoRack } from '../../src/demo/index.ts';
-import { until } from '../eventually.ts';
-import { temporaryFile } from '../temporary.ts';
+import { until } from '../support/eventually.ts';
+import { temporaryFile } from '../support/temporary.ts';
 import { configFile, startRackwatch } from './program.ts';
 import { runCommand } from './run-command.ts';
 

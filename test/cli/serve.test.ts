@@ -4,10 +4,10 @@ import type { ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { connect, createServer } from 'node:net';
 import { expect, test } from 'vitest';
-import { until } from '../eventually.ts';
-import { httpOnSocket } from '../fakes/http-on-socket.ts';
-import { freePort } from '../free-port.ts';
-import { shortRunFlags } from '../node-flags.ts';
+import { until } from '../support/eventually.ts';
+import { httpOnSocket } from '../support/fakes/http-on-socket.ts';
+import { freePort } from '../support/free-port.ts';
+import { shortRunFlags } from '../support/node-flags.ts';
 import { configFile, main, oneSource, rackwatch, startRackwatch } from './program.ts';
 import { runCommand } from './run-command.ts';
 

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadConfig } from '../../src/config/load.ts';
 import { sources } from '../../src/sources/index.ts';
-import { temporaryFile } from '../temporary.ts';
+import { temporaryFile } from '../support/temporary.ts';
 
 function load(config: object) {
   const file = temporaryFile('rackwatch.yaml');

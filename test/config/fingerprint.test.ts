@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { fingerprintOf } from '../../src/config/fingerprint.ts';
 import { Secret } from '../../src/protocols/secret.ts';
-import { temporaryFile } from '../temporary.ts';
+import { temporaryFile } from '../support/temporary.ts';
 
 test.each([
   ['a value', { min_age: 1 }, { min_age: 2 }],

@@ -9,7 +9,7 @@ import {
   serverTrustKeys,
   tokenKeys,
 } from '../../src/config/http-access.ts';
-import { temporaryFile } from '../temporary.ts';
+import { temporaryFile } from '../support/temporary.ts';
 
 const schema = z
   .strictObject({ ...serverTrustKeys, ...identityKeys, ...passwordKeys, ...tokenKeys })

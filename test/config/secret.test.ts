@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { secretEnv, secretFile } from '../../src/config/secret.ts';
 import { Secret } from '../../src/protocols/secret.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
-import { temporaryFile } from '../temporary.ts';
+import { temporaryFile } from '../support/temporary.ts';
 
 test('no output function shows the value', () => {
   const secret = new Secret(() => 'hunter2');

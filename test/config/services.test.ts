@@ -7,9 +7,9 @@ import { dns } from '../../src/sources/dns/index.ts';
 import { haproxy } from '../../src/sources/haproxy/index.ts';
 import { unboundFacts } from '../../src/sources/unbound/facts.ts';
 import { unbound } from '../../src/sources/unbound/index.ts';
-import { generousTimeout } from '../eventually.ts';
-import { type FakeHttp, httpOnSocket } from '../fakes/http-on-socket.ts';
 import { openSource } from '../sources/open-source.ts';
+import { generousTimeout } from '../support/eventually.ts';
+import { type FakeHttp, httpOnSocket } from '../support/fakes/http-on-socket.ts';
 
 const closing: (() => Promise<void>)[] = [];
 afterEach(async () => {

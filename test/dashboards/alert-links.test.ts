@@ -6,8 +6,8 @@ import { checks } from '../../src/checks/index.ts';
 import { readShippedRules } from '../../src/cli/alerts/shipped-rules.ts';
 import { isRightOfSet } from '../alerts/durations.ts';
 import { alerts, readShipped } from '../alerts/shipped.ts';
-import { buildCatalogue } from '../catalogue.ts';
-import { labelsOf, seriesOf } from '../promql.ts';
+import { buildCatalogue } from '../support/catalogue.ts';
+import { labelsOf, seriesOf } from '../support/promql.ts';
 import { type BuiltDashboard, type BuiltPanel, built, contentPanels } from './built.ts';
 
 const catalogue = buildCatalogue();

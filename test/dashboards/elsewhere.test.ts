@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { buildCatalogue } from '../catalogue.ts';
+import { buildCatalogue } from '../support/catalogue.ts';
 
 const catalogue = buildCatalogue();
 

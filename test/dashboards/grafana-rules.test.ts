@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { type BuiltPanel, built, contentPanels } from './built.ts';
 
-// Options that are valid, but that Grafana's panels ignore or misread. test/preview/page names their source files.
+// Options that are valid, but that Grafana's panels ignore or misread. tools/preview/page names their source files.
 
 /** Names of the panels of a type that have a fault. */
 function faulty(type: string, hasFault: (panel: BuiltPanel) => boolean | undefined): readonly string[] {

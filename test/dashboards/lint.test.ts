@@ -7,8 +7,8 @@ import { datasource } from '../../dashboards/src/kit/query.ts';
 import { readShippedRules } from '../../src/cli/alerts/shipped-rules.ts';
 import { sources } from '../../src/sources/index.ts';
 import { alerts, readShipped } from '../alerts/shipped.ts';
-import { buildCatalogue } from '../catalogue.ts';
-import { labelsOf, seriesOf } from '../promql.ts';
+import { buildCatalogue } from '../support/catalogue.ts';
+import { labelsOf, seriesOf } from '../support/promql.ts';
 import {
   type BuiltDashboard,
   type BuiltPanel,

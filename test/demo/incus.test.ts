@@ -8,7 +8,7 @@ import { systemClock } from '../../src/engine/clock.ts';
 import { insights } from '../../src/insights/index.ts';
 import { sources } from '../../src/sources/index.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
-import { eventually } from '../eventually.ts';
+import { eventually } from '../support/eventually.ts';
 import { Page } from '../support/labs/page.ts';
 
 let rack: DemoRack;

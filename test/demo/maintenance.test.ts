@@ -11,7 +11,7 @@ import { maintenance } from '../../src/insights/maintenance.ts';
 import { maxAge } from '../../src/protocols/lxd/ages.ts';
 import { sources } from '../../src/sources/index.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
-import { eventually } from '../eventually.ts';
+import { eventually } from '../support/eventually.ts';
 import { Page } from '../support/labs/page.ts';
 import { createClock } from './manual-clock.ts';
 

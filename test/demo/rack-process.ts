@@ -2,7 +2,7 @@ import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import type { RackSize } from '../../src/demo/size.ts';
-import { shortRunFlags } from '../node-flags.ts';
+import { shortRunFlags } from '../support/node-flags.ts';
 
 export interface RackProcess {
   /** The `sources` of a configuration for the rack. */
@@ -19,7 +19,7 @@ export async function startRackProcess(size: Partial<RackSize>, delayMs = 0): Pr
     execArgv: [...shortRunFlags, '--import', join(import.meta.dirname, 'slow-down.mjs')],
     env: { ...process.env, DELAY_MS: String(delayMs) },
   };
-  const program = join(import.meta.dirname, '../bench/fleet-rack.mjs');
+  const program = join(import.meta.dirname, '../../tools/bench/fleet-rack.mjs');
   const rack = fork(program, [JSON.stringify(size)], delayMs > 0 ? delayed : { execArgv: shortRunFlags });
   const [{ sources }] = await once(rack, 'message');
   return {

@@ -4,7 +4,7 @@ import { parseConfig } from '../../src/config/problems.ts';
 import { configSchema } from '../../src/config/schema.ts';
 import { sources } from '../../src/sources/index.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
-import { eventually } from '../eventually.ts';
+import { eventually } from '../support/eventually.ts';
 
 /**
  * Monitors a simulated rack without insights.

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Metric } from '../../src/engine/metric.ts';
-import { expectationMetrics } from '../../src/insights/expectations/expectations.ts';
 import { insights } from '../../src/insights/index.ts';
 import { sources } from '../../src/sources/index.ts';
 import { selfMetrics } from '../../src/telemetry/self-metrics.ts';
+import { expectationMetrics } from '../../src/verdict/expectations/expectations.ts';
 
 const collected = sources.flatMap(({ collectors }) =>
   (collectors as readonly { readonly metrics: readonly Metric<string>[] }[]).flatMap(({ metrics }) => metrics),

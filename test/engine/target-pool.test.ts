@@ -6,7 +6,7 @@ import { SourceError } from '../../src/engine/errors.ts';
 import { gauge } from '../../src/engine/metric.ts';
 import { type Collector, type DescribeInput, defineSource, type TargetSpec } from '../../src/engine/source.ts';
 import { type TargetFilter, TargetPool } from '../../src/engine/target-pool.ts';
-import { fakeProfile } from '../fakes/profile.ts';
+import { fakeProfile } from '../support/fakes/profile.ts';
 
 type Collect = (client: string) => Promise<undefined>;
 

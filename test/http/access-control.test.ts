@@ -10,7 +10,7 @@ import { isKnownHost } from '../../src/http/access-control.ts';
 import { machineNames } from '../../src/http/machine-name.ts';
 import { limitRequests } from '../../src/http/request-limits.ts';
 import { buildServer } from '../../src/http/server.ts';
-import { until } from '../eventually.ts';
+import { until } from '../support/eventually.ts';
 import { quietDemo } from './demo-stage.ts';
 import { appOf } from './fake-source.ts';
 

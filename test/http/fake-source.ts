@@ -7,7 +7,7 @@ import { type AnyInsight, defineFacts } from '../../src/engine/insight.ts';
 import { gauge } from '../../src/engine/metric.ts';
 import { defineSource } from '../../src/engine/source.ts';
 import { Secret } from '../../src/protocols/secret.ts';
-import { fakeProfile } from '../fakes/profile.ts';
+import { fakeProfile } from '../support/fakes/profile.ts';
 
 interface FakeFacts {
   readonly things: number;

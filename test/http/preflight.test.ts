@@ -1,7 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { App } from '../../src/app.ts';
-import type { Preflight } from '../../src/checks/preflight/preflight.ts';
 import { parseConfig } from '../../src/config/problems.ts';
 import { configSchema } from '../../src/config/schema.ts';
 import { type DemoRack, startDemoRack } from '../../src/demo/index.ts';
@@ -9,6 +8,7 @@ import { buildServer } from '../../src/http/server.ts';
 import { insights } from '../../src/insights/index.ts';
 import { sources } from '../../src/sources/index.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
+import type { Preflight } from '../../src/verdict/preflight/preflight.ts';
 import { configFile } from '../cli/program.ts';
 import { runCommand } from '../cli/run-command.ts';
 

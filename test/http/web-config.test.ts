@@ -11,8 +11,8 @@ import { createIdentity } from '../../src/demo/certificate.ts';
 import { buildServer } from '../../src/http/server.ts';
 import { checkWebConfig, loadWebConfig } from '../../src/http/web-config.ts';
 import { parseSubjectAltNames } from '../../src/http/web-tls.ts';
-import { until } from '../eventually.ts';
-import { temporaryFile } from '../temporary.ts';
+import { until } from '../support/eventually.ts';
+import { temporaryFile } from '../support/temporary.ts';
 import { appOf } from './fake-source.ts';
 
 function fileOf(text: string): string {

@@ -6,7 +6,7 @@ import { stringify } from 'yaml';
 import { createIdentity } from '../../src/demo/certificate.ts';
 import { loadWebConfig } from '../../src/http/web-config.ts';
 import { applyWebConfig } from '../../src/http/web-protection.ts';
-import { temporaryFile } from '../temporary.ts';
+import { temporaryFile } from '../support/temporary.ts';
 
 test('applies an edited file when its certificate appears, and logs the error once', async () => {
   vi.useFakeTimers({ toFake: ['performance'] });

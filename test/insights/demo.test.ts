@@ -10,7 +10,7 @@ import { redundancy } from '../../src/insights/redundancy.ts';
 import { survival } from '../../src/insights/survival.ts';
 import { sources } from '../../src/sources/index.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
-import { eventually } from '../eventually.ts';
+import { eventually } from '../support/eventually.ts';
 
 let rack: DemoRack;
 let app: App;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { renderUnreported } from '../../src/http/targets.ts';
 import { unreported } from '../../src/insights/unreported.ts';
+import { renderUnreported } from '../../src/ui/targets.ts';
 import { valuesOf, viewOf } from './targets.ts';
 
 const usage = { subject: 'osd_usage', what: 'how full <each> OSD is', metrics: [], remedy: 'ceph config set a b' };

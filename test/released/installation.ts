@@ -2,11 +2,11 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DemoRack } from '../../src/demo/index.ts';
 import { type ProgramResult, startProgram } from '../cli/program.ts';
-import { freePort } from '../free-port.ts';
-import { shortRunFlags } from '../node-flags.ts';
+import { freePort } from '../support/free-port.ts';
 import { start } from '../support/labs/process.ts';
 import { waitHealthy } from '../support/labs/rackwatch.ts';
-import { temporaryFile } from '../temporary.ts';
+import { shortRunFlags } from '../support/node-flags.ts';
+import { temporaryFile } from '../support/temporary.ts';
 
 /** A release or this checkout: the built program, and its own simulated cluster. */
 export interface Build {

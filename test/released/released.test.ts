@@ -14,10 +14,10 @@ import {
   isMuted,
   type LabelSet,
 } from '../alerts/shipped.ts';
-import { buildCatalogue } from '../catalogue.ts';
 import { rackwatch } from '../cli/program.ts';
 import { runCommand } from '../cli/run-command.ts';
-import { labelsOf } from '../promql.ts';
+import { buildCatalogue } from '../support/catalogue.ts';
+import { labelsOf } from '../support/promql.ts';
 import { type Constraints, listKeys } from './config-keys.ts';
 import { parseMetrics } from './metrics.ts';
 import { linesOf, pathOf, read, releases, releasesWith } from './releases.ts';

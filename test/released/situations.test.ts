@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { startDemoRack } from '../../src/demo/index.ts';
 import { main } from '../cli/program.ts';
-import { temporaryFolder } from '../temporary.ts';
+import { temporaryFolder } from '../support/temporary.ts';
 import { listFields } from './fields.ts';
 import { linesOf, pathOf, read, releasesWith } from './releases.ts';
 import { ABSENCE_MS, ACCEPTED_SOURCE, MISSING_SOURCE, type Restart, restart, watchHealthy } from './situations.ts';

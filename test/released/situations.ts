@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { DemoRack } from '../../src/demo/index.ts';
-import { temporaryFolder } from '../temporary.ts';
+import { temporaryFolder } from '../support/temporary.ts';
 import { type Build, Installation, type Server, withRack } from './installation.ts';
 
 // record.ts plays these situations with a release, and the tests play them with this checkout.

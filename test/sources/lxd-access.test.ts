@@ -9,7 +9,7 @@ import { systemClock } from '../../src/engine/clock.ts';
 import { codeOf } from '../../src/engine/errors.ts';
 import type { LxdCluster } from '../../src/protocols/lxd/cluster.ts';
 import { lxd } from '../../src/sources/lxd/index.ts';
-import { generousTimeout } from '../eventually.ts';
+import { generousTimeout } from '../support/eventually.ts';
 import { openFrr } from './frr/open-frr.ts';
 
 const path = (name: string) => fileURLToPath(new URL(`bmc/fixtures/tls/${name}`, import.meta.url));

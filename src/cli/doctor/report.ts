@@ -1,8 +1,8 @@
 import type { VerdictState } from '../../checks/finding.ts';
 import type { ErrorCode } from '../../engine/errors.ts';
-import type { Join } from '../../insights/joins/misses.ts';
-import type { NextFailure } from '../../insights/next-failure/next-failure.ts';
-import type { NotVerified } from '../../insights/not-verified/item.ts';
+import type { Join } from '../../model/joins/misses.ts';
+import type { NextFailure } from '../../model/next-failure/next-failure.ts';
+import type { NotVerified } from '../../model/not-verified/item.ts';
 import type { UnconfiguredSource } from '../alerts/not-configured.ts';
 import type { LimitDifference } from './rule-limits.ts';
 import type { SeriesReport } from './series.ts';

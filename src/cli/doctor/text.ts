@@ -1,12 +1,8 @@
-import { describeCheck } from '../../insights/ceph-checks.ts';
-import { type Join, type JoinName, joinDescriptions } from '../../insights/joins/misses.ts';
-import type { NextFailure } from '../../insights/next-failure/next-failure.ts';
-import {
-  describeMemberLoss,
-  describeOsdLoss,
-  describeRedundancy,
-} from '../../insights/next-failure/next-failure-text.ts';
-import type { NotVerified } from '../../insights/not-verified/item.ts';
+import { describeCheck } from '../../model/ceph-checks.ts';
+import { type Join, type JoinName, joinDescriptions } from '../../model/joins/misses.ts';
+import type { NextFailure } from '../../model/next-failure/next-failure.ts';
+import { describeMemberLoss, describeOsdLoss, describeRedundancy } from '../../model/next-failure/next-failure-text.ts';
+import type { NotVerified } from '../../model/not-verified/item.ts';
 import type { UnconfiguredSource } from '../alerts/not-configured.ts';
 import type { AlertsThatCannotFire, HealthCheck, Missing, Report, TargetReport, UnreportedValues } from './report.ts';
 import { describeSeries } from './series.ts';

@@ -8,7 +8,7 @@ import { configSchema } from '../../../src/config/schema.ts';
 import { insights } from '../../../src/insights/index.ts';
 import { sources } from '../../../src/sources/index.ts';
 import { alerts as shipped } from '../../alerts/shipped.ts';
-import { buildCatalogue } from '../../catalogue.ts';
+import { buildCatalogue } from '../../support/catalogue.ts';
 import { configFile, rackwatch } from '../program.ts';
 
 const alerts = readShippedAlerts();

@@ -11,7 +11,7 @@ import { SourceError } from '../../../src/engine/errors.ts';
 import { defineInsight } from '../../../src/engine/insight.ts';
 import { gauge } from '../../../src/engine/metric.ts';
 import { type Collector, defineSource, type TargetDescription } from '../../../src/engine/source.ts';
-import { fakeProfile } from '../../fakes/profile.ts';
+import { fakeProfile } from '../../support/fakes/profile.ts';
 
 type Outcome = SourceError | undefined;
 

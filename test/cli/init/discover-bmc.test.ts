@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { discoverBmcs, expandAddressRange } from '../../../src/cli/init/discover-bmc.ts';
 import { renderConfig } from '../../../src/cli/init/render.ts';
 import { RmcpServer } from '../../../src/demo/bmc/rmcp-server.ts';
-import { generousTimeout } from '../../eventually.ts';
+import { generousTimeout } from '../../support/eventually.ts';
 
 test.each([
   ['192.0.2.11', ['192.0.2.11']],

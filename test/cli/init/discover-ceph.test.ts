@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import { discoverCeph } from '../../../src/cli/init/discover-ceph.ts';
-import { generousTimeout } from '../../eventually.ts';
-import { startFakeManager } from '../../fakes/ceph-manager.ts';
+import { generousTimeout } from '../../support/eventually.ts';
+import { startFakeManager } from '../../support/fakes/ceph-manager.ts';
 
 test('finds standby managers that refuse connections, as those of 20.2.4', async () => {
   const body = readFileSync(new URL('../../sources/ceph/fixtures/20.2.4/manager.prom', import.meta.url), 'utf8');

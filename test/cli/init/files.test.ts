@@ -11,7 +11,7 @@ import {
 import { dirname } from 'node:path';
 import { expect, test } from 'vitest';
 import { checkWritable, replaceFile } from '../../../src/cli/init/files.ts';
-import { temporaryFile } from '../../temporary.ts';
+import { temporaryFile } from '../../support/temporary.ts';
 
 test('an existing file keeps its permissions and its symbolic link', () => {
   const file = temporaryFile('rackwatch.yaml');

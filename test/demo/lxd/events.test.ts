@@ -3,7 +3,7 @@ import { Agent, WebSocket } from 'undici';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { createIdentity } from '../../../src/demo/certificate.ts';
 import { instances } from '../../../src/demo/rack.ts';
-import { eventually } from '../../eventually.ts';
+import { eventually } from '../../support/eventually.ts';
 import { connect, type Rack } from './connect.ts';
 
 let rack: Rack;

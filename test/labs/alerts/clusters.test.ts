@@ -3,14 +3,14 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { alertsFolder, listShipped } from '../../alerts/shipped.ts';
-import { buildCatalogue } from '../../catalogue.ts';
 import { createCluster, faults, observe } from '../../checks/clusters/cluster.ts';
 import { anyKind } from '../../checks/clusters/properties.ts';
 import { seriesOf } from '../../checks/clusters/samples.ts';
-import { labelsOf } from '../../promql.ts';
+import { buildCatalogue } from '../../support/catalogue.ts';
 import { describeLab } from '../../support/labs/lab.ts';
 import { runPromtool } from '../../support/labs/prometheus.ts';
-import { temporaryFile } from '../../temporary.ts';
+import { labelsOf } from '../../support/promql.ts';
+import { temporaryFile } from '../../support/temporary.ts';
 
 const sample = (count: number) => fc.sample(fc.gen(), { numRuns: count });
 

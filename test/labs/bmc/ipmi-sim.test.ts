@@ -23,7 +23,7 @@ import {
   supplies,
 } from '../../support/labs/bmc.ts';
 import { describeLab } from '../../support/labs/lab.ts';
-import { temporaryFolder } from '../../temporary.ts';
+import { temporaryFolder } from '../../support/temporary.ts';
 
 const deadline = () => AbortSignal.timeout(60_000);
 const failure = async (work: Promise<unknown>) =>

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { simAddress, simPort, startSims, stopSims } from '../../support/labs/bmc.ts';
 import { describeLab, run } from '../../support/labs/lab.ts';
 import { type Rackwatch, startRackwatch } from '../../support/labs/rackwatch.ts';
-import { temporaryFolder } from '../../temporary.ts';
+import { temporaryFolder } from '../../support/temporary.ts';
 
 const golden = fileURLToPath(new URL('../../sources/bmc/golden/demo.prom', import.meta.url));
 

@@ -5,11 +5,11 @@ import { parseConfig } from '../../../src/config/problems.ts';
 import { configSchema } from '../../../src/config/schema.ts';
 import { type DemoRack, startDemoRack } from '../../../src/demo/index.ts';
 import { scenarioGroups } from '../../../src/demo/scenarios/index.ts';
-import { allItems } from '../../../src/http/rack/item.ts';
-import { buildRack } from '../../../src/http/rack/model.ts';
 import { insights } from '../../../src/insights/index.ts';
 import { sources } from '../../../src/sources/index.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
+import { allItems } from '../../../src/ui/item.ts';
+import { buildRack } from '../../../src/ui/model.ts';
 
 let rack: DemoRack;
 let app: App;

@@ -7,7 +7,7 @@ import { checkConfig, loadConfig } from '../../../src/config/load.ts';
 import { insights } from '../../../src/insights/index.ts';
 import { sources } from '../../../src/sources/index.ts';
 import { describeLab } from '../../support/labs/lab.ts';
-import { temporaryFolder } from '../../temporary.ts';
+import { temporaryFolder } from '../../support/temporary.ts';
 
 // OpenSSL and OpenSSH create the files, so the test is independent of the program.
 const folder = temporaryFolder();

@@ -2,8 +2,8 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { MonitorClient, type MonitorClientOptions } from '../../../src/protocols/ceph-monitor/client.ts';
 import { encodeCommand, readCommands, requiredCapabilities } from '../../../src/protocols/ceph-monitor/commands.ts';
 import { type CephKey, readKeyring } from '../../../src/protocols/ceph-monitor/key.ts';
-import { generousTimeout } from '../../eventually.ts';
-import { type FakeCephMonitor, fakeKeyring, startFakeCephMonitor } from '../../fakes/ceph-cluster.ts';
+import { generousTimeout } from '../../support/eventually.ts';
+import { type FakeCephMonitor, fakeKeyring, startFakeCephMonitor } from '../../support/fakes/ceph-cluster.ts';
 
 let monitors: FakeCephMonitor[];
 const clients: MonitorClient[] = [];

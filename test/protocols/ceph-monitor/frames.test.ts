@@ -7,7 +7,7 @@ import {
   createSecureParser,
   splitConnectionSecret,
 } from '../../../src/protocols/ceph-monitor/frame-secure.ts';
-import { plainFrames, sealedFrames } from '../../fakes/ceph-messenger/frames.ts';
+import { plainFrames, sealedFrames } from '../../support/fakes/ceph-messenger/frames.ts';
 
 const secret = Buffer.from(Array.from({ length: 64 }, (_, i) => i * 3));
 const { key, receiveNonce, sendNonce } = splitConnectionSecret(secret);

@@ -4,7 +4,7 @@ import { FrameStream } from '../../../src/protocols/ceph-monitor/frame-stream.ts
 import { parseKey } from '../../../src/protocols/ceph-monitor/key.ts';
 import { login } from '../../../src/protocols/ceph-monitor/login.ts';
 import { Session } from '../../../src/protocols/ceph-monitor/session.ts';
-import { generousTimeout } from '../../eventually.ts';
+import { generousTimeout } from '../../support/eventually.ts';
 import { drawFrom, type RecordedLogin, type Recording, Replay, recordings } from './replay.ts';
 
 const inOneChunk = (bytes: Buffer): Buffer[] => [bytes];

@@ -6,7 +6,7 @@ import { afterEach, expect, test } from 'vitest';
 import { codeOf, SourceError } from '../../../src/engine/errors.ts';
 import { ControlProgram } from '../../../src/protocols/control/program.ts';
 import { ControlSocket } from '../../../src/protocols/control/socket.ts';
-import { generousTimeout } from '../../eventually.ts';
+import { generousTimeout } from '../../support/eventually.ts';
 
 const cleanups: (() => void)[] = [];
 afterEach(() => {

@@ -4,10 +4,10 @@ import { afterEach, expect, test } from 'vitest';
 import { codeOf } from '../../../src/engine/errors.ts';
 import { askDns, askDnsByTcp } from '../../../src/protocols/dns/ask.ts';
 import type { DnsQuestion } from '../../../src/protocols/dns/message.ts';
-import { generousTimeout } from '../../eventually.ts';
-import { type FakeAnswers, type FakeDns, startFakeDns } from '../../fakes/dns-server.ts';
-import { withFastTimers } from '../../fast-timers.ts';
-import { freePort } from '../../free-port.ts';
+import { generousTimeout } from '../../support/eventually.ts';
+import { type FakeAnswers, type FakeDns, startFakeDns } from '../../support/fakes/dns-server.ts';
+import { withFastTimers } from '../../support/fast-timers.ts';
+import { freePort } from '../../support/free-port.ts';
 
 const question: DnsQuestion = { name: 'a.example', type: 'A', recurse: true };
 const address = '127.0.0.1';

@@ -4,7 +4,7 @@ import { afterEach, expect, test } from 'vitest';
 import { codeOf, describeError } from '../../../src/engine/errors.ts';
 import { basic, bearer, explainUnauthorized } from '../../../src/protocols/http/authorization.ts';
 import { clockOffsetOf, HttpClient, type HttpOptions, NotSentError } from '../../../src/protocols/http/client.ts';
-import { generousTimeout } from '../../eventually.ts';
+import { generousTimeout } from '../../support/eventually.ts';
 
 let cleanups: (() => unknown)[] = [];
 afterEach(async () => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { deadline, useSimulated } from '../../fakes/bmc/simulated.ts';
 import { failure } from '../../sources/bmc/hardware/failure.ts';
+import { deadline, useSimulated } from '../../support/fakes/bmc/simulated.ts';
 
 const deviceId = { netFn: 6, command: 0x01 };
 const readingOf = (number: number) => ({ netFn: 4, command: 0x2d, data: [number] });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { deadline, PASSWORD, useSimulated } from '../../fakes/bmc/simulated.ts';
-import { withFastTimers } from '../../fast-timers.ts';
 import { failure } from '../../sources/bmc/hardware/failure.ts';
+import { deadline, PASSWORD, useSimulated } from '../../support/fakes/bmc/simulated.ts';
+import { withFastTimers } from '../../support/fast-timers.ts';
 
 const deviceId = { netFn: 6, command: 0x01 };
 

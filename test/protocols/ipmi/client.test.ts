@@ -1,10 +1,10 @@
 import { getEventListeners } from 'node:events';
 import { describe, expect, test, vi } from 'vitest';
 import { IpmiClient } from '../../../src/protocols/ipmi/client.ts';
-import { clockOf } from '../../clock.ts';
-import { deadline, PASSWORD, useSimulated } from '../../fakes/bmc/simulated.ts';
-import { withFastTimers } from '../../fast-timers.ts';
 import { failure } from '../../sources/bmc/hardware/failure.ts';
+import { clockOf } from '../../support/clock.ts';
+import { deadline, PASSWORD, useSimulated } from '../../support/fakes/bmc/simulated.ts';
+import { withFastTimers } from '../../support/fast-timers.ts';
 
 const deviceId = { netFn: 6, command: 0x01 };
 const readingOf = (number: number) => ({ netFn: 4, command: 0x2d, data: [number] });

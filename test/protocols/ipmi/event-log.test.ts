@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { SourceError } from '../../../src/engine/errors.ts';
 import { SelReader, type SelState } from '../../../src/protocols/ipmi/sel-reader.ts';
-import { useBoard } from '../../fakes/bmc/simulated.ts';
+import { useBoard } from '../../support/fakes/bmc/simulated.ts';
 
 // The system event log of a simulated board.
 

@@ -4,10 +4,10 @@ import type { IpmiClient } from '../../../src/protocols/ipmi/client.ts';
 import { decodeDeviceId, getDeviceId } from '../../../src/protocols/ipmi/device-id.ts';
 import { decodeIdString } from '../../../src/protocols/ipmi/id-string.ts';
 import { InventoryCache } from '../../../src/protocols/ipmi/inventory.ts';
-import { clockOf } from '../../clock.ts';
-import { deadline, PASSWORD, type Simulated, useSimulated } from '../../fakes/bmc/simulated.ts';
-import { withFastTimers } from '../../fast-timers.ts';
 import { failure } from '../../sources/bmc/hardware/failure.ts';
+import { clockOf } from '../../support/clock.ts';
+import { deadline, PASSWORD, type Simulated, useSimulated } from '../../support/fakes/bmc/simulated.ts';
+import { withFastTimers } from '../../support/fast-timers.ts';
 
 const start = useSimulated();
 const timers = new Set<NodeJS.Timeout>();

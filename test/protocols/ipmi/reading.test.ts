@@ -6,7 +6,7 @@ import { InventoryCache } from '../../../src/protocols/ipmi/inventory.ts';
 import type { Ask } from '../../../src/protocols/ipmi/sdr-repository.ts';
 import type { Sensor } from '../../../src/protocols/ipmi/sdr-sensor.ts';
 import { readSensor, readThresholds } from '../../../src/protocols/ipmi/sensor-value.ts';
-import { useBoard } from '../../fakes/bmc/simulated.ts';
+import { useBoard } from '../../support/fakes/bmc/simulated.ts';
 
 const start = useBoard();
 

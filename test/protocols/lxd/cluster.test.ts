@@ -5,8 +5,8 @@ import { codeOf } from '../../../src/engine/errors.ts';
 import { LxdCluster } from '../../../src/protocols/lxd/cluster.ts';
 import { LxdMember } from '../../../src/protocols/lxd/member.ts';
 import { LxdServer } from '../../../src/protocols/lxd/server.ts';
-import { generousTimeout } from '../../eventually.ts';
-import { httpOnSocket } from '../../fakes/http-on-socket.ts';
+import { generousTimeout } from '../../support/eventually.ts';
+import { httpOnSocket } from '../../support/fakes/http-on-socket.ts';
 
 const maxBodyBytes = 10_000;
 const sync = (metadata: unknown) => JSON.stringify({ type: 'sync', status_code: 200, metadata });

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { LxdCluster } from '../../../src/protocols/lxd/cluster.ts';
 import { decodeEvent } from '../../../src/protocols/lxd/events/event.ts';
-import { generousTimeout } from '../../eventually.ts';
 import { cluster, serveLxd } from '../../sources/lxd/fake-cluster.ts';
+import { generousTimeout } from '../../support/eventually.ts';
 
 const operation = (status: string) => ({
   id: '01a29c6a',

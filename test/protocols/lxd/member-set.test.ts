@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { LxdCluster } from '../../../src/protocols/lxd/cluster.ts';
 import { checkMemberUrl, decodeMembers } from '../../../src/protocols/lxd/member-set.ts';
-import { generousTimeout } from '../../eventually.ts';
-import { httpOnSocket } from '../../fakes/http-on-socket.ts';
+import { generousTimeout } from '../../support/eventually.ts';
+import { httpOnSocket } from '../../support/fakes/http-on-socket.ts';
 
 const sync = (metadata: unknown) => JSON.stringify({ type: 'sync', status_code: 200, metadata });
 const environment = { server: 'lxd', server_clustered: true, server_name: 'm1', server_version: '5.0.2' };

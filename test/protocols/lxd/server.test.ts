@@ -2,8 +2,8 @@ import type { RequestListener } from 'node:http';
 import { expect, test } from 'vitest';
 import { codeOf } from '../../../src/engine/errors.ts';
 import { LxdServer } from '../../../src/protocols/lxd/server.ts';
-import { generousTimeout } from '../../eventually.ts';
-import { httpOnSocket } from '../../fakes/http-on-socket.ts';
+import { generousTimeout } from '../../support/eventually.ts';
+import { httpOnSocket } from '../../support/fakes/http-on-socket.ts';
 
 const successBody = (metadata: unknown) =>
   JSON.stringify({ type: 'sync', status: 'Success', status_code: 200, metadata });

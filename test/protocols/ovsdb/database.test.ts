@@ -2,9 +2,9 @@ import { afterEach, expect, test } from 'vitest';
 import { Database } from '../../../src/protocols/ovsdb/database.ts';
 import { text } from '../../../src/protocols/ovsdb/tables.ts';
 import { connect } from '../../../src/protocols/ovsdb/transport.ts';
-import { eventually, generousTimeout } from '../../eventually.ts';
-import { type FakeCluster, FakeOvsdbServer } from '../../fakes/ovsdb-server.ts';
-import { freePort } from '../../free-port.ts';
+import { eventually, generousTimeout } from '../../support/eventually.ts';
+import { type FakeCluster, FakeOvsdbServer } from '../../support/fakes/ovsdb-server.ts';
+import { freePort } from '../../support/free-port.ts';
 
 const specs = { Port: { columns: { name: text } } } as const;
 const FIRST = '10000000-0000-4000-8000-000000000001';

@@ -4,8 +4,8 @@ import { expect, onTestFinished, test } from 'vitest';
 import { createIdentity } from '../../../src/demo/certificate.ts';
 import { Session } from '../../../src/protocols/ovsdb/session.ts';
 import { connect, parseRemote, serverOf } from '../../../src/protocols/ovsdb/transport.ts';
-import { generousTimeout } from '../../eventually.ts';
-import { temporaryFile } from '../../temporary.ts';
+import { generousTimeout } from '../../support/eventually.ts';
+import { temporaryFile } from '../../support/temporary.ts';
 
 /** Closes each connection at its first bytes, like ovsdb-server 3.1 if only one side uses TLS. */
 async function startClosingServer(): Promise<number> {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { readStartTime, runUnixctl, stateAfterError } from '../../../src/protocols/ovsdb/unixctl.ts';
-import { generousTimeout } from '../../eventually.ts';
+import { generousTimeout } from '../../support/eventually.ts';
 
 let folder: string;
 let servers: Server[];

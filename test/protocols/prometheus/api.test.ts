@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { JsonApi } from '../../../src/protocols/prometheus/api.ts';
-import { generousTimeout } from '../../eventually.ts';
+import { generousTimeout } from '../../support/eventually.ts';
 
 test.each([
   ['too_large', '/api/v2/alerts: the response has more than 100000 lists', `[${'[],'.repeat(100_000)}[]]`],

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { NotReadYetError, PacedConnection } from '../../../src/protocols/redfish/paced-connection.ts';
-import { generousTimeout } from '../../eventually.ts';
+import { generousTimeout } from '../../support/eventually.ts';
 
 const signal = generousTimeout();
 

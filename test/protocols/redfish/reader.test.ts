@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { describeError } from '../../../src/engine/errors.ts';
 import { RedfishReader } from '../../../src/protocols/redfish/reader.ts';
-import { generousTimeout } from '../../eventually.ts';
+import { generousTimeout } from '../../support/eventually.ts';
 
 const signal = generousTimeout();
 const COLLECTION = '/Sensors';

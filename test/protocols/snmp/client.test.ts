@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { afterEach, expect, test } from 'vitest';
 import { encodeNumber, encodeText, tags } from '../../../src/demo/switch/ber.ts';
 import { SnmpClient } from '../../../src/protocols/snmp/client.ts';
-import { generousTimeout } from '../../eventually.ts';
-import { freePort } from '../../free-port.ts';
+import { generousTimeout } from '../../support/eventually.ts';
+import { freePort } from '../../support/free-port.ts';
 import { type FakeAgent, leaf, startAgent } from './agent.ts';
 
 const NAMES = '1.3.6.1.2.1.31.1.1.1.1';

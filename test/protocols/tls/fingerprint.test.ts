@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { fingerprintOfFile } from '../../../src/protocols/tls/fingerprint.ts';
-import { temporaryFile, temporaryFolder } from '../../temporary.ts';
+import { temporaryFile, temporaryFolder } from '../../support/temporary.ts';
 
 test.each([
   ['a missing file', () => temporaryFile('missing.pem'), 'ENOENT'],

@@ -1,8 +1,8 @@
 import { afterEach, expect, test } from 'vitest';
 import { VtyConnection } from '../../../src/protocols/vty/connection.ts';
 import { dialVty } from '../../../src/protocols/vty/dial.ts';
-import { until } from '../../eventually.ts';
-import { type FakeVty, startFakeVty, type VtyAnswer } from '../../fakes/vty-server.ts';
+import { until } from '../../support/eventually.ts';
+import { type FakeVty, startFakeVty, type VtyAnswer } from '../../support/fakes/vty-server.ts';
 
 let fake: FakeVty;
 let connection: VtyConnection;

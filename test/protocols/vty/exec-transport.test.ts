@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import * as commands from '../../../src/protocols/vty/commands.ts';
 import { type Exec, ExecTransport } from '../../../src/protocols/vty/exec-transport.ts';
 import { splitOutput, type VtyshResult } from '../../../src/protocols/vty/vtysh-output.ts';
-import { until } from '../../eventually.ts';
+import { until } from '../../support/eventually.ts';
 
 const separator = 'FRRouting 8.4.4 (frr01) on Linux(6.1.0).\nCopyright 1996-2005 Kunihiro Ishiguro, et al.\n';
 

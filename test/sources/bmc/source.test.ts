@@ -11,7 +11,7 @@ import { TargetPool } from '../../../src/engine/target-pool.ts';
 import { expose } from '../../../src/engine/text/exposition.ts';
 import { bmcFacts } from '../../../src/sources/bmc/facts.ts';
 import { bmc } from '../../../src/sources/bmc/index.ts';
-import { freePort } from '../../free-port.ts';
+import { freePort } from '../../support/free-port.ts';
 
 const lines: string[] = [];
 const log = pino({ level: 'trace' }, { write: (line: string) => void lines.push(line) });

@@ -2,8 +2,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { type FakeCephMonitor, fakeKeyring, startFakeCephMonitor } from '../../fakes/ceph-cluster.ts';
-import { type FakeManager, startFakeManager } from '../../fakes/ceph-manager.ts';
+import { type FakeCephMonitor, fakeKeyring, startFakeCephMonitor } from '../../support/fakes/ceph-cluster.ts';
+import { type FakeManager, startFakeManager } from '../../support/fakes/ceph-manager.ts';
 import { type WatchedCeph, watchCeph } from './page.ts';
 
 export type Answers = Record<string, unknown>;

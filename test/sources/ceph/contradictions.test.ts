@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, test } from 'vitest';
-import { type FakeManager, startFakeManager } from '../../fakes/ceph-manager.ts';
-import { bannerV2, type FakeMonitor, startFakeMonitor } from '../../fakes/ceph-monitor.ts';
+import { type FakeManager, startFakeManager } from '../../support/fakes/ceph-manager.ts';
+import { bannerV2, type FakeMonitor, startFakeMonitor } from '../../support/fakes/ceph-monitor.ts';
 import { type Page, type WatchedCeph, watchCeph } from './page.ts';
 
 /**

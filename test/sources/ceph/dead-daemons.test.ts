@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { readFixture } from '../../demo/recordings/recorded-fault.ts';
-import { startFakeManager } from '../../fakes/ceph-manager.ts';
+import { startFakeManager } from '../../support/fakes/ceph-manager.ts';
 import { start } from './cluster-with-key.ts';
 import { type Page, watchCeph } from './page.ts';
 

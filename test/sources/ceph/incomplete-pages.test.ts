@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
-import { startFakeManager } from '../../fakes/ceph-manager.ts';
+import { startFakeManager } from '../../support/fakes/ceph-manager.ts';
 import { fixture } from './exporters.ts';
 import { watchCeph } from './page.ts';
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { requiredCapabilities } from '../../../src/protocols/ceph-monitor/commands.ts';
-import { withFastTimers } from '../../fast-timers.ts';
+import { withFastTimers } from '../../support/fast-timers.ts';
 import { type Answers, fixture, pacific, start } from './cluster-with-key.ts';
 
 describe.each(['16.2.15', '18.2.7', '20.2.4'])('without any manager, the monitors of %s', (release) => {

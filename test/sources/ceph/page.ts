@@ -6,7 +6,7 @@ import { TargetPool } from '../../../src/engine/target-pool.ts';
 import { expose } from '../../../src/engine/text/exposition.ts';
 import { type CephFacts, cephFacts } from '../../../src/sources/ceph/facts.ts';
 import { ceph } from '../../../src/sources/ceph/index.ts';
-import { clockOf } from '../../clock.ts';
+import { clockOf } from '../../support/clock.ts';
 
 /** A page of metrics, parsed without the program's code: the series is the text before the last space. */
 export class Page {

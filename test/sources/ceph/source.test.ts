@@ -9,10 +9,10 @@ import { fileURLToPath } from 'node:url';
 import { afterEach, expect, test } from 'vitest';
 import { ceph } from '../../../src/sources/ceph/index.ts';
 import { coreFamilies, corePrefixes, counterPrefixes } from '../../../src/sources/ceph/native-families.ts';
-import { startFakeAdminSocket } from '../../fakes/ceph-admin-socket.ts';
-import { type FakeManager, startFakeManager } from '../../fakes/ceph-manager.ts';
-import { bannerV2, type FakeMonitor, startFakeMonitor } from '../../fakes/ceph-monitor.ts';
-import { withFastTimers } from '../../fast-timers.ts';
+import { startFakeAdminSocket } from '../../support/fakes/ceph-admin-socket.ts';
+import { type FakeManager, startFakeManager } from '../../support/fakes/ceph-manager.ts';
+import { bannerV2, type FakeMonitor, startFakeMonitor } from '../../support/fakes/ceph-monitor.ts';
+import { withFastTimers } from '../../support/fast-timers.ts';
 import { exporterPage, fixture } from './exporters.ts';
 import { type WatchedCeph, watchCeph } from './page.ts';
 

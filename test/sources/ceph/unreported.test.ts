@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest';
 import type { UnreportedValue } from '../../../src/sources/ceph/facts.ts';
 import { ceph } from '../../../src/sources/ceph/index.ts';
-import { type FakeManager, startFakeManager } from '../../fakes/ceph-manager.ts';
+import { type FakeManager, startFakeManager } from '../../support/fakes/ceph-manager.ts';
 import { exporterPage, fixture } from './exporters.ts';
 import { watchCeph } from './page.ts';
 

@@ -3,11 +3,11 @@ import { startDemoRack } from '../../../src/demo/index.ts';
 import { factsView } from '../../../src/engine/insight.ts';
 import { dnsFacts } from '../../../src/sources/dns/facts.ts';
 import { dns } from '../../../src/sources/dns/index.ts';
-import { startFakeDns } from '../../fakes/dns-server.ts';
-import { type FakeHttp, httpOnSocket } from '../../fakes/http-on-socket.ts';
-import { withFastTimers } from '../../fast-timers.ts';
-import { freePort } from '../../free-port.ts';
-import { temporaryFile } from '../../temporary.ts';
+import { startFakeDns } from '../../support/fakes/dns-server.ts';
+import { type FakeHttp, httpOnSocket } from '../../support/fakes/http-on-socket.ts';
+import { withFastTimers } from '../../support/fast-timers.ts';
+import { freePort } from '../../support/free-port.ts';
+import { temporaryFile } from '../../support/temporary.ts';
 import { type OpenedSource, openSource } from '../open-source.ts';
 
 const cleanups: (() => Promise<void>)[] = [];

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { eventually } from '../../eventually.ts';
-import { type FakeVty, startFakeVty, type VtyAnswer } from '../../fakes/vty-server.ts';
+import { eventually } from '../../support/eventually.ts';
+import { type FakeVty, startFakeVty, type VtyAnswer } from '../../support/fakes/vty-server.ts';
 import { type OpenFrr, openFrr } from './open-frr.ts';
 
 const read = (name: string): string =>

@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { frr as source } from '../../../src/sources/frr/index.ts';
-import { clockOf } from '../../clock.ts';
-import { type FakeVty, startFakeVty, type VtyAnswer } from '../../fakes/vty-server.ts';
+import { clockOf } from '../../support/clock.ts';
+import { type FakeVty, startFakeVty, type VtyAnswer } from '../../support/fakes/vty-server.ts';
 import { Page } from '../../support/labs/page.ts';
-import { temporaryFile } from '../../temporary.ts';
+import { temporaryFile } from '../../support/temporary.ts';
 import { openSource } from '../open-source.ts';
 import { type OpenFrr, openFrr } from './open-frr.ts';
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { startFakeVty, type VtyAnswer } from '../../fakes/vty-server.ts';
+import { startFakeVty, type VtyAnswer } from '../../support/fakes/vty-server.ts';
 import { openFrr } from './open-frr.ts';
 
 const PEERS = 2000;

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterEach, expect, test } from 'vitest';
-import { type FakeVty, startFakeVty, type VtyAnswer } from '../../fakes/vty-server.ts';
+import { type FakeVty, startFakeVty, type VtyAnswer } from '../../support/fakes/vty-server.ts';
 import { type OpenFrr, openFrr } from './open-frr.ts';
 
 const read = (file: string): string =>

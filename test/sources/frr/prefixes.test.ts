@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
-import { startFakeVty } from '../../fakes/vty-server.ts';
+import { startFakeVty } from '../../support/fakes/vty-server.ts';
 import { openFrr } from './open-frr.ts';
 
 const summary = readFileSync(new URL('../../fixtures/frr/8.4.4/bgp-summary-ipv4.json', import.meta.url), 'utf8');

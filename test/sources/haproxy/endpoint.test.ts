@@ -8,8 +8,8 @@ import { factsView } from '../../../src/engine/insight.ts';
 import { listUnreported } from '../../../src/insights/unreported.ts';
 import { haproxyFacts } from '../../../src/sources/haproxy/facts.ts';
 import { haproxy } from '../../../src/sources/haproxy/index.ts';
-import { freePort } from '../../free-port.ts';
-import { temporaryFile } from '../../temporary.ts';
+import { freePort } from '../../support/free-port.ts';
+import { temporaryFile } from '../../support/temporary.ts';
 import { openSource } from '../open-source.ts';
 
 const cleanups: (() => unknown)[] = [];

@@ -6,7 +6,7 @@ import { readHaproxyStatus } from '../../../src/protocols/control/haproxy-status
 import { haproxyFacts } from '../../../src/sources/haproxy/facts.ts';
 import { haproxy } from '../../../src/sources/haproxy/index.ts';
 import { readFixture } from '../../demo/recordings/recorded-fault.ts';
-import { temporaryFile } from '../../temporary.ts';
+import { temporaryFile } from '../../support/temporary.ts';
 import { type OpenedSource, openSource } from '../open-source.ts';
 
 const cleanups: (() => unknown)[] = [];

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { LxdCluster } from '../../../src/protocols/lxd/cluster.ts';
 import { incus } from '../../../src/sources/lxd/index.ts';
-import { generousTimeout } from '../../eventually.ts';
+import { generousTimeout } from '../../support/eventually.ts';
 import { cluster, serveLxd } from './fake-cluster.ts';
 
 const info = cluster['/1.0'] as object;

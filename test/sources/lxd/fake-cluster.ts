@@ -1,6 +1,6 @@
 import type { RequestListener } from 'node:http';
-import { type FakeHttp, httpOnSocket } from '../../fakes/http-on-socket.ts';
-import { acceptWebSocket, frame, refusal } from '../../fakes/websocket.ts';
+import { type FakeHttp, httpOnSocket } from '../../support/fakes/http-on-socket.ts';
+import { acceptWebSocket, frame, refusal } from '../../support/fakes/websocket.ts';
 
 /**
  * Responses by path and query. A number is the status of an error, with an optional `error` message; a string is text

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { listNotVerified } from '../../../src/insights/not-verified.ts';
+import { listNotVerified } from '../../../src/model/not-verified.ts';
 import type { Answers } from './fake-cluster.ts';
 import { readHost, type WatchedHost, watchHost } from './recorded-host.ts';
 

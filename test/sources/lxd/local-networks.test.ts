@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { egressPaths } from '../../../src/insights/egress.ts';
-import { listNotVerified } from '../../../src/insights/not-verified.ts';
+import { listNotVerified } from '../../../src/model/not-verified.ts';
 import { lxdFacts } from '../../../src/sources/lxd/facts.ts';
 import { findingsOf } from '../../checks/judging.ts';
 import { type ObservedCluster, viewOf } from '../../insights/targets.ts';

@@ -1,11 +1,11 @@
 import { onTestFinished, vi } from 'vitest';
 import { App } from '../../../src/app.ts';
-import { findingsOf } from '../../../src/checks/verdict.ts';
 import { parseConfig } from '../../../src/config/problems.ts';
 import { configSchema } from '../../../src/config/schema.ts';
 import { insights } from '../../../src/insights/index.ts';
 import { sources } from '../../../src/sources/index.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
+import { findingsOf } from '../../../src/verdict/verdict.ts';
 import { readFixture } from '../../demo/recordings/recorded-fault.ts';
 import { type Answers, serveLxd } from './fake-cluster.ts';
 

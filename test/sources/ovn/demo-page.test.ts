@@ -12,7 +12,7 @@ import { ovnConfig } from '../../../src/sources/ovn/config.ts';
 import { type OvnFacts, ovnFacts } from '../../../src/sources/ovn/facts.ts';
 import { ovn } from '../../../src/sources/ovn/index.ts';
 import { createClock, type ManualClock } from '../../demo/manual-clock.ts';
-import { eventually } from '../../eventually.ts';
+import { eventually } from '../../support/eventually.ts';
 import { Page } from '../../support/labs/page.ts';
 
 const log = pino({ enabled: false });

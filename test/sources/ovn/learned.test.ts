@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { OvnClient } from '../../../src/sources/ovn/client.ts';
-import { eventually, generousTimeout } from '../../eventually.ts';
-import { type FakeCluster, FakeOvsdbServer } from '../../fakes/ovsdb-server.ts';
+import { eventually, generousTimeout } from '../../support/eventually.ts';
+import { type FakeCluster, FakeOvsdbServer } from '../../support/fakes/ovsdb-server.ts';
 
 const cluster: FakeCluster = {
   name: 'OVN_Southbound',

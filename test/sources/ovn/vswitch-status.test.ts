@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { VswitchClient } from '../../../src/sources/ovn/vswitch/client.ts';
 import { parseComputations, parseDatapaths, parseFlowLimits } from '../../../src/sources/ovn/vswitch/status.ts';
-import { generousTimeout } from '../../eventually.ts';
+import { generousTimeout } from '../../support/eventually.ts';
 
 test('reads datapaths in the kernel and in user space (ovs-dpctl(8))', () => {
   const text = `system@ovs-system:

@@ -5,8 +5,8 @@ import type { SnmpClient } from '../../../src/protocols/snmp/client.ts';
 import { SwitchDevice } from '../../../src/sources/switch/device.ts';
 import type { SwitchPartFacts } from '../../../src/sources/switch/facts.ts';
 import { readParts } from '../../../src/sources/switch/parts/parts.ts';
-import { generousTimeout } from '../../eventually.ts';
 import { startAgent } from '../../protocols/snmp/agent.ts';
+import { generousTimeout } from '../../support/eventually.ts';
 import { readmeTable, table } from './table.ts';
 
 async function partsOf(...tables: readonly ReturnType<typeof table>[]): Promise<readonly string[]> {

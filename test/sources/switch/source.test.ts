@@ -16,9 +16,9 @@ import { switchFacts } from '../../../src/sources/switch/facts.ts';
 import { networkSwitch } from '../../../src/sources/switch/index.ts';
 import * as mib from '../../../src/sources/switch/mib.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
-import { generousTimeout } from '../../eventually.ts';
-import { freePort } from '../../free-port.ts';
 import { leaf, startAgent } from '../../protocols/snmp/agent.ts';
+import { generousTimeout } from '../../support/eventually.ts';
+import { freePort } from '../../support/free-port.ts';
 import { Page } from '../../support/labs/page.ts';
 
 const schema = configSchema([networkSwitch]);

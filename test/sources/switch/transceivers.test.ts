@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { transceivers } from '../../../src/sources/switch/collectors/transceivers.ts';
 import { SwitchDevice } from '../../../src/sources/switch/device.ts';
 import type { SwitchFacts } from '../../../src/sources/switch/facts.ts';
-import { generousTimeout } from '../../eventually.ts';
 import { startAgent } from '../../protocols/snmp/agent.ts';
+import { generousTimeout } from '../../support/eventually.ts';
 import { readmeTable, table } from './table.ts';
 
 type Tables = readonly ReturnType<typeof table>[];

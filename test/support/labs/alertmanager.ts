@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { freePort } from '../../free-port.ts';
+import { freePort } from '../free-port.ts';
 import { run, until } from './lab.ts';
 import { type AlertLab, programOf } from './needs.ts';
 import { start } from './process.ts';

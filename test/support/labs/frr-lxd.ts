@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { freePort } from '../../free-port.ts';
+import { freePort } from '../free-port.ts';
 import { labRoot, run, script } from './lab.ts';
 
 const folder = join(labRoot, 'frr-lxd');

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DatedFinding } from '../../../src/checks/finding.ts';
-import type { Verdict } from '../../../src/checks/verdict.ts';
+import type { Verdict } from '../../../src/verdict/verdict.ts';
 import { incusLab, type Member, type OvnClusterId } from './incus.ts';
 import { run, script, until } from './lab.ts';
 import { newerFolder } from './needs.ts';

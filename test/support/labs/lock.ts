@@ -1,5 +1,5 @@
 import type { Server } from 'node:net';
-import { tryLock } from '../../try-lock.ts';
+import { tryLock } from '../try-lock.ts';
 import type { LabName } from './needs.ts';
 import { usesIdleTime } from './priority.ts';
 

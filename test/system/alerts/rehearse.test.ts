@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { copyShipped } from '../../alerts/copies.ts';
 import { openReceivers, type Receivers } from '../../alerts/receivers.ts';
 import { rackwatch } from '../../cli/program.ts';
-import { freePort } from '../../free-port.ts';
+import { freePort } from '../../support/free-port.ts';
 import { type Alertmanager, startAlertmanager } from '../../support/labs/alertmanager.ts';
 import { describeLab } from '../../support/labs/lab.ts';
 import { alertLabs } from '../../support/labs/needs.ts';

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { Preflight } from '../../../src/checks/preflight/preflight.ts';
 import { requiredCapabilities } from '../../../src/protocols/ceph-monitor/commands.ts';
+import type { Preflight } from '../../../src/verdict/preflight/preflight.ts';
 import {
   adminSockets,
   cephCommand,

@@ -4,7 +4,7 @@ import { parse } from 'yaml';
 import { rackwatch } from '../../cli/program.ts';
 import { lxdAccess, query, startFrrLxd, stopFrrLxd } from '../../support/labs/frr-lxd.ts';
 import { describeLab } from '../../support/labs/lab.ts';
-import { temporaryFile } from '../../temporary.ts';
+import { temporaryFile } from '../../support/temporary.ts';
 
 describeLab(['frr', 'lxd'], () => {
   let endpoint: string;

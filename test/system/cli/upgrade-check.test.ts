@@ -6,11 +6,11 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { alertsFolder } from '../../alerts/shipped.ts';
 import { rackwatch } from '../../cli/program.ts';
-import { freePort } from '../../free-port.ts';
+import { freePort } from '../../support/free-port.ts';
 import { describeLab, until } from '../../support/labs/lab.ts';
 import { alertLabs, programOf } from '../../support/labs/needs.ts';
 import { type Running, start } from '../../support/labs/process.ts';
-import { temporaryFile } from '../../temporary.ts';
+import { temporaryFile } from '../../support/temporary.ts';
 
 const released = fileURLToPath(new URL('../../released/50d1b83/', import.meta.url));
 

@@ -5,7 +5,7 @@ import { describeLab, until } from '../../support/labs/lab.ts';
 import type { Page } from '../../support/labs/page.ts';
 import { type Prometheus, startPrometheus } from '../../support/labs/prometheus.ts';
 import { type Rackwatch, startRackwatch } from '../../support/labs/rackwatch.ts';
-import { temporaryFile } from '../../temporary.ts';
+import { temporaryFile } from '../../support/temporary.ts';
 import { allBehaviours, type Hostile, startHostile } from './hostile.ts';
 
 /** For each source, a family that a working target has. */

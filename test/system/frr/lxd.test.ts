@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { unbound } from '../../../src/sources/unbound/index.ts';
-import { freePort } from '../../free-port.ts';
 import { type OpenFrr, openFrr } from '../../sources/frr/open-frr.ts';
 import { openSource } from '../../sources/open-source.ts';
+import { freePort } from '../../support/free-port.ts';
 import {
   lxc,
   lxdAccess,
@@ -16,7 +16,7 @@ import {
 } from '../../support/labs/frr-lxd.ts';
 import { describeLab, until } from '../../support/labs/lab.ts';
 import { Page } from '../../support/labs/page.ts';
-import { temporaryFile } from '../../temporary.ts';
+import { temporaryFile } from '../../support/temporary.ts';
 
 const r1 = { project: 'infra', instance: 'frrlab-r1' };
 

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import type { DatedFinding } from '../../../src/checks/finding.ts';
-import type { Verdict } from '../../../src/checks/verdict.ts';
+import type { Verdict } from '../../../src/verdict/verdict.ts';
 import { SCRAPE_TIMEOUT_SECONDS } from '../../support/labs/guest.ts';
 import { until } from '../../support/labs/lab.ts';
 import type { Page } from '../../support/labs/page.ts';

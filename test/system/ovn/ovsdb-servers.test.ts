@@ -12,7 +12,7 @@ import {
   type Southbound,
   southboundTables,
 } from '../../../src/sources/ovn/southbound.ts';
-import { freePort } from '../../free-port.ts';
+import { freePort } from '../../support/free-port.ts';
 import { describeLab, run, until } from '../../support/labs/lab.ts';
 import {
   appctl,

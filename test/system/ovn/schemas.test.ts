@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { freePort } from '../../free-port.ts';
+import { freePort } from '../../support/free-port.ts';
 import { describeLab, run, until } from '../../support/labs/lab.ts';
 import { newestSchemas } from '../../support/labs/needs.ts';
 import { type Db, schemas } from '../../support/labs/ovn.ts';

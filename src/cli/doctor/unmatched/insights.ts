@@ -1,10 +1,10 @@
-import { listers } from '../../../insights/expectations/index.ts';
-import { matches, type Pattern } from '../../../insights/expectations/memory.ts';
-import { readState, stateFiles } from '../../../insights/expectations/state-file.ts';
 import { redundancyRows } from '../../../insights/redundancy.ts';
-import { planRoutes } from '../../../insights/routes/plan.ts';
-import { coveredBy, parsePrefix } from '../../../insights/routes/prefix.ts';
+import { listers } from '../../../model/inventories/index.ts';
+import { planRoutes } from '../../../model/routes/plan.ts';
+import { coveredBy, parsePrefix } from '../../../model/routes/prefix.ts';
 import { frrFacts } from '../../../sources/frr/facts.ts';
+import { matches, type Pattern } from '../../../verdict/expectations/memory.ts';
+import { readState, stateFiles } from '../../../verdict/expectations/state-file.ts';
 import { type DoctorInput, isFullyRead } from '../input.ts';
 import { type UnmatchedLine, unmatched } from './line.ts';
 

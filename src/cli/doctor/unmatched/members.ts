@@ -1,4 +1,4 @@
-import { knownList } from '../../../insights/known-list.ts';
+import { knownList } from '../../../model/known-list.ts';
 import { cephFacts } from '../../../sources/ceph/facts.ts';
 import { lxdFacts } from '../../../sources/lxd/facts.ts';
 import { ovnFacts } from '../../../sources/ovn/facts.ts';

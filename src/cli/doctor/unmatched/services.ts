@@ -1,6 +1,6 @@
 import type { DiscoveryFacts } from '../../../config/services.ts';
 import type { FactsOf } from '../../../engine/insight.ts';
-import { knownList } from '../../../insights/known-list.ts';
+import { knownList } from '../../../model/known-list.ts';
 import type { InstanceRule } from '../../../protocols/lxd/instance-finder.ts';
 import { type AuthoritativeGroup, type DnsConfig, groupsOf, type ResolverGroup } from '../../../sources/dns/config.ts';
 import { type DnsFacts, dnsFacts } from '../../../sources/dns/facts.ts';

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { knownList } from '../../../insights/known-list.ts';
+import { knownList } from '../../../model/known-list.ts';
 import { normalizePrefix } from '../../../protocols/address.ts';
 import { matchesWildcard } from '../../../protocols/wildcard.ts';
 import type { CephConfig } from '../../../sources/ceph/config.ts';

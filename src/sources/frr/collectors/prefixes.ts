@@ -20,7 +20,7 @@ export const prefixes: FrrCollector = {
       const prefixPaths = routes.get(normalizePrefix(prefix)) ?? (completeFamilies.has(afiOf(prefix)) ? [] : undefined);
       emitKnown(emit, paths, { router: client.name, prefix }, prefixPaths?.filter(({ valid }) => valid).length);
     }
-    // The route audit (src/insights/routes/) calls `request` to set the prefixes that later cycles read.
+    // The route audit (src/model/routes/) calls `request` to set the prefixes that later cycles read.
     return { routes: { complete: [...completeFamilies], paths: routes, request: client.routes.request } };
   },
 };

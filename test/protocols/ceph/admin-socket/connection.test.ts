@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { listOsdSockets, sendAdminCommand } from '../../../../src/protocols/ceph/admin-socket/connection.ts';
-import { generousTimeout } from '../../../eventually.ts';
-import { startFakeAdminSocket } from '../../../fakes/ceph-admin-socket.ts';
+import { generousTimeout } from '../../../support/eventually.ts';
+import { startFakeAdminSocket } from '../../../support/fakes/ceph-admin-socket.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'ceph-asok-'));
 const path = join(folder, 'ceph-osd.7.asok');

@@ -5,8 +5,8 @@ import { createIdentity } from '../../../../src/demo/certificate.ts';
 import { HttpTextClient, type HttpTextOptions } from '../../../../src/protocols/ceph/manager/http-text.ts';
 import { Managers } from '../../../../src/protocols/ceph/manager/managers.ts';
 import { basic } from '../../../../src/protocols/http/authorization.ts';
-import { generousTimeout } from '../../../eventually.ts';
-import { startFakeManager } from '../../../fakes/ceph-manager.ts';
+import { generousTimeout } from '../../../support/eventually.ts';
+import { startFakeManager } from '../../../support/fakes/ceph-manager.ts';
 
 const body = '# TYPE ceph_health_status gauge\nceph_health_status 0.0\n';
 

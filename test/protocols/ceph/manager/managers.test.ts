@@ -3,8 +3,8 @@ import type { AddressInfo } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
 import { HttpTextClient } from '../../../../src/protocols/ceph/manager/http-text.ts';
 import { Managers } from '../../../../src/protocols/ceph/manager/managers.ts';
-import { generousTimeout } from '../../../eventually.ts';
-import { type FakeManager, type ManagerBehaviour, startFakeManager } from '../../../fakes/ceph-manager.ts';
+import { generousTimeout } from '../../../support/eventually.ts';
+import { type FakeManager, type ManagerBehaviour, startFakeManager } from '../../../support/fakes/ceph-manager.ts';
 
 const body =
   '\n# HELP ceph_health_status Cluster health status\nceph_health_status 0.0\nceph_osd_up{ceph_daemon="osd.0"} 1.0\n';

@@ -1,8 +1,14 @@
 import { afterEach, expect, test } from 'vitest';
 import { MonitorProbe } from '../../../../src/protocols/ceph/monitor/probe.ts';
-import { generousTimeout } from '../../../eventually.ts';
-import { bannerV1, bannerV2, type FakeMonitor, type Greeting, startFakeMonitor } from '../../../fakes/ceph-monitor.ts';
-import { withFastTimers } from '../../../fast-timers.ts';
+import { generousTimeout } from '../../../support/eventually.ts';
+import {
+  bannerV1,
+  bannerV2,
+  type FakeMonitor,
+  type Greeting,
+  startFakeMonitor,
+} from '../../../support/fakes/ceph-monitor.ts';
+import { withFastTimers } from '../../../support/fast-timers.ts';
 
 const monitors: FakeMonitor[] = [];
 afterEach(async () => {

@@ -6,9 +6,9 @@ import { afterEach, expect, test, vi } from 'vitest';
 import type { LxdEvent } from '../../../../src/protocols/lxd/events/event.ts';
 import { EventFeed } from '../../../../src/protocols/lxd/events/event-feed.ts';
 import { LxdServer } from '../../../../src/protocols/lxd/server.ts';
-import { eventually, generousTimeout } from '../../../eventually.ts';
-import { type FakeHttp, httpOnSocket } from '../../../fakes/http-on-socket.ts';
-import { acceptWebSocket, clientFrames, frame, refusal } from '../../../fakes/websocket.ts';
+import { eventually, generousTimeout } from '../../../support/eventually.ts';
+import { type FakeHttp, httpOnSocket } from '../../../support/fakes/http-on-socket.ts';
+import { acceptWebSocket, clientFrames, frame, refusal } from '../../../support/fakes/websocket.ts';
 
 const event = (action: string) =>
   frame({

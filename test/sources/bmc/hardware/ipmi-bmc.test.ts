@@ -4,10 +4,10 @@ import { createCommands, type RunCommand } from '../../../../src/demo/bmc/comman
 import { RmcpServer } from '../../../../src/demo/bmc/rmcp-server.ts';
 import { codeOf } from '../../../../src/engine/errors.ts';
 import { IpmiBmc, type IpmiBmcOptions } from '../../../../src/sources/bmc/hardware/ipmi-bmc.ts';
-import { clockOf } from '../../../clock.ts';
-import { createLoopback, type Loopback } from '../../../fakes/bmc/loopback.ts';
-import { deadline, PASSWORD } from '../../../fakes/bmc/simulated.ts';
-import { withFastTimers } from '../../../fast-timers.ts';
+import { clockOf } from '../../../support/clock.ts';
+import { createLoopback, type Loopback } from '../../../support/fakes/bmc/loopback.ts';
+import { deadline, PASSWORD } from '../../../support/fakes/bmc/simulated.ts';
+import { withFastTimers } from '../../../support/fast-timers.ts';
 
 let opened: IpmiBmc | undefined;
 afterEach(() => opened?.close());

@@ -12,8 +12,8 @@ import { decodeInventory } from '../../../../src/protocols/ipmi/inventory.ts';
 import { decryptPacket, isAuthentic } from '../../../../src/protocols/ipmi/packet-cipher.ts';
 import { decodeRmcpPlus } from '../../../../src/protocols/ipmi/rmcp.ts';
 import { IpmiBmc } from '../../../../src/sources/bmc/hardware/ipmi-bmc.ts';
-import { createLoopback } from '../../../fakes/bmc/loopback.ts';
-import { deadline, PASSWORD } from '../../../fakes/bmc/simulated.ts';
+import { createLoopback } from '../../../support/fakes/bmc/loopback.ts';
+import { deadline, PASSWORD } from '../../../support/fakes/bmc/simulated.ts';
 
 const bytes = (maxLength: number, minLength = 0) =>
   fc.uint8Array({ minLength, maxLength }).map((array) => Buffer.from(array));

@@ -7,9 +7,9 @@ import { components } from '../../../../src/sources/bmc/collectors/components.ts
 import { powerSupplies } from '../../../../src/sources/bmc/collectors/power-supplies.ts';
 import { IpmiBmc } from '../../../../src/sources/bmc/hardware/ipmi-bmc.ts';
 import type { BmcTarget } from '../../../../src/sources/bmc/target.ts';
-import { clockOf } from '../../../clock.ts';
-import { createLoopback } from '../../../fakes/bmc/loopback.ts';
-import { deadline, PASSWORD } from '../../../fakes/bmc/simulated.ts';
+import { clockOf } from '../../../support/clock.ts';
+import { createLoopback } from '../../../support/fakes/bmc/loopback.ts';
+import { deadline, PASSWORD } from '../../../support/fakes/bmc/simulated.ts';
 
 const [FAN1, HDD1, PS1] = [0x41, 0x60, 0xc8];
 

@@ -1,8 +1,8 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import { codeOf, describeError } from '../../../../src/engine/errors.ts';
 import type { RedfishBmcOptions } from '../../../../src/sources/bmc/hardware/redfish-bmc.ts';
-import { type RedfishFake, startRedfish } from '../../../fakes/bmc/redfish.ts';
-import { deadline, PASSWORD } from '../../../fakes/bmc/simulated.ts';
+import { type RedfishFake, startRedfish } from '../../../support/fakes/bmc/redfish.ts';
+import { deadline, PASSWORD } from '../../../support/fakes/bmc/simulated.ts';
 
 let running: RedfishFake | undefined;
 afterEach(() => running?.close());

@@ -7,7 +7,7 @@ import { runCycle } from '../../../../src/engine/cycle.ts';
 import { expose } from '../../../../src/engine/text/exposition.ts';
 import { bmc as source } from '../../../../src/sources/bmc/index.ts';
 import { RecentIncrease } from '../../../../src/sources/bmc/recent-increase.ts';
-import { type RedfishFake, startRedfish } from '../../../fakes/bmc/redfish.ts';
+import { type RedfishFake, startRedfish } from '../../../support/fakes/bmc/redfish.ts';
 
 let fake: RedfishFake;
 beforeAll(async () => {

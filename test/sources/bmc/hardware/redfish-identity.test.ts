@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { link, ok, useRedfish, V } from '../../../fakes/bmc/redfish.ts';
-import { deadline } from '../../../fakes/bmc/simulated.ts';
+import { link, ok, useRedfish, V } from '../../../support/fakes/bmc/redfish.ts';
+import { deadline } from '../../../support/fakes/bmc/simulated.ts';
 
 // The series of a part do not depend on which other parts are readable, or on the order in which they are read.
 

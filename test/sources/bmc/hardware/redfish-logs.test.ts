@@ -1,7 +1,7 @@
 import type { ServerResponse } from 'node:http';
 import { afterEach, describe, expect, test } from 'vitest';
-import { type RedfishFake, startRedfish } from '../../../fakes/bmc/redfish.ts';
-import { deadline } from '../../../fakes/bmc/simulated.ts';
+import { type RedfishFake, startRedfish } from '../../../support/fakes/bmc/redfish.ts';
+import { deadline } from '../../../support/fakes/bmc/simulated.ts';
 
 // Event logs that are too long for one response.
 

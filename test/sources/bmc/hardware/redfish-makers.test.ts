@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, test } from 'vitest';
-import { link, ok, useRedfish, V } from '../../../fakes/bmc/redfish.ts';
-import { deadline } from '../../../fakes/bmc/simulated.ts';
+import { link, ok, useRedfish, V } from '../../../support/fakes/bmc/redfish.ts';
+import { deadline } from '../../../support/fakes/bmc/simulated.ts';
 
 // Deviations of BMCs from the standard, according to public recordings of their resources.
 

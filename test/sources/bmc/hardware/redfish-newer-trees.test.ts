@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import { type RedfishFake, startRedfish } from '../../../fakes/bmc/redfish.ts';
+import { type RedfishFake, startRedfish } from '../../../support/fakes/bmc/redfish.ts';
 import { newerTrees } from './redfish-newer-trees.ts';
 import { isBad, partsOf, read, withCritical } from './redfish-parts.ts';
 import type { Tree } from './redfish-trees.ts';

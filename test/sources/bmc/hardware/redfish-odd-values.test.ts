@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { link, ok, useRedfish, V } from '../../../fakes/bmc/redfish.ts';
-import { deadline } from '../../../fakes/bmc/simulated.ts';
+import { link, ok, useRedfish, V } from '../../../support/fakes/bmc/redfish.ts';
+import { deadline } from '../../../support/fakes/bmc/simulated.ts';
 
 // Values of BMCs that contradict the state of the hardware, according to public reports of their users.
 

@@ -4,7 +4,7 @@ import { runCycle } from '../../../../src/engine/cycle.ts';
 import { expose } from '../../../../src/engine/text/exposition.ts';
 import { bmc as source } from '../../../../src/sources/bmc/index.ts';
 import { RecentIncrease } from '../../../../src/sources/bmc/recent-increase.ts';
-import type { RedfishFake } from '../../../fakes/bmc/redfish.ts';
+import type { RedfishFake } from '../../../support/fakes/bmc/redfish.ts';
 import type { Tree } from './redfish-trees.ts';
 
 /** Metrics of a BMC, and resources that could not be read. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { supplyStateText } from '../../../../src/checks/hardware.ts';
-import { link, ok, useRedfish, V } from '../../../fakes/bmc/redfish.ts';
-import { deadline } from '../../../fakes/bmc/simulated.ts';
+import { link, ok, useRedfish, V } from '../../../support/fakes/bmc/redfish.ts';
+import { deadline } from '../../../support/fakes/bmc/simulated.ts';
 
 const start = useRedfish();
 

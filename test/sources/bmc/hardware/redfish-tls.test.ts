@@ -4,8 +4,8 @@ import { fileURLToPath } from 'node:url';
 import { afterEach, describe, expect, test } from 'vitest';
 import type { TlsOptions } from '../../../../src/protocols/tls/connector.ts';
 import { fingerprintOfFile } from '../../../../src/protocols/tls/fingerprint.ts';
-import { type RedfishFake, startRedfish } from '../../../fakes/bmc/redfish.ts';
-import { deadline } from '../../../fakes/bmc/simulated.ts';
+import { type RedfishFake, startRedfish } from '../../../support/fakes/bmc/redfish.ts';
+import { deadline } from '../../../support/fakes/bmc/simulated.ts';
 import { failure } from './failure.ts';
 
 const path = (name: string) => fileURLToPath(new URL(`../fixtures/tls/${name}`, import.meta.url));

@@ -1,7 +1,7 @@
 import type { ServerResponse } from 'node:http';
 import { describe, expect, test } from 'vitest';
-import { startRedfish } from '../../../fakes/bmc/redfish.ts';
-import { withFastTimers } from '../../../fast-timers.ts';
+import { startRedfish } from '../../../support/fakes/bmc/redfish.ts';
+import { withFastTimers } from '../../../support/fast-timers.ts';
 import { read } from './redfish-parts.ts';
 import { type Tree, trees } from './redfish-trees.ts';
 

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import { generousTimeout } from '../../../eventually.ts';
-import { type RedfishFake, startRedfish } from '../../../fakes/bmc/redfish.ts';
+import { generousTimeout } from '../../../support/eventually.ts';
+import { type RedfishFake, startRedfish } from '../../../support/fakes/bmc/redfish.ts';
 import { isBad, partsOf, read, withCritical } from './redfish-parts.ts';
 import { type Tree, trees } from './redfish-trees.ts';
 

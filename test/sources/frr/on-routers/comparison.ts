@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { freePort } from '../../../free-port.ts';
+import { freePort } from '../../../support/free-port.ts';
 import { type FrrVersion, socketsOf } from '../../../support/labs/frr.ts';
 import { until } from '../../../support/labs/lab.ts';
 import { Page, type Sample } from '../../../support/labs/page.ts';

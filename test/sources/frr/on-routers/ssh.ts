@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { freePort } from '../../../free-port.ts';
+import { freePort } from '../../../support/free-port.ts';
 import { startSshd } from '../../../support/labs/frr.ts';
 import { until } from '../../../support/labs/lab.ts';
 import { stopPid } from '../../../support/labs/process.ts';

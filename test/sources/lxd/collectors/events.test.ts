@@ -5,7 +5,7 @@ import type { LxdCluster } from '../../../../src/protocols/lxd/cluster.ts';
 import { Journal } from '../../../../src/protocols/lxd/events/journal.ts';
 import { events } from '../../../../src/sources/lxd/collectors/events.ts';
 import type { LxdConfig } from '../../../../src/sources/lxd/config.ts';
-import { withFastTimers } from '../../../fast-timers.ts';
+import { withFastTimers } from '../../../support/fast-timers.ts';
 import { collectOnce } from '../collect.ts';
 import { cluster } from '../fake-cluster.ts';
 

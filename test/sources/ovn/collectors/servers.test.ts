@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { SourceError } from '../../../../src/engine/errors.ts';
 import type { OvnClient } from '../../../../src/sources/ovn/client.ts';
 import { ovn } from '../../../../src/sources/ovn/index.ts';
-import { generousTimeout } from '../../../eventually.ts';
+import { generousTimeout } from '../../../support/eventually.ts';
 import { collect, collectPartly } from '../collect.ts';
 
 const createClient = (parts: object) => ({ isLoading: () => false, ...parts }) as unknown as OvnClient;

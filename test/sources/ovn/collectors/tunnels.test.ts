@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { OvnClient } from '../../../../src/sources/ovn/client.ts';
 import { findStaleChassis } from '../../../../src/sources/ovn/collectors/chassis.ts';
 import type { Southbound } from '../../../../src/sources/ovn/southbound.ts';
-import { generousTimeout } from '../../../eventually.ts';
+import { generousTimeout } from '../../../support/eventually.ts';
 import { collect } from '../collect.ts';
 import { createClient } from '../replicas.ts';
 

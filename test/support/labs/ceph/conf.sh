@@ -1,5 +1,5 @@
 # Sourced by up.sh. Configuration of the cluster, with short intervals for fast tests.
-# Ports are below the ephemeral range and that of test/free-port.ts.
+# Ports are below the ephemeral range and that of test/support/free-port.ts.
 mon_address() { # index
   echo "[v2:127.0.0.1:$((FIRST_PORT + $1)),v1:127.0.0.1:$((FIRST_PORT + 100 + $1))]"
 }

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { play, type ScenarioRun } from '../../../../src/demo/scenario.ts';
 import { findScenario, scenarios } from '../../../../src/demo/scenarios/index.ts';
-import { isMonitoringFault, type MonitoringFault, type Proof, proofs } from '../../../alerts/proof/faults.ts';
+import { isMonitoringFault, type MonitoringFault, type Proof, proofs } from '../../../../tools/proof/faults.ts';
 import { alerts } from '../../../alerts/shipped.ts';
 import { reportedAs, slowChecks, withoutCheck } from '../../../checks/agreement.ts';
 import { describeLab, until } from '../../../support/labs/lab.ts';

@@ -4,7 +4,7 @@ import { copyShipped, differences, type Replacements } from '../../../alerts/cop
 import { limitDurations } from '../../../alerts/limited-durations.ts';
 import { openReceivers } from '../../../alerts/receivers.ts';
 import { listShipped, readShipped } from '../../../alerts/shipped.ts';
-import { freePort } from '../../../free-port.ts';
+import { freePort } from '../../../support/free-port.ts';
 import { startAlertmanager } from '../../../support/labs/alertmanager.ts';
 import { runFirst } from '../../../support/labs/priority.ts';
 import { type Prometheus, startPrometheus } from '../../../support/labs/prometheus.ts';

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type BuiltDashboard, type BuiltPanel, built, contentPanels, type Target } from '../../../dashboards/built.ts';
-import { freePort } from '../../../free-port.ts';
+import { freePort } from '../../../support/free-port.ts';
 import { type DemoPrometheus, startDemoPrometheus } from '../../../support/labs/demo-prometheus.ts';
 import { describeLab, until } from '../../../support/labs/lab.ts';
 import { type Choice, faultsOf, labelFaultsOf, Reader } from './live.ts';

@@ -1,0 +1,49 @@
+import type { FactsView } from '../../engine/insight.ts';
+import { isStoppedOnPurpose } from '../../insights/instances.ts';
+import { lxdFacts, type NetworkFacts } from '../../sources/lxd/facts.ts';
+import { networkOfExternalPort, ovnFacts } from '../../sources/ovn/facts.ts';
+import type { KnownThing } from '../../verdict/expectations/memory.ts';
+import { viewCluster } from '../cluster-view.ts';
+import { instanceName } from '../index-of-instances.ts';
+import { networkNames, networksByName, unnamedNetworks } from '../index-of-networks.ts';
+import { knownList } from '../known-list.ts';
+import { oncePerView } from '../once-per-view.ts';
+
+/** Whether a missing thing is gone because a user has deleted or stopped it, or its owner, in LXD or Incus. */
+export function isDeleted(thing: KnownThing, facts: FactsView): boolean {
+  const { kind, name, of: owner } = thing;
+  // The server lists pools from its database, also those that do not work.
+  if (kind === 'storage_pool') return true;
+  if (kind === 'link')
+    return owner !== undefined && hasAllNetworks(facts) && !networksByName(facts).has(`default/${owner.name}`);
+  if (kind === 'gateway') return networkOfExternalPort(name) !== undefined && isNetworkDeleted(owner?.name, facts);
+  const instance = instanceOfTarget(thing);
+  if (instance === undefined) return false;
+  const view = viewCluster(facts);
+  const listed = view.instances?.find((candidate) => instanceName(candidate) === instanceName(instance));
+  return listed ? isStoppedOnPurpose(listed, view) : view.instances !== undefined;
+}
+
+/**
+ * A network that was created again has a new gateway under the same name.
+ * @param network `PROJECT/NAME`; if it was never known, it can be any listed network without a gateway
+ */
+const isNetworkDeleted = (network: string | undefined, facts: FactsView): boolean =>
+  networksWithoutGateway(facts)?.every(({ name, project }) => network && network !== `${project}/${name}`) ?? false;
+
+const hasAllNetworks = (facts: FactsView): boolean =>
+  facts.of(lxdFacts).some((target) => target.up && target.facts.networksComplete);
+
+/** Networks with an uplink that LXD lists and OVN does not have. Undefined if the list is incomplete. */
+const networksWithoutGateway = oncePerView((facts): readonly NetworkFacts[] | undefined => {
+  if (!hasAllNetworks(facts)) return undefined;
+  const gateways = new Set(knownList(facts, ovnFacts, 'gateways')?.map(({ network }) => network));
+  const withGateway = new Map([...networkNames(facts)].filter(([network]) => gateways.has(network)));
+  return unnamedNetworks(facts, withGateway).filter(({ isIncomplete, uplink }) => uplink && !isIncomplete);
+});
+
+/** The instance of a service whose target is named like `infra/dns1` or `resolver infra/dns1`. */
+export function instanceOfTarget({ kind, name: target }: KnownThing) {
+  const [, project, name] = (kind === 'target' && /([^ /]+)\/([^ /]+)/.exec(target)) || [];
+  return project === undefined || name === undefined ? undefined : { project, name };
+}

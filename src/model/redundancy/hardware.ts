@@ -1,0 +1,94 @@
+import type { FactsView, HasSeen } from '../../engine/insight.ts';
+import { type BmcFacts, bmcFacts } from '../../sources/bmc/facts.ts';
+import { INSTALLED_SUPPLY, partName } from '../inventories/bmc-things.ts';
+import type { RedundancyRow } from './row.ts';
+
+type PowerSupply = BmcFacts['powerSupplies'][number];
+
+/** Power supplies and fans of servers with a reachable BMC. Rows have the target's name if the member is unknown. */
+export const hardwareRows = (facts: FactsView, hasSeen: HasSeen): readonly RedundancyRow[] =>
+  facts.of(bmcFacts).flatMap(({ facts: bmc, target }) => {
+    const owner = bmc.member ? { member: bmc.member } : { name: target };
+    const removedCount = removedSupplies(bmc, target, hasSeen).length;
+    return [...countSupplies(bmc, removedCount), ...countFans(bmc)].map((row) => ({ ...row, ...owner }));
+  });
+
+/** BMCs also list empty slots. */
+export const isInstalled = ({ isPresent }: PowerSupply): boolean => isPresent !== false;
+
+/** Power supplies that rackwatch has seen installed, and whose slot is now empty. */
+export const removedSupplies = (
+  { powerSupplies = [] }: Partial<BmcFacts>,
+  target: string,
+  hasSeen: HasSeen,
+): readonly PowerSupply[] =>
+  powerSupplies.filter(
+    (supply) =>
+      !isInstalled(supply) && hasSeen({ source: 'bmc', target, kind: INSTALLED_SUPPLY, name: partName(supply) }),
+  );
+
+/**
+ * Counts only the power supplies that are or were installed, because BMCs also list slots that were always empty. A
+ * supply works if it has a valid input and no failure or configuration error. A predicted failure is ignored. The
+ * minimum comes from a redundancy sensor, or else from the server's peak power.
+ * Returns no row if the state of a supply is unknown.
+ */
+function countSupplies(bmc: Partial<BmcFacts>, removedCount: number): RedundancyRow[] {
+  const { peakWatts = 0, powerOn, powerSupplies = [], redundancies = [] } = bmc;
+  const installed = powerSupplies.filter(isInstalled);
+  // While a server is off, some BMCs do not report whether its supplies are present, or report them as disabled.
+  const active = installed.filter(({ isOff }) => !isOff);
+  if (active.length === 0 || !active.every(reportsHealth)) return [];
+  if (powerOn === false && active.length < installed.length) return [];
+  const working = active.filter(
+    ({ hasConfigurationError, hasFailed, isInputLost, isInputOutOfRange }) =>
+      !(hasFailed || isInputLost || isInputOutOfRange || hasConfigurationError),
+  );
+  const current = working.length;
+  const minimum = minimumFromSensors('power_supply', redundancies, current) ?? countRequired(working, peakWatts);
+  return [{ component: 'psu', current, expected: installed.length + removedCount, minimum }];
+}
+
+/** Some BMCs list power supplies without their state. */
+export const reportsHealth = ({ hasFailed, isInputLost }: PowerSupply): boolean =>
+  hasFailed !== undefined || isInputLost === true;
+
+/** Number of supplies needed for `watts`, assuming the lowest capacity for each. 1 if no capacity is known. */
+function countRequired(supplies: readonly PowerSupply[], watts: number): number {
+  const capacities = supplies.flatMap(({ capacityWatts }) => (capacityWatts ? [capacityWatts] : []));
+  return capacities.length === 0 ? 1 : Math.max(1, Math.ceil(watts / Math.min(...capacities)));
+}
+
+/**
+ * Counts the fans with a reading. Unused fan headers have no reading, and many BMCs report a removed fan in the same
+ * way. A fan works unless its speed is critical. Without a redundancy sensor, the loss of one fan is tolerated. Returns
+ * no row while the server is off.
+ */
+function countFans({ fans = [], powerOn, redundancies = [] }: Partial<BmcFacts>): RedundancyRow[] {
+  const present = fans.filter(({ health }) => health !== 'absent');
+  // A fan without a state counts as working if its speed is above 0.
+  const isUnknown = present.some(({ health, hasSpeed }) => health === undefined && !hasSpeed);
+  if (present.length === 0 || powerOn === false || isUnknown) return [];
+  const current = present.filter(({ health = 'ok' }) => health === 'ok' || health === 'noncritical').length;
+  const minimum = minimumFromSensors('fan', redundancies, current) ?? Math.max(1, present.length - 1);
+  return [{ component: 'fan', current, expected: present.length, minimum }];
+}
+
+/**
+ * Derives the minimum from redundancy sensors (IPMI 2.0 table 42-2, type 0Bh). "Degraded" means one spare unit, "lost"
+ * means no spare unit, and "insufficient resources" means one unit too few. Returns undefined for "fully redundant",
+ * which does not imply a number.
+ */
+function minimumFromSensors(kind: string, sensors: BmcFacts['redundancies'], current: number): number | undefined {
+  const spareUnits = sensors
+    .filter((sensor) => sensor.kind === kind)
+    .map(({ state }) => spareUnitsOf(state))
+    .filter((count) => count !== undefined);
+  return spareUnits.length === 0 ? undefined : current - Math.min(...spareUnits);
+}
+
+function spareUnitsOf(state: string): number | undefined {
+  if (state.includes('insufficient_resources')) return -1;
+  if (state.includes('degraded')) return 1;
+  return state === 'fully_redundant' ? undefined : 0;
+}

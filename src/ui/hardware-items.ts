@@ -1,0 +1,66 @@
+import { componentId, supplyStateText } from '../checks/hardware.ts';
+import { thingId } from '../checks/things.ts';
+import type { FactsView } from '../engine/insight.ts';
+import { type BmcFacts, bmcFacts } from '../sources/bmc/facts.ts';
+import type { StatelessItem } from './item.ts';
+
+export function hardwareItems(facts: FactsView): ReadonlyMap<string, readonly StatelessItem[]> {
+  const byMember = new Map<string, readonly StatelessItem[]>();
+  for (const { facts: bmc, target } of facts.of(bmcFacts)) {
+    const member = bmc.member || target;
+    const owner = { member, target: thingId('target', 'bmc', target) };
+    byMember.set(member, [...supplyItems(bmc, owner), ...fanItems(bmc, owner), ...unhealthyItems(bmc, owner)]);
+  }
+  return byMember;
+}
+
+/** The server that contains the hardware, and the id of its BMC target. */
+interface Owner {
+  readonly member: string;
+  readonly target: string;
+}
+
+const supplyItems = ({ powerSupplies = [] }: Partial<BmcFacts>, { member, target }: Owner): StatelessItem[] =>
+  powerSupplies.map((supply, index) => {
+    const { id, inputWatts, name } = supply;
+    // Some vendors use the same name for all supplies.
+    const isNameShared = powerSupplies.some((other) => other !== supply && other.name === name);
+    return {
+      id: thingId('supply', member, id),
+      kind: 'supply',
+      target,
+      label: isNameShared ? `PSU ${index + 1}` : name,
+      name: `power supply ${isNameShared ? `${name} ${id}` : name} of ${member}`,
+      status: supplyStateText(supply),
+      details: [['Input', inputWatts === undefined ? undefined : `${Math.round(inputWatts)} W`]],
+    };
+  });
+
+const fanItems = ({ fans = [], powerOn }: Partial<BmcFacts>, { member, target }: Owner): StatelessItem[] =>
+  fans
+    .filter(({ health }) => health !== 'absent')
+    .map(({ health, name, hasSpeed }) => ({
+      id: thingId('fan', member, name),
+      kind: 'fan',
+      label: name,
+      name: `fan ${name} of ${member}`,
+      target,
+      status: powerOn === false ? 'off' : (health ?? (hasSpeed ? 'ok' : 'unknown')),
+    }));
+
+/** Only unhealthy components are drawn, because a server has too many drives and memory modules to draw all. */
+const unhealthyItems = ({ components = [] }: Partial<BmcFacts>, { member, target }: Owner): StatelessItem[] =>
+  components
+    .filter(({ health }) => health === 'warning' || health === 'critical')
+    .map((component) => {
+      const { health = '', id, kind, name, part = {} } = component;
+      return {
+        id: componentId(member, component),
+        kind: 'component',
+        label: name,
+        name: `${kind} ${name} of ${member}`,
+        status: health,
+        details: [['Id', id], ...Object.entries(part)],
+        target,
+      };
+    });

@@ -1,0 +1,129 @@
+import type { Logger } from 'pino';
+import { type VerdictState, verdictStates } from '../checks/finding.ts';
+import { loadHttpOptions } from '../config/http-access.ts';
+import type { Config } from '../config/schema.ts';
+import { describeError } from '../engine/errors.ts';
+import {
+  type FiringAlert,
+  JsonApi,
+  type Range,
+  type RangeSeries,
+  readFiringAlerts,
+  readRange,
+} from '../protocols/prometheus/api.ts';
+import { HISTORY_MS, type HistoryScope, type Span } from '../verdict/history.ts';
+
+/** Minimum interval between requests while a page is open. */
+const REFRESH_INTERVAL_MS = 60_000;
+const TIMEOUT_MS = 10_000;
+/** Step of the range query: about one sample per SVG unit of the history bar (240 units for 24 hours). */
+const STEP_MS = 5 * 60_000;
+
+/** Data from Prometheus and Alertmanager, if their addresses are configured. */
+export interface MonitoringData {
+  /** States of the last 24 hours, including the time before this process was started. */
+  readonly history?: ReadonlyMap<HistoryScope, readonly Span[]>;
+  readonly alerts?: readonly FiringAlert[];
+}
+
+type Links = Config['links'];
+
+/** Reads Prometheus and Alertmanager in the background, so that the page never waits for them. */
+export class MonitoringReader {
+  readonly #log: Logger;
+  readonly #getLinks: () => Links;
+  #appliedLinks: Links | undefined;
+  #prometheus: JsonApi | undefined;
+  #alertmanager: JsonApi | undefined;
+  #requestedAtMs = Number.NEGATIVE_INFINITY;
+  #result: MonitoringData = {};
+
+  /** `getLinks` is a function because a reload can change the `links` section of the configuration. */
+  constructor(getLinks: () => Links, log: Logger) {
+    this.#getLinks = getLinks;
+    this.#log = log;
+  }
+
+  /** Returns the last result, and starts a refresh in the background at most once a minute. */
+  read(nowMs: number): MonitoringData {
+    this.#updateClients();
+    if (nowMs - this.#requestedAtMs >= REFRESH_INTERVAL_MS) {
+      this.#requestedAtMs = nowMs;
+      void this.refresh(nowMs);
+    }
+    return this.#result;
+  }
+
+  /** Never rejects. If a request fails, the result lacks `history` or `alerts`. */
+  async refresh(nowMs: number): Promise<void> {
+    const [history, alerts] = await Promise.all([
+      this.#query('Prometheus', this.#prometheus, (api) => this.#readHistory(api, nowMs)),
+      this.#query('Alertmanager', this.#alertmanager, (api) => readFiringAlerts(api, AbortSignal.timeout(TIMEOUT_MS))),
+    ]);
+    this.#result = { ...(history && { history }), ...(alerts && { alerts }) };
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([this.#prometheus?.close(), this.#alertmanager?.close()]);
+  }
+
+  #updateClients(): void {
+    const links = this.#getLinks();
+    if (links === this.#appliedLinks) return;
+    void this.close();
+    this.#appliedLinks = links;
+    this.#requestedAtMs = Number.NEGATIVE_INFINITY;
+    const createClient = (url: string | undefined) =>
+      url === undefined ? undefined : new JsonApi({ url, ...loadHttpOptions(links) });
+    this.#prometheus = createClient(links.prometheus);
+    this.#alertmanager = createClient(links.alertmanager);
+  }
+
+  async #readHistory(api: JsonApi, nowMs: number): Promise<ReadonlyMap<HistoryScope, readonly Span[]>> {
+    const { cluster } = this.#getLinks();
+    const selector = cluster === undefined ? '' : `{cluster=${JSON.stringify(cluster)}}`;
+    const toMs = Math.floor(nowMs / STEP_MS) * STEP_MS;
+    const range = { fromMs: toMs - HISTORY_MS, toMs, stepMs: STEP_MS };
+    const expr = `max by (part, state) (rackwatch_verdict${selector}) == 1`;
+    return spansOf(await readRange(api, { expr, ...range }, AbortSignal.timeout(TIMEOUT_MS)), range);
+  }
+
+  async #query<T>(name: string, api: JsonApi | undefined, read: (api: JsonApi) => Promise<T>): Promise<T | undefined> {
+    try {
+      return api && (await read(api));
+    } catch (error) {
+      this.#log.warn({ reason: describeError(error) }, `query to ${name} failed`);
+      return undefined;
+    }
+  }
+}
+
+/** Converts samples to spans of equal state. Gaps are `unknown`. */
+export function spansOf(
+  series: readonly RangeSeries[],
+  range: Omit<Range, 'expr'>,
+): ReadonlyMap<HistoryScope, readonly Span[]> {
+  const statesByPart = new Map<HistoryScope, Map<number, VerdictState>>();
+  // If two rackwatch replicas report different states, the worst state wins, because it is written last.
+  for (const state of verdictStates.toReversed()) {
+    for (const { labels, timesMs } of series.filter((candidate) => candidate.labels['state'] === state)) {
+      const part = labels['part'] as HistoryScope;
+      const byTime = statesByPart.get(part) ?? new Map<number, VerdictState>();
+      statesByPart.set(part, byTime);
+      for (const at of timesMs) byTime.set(at, state);
+    }
+  }
+  return new Map([...statesByPart].map(([part, byTime]) => [part, mergeIntoSpans(byTime, range)]));
+}
+
+function mergeIntoSpans(
+  byTime: ReadonlyMap<number, VerdictState>,
+  { fromMs, stepMs, toMs }: Omit<Range, 'expr'>,
+): readonly Span[] {
+  const spans: Span[] = [];
+  for (let at = fromMs; at <= toMs; at += stepMs) {
+    const state = byTime.get(at) ?? 'unknown';
+    if (spans.at(-1)?.state !== state) spans.push({ state, fromMs: at });
+  }
+  return spans;
+}

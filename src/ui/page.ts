@@ -1,0 +1,83 @@
+import type { FastifyInstance } from 'fastify';
+import type { App } from '../app.ts';
+import { version } from '../version.ts';
+import { renderDemo, renderScenarioLog } from './demo-controls.ts';
+import { escapeHtml } from './html.ts';
+import { renderImpact, selectedServerStyle } from './impact.ts';
+import { renderPanel } from './item-panel.ts';
+import { liveRoute } from './live.ts';
+import { buildRack } from './model.ts';
+import { type MonitoringData, MonitoringReader } from './monitoring.ts';
+import { renderRack } from './rack-picture.ts';
+import { renderAlerts, renderRecentEvents } from './recent.ts';
+import { renderRedundancy } from './redundancy.ts';
+import { contentSecurityPolicy, script } from './script.ts';
+import { style } from './style.ts';
+import { renderAge, renderTargets, renderUnreported } from './targets.ts';
+import { renderFindings, renderVerdict } from './verdict-view.ts';
+
+interface Query {
+  /** Id of the item whose details are shown. */
+  readonly part?: string;
+  /** Server whose loss is simulated. */
+  readonly without?: string;
+  /** Hides all controls, for a wall display. */
+  readonly kiosk?: string;
+  /** Reloads the page every few seconds, for a browser without JavaScript. */
+  readonly follow?: string;
+}
+
+const AUTO_REFRESH_SECONDS = 5;
+
+/** `GET /` is the status page, `GET /live` sends its changes, and `GET /api/verdict` returns the verdict as JSON. */
+export function statusPageRoutes(server: FastifyInstance, app: App): void {
+  const monitoring = new MonitoringReader(() => app.config.links, app.log);
+  server.addHook('onClose', () => monitoring.close());
+  server.get<{ Querystring: Query }>('/', async ({ query }, reply) => {
+    if (Array.isArray(query.part)) return reply.code(400).send('name one part: /?part=ID\n');
+    return reply
+      .type('text/html; charset=utf-8')
+      .header('content-security-policy', contentSecurityPolicy)
+      .header('cache-control', 'no-store')
+      .send(renderPage(app, query, monitoring.read(Date.now())));
+  });
+  server.get('/api/verdict', async (_request, reply) => reply.header('cache-control', 'no-store').send(app.verdict()));
+  liveRoute(server, () => renderLive(app, monitoring.read(Date.now())));
+}
+
+/** Renders the section of the page that `/live` updates. It is the same for all viewers. */
+function renderLive(app: App, { alerts, history }: MonitoringData): string {
+  const verdict = app.verdict();
+  const nowMs = Date.now();
+  return `<section aria-label="Verdict">${renderVerdict(verdict, { prometheus: history, local: app.history, nowMs })}${renderAge(app.views(), app.config)}</section>
+${renderRack(buildRack(app.facts(), verdict, app.serverMembers))}
+<section><h2>Findings</h2>${renderFindings(verdict, nowMs)}</section>${renderAlerts(alerts, nowMs)}${app.demo ? renderScenarioLog(app.demo) : ''}${renderRecentEvents(app.facts(), app.history.changes)}
+<div class="kiosk-hidden"><details><summary>Redundancy</summary>${renderRedundancy(app.failureImpact())}</details>
+<details><summary>Targets</summary>${renderTargets(app.views())}${renderUnreported(app.facts())}</details></div>`;
+}
+
+function renderPage(app: App, { follow, kiosk, part, without }: Query, monitoring: MonitoringData): string {
+  const metaTag = follow === undefined ? '' : `<meta http-equiv="refresh" content="${AUTO_REFRESH_SECONDS}">`;
+  return `<!doctype html>
+<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1">${metaTag}
+<title>rackwatch</title><link rel="icon" href="data:,"><style>${style}${selectedServerStyle(without)}</style></head>
+<body class="page${kiosk === undefined ? '' : ' kiosk'}">
+<header>${app.demo ? '<div class="demo" role="note">Demo: everything shown here is simulated.</div>' : ''}<h1>rackwatch</h1><span class="dim">${version}</span><nav><a href="/metrics">Metrics</a> · <a href="/api/verdict">Verdict as JSON</a> · <a href="/config">Configuration</a> ·
+<a href="/?kiosk">Kiosk</a><noscript> · ${follow === undefined ? '<a href="/?follow">Start auto-refresh</a>' : '<a href="/">Stop auto-refresh</a>'}</noscript></nav></header>
+<main>${part === undefined ? '' : renderSelectedItem(app, part, monitoring)}${renderImpact(app, without)}<div id="live">${renderLive(app, monitoring)}</div></main>
+${app.demo ? `<aside class="demo-controls" aria-label="Demo">${renderDemo(app.demo)}</aside>` : ''}<script>${script}</script></body></html>
+`;
+}
+
+function renderSelectedItem(app: App, itemId: string, { alerts = [] }: MonitoringData): string {
+  const verdict = app.verdict();
+  const rack = buildRack(app.facts(), verdict, app.serverMembers);
+  const panel = renderPanel(itemId, {
+    rack,
+    verdict,
+    links: { ...app.config.links, dashboards: app.dashboards },
+    alerts,
+    nowMs: Date.now(),
+  });
+  return panel ?? `<p class="panel">There is no data for ${escapeHtml(itemId)}. <a href="/">Close</a></p>`;
+}

@@ -1,0 +1,215 @@
+import type { z } from 'zod';
+import type { CheckInput } from '../checks/check.ts';
+import { toWatchedTarget } from '../checks/monitoring.ts';
+import type { ExpectationsConfig } from '../config/expectations.ts';
+import type { Limits } from '../config/limits.ts';
+import type { ConfiguredInsight } from '../config/load.ts';
+import type { SourceProfile } from '../engine/cluster-part.ts';
+import { SourceError } from '../engine/errors.ts';
+import { yieldIfNeeded } from '../engine/event-loop.ts';
+import { type FactsView, factsView, type Insight, type InsightInput } from '../engine/insight.ts';
+import type { Emit } from '../engine/metric.ts';
+import type { TargetView } from '../engine/target.ts';
+import { redundancy, redundancyRows } from '../insights/redundancy.ts';
+import { routeFaults, routes } from '../insights/routes.ts';
+import { type InsightResult, runInsight } from '../insights/run-insight.ts';
+import { listLosses, survival } from '../insights/survival.ts';
+import { membersByName } from '../model/index-of-members.ts';
+import type { FailureImpact } from '../model/next-failure/next-failure.ts';
+import type { RedundancyRow } from '../model/redundancy/row.ts';
+import type { ServerMembers } from '../model/survival/server-members.ts';
+import { osdLosses } from '../model/survival/storage.ts';
+import { Acceptances } from './acceptances.ts';
+import { Expectations, type ExpectationsOptions } from './expectations/expectations.ts';
+import { VerdictHistory } from './history.ts';
+import { LastVerdict } from './last-verdict.ts';
+import { type Preflight, preflight } from './preflight/preflight.ts';
+import { computeVerdict, findingsOf, type Verdict } from './verdict.ts';
+
+export interface AssessmentSettings {
+  readonly insights: readonly ConfiguredInsight[];
+  readonly expectations: ExpectationsConfig;
+  readonly limits: Limits;
+  /**
+   * Digest of the settings of each configured source. Targets that disappear when the digest changes were removed
+   * from the configuration, so they are not reported as missing.
+   */
+  readonly digests: Readonly<Record<string, string>>;
+  /** The profiles of all sources, by source name. */
+  readonly profiles: ReadonlyMap<string, SourceProfile>;
+}
+
+interface AssessmentOptions extends Pick<ExpectationsOptions, 'log' | 'writesStateFile' | 'clock'> {}
+
+type InsightFacts = Pick<InsightInput, 'facts' | 'nowMs'>;
+
+/** Whether each member can be rebooted now. */
+type ReadinessByMember = ReadonlyMap<string, Preflight['answer']>;
+
+/** The input and the result of one run of the checks. */
+interface Evaluation {
+  readonly input: CheckInput;
+  readonly verdict: Verdict;
+}
+
+/** Maximum age of cached preflight answers. Each answer runs all checks, so it is expensive. */
+const MAX_READINESS_AGE_MS = 60_000;
+
+/**
+ * Combines the facts of all targets. It runs the insights, tracks which expected things are missing, and computes the
+ * verdict.
+ */
+export class Assessment {
+  /** The state changes of the last 24 hours. */
+  readonly history = new VerdictHistory();
+  readonly #expectations: Expectations;
+  readonly #acceptances: Acceptances;
+  readonly #verdictFile: LastVerdict;
+  #readinessCache: { readonly answers: Promise<ReadinessByMember>; readonly atMs: number } | undefined;
+  readonly #writesStateFile: boolean;
+  #settings: AssessmentSettings;
+  #previousVerdict: Verdict | undefined;
+  /** Weakly keyed by the views of a scrape, so that its facts are garbage-collected with them. */
+  readonly #evaluations = new WeakMap<readonly TargetView[], Evaluation>();
+
+  constructor(settings: AssessmentSettings, options: AssessmentOptions) {
+    this.#settings = settings;
+    this.#writesStateFile = options.writesStateFile;
+    this.#acceptances = new Acceptances(options.log);
+    this.#verdictFile = new LastVerdict(options.log);
+    this.#expectations = new Expectations({ config: settings.expectations, ...options });
+  }
+
+  configure(settings: AssessmentSettings): void {
+    this.#settings = settings;
+    this.#expectations.configure(settings.expectations);
+  }
+
+  /** Runs the checks, and updates the expectations with the things that exist now. */
+  verdict(views: readonly TargetView[], nowMs: number): Verdict {
+    return this.#evaluateCached(views, nowMs).verdict;
+  }
+
+  /** Caches the result, because a scrape needs it twice: for the verdict and for the readiness of the members. */
+  #evaluateCached(views: readonly TargetView[], nowMs: number): Evaluation {
+    const cached = this.#evaluations.get(views);
+    if (cached?.input.nowMs === nowMs) return cached;
+    const evaluation = this.#evaluate(views, nowMs);
+    this.#evaluations.set(views, evaluation);
+    return evaluation;
+  }
+
+  #evaluate(views: readonly TargetView[], nowMs: number): Evaluation {
+    const facts = factsView(views);
+    this.#expectations.observe({ facts, targets: views, sources: this.#settings.digests, nowMs });
+    const input = this.#createInput(views, facts, nowMs);
+    const { state_file } = this.#settings.expectations;
+    const previous = this.#previousVerdict ?? this.#verdictFile.read(state_file, nowMs);
+    const verdict = computeVerdict(input, previous, this.#acceptances.read(state_file));
+    // After a restart, keep using the verdict from the file as `previous` until all targets have been read.
+    const isRestarting = previous !== this.#previousVerdict && input.targets.some(({ isPending }) => isPending);
+    if (!isRestarting) this.#previousVerdict = verdict;
+    if (this.#writesStateFile) {
+      this.#acceptances.update(state_file, findingsOf(verdict), nowMs);
+      if (!isRestarting) this.#verdictFile.write(state_file, verdict, nowMs);
+    }
+    this.history.add(verdict, nowMs);
+    return { input, verdict };
+  }
+
+  #createInput(views: readonly TargetView[], facts: FactsView, nowMs: number): CheckInput {
+    return {
+      facts,
+      nowMs,
+      limits: this.#settings.limits,
+      hasSeen: this.#expectations.hasSeen,
+      missing: this.#expectations.missing(),
+      targets: views.map(toWatchedTarget(this.#settings.profiles)),
+      rows: this.#redundancyRows(facts, nowMs),
+      servers: this.serverMembers,
+      ...(this.#withConfig(routes, (config) => routeFaults(facts, config)) ?? { missingRoutes: [] }),
+    };
+  }
+
+  #redundancyRows(facts: FactsView, nowMs: number): readonly RedundancyRow[] {
+    const { hasSeen } = this.#expectations;
+    return this.#withConfig(redundancy, (config) => redundancyRows(facts, { nowMs, hasSeen }, config)) ?? [];
+  }
+
+  /**
+   * Whether a member can be rebooted now. The name is not case-sensitive.
+   * @throws SourceError if there is no such member
+   */
+  preflight(views: readonly TargetView[], nowMs: number, name: string): Preflight {
+    const evaluation = this.#evaluateCached(views, nowMs);
+    const members = [...membersByName(evaluation.input.facts).keys()];
+    const member =
+      members.find((known) => known === name) ?? members.find((known) => known.toLowerCase() === name.toLowerCase());
+    if (member === undefined && members.length > 0)
+      throw new SourceError('not_found', `there is no member ${name}; there are: ${members.join(', ')}`);
+    return this.#preflight(evaluation, member ?? name);
+  }
+
+  #preflight({ input, verdict }: Evaluation, member: string): Preflight {
+    return preflight({
+      member,
+      verdict,
+      input,
+      computeRedundancyRows: (facts) => this.#redundancyRows(facts, input.nowMs),
+    });
+  }
+
+  /** Whether each member can be rebooted now. The answers are at most a minute old. */
+  rebootReadiness(views: readonly TargetView[], nowMs: number): Promise<ReadinessByMember> {
+    if (!this.#readinessCache || nowMs - this.#readinessCache.atMs >= MAX_READINESS_AGE_MS)
+      this.#readinessCache = { answers: this.#preflightAllMembers(this.#evaluateCached(views, nowMs)), atMs: nowMs };
+    return this.#readinessCache.answers;
+  }
+
+  async #preflightAllMembers(evaluation: Evaluation): Promise<ReadinessByMember> {
+    const answers = new Map<string, Preflight['answer']>();
+    for (const member of membersByName(evaluation.input.facts).keys()) {
+      answers.set(member, this.#preflight(evaluation, member).answer);
+      await yieldIfNeeded();
+    }
+    return answers;
+  }
+
+  /** The configured member of each OVN database server, by address. */
+  get serverMembers(): ServerMembers {
+    return this.#withConfig(survival, ({ servers }) => servers) ?? {};
+  }
+
+  /** The redundancy of the cluster, and the effects of losing each member and each OSD. */
+  failureImpact({ facts, nowMs }: InsightFacts): FailureImpact {
+    const impact = this.#withConfig(survival, (config) => ({
+      losses: listLosses({ facts, nowMs }, config),
+      osds: osdLosses(facts, config.usable_ratio),
+    }));
+    return { rows: this.#redundancyRows(facts, nowMs), ...(impact ?? { losses: [], osds: [] }) };
+  }
+
+  /** Runs the insights. Yields after each one, so that a large cluster does not block the event loop. */
+  async deriveInsights(input: InsightFacts): Promise<InsightResult[]> {
+    const results: InsightResult[] = [];
+    for (const { config, insight } of this.#settings.insights) {
+      results.push(runInsight(insight, { ...input, hasSeen: this.#expectations.hasSeen, config }));
+      await yieldIfNeeded();
+    }
+    return results;
+  }
+
+  emitExpectations(emit: Emit): void {
+    this.#expectations.emit(emit);
+  }
+
+  close(): Promise<void> {
+    return this.#expectations.close();
+  }
+
+  /** Calls `use` with the configuration of an insight. Returns undefined if the insight is disabled. */
+  #withConfig<S extends z.ZodObject, T>(insight: Insight<S>, use: (config: z.output<S>) => T): T | undefined {
+    const configured = this.#settings.insights.find((candidate) => (candidate.insight as unknown) === insight);
+    return configured && use(configured.config as z.output<S>);
+  }
+}

@@ -1,0 +1,47 @@
+import { type Finding, rankOf } from '../checks/finding.ts';
+import { groupBy } from '../engine/list-at.ts';
+
+/**
+ * Finds the root cause of each finding that another one explains. A finding is explained if a thing in `dependsOn` is
+ * absent, or if a thing in `lost` has a fault. The explaining finding can have a cause itself.
+ * @param isAccepted an accepted finding is only chosen as the cause if no other finding explains the fault
+ */
+export function findCauses<F extends Finding>(
+  findings: readonly F[],
+  isAccepted: (finding: F) => boolean = () => false,
+): ReadonlyMap<F, F> {
+  const byThing = groupBy(findings, ({ thing }) => thing);
+  const findingsOf = (things: readonly string[] = []) => things.flatMap((thing) => byThing.get(thing) ?? []);
+  const directCauses = new Map<F, F>();
+  for (const finding of findings) {
+    const absences = findingsOf(finding.dependsOn).filter(({ isAbsent }) => isAbsent);
+    const [cause] = [...absences, ...findingsOf(finding.lost)]
+      .filter((candidate) => canExplain(candidate, finding))
+      .toSorted((a, b) => Number(isAccepted(a)) - Number(isAccepted(b)) || rankOf(a.state) - rankOf(b.state));
+    if (cause) directCauses.set(finding, cause);
+  }
+  return new Map(
+    [...directCauses.keys()].flatMap((finding) => {
+      const root = findRoot(finding, directCauses);
+      return root === finding ? [] : [[finding, root] as const];
+    }),
+  );
+}
+
+/** An `unknown` finding does not explain a known fault of the cluster. An `info` finding explains nothing. */
+const canExplain = (cause: Finding, finding: Finding): boolean =>
+  cause !== finding &&
+  cause.state !== 'info' &&
+  (cause.state !== 'unknown' || finding.state === 'unknown' || finding.part === 'watching');
+
+/** Follows the chain of causes to its end. Returns the finding itself if the chain leads back to it. */
+function findRoot<F>(finding: F, directCauses: ReadonlyMap<F, F>): F {
+  const visited = new Set<F>();
+  let root = finding;
+  for (let cause = directCauses.get(root); cause && !visited.has(cause); cause = directCauses.get(root)) {
+    if (cause === finding) return finding;
+    visited.add(root);
+    root = cause;
+  }
+  return root;
+}

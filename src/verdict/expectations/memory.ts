@@ -1,0 +1,182 @@
+import type { HasSeen } from '../../engine/insight.ts';
+import type { Inventory, Thing, ThingId } from '../../model/inventories/things.ts';
+
+/** A thing that was seen or is listed in the configuration. */
+export interface KnownThing extends ThingId {
+  readonly source: string;
+  /** Empty if the thing is itself a source or a target. */
+  readonly target: string;
+  readonly member?: string | undefined;
+  readonly of?: ThingId | undefined;
+  /** When it was first seen, in milliseconds since the epoch. */
+  readonly sinceMs: number;
+  /** When it went missing; undefined while it exists. */
+  readonly missingSinceMs?: number | undefined;
+}
+
+/** Selects things for `rackwatch accept` or a configuration entry. An omitted key matches any value. */
+export interface Pattern {
+  readonly source?: string | undefined;
+  readonly target?: string | undefined;
+  readonly kind?: string | undefined;
+  readonly name?: string | undefined;
+}
+
+export const matches = (pattern: Pattern, thing: KnownThing): boolean =>
+  (['source', 'target', 'kind', 'name'] as const).every(
+    (key) => pattern[key] === undefined || pattern[key] === thing[key],
+  );
+
+/** Limits memory usage: further things are not learned. Real clusters have far fewer things. */
+const MAX_THINGS = 50_000;
+
+/** Things of one kind and target, by name. */
+type Group = Map<string, KnownThing>;
+
+type GroupId = Pick<KnownThing, 'source' | 'target' | 'kind'>;
+
+/** All known things, present or missing. Stores no last-seen times, so a stable cluster causes no changes to save. */
+export class ThingMemory {
+  readonly #groups = new Map<string, Group>();
+  #size = 0;
+  changeCount = 0;
+
+  *all(): Generator<KnownThing> {
+    for (const group of this.#groups.values()) yield* group.values();
+  }
+
+  /** All things, grouped by kind and target. */
+  groups(): readonly (readonly KnownThing[])[] {
+    return [...this.#groups.values()].map((group) => [...group.values()]);
+  }
+
+  /** Missing things that are not part of another missing thing. */
+  missing(): readonly KnownThing[] {
+    return [...this.all()].filter(
+      (thing) =>
+        thing.missingSinceMs !== undefined && this.#missingParents(thing).length === 0 && !this.#isRemovedZone(thing),
+    );
+  }
+
+  /** Adds or replaces a thing. */
+  put(thing: KnownThing): void {
+    const group = this.#getOrCreateGroup(thing);
+    if (!group.has(thing.name)) {
+      if (this.#size >= MAX_THINGS) return;
+      this.#size++;
+    }
+    group.set(thing.name, thing);
+    this.changeCount++;
+  }
+
+  readonly has: HasSeen = (thing) => this.#find(thing) !== undefined;
+
+  namesOf(id: GroupId): Iterable<string> {
+    return this.#getOrCreateGroup(id).keys();
+  }
+
+  /** Learns the things of one kind and target. Known things that are in neither `things` nor `unread` are missing. */
+  learn(id: GroupId, things: readonly Thing[], nowMs: number, unread: Inventory['unread'] = []): void {
+    const { kind, source, target } = id;
+    const group = this.#getOrCreateGroup(id);
+    const present = new Map(things.map((thing) => [thing.name, thing]));
+    for (const [name, { formerly, slot, ...thing }] of present) {
+      const known = group.get(name) ?? (formerly === undefined ? undefined : group.get(formerly));
+      if (known && isUpToDate(known, thing)) continue;
+      if (known && known.name !== name) this.#delete(known);
+      if (!known && slot !== undefined) this.#forgetPredecessor(group, slot, present);
+      this.put({ ...thing, kind, source, target, sinceMs: known?.sinceMs ?? nowMs });
+    }
+    this.#updateMissing(group, present, unread, nowMs);
+  }
+
+  /** Marks things not in `present` as missing. Those in `unread` are not missing, even if they were missing before. */
+  #updateMissing(
+    group: Group,
+    present: ReadonlyMap<string, Thing>,
+    unread: NonNullable<Inventory['unread']>,
+    nowMs: number,
+  ): void {
+    const unreadNames = new Set(unread === 'others' ? group.keys() : unread);
+    for (const known of group.values()) {
+      const isMissing = !unreadNames.has(known.name);
+      if (present.has(known.name) || isMissing === (known.missingSinceMs !== undefined)) continue;
+      this.put({ ...known, missingSinceMs: isMissing ? nowMs : undefined });
+    }
+  }
+
+  #delete(thing: KnownThing): void {
+    if (this.#getOrCreateGroup(thing).delete(thing.name)) this.#size--;
+  }
+
+  /** Forgets the predecessor of a new thing in the same slot, such as a drive of another model. */
+  #forgetPredecessor(group: Group, slot: string, present: ReadonlyMap<string, Thing>): void {
+    const isInSlot = (name: string) => name.endsWith(` (${slot})`);
+    // Several IPMI sensors can have the same slot without replacing each other.
+    if ([...present.keys()].filter(isInSlot).length > 1) return;
+    for (const thing of [...group.values()].filter(({ name }) => isInSlot(name) && !present.has(name))) {
+      this.#delete(thing);
+      this.changeCount++;
+    }
+  }
+
+  /** Forgets the matching things, and children that went missing with them. They are learned again if they return. */
+  forget(isForgotten: (thing: KnownThing) => boolean): void {
+    const forgotten = new Set([...this.all()].filter(isForgotten));
+    if (forgotten.size === 0) return;
+    let previousSize: number;
+    do {
+      previousSize = forgotten.size;
+      for (const thing of this.all())
+        if (this.#missingParents(thing).some((parent) => forgotten.has(parent) && wentMissingTogether(parent, thing)))
+          forgotten.add(thing);
+    } while (forgotten.size > previousSize);
+    for (const thing of forgotten) this.#delete(thing);
+    this.changeCount += forgotten.size;
+  }
+
+  /** A zone that is missing on all servers was removed on purpose. */
+  #isRemovedZone({ kind, name, source }: KnownThing): boolean {
+    if (kind !== 'zone') return false;
+    const copies = [...this.#groups.values()].flatMap((group) => group.get(name) ?? []);
+    return !copies.some((copy) => copy.kind === kind && copy.source === source && copy.missingSinceMs === undefined);
+  }
+
+  /** The thing's source, target and direct parent, if they are missing. */
+  #missingParents({ of: parent, source, target }: KnownThing): readonly KnownThing[] {
+    return [
+      this.#find({ source: 'rackwatch', target: '', kind: 'source', name: source }),
+      target === '' ? undefined : this.#find({ source, target: '', kind: 'target', name: target }),
+      parent && this.#find({ source, target, ...parent }),
+    ].filter((thing) => thing?.missingSinceMs !== undefined) as readonly KnownThing[];
+  }
+
+  #find(thing: GroupId & ThingId): KnownThing | undefined {
+    return this.#groups.get(groupKey(thing))?.get(thing.name);
+  }
+
+  #getOrCreateGroup(id: GroupId): Group {
+    const key = groupKey(id);
+    const group = this.#groups.get(key) ?? new Map();
+    this.#groups.set(key, group);
+    return group;
+  }
+}
+
+/** A parent that is known stays known, even if the source no longer names it. */
+const isUpToDate = (known: KnownThing, { member, name, of: parent }: Thing): boolean =>
+  known.name === name &&
+  known.missingSinceMs === undefined &&
+  known.member === member &&
+  (!parent || parent.name === known.of?.name);
+
+/** A parent can go missing a few cycles after its children. A child that went missing much earlier is unrelated. */
+const MAX_DETECTION_DELAY_MS = 5 * 60_000;
+
+/** Children have no `missingSinceMs` while their parent does not answer. */
+const wentMissingTogether = (
+  { missingSinceMs: parentMs = 0 }: KnownThing,
+  { missingSinceMs: childMs = parentMs }: KnownThing,
+): boolean => childMs >= parentMs - MAX_DETECTION_DELAY_MS;
+
+const groupKey = ({ kind, source, target }: GroupId): string => JSON.stringify([source, target, kind]);

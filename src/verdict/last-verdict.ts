@@ -1,0 +1,80 @@
+import { readFileSync } from 'node:fs';
+import type { Logger } from 'pino';
+import { z } from 'zod';
+import { findingStates, verdictStates } from '../checks/finding.ts';
+import { clusterParts } from '../engine/cluster-part.ts';
+import { describeError } from '../engine/errors.ts';
+import { replaceFile } from './acceptances.ts';
+import { findingsOf, type Verdict } from './verdict.ts';
+
+// The schemas only check the fields that the next verdict requires. `looseObject` keeps the others.
+const findingSchema = z.looseObject({
+  key: z.string(),
+  check: z.string(),
+  thing: z.string(),
+  name: z.string(),
+  text: z.string(),
+  part: z.enum(clusterParts),
+  state: z.enum(findingStates),
+  sinceMs: z.number(),
+});
+const partSchema = z.looseObject({
+  part: z.enum(clusterParts),
+  state: z.enum(verdictStates),
+  sinceMs: z.number(),
+  findings: z.array(findingSchema),
+});
+const fileSchema = z.object({
+  atMs: z.number(),
+  verdict: z.looseObject({ state: z.enum(verdictStates), sinceMs: z.number(), parts: z.array(partSchema) }),
+});
+
+/** A stored verdict that is older than this is ignored after a restart. */
+const MAX_AGE_MS = 3_600_000;
+const WRITE_INTERVAL_MS = 600_000;
+
+/** A separate file, because earlier releases must be able to read the state file. */
+const verdictFile = (stateFile: string): string => `${stateFile}.verdict`;
+
+/**
+ * Keeps the last verdict across restarts, so that faults keep their start time. Known faults are then still
+ * reported if no new data arrives, for example while an outage blocks the Ceph managers.
+ */
+export class LastVerdict {
+  readonly #log: Logger;
+  /** Keys and states of the findings in the file. */
+  #writtenFindings = '';
+  #writtenAtMs = 0;
+
+  constructor(log: Logger) {
+    this.#log = log;
+  }
+
+  read(stateFile: string | undefined, nowMs: number): Verdict | undefined {
+    if (stateFile === undefined) return undefined;
+    try {
+      const { atMs, verdict } = fileSchema.parse(JSON.parse(readFileSync(verdictFile(stateFile), 'utf8')));
+      return Math.abs(nowMs - atMs) < MAX_AGE_MS ? (verdict as unknown as Verdict) : undefined;
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'ENOENT')
+        this.#log.warn({ reason: describeError(error) }, 'cannot read the last verdict');
+      return undefined;
+    }
+  }
+
+  /** Writes the verdict if its findings have changed, and every ten minutes. */
+  write(stateFile: string | undefined, verdict: Verdict, nowMs: number): void {
+    const findings = findingsOf(verdict)
+      .map(({ key, state }) => `${key} ${state}`)
+      .join('\n');
+    const isDue = findings !== this.#writtenFindings || nowMs - this.#writtenAtMs >= WRITE_INTERVAL_MS;
+    if (stateFile === undefined || !isDue) return;
+    this.#writtenFindings = findings;
+    this.#writtenAtMs = nowMs;
+    try {
+      replaceFile(verdictFile(stateFile), JSON.stringify({ atMs: nowMs, verdict }));
+    } catch (error) {
+      this.#log.warn({ reason: describeError(error) }, 'cannot write the last verdict');
+    }
+  }
+}

@@ -1,0 +1,116 @@
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import pino from 'pino';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { buildServer } from '../../src/http/server.ts';
+import { MonitoringReader, spansOf } from '../../src/ui/monitoring.ts';
+import { appOf } from '../http/fake-source.ts';
+
+/** Responses of the server by path. A number is a status without a body. */
+let answers: Record<string, unknown> = {};
+let requests: URL[] = [];
+const server = createServer((request, response) => {
+  const url = new URL(request.url ?? '/', 'http://localhost');
+  requests.push(url);
+  const answer = answers[url.pathname] ?? 404;
+  response.writeHead(typeof answer === 'number' ? answer : 200);
+  response.end(typeof answer === 'number' ? undefined : typeof answer === 'string' ? answer : JSON.stringify(answer));
+});
+
+let origin = '';
+beforeEach(async () => {
+  [answers, requests] = [{}, []];
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+});
+afterEach(async () => {
+  server.closeAllConnections();
+  await new Promise((resolve) => server.close(resolve));
+});
+
+const alert = (alertname: string, severity: string, annotations: Record<string, string> = {}) => ({
+  labels: { alertname, severity },
+  annotations,
+  startsAt: '2026-01-01T00:00:00.000Z',
+  fingerprint: 'f',
+});
+
+const matrix = (...result: readonly unknown[]) => ({ status: 'success', data: { resultType: 'matrix', result } });
+
+const MINUTE = 60_000;
+const at = (minutes: number) => minutes * MINUTE;
+
+test('converts verdicts to periods, and gaps to unknown', () => {
+  const series = [
+    { labels: { part: 'storage', state: 'ok' }, timesMs: [at(5), at(10), at(15), at(30)] },
+    { labels: { part: 'storage', state: 'broken' }, timesMs: [at(15), at(20)] },
+  ];
+  const spans = spansOf(series, { fromMs: 0, toMs: at(30), stepMs: at(5) });
+  expect(spans.get('storage')).toEqual([
+    { state: 'unknown', fromMs: 0 },
+    { state: 'ok', fromMs: at(5) },
+    { state: 'broken', fromMs: at(15) },
+    { state: 'unknown', fromMs: at(25) },
+    { state: 'ok', fromMs: at(30) },
+  ]);
+});
+
+test('uses the path prefix of a proxy and the label of the cluster', async () => {
+  answers = {
+    '/prom/api/v1/query_range': matrix({ metric: { part: 'cluster', state: 'ok' }, values: [[300, '1']] }),
+    '/api/v2/alerts': [alert('MemberOffline', 'critical')],
+  };
+  const links = { prometheus: `${origin}/prom/`, alertmanager: origin, cluster: 'a"b' };
+  const reader = new MonitoringReader(() => links, pino({ level: 'silent' }));
+  reader.read(at(10));
+  await reader.refresh(at(10));
+  const known = reader.read(at(10));
+  expect(known.history?.get('cluster')?.at(-1)).toEqual({ state: 'unknown', fromMs: at(10) });
+  expect(known.alerts?.map(({ labels }) => labels['alertname'])).toEqual(['MemberOffline']);
+  const query = requests.find(({ pathname }) => pathname.startsWith('/prom'))?.searchParams;
+  expect(query?.get('query')).toContain('rackwatch_verdict{cluster="a\\"b"}');
+  await reader.close();
+});
+
+test.each([
+  ['a refusal', 401],
+  ['a fault', 500],
+  ['a redirect', 302],
+  ['a page of a proxy', '<html>'],
+  ['another shape', { data: 1 }],
+])('with %s from Prometheus, alerts from Alertmanager are still shown', async (_, answer) => {
+  const lines: string[] = [];
+  const log = pino({ level: 'warn' }, { write: (line: string) => void lines.push(line) });
+  answers = { '/api/v1/query_range': answer, '/api/v2/alerts': [] };
+  const reader = new MonitoringReader(() => links, log);
+  const links = { prometheus: origin, alertmanager: origin };
+  reader.read(0);
+  await reader.refresh(0);
+  expect(reader.read(0)).toEqual({ alerts: [] });
+  expect(lines.join()).toContain('query to Prometheus failed');
+  await reader.close();
+});
+
+test('shows alerts by severity with their runbooks, and escapes their text', async () => {
+  answers = {
+    '/api/v2/alerts': [
+      alert('Later', 'warning', { summary: '<script>1</script>', runbook_url: 'javascript:alert(1)' }),
+      alert('First', 'critical', { summary: 'all is lost', runbook_url: 'https://runbooks.example.net/First.md' }),
+      alert('Watchdog', 'none'),
+    ],
+  };
+  const app = appOf();
+  Object.assign(app.config, { links: { alertmanager: origin } });
+  const page = buildServer(app);
+  const read = async () => (await page.inject('/')).body;
+  await read();
+  let body = '';
+  await expect.poll(async () => (body = await read())).toContain('First');
+  expect(body.indexOf('First')).toBeLessThan(body.indexOf('Later'));
+  expect(body).toContain('<a href="https://runbooks.example.net/First.md"');
+  expect(body).toContain('&lt;script&gt;1');
+  expect(body).not.toContain('javascript:');
+  expect(body).not.toContain('Watchdog');
+  await page.close();
+  await app.close();
+});

@@ -1,0 +1,360 @@
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import pino from 'pino';
+import { beforeEach, expect, test } from 'vitest';
+import { expectationsConfig } from '../../../src/config/expectations.ts';
+import { defineFacts } from '../../../src/engine/insight.ts';
+import { createLister } from '../../../src/model/inventories/things.ts';
+import { Expectations } from '../../../src/verdict/expectations/expectations.ts';
+import { appendAcceptances } from '../../../src/verdict/expectations/state-file.ts';
+import { temporaryFile } from '../../support/temporary.ts';
+
+interface BoxFacts {
+  /** Names in the configuration of the box. */
+  readonly wanted: readonly string[];
+  readonly slots: readonly string[];
+  readonly discs: readonly string[];
+}
+const boxFacts = defineFacts<BoxFacts>('box');
+/** A box with slots and discs: the disc `a/1` is in the slot `a`. */
+const boxes = createLister(boxFacts, ({ discs, slots, wanted = [] }) => [
+  slots && {
+    kind: 'slot',
+    things: slots.map((name) => ({ name, member: 'm1' })),
+    configured: wanted.map((name) => ({ name })),
+  },
+  discs && {
+    kind: 'disc',
+    things: discs.map((name) => ({ name, of: { kind: 'slot', name: name.split('/')[0] as string } })),
+  },
+]);
+
+const HOUR = 3_600_000;
+let now: number;
+let file: string;
+let warned: string[];
+beforeEach(() => {
+  now = Date.UTC(2026, 10, 30);
+  file = temporaryFile('state.json');
+  warned = [];
+});
+
+const log = () => pino({}, { write: (line: string) => warned.push(line) });
+
+function start(settings: object = {}, writesStateFile = true): Expectations {
+  const config = expectationsConfig.parse({ state_file: file, ...settings });
+  return new Expectations({ config, writesStateFile: writesStateFile, log: log(), listers: [boxes] });
+}
+
+interface Box {
+  readonly up?: boolean;
+  readonly facts?: Partial<BoxFacts>;
+}
+
+/** A scrape of boxes by name, and the missing things after it. */
+function see(
+  it: Expectations,
+  observed: Readonly<Record<string, Box>>,
+  sources: Record<string, string> = { box: 'x' },
+) {
+  const targets = Object.entries(observed).map(([target, { up = true }]) => ({ source: 'box', target, up }));
+  const of = () =>
+    Object.entries(observed).map(([target, { facts = {}, up = true }]) => ({ target, up, facts, ageSeconds: 0 }));
+  it.observe({ facts: { of: of as never, reachability: () => [] }, targets, sources, nowMs: now });
+  return it.missing().map(({ kind, name, source, target }) => [source, target, kind, name].filter(Boolean).join(' '));
+}
+
+function emitted(it: Expectations): Record<string, number> {
+  const samples: Record<string, number> = {};
+  it.emit(((metric: { name: string }, labels: object, value: number) => {
+    samples[`${metric.name} ${Object.values(labels).join(' ')}`.trim()] = value;
+  }) as never);
+  return samples;
+}
+
+const complete = { b1: { facts: { slots: ['a', 'b'], discs: ['a/1', 'b/1'] } } };
+
+test('a thing that disappears is missing, with its time, until it returns', () => {
+  const it = start();
+  expect(see(it, complete)).toEqual([]);
+  now += HOUR;
+  expect(see(it, { b1: { facts: { slots: ['a', 'b'], discs: ['a/1'] } } })).toEqual(['box b1 disc b/1']);
+  expect(emitted(it)).toMatchObject({
+    'rackwatch_expected_things box b1 disc': 2,
+    'rackwatch_expected_missing box b1 disc b/1': 1,
+    'rackwatch_expected_missing_timestamp_seconds box b1 disc b/1': now / 1000,
+  });
+  expect(see(it, complete)).toEqual([]);
+  expect(emitted(it)).not.toHaveProperty('rackwatch_expected_missing box b1 disc b/1');
+});
+
+test('things that depend on a missing one are not reported separately', () => {
+  const it = start();
+  see(it, complete);
+  expect(see(it, { b1: { facts: { slots: ['b'], discs: ['b/1'] } } })).toEqual(['box b1 slot a']);
+  expect(emitted(it)).toHaveProperty('rackwatch_expected_missing box b1 slot a m1');
+});
+
+test('a silent target and an unread part are not missing, and missing things stay missing', () => {
+  const it = start();
+  see(it, complete);
+  see(it, { b1: { facts: { slots: ['a', 'b'], discs: ['a/1'] } } });
+  expect(see(it, { b1: { up: false, facts: { slots: [], discs: [] } } })).toEqual(['box b1 disc b/1']);
+  expect(see(it, { b1: { facts: { slots: ['a', 'b'] } } })).toEqual(['box b1 disc b/1']);
+  expect(see(it, { b1: {} })).toEqual(['box b1 disc b/1']);
+});
+
+test('a target that is no longer discovered is missing, and includes its things', () => {
+  const it = start();
+  see(it, { ...complete, b2: { facts: { slots: ['a'] } } });
+  expect(see(it, { b2: { facts: { slots: ['a'] } } })).toEqual(['box target b1']);
+  now += 25 * HOUR;
+  expect(see(it, { b2: { facts: { slots: ['a'] } } })).toEqual([]);
+  expect(emitted(it)).toEqual({
+    'rackwatch_expected_things rackwatch  source': 1,
+    'rackwatch_expected_things box  target': 1,
+    'rackwatch_expected_things box b2 slot': 1,
+  });
+  // While no target of the source responds, it could not be discovered.
+  const other = start({ state_file: undefined });
+  see(other, { ...complete, b2: {} });
+  expect(see(other, { b2: { up: false } })).toEqual([]);
+});
+
+test('a target that was removed from the configuration is not missing, but a removed source is', () => {
+  const it = start();
+  see(it, { ...complete, b2: {} }, { box: 'x', other: 'y' });
+  expect(see(it, { b2: {} }, { box: 'changed', other: 'y' })).toEqual([]);
+  expect(see(it, { b2: {} }, { box: 'changed' })).toEqual(['rackwatch source other']);
+  expect(see(it, {}, {})).toEqual(['rackwatch source box', 'rackwatch source other']);
+  now += 25 * HOUR;
+  see(it, {}, {});
+  expect(emitted(it)).toEqual({});
+});
+
+test('after a day, a missing thing counts as accepted', () => {
+  const it = start();
+  see(it, complete);
+  const lacking = { b1: { facts: { slots: ['a', 'b'], discs: ['a/1'] } } };
+  see(it, lacking);
+  now += 23 * HOUR;
+  expect(see(it, lacking)).toEqual(['box b1 disc b/1']);
+  now += HOUR;
+  expect(see(it, lacking)).toEqual([]);
+  expect(emitted(it)).toHaveProperty('rackwatch_expected_things box b1 disc', 1);
+});
+
+test('the configuration accepts the things that it lists, and always expects things that have never existed', () => {
+  const expected = [{ source: 'box', target: 'b1', kind: 'disc', name: 'c/1' }];
+  const it = start({ expected, accepted: [{ kind: 'slot' }] });
+  expect(see(it, complete)).toEqual(['box b1 disc c/1']);
+  now += 100 * HOUR;
+  expect(see(it, { b1: { facts: { slots: ['b'], discs: ['a/1', 'b/1'] } } })).toEqual(['box b1 disc c/1']);
+  expect(see(it, { b1: { facts: { slots: [], discs: ['a/1', 'b/1', 'c/1'] } } })).toEqual([]);
+});
+
+test('things in the configuration of a target are missing even if they never existed', () => {
+  const it = start();
+  expect(see(it, { b1: { facts: { slots: ['a'], wanted: ['a', 'z'] } } })).toEqual(['box b1 slot z']);
+  now += 30 * HOUR;
+  expect(see(it, { b1: { facts: { slots: ['a'], wanted: ['a', 'z'] } } })).toEqual(['box b1 slot z']);
+  expect(see(it, { b1: { facts: { slots: ['a', 'z'], wanted: ['a', 'z'] } } })).toEqual([]);
+});
+
+test('accepting a thing also accepts things that depend on it, by command and by configuration', () => {
+  const lacking = { b1: { facts: { slots: ['b'], discs: ['b/1'] } } };
+  const it = start();
+  see(it, complete);
+  expect(see(it, lacking)).toEqual(['box b1 slot a']);
+  appendAcceptances(file, [{ source: 'box', target: 'b1', kind: 'slot', name: 'a' }]);
+  expect(see(it, lacking)).toEqual([]);
+  expect(see(it, { b1: { facts: { slots: ['b'], discs: [] } } })).toEqual(['box b1 disc b/1']);
+  const other = start({ state_file: undefined, accepted: [{ kind: 'slot', name: 'a' }] });
+  see(other, complete);
+  expect(see(other, lacking)).toEqual([]);
+  expect(emitted(other)).toHaveProperty('rackwatch_expected_things box b1 slot', 1);
+});
+
+test('rejects an entry that would accept everything', () => {
+  expect(() => expectationsConfig.parse({ accepted: [{}] })).toThrow(/accept everything/);
+});
+
+test('a restart keeps known and missing things with their times, without the accepted ones', async () => {
+  const first = start();
+  see(first, complete);
+  see(first, { b1: { facts: { slots: ['a', 'b'], discs: ['a/1'] } } });
+  const since = now;
+  await first.close();
+  now += HOUR;
+  const second = start();
+  expect(second.missing()).toMatchObject([{ name: 'b/1', missingSinceMs: since }]);
+  expect(see(second, { b1: { facts: { slots: ['a'], discs: ['a/1'] } } })).toEqual(['box b1 slot b']);
+  appendAcceptances(file, [{ kind: 'slot', name: 'b' }]);
+  // The slot no longer explains the disc, which is now missing itself.
+  expect(see(second, { b1: { facts: { slots: ['a'], discs: ['a/1'] } } })).toEqual(['box b1 disc b/1']);
+  expect(existsSync(`${file}.accept`)).toBe(false);
+  await second.close();
+  expect(
+    start()
+      .missing()
+      .map(({ name }) => name),
+  ).toEqual(['b/1']);
+});
+
+test('a reload with another state file writes the whole state to it, even if nothing changes', async () => {
+  const it = start();
+  see(it, complete);
+  await it.close();
+  const newFile = temporaryFile('moved.json');
+  it.configure(expectationsConfig.parse({ state_file: newFile }));
+  see(it, complete);
+  await it.close();
+  expect(JSON.parse(readFileSync(newFile, 'utf8'))).toEqual(JSON.parse(readFileSync(file, 'utf8')));
+});
+
+test('a thing without data is not missing, also after the whole target was missing', () => {
+  let unread: readonly string[] | 'others' = [];
+  const listers = [
+    createLister(boxFacts, ({ slots = [] }) => [{ kind: 'slot', things: slots.map((name) => ({ name })), unread }]),
+  ];
+  const it = new Expectations({ config: expectationsConfig.parse({}), writesStateFile: false, log: log(), listers });
+  expect(see(it, { b1: { facts: { slots: ['a', 'b'] } } })).toEqual([]);
+  expect(see(it, { b1: { facts: { slots: [] } } })).toEqual(['box b1 slot a', 'box b1 slot b']);
+  unread = ['b'];
+  expect(see(it, { b1: { facts: { slots: ['a'] } } })).toEqual([]);
+  unread = [];
+  expect(see(it, { b1: { facts: { slots: ['a'] } } })).toEqual(['box b1 slot b']);
+  unread = 'others';
+  expect(see(it, { b1: { facts: { slots: [] } } })).toEqual([]);
+});
+
+test('a source gets its saved data after a restart, and none of it is missing', async () => {
+  const recalled = new Set<string>();
+  const listers = [
+    createLister(boxFacts, ({ slots = [] }) => [
+      { kind: 'full_slot', things: slots.map((name) => ({ name })), unread: ['a', 'b'], restoredNames: recalled },
+    ]),
+  ];
+  const startBoth = () =>
+    new Expectations({
+      config: expectationsConfig.parse({ state_file: file }),
+      writesStateFile: true,
+      log: log(),
+      listers,
+    });
+  const first = startBoth();
+  see(first, { b1: { facts: { slots: ['a', 'b'] } }, b2: { facts: { slots: ['c'] } } });
+  await first.close();
+  recalled.clear();
+  expect(see(startBoth(), { b1: { facts: { slots: ['a'] } } })).not.toContain('box b1 full_slot b');
+  expect([...recalled]).toEqual(['a', 'b']);
+});
+
+test('a missing, damaged or foreign state file is reported, and the memory starts empty', async () => {
+  for (const text of [
+    '{',
+    '[]',
+    '{"version":2,"sources":{},"things":[]}',
+    '{"version":1,"sources":{},"things":[{}]}',
+  ]) {
+    writeFileSync(file, text);
+    warned = [];
+    const it = start();
+    expect(warned.join()).toContain(file);
+    expect(see(it, complete)).toEqual([]);
+    await it.close();
+    expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject({ version: 1 });
+  }
+});
+
+test('a file that cannot be written is reported by a metric and once in the log', async () => {
+  const it = start({ state_file: join(file, 'no', 'folder') });
+  see(it, complete);
+  await it.close();
+  see(it, { b1: { facts: { slots: ['a', 'b', 'c'], discs: [] } } });
+  await it.close();
+  expect(emitted(it)).toMatchObject({ rackwatch_expectations_saved: 0 });
+  expect(warned.filter((line) => line.includes('cannot write'))).toHaveLength(1);
+});
+
+test('a command that reads once does not change the state file', async () => {
+  const first = start();
+  see(first, complete);
+  await first.close();
+  const before = readFileSync(file, 'utf8');
+  appendAcceptances(file, [{ kind: 'disc' }]);
+  const reader = start({}, false);
+  expect(see(reader, { b1: { facts: { slots: ['a'], discs: ['a/1'] } } })).toEqual(['box b1 slot b']);
+  await reader.close();
+  expect(readFileSync(file, 'utf8')).toBe(before);
+  expect(existsSync(`${file}.accept`)).toBe(true);
+});
+
+test('ignores invalid lines among the acceptances', () => {
+  const it = start();
+  see(it, complete);
+  const lacking = { b1: { facts: { slots: ['a', 'b'], discs: [] } } };
+  expect(see(it, lacking)).toHaveLength(2);
+  writeFileSync(`${file}.accept`, 'x\n{"name":7}\n{"name":"a/1"}\n');
+  expect(see(it, lacking)).toEqual(['box b1 disc b/1']);
+});
+
+test('only time in which rackwatch ran counts towards forget_after, not clock changes or power cuts', async () => {
+  const lacking = { b1: { facts: { slots: ['a', 'b'], discs: ['a/1'] } } };
+  let ranMs = 0;
+  const open = () => {
+    const config = expectationsConfig.parse({ state_file: file });
+    return new Expectations({
+      config,
+      writesStateFile: true,
+      log: log(),
+      listers: [boxes],
+      clock: { monotonic: () => ranMs },
+    });
+  };
+  const first = open();
+  see(first, complete);
+  see(first, lacking);
+  ranMs += 20 * HOUR;
+  now += 72 * HOUR;
+  expect(see(first, lacking)).toEqual(['box b1 disc b/1']);
+  await first.close();
+  // Three days without power, after which the monotonic clock restarts.
+  ranMs = 0;
+  now += 72 * HOUR;
+  const second = open();
+  expect(see(second, lacking)).toEqual(['box b1 disc b/1']);
+  ranMs += 3 * HOUR;
+  expect(see(second, lacking)).toEqual(['box b1 disc b/1']);
+  ranMs += HOUR;
+  expect(see(second, lacking)).toEqual([]);
+  await second.close();
+});
+
+test('reads the state file of a release without these times, and keeps its missing things for another day', async () => {
+  const thing = { source: 'box', target: 'b1', kind: 'disc', name: 'b/1', sinceMs: 1, missingSinceMs: now - 20 * HOUR };
+  writeFileSync(file, JSON.stringify({ version: 1, sources: { box: 'x' }, things: [thing] }));
+  const it = start();
+  const lacking = { b1: { facts: { slots: ['a', 'b'], discs: ['a/1'] } } };
+  expect(see(it, lacking)).toEqual(['box b1 disc b/1']);
+  now += 23 * HOUR;
+  expect(see(it, lacking)).toEqual(['box b1 disc b/1']);
+  now += HOUR;
+  expect(see(it, lacking)).toEqual([]);
+  await it.close();
+  // The earlier release only accepts these keys.
+  expect(Object.keys(JSON.parse(readFileSync(file, 'utf8'))).sort()).toEqual(['sources', 'things', 'version']);
+});
+
+test('renames an unreadable state file, except in commands that only read', async () => {
+  writeFileSync(file, '{"version":2}');
+  start({}, false);
+  expect(readdirSync(dirname(file))).toEqual(['state.json']);
+  const it = start();
+  see(it, complete);
+  await it.close();
+  const [renamed = ''] = readdirSync(dirname(file)).filter((name) => name.startsWith('state.json.unreadable-'));
+  expect(readFileSync(join(dirname(file), renamed), 'utf8')).toBe('{"version":2}');
+  expect(warned.join()).toContain(renamed);
+  expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject({ version: 1 });
+});

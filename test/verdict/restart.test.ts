@@ -1,0 +1,91 @@
+import fc from 'fast-check';
+import pino from 'pino';
+import { expect, test } from 'vitest';
+import { expectationsConfig } from '../../src/config/expectations.ts';
+import { limitsConfig } from '../../src/config/limits.ts';
+import type { TargetView } from '../../src/engine/target.ts';
+import { insights } from '../../src/insights/index.ts';
+import { sources } from '../../src/sources/index.ts';
+import { Assessment, type AssessmentSettings } from '../../src/verdict/assessment.ts';
+import type { Verdict } from '../../src/verdict/verdict.ts';
+import { createCluster, faults, observe } from '../checks/clusters/cluster.ts';
+import { pick } from '../checks/clusters/dice.ts';
+import { NOW_SECONDS } from '../checks/clusters/members.ts';
+import { anyKind, findingsOf } from '../checks/clusters/properties.ts';
+import type { ObservedCluster } from '../insights/targets.ts';
+import { temporaryFile } from '../support/temporary.ts';
+
+const log = pino({ level: 'silent' });
+const startMs = NOW_SECONDS * 1000;
+const MINUTE_MS = 60_000;
+
+const start = (stateFile?: string): Assessment =>
+  new Assessment(
+    {
+      insights: insights.map((insight) => ({ insight, config: insight.configSchema?.parse({}) ?? {} })),
+      expectations: expectationsConfig.parse(stateFile === undefined ? {} : { state_file: stateFile }),
+      limits: limitsConfig.parse({}),
+      digests: {},
+      profiles: new Map(sources.map(({ name, profile }) => [name, profile])),
+    } as AssessmentSettings,
+    { log, writesStateFile: true },
+  );
+
+/** Targets as the program has them after a cycle. Before the first one they are pending. */
+const viewsOf = (observed: ObservedCluster, isPending = false): TargetView[] =>
+  Object.entries(observed).flatMap(([source, all]) =>
+    all.map(({ facts, target = source, up = true }) => {
+      const read = { lastCycle: { outcomes: [] }, ageSeconds: 0, ...(up ? { snapshot: { facts } } : {}) };
+      const view = { source, target, up: up && !isPending, errorCounts: new Map(), ...(isPending ? {} : read) };
+      return view as unknown as TargetView;
+    }),
+  );
+
+const describe = (verdict: Verdict): readonly string[] =>
+  findingsOf(verdict)
+    .map(({ cause, key, sinceMs, state }) => `${key} is ${state} since ${sinceMs}, because of ${cause?.thing}`)
+    .toSorted();
+
+test('the findings are the same after a restart, with their start', { timeout: 120_000 }, async () => {
+  const property = fc.asyncProperty(fc.gen(), async (value) => {
+    const file = temporaryFile('state.json');
+    const dice = anyKind(value);
+    const cluster = createCluster(dice);
+    const before = start(file);
+    before.verdict(viewsOf(observe(cluster)), startMs);
+    pick(dice, Object.values(faults))?.(cluster, dice);
+    const views = viewsOf(observe(cluster));
+    const verdict = before.verdict(views, startMs + MINUTE_MS);
+    await before.close();
+
+    const after = start(file);
+    after.verdict(viewsOf(observe(cluster), true), startMs + 2 * MINUTE_MS);
+    expect(describe(after.verdict(views, startMs + 3 * MINUTE_MS))).toEqual(describe(verdict));
+    await after.close();
+  });
+  await fc.assert(property, { numRuns: 50 });
+});
+
+const ceph = (facts: object): ObservedCluster => ({
+  ceph: [{ target: 'cluster', facts: { staleReasons: [], conflicts: [], ...facts } }],
+});
+const outage = ceph({ pools: [{ name: 'vms', inactivePgs: 9 }] });
+const blocked = ceph({ staleReasons: ['no_manager'] });
+const checksOf = (verdict: Verdict) => findingsOf(verdict).map(({ check }) => check);
+
+test('an outage that blocks the managers of Ceph is still reported after a restart', () => {
+  const file = temporaryFile('state.json');
+  start(file).verdict(viewsOf(outage), startMs);
+  const after = start(file);
+  after.verdict(viewsOf(blocked, true), startMs + MINUTE_MS);
+  expect(checksOf(after.verdict(viewsOf(blocked), startMs + 2 * MINUTE_MS))).toContain('CephPgsInactive');
+});
+
+test.each([
+  ['without a state file', undefined, MINUTE_MS],
+  ['hours later', 'state.json', 5 * 60 * MINUTE_MS],
+])('the state before the restart is unknown: %s', (_name, name, laterMs) => {
+  const file = name && temporaryFile(name);
+  start(file).verdict(viewsOf(outage), startMs);
+  expect(checksOf(start(file).verdict(viewsOf(blocked), startMs + laterMs))).not.toContain('CephPgsInactive');
+});
