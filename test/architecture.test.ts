@@ -72,8 +72,13 @@ describe('imports', () => {
       /^src\/sources\/([^/]+)\//,
       (folder) => new RegExp(`^src/(engine|protocols|config)/|^src/sources/${folder}/`),
     ],
-    ['an insight', /^src\/insights\/()/, () => /^src\/(engine|insights|config)\/|^src\/sources\/[^/]+\/facts\.ts$/],
-    ['a check', /^src\/checks\/()/, () => /^src\/(engine|checks|insights|config)\/|^src\/sources\/[^/]+\/facts\.ts$/],
+    ['the model', /^src\/model\/()/, () => /^src\/(engine|model|config)\/|^src\/sources\/[^/]+\/facts\.ts$/],
+    [
+      'an insight',
+      /^src\/insights\/()/,
+      () => /^src\/(engine|model|insights|config)\/|^src\/sources\/[^/]+\/facts\.ts$/,
+    ],
+    ['a check', /^src\/checks\/()/, () => /^src\/(engine|checks|model|config)\/|^src\/sources\/[^/]+\/facts\.ts$/],
     ['the demo', /^src\/demo\/()/, () => /^src\/(engine|demo)\//],
   ];
   test.each(rules)('the imports of %s are allowed', (_, files, mayImport) => {

@@ -1,9 +1,9 @@
 import type { Limits } from '../config/limits.ts';
 import type { ClusterPart, SourceProfile } from '../engine/cluster-part.ts';
 import type { FactsOf, FactsView, HasSeen, TargetFacts } from '../engine/insight.ts';
+import type { KnownThing } from '../model/inventories/things.ts';
 import type { RedundancyRow } from '../model/redundancy/row.ts';
 import type { ServerMembers } from '../model/survival/server-members.ts';
-import type { KnownThing } from '../verdict/expectations/memory.ts';
 import type { DatedFinding, Fault, Finding } from './finding.ts';
 import { thingId } from './things.ts';
 

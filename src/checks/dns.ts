@@ -9,7 +9,7 @@ import {
   type ServedSerial,
   servedSerials,
   signedZones,
-} from '../insights/dns.ts';
+} from '../model/dns.ts';
 import { dnsFacts, type Signature } from '../sources/dns/facts.ts';
 import { nsdFacts } from '../sources/nsd/facts.ts';
 import { unboundFacts } from '../sources/unbound/facts.ts';

@@ -1,8 +1,8 @@
 import type { FactsView } from '../engine/insight.ts';
-import { displacedInstances, isInService } from '../insights/instances.ts';
 import { hasKnownState, isRunning, viewCluster } from '../model/cluster-view.ts';
 import { instanceName } from '../model/index-of-instances.ts';
 import { powerByMember } from '../model/index-of-members.ts';
+import { displacedInstances, isInService } from '../model/instances.ts';
 import { instancesWithoutDestination, isPinnedToMember } from '../model/survival/destinations.ts';
 import { type InstanceFacts, lxdFacts } from '../sources/lxd/facts.ts';
 import { instanceWithoutDestination } from './alerts.ts';

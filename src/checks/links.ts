@@ -1,8 +1,8 @@
 import type { FactsView } from '../engine/insight.ts';
 import { groupBy } from '../engine/list-at.ts';
-import { findCables } from '../insights/cables.ts';
-import { linksAndBonds } from '../insights/links.ts';
+import { findCables } from '../model/cables.ts';
 import { networksByName } from '../model/index-of-networks.ts';
+import { linksAndBonds } from '../model/links.ts';
 import { meshLinks } from '../model/mesh-links.ts';
 import { oncePerView } from '../model/once-per-view.ts';
 import { type LinkFacts, lxdFacts } from '../sources/lxd/facts.ts';

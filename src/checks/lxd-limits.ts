@@ -1,6 +1,6 @@
-import { selfStoppedInstances } from '../insights/instances.ts';
 import { isRunning, viewCluster } from '../model/cluster-view.ts';
 import { instanceName } from '../model/index-of-instances.ts';
+import { selfStoppedInstances } from '../model/instances.ts';
 import { currentList } from '../model/known-list.ts';
 import { type LxdFacts, lxdFacts } from '../sources/lxd/facts.ts';
 import { type Check, type CheckInput, checkTargetsOf, defineCheck, type FindOnTarget } from './check.ts';

@@ -1,9 +1,9 @@
 import type { FactsView } from '../engine/insight.ts';
-import { isHealed, mayRunTwice } from '../insights/healing.ts';
-import { reportedPhase } from '../insights/maintenance.ts';
 import { type ClusterView, viewCluster } from '../model/cluster-view.ts';
+import { isHealed, mayRunTwice } from '../model/healing.ts';
 import { powerByMember } from '../model/index-of-members.ts';
 import { knownList } from '../model/known-list.ts';
+import { reportedPhase } from '../model/maintenance.ts';
 import { oncePerView } from '../model/once-per-view.ts';
 import { type Component, toleratedFailures } from '../model/redundancy/row.ts';
 import { cephFacts } from '../sources/ceph/facts.ts';

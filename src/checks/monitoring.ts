@@ -1,15 +1,15 @@
 import type { ClusterPart, SourceProfile } from '../engine/cluster-part.ts';
 import type { FactsView } from '../engine/insight.ts';
 import type { TargetView } from '../engine/target.ts';
-import { findCables } from '../insights/cables.ts';
+import { findCables } from '../model/cables.ts';
 import { homeMemberOf } from '../model/index-of-instances.ts';
 import { instanceOfTarget } from '../model/inventories/deleted-things.ts';
+import type { KnownThing } from '../model/inventories/things.ts';
 import { currentList } from '../model/known-list.ts';
 import { instancesOfRouters } from '../model/survival/absences.ts';
 import { bmcFacts } from '../sources/bmc/facts.ts';
 import { cephFacts } from '../sources/ceph/facts.ts';
 import { frrFacts } from '../sources/frr/facts.ts';
-import type { KnownThing } from '../verdict/expectations/memory.ts';
 import { type Check, type CheckInput, defineCheck, type WatchedTarget } from './check.ts';
 import { type Fault, type Finding, ofMember } from './finding.ts';
 import { instanceId } from './instances.ts';

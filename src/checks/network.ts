@@ -1,4 +1,4 @@
-import { listBridgePools } from '../insights/bridges.ts';
+import { listBridgePools } from '../model/bridges.ts';
 import { isRunning } from '../model/cluster-view.ts';
 import { instanceName, instancesByUuid } from '../model/index-of-instances.ts';
 import { networkTitle } from '../model/index-of-networks.ts';

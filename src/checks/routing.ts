@@ -1,9 +1,9 @@
 import type { FactsView } from '../engine/insight.ts';
-import { countMasters, isLinkLocal } from '../insights/vrrp.ts';
 import { instanceName } from '../model/index-of-instances.ts';
 import { instancesByPrefix } from '../model/routes/plan.ts';
 import { createPeerMemberLookup, findRouterOf, instancesOfRouters } from '../model/survival/absences.ts';
 import { createMemberLookup } from '../model/survival/server-members.ts';
+import { countMasters, isLinkLocal } from '../model/vrrp.ts';
 import { type FrrBfdSession, type FrrPeer, frrFacts } from '../sources/frr/facts.ts';
 import { policyMissing } from './alerts.ts';
 import { type Check, type CheckInput, checkTargetsOf, defineCheck, type TargetCheckOptions } from './check.ts';

@@ -1,5 +1,5 @@
 import type { FactsView } from '../engine/insight.ts';
-import { type Cable, findCables } from '../insights/cables.ts';
+import { type Cable, findCables } from '../model/cables.ts';
 import { oncePerView } from '../model/once-per-view.ts';
 import { linkedPorts, reportsSupplies } from '../model/redundancy/switches.ts';
 import { type SwitchPartFacts, switchFacts } from '../sources/switch/facts.ts';

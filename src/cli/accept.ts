@@ -3,9 +3,10 @@ import { checkNames } from '../checks/index.ts';
 import { loadConfig } from '../config/load.ts';
 import { suggest } from '../config/messages.ts';
 import { insights } from '../insights/index.ts';
+import type { KnownThing } from '../model/inventories/things.ts';
 import { sources } from '../sources/index.ts';
 import { appendAcceptance } from '../verdict/acceptances.ts';
-import { type KnownThing, matches, type Pattern, ThingMemory } from '../verdict/expectations/memory.ts';
+import { matches, type Pattern, ThingMemory } from '../verdict/expectations/memory.ts';
 import { appendAcceptances, readState, stateFiles } from '../verdict/expectations/state-file.ts';
 import type { CliOptions } from './options.ts';
 

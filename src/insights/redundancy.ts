@@ -1,14 +1,8 @@
 import { z } from 'zod';
-import { defineInsight, type FactsView, type HasSeen } from '../engine/insight.ts';
+import { defineInsight } from '../engine/insight.ts';
 import { gauge } from '../engine/metric.ts';
-import { backendRows } from '../model/backends.ts';
-import { cephRows } from '../model/redundancy/ceph.ts';
-import { hardwareRows } from '../model/redundancy/hardware.ts';
-import { linkRows, voterRows } from '../model/redundancy/lxd.ts';
-import { ovnRows } from '../model/redundancy/ovn.ts';
-import { routingRows } from '../model/redundancy/routing.ts';
-import { components, type RedundancyRow, toleratedFailures } from '../model/redundancy/row.ts';
-import { switchRows } from '../model/redundancy/switches.ts';
+import { components, toleratedFailures } from '../model/redundancy/row.ts';
+import { redundancyRows } from '../model/redundancy.ts';
 
 const labels = ['component', 'member', 'name'] as const;
 
@@ -50,8 +44,6 @@ const configSchema = z.strictObject({
     .describe('Overrides for numbers that the systems do not report. The first matching entry applies.'),
 });
 
-type Override = z.output<typeof overrideSchema>;
-
 export const redundancy = defineInsight({
   name: 'redundancy',
   help: 'Number of failures that each component tolerates.',
@@ -68,45 +60,3 @@ export const redundancy = defineInsight({
     }
   },
 });
-
-interface RowOptions {
-  readonly nowMs: number;
-  readonly hasSeen?: HasSeen | undefined;
-}
-
-/** One row for each known redundant component, with the configured overrides applied. */
-export function redundancyRows(
-  facts: FactsView,
-  { hasSeen = () => false, nowMs }: RowOptions,
-  config: z.output<typeof configSchema>,
-): readonly RedundancyRow[] {
-  const cached = rowCache.get(facts);
-  if (cached?.nowMs === nowMs && cached.config === config) return cached.rows;
-  const rows = [
-    ...hardwareRows(facts, hasSeen),
-    ...linkRows(facts),
-    ...switchRows(facts, hasSeen),
-    ...cephRows(facts),
-    ...ovnRows(facts, nowMs),
-    ...voterRows(facts),
-    ...routingRows(facts, nowMs),
-    ...backendRows(facts),
-  ].map((row) => applyOverride(row, config.expected));
-  rowCache.set(facts, { nowMs, config, rows });
-  return rows;
-}
-
-/** The checks and the insight need the same rows during a scrape. */
-const rowCache = new WeakMap<FactsView, { nowMs: number; config: object; rows: readonly RedundancyRow[] }>();
-
-function applyOverride(row: RedundancyRow, overrides: readonly Override[]): RedundancyRow {
-  const override = overrides.find(
-    ({ component, member = row.member, name = row.name }) =>
-      component === row.component && member === row.member && name === row.name,
-  );
-  return {
-    ...row,
-    expected: override?.expected ?? row.expected,
-    minimum: override?.minimum ?? row.minimum,
-  };
-}

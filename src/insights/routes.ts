@@ -1,12 +1,12 @@
 import { isIP } from 'node:net';
 import { z } from 'zod';
-import { defineInsight, type FactsView } from '../engine/insight.ts';
+import { defineInsight } from '../engine/insight.ts';
 import { type Emit, gauge, info } from '../engine/metric.ts';
-import { families, origins } from '../model/routes/announcements.ts';
-import { type Audit, auditTable, type RouteAudit } from '../model/routes/audit.ts';
+import { origins } from '../model/routes/announcements.ts';
+import type { Audit } from '../model/routes/audit.ts';
 import { type Plan, planRoutes, routesOfInstances } from '../model/routes/plan.ts';
 import { parsePrefix } from '../model/routes/prefix.ts';
-import { type FrrRoutes, frrFacts } from '../sources/frr/facts.ts';
+import { auditRouters, routesOf } from '../model/routes.ts';
 
 const routeLabels = ['router', 'prefix', 'nexthop'] as const;
 
@@ -89,40 +89,6 @@ export const routes = defineInsight({
     for (const route of routesOfInstances(facts)) emit(instanceRoute, route, 1);
   },
 });
-
-/** Differences between expected routes and the tables of reachable routers. */
-export function routeFaults(facts: FactsView, config: z.output<typeof configSchema>) {
-  const audits = auditRouters(planRoutes(facts, config), facts);
-  const expectedRoutes = audits.flatMap(routesOf);
-  const absentPrefixes = new Set(expectedRoutes.map(({ labels }) => labels.prefix));
-  for (const route of expectedRoutes) if (route.received) absentPrefixes.delete(route.labels.prefix);
-  const strayRoutes = audits.flatMap((audit) => audit.unexpected);
-  return {
-    missingRoutes: expectedRoutes.filter((route) => route.missing).map(({ labels }) => labels),
-    unreachablePrefixes: [...absentPrefixes],
-    strayRoutes: [...new Map(strayRoutes.map((route) => [`${route.prefix} ${route.nexthop}`, route])).values()],
-  };
-}
-
-interface RouterAudit extends Audit {
-  readonly router: string;
-}
-
-/** Omits unreachable routers, because their routes are unknown. */
-const auditRouters = (plan: Plan, facts: FactsView): readonly RouterAudit[] =>
-  facts.of(frrFacts).flatMap(({ facts: { peers = [], routes: table }, target: router, up }) => {
-    if (!up || !table) return [];
-    requestPrefixes(plan, table);
-    return [{ router, ...auditTable(plan, router, table, peers) }];
-  });
-
-const routesOf = ({ destinations }: Audit): readonly RouteAudit[] =>
-  destinations.flatMap((destination) => destination?.routes ?? []);
-
-function requestPrefixes({ prefixes, prefixesByFamily }: Plan, { complete, request }: FrrRoutes): void {
-  const [incompleteFamily, ...others] = families.filter((candidate) => !complete.includes(candidate));
-  if (incompleteFamily) request(others.length > 0 ? prefixes : prefixesByFamily[incompleteFamily]);
-}
 
 /** Emits the number of next hops of each expected prefix. If the routers differ, the highest number is used. */
 function emitNexthopCounts({ destinations }: Plan, audits: readonly Audit[], emit: Emit): void {

@@ -1,14 +1,13 @@
 import { z } from 'zod';
-import { defineInsight, type InsightInput } from '../engine/insight.ts';
+import { defineInsight } from '../engine/insight.ts';
 import { type Emit, gauge, info } from '../engine/metric.ts';
-import { backendLosses, countServersDown } from '../model/backends.ts';
+import { countServersDown } from '../model/backends.ts';
 import { switchLosses } from '../model/cables/cabled-ports.ts';
 import { absenceLabels, absences } from '../model/survival/absences.ts';
 import { instancesWithoutDestination } from '../model/survival/destinations.ts';
 import type { Loss } from '../model/survival/loss.ts';
-import { memoryLosses } from '../model/survival/memory.ts';
-import { gatewayLosses, quorumLosses } from '../model/survival/quorum.ts';
-import { osdLosses, storageLosses } from '../model/survival/storage.ts';
+import { osdLosses } from '../model/survival/storage.ts';
+import { listLosses } from '../model/survival.ts';
 
 const memberLabels = ['member', 'resource', 'name'] as const;
 const osdLabels = ['osd', 'member', 'device_class'] as const;
@@ -105,18 +104,6 @@ export const survival = defineInsight({
     for (const { count, ...labels } of countServersDown(facts)) emit(serversDown, labels, count);
   },
 });
-
-/** Effects of losing each member, by resource. */
-export const listLosses = (
-  input: Pick<InsightInput, 'facts' | 'nowMs'>,
-  { servers, usable_ratio: ratio }: z.output<typeof configSchema>,
-): readonly Loss[] => [
-  ...memoryLosses(input.facts),
-  ...storageLosses(input.facts, ratio),
-  ...gatewayLosses(input.facts, input.nowMs),
-  ...backendLosses(input.facts),
-  ...quorumLosses(input.facts, servers),
-];
 
 function emitLoss(emit: Emit, { failsByDesign, margin, member, name = '', resource, survives }: Loss): void {
   const labels = { member, resource, name };

@@ -1,14 +1,6 @@
-import { defineInsight, type FactsView } from '../engine/insight.ts';
+import { defineInsight } from '../engine/insight.ts';
 import { gauge } from '../engine/metric.ts';
-import { reportsSupplies } from '../model/redundancy/switches.ts';
-import { cephFacts, type UnreportedValue } from '../sources/ceph/facts.ts';
-import { haproxyFacts } from '../sources/haproxy/facts.ts';
-import { switchFacts } from '../sources/switch/facts.ts';
-
-interface UnreportedOfTarget extends UnreportedValue {
-  readonly source: string;
-  readonly target: string;
-}
+import { listUnreported } from '../model/unreported.ts';
 
 const unreportedMetric = gauge('rackwatch_untold', {
   help: '1 for each subject that the target does not report because of its settings.',
@@ -24,34 +16,3 @@ export const unreported = defineInsight({
       emit(unreportedMetric, { source, target, subject }, 1);
   },
 });
-
-/** Data that a target could report, but does not with its current settings. */
-export const listUnreported = (facts: FactsView): readonly UnreportedOfTarget[] => [
-  ...facts
-    .of(cephFacts)
-    .flatMap(({ facts: { unreported: values = [] }, target }) =>
-      values.map((value) => ({ source: 'ceph', target, ...value })),
-    ),
-  ...facts
-    .of(switchFacts)
-    .filter((target) => !reportsSupplies(target.facts))
-    .map(({ target }) => ({ source: 'switch', target, ...unreportedSupplies(target) })),
-  ...facts
-    .of(haproxyFacts)
-    .filter(({ facts: { frontends = [] } }) => frontends.some(({ isOpen }) => isOpen === undefined))
-    .map(({ target }) => ({ source: 'haproxy', target, ...unreportedFrontends })),
-];
-
-const unreportedSupplies = (target: string): UnreportedValue => ({
-  subject: 'power_supplies',
-  what: 'the state of its power supplies',
-  metrics: ['ciscoEnvMonSupplyState', 'switch_part_healthy'],
-  remedy: `allow its SNMP user to read all tables that the README of the source \`switch\` lists. If the switch has none of these tables, accept the finding: rackwatch accept SwitchSupplyFailed switch.${target}`,
-});
-
-const unreportedFrontends: UnreportedValue = {
-  subject: 'stopped_frontends',
-  what: 'disabled frontends, failed reloads, old workers and silent agents',
-  metrics: ['haproxy_frontend_status', 'haproxy_failed_reloads', 'haproxy_old_workers'],
-  remedy: 'configure `socket` or `address`, so that rackwatch reads the stats socket instead of the metrics URL',
-};

@@ -1,9 +1,9 @@
 import type { FactsView } from '../engine/insight.ts';
 import { groupBy } from '../engine/list-at.ts';
-import { currentLinks, currentUplinks } from '../insights/links.ts';
 import type { LinkFacts } from '../sources/lxd/facts.ts';
 import { ovnFacts, type UplinkFacts, type VswitchFacts } from '../sources/ovn/facts.ts';
 import { networkNames, networksByName } from './index-of-networks.ts';
+import { currentLinks, currentUplinks } from './links.ts';
 import { oncePerView } from './once-per-view.ts';
 
 /** The bridge that connects an OVN network on one member to the physical network. */

@@ -1,7 +1,7 @@
 import { thingId } from '../checks/things.ts';
 import type { FactsView } from '../engine/insight.ts';
 import { listAt } from '../engine/list-at.ts';
-import { type Egress, egressPaths } from '../insights/egress.ts';
+import { type Egress, egressPaths } from '../model/egress.ts';
 import { networkTitle } from '../model/index-of-networks.ts';
 import { createMemberLookup, type ServerMembers } from '../model/survival/server-members.ts';
 import {

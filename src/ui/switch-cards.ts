@@ -3,7 +3,7 @@ import { portId, switchPartId } from '../checks/switches.ts';
 import { thingId } from '../checks/things.ts';
 import type { FactsView } from '../engine/insight.ts';
 import { listAt } from '../engine/list-at.ts';
-import { type Cable, findCables } from '../insights/cables.ts';
+import { type Cable, findCables } from '../model/cables.ts';
 import { type SwitchFacts, type SwitchPortFacts, switchFacts } from '../sources/switch/facts.ts';
 import type { Card, Item, ItemRow, StatelessItem } from './item.ts';
 import type { AddState } from './states.ts';

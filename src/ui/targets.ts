@@ -3,7 +3,7 @@ import type { FactsView } from '../engine/insight.ts';
 import { listAt } from '../engine/list-at.ts';
 import { type CollectorOutcome, countSeries } from '../engine/snapshot.ts';
 import type { TargetView } from '../engine/target.ts';
-import { listUnreported } from '../insights/unreported.ts';
+import { listUnreported } from '../model/unreported.ts';
 import { escapeHtml } from './html.ts';
 
 export const renderTargets = (views: readonly TargetView[]): string =>

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { dns, servesDns } from '../../src/insights/dns.ts';
+import { dns } from '../../src/insights/dns.ts';
+import { servesDns } from '../../src/model/dns.ts';
 import { valuesOf, viewOf } from './targets.ts';
 
 interface Given {

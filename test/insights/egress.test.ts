@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { egressPaths } from '../../src/insights/egress.ts';
+import { egressPaths } from '../../src/model/egress.ts';
 import { type ObservedCluster, viewOf } from './targets.ts';
 
 const active = { chassis: 'c1', member: 'm1' };

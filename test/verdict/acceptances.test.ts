@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { CheckInput } from '../../src/checks/check.ts';
-import { redundancyRows } from '../../src/insights/redundancy.ts';
+import { redundancyRows } from '../../src/model/redundancy.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
 import { Acceptances, appendAcceptance, readAcceptances } from '../../src/verdict/acceptances.ts';
 import { computeVerdict, type Verdict } from '../../src/verdict/verdict.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { CheckInput } from '../../src/checks/check.ts';
-import { redundancyRows } from '../../src/insights/redundancy.ts';
+import { redundancyRows } from '../../src/model/redundancy.ts';
 import { findingsOf, verdictOf } from '../checks/judging.ts';
 import { type ObservedCluster, viewOf } from '../insights/targets.ts';
 

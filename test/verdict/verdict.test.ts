@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { HasSeen } from '../../src/engine/insight.ts';
-import { redundancyRows } from '../../src/insights/redundancy.ts';
+import type { KnownThing } from '../../src/model/inventories/things.ts';
 import type { RedundancyRow } from '../../src/model/redundancy/row.ts';
+import { redundancyRows } from '../../src/model/redundancy.ts';
 import { renderFindings } from '../../src/ui/verdict-view.ts';
-import type { KnownThing } from '../../src/verdict/expectations/memory.ts';
 import type { Verdict } from '../../src/verdict/verdict.ts';
 import { targetsOf, verdictOf } from '../checks/judging.ts';
 import { type ObservedCluster, viewOf } from '../insights/targets.ts';

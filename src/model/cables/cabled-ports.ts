@@ -1,6 +1,6 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { findCables } from '../../insights/cables.ts';
-import { currentLinks } from '../../insights/links.ts';
+import { findCables } from '../cables.ts';
+import { currentLinks } from '../links.ts';
 import { oncePerView } from '../once-per-view.ts';
 
 /** A network port of a member, with the role of the link (interface, bond or VLAN) that uses it. */

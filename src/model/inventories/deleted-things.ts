@@ -1,13 +1,13 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { isStoppedOnPurpose } from '../../insights/instances.ts';
 import { lxdFacts, type NetworkFacts } from '../../sources/lxd/facts.ts';
 import { networkOfExternalPort, ovnFacts } from '../../sources/ovn/facts.ts';
-import type { KnownThing } from '../../verdict/expectations/memory.ts';
 import { viewCluster } from '../cluster-view.ts';
 import { instanceName } from '../index-of-instances.ts';
 import { networkNames, networksByName, unnamedNetworks } from '../index-of-networks.ts';
+import { isStoppedOnPurpose } from '../instances.ts';
 import { knownList } from '../known-list.ts';
 import { oncePerView } from '../once-per-view.ts';
+import type { KnownThing } from './things.ts';
 
 /** Whether a missing thing is gone because a user has deleted or stopped it, or its owner, in LXD or Incus. */
 export function isDeleted(thing: KnownThing, facts: FactsView): boolean {

@@ -1,5 +1,5 @@
-import { isLinkLocal } from '../../insights/vrrp.ts';
 import { type FrrBfdSession, type FrrFacts, frrFacts } from '../../sources/frr/facts.ts';
+import { isLinkLocal } from '../vrrp.ts';
 import { createLister, type Inventory, type Thing, type ThingId } from './things.ts';
 
 const daemonId = (name: string): ThingId => ({ kind: 'daemon', name });

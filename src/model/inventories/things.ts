@@ -66,3 +66,16 @@ export function createLister<F extends object>(
         return targetInventories;
       });
 }
+
+/** A thing that was seen or is listed in the configuration. */
+export interface KnownThing extends ThingId {
+  readonly source: string;
+  /** Empty if the thing is itself a source or a target. */
+  readonly target: string;
+  readonly member?: string | undefined;
+  readonly of?: ThingId | undefined;
+  /** When it was first seen, in milliseconds since the epoch. */
+  readonly sinceMs: number;
+  /** When it went missing; undefined while it exists. */
+  readonly missingSinceMs?: number | undefined;
+}

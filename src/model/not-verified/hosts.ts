@@ -1,7 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
-import { currentLinks, currentUplinks } from '../../insights/links.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
+import { currentLinks, currentUplinks } from '../links.ts';
 import { listBlindUplinks } from '../uplinks.ts';
 import type { NotVerified } from './item.ts';
 

@@ -1,8 +1,8 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
-import { currentLinks, linksAndBonds } from '../../insights/links.ts';
 import { type LinkFacts, lxdFacts, type MemberFacts } from '../../sources/lxd/facts.ts';
 import { membersByName } from '../index-of-members.ts';
+import { currentLinks, linksAndBonds } from '../links.ts';
 import { majorityOf, type Quorum, type RedundancyRow, toRow } from './row.ts';
 
 /** Redundancy of the configured bonds and mesh links of the members that answer. */

@@ -1,16 +1,16 @@
 import { isIP } from 'node:net';
 import type { FactsView } from '../../engine/insight.ts';
 import { listAt } from '../../engine/list-at.ts';
-import { servesDns } from '../../insights/dns.ts';
-import { isStoppedOnPurpose } from '../../insights/instances.ts';
-import { isLinkLocal, virtualAddresses } from '../../insights/vrrp.ts';
 import { type FrrPeer, frrFacts } from '../../sources/frr/facts.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { isRunning, viewCluster } from '../cluster-view.ts';
+import { servesDns } from '../dns.ts';
 import { knownInstances } from '../index-of-instances.ts';
 import { isMemberDown } from '../index-of-members.ts';
+import { isStoppedOnPurpose } from '../instances.ts';
 import { routesOfInstances } from '../routes/plan.ts';
 import { parsePrefix } from '../routes/prefix.ts';
+import { isLinkLocal, virtualAddresses } from '../vrrp.ts';
 import type { Component, RedundancyRow } from './row.ts';
 
 export const routingRows = (facts: FactsView, nowMs: number): readonly RedundancyRow[] => [

@@ -1,7 +1,7 @@
 import type { FactsView, HasSeen } from '../../engine/insight.ts';
-import { findCables } from '../../insights/cables.ts';
 import { type SwitchFacts, switchFacts } from '../../sources/switch/facts.ts';
 import { type CabledPort, findCabledPorts, rolesOf } from '../cables/cabled-ports.ts';
+import { findCables } from '../cables.ts';
 import { thingKinds } from '../inventories/switch-things.ts';
 import type { RedundancyRow } from './row.ts';
 

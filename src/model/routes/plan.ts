@@ -17,7 +17,7 @@ import {
 import { mayHostsAnnounce } from './announcers.ts';
 import { canonicalAddress, coveredBy, type Prefix, parsePrefix } from './prefix.ts';
 
-interface PlanOptions {
+export interface PlanOptions {
   readonly ignore: readonly string[];
   readonly expect: readonly { readonly prefix: string; readonly nexthop?: string | undefined }[];
   /** Kinds of routes that LXD announces (label `origin`). Other software may announce routes of other kinds. */

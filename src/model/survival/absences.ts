@@ -1,8 +1,8 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { findCables } from '../../insights/cables.ts';
 import { type FrrPeer, frrFacts } from '../../sources/frr/facts.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
+import { findCables } from '../cables.ts';
 import { findName } from '../find-name.ts';
 import { homeMemberOf, instancesByUuid, knownInstances } from '../index-of-instances.ts';
 import { membersByName } from '../index-of-members.ts';

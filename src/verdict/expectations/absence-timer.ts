@@ -1,4 +1,4 @@
-import type { KnownThing } from './memory.ts';
+import type { KnownThing } from '../../model/inventories/things.ts';
 
 type ThingKey = Pick<KnownThing, 'source' | 'target' | 'kind' | 'name'>;
 

@@ -6,9 +6,9 @@ import type { FactsView, HasSeen } from '../../engine/insight.ts';
 import { type Emit, gauge } from '../../engine/metric.ts';
 import { isDeleted } from '../../model/inventories/deleted-things.ts';
 import { listers as allListers } from '../../model/inventories/index.ts';
-import type { Lister, TargetInventories } from '../../model/inventories/things.ts';
+import type { KnownThing, Lister, TargetInventories } from '../../model/inventories/things.ts';
 import { AbsenceTimer } from './absence-timer.ts';
-import { type KnownThing, matches, ThingMemory } from './memory.ts';
+import { matches, ThingMemory } from './memory.ts';
 import { takeAcceptances } from './state-file.ts';
 import { type StateContent, StateStore } from './state-store.ts';
 

@@ -1,18 +1,5 @@
 import type { HasSeen } from '../../engine/insight.ts';
-import type { Inventory, Thing, ThingId } from '../../model/inventories/things.ts';
-
-/** A thing that was seen or is listed in the configuration. */
-export interface KnownThing extends ThingId {
-  readonly source: string;
-  /** Empty if the thing is itself a source or a target. */
-  readonly target: string;
-  readonly member?: string | undefined;
-  readonly of?: ThingId | undefined;
-  /** When it was first seen, in milliseconds since the epoch. */
-  readonly sinceMs: number;
-  /** When it went missing; undefined while it exists. */
-  readonly missingSinceMs?: number | undefined;
-}
+import type { Inventory, KnownThing, Thing, ThingId } from '../../model/inventories/things.ts';
 
 /** Selects things for `rackwatch accept` or a configuration entry. An omitted key matches any value. */
 export interface Pattern {

@@ -12,8 +12,9 @@ import { open, rename } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { z } from 'zod';
 import { describeError } from '../../engine/errors.ts';
+import type { KnownThing } from '../../model/inventories/things.ts';
 import type { Absence } from './absence-timer.ts';
-import type { KnownThing, Pattern } from './memory.ts';
+import type { Pattern } from './memory.ts';
 
 const thingKey = z.strictObject({ source: z.string(), target: z.string(), kind: z.string(), name: z.string() });
 

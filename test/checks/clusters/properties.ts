@@ -1,9 +1,9 @@
 import fc, { type GeneratorValue } from 'fast-check';
 import type { WatchedTarget } from '../../../src/checks/check.ts';
 import type { DatedFinding } from '../../../src/checks/finding.ts';
-import { redundancyRows } from '../../../src/insights/redundancy.ts';
-import { routeFaults } from '../../../src/insights/routes.ts';
+import { redundancyRows } from '../../../src/model/redundancy.ts';
 import { origins } from '../../../src/model/routes/announcements.ts';
+import { routeFaults } from '../../../src/model/routes.ts';
 import type { Verdict } from '../../../src/verdict/verdict.ts';
 import { alerts } from '../../alerts/shipped.ts';
 import { type ObservedCluster, viewOf } from '../../insights/targets.ts';

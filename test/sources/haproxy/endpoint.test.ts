@@ -5,7 +5,7 @@ import { type AddressInfo, createServer as createTcpServer } from 'node:net';
 import { afterEach, describe, expect, test } from 'vitest';
 import { loadBalancerChecks } from '../../../src/checks/load-balancers.ts';
 import { factsView } from '../../../src/engine/insight.ts';
-import { listUnreported } from '../../../src/insights/unreported.ts';
+import { listUnreported } from '../../../src/model/unreported.ts';
 import { haproxyFacts } from '../../../src/sources/haproxy/facts.ts';
 import { haproxy } from '../../../src/sources/haproxy/index.ts';
 import { freePort } from '../../support/free-port.ts';

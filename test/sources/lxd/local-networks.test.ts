@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { egressPaths } from '../../../src/insights/egress.ts';
+import { egressPaths } from '../../../src/model/egress.ts';
 import { listNotVerified } from '../../../src/model/not-verified.ts';
 import { lxdFacts } from '../../../src/sources/lxd/facts.ts';
 import { findingsOf } from '../../checks/judging.ts';

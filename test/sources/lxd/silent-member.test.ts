@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { routeFaults } from '../../../src/insights/routes.ts';
 import { measureJoins } from '../../../src/model/joins/misses.ts';
+import { routeFaults } from '../../../src/model/routes.ts';
 import { type InstanceFacts, lxdFacts } from '../../../src/sources/lxd/facts.ts';
 import { verdictOf } from '../../checks/judging.ts';
 import { type ObservedCluster, viewOf } from '../../insights/targets.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { FactsView } from '../../../src/engine/insight.ts';
-import { redundancyRows } from '../../../src/insights/redundancy.ts';
+import { redundancyRows } from '../../../src/model/redundancy.ts';
 import { type Preflight, preflight } from '../../../src/verdict/preflight/preflight.ts';
 import { type Cluster, createCluster, observe } from '../../checks/clusters/cluster.ts';
 import { type Member, NOW_SECONDS } from '../../checks/clusters/members.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { redundancyRows } from '../../../src/insights/redundancy.ts';
+import { redundancyRows } from '../../../src/model/redundancy.ts';
 import { type Preflight, preflight } from '../../../src/verdict/preflight/preflight.ts';
 import { computeVerdict } from '../../../src/verdict/verdict.ts';
 import { inputOf, targetsOf } from '../../checks/judging.ts';

@@ -1,5 +1,5 @@
-import { redundancyRows } from '../../../insights/redundancy.ts';
 import { listers } from '../../../model/inventories/index.ts';
+import { redundancyRows } from '../../../model/redundancy.ts';
 import { planRoutes } from '../../../model/routes/plan.ts';
 import { coveredBy, parsePrefix } from '../../../model/routes/prefix.ts';
 import { frrFacts } from '../../../sources/frr/facts.ts';

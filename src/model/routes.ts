@@ -1,0 +1,39 @@
+import type { FactsView } from '../engine/insight.ts';
+import { type FrrRoutes, frrFacts } from '../sources/frr/facts.ts';
+import { families } from './routes/announcements.ts';
+import { type Audit, auditTable, type RouteAudit } from './routes/audit.ts';
+import { type Plan, type PlanOptions, planRoutes } from './routes/plan.ts';
+
+/** Differences between expected routes and the tables of reachable routers. */
+export function routeFaults(facts: FactsView, config: PlanOptions) {
+  const audits = auditRouters(planRoutes(facts, config), facts);
+  const expectedRoutes = audits.flatMap(routesOf);
+  const absentPrefixes = new Set(expectedRoutes.map(({ labels }) => labels.prefix));
+  for (const route of expectedRoutes) if (route.received) absentPrefixes.delete(route.labels.prefix);
+  const strayRoutes = audits.flatMap((audit) => audit.unexpected);
+  return {
+    missingRoutes: expectedRoutes.filter((route) => route.missing).map(({ labels }) => labels),
+    unreachablePrefixes: [...absentPrefixes],
+    strayRoutes: [...new Map(strayRoutes.map((route) => [`${route.prefix} ${route.nexthop}`, route])).values()],
+  };
+}
+
+interface RouterAudit extends Audit {
+  readonly router: string;
+}
+
+/** Omits unreachable routers, because their routes are unknown. */
+export const auditRouters = (plan: Plan, facts: FactsView): readonly RouterAudit[] =>
+  facts.of(frrFacts).flatMap(({ facts: { peers = [], routes: table }, target: router, up }) => {
+    if (!up || !table) return [];
+    requestPrefixes(plan, table);
+    return [{ router, ...auditTable(plan, router, table, peers) }];
+  });
+
+export const routesOf = ({ destinations }: Audit): readonly RouteAudit[] =>
+  destinations.flatMap((destination) => destination?.routes ?? []);
+
+function requestPrefixes({ prefixes, prefixesByFamily }: Plan, { complete, request }: FrrRoutes): void {
+  const [incompleteFamily, ...others] = families.filter((candidate) => !complete.includes(candidate));
+  if (incompleteFamily) request(others.length > 0 ? prefixes : prefixesByFamily[incompleteFamily]);
+}
