@@ -30,6 +30,10 @@ export interface Fault {
   readonly member?: string;
   /** Messages of the monitored system, one line each. */
   readonly details?: readonly string[];
+  /** The faults that this finding bundles, such as full file systems. An acceptance covers no later ones. */
+  readonly items?: readonly string[];
+  /** The id of this finding in an earlier release. Its stored acceptance and start time are carried over. */
+  readonly formerId?: FindingId;
   /** Things that the fault may affect, such as the instances on a pool. */
   readonly affects?: readonly AffectedThing[];
   /** Ids of things that explain this fault if they are absent (see `isAbsent`). */
