@@ -19,6 +19,7 @@ import { emitTarget, type ProcessErrors, type ReloadState, renderSelfMetrics } f
 import { Assessment, type AssessmentSettings } from './verdict/assessment.ts';
 import type { VerdictHistory } from './verdict/history.ts';
 import type { Preflight } from './verdict/preflight/preflight.ts';
+import { UpdateSchedule } from './verdict/update-schedule.ts';
 import type { Verdict } from './verdict/verdict.ts';
 
 export interface AppOptions {
@@ -81,6 +82,7 @@ export class App {
   #reloadFinished: Promise<void> = Promise.resolve();
   #queuedReload: Promise<void> | undefined;
   readonly #assessment: Assessment;
+  readonly #updates: UpdateSchedule;
 
   constructor(options: AppOptions) {
     this.#options = options;
@@ -92,6 +94,7 @@ export class App {
     this.#pool = this.#openPool(options.config);
     const { writesStateFile = false, log } = options;
     this.#assessment = new Assessment(this.#settingsOf(options.config), { log, writesStateFile, clock: this.#clock });
+    this.#updates = new UpdateSchedule(this.#clock, () => this.#update());
   }
 
   get config(): Config {
@@ -103,22 +106,30 @@ export class App {
     return this.#clock.monotonic() + Math.max(timeoutMs - RESPONSE_RESERVE_MS, timeoutMs / 2);
   }
 
-  /** Reads the targets and returns the metrics text as a list of buffers. */
+  /** Reads the targets, updates the state, and returns the metrics text as a list of buffers. */
   async scrape(deadline: number, filter: TargetFilter = allTargets): Promise<Buffer[]> {
     const isSelfOnly = filter.sources.length > 0 && filter.sources.every((name) => name === SELF_SOURCE);
-    const views = isSelfOnly ? [] : await this.#pool.scrape(deadline, filter);
+    const views = isSelfOnly ? [] : await this.#pool.scrape(deadline, filter, () => this.#updates.later());
     return this.#render(views, filter);
   }
 
-  /** Reads all targets once. Unlike a scrape, it does not suspend `readUnscraped`. */
+  /** Reads all targets once. Unlike a scrape, it neither updates the state nor suspends `readUnscraped`. */
   async read(deadline: number): Promise<void> {
     await this.#pool.read(deadline);
   }
 
-  /** Reads the targets that nobody scrapes, and updates the verdict. @param intervalMs time until the next call */
+  /** Reads the targets that nobody scrapes, and updates the state. @param intervalMs time until the next call */
   async readUnscraped(intervalMs: number, signal: AbortSignal): Promise<void> {
-    // Closing the sources fails their running cycles, which must not be stored as faults.
-    if ((await this.#pool.readUnscraped(intervalMs)) && !signal.aborted) this.verdict();
+    const hasRead = await this.#pool.readUnscraped(intervalMs, () => this.#updates.later());
+    if (hasRead && !signal.aborted) this.#updates.run(() => this.#update());
+  }
+
+  #update(): void {
+    try {
+      this.#assessment.update(this.#pool.views(), this.#clock.now());
+    } catch (error) {
+      this.log.error({ reason: describeError(error) }, 'cannot evaluate the targets');
+    }
   }
 
   /** Reads an address that is not a configured target. @throws SourceError if probing it is not allowed */
@@ -153,6 +164,7 @@ export class App {
     return factsView(this.#pool.views());
   }
 
+  /** The verdict on the latest results. Changes no state. */
   verdict(): Verdict {
     return this.#assessment.verdict(this.#pool.views(), this.#clock.now());
   }
@@ -239,6 +251,8 @@ export class App {
   }
 
   async close(): Promise<void> {
+    // Closing the sources fails their running cycles, which must not be stored as faults.
+    this.#updates.close();
     await Promise.all([this.#pool.close(), this.#oldPoolsClosed, this.#assessment.close()]);
   }
 
@@ -265,15 +279,15 @@ export class App {
   async #render(views: readonly TargetView[], filter: TargetFilter): Promise<Buffer[]> {
     const includesSelf =
       filter.targets.length === 0 && (filter.sources.length === 0 || filter.sources.includes(SELF_SOURCE));
-    // All calls below get the same list of views, because the facts and the verdict are cached per list.
+    if (!includesSelf) this.#updates.soon();
+    // The checks and the insights get the same list of views, because the facts are cached per list.
     const [allViews, nowMs] = [this.#pool.views(), this.#clock.now()];
-    const conclusions = includesSelf
-      ? {
-          verdict: this.#assessment.verdict(allViews, nowMs),
-          rebootReadiness: await this.#assessment.rebootReadiness(allViews, nowMs),
-          emitExpectations: (emit: Emit) => this.#assessment.emitExpectations(emit),
-        }
-      : undefined;
+    const evaluation = includesSelf ? this.#updates.run(() => this.#assessment.update(allViews, nowMs)) : undefined;
+    const conclusions = evaluation && {
+      verdict: evaluation.verdict,
+      rebootReadiness: await this.#assessment.rebootReadiness(evaluation),
+      emitExpectations: (emit: Emit) => this.#assessment.emitExpectations(emit),
+    };
     const insights = includesSelf ? await this.#assessment.deriveInsights({ facts: factsView(allViews), nowMs }) : [];
     await yieldIfNeeded();
     const processErrors = this.#options.processErrors?.();

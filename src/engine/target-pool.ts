@@ -121,11 +121,14 @@ export class TargetPool {
     return this.#track(this.#readAll(deadline, filter, (target) => target.read(deadline)));
   }
 
-  /** Like `read`, and makes `readUnscraped` skip these targets until the scrapes stop. */
-  scrape(deadline: number, filter: TargetFilter): Promise<readonly TargetView[]> {
+  /**
+   * Like `read`, and makes `readUnscraped` skip these targets until the scrapes stop.
+   * @param onResult called at the end of each cycle, even after the deadline
+   */
+  scrape(deadline: number, filter: TargetFilter, onResult?: () => void): Promise<readonly TargetView[]> {
     const read = (target: Target) => {
       target.scrapes.add(this.#clock.monotonic());
-      return target.read(deadline);
+      return target.read(deadline, onResult);
     };
     return this.#track(this.#readAll(deadline, filter, read));
   }
@@ -133,14 +136,15 @@ export class TargetPool {
   /**
    * Reads the targets that nobody scrapes, and returns whether there are any.
    * @param intervalMs time until the next call, and the longest time to wait
+   * @param onResult as for `scrape`
    */
-  async readUnscraped(intervalMs: number): Promise<boolean> {
+  async readUnscraped(intervalMs: number, onResult?: () => void): Promise<boolean> {
     const deadline = this.#clock.monotonic() + intervalMs;
     let hasRead = false;
     const read = async (target: Target) => {
       if (target.scrapes.expectsScrape(this.#clock.monotonic(), intervalMs)) return;
       hasRead = true;
-      await target.read(deadline);
+      await target.read(deadline, onResult);
     };
     await this.#track(this.#readAll(deadline, allTargets, read));
     return hasRead;

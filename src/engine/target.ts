@@ -55,10 +55,12 @@ export class Target {
   /**
    * Starts a cycle or waits for the running one, unless the last one started less than `min_age` ago. Never rejects.
    * @param deadline when to stop waiting, in milliseconds of the monotonic clock
+   * @param onResult called when the cycle ends, even after the deadline
    */
-  async read(deadline: number): Promise<void> {
+  async read(deadline: number, onResult?: () => void): Promise<void> {
     if (!this.#runningCycle && this.#isTooEarly()) return;
     this.#runningCycle ??= this.#refresh();
+    if (onResult) void this.#runningCycle.then(onResult);
     const waitMs = this.#maxWaitMs(deadline);
     if (waitMs > 0) await waitAtMost(this.#runningCycle, waitMs);
   }

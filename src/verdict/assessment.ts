@@ -23,7 +23,8 @@ import type { ServerMembers } from '../model/survival/server-members.ts';
 import { osdLosses } from '../model/survival/storage.ts';
 import { listLosses } from '../model/survival.ts';
 import { Acceptances } from './acceptances.ts';
-import { Expectations, type ExpectationsOptions } from './expectations/expectations.ts';
+import { Expectations, type ExpectationsOptions, type KnownThings } from './expectations/expectations.ts';
+import type { Observation } from './expectations/learner.ts';
 import { VerdictHistory } from './history.ts';
 import { LastVerdict } from './last-verdict.ts';
 import { type Preflight, preflight } from './preflight/preflight.ts';
@@ -50,7 +51,7 @@ type InsightFacts = Pick<InsightInput, 'facts' | 'nowMs'>;
 type ReadinessByMember = ReadonlyMap<string, Preflight['answer']>;
 
 /** The input and the result of one run of the checks. */
-interface Evaluation {
+export interface Evaluation {
   readonly input: CheckInput;
   readonly verdict: Verdict;
 }
@@ -60,7 +61,7 @@ const MAX_READINESS_AGE_MS = 60_000;
 
 /**
  * Combines the facts of all targets. It runs the insights, tracks which expected things are missing, and computes the
- * verdict.
+ * verdict. Only `update` changes the state and writes files.
  */
 export class Assessment {
   /** The state changes of the last 24 hours. */
@@ -72,8 +73,6 @@ export class Assessment {
   readonly #writesStateFile: boolean;
   #settings: AssessmentSettings;
   #previousVerdict: Verdict | undefined;
-  /** Weakly keyed by the views of a scrape, so that its facts are garbage-collected with them. */
-  readonly #evaluations = new WeakMap<readonly TargetView[], Evaluation>();
 
   constructor(settings: AssessmentSettings, options: AssessmentOptions) {
     this.#settings = settings;
@@ -88,26 +87,24 @@ export class Assessment {
     this.#expectations.configure(settings.expectations);
   }
 
-  /** Runs the checks, and updates the expectations with the things that exist now. */
+  /** The verdict that `update` would reach now. */
   verdict(views: readonly TargetView[], nowMs: number): Verdict {
-    return this.#evaluateCached(views, nowMs).verdict;
+    return this.#preview(views, nowMs).verdict;
   }
 
-  /** Caches the result, because a scrape needs it twice: for the verdict and for the readiness of the members. */
-  #evaluateCached(views: readonly TargetView[], nowMs: number): Evaluation {
-    const cached = this.#evaluations.get(views);
-    if (cached?.input.nowMs === nowMs) return cached;
-    const evaluation = this.#evaluate(views, nowMs);
-    this.#evaluations.set(views, evaluation);
-    return evaluation;
+  #preview(views: readonly TargetView[], nowMs: number): Evaluation {
+    const input = this.#createInput(views, nowMs, this.#expectations.preview(this.#observation(views, nowMs)));
+    const acceptances = this.#acceptances.read(this.#settings.expectations.state_file);
+    return { input, verdict: computeVerdict(input, this.#previous(nowMs), acceptances) };
   }
 
-  #evaluate(views: readonly TargetView[], nowMs: number): Evaluation {
-    const facts = factsView(views);
-    this.#expectations.observe({ facts, targets: views, sources: this.#settings.digests, nowMs });
-    const input = this.#createInput(views, facts, nowMs);
+  /** Runs the checks after a read. Updates the expectations, the history, the previous verdict and their files. */
+  update(views: readonly TargetView[], nowMs: number): Evaluation {
+    this.#expectations.observe(this.#observation(views, nowMs));
+    const known = { missing: this.#expectations.missing(), hasSeen: this.#expectations.hasSeen };
+    const input = this.#createInput(views, nowMs, known);
     const { state_file } = this.#settings.expectations;
-    const previous = this.#previousVerdict ?? this.#verdictFile.read(state_file, nowMs);
+    const previous = this.#previous(nowMs);
     const verdict = computeVerdict(input, previous, this.#acceptances.read(state_file));
     // After a restart, keep using the verdict from the file as `previous` until all targets have been read.
     const isRestarting = previous !== this.#previousVerdict && input.targets.some(({ isPending }) => isPending);
@@ -120,22 +117,29 @@ export class Assessment {
     return { input, verdict };
   }
 
-  #createInput(views: readonly TargetView[], facts: FactsView, nowMs: number): CheckInput {
+  #previous(nowMs: number): Verdict | undefined {
+    return this.#previousVerdict ?? this.#verdictFile.read(this.#settings.expectations.state_file, nowMs);
+  }
+
+  #observation(views: readonly TargetView[], nowMs: number): Observation {
+    return { facts: factsView(views), targets: views, sources: this.#settings.digests, nowMs };
+  }
+
+  #createInput(views: readonly TargetView[], nowMs: number, known: KnownThings): CheckInput {
+    const facts = factsView(views);
     return {
       facts,
       nowMs,
       limits: this.#settings.limits,
-      hasSeen: this.#expectations.hasSeen,
-      missing: this.#expectations.missing(),
+      ...known,
       targets: views.map(toWatchedTarget(this.#settings.profiles)),
-      rows: this.#redundancyRows(facts, nowMs),
+      rows: this.#redundancyRows(facts, nowMs, known.hasSeen),
       servers: this.serverMembers,
       ...(this.#withConfig(routes, (config) => routeFaults(facts, config)) ?? { missingRoutes: [] }),
     };
   }
 
-  #redundancyRows(facts: FactsView, nowMs: number): readonly RedundancyRow[] {
-    const { hasSeen } = this.#expectations;
+  #redundancyRows(facts: FactsView, nowMs: number, hasSeen = this.#expectations.hasSeen): readonly RedundancyRow[] {
     return this.#withConfig(redundancy, (config) => redundancyRows(facts, { nowMs, hasSeen }, config)) ?? [];
   }
 
@@ -144,7 +148,7 @@ export class Assessment {
    * @throws SourceError if there is no such member
    */
   preflight(views: readonly TargetView[], nowMs: number, name: string): Preflight {
-    const evaluation = this.#evaluateCached(views, nowMs);
+    const evaluation = this.#preview(views, nowMs);
     const members = [...membersByName(evaluation.input.facts).keys()];
     const member =
       members.find((known) => known === name) ?? members.find((known) => known.toLowerCase() === name.toLowerCase());
@@ -158,14 +162,15 @@ export class Assessment {
       member,
       verdict,
       input,
-      computeRedundancyRows: (facts) => this.#redundancyRows(facts, input.nowMs),
+      computeRedundancyRows: (facts) => this.#redundancyRows(facts, input.nowMs, input.hasSeen),
     });
   }
 
   /** Whether each member can be rebooted now. The answers are at most a minute old. */
-  rebootReadiness(views: readonly TargetView[], nowMs: number): Promise<ReadinessByMember> {
+  rebootReadiness(evaluation: Evaluation): Promise<ReadinessByMember> {
+    const { nowMs } = evaluation.input;
     if (!this.#readinessCache || nowMs - this.#readinessCache.atMs >= MAX_READINESS_AGE_MS)
-      this.#readinessCache = { answers: this.#preflightAllMembers(this.#evaluateCached(views, nowMs)), atMs: nowMs };
+      this.#readinessCache = { answers: this.#preflightAllMembers(evaluation), atMs: nowMs };
     return this.#readinessCache.answers;
   }
 

@@ -52,14 +52,14 @@ test('the findings are the same after a restart, with their start', { timeout: 1
     const dice = anyKind(value);
     const cluster = createCluster(dice);
     const before = start(file);
-    before.verdict(viewsOf(observe(cluster)), startMs);
+    before.update(viewsOf(observe(cluster)), startMs);
     pick(dice, Object.values(faults))?.(cluster, dice);
     const views = viewsOf(observe(cluster));
-    const verdict = before.verdict(views, startMs + MINUTE_MS);
+    const { verdict } = before.update(views, startMs + MINUTE_MS);
     await before.close();
 
     const after = start(file);
-    after.verdict(viewsOf(observe(cluster), true), startMs + 2 * MINUTE_MS);
+    after.update(viewsOf(observe(cluster), true), startMs + 2 * MINUTE_MS);
     expect(describe(after.verdict(views, startMs + 3 * MINUTE_MS))).toEqual(describe(verdict));
     await after.close();
   });
@@ -75,9 +75,9 @@ const checksOf = (verdict: Verdict) => findingsOf(verdict).map(({ check }) => ch
 
 test('an outage that blocks the managers of Ceph is still reported after a restart', () => {
   const file = temporaryFile('state.json');
-  start(file).verdict(viewsOf(outage), startMs);
+  start(file).update(viewsOf(outage), startMs);
   const after = start(file);
-  after.verdict(viewsOf(blocked, true), startMs + MINUTE_MS);
+  after.update(viewsOf(blocked, true), startMs + MINUTE_MS);
   expect(checksOf(after.verdict(viewsOf(blocked), startMs + 2 * MINUTE_MS))).toContain('CephPgsInactive');
 });
 
@@ -86,6 +86,19 @@ test.each([
   ['hours later', 'state.json', 5 * 60 * MINUTE_MS],
 ])('the state before the restart is unknown: %s', (_name, name, laterMs) => {
   const file = name && temporaryFile(name);
-  start(file).verdict(viewsOf(outage), startMs);
+  start(file).update(viewsOf(outage), startMs);
   expect(checksOf(start(file).verdict(viewsOf(blocked), startMs + laterMs))).not.toContain('CephPgsInactive');
+});
+
+test('a verdict for a page reports a thing that is gone, but neither learns nor forgets anything', () => {
+  const server = (...names: readonly string[]): ObservedCluster => {
+    const fans = names.map((name) => ({ name, number: name, health: 'ok', hasSpeed: true }));
+    return { bmc: [{ target: 'a', facts: { powerOn: true, fans, fansComplete: true } }] };
+  };
+  const assessment = start();
+  const missingIn = (verdict: Verdict) =>
+    findingsOf(verdict).flatMap(({ check, name, sinceMs }) => (check === 'ExpectedMissing' ? [[name, sinceMs]] : []));
+  assessment.update(viewsOf(server('FAN1', 'FAN2')), 0);
+  expect(missingIn(assessment.verdict(viewsOf(server('FAN1', 'FAN3')), 1))).toEqual([['FAN2 of a', 1]]);
+  expect(missingIn(assessment.update(viewsOf(server('FAN1')), 2).verdict)).toEqual([['FAN2 of a', 2]]);
 });

@@ -6,9 +6,10 @@ import type { FactsView, HasSeen } from '../../engine/insight.ts';
 import { type Emit, gauge } from '../../engine/metric.ts';
 import { isDeleted } from '../../model/inventories/deleted-things.ts';
 import { listers as allListers } from '../../model/inventories/index.ts';
-import type { KnownThing, Lister, TargetInventories } from '../../model/inventories/things.ts';
+import type { KnownThing, Lister } from '../../model/inventories/things.ts';
 import { AbsenceTimer } from './absence-timer.ts';
-import { matches, ThingMemory } from './memory.ts';
+import { Learner, type Observation } from './learner.ts';
+import { matches, type ThingMemory } from './memory.ts';
 import { takeAcceptances } from './state-file.ts';
 import { type StateContent, StateStore } from './state-store.ts';
 
@@ -30,20 +31,10 @@ const savedGauge = gauge('rackwatch_expectations_saved', {
 
 export const expectationMetrics = [expectedGauge, missingGauge, missingSinceGauge, savedGauge];
 
-/** A target that is monitored, whether or not it has answered. */
-interface ObservedTarget {
-  readonly source: string;
-  readonly target: string;
-  readonly up: boolean;
-}
-
-interface Observation {
-  readonly facts: FactsView;
-  /** All current targets. */
-  readonly targets: readonly ObservedTarget[];
-  /** Configured sources, with a digest of their settings. */
-  readonly sources: Readonly<Record<string, string>>;
-  readonly nowMs: number;
+/** What the checks need to know about expected things. */
+export interface KnownThings {
+  readonly missing: readonly KnownThing[];
+  readonly hasSeen: HasSeen;
 }
 
 export interface ExpectationsOptions {
@@ -62,7 +53,7 @@ export interface ExpectationsOptions {
  * configuration or with `rackwatch accept`), is deleted by its owner, or is forgotten after `forget_after`.
  */
 export class Expectations {
-  readonly #memory = new ThingMemory();
+  readonly #learner: Learner;
   readonly #log: Logger;
   readonly #writesStateFile: boolean;
   readonly #listers: readonly Lister[];
@@ -70,10 +61,6 @@ export class Expectations {
   readonly #store: StateStore;
   #absenceTimer = new AbsenceTimer();
   #config: ExpectationsConfig;
-  /** Digests of the sources' settings at the last observation. */
-  #sourceDigests: Readonly<Record<string, string>> = {};
-  /** The last inventories of each target. Unchanged ones are not compared again. */
-  readonly #inventories = new Map<string, TargetInventories>();
 
   constructor({ clock, config, writesStateFile, listers = allListers, log }: ExpectationsOptions) {
     this.#clock = clock;
@@ -81,6 +68,7 @@ export class Expectations {
     this.#log = log;
     this.#writesStateFile = writesStateFile;
     this.#listers = listers;
+    this.#learner = new Learner(listers);
     this.#store = new StateStore(log, writesStateFile);
     this.#load();
   }
@@ -92,28 +80,38 @@ export class Expectations {
 
   /** Missing things that are neither accepted nor contained in another missing thing. */
   missing(): readonly KnownThing[] {
-    return this.#memory.missing().filter((thing) => !this.#isAccepted(thing));
+    return this.#missingIn(this.#learner.memory);
+  }
+
+  /** Returns what would be known after the observation, without learning or writing anything. */
+  preview(observation: Observation): KnownThings {
+    const learner = new Learner(this.#listers, this.#learner);
+    learner.learn(observation, this.#config.expected);
+    this.#forget(learner, (thing) => isDeleted(thing, observation.facts));
+    return { missing: this.#missingIn(learner.memory), hasSeen: learner.memory.has };
+  }
+
+  #missingIn(memory: ThingMemory): readonly KnownThing[] {
+    return memory.missing().filter((thing) => !this.#isAccepted(thing));
   }
 
   /** Whether a thing is known: seen by this process, loaded from the state file, or configured. */
   get hasSeen(): HasSeen {
-    return this.#memory.has;
+    return this.#learner.memory.has;
   }
 
   /** Compares the current things with the expected ones, and learns new ones. */
   observe(observation: Observation): void {
     const { facts, nowMs } = observation;
-    for (const entry of this.#config.expected) this.#expect(entry, nowMs);
-    this.#learnTargets(observation);
-    for (const list of this.#listers) for (const inventories of list(facts)) this.#learnInventories(inventories, nowMs);
+    this.#learner.learn(observation, this.#config.expected);
     const monotonicMs = this.#clock?.monotonic() ?? nowMs;
-    this.#absenceTimer.update(this.#memory.all(), monotonicMs);
+    this.#absenceTimer.update(this.#learner.memory.all(), monotonicMs);
     this.#forgetObsolete(facts);
     this.#store.saveIfDue(this.#config.state_file, this.#stateContent(), monotonicMs);
   }
 
   emit(emit: Emit): void {
-    for (const group of this.#memory.groups()) {
+    for (const group of this.#learner.memory.groups()) {
       const things = group.filter((thing) => !this.#isAccepted(thing));
       for (const { kind, source, target } of things.slice(0, 1))
         emit(expectedGauge, { source, target, kind }, things.length);
@@ -131,59 +129,15 @@ export class Expectations {
   }
 
   #stateContent(): StateContent {
-    return { memory: this.#memory, sources: this.#sourceDigests, absenceTimer: this.#absenceTimer };
+    return { memory: this.#learner.memory, sources: this.#learner.sourceDigests, absenceTimer: this.#absenceTimer };
   }
 
   #load(): void {
     const { absences, state } = this.#store.load(this.#config.state_file);
-    for (const thing of state.things) this.#memory.put(thing);
-    this.#sourceDigests = state.sources;
+    for (const thing of state.things) this.#learner.memory.put(thing);
+    this.#learner.sourceDigests = state.sources;
     this.#absenceTimer = new AbsenceTimer(absences);
-    this.#store.markSaved(this.#memory);
-  }
-
-  #expect(entry: Omit<KnownThing, 'sinceMs'>, nowMs: number): void {
-    const thing = { ...entry, sinceMs: nowMs };
-    // A configured thing counts as missing until it is first seen.
-    if (!this.#memory.has(thing)) this.#memory.put({ ...thing, missingSinceMs: nowMs });
-  }
-
-  /** Learns the sources and targets. Targets removed by a configuration change do not count as missing. */
-  #learnTargets({ nowMs, sources, targets }: Observation): void {
-    const sourceThings = Object.keys(sources).map((name) => ({ name }));
-    this.#memory.learn({ source: 'rackwatch', target: '', kind: 'source' }, sourceThings, nowMs);
-    for (const [source, digest] of Object.entries(sources)) {
-      const sourceTargets = targets.filter((target) => target.source === source);
-      const previousDigest = this.#sourceDigests[source];
-      if (previousDigest !== undefined && previousDigest !== digest)
-        this.#memory.forget((thing) => thing.source === source && isOfRemovedTarget(thing, sourceTargets));
-      // The list of targets is incomplete until one has answered, because the others may be discovered through it.
-      if (!sourceTargets.some(({ up }) => up)) continue;
-      const things = sourceTargets.map(({ target }) => ({ name: target }));
-      this.#memory.learn({ source, target: '', kind: 'target' }, things, nowMs);
-    }
-    this.#sourceDigests = sources;
-  }
-
-  #learnInventories(targetInventories: TargetInventories, nowMs: number): void {
-    const { inventories, source, target } = targetInventories;
-    const key = JSON.stringify([source, target]);
-    if (this.#inventories.get(key) === targetInventories) return;
-    this.#inventories.set(key, targetInventories);
-    for (const { configured = [], kind, restoredNames, things, unread } of inventories) {
-      const group = { source, target, kind };
-      if (restoredNames) for (const name of this.#memory.namesOf(group)) restoredNames.add(name);
-      for (const thing of configured) this.#expect({ ...thing, ...group }, nowMs);
-      this.#memory.learn(group, things, nowMs, unread);
-    }
-  }
-
-  /** Whether the configuration of the target lists the thing. */
-  #isConfigured({ kind, name, source, target }: KnownThing): boolean {
-    const { inventories = [] } = this.#inventories.get(JSON.stringify([source, target])) ?? {};
-    return inventories.some(
-      (inventory) => inventory.kind === kind && inventory.configured?.some((thing) => thing.name === name),
-    );
+    this.#store.markSaved(this.#learner.memory);
   }
 
   /**
@@ -196,17 +150,22 @@ export class Expectations {
 
   /** Forgets missing things that have expired, were accepted, or were deleted by their owner. */
   #forgetObsolete(facts: FactsView): void {
-    const { expected: configured, forget_after, state_file } = this.#config;
+    const { forget_after, state_file } = this.#config;
     const acceptances = this.#writesStateFile && state_file !== undefined ? this.#takeAcceptances(state_file) : [];
+    this.#forget(
+      this.#learner,
+      (thing) =>
+        isDeleted(thing, facts) ||
+        this.#absenceTimer.observedMsOf(thing) >= forget_after ||
+        acceptances.some((pattern) => matches(pattern, thing)),
+    );
+  }
+
+  /** Only forgets things that are missing and not configured. */
+  #forget(learner: Learner, isObsolete: (thing: KnownThing) => boolean): void {
     const isConfigured = (thing: KnownThing) =>
-      configured.some((entry) => matches(entry, thing)) || this.#isConfigured(thing);
-    this.#memory.forget((thing) => {
-      if (thing.missingSinceMs === undefined || isConfigured(thing)) return false;
-      if (isDeleted(thing, facts)) return true;
-      return (
-        this.#absenceTimer.observedMsOf(thing) >= forget_after || acceptances.some((pattern) => matches(pattern, thing))
-      );
-    });
+      this.#config.expected.some((entry) => matches(entry, thing)) || learner.isConfigured(thing);
+    learner.memory.forget((thing) => thing.missingSinceMs !== undefined && !isConfigured(thing) && isObsolete(thing));
   }
 
   #takeAcceptances(file: string): ReturnType<typeof takeAcceptances> {
@@ -217,10 +176,4 @@ export class Expectations {
       return [];
     }
   }
-}
-
-/** Whether the thing is a target that no longer exists, or belongs to one. */
-function isOfRemovedTarget({ kind, name, target }: KnownThing, targets: readonly ObservedTarget[]): boolean {
-  const targetName = target === '' && kind === 'target' ? name : target;
-  return targetName !== '' && !targets.some((current) => current.target === targetName);
 }

@@ -28,6 +28,13 @@ export class ThingMemory {
   #size = 0;
   changeCount = 0;
 
+  copy(): ThingMemory {
+    const copy = new ThingMemory();
+    for (const [key, group] of this.#groups) copy.#groups.set(key, new Map(group));
+    copy.#size = this.#size;
+    return copy;
+  }
+
   *all(): Generator<KnownThing> {
     for (const group of this.#groups.values()) yield* group.values();
   }

@@ -1,0 +1,97 @@
+import type { FactsView } from '../../engine/insight.ts';
+import type { KnownThing, Lister, TargetInventories } from '../../model/inventories/things.ts';
+import { ThingMemory } from './memory.ts';
+
+/** A target that is monitored, whether or not it has answered. */
+interface ObservedTarget {
+  readonly source: string;
+  readonly target: string;
+  readonly up: boolean;
+}
+
+export interface Observation {
+  readonly facts: FactsView;
+  /** All current targets. */
+  readonly targets: readonly ObservedTarget[];
+  /** Configured sources, with a digest of their settings. */
+  readonly sources: Readonly<Record<string, string>>;
+  readonly nowMs: number;
+}
+
+/** Learns from observations which things exist and which are missing. Does no I/O. */
+export class Learner {
+  readonly memory: ThingMemory;
+  /** Digests of the sources' settings at the last observation. */
+  sourceDigests: Readonly<Record<string, string>>;
+  readonly #listers: readonly Lister[];
+  /** The last inventories of each target. Unchanged ones are not compared again. */
+  readonly #inventories: Map<string, TargetInventories>;
+  readonly #isCopy: boolean;
+
+  /** @param original a learner to copy, which is not affected by what the copy learns */
+  constructor(listers: readonly Lister[], original?: Learner) {
+    this.#listers = listers;
+    this.memory = original?.memory.copy() ?? new ThingMemory();
+    this.sourceDigests = original?.sourceDigests ?? {};
+    this.#inventories = new Map(original ? original.#inventories : []);
+    this.#isCopy = original !== undefined;
+  }
+
+  /** @param expected the things that the configuration lists */
+  learn(observation: Observation, expected: readonly Omit<KnownThing, 'sinceMs'>[]): void {
+    const { facts, nowMs } = observation;
+    for (const entry of expected) this.#expect(entry, nowMs);
+    this.#learnTargets(observation);
+    for (const list of this.#listers) for (const inventories of list(facts)) this.#learnInventories(inventories, nowMs);
+  }
+
+  #expect(entry: Omit<KnownThing, 'sinceMs'>, nowMs: number): void {
+    const thing = { ...entry, sinceMs: nowMs };
+    // A configured thing counts as missing until it is first seen.
+    if (!this.memory.has(thing)) this.memory.put({ ...thing, missingSinceMs: nowMs });
+  }
+
+  /** Learns the sources and targets. Targets removed by a configuration change do not count as missing. */
+  #learnTargets({ nowMs, sources, targets }: Observation): void {
+    const sourceThings = Object.keys(sources).map((name) => ({ name }));
+    this.memory.learn({ source: 'rackwatch', target: '', kind: 'source' }, sourceThings, nowMs);
+    for (const [source, digest] of Object.entries(sources)) {
+      const sourceTargets = targets.filter((target) => target.source === source);
+      const previousDigest = this.sourceDigests[source];
+      if (previousDigest !== undefined && previousDigest !== digest)
+        this.memory.forget((thing) => thing.source === source && isOfRemovedTarget(thing, sourceTargets));
+      // The list of targets is incomplete until one has answered, because the others may be discovered through it.
+      if (!sourceTargets.some(({ up }) => up)) continue;
+      const things = sourceTargets.map(({ target }) => ({ name: target }));
+      this.memory.learn({ source, target: '', kind: 'target' }, things, nowMs);
+    }
+    this.sourceDigests = sources;
+  }
+
+  #learnInventories(targetInventories: TargetInventories, nowMs: number): void {
+    const { inventories, source, target } = targetInventories;
+    const key = JSON.stringify([source, target]);
+    if (this.#inventories.get(key) === targetInventories) return;
+    this.#inventories.set(key, targetInventories);
+    for (const { configured = [], kind, restoredNames, things, unread } of inventories) {
+      const group = { source, target, kind };
+      if (restoredNames && !this.#isCopy) for (const name of this.memory.namesOf(group)) restoredNames.add(name);
+      for (const thing of configured) this.#expect({ ...thing, ...group }, nowMs);
+      this.memory.learn(group, things, nowMs, unread);
+    }
+  }
+
+  /** Whether the configuration of the target lists the thing. */
+  isConfigured({ kind, name, source, target }: KnownThing): boolean {
+    const { inventories = [] } = this.#inventories.get(JSON.stringify([source, target])) ?? {};
+    return inventories.some(
+      (inventory) => inventory.kind === kind && inventory.configured?.some((thing) => thing.name === name),
+    );
+  }
+}
+
+/** Whether the thing is a target that no longer exists, or belongs to one. */
+function isOfRemovedTarget({ kind, name, target }: KnownThing, targets: readonly ObservedTarget[]): boolean {
+  const targetName = target === '' && kind === 'target' ? name : target;
+  return targetName !== '' && !targets.some((current) => current.target === targetName);
+}

@@ -1,0 +1,48 @@
+import { existsSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { findingsOf } from '../../src/verdict/verdict.ts';
+import { eventually, until } from '../support/eventually.ts';
+import { listStateFolder, watchRack } from './watched-rack.ts';
+
+const pages = ['/', '/?part=server.abydos', '/?without=abydos', '/api/verdict', '/-/ready'];
+
+test('pages, the API and a preflight show a new fault, but only a scrape stores it', async () => {
+  const { app, faults, scrapeUntil, server, stateFile } = await watchRack('lxd', 'frr');
+  await scrapeUntil((findings) => expect(findings).toEqual([]));
+  await eventually(() => expect(existsSync(stateFile)).toBe(true));
+  const readState = () => structuredClone([listStateFolder(stateFile), app.history.changes, app.history.of('cluster')]);
+  const before = readState();
+
+  faults.downPeers.add('192.0.2.1');
+  await eventually(async () => {
+    const { reasons } = (await server.inject('/api/preflight?member=abydos')).json();
+    expect(reasons).toContainEqual(expect.objectContaining({ check: 'BgpTransitSessionDown' }));
+  });
+  for (const url of pages) expect((await server.inject(url)).statusCode, url).toBe(200);
+  const { key } = findingsOf(app.verdict()).find(({ check }) => check === 'BgpTransitSessionDown') ?? {};
+  expect(readState()).toEqual(before);
+
+  await server.inject('/metrics');
+  expect(app.history.changes.map(({ finding }) => finding.key)).toContain(key);
+  expect(listStateFolder(stateFile).find(({ name }) => name.endsWith('.verdict'))?.text).toContain(key);
+});
+
+test('scrapes of single sources update the history', async () => {
+  const { app, faults, server } = await watchRack('frr');
+  faults.downPeers.add('192.0.2.1');
+  await server.inject('/metrics?source=frr');
+  expect(app.history.changes.map(({ finding }) => finding.check)).toContain('BgpTransitSessionDown');
+});
+
+test('the result of a BMC, which arrives after its scrape, updates the history without another request', async () => {
+  const { app, faults, scrapeUntil } = await watchRack('bmc');
+  await scrapeUntil((findings) => expect(findings).toEqual([]));
+  faults.failedSupplies.add('abydos/PS2');
+  const lastCycle = () => app.views().find(({ target }) => target === 'abydos')?.lastCycle;
+  while (findingsOf(app.verdict()).length === 0) {
+    const previous = lastCycle();
+    await app.scrape(app.deadline());
+    await until(() => lastCycle() !== previous);
+  }
+  await eventually(() => expect(app.history.changes.map(({ finding }) => finding.check)).toContain('BmcPsuFailed'));
+});
