@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { findingsOf } from '../../src/verdict/verdict.ts';
-import { eventually, until } from '../support/eventually.ts';
+import { eventually } from '../support/eventually.ts';
 import { listStateFolder, watchRack } from './watched-rack.ts';
 
 const pages = ['/', '/?part=server.abydos', '/?without=abydos', '/api/verdict', '/-/ready'];
@@ -42,7 +42,7 @@ test('the result of a BMC, which arrives after its scrape, updates the history w
   while (findingsOf(app.verdict()).length === 0) {
     const previous = lastCycle();
     await app.scrape(app.deadline());
-    await until(() => lastCycle() !== previous);
+    await eventually(() => expect(lastCycle() === previous).toBe(false));
   }
   await eventually(() => expect(app.history.changes.map(({ finding }) => finding.check)).toContain('BmcPsuFailed'));
 });
