@@ -31,8 +31,8 @@ export const findHealthFaults =
     if (checks.length === 0 && alert === alertsByStatus[status]) {
       if (status === 'error') return [{ ...describeHealthFault(alert, 'HEALTH_ERR'), thing }];
       // Any known fault or flag can be the reason for the warning.
-      const lost = relatedThings.flatMap(([, listThings]) => listThings(ceph, target));
-      return [{ ...describeHealthFault(alert, 'HEALTH_WARN'), thing, lost }];
+      const possibleCauses = relatedThings.flatMap(([, listThings]) => listThings(ceph, target));
+      return [{ ...describeHealthFault(alert, 'HEALTH_WARN'), thing, possibleCauses }];
     }
     return checks
       .filter((check) => alertsOf(check, ceph).includes(alert))
@@ -44,7 +44,7 @@ export const findHealthFaults =
           ...(oldKeyChecks.test(check.name) ? { text: describeOldKeys(check) } : {}),
           ...(check.name === 'POOL_FULL' ? describeQuotas(ceph) : {}),
           // If CephWritesRefused reports the same health check, it becomes the cause of the CephHealthError finding.
-          lost: [
+          possibleCauses: [
             ...listRelatedThings(check, ceph, target),
             ...listIndependentCauses(check, input),
             ...(alert === 'CephHealthError' ? [checkThing] : []),
@@ -70,7 +70,7 @@ const describeHealthFault = (alert: HealthAlert, name: string) => ({
   name,
   ...(alert === 'CephWritesRefused'
     ? { text: `Ceph refuses writes: ${name}` }
-    : { text: `Ceph reports ${name}`, many: 'Ceph health checks are failing' }),
+    : { text: `Ceph reports ${name}`, plural: 'Ceph health checks are failing' }),
 });
 
 function alertsOf({ level, name }: CephCheckFacts, { health, pools = [] }: Ceph): readonly HealthAlert[] {
@@ -180,7 +180,7 @@ export const findPausingFlags = ({ health }: Ceph, { target }: TargetInput): rea
       name: flag,
       text: `all clients of Ceph are paused by the flag ${flag}`,
       // `ceph osd pause` sets both flags.
-      lost: flag === 'pausewr' ? [thingId('ceph', target, 'pauserd')] : [],
+      possibleCauses: flag === 'pausewr' ? [thingId('ceph', target, 'pauserd')] : [],
     }));
 
 export const findOtherFlags = ({ health }: Ceph, { target }: TargetInput): readonly Fault[] =>
@@ -191,5 +191,5 @@ export const findOtherFlags = ({ health }: Ceph, { target }: TargetInput): reado
       thing: thingId('ceph', target, flag),
       name: flag,
       text: `the flag ${flag} is set in Ceph`,
-      many: 'flags are set in Ceph',
+      plural: 'flags are set in Ceph',
     }));

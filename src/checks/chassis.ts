@@ -41,7 +41,7 @@ export const chassisChecks: readonly Check[] = [
         thing: thingId('chassis', id),
         name: `${id} of ${hostname}`,
         text: `the chassis ${id} is a leftover of ${hostname}`,
-        many: 'chassis are leftovers',
+        plural: 'chassis are leftovers',
       })),
   ),
   defineCheck({ name: 'OvnSystemIdShared', part: 'network', alert: systemIdShared }, ({ facts }) =>
@@ -63,7 +63,7 @@ export const chassisChecks: readonly Check[] = [
         state: 'degraded',
         thing: thingId('link', member, name),
         name: `${name} of ${member}`,
-        isAbsent: true,
+        isOutOfService: true,
         text: `Open vSwitch of ${member} cannot open the port ${name}`,
         details: [error],
         ...ofMember(member),
@@ -80,9 +80,9 @@ export const chassisChecks: readonly Check[] = [
           thing: thingId('controller', member),
           name: member,
           ...ofMember(member),
-          lost: controller === 'disconnected' ? listServersWithoutQuorum(southbound) : [],
+          possibleCauses: controller === 'disconnected' ? listServersWithoutQuorum(southbound) : [],
           text: `ovn-controller of ${member} ${controllerProblems[controller]}`,
-          many: 'ovn-controllers do not receive changes',
+          plural: 'ovn-controllers do not receive changes',
         },
       ];
     },
@@ -106,7 +106,7 @@ function describeBehind(member: string, problem: string, chassis = ''): Fault {
   const thing = thingId('controller', name);
   const text = `ovn-controller of ${name} ${problem}`;
   // If OvnControllerCutOff reports the same ovn-controller, that finding is the cause.
-  return { state: 'degraded', thing, name, text, lost: [thing], ...ofMember(member) };
+  return { state: 'degraded', thing, name, text, possibleCauses: [thing], ...ofMember(member) };
 }
 
 const noVswitch: VswitchFacts = { member: '', failedInterfaces: [], uplinks: [] };
@@ -137,7 +137,7 @@ function findFailedUplink(facts: FactsView, network: string, member: string): re
       name: networkTitle(facts, network),
       member,
       text: `${networkTitle(facts, network)} has no external access: ${reason} ${member}`,
-      many: 'networks have no external access',
+      plural: 'networks have no external access',
       // A VLAN such as `bond0.51` also fails if its parent `bond0` fails.
       dependsOn: [
         thingId('server', member),

@@ -53,7 +53,7 @@ export const dnsChecks: readonly Check[] = [
       .map((serial) => ({
         ...zoneFields(serial),
         state: 'degraded',
-        many: 'zones are answered from an old version',
+        plural: 'zones are answered from an old version',
         text: `${serial.server.name} answers ${serial.zone} from an old version`,
       })),
   ),
@@ -113,7 +113,7 @@ export const dnsChecks: readonly Check[] = [
     (answers ? expired : []).map((zone) => ({
       ...nsdZoneFields(service, zone),
       state: 'degraded',
-      many: 'zones have expired',
+      plural: 'zones have expired',
       text: `${zone} has expired in ${service.name}`,
     })),
   ),
@@ -174,18 +174,17 @@ function findUnresponsiveServers({ facts }: CheckInput): readonly Fault[] {
 /** The state is `broken` for an anycast address, or if no server of the group answers. Otherwise it is `degraded`. */
 function describeUnresponsive(server: Server, all: readonly DnsServerFacts[]): Fault {
   const { group, name, role } = server;
-  const fields = { ...serverFields(server), isAbsent: true };
+  const fields = { ...serverFields(server), isOutOfService: true };
   if (role === 'anycast') {
     const origins = all.filter((other) => other.server.role !== 'anycast' && other.server.group === group);
     const areAllDown = origins.every((origin) => !origin.server.hasAnswered);
     const causes = areAllDown ? origins.map((origin) => dnsId(origin.server)) : [];
     const text = `the anycast address ${name} does not answer`;
-    const many = 'anycast addresses do not answer';
-    return { ...dependingOn(fields, causes), state: 'broken', text, many };
+    return { ...dependingOn(fields, causes), state: 'broken', text, plural: 'anycast addresses do not answer' };
   }
   const state = isGroupDown(server, all, ({ hasAnswered }) => hasAnswered) ? 'broken' : 'degraded';
   const text = `the ${role} DNS server ${name} does not answer`;
-  return { ...fields, state, text, many: `${role} DNS servers do not answer` };
+  return { ...fields, state, text, plural: `${role} DNS servers do not answer` };
 }
 
 /** The state is `broken` if no server of the group answers a zone correctly, as when it has expired on all of them. */
@@ -200,14 +199,14 @@ function findWrongAnswers(
     all.some((other) => other.server.group === server.group && other.isCorrectByDomain?.get(zone) === true);
   const state = server.role === 'authoritative' && !wrongDomains.every(isServed) ? 'broken' : 'degraded';
   const target = server.project === '' ? server.name : `${server.project}/${server.name}`;
-  const lost = [
+  const possibleCauses = [
     // The zone is missing from NSD, or has expired there.
     ...wrongDomains.flatMap((zone) => [thingId('missing', 'nsd', target, 'zone', zone), nsdZoneId(server, zone)]),
     // A resolver that only answers from its cache soon fails for all names.
     ...(server.resolvesUncached === false ? [dnsId(server)] : []),
   ];
   const text = `${server.name} answers ${enumerate(wrongDomains)} incorrectly`;
-  return [{ ...serverFields(server), state, lost, text }];
+  return [{ ...serverFields(server), state, possibleCauses, text }];
 }
 
 const DAY_SECONDS = 86_400;

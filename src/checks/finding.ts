@@ -25,7 +25,7 @@ export interface Fault {
   /** A clause without a full stop, subject first: `osd.5 of langara is down`. */
   readonly text: string;
   /** Plural form of `text`, shown after a count: `instances are down`. If unset, each fault is listed separately. */
-  readonly many?: string;
+  readonly plural?: string;
   /** The cluster member that the thing belongs to. */
   readonly member?: string;
   /** Messages of the monitored system, one line each. */
@@ -36,12 +36,12 @@ export interface Fault {
   readonly formerId?: FindingId;
   /** Things that the fault may affect, such as the instances on a pool. */
   readonly affects?: readonly AffectedThing[];
-  /** Ids of things that explain this fault if they are absent (see `isAbsent`). */
+  /** Ids of things that explain this fault if they are out of service (see `isOutOfService`). */
   readonly dependsOn?: readonly string[];
-  /** Possible causes: ids of things that explain this fault if they have any fault, such as a cooling group's fans. */
-  readonly lost?: readonly string[];
+  /** Ids of things that explain this fault if they have any fault, such as a cooling group's fans. */
+  readonly possibleCauses?: readonly string[];
   /** The thing is gone or out of service, which explains the faults of everything that depends on it. */
-  readonly isAbsent?: boolean;
+  readonly isOutOfService?: boolean;
   /** True if the finding only means that the target has not been read yet. */
   readonly isPending?: boolean;
   /** Start of the fault as the system reports it, in milliseconds since the epoch. */
@@ -77,11 +77,11 @@ export interface DatedFinding extends Finding {
 
 export const findingKey = ({ check, thing }: FindingId): string => `${check} ${thing}`;
 
-/** Assigns a fault to a member, so that the absence of the member explains the fault. */
+/** Assigns a fault to a member, so that the member explains the fault if it is out of service. */
 export const ofMember = (member: string | undefined): Pick<Fault, 'member' | 'dependsOn'> =>
   member ? { member, dependsOn: [thingId('server', member)] } : {};
 
-/** Adds things whose absence explains the fault. */
+/** Adds things that explain the fault if they are out of service. */
 export const dependingOn = <F extends Pick<Fault, 'dependsOn'>>(fault: F, things: readonly string[]) => ({
   ...fault,
   dependsOn: [...(fault.dependsOn ?? []), ...things],

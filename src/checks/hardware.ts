@@ -109,7 +109,7 @@ const checkComponents = (
           thing: componentId(owner, component),
           name,
           text,
-          lost: listCausesOf(component, server),
+          possibleCauses: listCausesOf(component, server),
         };
       });
   });
@@ -160,8 +160,8 @@ const checkEventLog = (
       .filter(({ kind }) => !isIpmi || kind === 'memory' || kind === 'processor')
       .map((component) => componentId(owner, component));
     const redfishCauses = isIpmi ? [] : [...supplyIds(server), ...fanIds(server), thing];
-    const lost = [...redfishCauses, ...componentIds].filter((id) => !olderFaults.has(id));
-    return [{ state: 'degraded', thing, name: owner, text, lost }];
+    const possibleCauses = [...redfishCauses, ...componentIds].filter((id) => !olderFaults.has(id));
+    return [{ state: 'degraded', thing, name: owner, text, possibleCauses }];
   });
 
 export const hardwareChecks: readonly Check[] = [
@@ -198,7 +198,7 @@ export const hardwareChecks: readonly Check[] = [
       thing: thingId('chassis', server.owner, fault),
       name: server.owner,
       text: `${server.owner} reports a ${fault.replaceAll('_', ' ')} fault`,
-      lost: /^(power|cooling)$/.test(fault) ? fanOrSupplyIds(server, fault === 'cooling') : [],
+      possibleCauses: /^(power|cooling)$/.test(fault) ? fanOrSupplyIds(server, fault === 'cooling') : [],
     })),
   ),
   checkServers({ name: 'BmcChassisFault' }, ({ bmc: { hasIntrusionSensor, isIntruded }, owner }) => {
@@ -220,8 +220,8 @@ export const hardwareChecks: readonly Check[] = [
       // A redundancy sensor can also monitor memory. Fans and power supplies are not possible causes in that case.
       const { kind = '' } = bmc.redundancies?.find((redundancy) => redundancy.sensor === sensor) ?? {};
       const isCooling = kind === 'fan' || kind === 'cooling_device';
-      const lost = isCooling || kind.startsWith('power_') ? fanOrSupplyIds(server, isCooling) : [];
-      return [{ state: 'degraded', thing: thingId('sensors', owner, number), name, text, lost }];
+      const possibleCauses = isCooling || kind.startsWith('power_') ? fanOrSupplyIds(server, isCooling) : [];
+      return [{ state: 'degraded', thing: thingId('sensors', owner, number), name, text, possibleCauses }];
     });
   }),
   checkEventLog({ name: 'BmcLogCritical' }, ({ hasNewCriticalEvent }) => hasNewCriticalEvent, 'a critical event'),
@@ -233,7 +233,7 @@ export const hardwareChecks: readonly Check[] = [
     // A cluster member that is powered off is reported by the member checks instead.
     const isMember = viewCluster(facts).members?.some(({ name }) => name === member);
     if (powerOn || isMember) return [];
-    return [{ ...fields, state: 'broken', text: `${owner} is powered off`, isAbsent: true }];
+    return [{ ...fields, state: 'broken', text: `${owner} is powered off`, isOutOfService: true }];
   }),
 ];
 

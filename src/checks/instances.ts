@@ -23,7 +23,7 @@ export const instanceChecks: readonly Check[] = [
     displacedInstances(viewCluster(facts)).map((instance) => ({
       ...instanceFields(instance),
       state: 'info',
-      many: 'instances did not return after a maintenance',
+      plural: 'instances did not return after a maintenance',
       text: `${instanceName(instance)} did not return after a maintenance`,
     })),
   ),
@@ -35,7 +35,7 @@ export const instanceChecks: readonly Check[] = [
         .map(({ instance }) => ({
           ...instanceFields(instance),
           state: 'info',
-          many: 'instances may run on no other member',
+          plural: 'instances may run on no other member',
           text: `${instanceName(instance)} can only run on ${instance.member}`,
         })),
   ),
@@ -68,8 +68,10 @@ function findDownInstances(facts: FactsView): readonly Fault[] {
     const fields = instanceFields(instance);
     const { name } = fields;
     if (isKnown || !hasPower)
-      return [{ ...fields, state: 'broken', text: `${name} is down`, many: 'instances are down', isAbsent: true }];
+      return [
+        { ...fields, state: 'broken', text: `${name} is down`, plural: 'instances are down', isOutOfService: true },
+      ];
     const text = `the state of ${name} is unknown`;
-    return [{ ...fields, state: 'unknown', text, many: 'instances have an unknown state' }];
+    return [{ ...fields, state: 'unknown', text, plural: 'instances have an unknown state' }];
   });
 }

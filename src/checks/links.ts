@@ -18,7 +18,7 @@ const linksByMember = oncePerView((facts) => groupBy(linksAndBonds(facts), ({ me
 const checkLinks = (
   options: TargetCheckOptions,
   isFaulty: (link: LinkFacts) => boolean,
-  describe: (link: LinkFacts) => Pick<Fault, 'state' | 'text' | 'isAbsent'>,
+  describe: (link: LinkFacts) => Pick<Fault, 'state' | 'text' | 'isOutOfService'>,
 ): Check =>
   checkLxd(options, (_, { facts, previousFindings = [], target }) => {
     const links = linksByMember(facts).get(target) ?? [];
@@ -26,19 +26,21 @@ const checkLinks = (
     return faulty.map((link) => {
       const { device, member } = link;
       const thing = linkId(link);
-      // A mesh link also goes down when the member at its other end (`absent`) is off. The facts about that member
+      // A mesh link also goes down when the member at its other end (`peerMember`) is off. The facts about that member
       // expire after some minutes, so `dependsOn` of the previous finding is kept.
       const peers = meshLinks(facts).filter((other) => other.member === member && other.device === device);
-      const servers = [member, ...peers.map(({ absent }) => absent)].map((name) => thingId('server', name));
+      const servers = [member, ...peers.map(({ peerMember }) => peerMember)].map((name) => thingId('server', name));
       const previousCauses = previousFindings.find((finding) => finding.thing === thing)?.dependsOn ?? [];
       const dependsOn = [...new Set([...servers, ...findUnderlyingLink(link, links), ...previousCauses])];
       // Both ends of a mesh link report the same fault, so the end on the member that sorts first is the cause.
       const farEnds = meshLinks(facts).filter(
         (other) =>
-          other.absent === member && other.member < member && peers.some(({ absent }) => absent === other.member),
+          other.peerMember === member &&
+          other.member < member &&
+          peers.some(({ peerMember }) => peerMember === other.member),
       );
-      const lost = [...listFailedLegs(link), ...listDisabledPorts(facts, link), ...farEnds.map(linkId)];
-      return { thing, name: `${device} of ${member}`, member, dependsOn, lost, ...describe(link) };
+      const possibleCauses = [...listFailedLegs(link), ...listDisabledPorts(facts, link), ...farEnds.map(linkId)];
+      return { thing, name: `${device} of ${member}`, member, dependsOn, possibleCauses, ...describe(link) };
     });
   });
 
@@ -87,7 +89,7 @@ const countFailedLegs = ({ bondLegs = 0, bondLegsUp = bondLegs, up }: LinkFacts)
   up ? bondLegs - bondLegsUp : 0;
 
 const describeDown = ({ device, member, role }: LinkFacts) => ({
-  ...({ state: 'degraded', isAbsent: true } as const),
+  ...({ state: 'degraded', isOutOfService: true } as const),
   text: `the ${role === '' ? '' : `${role} `}link ${device} of ${member} is down`,
 });
 
@@ -111,7 +113,7 @@ export const linkChecks: readonly Check[] = [
       thing: thingId('network', project, name, member),
       name: `${project}/${name} on ${member}`,
       text: `the network ${project}/${name} is not started on ${member}`,
-      many: 'networks are not started',
+      plural: 'networks are not started',
       ...ofMember(member),
     })),
   ),

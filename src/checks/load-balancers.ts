@@ -62,7 +62,7 @@ export const loadBalancerChecks: readonly Check[] = [
             thing: thingId('backend', backend, name),
             name: `${name} of ${backend}`,
             text: `the server ${name} of the backend ${backend} is down`,
-            many: 'servers of backends are down',
+            plural: 'servers of backends are down',
             ...(instance && memberAndDependenciesOf(instance)),
           })),
       ),
@@ -119,9 +119,12 @@ export const loadBalancerChecks: readonly Check[] = [
         thing: thingId('backend', network, backend, protocol),
         name: backend,
         text: `the backend ${backend} on ${networkTitle(facts, network)} is ${state}`,
-        many: 'backends of load balancers are down',
+        plural: 'backends of load balancers are down',
         dependsOn: dependenciesOf(instance),
-        lost: (ovn.virtualServices ?? []).filter(hasNoOnlineBackend).filter(usesBackend).map(virtualServiceId),
+        possibleCauses: (ovn.virtualServices ?? [])
+          .filter(hasNoOnlineBackend)
+          .filter(usesBackend)
+          .map(virtualServiceId),
       };
     }),
   ),
@@ -165,7 +168,7 @@ function findBackendOutage(backend: Backend): readonly Fault[] {
       state: 'broken',
       thing: thingId('backend', name),
       name,
-      isAbsent: true,
+      isOutOfService: true,
       text: `${subject} of the backend ${name} ${servers.length === 1 ? 'is' : 'are'} ${state}`,
       dependsOn: isExplained ? servers.flatMap(({ instance }) => dependenciesOf(instance)) : [],
     },

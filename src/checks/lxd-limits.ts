@@ -42,7 +42,7 @@ export const lxdLimitChecks: readonly Check[] = [
     describeCertificates(lxd, input)
       .filter(({ daysLeft, isAutoRenewed }) => daysLeft < input.limits.CertificateExpiring && !isAutoRenewed)
       // CertificateExpiresSoon also reports urgent certificates. Make that finding the cause of this one.
-      .map(({ fault, isUrgent }) => (isUrgent ? { ...fault, lost: [fault.thing] } : fault)),
+      .map(({ fault, isUrgent }) => (isUrgent ? { ...fault, possibleCauses: [fault.thing] } : fault)),
   ),
   checkMembers({ name: 'CertificateExpiresSoon' }, (lxd, input) =>
     describeCertificates(lxd, input).flatMap(({ fault, isUrgent }) => (isUrgent ? [fault] : [])),
@@ -72,7 +72,7 @@ export const lxdLimitChecks: readonly Check[] = [
         name: type,
         ...ofMember(member),
         text: `the server reports a warning${memberSuffix(member)}: ${type}`,
-        lost: findWarningCauses(type, member, input),
+        possibleCauses: findWarningCauses(type, member, input),
       })),
   ),
   checkInstances({ name: 'ImagesNotUpdated' }, ({ imageUpdates = [] }, { limits, nowMs }) =>
@@ -104,7 +104,7 @@ export const lxdLimitChecks: readonly Check[] = [
           pool === undefined ? instanceId({ name, project }) : thingId('volume', member ?? '', pool, project, name),
         state: 'degraded',
         name: `${project}/${name}`,
-        many: 'snapshots are overdue',
+        plural: 'snapshots are overdue',
         ...ofMember(member),
         text: `the snapshots of ${project}/${name} are overdue`,
         sinceMs: deadline * 1000,
@@ -184,7 +184,7 @@ function findFullPools(alert: 'StoragePoolNearlyFull' | 'StoragePoolFull'): Find
           ...fields,
           state: alert === 'StoragePoolFull' ? 'broken' : 'degraded',
           text: `the storage pool ${fields.name} is ${percent(pool.usedRatio)} full`,
-          ...(isAlsoFull ? { lost: [fields.thing] } : {}),
+          ...(isAlsoFull ? { possibleCauses: [fields.thing] } : {}),
         };
       });
 }
@@ -224,7 +224,7 @@ function findFullDisks({ facts, limits }: CheckInput): readonly Fault[] {
     state: 'degraded',
     thing: instanceId(disk),
     name,
-    many: 'instances have a nearly full disk',
+    plural: 'instances have a nearly full disk',
     text: `${disk.mountOrDevice} of ${name} is ${percent(disk.usedRatio)} full`,
   }));
 }

@@ -13,7 +13,7 @@ import { dependingOn, enumerate, type Fault, ofMember } from './finding.ts';
 import { thingId } from './things.ts';
 
 /** The worst fault of a member, and the check that reports it. */
-type MemberFault = Pick<Fault, 'state' | 'text' | 'isAbsent' | 'lost'> & { readonly check: string };
+type MemberFault = Pick<Fault, 'state' | 'text' | 'isOutOfService' | 'possibleCauses'> & { readonly check: string };
 
 /** Reports the members whose worst fault belongs to this check. */
 const checkMembers = (options: Pick<Check, 'name' | 'needs'>): Check =>
@@ -55,7 +55,7 @@ export const memberChecks: readonly Check[] = [
           ),
           state: 'broken',
           text: `the storage pool ${fields.name} cannot be used`,
-          isAbsent: true,
+          isOutOfService: true,
         };
       }),
   ),
@@ -84,8 +84,16 @@ function findSeveralInMaintenance({ facts, rows }: CheckInput): readonly Fault[]
   );
   if (names.length < 2 || (names.length < members.length / 2 && !isRedundancyLost)) return [];
   const text = `${names.length} members are in maintenance at once: ${enumerate(names)}`;
-  const lost = names.map((name) => thingId('server', name));
-  return [{ state: 'degraded', thing: thingId('redundancy', 'members'), name: 'members in maintenance', text, lost }];
+  const possibleCauses = names.map((name) => thingId('server', name));
+  return [
+    {
+      state: 'degraded',
+      thing: thingId('redundancy', 'members'),
+      name: 'members in maintenance',
+      text,
+      possibleCauses,
+    },
+  ];
 }
 
 const perServerComponents: readonly Component[] = ['psu', 'fan', 'bond_leg', 'mesh_link'];
@@ -125,28 +133,39 @@ function findWorstFault(
   const phase = reportedPhase(member, view);
   if (isPowered === false) {
     const state = phase ? 'degraded' : 'broken';
-    return { check: 'BmcPoweredOff', state, text: `${name} is powered off`, isAbsent: true };
+    return { check: 'BmcPoweredOff', state, text: `${name} is powered off`, isOutOfService: true };
   }
   if (status === 'offline')
-    return { check: 'MemberOffline', state: 'broken', text: `${name} is offline`, isAbsent: true };
+    return { check: 'MemberOffline', state: 'broken', text: `${name} is offline`, isOutOfService: true };
   const isUnreachable = view.reachable.get(name) === false;
   if (phase) {
     const text = `${name} ${phaseTexts[phase]}`;
     return isUnreachable
-      ? { check: 'EvacuatedMemberUnreachable', state: 'degraded', text: `${text} and does not answer`, isAbsent: true }
-      : { check: 'MemberInMaintenance', state: 'degraded', text, isAbsent: true };
+      ? {
+          check: 'EvacuatedMemberUnreachable',
+          state: 'degraded',
+          text: `${text} and does not answer`,
+          isOutOfService: true,
+        }
+      : { check: 'MemberInMaintenance', state: 'degraded', text, isOutOfService: true };
   }
   // An upgraded member waits for the older ones, and may not answer until then.
-  const lost = (view.members ?? []).flatMap((other) =>
+  const possibleCauses = (view.members ?? []).flatMap((other) =>
     other.version === 'older' ? thingId('server', other.name) : [],
   );
   if (status === 'blocked') {
     const text = `${name} ${versionTexts[member.version ?? 'older']}`;
-    return { check: 'MemberBlocked', state: 'degraded', text, ...(member.version === 'newer' && { lost }) };
+    return { check: 'MemberBlocked', state: 'degraded', text, ...(member.version === 'newer' && { possibleCauses }) };
   }
   if (!isUnreachable) return undefined;
   const text = `${name} does not answer rackwatch`;
-  return { check: 'MemberSilent', state: 'unknown', text, isAbsent: true, ...(lost.length > 0 && { lost }) };
+  return {
+    check: 'MemberSilent',
+    state: 'unknown',
+    text,
+    isOutOfService: true,
+    ...(possibleCauses.length > 0 && { possibleCauses }),
+  };
 }
 
 function describeHealed(member: MemberFacts, view: ClusterView, isPowered: boolean | undefined): MemberFault {
@@ -154,12 +173,12 @@ function describeHealed(member: MemberFacts, view: ClusterView, isPowered: boole
   if (!mayRunTwice(member, view)) {
     // The member has rebooted since the healing, and LXD starts no instances on evacuated members.
     const text = `${name} is back after a failure and must be restored: its instances run on other members`;
-    return { check: 'MemberHealedAway', state: 'degraded', text, isAbsent: true };
+    return { check: 'MemberHealedAway', state: 'degraded', text, isOutOfService: true };
   }
   if (isPowered) {
     const text = `${name} was evacuated by cluster healing but is still powered on: its instances may run twice`;
-    return { check: 'HealedMemberStillPowered', state: 'broken', text, isAbsent: true };
+    return { check: 'HealedMemberStillPowered', state: 'broken', text, isOutOfService: true };
   }
   const text = `${name} failed, and its instances were started on other members`;
-  return { check: 'MemberHealedAway', state: 'broken', text, isAbsent: true };
+  return { check: 'MemberHealedAway', state: 'broken', text, isOutOfService: true };
 }

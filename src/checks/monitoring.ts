@@ -61,7 +61,7 @@ export const findTargetFailures = ({ facts, targets }: CheckInput): readonly Fin
     return target.hasAnswered ? [] : describeUnreachable(target, listCauses(target, facts));
   });
 
-type Causes = Required<Pick<Fault, 'dependsOn' | 'lost'>>;
+type Causes = Required<Pick<Fault, 'dependsOn' | 'possibleCauses'>>;
 
 /** Possible causes of an unreachable target: the server or instance that hosts it, or the switch port of a BMC. */
 function listCauses({ source, target }: WatchedTarget, facts: FactsView): Causes {
@@ -71,17 +71,17 @@ function listCauses({ source, target }: WatchedTarget, facts: FactsView): Causes
     dependsOn: instance
       ? [thingId('server', homeMemberOf(instance)), instanceId(instance)]
       : [thingId('server', target)],
-    lost: cables
+    possibleCauses: cables
       .filter(({ device, isUpAtSwitch, member }) => device === 'bmc' && member === target && !isUpAtSwitch)
       .map((cable) => thingId('port', cable.switch, cable.ifName)),
   };
 }
 
-function describeUnreachable(watched: WatchedTarget, { dependsOn, lost }: Causes): readonly Finding[] {
+function describeUnreachable(watched: WatchedTarget, { dependsOn, possibleCauses }: Causes): readonly Finding[] {
   const { isOutdated, isPending, profile, source, target } = watched;
   const name = target === 'cluster' || target === source ? profile.title : `${profile.title} ${target}`;
   const text = isPending ? `${name} has not been read ${isOutdated ? 'recently' : 'yet'}` : `${name} does not answer`;
-  const common = { name, text, isPending, lost };
+  const common = { name, text, isPending, possibleCauses };
   const thing = thingId('target', source, target);
   // If the LXD target `cluster` is unreachable, it counts as the cause for the other unreachable LXD targets.
   const clusterTargetId = thingId('target', source, 'cluster');
@@ -90,7 +90,7 @@ function describeUnreachable(watched: WatchedTarget, { dependsOn, lost }: Causes
     ...partsOf(watched).map((part, index): Finding => {
       const unknownPart = { ...common, check, part, state: 'unknown' } as const;
       return index === 0
-        ? { ...unknownPart, thing, dependsOn: [clusterTargetId, ...dependsOn], isAbsent: true }
+        ? { ...unknownPart, thing, dependsOn: [clusterTargetId, ...dependsOn], isOutOfService: true }
         : { ...unknownPart, thing: `${thing}.${part}`, dependsOn: [thing] };
     }),
     {
@@ -109,7 +109,7 @@ const describeFailedCollectors = ({ failed, partial, profile, source, target }: 
     check: 'RackwatchCollectorFailing',
     part: 'watching',
     state: 'degraded',
-    isAbsent: true,
+    isOutOfService: true,
     thing: thingId('collector', source, target, collector),
     name: `${source} ${target} ${collector}`,
     text: `${profile.title} ${target}: the collector "${collector}" failed`,
@@ -132,10 +132,12 @@ function findCausesOfMissing(thing: KnownThing, facts: FactsView): Partial<Cause
   const { kind, member = '' } = thing;
   if (kind === 'mds')
     return {
-      lost: currentList(facts, cephFacts, 'filesystems').map((filesystem) => thingId('filesystem', filesystem)),
+      possibleCauses: currentList(facts, cephFacts, 'filesystems').map((filesystem) =>
+        thingId('filesystem', filesystem),
+      ),
     };
   // ovn-controller removes its chassis when it stops.
-  if (kind === 'chassis') return { lost: [thingId('controller', member)] };
+  if (kind === 'chassis') return { possibleCauses: [thingId('controller', member)] };
   // The target of a service disappears when its instance stops.
   const instance = instanceOfTarget(thing);
   return instance ? { dependsOn: [instanceId(instance)] } : {};
@@ -154,7 +156,7 @@ function describeMissing(missing: KnownThing, part: ClusterPart | undefined): Fa
     thing: missingThingId(missing),
     name: fullName,
     text: `the ${noun} ${network ? 'of ' : ''}${fullName} is gone`,
-    many: `${pluralOf(noun)} are gone`,
+    plural: `${pluralOf(noun)} are gone`,
     ...ofMember(member),
     ...(part && { part }),
   };

@@ -27,7 +27,7 @@ export const networkChecks: readonly Check[] = [
         thing: thingId('network', project, name),
         name: `${project}/${name}`,
         text: `the network ${project}/${name} is ${isIncomplete ? 'not created on all members' : 'not started'}`,
-        many: 'networks are not started',
+        plural: 'networks are not started',
       })),
   ),
   defineCheck({ name: 'NetworkAddressesFew', part: 'network' }, findNearlyExhaustedPools),
@@ -41,7 +41,7 @@ export const networkChecks: readonly Check[] = [
           thing: thingId('gateway', network),
           name: networkTitle(facts, network),
           text: `${networkTitle(facts, network)} has no gateway`,
-          many: 'networks have no gateway',
+          plural: 'networks have no gateway',
         })),
   ),
   checkOvn({ name: 'OvnPortMisplaced' }, ({ ports = [] }, input) =>
@@ -70,7 +70,7 @@ export const networkChecks: readonly Check[] = [
           thing: thingId('bfd', 'ovn', port, peer),
           name: `${title ?? port} with ${peer}`,
           text: `the router ${title ? `of ${title}` : `port ${port}`} does not reach its next hop ${peer}`,
-          many: 'next hops are down',
+          plural: 'next hops are down',
         };
       }),
   ),
@@ -85,16 +85,16 @@ export const networkChecks: readonly Check[] = [
           name: `${member} to ${peer}`,
           member,
           text: `${member} does not reach ${peer} through their tunnel`,
-          many: 'tunnels are down',
+          plural: 'tunnels are down',
           dependsOn: [thingId('server', peer), thingId('server', member), ...meshLinksBetween(facts, member, peer)],
           // Both ends report the same fault. The finding of the member whose name sorts first counts as the cause.
-          lost: peer < member ? [thingId('tunnel', peer, member)] : [],
+          possibleCauses: peer < member ? [thingId('tunnel', peer, member)] : [],
         })),
   ),
 ];
 
 const meshLinksBetween = (facts: CheckInput['facts'], member: string, peer: string): readonly string[] =>
-  meshLinks(facts).flatMap((link) => (link.member === member && link.absent === peer ? [linkId(link)] : []));
+  meshLinks(facts).flatMap((link) => (link.member === member && link.peerMember === peer ? [linkId(link)] : []));
 
 /** Same thresholds as the alert NetworkAddressesFew. Networks with at most eight addresses are meant to be full. */
 const isNearlyExhausted = ({ free, size }: { readonly size: number; readonly free: number }): boolean =>
@@ -116,7 +116,7 @@ function findNearlyExhaustedPools({ facts }: CheckInput): readonly Fault[] {
     .map(({ pool: { free, size }, ...identity }) => ({
       ...identity,
       state: 'degraded',
-      many: 'networks have few addresses left',
+      plural: 'networks have few addresses left',
       text: `${identity.name} has ${free} of ${size} addresses left`,
     }));
 }
@@ -138,11 +138,11 @@ function describePorts(
         thing: thingId('nic', instance.project, instance.name, device),
         name,
         member,
-        many: wording.pluralText,
+        plural: wording.pluralText,
         text: `the port ${name} is ${wording.status}`,
         dependsOn: dependenciesOf(instance),
         // Without a working ovn-controller, the ports of the member are not bound.
-        lost: [
+        possibleCauses: [
           thingId('controller', member),
           ...missing.filter((thing) => thing.kind === 'chassis' && thing.member === member).map(missingThingId),
         ],

@@ -98,11 +98,11 @@ function findServerFaults(
       state: 'degraded',
       thing: thingId(db, server),
       name: `${server} (${db})`,
-      many: rule.pluralText,
-      isAbsent: true,
+      plural: rule.pluralText,
+      isOutOfService: true,
       ...ofMember(memberOf(server)),
       text: `the ${db} database server ${server} ${rule.describe(server, db)}`,
-      lost: up ? stopped.map((other) => thingId(db, other.server)) : [],
+      possibleCauses: up ? stopped.map((other) => thingId(db, other.server)) : [],
     }));
   });
 }
@@ -117,10 +117,10 @@ function findDeadMembers(ovn: Partial<OvnFacts>, { facts, servers = {} }: CheckI
         thing: thingId(database.db, id),
         name: `${id} at ${address} (${database.db})`,
         text: `the ${database.db} cluster counts the dead server ${id} at ${address} in its majority`,
-        many: 'dead database servers count in the majority',
+        plural: 'dead database servers count in the majority',
         ...ofMember(memberOf(address)),
         // A server that has formed a cluster of its own is dead for the others.
-        lost: [thingId('database', database.db)],
+        possibleCauses: [thingId('database', database.db)],
       })),
   );
 }
@@ -129,7 +129,12 @@ function findStuckNorthd(ovn: Partial<OvnFacts>, { nowMs }: CheckInput): readonl
   const { hasChangesOfUnknownAge, northdStalledSinceMs: sinceMs } = ovn;
   if (sinceMs === undefined) return [];
   // The local ovn-northd may be the active one, so a fault there counts as the cause.
-  const fault = { thing: thingId('northd', 'active'), name: 'ovn-northd', sinceMs, lost: [thingId('northd', 'local')] };
+  const fault = {
+    thing: thingId('northd', 'active'),
+    name: 'ovn-northd',
+    sinceMs,
+    possibleCauses: [thingId('northd', 'local')],
+  };
   if (nowMs - sinceMs > MAX_CHANGE_DELAY_MS)
     return [{ ...fault, state: 'broken', text: 'ovn-northd does not process network changes' }];
   // `doctor` and `preflight` read only once, and must not report that all is well.

@@ -10,7 +10,7 @@ export function memberAndDependenciesOf({ member, name, project }: Service): Pic
   return { ...rest, dependsOn: [...(project === '' ? [] : [thingId('instance', project, name)]), ...dependsOn] };
 }
 
-/** Ids of the instance and the server that host a service. The absence of either explains its failure. */
+/** Ids of the instance and the server that host a service. Either explains its failure if it is out of service. */
 export const dependenciesOf = (service: Service | undefined): readonly string[] =>
   (service && memberAndDependenciesOf(service).dependsOn) ?? [];
 
@@ -39,7 +39,7 @@ export const programId = (program: string, { name, project }: Service): string =
  * Defines a check that reports a program (unbound, NSD or HAProxy) that does not answer on its control channel. Other
  * checks, such as the DNS checks, report whether clients are affected.
  * @param listServed returns the ids of the things that the program serves to clients, such as its DNS servers. If one
- * of them is absent as well, its finding counts as the cause of this one.
+ * of them is out of service as well, its finding counts as the cause of this one.
  */
 export function checkControlChannel(
   name: string,

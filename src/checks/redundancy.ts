@@ -116,9 +116,9 @@ export function redundancyFindings(rows: readonly RedundancyRow[], findings: rea
   });
 }
 
-/** A server, instance or OSD with a known fault still counts as working unless its finding has `isAbsent`. */
-const canExplainMissingUnit = ({ isAbsent, state, thing }: Finding): boolean =>
-  state === 'unknown' || (state !== 'info' && (isAbsent === true || !/^(server|instance|osd)\./.test(thing)));
+/** A server, instance or OSD with a known fault still counts as working unless its finding has `isOutOfService`. */
+const canExplainMissingUnit = ({ isOutOfService, state, thing }: Finding): boolean =>
+  state === 'unknown' || (state !== 'info' && (isOutOfService === true || !/^(server|instance|osd)\./.test(thing)));
 
 /** Compares whole segments of ids: `backend.app` matches itself and `backend.app.s1`, but not `backend.app2`. */
 const matchesPrefix = (thing: string, prefix: string): boolean =>
@@ -148,10 +148,10 @@ function describeGroup(group: Group): Finding {
     state: !isBroken ? 'degraded' : isUnknown ? 'unknown' : 'broken',
     thing: thingId('redundancy', ...idSegments),
     name: [component, member, titles.length === 1 ? titles[0] : undefined]
-      .filter((part) => part !== undefined)
+      .filter((segment) => segment !== undefined)
       .join(' '),
     text: describeRow(first, titles),
-    lost: causeIds,
+    possibleCauses: causeIds,
     ...(member === undefined ? {} : { member }),
   };
 }

@@ -23,16 +23,20 @@ const checkSessions = (options: TargetCheckOptions, isChecked: (peer: FrrPeer) =
     const memberOf = createPeerMemberLookup(facts, createMemberLookup(facts, servers));
     return failed.map((peer) => {
       if (peer.role === 'transit') return describeSession(peer, router);
-      const { dependsOn, lost } = findPeerCauses(facts, router, peer);
-      return { ...dependingOn(describeSession(peer, router, memberOf(peer)), dependsOn), lost };
+      const { dependsOn, possibleCauses } = findPeerCauses(facts, router, peer);
+      return { ...dependingOn(describeSession(peer, router, memberOf(peer)), dependsOn), possibleCauses };
     });
   });
 
 /** Possible causes of a failed session on the peer's router: its bgpd, its instance and its end of the session. */
-function findPeerCauses(facts: FactsView, router: string, peer: FrrPeer): Required<Pick<Fault, 'dependsOn' | 'lost'>> {
+function findPeerCauses(
+  facts: FactsView,
+  router: string,
+  peer: FrrPeer,
+): Required<Pick<Fault, 'dependsOn' | 'possibleCauses'>> {
   const routerOf = findRouterOf(facts);
   const otherRouter = routerOf(peer);
-  if (otherRouter === undefined || otherRouter === router) return { dependsOn: [], lost: [] };
+  if (otherRouter === undefined || otherRouter === router) return { dependsOn: [], possibleCauses: [] };
   const instance = instancesOfRouters(facts).get(otherRouter);
   const sessions = facts
     .of(frrFacts)
@@ -42,7 +46,7 @@ function findPeerCauses(facts: FactsView, router: string, peer: FrrPeer): Requir
   return {
     dependsOn: [thingId('daemon', otherRouter, 'bgpd'), ...(instance ? [instanceId(instance)] : []), ...sessions],
     // Both routers report the same fault. The finding of the router whose name sorts first counts as the cause.
-    lost: otherRouter < router ? sessions : [],
+    possibleCauses: otherRouter < router ? sessions : [],
   };
 }
 
@@ -62,7 +66,7 @@ export const routingChecks: readonly Check[] = [
           thing: thingId('daemon', router, name),
           name: `${name} of ${router}`,
           text: `${name} of ${router} is down`,
-          isAbsent: true,
+          isOutOfService: true,
         })),
   ),
   // Only this BGP check has `needs`, so that a failed collector is reported once.
@@ -77,7 +81,7 @@ export const routingChecks: readonly Check[] = [
       .map((peer) => ({
         state: 'degraded',
         ...identifySession(peer, router),
-        isAbsent: true,
+        isOutOfService: true,
         text: `the session of ${router} with ${titleOf(peer)} has no routing policy, and exchanges no route`,
       })),
   ),
@@ -87,7 +91,7 @@ export const routingChecks: readonly Check[] = [
       .map((peer) => ({
         state: 'degraded',
         ...identifySession(peer, router),
-        isAbsent: true,
+        isOutOfService: true,
         text: `${router} ended the session with ${titleOf(peer)}, which sent more prefixes than allowed`,
       })),
   ),
@@ -119,7 +123,7 @@ export const routingChecks: readonly Check[] = [
       thing: thingId('route', router, prefix),
       name: `${prefix} of ${router}`,
       text: `${router} lacks the route ${prefix}`,
-      many: 'routes are missing',
+      plural: 'routes are missing',
       dependsOn: [thingId('daemon', router, 'bgpd'), thingId('prefix', prefix)],
     })),
   ),
@@ -128,9 +132,9 @@ export const routingChecks: readonly Check[] = [
       state: 'broken',
       thing: thingId('prefix', prefix),
       name: prefix,
-      isAbsent: true,
+      isOutOfService: true,
       text: `no router has a route to ${prefix}`,
-      many: 'prefixes have no route on any router',
+      plural: 'prefixes have no route on any router',
       ...describeOrigins(facts, prefix, missingRoutes),
     })),
   ),
@@ -140,7 +144,7 @@ export const routingChecks: readonly Check[] = [
       thing: thingId('prefix', prefix, nexthop),
       name: `${prefix} via ${nexthop}`,
       text: `${prefix} is announced via ${nexthop}, but no network or instance there uses it`,
-      many: 'routes are unexpected',
+      plural: 'routes are unexpected',
     })),
   ),
 ];
@@ -175,7 +179,7 @@ function describeSession(peer: FrrPeer, router: string, member?: string): Fault 
   return {
     ...session,
     state: 'degraded',
-    many: 'sessions are down',
+    plural: 'sessions are down',
     text: `${router} ${problem} with ${titleOf(peer)}`,
     // Includes the session itself, so that BgpPrefixLimitHit or BgpPolicyMissing can be the cause.
     dependsOn: [thingId('daemon', router, 'bgpd'), ...(ofMember(member).dependsOn ?? []), session.thing],
@@ -193,9 +197,9 @@ function describeBfdSession(
     thing: thingId('bfd', router, vrf, peerName),
     name: `${router} with ${peerName}`,
     text: `the BFD session of ${router} with ${peerName} is down`,
-    many: 'BFD sessions are down',
+    plural: 'BFD sessions are down',
     // The BGP session with the same peer fails at the same time, so its fault explains this one.
-    lost: [thingId('session', router, vrf, peerName)],
+    possibleCauses: [thingId('session', router, vrf, peerName)],
     dependsOn: [thingId('daemon', router, 'bfdd'), ...(ofMember(member).dependsOn ?? [])],
   };
 }

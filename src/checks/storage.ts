@@ -59,7 +59,7 @@ const checkOsds = (
   );
 
 /** `text` is the part of the message after the name of the OSD. */
-type OsdFault = Pick<Fault, 'state' | 'text' | 'many' | 'isAbsent' | 'lost'>;
+type OsdFault = Pick<Fault, 'state' | 'text' | 'plural' | 'isOutOfService' | 'possibleCauses'>;
 
 /** Same threshold as the alert CephPoolNearQuota. Ceph does not warn before a quota is reached. */
 const MAX_QUOTA_RATIO = 0.9;
@@ -106,7 +106,7 @@ export const storageChecks: readonly Check[] = [
     inconsistentPgs > 0
       ? {
           state: 'degraded',
-          many: 'pools have inconsistent copies',
+          plural: 'pools have inconsistent copies',
           text: `copies differ in ${plural(inconsistentPgs, 'placement group')} of ${name}`,
         }
       : undefined,
@@ -115,9 +115,9 @@ export const storageChecks: readonly Check[] = [
     usedQuota >= MAX_QUOTA_RATIO
       ? {
           state: 'degraded',
-          many: 'pools are close to their quotas',
+          plural: 'pools are close to their quotas',
           text: `the pool ${name} has used ${Math.floor(usedQuota * 100)} % of its quota`,
-          lost: usedQuota >= 1 ? [thingId('ceph', target, 'POOL_FULL')] : [],
+          possibleCauses: usedQuota >= 1 ? [thingId('ceph', target, 'POOL_FULL')] : [],
         }
       : undefined,
   ),
@@ -178,7 +178,7 @@ function findInactivePgs(
         thing: thingId('cephpool', name),
         name,
         text: `${name} does not serve all data`,
-        many: 'pools do not serve all data',
+        plural: 'pools do not serve all data',
         dependsOn,
         ...listAffectedClients(facts, name),
       }),
@@ -209,7 +209,7 @@ function findSlowOps({ health, osds = [], pools = [] }: Partial<CephFacts>, { fa
       return {
         ...identity,
         state: 'degraded',
-        many: 'Ceph daemons have slow operations',
+        plural: 'Ceph daemons have slow operations',
         text: `${identity.name} has ${plural(count, 'slow operation')}`,
         ...(osd ? listAffectedPools(facts, namesOf(pools.filter((pool) => mayHoldData(pool, osd)))) : {}),
       };
@@ -230,7 +230,7 @@ function findLostQuorum(ceph: Partial<CephFacts>, { facts, target }: TargetInput
   const isExplained = monitors.length - offline.length < (ceph.mons?.majority ?? majorityOf(monitors.length));
   const dependsOn = isExplained ? offline.map(({ member }) => thingId('server', member)) : [];
   const text = 'Ceph has no quorum';
-  return [{ state: 'broken', thing: thingId('ceph', target), name: 'Ceph', text, isAbsent: true, dependsOn }];
+  return [{ state: 'broken', thing: thingId('ceph', target), name: 'Ceph', text, isOutOfService: true, dependsOn }];
 }
 
 function findDownMonitors(ceph: Partial<CephFacts>, { target }: TargetInput): readonly Fault[] {
@@ -242,8 +242,8 @@ function findDownMonitors(ceph: Partial<CephFacts>, { target }: TargetInput): re
       state: 'degraded',
       thing: thingId('mon', name),
       name,
-      isAbsent: true,
-      many: 'monitors are down',
+      isOutOfService: true,
+      plural: 'monitors are down',
       text: `the monitor ${name} ${inQuorum === false ? 'is out of the quorum' : 'does not answer'}`,
     }));
 }
@@ -255,8 +255,8 @@ const identifyOsd = ({ id, member }: CephOsdFacts) => ({
 });
 
 function describeOsdState({ up }: CephOsdFacts): OsdFault | undefined {
-  if (up === undefined) return { state: 'unknown', text: 'has an unknown state', many: 'OSDs have an unknown state' };
-  return up ? undefined : { state: 'degraded', text: 'is down', many: 'OSDs are down', isAbsent: true };
+  if (up === undefined) return { state: 'unknown', text: 'has an unknown state', plural: 'OSDs have an unknown state' };
+  return up ? undefined : { state: 'degraded', text: 'is down', plural: 'OSDs are down', isOutOfService: true };
 }
 
 function describeOsdUsage(osd: CephOsdFacts, limit: number, state: 'broken' | 'degraded'): OsdFault | undefined {
@@ -265,6 +265,6 @@ function describeOsdUsage(osd: CephOsdFacts, limit: number, state: 'broken' | 'd
   const text = `is ${Math.floor(ratio * 100)} % full`;
   // A full OSD has both findings. Listing the OSD itself makes CephOsdFull the cause of CephOsdNearlyFull.
   return state === 'broken'
-    ? { state, text, many: 'OSDs are full' }
-    : { state, text, many: 'OSDs are nearly full', lost: [thingId('osd', osd.id)] };
+    ? { state, text, plural: 'OSDs are full' }
+    : { state, text, plural: 'OSDs are nearly full', possibleCauses: [thingId('osd', osd.id)] };
 }

@@ -2,7 +2,7 @@ import type { FactsView } from '../engine/insight.ts';
 import { type Cable, findCables } from '../model/cables.ts';
 import { oncePerView } from '../model/once-per-view.ts';
 import { linkedPorts, reportsSupplies } from '../model/redundancy/switches.ts';
-import { type SwitchPartFacts, switchFacts } from '../sources/switch/facts.ts';
+import { type SwitchComponentFacts, switchFacts } from '../sources/switch/facts.ts';
 import { type Check, checkTargetsOf, defineCheck, type TargetCheckOptions } from './check.ts';
 import type { Fault } from './finding.ts';
 import { linkId } from './links.ts';
@@ -12,7 +12,7 @@ const checkSwitches = checkTargetsOf(switchFacts, 'network');
 
 const componentNouns = { supply: 'power supply', fan: 'fan', temperature: 'sensor' } as const;
 
-function describeHealth({ health, kind, name }: SwitchPartFacts, target: string): Pick<Fault, 'state' | 'text'>[] {
+function describeHealth({ health, kind, name }: SwitchComponentFacts, target: string): Pick<Fault, 'state' | 'text'>[] {
   const subject = `${componentNouns[kind]} ${name} of ${target}`;
   if (health === 'unknown') return [{ state: 'unknown', text: `the state of ${subject} is unknown` }];
   if (health !== 'failed' && health !== 'warning') return [];
@@ -20,21 +20,23 @@ function describeHealth({ health, kind, name }: SwitchPartFacts, target: string)
   return [{ state: health === 'failed' ? 'broken' : 'degraded', text: `${subject} ${problem}` }];
 }
 
-const checkComponents = (options: TargetCheckOptions, kind: SwitchPartFacts['kind']): Check =>
-  checkSwitches(options, ({ parts = [] }, { target }) =>
-    parts
-      .filter((part) => part.kind === kind)
-      .flatMap((part) =>
-        describeHealth(part, target).map((fault) => ({
-          thing: switchPartId(target, part),
-          name: `${part.name} of ${target}`,
+const checkComponents = (options: TargetCheckOptions, kind: SwitchComponentFacts['kind']): Check =>
+  checkSwitches(options, ({ components = [] }, { target }) =>
+    components
+      .filter((component) => component.kind === kind)
+      .flatMap((component) =>
+        describeHealth(component, target).map((fault) => ({
+          thing: switchComponentId(target, component),
+          name: `${component.name} of ${target}`,
           ...fault,
         })),
       ),
   );
 
-export const switchPartId = (target: string, { kind, name }: Pick<SwitchPartFacts, 'kind' | 'name'>): string =>
-  thingId(kind, target, name);
+export const switchComponentId = (
+  target: string,
+  { kind, name }: Pick<SwitchComponentFacts, 'kind' | 'name'>,
+): string => thingId(kind, target, name);
 
 export const portId = (target: string, ifName: string): string => thingId('port', target, ifName);
 
@@ -113,12 +115,16 @@ export const cablesByPort = oncePerView(
  * Possible causes: the server at the other end is off, the server's link is down, or the same port has another
  * finding (the switch has disabled it, or it is cabled incorrectly).
  */
-function causesOfPortFault(facts: FactsView, target: string, ifName: string): Pick<Fault, 'dependsOn' | 'lost'> {
+function causesOfPortFault(
+  facts: FactsView,
+  target: string,
+  ifName: string,
+): Pick<Fault, 'dependsOn' | 'possibleCauses'> {
   const port = portId(target, ifName);
   const cable = cablesByPort(facts).get(port);
-  if (!cable) return { lost: [port] };
+  if (!cable) return { possibleCauses: [port] };
   const { bond, device, member } = cable;
-  return { dependsOn: [thingId('server', member)], lost: [port, linkId({ member, device: bond ?? device })] };
+  return { dependsOn: [thingId('server', member)], possibleCauses: [port, linkId({ member, device: bond ?? device })] };
 }
 
 /** Ignores a cable that is down only at the member's end, because LinkDown or BondLegLost reports that. */

@@ -1,4 +1,5 @@
 import { loadConfig } from '../config/load.ts';
+import { toPreflightResponse } from '../http/responses/preflight.ts';
 import { insights } from '../insights/index.ts';
 import { sources } from '../sources/index.ts';
 import { createLogger } from '../telemetry/logger.ts';
@@ -11,7 +12,7 @@ export function createDirectClient(file: string, member: string) {
     async ask() {
       // Two scrapes are needed, because some targets are discovered and some routes are queried only after the first.
       for (let round = 0; round < 2; round++) await app.scrape(app.deadline(fullReadTimeoutMs(app.config)));
-      return app.preflight(member);
+      return toPreflightResponse(app.preflight(member));
     },
     close: () => app.close(),
   };

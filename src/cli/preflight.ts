@@ -1,8 +1,8 @@
 import { enumerate, plural } from '../checks/finding.ts';
 import { duration } from '../config/duration.ts';
 import { codeOf, describeError } from '../engine/errors.ts';
+import type { PreflightResponse, ReasonResponse } from '../http/responses/preflight.ts';
 import { JsonApi } from '../protocols/prometheus/api.ts';
-import type { Preflight, Reason } from '../verdict/preflight/preflight.ts';
 import type { CliOptions } from './options.ts';
 import { splitUrlCredentials } from './server-url.ts';
 
@@ -13,7 +13,7 @@ const REQUEST_TIMEOUT_MS = 60_000;
 
 /** Gets the preflight result from a running rackwatch, or from the monitored systems directly. */
 interface Client {
-  ask(): Promise<Preflight>;
+  ask(): Promise<PreflightResponse>;
   close(): Promise<void>;
 }
 
@@ -37,7 +37,12 @@ function parseWait(text: string): number {
   return data;
 }
 
-async function waitForYes(client: Client, member: string, waitMs: number, isQuiet: boolean): Promise<Preflight> {
+async function waitForYes(
+  client: Client,
+  member: string,
+  waitMs: number,
+  isQuiet: boolean,
+): Promise<PreflightResponse> {
   const endMs = performance.now() + waitMs;
   let printedReasons = '';
   for (;;) {
@@ -53,7 +58,7 @@ async function waitForYes(client: Client, member: string, waitMs: number, isQuie
 }
 
 /** Rethrows the error if the member does not exist, because waiting cannot help. */
-function unknownResult(member: string, error: unknown): Preflight {
+function unknownResult(member: string, error: unknown): PreflightResponse {
   if (codeOf(error) === 'not_found') throw error;
   const text = `rackwatch does not answer: ${describeError(error)}`;
   const reason = { when: 'now', isUnknown: true, text, check: 'RackwatchDown', thing: 'rackwatch' } as const;
@@ -67,7 +72,7 @@ function connectToRackwatch(address: string, member: string): Client {
   const api = new JsonApi({ url, authorization: authorization === undefined ? undefined : () => authorization });
   const path = `/api/preflight?member=${encodeURIComponent(member)}`;
   return {
-    ask: async () => (await api.get(path, AbortSignal.timeout(REQUEST_TIMEOUT_MS))) as Preflight,
+    ask: async () => (await api.get(path, AbortSignal.timeout(REQUEST_TIMEOUT_MS))) as PreflightResponse,
     close: () => api.close(),
   };
 }
@@ -76,7 +81,7 @@ function connectToRackwatch(address: string, member: string): Client {
 const connectToTargets = async (file: string, member: string): Promise<Client> =>
   (await import('./ask-targets.ts')).createDirectClient(file, member);
 
-function render({ answer, member, moves, reasons, stops }: Preflight): string {
+function render({ answer, member, moves, reasons, stops }: PreflightResponse): string {
   const headline = {
     yes: `yes: ${member} can be rebooted`,
     no: `no: ${member} cannot be rebooted now`,
@@ -87,4 +92,5 @@ function render({ answer, member, moves, reasons, stops }: Preflight): string {
   return lines.map((line) => `${line}\n`).join('');
 }
 
-const describeReason = ({ text, when }: Reason): string => `  ${when === 'now' ? 'already' : 'without it'}: ${text}`;
+const describeReason = ({ text, when }: ReasonResponse): string =>
+  `  ${when === 'now' ? 'already' : 'without it'}: ${text}`;

@@ -30,7 +30,7 @@ export const noFaults = () => ({
   /** Faults by port: `Gi1/0/23`. */
   switchPorts: new Map<string, SwitchPortFault>(),
   /** Possible values: `supply`, `fan`, `temperature`, and `ring` (the cabling of a switch stack). */
-  faultySwitchParts: new Set<string>(),
+  faultySwitchComponents: new Set<string>(),
 
   // Hardware
   /** Each entry names a member and a power supply: `abydos/PS1`. */

@@ -1,6 +1,9 @@
 import type { FastifyInstance, FastifyReply } from 'fastify';
 import type { App } from '../app.ts';
 import { codeOf, describeError, type ErrorCode } from '../engine/errors.ts';
+import { toTargetGroupResponse } from './responses/discovery.ts';
+import { toPreflightResponse } from './responses/preflight.ts';
+import { toVerdictResponse } from './responses/verdict.ts';
 import { scrapeTimeoutMs, sendMetrics } from './send-metrics.ts';
 
 interface ProbeQuery {
@@ -43,15 +46,8 @@ export function serviceDiscoveryRoute(server: FastifyInstance, app: App): void {
     const { port } = request.query;
     if (port !== undefined && !isPort(port)) return reply.code(400).send('port must be a number from 0 to 65535\n');
     try {
-      const groups = app.discover(request.params.source).map(({ address, instance, member, module }) => ({
-        targets: [port === undefined ? address : `${address}:${port}`],
-        labels: {
-          __meta_rackwatch_member: member,
-          ...(module === undefined ? {} : { __meta_rackwatch_module: module }),
-          ...(instance && { __meta_rackwatch_project: instance.project, __meta_rackwatch_name: instance.name }),
-        },
-      }));
-      return await reply.send(groups);
+      const targets = app.discover(request.params.source);
+      return await reply.send(targets.map((target) => toTargetGroupResponse(target, port)));
     } catch (error) {
       return sendSourceError(reply, error);
     }
@@ -60,6 +56,13 @@ export function serviceDiscoveryRoute(server: FastifyInstance, app: App): void {
 
 /** `text` is an array if the query parameter is repeated. */
 const isPort = (text: unknown): boolean => typeof text === 'string' && /^\d{1,5}$/.test(text) && Number(text) < 65_536;
+
+/** `GET /api/verdict`: the state of the cluster and of its parts, with the findings. */
+export function verdictRoute(server: FastifyInstance, app: App): void {
+  server.get('/api/verdict', async (_request, reply) =>
+    reply.header('cache-control', 'no-store').send(toVerdictResponse(app.verdict())),
+  );
+}
 
 interface PreflightQuery {
   readonly member?: string | readonly string[];
@@ -72,7 +75,7 @@ export function preflightRoute(server: FastifyInstance, app: App): void {
       return reply.code(400).send('name one member: /api/preflight?member=NAME\n');
     await app.read(app.deadline());
     try {
-      return reply.header('cache-control', 'no-store').send(app.preflight(member));
+      return reply.header('cache-control', 'no-store').send(toPreflightResponse(app.preflight(member)));
     } catch (error) {
       return sendSourceError(reply, error);
     }

@@ -6,7 +6,7 @@ import { demoRoutes } from '../ui/demo-controls.ts';
 import { statusPageRoutes } from '../ui/page.ts';
 import { controlAccess } from './access-control.ts';
 import { adminRoutes } from './admin.ts';
-import { preflightRoute, probeRoute, serviceDiscoveryRoute } from './api.ts';
+import { preflightRoute, probeRoute, serviceDiscoveryRoute, verdictRoute } from './api.ts';
 import { metricsRoute } from './metrics.ts';
 import { logRefusals } from './refusal-log.ts';
 import { limitRequests, requestLimits } from './request-limits.ts';
@@ -34,6 +34,7 @@ export function buildServer(app: App, web?: WebConfig): FastifyInstance {
   if (web) applyWebConfig(server, web, app.log);
   metricsRoute(server, app);
   adminRoutes(server, app);
+  verdictRoute(server, app);
   preflightRoute(server, app);
   probeRoute(server, app);
   serviceDiscoveryRoute(server, app);

@@ -10,7 +10,7 @@ interface MeshLink {
   readonly member: string;
   readonly device: string;
   /** The member at the other end. */
-  readonly absent: string;
+  readonly peerMember: string;
 }
 
 /** The links with the role `mesh` whose other end is known. */
@@ -19,8 +19,10 @@ export const meshLinks = oncePerView((facts): readonly MeshLink[] => {
   const linksBySubnet = new Map<string, LinkFacts[]>();
   for (const link of links) for (const subnet of subnetsOf(link)) listAt(linksBySubnet, subnet).push(link);
   return links.flatMap((link) => {
-    const [absent] = subnetsOf(link).flatMap((subnet) => findPeer(facts, link, linksBySubnet.get(subnet) ?? []) ?? []);
-    return absent === undefined ? [] : [{ absent, member: link.member, device: link.device }];
+    const [peerMember] = subnetsOf(link).flatMap(
+      (subnet) => findPeer(facts, link, linksBySubnet.get(subnet) ?? []) ?? [],
+    );
+    return peerMember === undefined ? [] : [{ peerMember, member: link.member, device: link.device }];
   });
 });
 

@@ -8,12 +8,12 @@ import { type Plan, type PlanOptions, planRoutes } from './routes/plan.ts';
 export function routeFaults(facts: FactsView, config: PlanOptions) {
   const audits = auditRouters(planRoutes(facts, config), facts);
   const expectedRoutes = audits.flatMap(routesOf);
-  const absentPrefixes = new Set(expectedRoutes.map(({ labels }) => labels.prefix));
-  for (const route of expectedRoutes) if (route.received) absentPrefixes.delete(route.labels.prefix);
+  const unreachablePrefixes = new Set(expectedRoutes.map(({ labels }) => labels.prefix));
+  for (const route of expectedRoutes) if (route.received) unreachablePrefixes.delete(route.labels.prefix);
   const strayRoutes = audits.flatMap((audit) => audit.unexpected);
   return {
     missingRoutes: expectedRoutes.filter((route) => route.missing).map(({ labels }) => labels),
-    unreachablePrefixes: [...absentPrefixes],
+    unreachablePrefixes: [...unreachablePrefixes],
     strayRoutes: [...new Map(strayRoutes.map((route) => [`${route.prefix} ${route.nexthop}`, route])).values()],
   };
 }

@@ -53,14 +53,14 @@ const unhealthyItems = ({ components = [] }: Partial<BmcFacts>, { member, target
   components
     .filter(({ health }) => health === 'warning' || health === 'critical')
     .map((component) => {
-      const { health = '', id, kind, name, part = {} } = component;
+      const { health = '', id, kind, name, details = {} } = component;
       return {
         id: componentId(member, component),
         kind: 'component',
         label: name,
         name: `${kind} ${name} of ${member}`,
         status: health,
-        details: [['Id', id], ...Object.entries(part)],
+        details: [['Id', id], ...Object.entries(details)],
         target,
       };
     });

@@ -19,7 +19,7 @@ export const itemKinds = [
   'router',
   'virtual-router',
   'session',
-  'switch-part',
+  'switch-component',
   'port',
   'dns',
   'name-server',

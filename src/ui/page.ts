@@ -29,7 +29,7 @@ interface Query {
 
 const AUTO_REFRESH_SECONDS = 5;
 
-/** `GET /` is the status page, `GET /live` sends its changes, and `GET /api/verdict` returns the verdict as JSON. */
+/** `GET /` is the status page, and `GET /live` sends its changes. */
 export function statusPageRoutes(server: FastifyInstance, app: App): void {
   const monitoring = new MonitoringReader(() => app.config.links, app.log);
   server.addHook('onClose', () => monitoring.close());
@@ -41,7 +41,6 @@ export function statusPageRoutes(server: FastifyInstance, app: App): void {
       .header('cache-control', 'no-store')
       .send(renderPage(app, query, monitoring.read(Date.now())));
   });
-  server.get('/api/verdict', async (_request, reply) => reply.header('cache-control', 'no-store').send(app.verdict()));
   liveRoute(server, () => renderLive(app, monitoring.read(Date.now())));
 }
 
@@ -56,7 +55,7 @@ ${renderRack(buildRack(app.facts(), verdict, app.serverMembers))}
 <details><summary>Targets</summary>${renderTargets(app.views())}${renderUnreported(app.facts())}</details></div>`;
 }
 
-function renderPage(app: App, { follow, kiosk, part, without }: Query, monitoring: MonitoringData): string {
+function renderPage(app: App, { follow, kiosk, part: itemId, without }: Query, monitoring: MonitoringData): string {
   const metaTag = follow === undefined ? '' : `<meta http-equiv="refresh" content="${AUTO_REFRESH_SECONDS}">`;
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1">${metaTag}
@@ -64,7 +63,7 @@ function renderPage(app: App, { follow, kiosk, part, without }: Query, monitorin
 <body class="page${kiosk === undefined ? '' : ' kiosk'}">
 <header>${app.demo ? '<div class="demo" role="note">Demo: everything shown here is simulated.</div>' : ''}<h1>rackwatch</h1><span class="dim">${version}</span><nav><a href="/metrics">Metrics</a> · <a href="/api/verdict">Verdict as JSON</a> · <a href="/config">Configuration</a> ·
 <a href="/?kiosk">Kiosk</a><noscript> · ${follow === undefined ? '<a href="/?follow">Start auto-refresh</a>' : '<a href="/">Stop auto-refresh</a>'}</noscript></nav></header>
-<main>${part === undefined ? '' : renderSelectedItem(app, part, monitoring)}${renderImpact(app, without)}<div id="live">${renderLive(app, monitoring)}</div></main>
+<main>${itemId === undefined ? '' : renderSelectedItem(app, itemId, monitoring)}${renderImpact(app, without)}<div id="live">${renderLive(app, monitoring)}</div></main>
 ${app.demo ? `<aside class="demo-controls" aria-label="Demo">${renderDemo(app.demo)}</aside>` : ''}<script>${script}</script></body></html>
 `;
 }

@@ -16,10 +16,10 @@ export function createStateAdder(verdict: Verdict): AddState {
     if (current === undefined || isWorse(state, current)) states.set(id, state);
   };
   for (const finding of verdict.parts.flatMap(({ findings }) => findings)) {
-    const { isAbsent, state, thing } = finding;
+    const { isOutOfService, state, thing } = finding;
     if (thing.startsWith('target.')) failedTargets.add(thing);
     if (state === 'info' || !affectsState(finding)) continue;
-    setIfWorse(thing, isAbsent && state !== 'unknown' ? 'broken' : state);
+    setIfWorse(thing, isOutOfService && state !== 'unknown' ? 'broken' : state);
     for (let end = thing.lastIndexOf('.'); end > 0; end = thing.lastIndexOf('.', end - 1))
       setIfWorse(thing.slice(0, end), state);
   }

@@ -1,5 +1,5 @@
 import { worst } from '../checks/finding.ts';
-import { portId, switchPartId } from '../checks/switches.ts';
+import { portId, switchComponentId } from '../checks/switches.ts';
 import { thingId } from '../checks/things.ts';
 import type { FactsView } from '../engine/insight.ts';
 import { listAt } from '../engine/list-at.ts';
@@ -12,14 +12,16 @@ import type { AddState } from './states.ts';
 export function switchCards(facts: FactsView, addState: AddState): readonly Card[] {
   const switchesByTarget = new Map(facts.of(switchFacts).map((entry) => [entry.target, entry]));
   return facts.reachability(switchFacts).map(({ target, up }) => {
-    const { lagPorts = [], parts = [], ports = [] } = switchesByTarget.get(target)?.facts ?? {};
+    const { lagPorts = [], components = [], ports = [] } = switchesByTarget.get(target)?.facts ?? {};
     const cables = new Map(
       findCables(facts).flatMap((cable) => (cable.switch === target ? [[cable.ifName, cable]] : [])),
     );
     const rows = [
       {
         title: 'power, fans and temperature',
-        items: parts.filter(({ health }) => health !== 'absent').map((part) => addState(componentItem(part, target))),
+        items: components
+          .filter(({ health }) => health !== 'absent')
+          .map((component) => addState(componentItem(component, target))),
       },
       ...portRows(ports, cables, (port) => addState(portItem(port, cables.get(port.ifName), target))),
     ];
@@ -38,14 +40,14 @@ export function switchCards(facts: FactsView, addState: AddState): readonly Card
 
 const componentNouns = { supply: 'power supply', fan: 'fan', temperature: 'sensor' } as const;
 
-const componentItem = (part: SwitchFacts['parts'][number], target: string): StatelessItem => ({
-  id: switchPartId(target, part),
-  kind: 'switch-part',
+const componentItem = (component: SwitchFacts['components'][number], target: string): StatelessItem => ({
+  id: switchComponentId(target, component),
+  kind: 'switch-component',
   details: [],
   variables: { switch: target },
-  label: part.name,
-  name: `${componentNouns[part.kind]} ${part.name} of ${target}`,
-  status: part.health,
+  label: component.name,
+  name: `${componentNouns[component.kind]} ${component.name} of ${target}`,
+  status: component.health,
   target: thingId('target', 'switch', target),
 });
 

@@ -3,7 +3,7 @@ import { groupBy } from '../engine/list-at.ts';
 
 /**
  * Finds the root cause of each finding that another one explains. A finding is explained if a thing in `dependsOn` is
- * absent, or if a thing in `lost` has a fault. The explaining finding can have a cause itself.
+ * out of service, or if a thing in `possibleCauses` has a fault. The explaining finding can have a cause itself.
  * @param isAccepted an accepted finding is only chosen as the cause if no other finding explains the fault
  */
 export function findCauses<F extends Finding>(
@@ -14,8 +14,8 @@ export function findCauses<F extends Finding>(
   const findingsOf = (things: readonly string[] = []) => things.flatMap((thing) => byThing.get(thing) ?? []);
   const directCauses = new Map<F, F>();
   for (const finding of findings) {
-    const absences = findingsOf(finding.dependsOn).filter(({ isAbsent }) => isAbsent);
-    const [cause] = [...absences, ...findingsOf(finding.lost)]
+    const outages = findingsOf(finding.dependsOn).filter(({ isOutOfService }) => isOutOfService);
+    const [cause] = [...outages, ...findingsOf(finding.possibleCauses)]
       .filter((candidate) => canExplain(candidate, finding))
       .toSorted((a, b) => Number(isAccepted(a)) - Number(isAccepted(b)) || rankOf(a.state) - rankOf(b.state));
     if (cause) directCauses.set(finding, cause);

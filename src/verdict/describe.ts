@@ -48,16 +48,16 @@ export function describeFindings(sorted: readonly DatedFinding[], all: readonly 
 
 /** Groups findings that report the same fault of several things. One clause describes each group. */
 const groupByFault = <F extends Finding>(findings: readonly F[]): readonly (readonly F[])[] => [
-  ...groupBy(findings, ({ check, many, state, text }) =>
-    many === undefined ? text : `${check} ${state} ${many}`,
+  ...groupBy(findings, ({ check, plural, state, text }) =>
+    plural === undefined ? text : `${check} ${state} ${plural}`,
   ).values(),
 ];
 
 /** The text of a single finding, or `3 instances are down: a, b and c`. */
 function describeGroup(findings: readonly Finding[]): string {
   const [first] = findings as readonly [Finding];
-  if (findings.length === 1 || first.many === undefined) return first.text;
-  return `${findings.length} ${first.many}: ${enumerate(findings.map(({ name }) => name))}`;
+  if (findings.length === 1 || first.plural === undefined) return first.text;
+  return `${findings.length} ${first.plural}: ${enumerate(findings.map(({ name }) => name))}`;
 }
 
 function describeEffects(

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Logger } from 'pino';
 import { z } from 'zod';
-import { findingStates, verdictStates } from '../checks/finding.ts';
+import { type DatedFinding, findingStates, verdictStates } from '../checks/finding.ts';
 import { clusterParts } from '../engine/cluster-part.ts';
 import { describeError } from '../engine/errors.ts';
 import { replaceFile } from './acceptances.ts';
@@ -29,6 +29,24 @@ const fileSchema = z.object({
   verdict: z.looseObject({ state: z.enum(verdictStates), sinceMs: z.number(), parts: z.array(partSchema) }),
 });
 
+/** Fields of a finding that have another name in the file, which all releases must be able to read. */
+const storedNames = new Map<keyof DatedFinding, string>([
+  ['possibleCauses', 'lost'],
+  ['plural', 'many'],
+  ['isOutOfService', 'isAbsent'],
+]);
+const internalNames = new Map([...storedNames].map(([internal, stored]) => [stored, internal]));
+
+/** Renames fields of all findings, and keeps their other fields. */
+function renameFields(
+  verdict: { readonly parts: readonly { readonly findings: readonly object[] }[] },
+  names: ReadonlyMap<string, string>,
+): object {
+  const rename = (finding: object) =>
+    Object.fromEntries(Object.entries(finding).map(([field, value]) => [names.get(field) ?? field, value]));
+  return { ...verdict, parts: verdict.parts.map((part) => ({ ...part, findings: part.findings.map(rename) })) };
+}
+
 /** A stored verdict that is older than this is ignored after a restart. */
 const MAX_AGE_MS = 3_600_000;
 const WRITE_INTERVAL_MS = 600_000;
@@ -54,7 +72,7 @@ export class LastVerdict {
     if (stateFile === undefined) return undefined;
     try {
       const { atMs, verdict } = fileSchema.parse(JSON.parse(readFileSync(verdictFile(stateFile), 'utf8')));
-      return Math.abs(nowMs - atMs) < MAX_AGE_MS ? (verdict as unknown as Verdict) : undefined;
+      return Math.abs(nowMs - atMs) < MAX_AGE_MS ? (renameFields(verdict, internalNames) as Verdict) : undefined;
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'ENOENT')
         this.#log.warn({ reason: describeError(error) }, 'cannot read the last verdict');
@@ -72,7 +90,7 @@ export class LastVerdict {
     this.#writtenFindings = findings;
     this.#writtenAtMs = nowMs;
     try {
-      replaceFile(verdictFile(stateFile), JSON.stringify({ atMs: nowMs, verdict }));
+      replaceFile(verdictFile(stateFile), JSON.stringify({ atMs: nowMs, verdict: renameFields(verdict, storedNames) }));
     } catch (error) {
       this.#log.warn({ reason: describeError(error) }, 'cannot write the last verdict');
     }

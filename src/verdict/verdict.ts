@@ -28,7 +28,7 @@ export interface PartVerdict {
   readonly findings: readonly DatedFinding[];
 }
 
-/** The state of the cluster and of its parts. `/api/verdict` returns it as it is, so its fields must keep their names. */
+/** The state of the cluster and of its parts. */
 export interface Verdict {
   readonly state: VerdictState;
   readonly sentence: string;

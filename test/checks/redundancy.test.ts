@@ -50,12 +50,17 @@ const origins: RedundancyRow = {
 };
 
 test.each<[what: string, row: RedundancyRow, finding: Finding, isReported: boolean]>([
-  ['an offline server', voters, fault('MemberOffline', 'server.a', { isAbsent: true }), false],
+  ['an offline server', voters, fault('MemberOffline', 'server.a', { isOutOfService: true }), false],
   ['a server whose memory is full', voters, fault('MemberMemoryFull', 'server.a'), true],
   ['a port of its switch', switchBond, fault('SwitchLagLegMissing', 'port.sw01.Gi1/0/3'), false],
   ['a port of another switch', switchBond, fault('SwitchLagLegMissing', 'port.sw02.Gi1/0/3'), true],
-  ['the instance', origins, fault('InstanceDown', 'instance.dns.ns1', { isAbsent: true }), false],
-  ['the DNS server in it', origins, fault('DnsServiceDown', 'dns.authoritative.dns.ns1', { isAbsent: true }), false],
+  ['the instance', origins, fault('InstanceDown', 'instance.dns.ns1', { isOutOfService: true }), false],
+  [
+    'the DNS server in it',
+    origins,
+    fault('DnsServiceDown', 'dns.authoritative.dns.ns1', { isOutOfService: true }),
+    false,
+  ],
   ['the full disk of the instance', origins, fault('InstanceDiskNearlyFull', 'instance.dns.ns1'), true],
   ['another instance', origins, fault('SnapshotOverdue', 'instance.default.www'), true],
 ])('a missing unit and a fault of %s', (_, row, finding, isReported) => {
@@ -66,7 +71,7 @@ test('the cause of one outage does not explain another one', () => {
   const row = { component: 'backend', current: 0, expected: 2, minimum: 1 } as const;
   const rows = ['app', 'web', 'api'].map((name) => ({ ...row, name }));
   const findings = redundancyFindings(rows, [serverDown('backend.app'), serverDown('backend.api')]);
-  expect(findings.map(({ lost, text }) => [text, lost])).toEqual([
+  expect(findings.map(({ possibleCauses, text }) => [text, possibleCauses])).toEqual([
     ['0 of 2 servers of a backend work (1 needed) for app and api', ['backend.app', 'backend.api']],
     ['0 of 2 servers of a backend work (1 needed) for web', []],
   ]);

@@ -55,7 +55,7 @@ test('a port that the switch has disabled, and an inactive leg of a bundle', () 
 
 test('a port that the switch has disabled has no link for that reason', () => {
   const ports = [port('Te2', { isUp: false, isErrDisabled: true, ifAlias: 'core', role: 'uplink' })];
-  const parts = [{ kind: 'supply', name: 'PS1', health: 'ok' }];
-  const { sentence } = verdictOf({ switch: [{ target: 'sw01', facts: { ports, parts } }] });
+  const components = [{ kind: 'supply', name: 'PS1', health: 'ok' }];
+  const { sentence } = verdictOf({ switch: [{ target: 'sw01', facts: { ports, components } }] });
   expect(sentence).toBe('Degraded: sw01 has disabled its port Te2 (core) by itself.');
 });

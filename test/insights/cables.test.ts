@@ -167,14 +167,14 @@ test('the member counts the ports of its bond if only one of its two switches is
 
 test('the redundancy ledger contains power supplies and fans of the switch, and the verdict their faults', () => {
   const part = (kind: string, name: string, health: string) => ({ kind, name, health });
-  const parts = [
+  const components = [
     ...[part('supply', 'PS1', 'ok'), part('supply', 'PS2', 'failed'), part('supply', 'RPS', 'absent')],
     ...[part('fan', 'Fan1', 'ok'), part('fan', 'Fan2', 'warning'), part('temperature', 'Sensor1', 'warning')],
   ];
   const ports = { Gi1: { alias: 'WAN core1', role: 'wan', isUp: false }, Gi2: { isUp: false } };
   const swapped = { Gi3: { alias: 'abydos eno1', neighbor: ['langara', 'eno1'] } } as const;
   const { facts } = sw({ ...ports, ...swapped });
-  const observed = { lxd: lxd(), switch: [{ target: 'sw01', facts: { ...facts, parts } }] };
+  const observed = { lxd: lxd(), switch: [{ target: 'sw01', facts: { ...facts, components } }] };
   expect(ledgerOf(observed)).toMatchObject({ 'psu sw01': [1, 2, 1, 0], 'fan sw01': [2, 2, 1, 1] });
   expect(
     findingsOf(observed)

@@ -69,7 +69,7 @@ test.each([
   ['a member is off', mesh(['ab', 'cb'], 'b'), ['a to-b b', 'c to-b b'], ['server.b']],
   ['a cable is pulled', mesh(['ac', 'ca']), ['a to-c c', 'c to-a a'], ['link.a.to-c']],
 ])('in a mesh with one subnet, if %s', (_what, observed, peers, causes) => {
-  expect(meshLinks(viewOf(observed)).map((link) => `${link.member} ${link.device} ${link.absent}`)).toEqual(peers);
+  expect(meshLinks(viewOf(observed)).map((link) => `${link.member} ${link.device} ${link.peerMember}`)).toEqual(peers);
   const findings = verdictOf(observed).parts.flatMap((part) => part.findings);
   expect(findings.filter(({ cause }) => !cause).map(({ thing }) => thing)).toEqual(causes);
 });

@@ -40,7 +40,7 @@ const sw = {
       port('Po1', 'a bond0'),
     ],
     lagPorts: [{ ifName: 'Gi1', bundle: 'Po1', isInSync: true }],
-    parts: [
+    components: [
       { kind: 'supply', name: 'PS1', health: 'ok' },
       { kind: 'supply', name: 'PS2', health: 'failed' },
       { kind: 'fan', name: 'Fan3', health: 'absent' },
@@ -110,7 +110,7 @@ test.each([
   ['that answers, without other data', { reachable: true }, 'unknown', 'answers'],
   ['that does not answer', { reachable: false }, 'broken', 'does not answer'],
 ])('a monitor %s', (_, known, state, status) => {
-  const mons = { majority: 2, mons: [{ name: 'a', member: 'a', isAbsent: false, ...known }] };
+  const mons = { majority: 2, mons: [{ name: 'a', member: 'a', isDown: false, ...known }] };
   const { rack } = draw({ lxd, ceph: [{ facts: { staleReasons: ['no_quorum'], mons } }] });
   expect(allItems(rack).find(({ id }) => id === 'mon.a')).toMatchObject({ state, status });
 });

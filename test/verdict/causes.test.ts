@@ -61,10 +61,10 @@ test.each([
 
 test('a switch that disables a port explains the lost leg of the bond', () => {
   const port = { ifName: 'Gi1', ifAlias: 'a eno1', role: 'host', isEnabled: true, isUp: false, isErrDisabled: true };
-  const parts = [{ kind: 'supply', name: 'PS1', health: 'ok' }];
+  const components = [{ kind: 'supply', name: 'PS1', health: 'ok' }];
   const observed = (legs: readonly boolean[]) => ({
     lxd: lxd({}, { links: [link('bond0', true, ...legs)] }),
-    switch: [{ target: 'sw01', facts: { ports: [port], parts } }],
+    switch: [{ target: 'sw01', facts: { ports: [port], components } }],
   });
   expect(causesOf(observed([false, true]))).toEqual(['SwitchPortErrDisabled port.sw01.Gi1']);
   // The third leg has another fault.
@@ -82,9 +82,9 @@ test('both ends of a mesh link are one fault', () => {
 
 test('a BMC without a link does not answer', () => {
   const port = { ifName: 'Gi9', ifAlias: 'a bmc', role: 'bmc', isEnabled: true, isUp: false };
-  const parts = [{ kind: 'supply', name: 'PS1', health: 'ok' }];
+  const components = [{ kind: 'supply', name: 'PS1', health: 'ok' }];
   const observed = { lxd: lxd({}), bmc: [{ target: 'a', up: false, facts: {} }] };
-  expect(causesOf({ ...observed, switch: [{ target: 'sw01', facts: { ports: [port], parts } }] })).toEqual([
+  expect(causesOf({ ...observed, switch: [{ target: 'sw01', facts: { ports: [port], components } }] })).toEqual([
     'SwitchPortDown port.sw01.Gi9',
   ]);
 });
@@ -272,7 +272,7 @@ test('a stopped MDS or manager is one fault', () => {
 });
 
 test('without a quorum of Ceph, its monitors and the storage pools on it are unavailable', () => {
-  const mons = ['a', 'b', 'c'].map((name) => ({ name, member: name, reachable: name === 'a', isAbsent: name !== 'a' }));
+  const mons = ['a', 'b', 'c'].map((name) => ({ name, member: name, reachable: name === 'a', isDown: name !== 'a' }));
   const storage = ceph({ staleReasons: ['no_quorum'], mons: { majority: 2, mons }, managers: [] });
   const pools = [{ name: 'remote', driver: 'ceph', shared: true }];
   const cluster = (...offline: readonly string[]) => ({

@@ -552,11 +552,11 @@ test('an empty bay is no fault unless it had a power supply', () => {
 });
 
 test('a missing power supply of a switch still counts as expected', () => {
-  const parts = [
+  const components = [
     { kind: 'supply', name: 'psu1', health: 'ok' },
     { kind: 'supply', name: 'psu2', health: 'absent' },
   ];
-  const view = viewOf({ switch: [{ target: 'sw01', facts: { parts } }] });
+  const view = viewOf({ switch: [{ target: 'sw01', facts: { components } }] });
   const countsOf = (hasSeen: HasSeen) =>
     redundancyRows(view, { nowMs: 0, hasSeen }, { expected: [] }).map(({ current, expected }) => [current, expected]);
   expect(countsOf(() => false)).toEqual([[1, 1]]);

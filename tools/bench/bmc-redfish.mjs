@@ -87,7 +87,7 @@ export async function run(report) {
     while (partCount < MODULES + DRIVES && cycles < 20) {
       await cycle();
       cycles++;
-      partCount = countParts(app);
+      partCount = countComponents(app);
     }
     report('bmc: Redfish, first reading', requests, 'requests', note);
     report(
@@ -108,7 +108,7 @@ export async function run(report) {
   }
 }
 
-function countParts(app) {
+function countComponents(app) {
   const [view] = app.views();
   const components = view?.snapshot?.facts?.components ?? [];
   return components.filter(({ kind }) => kind === 'memory' || kind === 'drive').length;

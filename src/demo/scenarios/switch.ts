@@ -16,16 +16,16 @@ const portFault = (
     ...messages,
   );
 
-const partFault = (
+const componentFault = (
   name: string,
   help: string,
-  partName: string,
+  componentName: string,
   ...messages: readonly [faultMessage: string, repairMessage: string]
 ): Scenario =>
   faultScenario(
     name,
     help,
-    addToSet((state) => state.faults.faultySwitchParts, partName),
+    addToSet((state) => state.faults.faultySwitchComponents, componentName),
     ...messages,
   );
 
@@ -117,16 +117,22 @@ export const switchScenarios: readonly Scenario[] = [
     'a port for langara is connected to orilla',
     'the cable is connected to langara again',
   ),
-  partFault(
+  componentFault(
     'switch-supply-fails',
     'A power supply of the switch fails.',
     'supply',
     'PS2 of sw01 fails',
     'PS2 of sw01 is replaced',
   ),
-  partFault('switch-fan-fails', 'A fan of the switch stops.', 'fan', 'a fan of sw01 stops', 'the fan is replaced'),
-  partFault('switch-too-warm', 'The switch is too warm.', 'temperature', 'sw01 is too warm', 'sw01 has cooled down'),
-  partFault(
+  componentFault('switch-fan-fails', 'A fan of the switch stops.', 'fan', 'a fan of sw01 stops', 'the fan is replaced'),
+  componentFault(
+    'switch-too-warm',
+    'The switch is too warm.',
+    'temperature',
+    'sw01 is too warm',
+    'sw01 has cooled down',
+  ),
+  componentFault(
     'stack-ring-open',
     'A second switch is stacked with a single cable.',
     'ring',

@@ -65,8 +65,8 @@ export class SwitchState {
     return this.#rack.faults.switchPorts.get(name);
   }
 
-  isHardwareFaulty(part: string): boolean {
-    return this.#rack.faults.faultySwitchParts.has(part);
+  isHardwareFaulty(component: string): boolean {
+    return this.#rack.faults.faultySwitchComponents.has(component);
   }
 
   isUp(port: SwitchPort): boolean {

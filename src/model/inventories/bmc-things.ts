@@ -3,7 +3,7 @@ import { createLister } from './things.ts';
 
 type ComponentKind = BmcFacts['components'][number]['kind'];
 
-/** Kinds of hardware parts that can be removed, or that the BMC may stop listing after a failure. */
+/** Kinds of hardware components that can be removed, or that the BMC may stop listing after a failure. */
 const removableKinds: readonly ComponentKind[] = ['drive', 'memory', 'processor', 'controller', 'volume', 'battery'];
 
 /**
@@ -18,20 +18,24 @@ export const bmcThings = createLister(bmcFacts, (facts) => {
   const inventoryOf = (kind: ComponentKind) => ({
     kind,
     things: present
-      .filter((part) => part.kind === kind)
-      .map((part) => ({ name: partName(part), member, slot: part.id })),
-    // Earlier releases stored a part once for each BMC list that contains it. These duplicates are not missing.
-    unread: present.filter((part) => part.kind === kind).flatMap(({ aliases = [] }) => aliases.map(partName)),
+      .filter((component) => component.kind === kind)
+      .map((component) => ({ name: componentName(component), member, slot: component.id })),
+    // Earlier releases stored a component once for each BMC list that contains it. These duplicates are not missing.
+    unread: present
+      .filter((component) => component.kind === kind)
+      .flatMap(({ aliases = [] }) => aliases.map(componentName)),
   });
   return [
     powerSupplies &&
       powerSuppliesComplete && {
         kind: 'power_supply',
-        things: powerSupplies.map((supply) => ({ name: partName(supply), member, slot: supply.id })),
+        things: powerSupplies.map((supply) => ({ name: componentName(supply), member, slot: supply.id })),
       },
     powerSupplies && {
       kind: INSTALLED_SUPPLY,
-      things: powerSupplies.filter(({ isPresent }) => isPresent).map((supply) => ({ name: partName(supply), member })),
+      things: powerSupplies
+        .filter(({ isPresent }) => isPresent)
+        .map((supply) => ({ name: componentName(supply), member })),
       // Things of this kind are never missing. A supply that is no longer listed counts as a missing `power_supply`.
       unread: 'others',
     },
@@ -40,7 +44,7 @@ export const bmcThings = createLister(bmcFacts, (facts) => {
       fansComplete && {
         kind: 'fan',
         things: fans.flatMap(({ name, number, hasSpeed }) =>
-          hasSpeed ? [{ name: partName({ id: number, name }), member }] : [],
+          hasSpeed ? [{ name: componentName({ id: number, name }), member }] : [],
         ),
       },
     ...(components && componentsComplete ? removableKinds.map(inventoryOf) : []),
@@ -50,6 +54,6 @@ export const bmcThings = createLister(bmcFacts, (facts) => {
 /** Inventory kind that records which slots ever had a power supply. BMCs also list slots that were always empty. */
 export const INSTALLED_SUPPLY = 'installed_power_supply';
 
-/** The vendor's name of a part, followed by the identifier that the BMC assigns to it. */
-export const partName = ({ id, name }: { readonly id: string; readonly name: string }): string =>
+/** The vendor's name of a component, followed by the identifier that the BMC assigns to it. */
+export const componentName = ({ id, name }: { readonly id: string; readonly name: string }): string =>
   id === name ? name : `${name} (${id})`;

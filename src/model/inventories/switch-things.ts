@@ -5,9 +5,11 @@ import { createLister } from './things.ts';
 export const thingKinds = { supply: 'power_supply', fan: 'fan' } as const;
 
 /** Installed power supplies and fans. An empty slot is only reported if it was occupied before. */
-export const switchThings = createLister(switchFacts, ({ parts }) => {
+export const switchThings = createLister(switchFacts, ({ components }) => {
   const ofKind = (kind: 'supply' | 'fan') =>
-    parts?.filter((part) => part.kind === kind && part.health !== 'absent').map(({ name }) => ({ name }));
+    components
+      ?.filter((component) => component.kind === kind && component.health !== 'absent')
+      .map(({ name }) => ({ name }));
   const [supplies, fans] = [ofKind('supply'), ofKind('fan')];
   return [supplies && { kind: thingKinds.supply, things: supplies }, fans && { kind: thingKinds.fan, things: fans }];
 });

@@ -32,7 +32,7 @@ export function monitorQuorum(ceph: Partial<CephFacts>): Quorum<CephMonitorFacts
   const monitors = monitorsOf(ceph);
   const isUnknown = monitors.some(({ inQuorum, reachable }) => inQuorum === undefined && reachable === undefined);
   if (monitors.length === 0 || isUnknown || !hasAnyDaemonAnswered(ceph)) return undefined;
-  const working = monitors.filter(({ inQuorum, isAbsent, reachable }) => !isAbsent && (inQuorum ?? reachable));
+  const working = monitors.filter(({ inQuorum, isDown, reachable }) => !isDown && (inQuorum ?? reachable));
   return { working, expected: monitors.length, minimum: ceph.mons?.majority ?? majorityOf(monitors.length) };
 }
 

@@ -1,6 +1,6 @@
 import type { FactsView, HasSeen } from '../../engine/insight.ts';
 import { type BmcFacts, bmcFacts } from '../../sources/bmc/facts.ts';
-import { INSTALLED_SUPPLY, partName } from '../inventories/bmc-things.ts';
+import { componentName, INSTALLED_SUPPLY } from '../inventories/bmc-things.ts';
 import type { RedundancyRow } from './row.ts';
 
 type PowerSupply = BmcFacts['powerSupplies'][number];
@@ -24,7 +24,7 @@ export const removedSupplies = (
 ): readonly PowerSupply[] =>
   powerSupplies.filter(
     (supply) =>
-      !isInstalled(supply) && hasSeen({ source: 'bmc', target, kind: INSTALLED_SUPPLY, name: partName(supply) }),
+      !isInstalled(supply) && hasSeen({ source: 'bmc', target, kind: INSTALLED_SUPPLY, name: componentName(supply) }),
   );
 
 /**

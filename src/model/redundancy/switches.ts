@@ -30,15 +30,20 @@ function countUnitsOfSwitches(facts: FactsView, hasSeen: HasSeen): readonly Redu
     findCables(facts).flatMap((cable) => (cable.bond ? [`${cable.switch} ${cable.ifName}`] : [])),
   );
   const legs = switches.flatMap((target) => linkedLegs(target.facts, target.target, bondPorts));
-  return [...switches.flatMap((target) => countParts(target.facts, target.target, hasSeen)), ...countLegs(legs)];
+  return [...switches.flatMap((target) => countComponents(target.facts, target.target, hasSeen)), ...countLegs(legs)];
 }
 
 /** Counts power supplies and fans, including removed ones. One supply is sufficient, and one fan may fail. */
-function countParts({ parts = [] }: Partial<SwitchFacts>, name: string, hasSeen: HasSeen): readonly RedundancyRow[] {
+function countComponents(
+  { components = [] }: Partial<SwitchFacts>,
+  name: string,
+  hasSeen: HasSeen,
+): readonly RedundancyRow[] {
   const ofKind = (kind: 'supply' | 'fan') => {
     const thing = { source: 'switch', target: name, kind: thingKinds[kind] };
-    return parts.filter(
-      (part) => part.kind === kind && (part.health !== 'absent' || hasSeen({ ...thing, name: part.name })),
+    return components.filter(
+      (component) =>
+        component.kind === kind && (component.health !== 'absent' || hasSeen({ ...thing, name: component.name })),
     );
   };
   const [fans, supplies] = [ofKind('fan'), ofKind('supply')];
@@ -52,9 +57,9 @@ function countParts({ parts = [] }: Partial<SwitchFacts>, name: string, hasSeen:
 export const linkedPorts = (ports: SwitchFacts['ports']): ReadonlySet<string> =>
   new Set(ports.filter(({ isUp }) => isUp).map(({ ifName }) => ifName));
 
-/** False if `parts` is known and has no power supply: every switch has one, so this switch does not report them. */
-export const reportsSupplies = ({ parts }: Partial<SwitchFacts>): boolean =>
-  parts === undefined || parts.some(({ kind }) => kind === 'supply');
+/** False if `components` is known and has no power supply: every switch has one, so this switch does not report them. */
+export const reportsSupplies = ({ components }: Partial<SwitchFacts>): boolean =>
+  components === undefined || components.some(({ kind }) => kind === 'supply');
 
 /** A switch port that belongs to an LACP bundle. */
 interface Leg {
@@ -94,7 +99,7 @@ const countLegs = (legs: readonly Leg[]): readonly RedundancyRow[] =>
     return countUnits('bond_leg', name, units, 1);
   });
 
-const isWorking = ({ health }: SwitchFacts['parts'][number]): boolean | undefined =>
+const isWorking = ({ health }: SwitchFacts['components'][number]): boolean | undefined =>
   health === 'unknown' ? undefined : health === 'ok' || health === 'warning';
 
 /** Returns no row if the state of a unit is unknown. */

@@ -30,7 +30,7 @@ export function absences(facts: FactsView, configured: ServerMembers): readonly 
     ...gateways(facts),
     ...backends(facts),
     ...findCables(facts).map(({ ifName, member, switch: name }) => ({ absent: member, switch: name, ifName })),
-    ...meshLinks(facts),
+    ...meshLinks(facts).map(({ device, member, peerMember }) => ({ absent: peerMember, member, device })),
     ...[...membersByRouter(facts)].map(([target, absent]) => ({ absent, target })),
     ...bgpSessions(facts, memberOf),
   ];

@@ -78,7 +78,7 @@ export function evaluate(observations: Observations, settings: EvaluationSetting
     /** Managers that do not answer, but are standbys according to a current page. */
     silentStandbys: currentPage ? findSilentStandbys(currentPage, ports) : [],
     /** Monitors that do not answer and that no manager reports as part of the quorum. */
-    absentMonitors: findAbsentMonitors(banners, currentPage),
+    downMonitors: findDownMonitors(banners, currentPage),
   };
 }
 
@@ -116,7 +116,7 @@ function countManagers(pages: readonly PageObservation[]): number {
 }
 
 /** Unreachable monitors. Omits a monitor that the manager still lists in the quorum after twice `reportDelayMs`. */
-const findAbsentMonitors = (banners: readonly BannerObservation[], page: PageObservation | undefined): string[] =>
+const findDownMonitors = (banners: readonly BannerObservation[], page: PageObservation | undefined): string[] =>
   banners.flatMap(({ monitor, reachable, unchangedMs }) => {
     const isInQuorum = page?.quorum?.includes(monitor) && unchangedMs >= 2 * reportDelayMs(page);
     return reachable || isInQuorum ? [] : [monitor];

@@ -100,7 +100,7 @@ export interface CephMonitorFacts {
   /** Whether it is in the quorum; undefined without current data. */
   readonly inQuorum: boolean | undefined;
   /** Whether it does not answer, and no manager reports it as part of the quorum. */
-  readonly isAbsent: boolean;
+  readonly isDown: boolean;
 }
 
 export const cephFacts = defineFacts<CephFacts>('ceph');

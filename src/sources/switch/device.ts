@@ -28,7 +28,7 @@ export interface Interfaces {
 
 const MAX_INVENTORY_AGE_MS = 3_600_000;
 /** Cache keys that are invalidated when hardware is added to or removed from the switch. */
-const inventoryKeys = ['entities', 'sensor limits', 'part readers', 'transceiver reader'];
+const inventoryKeys = ['entities', 'sensor limits', 'component readers', 'transceiver reader'];
 
 /** The client that the collectors of one switch receive. */
 export class SwitchDevice {

@@ -6,7 +6,7 @@ export interface SwitchFacts {
   readonly neighbors: readonly NeighborFacts[];
   readonly lagPorts: readonly LagPortFacts[];
   /** Power supplies, fans and temperature sensors with the state that the switch reports. */
-  readonly parts: readonly SwitchPartFacts[];
+  readonly components: readonly SwitchComponentFacts[];
   readonly transceivers: readonly TransceiverFacts[];
   /** Whether the ring of cables that connects stacked switches is interrupted. */
   readonly isRingOpen: boolean;
@@ -46,7 +46,7 @@ export interface LagPortFacts {
   readonly partner?: string;
 }
 
-export interface SwitchPartFacts {
+export interface SwitchComponentFacts {
   readonly kind: 'supply' | 'fan' | 'temperature';
   readonly name: string;
   readonly health: 'ok' | 'warning' | 'failed' | 'absent' | 'unknown';

@@ -23,7 +23,7 @@ export const networkSwitch = defineSource<typeof switchConfig, SwitchDevice, Swi
     title: 'switch',
     healthyTexts: { network: 'All switches are healthy.' },
     unreachableAlert: () => 'SwitchDown',
-    dashboards: { 'switch-part': 'rackwatch-switch', port: 'rackwatch-switch' },
+    dashboards: { 'switch-component': 'rackwatch-switch', port: 'rackwatch-switch' },
   },
   configSchema: switchConfig,
   // Switches respond slowly: their CPUs are weak, and the SNMP agent runs with low priority.

@@ -16,7 +16,7 @@ import { type InstanceFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import { causesFirst, findingsOf, type Verdict } from '../verdict.ts';
 import { withoutMember } from './without-member.ts';
 
-/** Whether a member can be rebooted now, and the reasons against it. `/api/preflight` returns this object. */
+/** Whether a member can be rebooted now, and the reasons against it. */
 export interface Preflight {
   readonly member: string;
   /** `unknown` if all reasons against the reboot are missing information. */

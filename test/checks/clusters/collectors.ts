@@ -112,7 +112,7 @@ export const collectors: { readonly [S in keyof Facts]: Readonly<Partial<Record<
     vrrpComplete: 'vrrp',
     routes: 'prefixes',
   },
-  switch: { ports: 'interfaces', neighbors: 'neighbors', lagPorts: 'lags', parts: 'environment' },
+  switch: { ports: 'interfaces', neighbors: 'neighbors', lagPorts: 'lags', components: 'environment' },
   dns: { server: 'answers', serials: 'answers', isCorrectByDomain: 'answers', instanceCounts: 'instances' },
   haproxy: { service: 'proxies', answers: 'proxies', servers: 'proxies', found: 'instances' },
   nsd: { service: 'statistics', answers: 'statistics', expired: 'statistics', found: 'instances' },

@@ -75,13 +75,13 @@ const addHealthy = (observed: ObservedCluster): ObservedCluster => {
     components: [],
     componentsComplete: true,
   };
-  const parts = [{ kind: 'supply', name: 'PS1', health: 'ok' }];
+  const components = [{ kind: 'supply', name: 'PS1', health: 'ok' }];
   return {
     ...observed,
     bmc: [...(observed['bmc'] ?? []), { target: 'workshop', facts: server }],
     switch: [
       ...(observed['switch'] ?? []),
-      { target: 'bench', facts: { parts, ports: [], neighbors: [], lagPorts: [] } },
+      { target: 'bench', facts: { components, ports: [], neighbors: [], lagPorts: [] } },
     ],
   };
 };

@@ -118,7 +118,7 @@ export function answerOfCeph(storage: Storage, { members }: Members): Answer<Cep
               name: member,
               member,
               inQuorum: isFrozen ? undefined : isInQuorum(member),
-              isAbsent: !isInQuorum(member),
+              isDown: !isInQuorum(member),
             },
             reachable: storage.knowsMonitors ? isInQuorum(member) : undefined,
           })),

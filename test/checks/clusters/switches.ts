@@ -2,11 +2,11 @@ import type { SwitchFacts } from '../../../src/sources/switch/facts.ts';
 import { type Answer, type Dice, type Faults, pick } from './dice.ts';
 import type { Member, Members } from './members.ts';
 
-type Part = { -readonly [K in keyof SwitchFacts['parts'][number]]: SwitchFacts['parts'][number][K] };
+type Component = { -readonly [K in keyof SwitchFacts['components'][number]]: SwitchFacts['components'][number][K] };
 
 export interface Switch {
   name: string;
-  parts: Part[];
+  components: Component[];
   /** Whether ports have descriptions, and whether neighbours use LLDP. */
   isDescribed: boolean;
   hasNeighbors: boolean;
@@ -28,7 +28,7 @@ export function createSwitches(dice: Dice, { members }: Members): Switch[] {
     isDescribed,
     hasNeighbors,
     downPorts: [],
-    parts: [
+    components: [
       { kind: 'supply', name: 'PS1', health: 'ok' },
       ...(hasParts
         ? ([
@@ -58,12 +58,12 @@ const cablesOf = (place: number, members: readonly Member[]) =>
   );
 
 export const answerOfSwitches = (switches: readonly Switch[], { members }: Members): Answer<SwitchFacts>[] =>
-  switches.map(({ downPorts, hasNeighbors, isDescribed, name: target, parts }, place) => {
+  switches.map(({ downPorts, hasNeighbors, isDescribed, name: target, components }, place) => {
     const cables = cablesOf(place, members);
     return {
       target,
       facts: {
-        parts,
+        components,
         ports: [
           ...cables.map(({ ifName, isUp, member, port }) => ({
             ifName,
@@ -92,13 +92,13 @@ export const answerOfSwitches = (switches: readonly Switch[], { members }: Membe
   });
 
 const breakPart =
-  (check: string, kind: Part['kind']) =>
+  (check: string, kind: Component['kind']) =>
   (switches: Switch[], dice: Dice): string | undefined => {
     const device = pick(dice, switches);
-    const part = device?.parts.find((component) => component.kind === kind);
-    if (!device || !part) return undefined;
-    part.health = 'failed';
-    return `${check} ${kind}.${device.name}.${part.name}`;
+    const component = device?.components.find((candidate) => candidate.kind === kind);
+    if (!device || !component) return undefined;
+    component.health = 'failed';
+    return `${check} ${kind}.${device.name}.${component.name}`;
   };
 
 export const switchFaults: Faults<Switch[]> = {

@@ -39,7 +39,7 @@ const server = {
   fansComplete: true,
 };
 
-test("servers: power supplies, fans and parts by the BMC's own key. A failed drive exists, an absent one does not", () => {
+test("servers: power supplies, fans and components by the BMC's own key. A failed drive exists, an absent one does not", () => {
   expect(namesByKind(listed(bmcThings, 'bmc', server))).toEqual({
     power_supply: ['PS (10.1) @abydos', 'PS (10.2) @abydos'],
     installed_power_supply: ['PS (10.1) @abydos'],
@@ -152,7 +152,10 @@ test('LXD: members and pools, and the links of a member if all of them were read
 
 test('switches: installed power supplies and fans, and none while they are unreadable', () => {
   const bay = (kind: string, name: string, health: string) => ({ kind, name, health });
-  const parts = [bay('supply', 'PS1', 'ok'), bay('supply', 'PS2', 'absent'), bay('fan', 'Fan1', 'failed')];
-  expect(namesByKind(listed(switchThings, 'switch', { parts }))).toEqual({ power_supply: ['PS1 @'], fan: ['Fan1 @'] });
+  const components = [bay('supply', 'PS1', 'ok'), bay('supply', 'PS2', 'absent'), bay('fan', 'Fan1', 'failed')];
+  expect(namesByKind(listed(switchThings, 'switch', { components }))).toEqual({
+    power_supply: ['PS1 @'],
+    fan: ['Fan1 @'],
+  });
   expect(listed(switchThings, 'switch', {})).toEqual([]);
 });

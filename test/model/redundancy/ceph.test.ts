@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { ledgerOf } from './ledger.ts';
 
 const ceph = (facts: object) => ({ ceph: [{ facts: { staleReasons: [], ...facts } }] });
-const mon = (reachable?: boolean, inQuorum?: boolean, isAbsent = reachable === false) => {
-  return { name: 'm', member: 'm', reachable, inQuorum, isAbsent };
+const mon = (reachable?: boolean, inQuorum?: boolean, isDown = reachable === false) => {
+  return { name: 'm', member: 'm', reachable, inQuorum, isDown };
 };
 const manager = (state: string) => ({ manager: '10.0.0.11:9283', state });
 

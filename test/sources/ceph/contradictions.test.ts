@@ -137,7 +137,7 @@ describe('the monitors are only unreachable for rackwatch', () => {
       manager.behave({ kind: 'active', body: pageOf(body, { collections: cycle, commits: 100 + cycle }) });
     });
     // None of them counts as down.
-    expect(watched.facts().mons?.mons.map(({ isAbsent }) => isAbsent)).toEqual([false, false, false]);
+    expect(watched.facts().mons?.mons.map(({ isDown }) => isDown)).toEqual([false, false, false]);
     return pages;
   };
 

@@ -235,7 +235,7 @@ test.each<Case>(cases.map(([name, parts, expected, settings = {}]) => [name, par
 
 test('a monitor that does not respond is missing, unless a manager reports it in the quorum', () => {
   const settings = { frozenAfterMs: 60_000, monitorCount: 0, hadLostQuorum: false };
-  const listAbsent = (...parts: readonly Part[]) => evaluate(merge(parts), settings).absentMonitors;
+  const listAbsent = (...parts: readonly Part[]) => evaluate(merge(parts), settings).downMonitors;
   expect(listAbsent(page(), banners('++-'))).toEqual(['c']);
   // The page only counts if it was certainly collected after c stopped responding.
   const quorum = ['a', 'b', 'c'];

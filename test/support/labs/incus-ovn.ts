@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { DatedFinding } from '../../../src/checks/finding.ts';
-import type { Verdict } from '../../../src/verdict/verdict.ts';
+import type { FindingResponse, VerdictResponse } from '../../../src/http/responses/verdict.ts';
 import { incusLab, type Member, type OvnClusterId } from './incus.ts';
 import { run, script, until } from './lab.ts';
 import { newerFolder } from './needs.ts';
@@ -61,14 +60,14 @@ export function incusOvnLab(id: OvnClusterId) {
 }
 
 /** Findings that affect the state of the cluster, after a new scrape. */
-export async function readFaults(rackwatch: Rackwatch): Promise<readonly DatedFinding[]> {
+export async function readFaults(rackwatch: Rackwatch): Promise<readonly FindingResponse[]> {
   await rackwatch.scrape({ timeoutSeconds: 40 });
-  const { parts } = (await (await fetch(`${rackwatch.url}/api/verdict`)).json()) as Verdict;
+  const { parts } = (await (await fetch(`${rackwatch.url}/api/verdict`)).json()) as VerdictResponse;
   return parts.flatMap(({ findings }) => findings).filter(({ state }) => state !== 'info');
 }
 
 /** Scrapes until the texts of the faults contain this one, or until there is no fault. */
-export function waitForFault(rackwatch: Rackwatch, text: string | undefined): Promise<readonly DatedFinding[]> {
+export function waitForFault(rackwatch: Rackwatch, text: string | undefined): Promise<readonly FindingResponse[]> {
   const read = async () => {
     const faults = await readFaults(rackwatch);
     const texts = faults.map((fault) => fault.text);

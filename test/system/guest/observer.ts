@@ -1,6 +1,5 @@
 import { expect } from 'vitest';
-import type { DatedFinding } from '../../../src/checks/finding.ts';
-import type { Verdict } from '../../../src/verdict/verdict.ts';
+import type { FindingResponse, VerdictResponse } from '../../../src/http/responses/verdict.ts';
 import { SCRAPE_TIMEOUT_SECONDS } from '../../support/labs/guest.ts';
 import { until } from '../../support/labs/lab.ts';
 import type { Page } from '../../support/labs/page.ts';
@@ -8,9 +7,9 @@ import type { Rackwatch } from '../../support/labs/rackwatch.ts';
 
 export interface Observation {
   readonly page: Page;
-  readonly verdict: Verdict;
+  readonly verdict: VerdictResponse;
   /** The findings that change the state. */
-  readonly findings: readonly DatedFinding[];
+  readonly findings: readonly FindingResponse[];
   /** `CHECK THING` of the findings that no other one explains, sorted. */
   readonly causes: readonly string[];
 }
@@ -18,8 +17,8 @@ export interface Observation {
 /** The pause leaves the guests time for their heartbeats. */
 export const slowWaiting = { timeoutMs: 480_000, everyMs: 10_000 } as const;
 
-export const fetchVerdict = async ({ url }: Rackwatch): Promise<Verdict> =>
-  (await (await fetch(`${url}/api/verdict`)).json()) as Verdict;
+export const fetchVerdict = async ({ url }: Rackwatch): Promise<VerdictResponse> =>
+  (await (await fetch(`${url}/api/verdict`)).json()) as VerdictResponse;
 
 async function observe(rackwatch: Rackwatch): Promise<Observation> {
   const page = await rackwatch.scrape({ timeoutSeconds: SCRAPE_TIMEOUT_SECONDS });

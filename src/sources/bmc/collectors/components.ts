@@ -56,7 +56,7 @@ export const components: BmcCollector = {
 };
 
 function emitComponent(emit: Emit, member: string, component: Component): void {
-  const { id, isLinkUp, kind, lifeLeftRatio, name, part, version } = component;
+  const { id, isLinkUp, kind, lifeLeftRatio, name, details, version } = component;
   if (kind === 'firmware') {
     if (version !== undefined) emit(firmware, { member, component: name, id, version }, 1);
     return;
@@ -66,7 +66,7 @@ function emitComponent(emit: Emit, member: string, component: Component): void {
     emitState(emit, metric, { member, [label]: name, id }, 'state', componentHealthStates, component.health);
   emitKnown(emit, nicLink, { member, nic: name, id }, isLinkUp);
   emitKnown(emit, lifeLeft, { member, drive: name, id }, lifeLeftRatio);
-  if (!part) return;
-  const { media = '', model = '', serial = '', slot = '' } = part;
+  if (!details) return;
+  const { media = '', model = '', serial = '', slot = '' } = details;
   emit(driveInfo, { member, drive: name, id, slot, model, serial, media }, 1);
 }

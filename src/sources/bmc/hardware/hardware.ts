@@ -176,7 +176,7 @@ export interface Component {
   /** Only for drives: remaining share of the rated endurance. */
   readonly lifeLeftRatio?: number;
   /** Only for drives: model, serial number and slot. */
-  readonly part?: Readonly<Partial<Record<'slot' | 'model' | 'serial' | 'media', string>>>;
+  readonly details?: Readonly<Partial<Record<'slot' | 'model' | 'serial' | 'media', string>>>;
   /** Ids and names of the same component in other Redfish collections. */
   readonly aliases?: readonly { readonly id: string; readonly name: string }[];
 }

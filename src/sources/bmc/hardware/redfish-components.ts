@@ -185,7 +185,7 @@ function kindSpecificProperties(kind: ComponentKind, resource: Resource): Partia
   const details = describeDrive(resource);
   return omitUndefined({
     lifeLeftRatio: lifeLeftOf(resource),
-    part: Object.keys(details).length === 0 ? undefined : details,
+    details: Object.keys(details).length === 0 ? undefined : details,
   });
 }
 
@@ -212,7 +212,7 @@ function linkStateOf(port: Resource): boolean | undefined {
   return state === 'up' ? true : state === 'down' || state === 'nolink' ? false : undefined;
 }
 
-function describeDrive(drive: Resource): NonNullable<Component['part']> {
+function describeDrive(drive: Resource): NonNullable<Component['details']> {
   const location = objectOf(objectOf(drive, 'PhysicalLocation'), 'PartLocation');
   const ordinal = numberOf(location, 'LocationOrdinalValue');
   // In older Redfish schemas, `Location` is a list.

@@ -37,9 +37,10 @@ function isSameComponent(a: ListedComponent, b: ListedComponent): boolean {
   if (a.serial !== undefined && b.serial !== undefined)
     return a.serial === b.serial && (hasSameId || parentIdOf(a) !== parentIdOf(b));
   // A faulty drive can lack its serial number in one of the lists.
-  const [slot, otherSlot] = [a.part?.slot, b.part?.slot];
+  const [slot, otherSlot] = [a.details?.slot, b.details?.slot];
   if (hasSameId) return slot === undefined || otherSlot === undefined || slot === otherSlot;
-  const isSameBay = slot !== undefined && slot === otherSlot && a.name === b.name && a.part?.model === b.part?.model;
+  const isSameBay =
+    slot !== undefined && slot === otherSlot && a.name === b.name && a.details?.model === b.details?.model;
   // Two storage subsystems can use the same bay numbers, so only a chassis entry can duplicate a storage entry.
   return isSameBay && isInChassis(a) !== isInChassis(b);
 }
@@ -66,7 +67,7 @@ const healthsWorstFirst: readonly ComponentHealth[] = ['critical', 'warning', 'o
 
 /** Number of fields, plus 100 unless from SimpleStorage. Ignores `health`, so that a fault does not change the id. */
 const completenessOf = ({ health: _, ...component }: ListedComponent): number =>
-  (component.isSimpleStorage ? 0 : 100) + Object.keys(component).length + Object.keys(component.part ?? {}).length;
+  (component.isSimpleStorage ? 0 : 100) + Object.keys(component).length + Object.keys(component.details ?? {}).length;
 
 /** Returns the serial number, or undefined for placeholders such as `N/A`. */
 export const serialOf = (text: string | undefined): string | undefined =>

@@ -46,7 +46,7 @@ export const monitors: CephCollector = {
         ...(host === undefined ? {} : { host }),
         reachable: isReachable,
         inQuorum: isInQuorum,
-        isAbsent: probed !== undefined && freshness.absentMonitors.includes(probed.monitor.label),
+        isDown: probed !== undefined && freshness.downMonitors.includes(probed.monitor.label),
       };
     });
     emitKnown(emit, monitorCount, {}, lastCluster?.daemons.mons.length || undefined);

@@ -1,10 +1,10 @@
 import { emitKnown, emitState, gauge } from '../../../engine/metric.ts';
 import { toNumber } from '../../../protocols/snmp/value.ts';
+import { uniqueEntityNames } from '../components/entities.ts';
+import { readSensors } from '../components/sensors.ts';
 import type { SwitchCollector } from '../device.ts';
 import { powerColumns } from '../mib.ts';
 import { mibMetric } from '../native.ts';
-import { uniqueEntityNames } from '../parts/entities.ts';
-import { readSensors } from '../parts/sensors.ts';
 
 const powerStatus = mibMetric(
   'gauge',

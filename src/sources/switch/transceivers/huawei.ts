@@ -1,8 +1,8 @@
 import type { Rows } from '../../../protocols/snmp/client.ts';
 import { toNumber, toText } from '../../../protocols/snmp/value.ts';
+import { uniqueEntityNames } from '../components/entities.ts';
 import type { SwitchDevice } from '../device.ts';
 import type { TransceiverFacts } from '../facts.ts';
-import { uniqueEntityNames } from '../parts/entities.ts';
 import { dbmToWatts, divideBy, toTransceiverFacts, type UnitConverter } from './reading.ts';
 
 /** HUAWEI-ENTITY-EXTENT-MIB, hwOpticalModuleInfoTable, indexed by entity. Limits are in hundredths of dBm. */

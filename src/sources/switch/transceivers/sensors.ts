@@ -1,8 +1,8 @@
+import { uniqueEntityNames } from '../components/entities.ts';
+import { readSensorLimits, readSensors } from '../components/sensors.ts';
 import type { SwitchDevice } from '../device.ts';
 import type { TransceiverFacts } from '../facts.ts';
 import { findPort } from '../labels.ts';
-import { uniqueEntityNames } from '../parts/entities.ts';
-import { readSensorLimits, readSensors } from '../parts/sensors.ts';
 import { dbmToWatts, divideBy, toTransceiverFacts, type UnitConverter } from './reading.ts';
 
 const convertersByUnit: Readonly<Record<string, UnitConverter>> = {

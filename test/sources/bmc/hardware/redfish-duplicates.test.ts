@@ -63,14 +63,14 @@ test.each([undefined, '', 'N/A', '00000000', 'Not Available', 'None'])('%s is no
 });
 
 test('a drive that lacks its serial number in one of two lists is exposed once', () => {
-  const part = { slot: '3', model: 'MZ7' };
+  const details = { slot: '3', model: 'MZ7' };
   const [storage, chassis] = [
     { path: '/redfish/v1/systems/1/storage/a/drives/3' },
     { path: '/redfish/v1/chassis/1/drives/3' },
   ];
-  const inStorage = drive('1.A.3', { ...storage, part, serial: 'S3' });
-  expect(idsOf(inStorage, drive('1.3', { ...chassis, part }))).toEqual(['1.A.3']);
-  expect(idsOf(inStorage, drive('1.4', { ...chassis, part: { ...part, slot: '4' } }))).toEqual(['1.A.3', '1.4']);
-  expect(idsOf(inStorage, drive('1.B.3', { part }))).toEqual(['1.A.3', '1.B.3']);
+  const inStorage = drive('1.A.3', { ...storage, details, serial: 'S3' });
+  expect(idsOf(inStorage, drive('1.3', { ...chassis, details }))).toEqual(['1.A.3']);
+  expect(idsOf(inStorage, drive('1.4', { ...chassis, details: { ...details, slot: '4' } }))).toEqual(['1.A.3', '1.4']);
+  expect(idsOf(inStorage, drive('1.B.3', { details }))).toEqual(['1.A.3', '1.B.3']);
   expect(idsOf(drive('1.3', { serial: 'S3' }), drive('1.3'))).toEqual(['1.3']);
 });

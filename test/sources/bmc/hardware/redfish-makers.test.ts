@@ -105,7 +105,7 @@ test('drives of a Smart Array controller, which HPE lists in its own resource', 
   const found = await bmc.components(deadline());
   expect(found.find(({ kind }) => kind === 'controller')).toMatchObject({ id: '1.0', health: 'ok' });
   const drive = found.find(({ kind }) => kind === 'drive');
-  expect(drive).toMatchObject({ id: '1.0.0', health: 'critical', part: { slot: '1I:1:1' } });
+  expect(drive).toMatchObject({ id: '1.0.0', health: 'critical', details: { slot: '1I:1:1' } });
   expect(drive?.lifeLeftRatio).toBeCloseTo(0.03);
 });
 
@@ -208,7 +208,7 @@ test('ignores the remaining life of a hard disk', async () => {
     },
   });
   const drives = (await bmc.components(deadline())).filter(({ name }) => name.startsWith('PD-'));
-  expect(drives.map(({ lifeLeftRatio, part }) => [part?.slot, lifeLeftRatio])).toEqual([
+  expect(drives.map(({ lifeLeftRatio, details }) => [details?.slot, lifeLeftRatio])).toEqual([
     ['SLOT-1', undefined],
     [undefined, 0.76],
   ]);

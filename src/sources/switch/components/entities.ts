@@ -1,16 +1,16 @@
 import type { Rows } from '../../../protocols/snmp/client.ts';
 import { type SnmpValue, toNumber, toText } from '../../../protocols/snmp/value.ts';
 import type { SwitchDevice } from '../device.ts';
-import type { SwitchPartFacts } from '../facts.ts';
+import type { SwitchComponentFacts } from '../facts.ts';
 import { uniqueNames } from '../labels.ts';
 import { type entityColumns, entityStateColumns } from '../mib.ts';
 
 export type Entities = Rows<keyof typeof entityColumns>;
 
 // ENTITY-MIB, PhysicalClass.
-const kindsByClass: Readonly<Record<number, SwitchPartFacts['kind']>> = { 6: 'supply', 7: 'fan' };
+const kindsByClass: Readonly<Record<number, SwitchComponentFacts['kind']>> = { 6: 'supply', 7: 'fan' };
 
-export const kindOf = (entities: Entities, index: string): SwitchPartFacts['kind'] | undefined =>
+export const kindOf = (entities: Entities, index: string): SwitchComponentFacts['kind'] | undefined =>
   kindsByClass[toNumber(entities.get(index)?.class) ?? 0];
 
 /** An entity without a name gets its description, or else its parent's name (RFC 6933). */
@@ -23,7 +23,10 @@ export function uniqueEntityNames(entities: Entities, indexes: readonly string[]
 }
 
 /** Reads the state of power supplies and fans from ENTITY-STATE-MIB. Requests only their rows, not those of ports. */
-export async function readEntityStates(device: SwitchDevice, signal: AbortSignal): Promise<readonly SwitchPartFacts[]> {
+export async function readEntityStates(
+  device: SwitchDevice,
+  signal: AbortSignal,
+): Promise<readonly SwitchComponentFacts[]> {
   const entities = await device.entities(signal);
   const indexes = [...entities.keys()].filter((index) => kindOf(entities, index) !== undefined);
   const oids = Object.values(entityStateColumns).flatMap((column) => indexes.map((index) => `${column}.${index}`));
@@ -45,9 +48,9 @@ const [DISABLED, ENABLED] = [2, 3];
 const CRITICAL_OR_MAJOR = 0x20 | 0x10;
 const MINOR_OR_WARNING = 0x08 | 0x04;
 
-function healthOf(state: SnmpValue | undefined, alarm: SnmpValue | undefined): SwitchPartFacts['health'] {
+function healthOf(state: SnmpValue | undefined, alarm: SnmpValue | undefined): SwitchComponentFacts['health'] {
   const [alarmBits = 0, ...otherBytes] = Buffer.isBuffer(alarm) ? alarm : [];
-  // EntityAlarmStatus fits in one byte. Some agents instead return the same string of digits for all parts.
+  // EntityAlarmStatus fits in one byte. Some agents instead return the same string of digits for all components.
   if (otherBytes.some(Boolean)) return 'unknown';
   if (toNumber(state) === DISABLED || alarmBits & CRITICAL_OR_MAJOR) return 'failed';
   if (alarmBits & MINOR_OR_WARNING) return 'warning';

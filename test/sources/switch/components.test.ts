@@ -2,19 +2,19 @@ import { expect, test } from 'vitest';
 import { encode, encodeNumber, tags } from '../../../src/demo/switch/ber.ts';
 import { SourceError } from '../../../src/engine/errors.ts';
 import type { SnmpClient } from '../../../src/protocols/snmp/client.ts';
+import { readComponents } from '../../../src/sources/switch/components/components.ts';
 import { SwitchDevice } from '../../../src/sources/switch/device.ts';
-import type { SwitchPartFacts } from '../../../src/sources/switch/facts.ts';
-import { readParts } from '../../../src/sources/switch/parts/parts.ts';
+import type { SwitchComponentFacts } from '../../../src/sources/switch/facts.ts';
 import { startAgent } from '../../protocols/snmp/agent.ts';
 import { generousTimeout } from '../../support/eventually.ts';
 import { readmeTable, table } from './table.ts';
 
-async function partsOf(...tables: readonly ReturnType<typeof table>[]): Promise<readonly string[]> {
+async function componentsOf(...tables: readonly ReturnType<typeof table>[]): Promise<readonly string[]> {
   const agent = await startAgent(tables.flat());
   const signal = generousTimeout();
-  const parts = await readParts(new SwitchDevice('sw01', agent.client), signal);
+  const components = await readComponents(new SwitchDevice('sw01', agent.client), signal);
   await agent.close();
-  return parts.map(({ health, kind, name, reading }: SwitchPartFacts) =>
+  return components.map(({ health, kind, name, reading }: SwitchComponentFacts) =>
     [kind, name, health, ...(reading === undefined ? [] : [reading])].join(' '),
   );
 }
@@ -29,7 +29,7 @@ interface Device {
   /** Enterprise number of the vendor below 1.3.6.1.4.1, which the view of the SNMP user needs. */
   readonly vendor?: string;
   readonly tables: readonly ReturnType<typeof table>[];
-  readonly parts: readonly string[];
+  readonly components: readonly string[];
 }
 
 const oid = (kind: number) => encode(tags.oid, Buffer.of(0x2b, 6, 1, 4, 1, 11, 2, 3, 7, 8, 3, kind));
@@ -54,7 +54,7 @@ const devices: Readonly<Record<string, Device>> = {
       table('1.3.6.1.2.1.99.1.1.1', { 100006001: { 1: 8, 2: 9, 3: 1, 4: 967, 5: 1 } }),
       table(`${enterprises}.30065.3.12.1.1.1`, { 100006001: { 3: 950, 4: 1050 } }),
     ],
-    parts: [
+    components: [
       'temperature Cpu temp sensor warning 96.7',
       'fan Fan tray 1 warning',
       'supply Power supply 1 ok',
@@ -73,7 +73,7 @@ const devices: Readonly<Record<string, Device>> = {
         3: { 2: 'Sw1, PSC Not Present', 3: 5 },
       }),
     ],
-    parts: [
+    components: [
       ...['temperature SW#1, Sensor#1 ok 33', 'fan Switch#1, Fan#1 ok'],
       ...['supply Sw1, PSA ok', 'supply Sw1, PSB failed', 'supply Sw1, PSC absent'],
     ],
@@ -107,7 +107,7 @@ const devices: Readonly<Record<string, Device>> = {
         '26381.1': { 2: 20, 3: 4, 4: 70 },
       }),
     ],
-    parts: [
+    components: [
       ...['temperature module-1 FRONT ok 41', 'temperature module-1 BACK failed 85', 'fan Fan-1 failed'],
       ...['supply PowerSupply-1 ok', 'supply PowerSupply-2 failed', 'supply PowerSupply-3 absent'],
     ],
@@ -122,7 +122,7 @@ const devices: Readonly<Record<string, Device>> = {
         2: { 2: 1, 3: 5, 4: 6, 5: 5, 10: 50, 12: 69, 13: 75 },
       }),
     ],
-    parts: [
+    components: [
       ...['temperature unit 1 warning 71', 'temperature unit 2 ok 50'],
       ...['fan 1 of unit 1 ok', 'fan 2 of unit 1 absent', 'fan 1 of unit 2 failed', 'fan 2 of unit 2 absent'],
       ...['supply main of unit 1 ok', 'supply redundant of unit 1 failed'],
@@ -136,7 +136,7 @@ const devices: Readonly<Record<string, Device>> = {
       table(`${enterprises}.9.6.1.101.83.1.1.1`, { 67109249: { 2: 'fan1', 3: 1 } }),
       table(`${enterprises}.9.6.1.101.83.1.2.1`, { 67109185: { 2: 'ps1', 3: 1 }, 67109186: { 2: 'ps2', 3: 6 } }),
     ],
-    parts: ['fan fan1 ok', 'supply ps1 ok', 'supply ps2 failed'],
+    components: ['fan fan1 ok', 'supply ps1 ok', 'supply ps2 failed'],
   },
   // SONiC has its own numbers for power supplies.
   SONiC: {
@@ -146,9 +146,9 @@ const devices: Readonly<Record<string, Device>> = {
       table(entity, { 1: { 5: 3, 7: 'Chassis' }, 2: { 5: module, 7: 'MGMT' } }),
       table(`${enterprises}.9.9.117.1.1.2.1`, { 1: { 2: 2 }, 2: { 2: 8 } }),
     ],
-    parts: ['supply 1 ok', 'supply 2 failed'],
+    components: ['supply 1 ok', 'supply 2 failed'],
   },
-  // A power supply without input is present (3). ENTITY-STATE-MIB lacks the state of some parts.
+  // A power supply without input is present (3). ENTITY-STATE-MIB lacks the state of some components.
   'Juniper EX and QFX': {
     mib: 'JUNIPER-MIB',
     vendor: '2636',
@@ -163,7 +163,7 @@ const devices: Readonly<Record<string, Device>> = {
         '7.1.0.0': { 5: 'FPC 0', 6: 3, 8: 6 },
       }),
     ],
-    parts: [
+    components: [
       ...['fan Fan Tray 0 failed', 'supply Power Supply 0 ok', 'supply Power Supply 1 absent'],
       'supply Power Supply 2 failed',
     ],
@@ -180,7 +180,7 @@ const devices: Readonly<Record<string, Device>> = {
       table(`${enterprises}.47196.4.1.1.3.11.5.1.1`, { '1.1.1': { 4: '1/1/1', 5: 'ok' } }),
       table(`${enterprises}.47196.4.1.1.3.11.3.1.1`, { '1.1.1.1': { 5: '1/1-Inlet-Air', 6: 'normal', 7: 24_000 } }),
     ],
-    parts: [
+    components: [
       ...['temperature 1/1-Inlet-Air ok', 'fan 1/1/1 ok'],
       ...['supply 1/1 ok', 'supply 1/2 failed', 'supply 1/3 absent'],
     ],
@@ -196,7 +196,7 @@ const devices: Readonly<Record<string, Device>> = {
         4: { 2: { encoded: oid(1) }, 4: 5, 7: 'Redundant Power Supply Sensor' },
       }),
     ],
-    parts: [
+    components: [
       ...['temperature Over temperature Sensor ok', 'fan Fan Sensor ok', 'supply Power Supply Sensor failed'],
       'supply Redundant Power Supply Sensor absent',
     ],
@@ -209,7 +209,7 @@ const devices: Readonly<Record<string, Device>> = {
       table(`${enterprises}.674.11000.5000.100.4.1.2.2.1`, { 1: { 4: 1 } }),
       table(`${enterprises}.674.11000.5000.100.4.1.2.3.1`, { 1: { 7: 1 }, 2: { 7: 8 } }),
     ],
-    parts: ['fan 1 ok', 'fan 2 failed', 'supply 1 ok', 'supply 2 failed'],
+    components: ['fan 1 ok', 'fan 2 failed', 'supply 1 ok', 'supply 2 failed'],
   },
   'Dell OS9': {
     mib: 'DELL-NETWORKING-CHASSIS-MIB',
@@ -218,7 +218,7 @@ const devices: Readonly<Record<string, Device>> = {
       table(`${enterprises}.6027.3.26.1.4.6.1`, { '2.1.1': { 4: 1 }, '2.1.2': { 4: 3 } }),
       table(`${enterprises}.6027.3.26.1.4.7.1`, { '2.1.1': { 4: 2 } }),
     ],
-    parts: ['fan 2.1.1 failed', 'supply 2.1.1 ok', 'supply 2.1.2 absent'],
+    components: ['fan 2.1.1 failed', 'supply 2.1.1 ok', 'supply 2.1.2 absent'],
   },
   'Dell N series': {
     mib: 'Dell-Vendor-MIB',
@@ -227,7 +227,7 @@ const devices: Readonly<Record<string, Device>> = {
       table(`${enterprises}.674.10895.3000.1.2.110.7.1.1`, { 67109249: { 2: 'fan1_unit1', 3: 1 } }),
       table(`${enterprises}.674.10895.3000.1.2.110.7.2.1`, { 67109185: { 2: 'ps1_unit1', 3: 3 } }),
     ],
-    parts: ['fan fan1_unit1 ok', 'supply ps1_unit1 failed'],
+    components: ['fan fan1_unit1 ok', 'supply ps1_unit1 failed'],
   },
   'H3C and HPE Comware': {
     mib: 'HH3C-LswDEVM-MIB, HH3C-ENTITY-EXT-MIB',
@@ -239,7 +239,7 @@ const devices: Readonly<Record<string, Device>> = {
       table(entity, { 11: { 5: supply, 7: 'PSU 1' }, 12: { 5: supply, 7: 'PSU 2' }, 13: { 5: supply, 7: 'PSU 3' } }),
       table(`${enterprises}.25506.2.6.1.1.1.1`, { 11: { 19: 2 }, 12: { 19: 51 }, 13: { 19: 51 } }),
     ],
-    parts: ['fan 1 ok', 'supply 1 ok', 'supply 2 failed', 'supply 3 absent'],
+    components: ['fan 1 ok', 'supply 1 ok', 'supply 2 failed', 'supply 3 absent'],
   },
   Huawei: {
     mib: 'HUAWEI-ENTITY-EXTENT-MIB',
@@ -248,7 +248,7 @@ const devices: Readonly<Record<string, Device>> = {
       table(`${enterprises}.2011.5.25.31.1.1.18.1`, { '0.1': { 5: 1, 6: 1 }, '0.2': { 5: 2, 6: 2 } }),
       table(`${enterprises}.2011.5.25.31.1.1.10.1`, { '0.1': { 6: 1, 7: 2 } }),
     ],
-    parts: ['fan 0.1 failed', 'supply 0.1 ok', 'supply 0.2 absent'],
+    components: ['fan 0.1 failed', 'supply 0.1 ok', 'supply 0.2 absent'],
   },
   // The agent has the same state for a failed power supply and a disconnected one, which counts as absent.
   MikroTik: {
@@ -262,7 +262,7 @@ const devices: Readonly<Record<string, Device>> = {
         7402: { 2: 'psu2-state', 3: 1, 4: 6 },
       }),
     ],
-    parts: ['fan fan ok', 'supply psu1 ok', 'supply psu2 absent'],
+    components: ['fan fan ok', 'supply psu1 ok', 'supply psu2 absent'],
   },
   // The sensor of a power supply without input has the status unavailable (2).
   FortiSwitch: {
@@ -283,7 +283,7 @@ const devices: Readonly<Record<string, Device>> = {
         9: { 1: 1, 2: 9, 3: 0, 4: 40, 5: 1 },
       }),
     ],
-    parts: ['fan Fan1 ok', 'supply PSU1 ok', 'supply PSU2 absent', 'supply PSU3 failed'],
+    components: ['fan Fan1 ok', 'supply PSU1 ok', 'supply PSU2 absent', 'supply PSU3 failed'],
   },
   'Ruckus and Brocade ICX': {
     mib: 'FOUNDRY-SN-AGENT-MIB',
@@ -292,7 +292,7 @@ const devices: Readonly<Record<string, Device>> = {
       table(`${enterprises}.1991.1.1.1.2.1.1`, { 1: { 2: '', 3: 2 }, 2: { 2: '', 3: 3 } }),
       table(`${enterprises}.1991.1.1.1.3.1.1`, { 1: { 2: 'Fan', 3: 2 }, 2: { 2: 'Fan', 3: 3 } }),
     ],
-    parts: ['fan 1 ok', 'fan 2 failed', 'supply 1 ok', 'supply 2 absent'],
+    components: ['fan 1 ok', 'fan 2 failed', 'supply 1 ok', 'supply 2 absent'],
   },
   'UniFi and EdgeSwitch': {
     mib: 'FASTPATH-BOXSERVICES-PRIVATE-MIB',
@@ -301,7 +301,7 @@ const devices: Readonly<Record<string, Device>> = {
       table(`${enterprises}.4413.1.1.43.1.6.1`, { '1.0': { 3: 2 }, '1.1': { 3: 3 } }),
       table(`${enterprises}.4413.1.1.43.1.7.1`, { '1.0': { 3: 2 }, '1.1': { 3: 5 } }),
     ],
-    parts: ['fan 1.0 ok', 'fan 1.1 failed', 'supply 1.0 ok', 'supply 1.1 failed'],
+    components: ['fan 1.0 ok', 'fan 1.1 failed', 'supply 1.0 ok', 'supply 1.1 failed'],
   },
   Netgear: {
     mib: 'FASTPATH-BOXSERVICES-PRIVATE-MIB',
@@ -310,7 +310,7 @@ const devices: Readonly<Record<string, Device>> = {
       table(`${enterprises}.4526.10.43.1.6.1`, { 0: { 3: 2 } }),
       table(`${enterprises}.4526.10.43.1.7.1`, { 0: { 3: 2 }, 1: { 3: 1 } }),
     ],
-    parts: ['fan 0 ok', 'supply 0 ok', 'supply 1 absent'],
+    components: ['fan 0 ok', 'supply 0 ok', 'supply 1 absent'],
   },
   'Extreme VOSS': {
     mib: 'RAPID-CITY',
@@ -323,7 +323,7 @@ const devices: Readonly<Record<string, Device>> = {
       }),
       table(`${enterprises}.2272.1.101.1.1.2.1`, { 1: { 2: 'CPU', 3: 89, 4: 88, 5: 90, 6: 2 } }),
     ],
-    parts: [
+    components: [
       ...['temperature CPU warning', 'fan Tray 1 Fan 1 ok', 'fan Tray 1 Fan 2 failed'],
       ...['supply 1 ok', 'supply 2 failed', 'supply 3 absent'],
     ],
@@ -335,7 +335,7 @@ const devices: Readonly<Record<string, Device>> = {
       table(`${enterprises}.1916.1.1.1.27.1`, { 1: { 2: 2 }, 2: { 2: 4 }, 3: { 2: 1 } }),
       table(`${enterprises}.1916.1.1.1.9.1`, { 101: { 2: 1, 4: 4400 }, 102: { 2: 2, 4: 0 } }),
     ],
-    parts: ['fan 101 ok', 'fan 102 failed', 'supply 1 ok', 'supply 2 failed', 'supply 3 absent'],
+    components: ['fan 101 ok', 'fan 102 failed', 'supply 1 ok', 'supply 2 failed', 'supply 3 absent'],
   },
   'Alcatel-Lucent OmniSwitch': {
     mib: 'ALCATEL-IND1-CHASSIS-MIB',
@@ -350,7 +350,7 @@ const devices: Readonly<Record<string, Device>> = {
       table(`${enterprises}.6486.801.1.1.1.3.1.1.11.1`, { '1.1': { 2: 2 }, '1.2': { 2: 1 }, '1.3': { 2: 0 } }),
       table(`${enterprises}.6486.801.1.1.1.3.1.1.3.1`, { 1: { 4: 62, 6: 4, 7: 60 } }),
     ],
-    parts: [
+    components: [
       ...['temperature 1 warning', 'fan 1.1 ok', 'fan 1.2 failed', 'fan 1.3 absent'],
       ...['supply PS-1 ok', 'supply PS-2 failed'],
     ],
@@ -363,7 +363,7 @@ const devices: Readonly<Record<string, Device>> = {
       table(`${enterprises}.171.14.5.1.1.2.1`, { '1.1': { 3: 'Right 1', 4: 2 } }),
       table(`${enterprises}.171.14.5.1.1.3.1`, { '1.1': { 3: '#1 (internal)', 6: 1 }, '1.2': { 3: '#2', 6: 3 } }),
     ],
-    parts: ['temperature Central failed', 'fan Right 1 failed', 'supply #1 (internal) ok', 'supply #2 absent'],
+    components: ['temperature Central failed', 'fan Right 1 failed', 'supply #1 (internal) ok', 'supply #2 absent'],
   },
   'FS and Ruijie': {
     mib: 'FS-SYSTEM-MIB, FS-MIB, RUIJIE-SYSTEM-MIB',
@@ -372,15 +372,15 @@ const devices: Readonly<Record<string, Device>> = {
       table(`${enterprises}.52642.1.1.10.2.1.1.41.1`, { '1.1': { 3: 4 }, '1.2': { 3: 2 } }),
       table(`${enterprises}.52642.1.1.10.2.1.1.43.1`, { '1.1.1': { 4: 4 }, '1.2.1': { 4: 5 } }),
     ],
-    parts: ['fan 1.1.1 ok', 'fan 1.2.1 failed', 'supply 1.1 ok', 'supply 1.2 failed'],
+    components: ['fan 1.1.1 ok', 'fan 1.2.1 failed', 'supply 1.1 ok', 'supply 1.2 failed'],
   },
 };
 
-test.each(Object.entries(devices))('%s', async (_device, { parts, tables }) => {
-  expect(await partsOf(...tables)).toEqual(parts);
+test.each(Object.entries(devices))('%s', async (_device, { components, tables }) => {
+  expect(await componentsOf(...tables)).toEqual(components);
 });
 
-test.each<[device: string, tables: readonly ReturnType<typeof table>[], parts: readonly string[]]>([
+test.each<[device: string, tables: readonly ReturnType<typeof table>[], components: readonly string[]]>([
   [
     'an older Extreme VOSS',
     [table(`${enterprises}.2272.1.4.7.1.1`, { 1: { 2: 2 }, 2: { 2: 3 }, 3: { 2: 4 } })],
@@ -416,27 +416,27 @@ test.each<[device: string, tables: readonly ReturnType<typeof table>[], parts: r
     ],
     ['supply Power Supply 1 Sensor failed'],
   ],
-])('%s', async (_device, tables, parts) => {
-  expect(await partsOf(...tables)).toEqual(parts);
+])('%s', async (_device, tables, components) => {
+  expect(await componentsOf(...tables)).toEqual(components);
 });
 
-test('the README lists the supported parts of each switch', () => {
+test('the README lists the supported components of each switch', () => {
   const nouns = { supply: 'supplies', fan: 'fans', temperature: 'temperatures' };
-  const rows = Object.entries(devices).map(([device, { mib, parts, vendor = '' }]) => {
+  const rows = Object.entries(devices).map(([device, { mib, components, vendor = '' }]) => {
     const read = Object.entries(nouns).flatMap(([kind, noun]) =>
-      parts.some((part) => part.startsWith(kind)) ? noun : [],
+      components.some((component) => component.startsWith(kind)) ? noun : [],
     );
     return [device, read.join(', '), mib, vendor];
   });
   expect(readmeTable('Power supplies, fans and temperatures')).toEqual(rows);
 });
 
-test('a switch that reports nothing has no parts', async () => {
-  expect(await partsOf()).toEqual([]);
+test('a switch that reports nothing has no components', async () => {
+  expect(await componentsOf()).toEqual([]);
 });
 
 test('the state of a power supply is unknown if no MIB has it', async () => {
-  expect(await partsOf(table(entity, { 10: { 5: supply, 7: 'PSU 1' } }))).toEqual(['supply PSU 1 unknown']);
+  expect(await componentsOf(table(entity, { 10: { 5: supply, 7: 'PSU 1' } }))).toEqual(['supply PSU 1 unknown']);
 });
 
 test('tables without access do not affect others', async () => {
@@ -448,11 +448,11 @@ test('tables without access do not affect others', async () => {
       throw new SourceError('forbidden', 'refused');
     },
   };
-  const parts = await readParts(new SwitchDevice('sw01', snmp as unknown as SnmpClient), generousTimeout());
-  expect(parts).toEqual([{ kind: 'supply', name: '1', health: 'ok' }]);
+  const components = await readComponents(new SwitchDevice('sw01', snmp as unknown as SnmpClient), generousTimeout());
+  expect(components).toEqual([{ kind: 'supply', name: '1', health: 'ok' }]);
 });
 
-test('a part keeps its name while its state is unknown', async () => {
+test('a component keeps its name while its state is unknown', async () => {
   let state = 3;
   const states = '1.3.6.1.2.1.131.1.1.1';
   const rows = [
@@ -463,7 +463,7 @@ test('a part keeps its name while its state is unknown', async () => {
   ];
   const agent = await startAgent(rows);
   const device = new SwitchDevice('sw01', agent.client);
-  const read = async () => (await readParts(device, generousTimeout())).map(({ health, name }) => [name, health]);
+  const read = async () => (await readComponents(device, generousTimeout())).map(({ health, name }) => [name, health]);
   expect(await read()).toEqual([['PSU 1', 'ok']]);
   state = 1;
   expect(await read()).toEqual([['PSU 1', 'unknown']]);

@@ -1,22 +1,22 @@
-import type { SwitchPartFacts } from '../facts.ts';
+import type { SwitchComponentFacts } from '../facts.ts';
 import { entityColumns, fanTrayColumns, powerColumns, sensorColumns } from '../mib.ts';
 
-type Kind = SwitchPartFacts['kind'];
-type Health = SwitchPartFacts['health'];
+type Kind = SwitchComponentFacts['kind'];
+type Health = SwitchComponentFacts['health'];
 
 /** An SNMP table with the states of power supplies, fans or temperatures. */
 export interface StateTable {
   readonly columns: {
     readonly state: string;
     readonly name?: string;
-    /** Column with the type of the part, if the table has several kinds. */
+    /** Column with the type of the component, if the table has several kinds. */
     readonly type?: string;
-    /** Column that shows whether the part is installed: 1 present, 2 empty slot, 3 defective. */
+    /** Column that shows whether the component is installed: 1 present, 2 empty slot, 3 defective. */
     readonly presence?: string;
   };
   /** One kind for all rows, or patterns that map the `type` column to a kind. Rows that match none are ignored. */
   readonly kind: Kind | readonly (readonly [type: RegExp, kind: Kind])[];
-  /** Whether the row index is entPhysicalIndex. ENTITY-MIB then determines the name and kind of each part. */
+  /** Whether the row index is entPhysicalIndex. ENTITY-MIB then determines the name and kind of each component. */
   readonly isIndexedByEntity?: true;
   /** Maps the `state` column (a number, lower-case text or its first word) to the health. Defaults to `unknown`. */
   readonly states: Readonly<Record<string, Health>>;

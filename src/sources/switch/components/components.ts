@@ -1,15 +1,15 @@
 import type { Rows } from '../../../protocols/snmp/client.ts';
 import { type SnmpValue, toNumber, toText } from '../../../protocols/snmp/value.ts';
 import { fallbackIfRejected, type SwitchDevice } from '../device.ts';
-import type { SwitchPartFacts } from '../facts.ts';
+import type { SwitchComponentFacts } from '../facts.ts';
 import { findPort, uniqueNames, withoutState } from '../labels.ts';
 import { environmentColumns } from '../mib.ts';
 import { type Entities, kindOf, readEntityStates, uniqueEntityNames } from './entities.ts';
 import { readSensorLimits, readSensors } from './sensors.ts';
 import { environmentStates, type StateTable, stateTables } from './state-tables.ts';
 
-type Part = SwitchPartFacts;
-type Reader = (device: SwitchDevice, signal: AbortSignal) => Promise<readonly Part[]>;
+type Component = SwitchComponentFacts;
+type Reader = (device: SwitchDevice, signal: AbortSignal) => Promise<readonly Component[]>;
 
 /** Ordered from the most reliable reader to the least. */
 const readers: readonly Reader[] = [
@@ -31,43 +31,53 @@ const readers: readonly Reader[] = [
 const kinds = ['temperature', 'fan', 'supply'] as const;
 
 /**
- * Reads the parts of a switch: its power supplies, fans and temperature sensors. One reader is selected for each kind
- * of part. The selection is repeated every hour, and when hardware is added or removed.
+ * Reads the components of a switch: its power supplies, fans and temperature sensors. One reader is selected for each kind
+ * of component. The selection is repeated every hour, and when hardware is added or removed.
  */
-export async function readParts(device: SwitchDevice, signal: AbortSignal): Promise<readonly Part[]> {
-  // Reading the entities invalidates the cached choice of readers if parts have changed.
+export async function readComponents(device: SwitchDevice, signal: AbortSignal): Promise<readonly Component[]> {
+  // Reading the entities invalidates the cached choice of readers if components have changed.
   await fallbackIfRejected(device.entities(signal), undefined);
-  const readerByKind = await device.readCached('part readers', () => chooseReaders(device, signal));
-  const parts: Part[] = [];
+  const readerByKind = await device.readCached('component readers', () => chooseReaders(device, signal));
+  const components: Component[] = [];
   for (const [kind, read] of readerByKind)
-    parts.push(...(await read(device, signal)).filter((part) => part.kind === kind));
-  return parts;
+    components.push(...(await read(device, signal)).filter((component) => component.kind === kind));
+  return components;
 }
 
 /** For each kind, selects the reader that returns the highest fraction of known states. The first one wins a tie. */
-async function chooseReaders(device: SwitchDevice, signal: AbortSignal): Promise<ReadonlyMap<Part['kind'], Reader>> {
-  const results: { readonly read: Reader; readonly parts: readonly Part[] }[] = [];
-  for (const read of readers) results.push({ read, parts: await fallbackIfRejected(read(device, signal), []) });
+async function chooseReaders(
+  device: SwitchDevice,
+  signal: AbortSignal,
+): Promise<ReadonlyMap<Component['kind'], Reader>> {
+  const results: { readonly read: Reader; readonly components: readonly Component[] }[] = [];
+  for (const read of readers) results.push({ read, components: await fallbackIfRejected(read(device, signal), []) });
   return new Map(
     kinds.flatMap((kind) => {
       const [best] = results
-        .map(({ parts, read }) => ({ read, parts: parts.filter((part) => part.kind === kind) }))
-        .filter(({ parts }) => parts.length > 0)
-        .map(({ parts, read }) => ({ read, knownFraction: knownFractionOf(parts) }))
+        .map(({ components, read }) => ({
+          read,
+          components: components.filter((component) => component.kind === kind),
+        }))
+        .filter(({ components }) => components.length > 0)
+        .map(({ components, read }) => ({ read, knownFraction: knownFractionOf(components) }))
         .toSorted((a, b) => b.knownFraction - a.knownFraction);
       return best ? [[kind, best.read] as const] : [];
     }),
   );
 }
 
-const knownFractionOf = (parts: readonly Part[]): number =>
-  parts.filter(({ health }) => health !== 'unknown').length / parts.length;
+const knownFractionOf = (components: readonly Component[]): number =>
+  components.filter(({ health }) => health !== 'unknown').length / components.length;
 
 type Row = Readonly<Partial<Record<keyof StateTable['columns'], SnmpValue>>>;
 
 const [EMPTY_SLOT, DEFECTIVE] = [2, 3];
 
-function parseTable(table: StateTable, rows: Rows<keyof StateTable['columns']>, entities: Entities): readonly Part[] {
+function parseTable(
+  table: StateTable,
+  rows: Rows<keyof StateTable['columns']>,
+  entities: Entities,
+): readonly Component[] {
   const indexes = [...rows.keys()];
   // SONiC violates the MIB: its power table is not indexed by entPhysicalIndex. It lists only power supplies there.
   const isIndexedByEntity = table.isIndexedByEntity && indexes.some((index) => kindOf(entities, index) !== undefined);
@@ -83,10 +93,10 @@ function parseTable(table: StateTable, rows: Rows<keyof StateTable['columns']>, 
 
 const lowerCaseOf = (value: SnmpValue | undefined): string => String(toNumber(value) ?? toText(value)).toLowerCase();
 
-const kindOfRow = ({ kind }: StateTable, { type }: Row): Part['kind'] | undefined =>
+const kindOfRow = ({ kind }: StateTable, { type }: Row): Component['kind'] | undefined =>
   typeof kind === 'string' ? kind : kind.find(([pattern]) => pattern.test(lowerCaseOf(type)))?.[1];
 
-function healthOf({ states }: StateTable, { presence, state }: Row): Part['health'] {
+function healthOf({ states }: StateTable, { presence, state }: Row): Component['health'] {
   if (toNumber(presence) === EMPTY_SLOT) return 'absent';
   if (toNumber(presence) === DEFECTIVE) return 'failed';
   const stateText = lowerCaseOf(state);
@@ -97,7 +107,7 @@ function healthOf({ states }: StateTable, { presence, state }: Row): Part['healt
 const isPlausibleLimit = (celsius: number): boolean => celsius > 0 && celsius < 200;
 
 /** Reads temperatures from (CISCO-)ENTITY-SENSOR-MIB. Skips transceivers and sensors that have no limit. */
-async function readTemperatures(device: SwitchDevice, signal: AbortSignal): Promise<readonly Part[]> {
+async function readTemperatures(device: SwitchDevice, signal: AbortSignal): Promise<readonly Component[]> {
   const sensors = await readSensors(device, signal);
   const limits = await readSensorLimits(device, signal);
   const names = uniqueEntityNames(await device.entities(signal), [...sensors.keys()]);
@@ -120,28 +130,30 @@ const unitTemperature = {
   warning: `${unitEntry}.12`,
   critical: `${unitEntry}.13`,
 } as const;
-const unitParts = [
+const unitComponents = [
   { kind: 'supply', name: 'main', column: `${unitEntry}.2` },
   { kind: 'supply', name: 'redundant', column: `${unitEntry}.3` },
   ...[1, 2, 3, 4, 5, 6].map((fan) => ({ kind: 'fan', name: fan, column: `${unitEntry}.${fan + 3}` }) as const),
 ] as const;
-const unitColumns = { ...unitTemperature, ...Object.fromEntries(unitParts.map(({ column }) => [column, column])) };
+const unitColumns = { ...unitTemperature, ...Object.fromEntries(unitComponents.map(({ column }) => [column, column])) };
 
 /** RlEnvMonState has two more states than CiscoEnvMonState: notAvailable, and a supply that backs up another one. */
 const unitStates: typeof environmentStates = { ...environmentStates, 7: 'absent', 8: 'ok' };
 
-/** Reads the parts of Cisco's small business switches (CBS), which have one row with all parts per stack unit. */
-async function readStackUnits(device: SwitchDevice, signal: AbortSignal): Promise<readonly Part[]> {
-  return [...(await device.walkOncePerCycle<string>(unitColumns, signal))].flatMap(([unit, row]): Part[] => {
+/** Reads the components of Cisco's small business switches (CBS), which have one row with all components per stack unit. */
+async function readStackUnits(device: SwitchDevice, signal: AbortSignal): Promise<readonly Component[]> {
+  return [...(await device.walkOncePerCycle<string>(unitColumns, signal))].flatMap(([unit, row]): Component[] => {
     const [reading = 0, warning = 0, critical = 0] = Object.keys(unitTemperature).map((name) => toNumber(row[name]));
     const health = critical > 0 && reading >= critical ? 'failed' : reading >= warning ? 'warning' : 'ok';
-    const parts = unitParts.flatMap(({ column, kind, name }): Part[] => {
+    const components = unitComponents.flatMap(({ column, kind, name }): Component[] => {
       const state = row[column];
       if (state === undefined) return [];
       return [{ kind, name: `${name} of unit ${unit}`, health: unitStates[toNumber(state) ?? ''] ?? 'unknown' }];
     });
     const hasTemperature = reading > 0 && warning > 0;
-    return hasTemperature ? [{ kind: 'temperature', name: `unit ${unit}`, health, reading }, ...parts] : parts;
+    return hasTemperature
+      ? [{ kind: 'temperature', name: `unit ${unit}`, health, reading }, ...components]
+      : components;
   });
 }
 
@@ -151,10 +163,13 @@ const columnsByKind = {
   temperature: { name: 'temperatureName', state: 'ciscoEnvMonTemperatureState' },
   fan: { name: 'fanName', state: 'ciscoEnvMonFanState' },
   supply: { name: 'supplyName', state: 'ciscoEnvMonSupplyState' },
-} as const satisfies Record<Part['kind'], Record<string, EnvironmentColumn>>;
+} as const satisfies Record<Component['kind'], Record<string, EnvironmentColumn>>;
 
-/** Returns the CISCO-ENVMON-MIB names of the parts of one kind, keyed by row index. */
-export const environmentPartNames = (rows: Rows<EnvironmentColumn>, kind: Part['kind']): ReadonlyMap<string, string> =>
+/** Returns the CISCO-ENVMON-MIB names of the components of one kind, keyed by row index. */
+export const environmentComponentNames = (
+  rows: Rows<EnvironmentColumn>,
+  kind: Component['kind'],
+): ReadonlyMap<string, string> =>
   uniqueNames(
     [...rows].flatMap(([index, row]) => {
       const name = row[columnsByKind[kind].name];
@@ -162,9 +177,9 @@ export const environmentPartNames = (rows: Rows<EnvironmentColumn>, kind: Part['
     }),
   );
 
-const parseEnvironment = (rows: Rows<EnvironmentColumn>): readonly Part[] =>
+const parseEnvironment = (rows: Rows<EnvironmentColumn>): readonly Component[] =>
   kinds.flatMap((kind) =>
-    [...environmentPartNames(rows, kind)].map(([index, name]) => {
+    [...environmentComponentNames(rows, kind)].map(([index, name]) => {
       const row = rows.get(index);
       const health = environmentStates[toNumber(row?.[columnsByKind[kind].state]) ?? ''] ?? 'unknown';
       const reading = kind === 'temperature' ? toNumber(row?.ciscoEnvMonTemperatureStatusValue) : undefined;

@@ -1,0 +1,59 @@
+import { expect, test } from 'vitest';
+import type { DatedFinding } from '../../src/checks/finding.ts';
+import { toPreflightResponse } from '../../src/http/responses/preflight.ts';
+import { toVerdictResponse } from '../../src/http/responses/verdict.ts';
+
+/** Adds a field to every object in the value. */
+const withInternalFields = <T>(value: T): T =>
+  JSON.parse(JSON.stringify(value), (_key, item) =>
+    typeof item === 'object' && !Array.isArray(item) ? { ...item, internal: true } : item,
+  );
+
+const asJson = (value: object): unknown => JSON.parse(JSON.stringify(value));
+
+const required = {
+  ...({ key: 'CephOsdDown osd.5', check: 'CephOsdDown', part: 'storage', state: 'degraded' } as const),
+  ...{ thing: 'osd.5', name: 'osd.5 of langara', text: 'osd.5 of langara is down', sinceMs: 3 },
+};
+
+const verdictWith = <F>(finding: F) =>
+  ({
+    state: 'degraded',
+    sentence: 'Degraded.',
+    sinceMs: 1,
+    parts: [{ part: 'storage', state: 'degraded', sentence: 'An OSD is down.', sinceMs: 2, findings: [finding] }],
+    unwatched: ['routing'],
+  }) as const;
+
+test('a verdict has the released fields under their released names, and no others', () => {
+  const common = {
+    ...required,
+    member: 'langara',
+    details: ['osd.5 is down'],
+    affects: [{ thing: 'pool.rbd', name: 'rbd' }],
+    dependsOn: ['server.langara'],
+    cause: { check: 'MemberOffline', thing: 'server.langara' },
+    acceptedUntilMs: 4,
+    isPending: false,
+    isUnconfirmed: true,
+  } as const;
+  const finding: DatedFinding = { ...common, plural: 'OSDs are down', possibleCauses: ['a'], isOutOfService: true };
+  expect(asJson(toVerdictResponse(withInternalFields(verdictWith(finding))))).toStrictEqual(
+    verdictWith({ ...common, many: 'OSDs are down', lost: ['a'], isAbsent: true }),
+  );
+});
+
+test('the optional fields of a finding are omitted', () => {
+  expect(asJson(toVerdictResponse(verdictWith(required)))).toStrictEqual(verdictWith(required));
+});
+
+test('the result of a preflight has the released fields, and no others', () => {
+  const result = {
+    member: 'abydos',
+    answer: 'no',
+    reasons: [{ when: 'then', isUnknown: false, text: 'Ceph has no quorum', check: 'CephDown', thing: 'ceph.a' }],
+    moves: [{ instance: 'infra/dns1', to: ['orilla'] }],
+    stops: ['infra/frr1'],
+  } as const;
+  expect(toPreflightResponse(withInternalFields(result))).toStrictEqual(result);
+});
