@@ -101,6 +101,10 @@ export class App {
     return this.#config;
   }
 
+  get configFile(): string | undefined {
+    return this.#options.configFile;
+  }
+
   /** Time at which a scrape with this timeout stops waiting for targets, in milliseconds of the monotonic clock. */
   deadline(timeoutMs = this.#config.scrape_timeout): number {
     return this.#clock.monotonic() + Math.max(timeoutMs - RESPONSE_RESERVE_MS, timeoutMs / 2);

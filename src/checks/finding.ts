@@ -34,6 +34,8 @@ export interface Fault {
   readonly items?: readonly string[];
   /** The id of this finding in an earlier release. Its stored acceptance and start time are carried over. */
   readonly formerId?: FindingId;
+  /** The check that replaces this finding when the same thing gets worse. Its acceptance covers this finding too. */
+  readonly worseCheck?: string;
   /** Things that the fault may affect, such as the instances on a pool. */
   readonly affects?: readonly AffectedThing[];
   /** Ids of things that explain this fault if they are out of service (see `isOutOfService`). */

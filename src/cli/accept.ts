@@ -1,47 +1,48 @@
-import { z } from 'zod';
-import { checkNames } from '../checks/index.ts';
 import { loadConfig } from '../config/load.ts';
-import { suggest } from '../config/messages.ts';
 import { insights } from '../insights/index.ts';
 import type { KnownThing } from '../model/inventories/things.ts';
 import { sources } from '../sources/index.ts';
-import { appendAcceptance } from '../verdict/acceptances.ts';
 import { matches, type Pattern, ThingMemory } from '../verdict/expectations/memory.ts';
 import { appendAcceptances, readState, stateFiles } from '../verdict/expectations/state-file.ts';
+import { acceptFault, revokeAcceptance } from './accept/fault.ts';
+import { listFaults, print, refuse } from './accept/list.ts';
+import { type Installation, readRecentFaults } from './accept/recent-faults.ts';
 import type { CliOptions } from './options.ts';
 
-/** Accepts a known fault or missing things. The running rackwatch reads the state file at its next scrape. */
-export async function accept(options: CliOptions, check = '', thing = ''): Promise<number> {
-  const { all = false, config: file = '', kind, name, target } = options;
-  const { accepted, state_file: stateFile } = loadConfig(file, sources, insights).expectations;
+/** Accepts a known fault or missing things, or lists them. The running rackwatch reads the result from a file. */
+export async function accept(options: CliOptions, first = '', second = ''): Promise<number> {
+  const { config: file = '', revoke = false, until } = options;
+  const config = loadConfig(file, sources, insights);
+  const { accepted, state_file: stateFile } = config.expectations;
   if (stateFile === undefined)
     throw new Error(`${file}: expectations: state_file: is not set; set it, or list the things under "accepted"`);
-  if (check !== '') return acceptFinding(stateFile, check, thing, options.until);
-  const pattern: Pattern = { kind, name, target, source: options.source?.[0] };
-  const files = stateFiles(stateFile).map((path) => ({ path, missing: readMissing(path, accepted, pattern) }));
-  const missing = files.flatMap((file) => file.missing);
-  const hasFilter = Object.values(pattern).some((value) => value !== undefined);
-  if (!all && !hasFilter) return printAndSucceed(missing.length === 0 ? ['nothing is missing'] : missing.map(describe));
-  if (missing.length === 0) {
-    process.stderr.write('rackwatch: no missing thing matches; `rackwatch accept` without a name lists all\n');
-    return 1;
-  }
-  for (const { missing, path } of files) if (missing.length > 0) appendAcceptances(path, missing.map(patternOf));
-  return printAndSucceed(missing.map((thing) => `accepted: ${describe(thing)}`));
+  const configured = Object.keys(config.sources).filter((source) => config.sources[source]);
+  const installation = { configFile: file, stateFiles: stateFiles(stateFile), sources: configured };
+  if (revoke && (first === '' || until !== undefined))
+    throw new Error('--revoke needs CHECK and THING, and no --until');
+  if (first === '') return acceptMissing(installation, accepted, options);
+  const query = second === '' ? { check: undefined, word: first } : { check: first, word: second };
+  return revoke ? revokeAcceptance(installation, query) : acceptFault(installation, query, until);
 }
 
-function acceptFinding(stateFile: string, check: string, thing: string, until?: string): number {
-  if (thing === '' || until === undefined) throw new Error('accept needs CHECK, THING and --until DATE');
-  const validNames = [
-    ...checkNames,
-    ...sources.flatMap(({ profile }) => ['cluster', ''].map(profile.unreachableAlert)),
-  ];
-  if (!validNames.includes(check)) throw new Error(`there is no check ${check}${suggest(check, validNames)}`);
-  if (!z.iso.date().safeParse(until).success) throw new Error(`--until ${until}: not a date such as 2027-01-31`);
-  const untilMs = new Date(`${until}T23:59:59`).getTime();
-  if (untilMs < Date.now()) throw new Error(`--until ${until}: this date is in the past`);
-  for (const path of stateFiles(stateFile)) appendAcceptance(path, { check, thing, untilMs });
-  return printAndSucceed([`accepted until ${until}: ${check} ${thing}`]);
+function acceptMissing(installation: Installation, accepted: readonly Pattern[], options: CliOptions): number {
+  const { all = false, kind, name, target } = options;
+  const pattern: Pattern = { kind, name, target, source: options.source?.[0] };
+  const files = installation.stateFiles.map((path) => ({ path, missing: readMissing(path, accepted, pattern) }));
+  const missing = files.flatMap((file) => file.missing);
+  const hasFilter = Object.values(pattern).some((value) => value !== undefined);
+  if (!all && !hasFilter) return listAll(installation, missing);
+  if (missing.length === 0) return refuse('no missing thing matches; `rackwatch accept` without a name lists all');
+  for (const { missing, path } of files) appendAcceptances(path, missing.map(patternOf));
+  return print(missing.map((thing) => `accepted: ${describe(thing)}`));
+}
+
+function listAll(installation: Installation, missing: readonly KnownThing[]): number {
+  const { gap, known } = readRecentFaults(installation);
+  const lines = [...missing.map(describe), ...listFaults(installation, known)];
+  print(lines.length === 0 ? ['nothing is missing'] : lines);
+  if (gap !== undefined && missing.length === 0) process.stderr.write(`rackwatch: there may be faults: ${gap}\n`);
+  return 0;
 }
 
 const patternOf = ({ kind, name, source, target }: KnownThing): Pattern => ({ source, target, kind, name });
@@ -57,8 +58,3 @@ function readMissing(file: string, accepted: readonly Pattern[], pattern: Patter
 
 const describe = ({ kind, missingSinceMs = 0, name, source, target }: KnownThing): string =>
   `${[source, target].filter(Boolean).join(' ')}: ${kind} ${name}, since ${new Date(missingSinceMs).toISOString()}`;
-
-function printAndSucceed(lines: readonly string[]): number {
-  process.stdout.write(`${lines.join('\n')}\n`);
-  return 0;
-}

@@ -58,11 +58,12 @@ const definitions = {
     requiredOptions: ['config'],
   },
   accept: {
-    help: 'accept a known fault until a date, or list missing things and accept their absence',
+    help: 'accept a known fault until a date or the absence of missing things, or list both',
     extraHelp:
-      'The configuration must have expectations: state_file. CHECK and THING are labels of rackwatch_finding. The acceptance ends after the date, or when the fault is resolved or gets worse.',
-    failureCondition: 'no missing thing matches',
-    optionNames: ['config', 'until', 'name', 'kind', 'target', 'source', 'all'],
+      'The configuration must have expectations: state_file. CHECK and THING are labels of rackwatch_finding. THING can also be the name on the status page, and CHECK can be omitted if THING has one fault. An accepted fault notifies nobody if Prometheus scrapes the findings. It stays accepted when it ends and returns, but not while it is worse.',
+    failureCondition:
+      'the running rackwatch has not seen the fault within a day, the name is ambiguous, or no missing thing matches',
+    optionNames: ['config', 'until', 'revoke', 'name', 'kind', 'target', 'source', 'all'],
     argument: { name: 'CHECK THING', optional: true, words: 2 },
     requiredOptions: ['config'],
   },

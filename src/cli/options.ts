@@ -26,6 +26,7 @@ export const options = {
   kind: { type: 'string', value: 'KIND', help: 'all missing things of a kind, such as osd' },
   target: { type: 'string', value: 'TARGET', help: 'all missing things of a target' },
   until: { type: 'string', value: 'DATE', help: 'last day on which the fault is accepted: 2027-01-31' },
+  revoke: { type: 'boolean', help: 'end the acceptance of the fault now' },
   all: { type: 'boolean', help: 'all missing things' },
   scenario: { type: 'string', value: 'NAME', help: 'scenario to play, such as rolling-reboot; the demo lists all' },
   speed: { type: 'string', value: 'FACTOR', help: 'how many times faster the scenario runs' },

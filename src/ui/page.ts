@@ -48,9 +48,10 @@ export function statusPageRoutes(server: FastifyInstance, app: App): void {
 function renderLive(app: App, { alerts, history }: MonitoringData): string {
   const verdict = app.verdict();
   const nowMs = Date.now();
+  const acceptSettings = { configFile: app.configFile, stateFile: app.config.expectations.state_file };
   return `<section aria-label="Verdict">${renderVerdict(verdict, { prometheus: history, local: app.history, nowMs })}${renderAge(app.views(), app.config)}</section>
 ${renderRack(buildRack(app.facts(), verdict, app.serverMembers))}
-<section><h2>Findings</h2>${renderFindings(verdict, nowMs)}</section>${renderAlerts(alerts, nowMs)}${app.demo ? renderScenarioLog(app.demo) : ''}${renderRecentEvents(app.facts(), app.history.changes)}
+<section><h2>Findings</h2>${renderFindings(verdict, nowMs, acceptSettings)}</section>${renderAlerts(alerts, nowMs)}${app.demo ? renderScenarioLog(app.demo) : ''}${renderRecentEvents(app.facts(), app.history.changes)}
 <div class="kiosk-hidden"><details><summary>Redundancy</summary>${renderRedundancy(app.failureImpact())}</details>
 <details><summary>Targets</summary>${renderTargets(app.views())}${renderUnreported(app.facts())}</details></div>`;
 }

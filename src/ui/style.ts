@@ -47,6 +47,7 @@ body.page{max-width:none}
 .item text{paint-order:stroke;stroke:Canvas;stroke-width:0}.item .cross+text{stroke-width:4;font-weight:700}.item .used{stroke:none}.item .cross{stroke:var(--broken);stroke-width:2;fill:none}
 .item:focus-visible,.server-link:focus-visible{outline:3px solid var(--focus);outline-offset:1px}
 .findings{padding-left:0;list-style:none}.findings .dim,.panel .dim{margin-left:.4rem}
+.accept{display:inline-block;margin-left:.6rem;color:var(--dim)}.accept[open]{display:block;margin-left:1.2rem}.accept summary{padding:0}.accept>code:last-child{color:CanvasText;user-select:all}
 .panel{border:2px solid var(--focus);border-radius:.5rem;padding:.2rem 1rem .4rem;margin:.8rem 0}
 .panel dl{display:grid;grid-template-columns:max-content 1fr;gap:.1rem 1rem;margin:.3rem 0}.panel dt{color:var(--dim)}.panel dd{margin:0}
 .disconnected header::after{content:"No connection to rackwatch: this page is out of date.";color:var(--broken);font-weight:600}

@@ -1,5 +1,7 @@
-import { type DatedFinding, enumerate, type FindingState, plural } from '../checks/finding.ts';
+import { type DatedFinding, enumerate, type FindingState, findingKey, plural } from '../checks/finding.ts';
 import { countByKind } from '../checks/things.ts';
+import { formatDay } from '../verdict/acceptances/acceptance.ts';
+import { acceptCommand, suggestedDay } from '../verdict/acceptances/command.ts';
 import { explainedBy, stateNames } from '../verdict/describe.ts';
 import { HISTORY_MS, type HistoryScope, type Span, type VerdictHistory } from '../verdict/history.ts';
 import { causesFirst, type Verdict } from '../verdict/verdict.ts';
@@ -55,21 +57,46 @@ const mark = (state: Verdict['state'] | FindingState): string => (marks[state] =
 /** Causes beyond this number go into a collapsed section. */
 const MAX_SHOWN_CAUSES = 8;
 
+/** What the command that accepts a finding needs. */
+export interface AcceptSettings {
+  readonly configFile?: string | undefined;
+  readonly stateFile?: string | undefined;
+}
+
 /** All findings, causes first. The findings that a cause explains are collapsed below it. */
-export function renderFindings(verdict: Verdict, nowMs: number): string {
+export function renderFindings(verdict: Verdict, nowMs: number, settings: AcceptSettings = {}): string {
   const all = verdict.parts.flatMap(({ findings }) => findings).toSorted(causesFirst);
   if (all.length === 0) return '<p><span class="ok">✓</span> No finding.</p>';
-  const causes = all.filter(({ cause }) => cause === undefined);
+  const causes = listCauses(all);
+  const renderItem = (finding: DatedFinding) =>
+    renderFinding(finding, all, nowMs, renderAccept(finding, nowMs, settings));
   const renderList = (findings: readonly DatedFinding[]) =>
-    `<ul class="findings">${findings.map((finding) => renderFinding(finding, all, nowMs)).join('')}</ul>`;
+    `<ul class="findings">${findings.map(renderItem).join('')}</ul>`;
   const collapsed = causes.slice(MAX_SHOWN_CAUSES);
   const collapsedHtml = `<details><summary>${plural(collapsed.length, 'more finding')}</summary>${renderList(collapsed)}</details>`;
   return `${renderList(causes.slice(0, MAX_SHOWN_CAUSES))}${collapsed.length === 0 ? '' : collapsedHtml}`;
 }
 
-function renderFinding(finding: DatedFinding, all: readonly DatedFinding[], nowMs: number): string {
+/** An effect that its accepted cause does not cover counts as a cause, so that it is not hidden below a green line. */
+function listCauses(all: readonly DatedFinding[]): readonly DatedFinding[] {
+  const accepted = new Set(all.flatMap(({ acceptedUntilMs, key }) => (acceptedUntilMs === undefined ? [] : key)));
+  return all
+    .filter(({ cause, key }) => cause === undefined || (accepted.has(findingKey(cause)) && !accepted.has(key)))
+    .map(({ cause: _, ...finding }) => finding)
+    .toSorted(causesFirst);
+}
+
+function renderAccept(finding: DatedFinding, nowMs: number, { configFile, stateFile }: AcceptSettings): string {
+  if (finding.acceptedUntilMs !== undefined || finding.isPending || finding.isUnconfirmed) return '';
+  const command = escapeHtml(acceptCommand(configFile, finding, suggestedDay(nowMs)));
+  const hint =
+    stateFile === undefined ? 'Set <code>expectations.state_file</code> in the configuration, then run ' : '';
+  return `<details class="accept kiosk-hidden"><summary>Accept</summary>${hint}<code>${command}</code></details>`;
+}
+
+function renderFinding(finding: DatedFinding, all: readonly DatedFinding[], nowMs: number, acceptHtml: string): string {
   const { acceptedUntilMs, details = [], part, sinceMs, text } = finding;
-  const acceptedLabel = acceptedUntilMs && `Accepted until ${new Date(acceptedUntilMs).toISOString().slice(0, 10)}`;
+  const acceptedLabel = acceptedUntilMs && `Accepted until ${formatDay(acceptedUntilMs)}`;
   const state = acceptedLabel ? 'ok' : finding.state;
   const explained = explainedBy(finding, all);
   const items = explained.map(
@@ -81,7 +108,7 @@ function renderFinding(finding: DatedFinding, all: readonly DatedFinding[], nowM
       ? ''
       : `<details><summary>This explains ${plural(explained.length, 'finding')}: ${kinds}.</summary><ul>${items.join('')}</ul></details>`;
   const detailsHtml = details.map(renderDetail).join('');
-  return `<li class="${state}">${mark(state)}<b>${acceptedLabel ?? stateNames[state]}</b> ${escapeHtml(text)} <span class="dim">${part}, ${formatSince(sinceMs, nowMs)}</span>${detailsHtml}${effectsHtml}</li>`;
+  return `<li class="${state}">${mark(state)}<b>${acceptedLabel ?? stateNames[state]}</b> ${escapeHtml(text)} <span class="dim">${part}, ${formatSince(sinceMs, nowMs)}</span>${acceptHtml}${detailsHtml}${effectsHtml}</li>`;
 }
 
 /** Details longer than this, such as a list of fifty instances, are collapsed. */

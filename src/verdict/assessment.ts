@@ -22,7 +22,9 @@ import { routeFaults } from '../model/routes.ts';
 import type { ServerMembers } from '../model/survival/server-members.ts';
 import { osdLosses } from '../model/survival/storage.ts';
 import { listLosses } from '../model/survival.ts';
-import { Acceptances } from './acceptances.ts';
+import { SeenFaults } from './acceptances/seen-faults.ts';
+import { settle } from './acceptances/settle.ts';
+import { AcceptanceStore } from './acceptances/store.ts';
 import { Expectations, type ExpectationsOptions, type KnownThings } from './expectations/expectations.ts';
 import type { Observation } from './expectations/learner.ts';
 import { VerdictHistory } from './history.ts';
@@ -67,7 +69,8 @@ export class Assessment {
   /** The state changes of the last 24 hours. */
   readonly history = new VerdictHistory();
   readonly #expectations: Expectations;
-  readonly #acceptances: Acceptances;
+  readonly #acceptances: AcceptanceStore;
+  readonly #seenFaults: SeenFaults;
   readonly #verdictFile: LastVerdict;
   #readinessCache: { readonly answers: Promise<ReadinessByMember>; readonly atMs: number } | undefined;
   readonly #writesStateFile: boolean;
@@ -77,7 +80,8 @@ export class Assessment {
   constructor(settings: AssessmentSettings, options: AssessmentOptions) {
     this.#settings = settings;
     this.#writesStateFile = options.writesStateFile;
-    this.#acceptances = new Acceptances(options.log);
+    this.#acceptances = new AcceptanceStore(options.log, options.writesStateFile);
+    this.#seenFaults = new SeenFaults(options.log);
     this.#verdictFile = new LastVerdict(options.log);
     this.#expectations = new Expectations({ config: settings.expectations, ...options });
   }
@@ -94,8 +98,7 @@ export class Assessment {
 
   #preview(views: readonly TargetView[], nowMs: number): Evaluation {
     const input = this.#createInput(views, nowMs, this.#expectations.preview(this.#observation(views, nowMs)));
-    const acceptances = this.#acceptances.read(this.#settings.expectations.state_file);
-    return { input, verdict: computeVerdict(input, this.#previous(nowMs), acceptances) };
+    return { input, verdict: this.#judge(input).verdict };
   }
 
   /** Runs the checks after a read. Updates the expectations, the history, the previous verdict and their files. */
@@ -104,21 +107,35 @@ export class Assessment {
     const known = { missing: this.#expectations.missing(), hasSeen: this.#expectations.hasSeen };
     const input = this.#createInput(views, nowMs, known);
     const { state_file } = this.#settings.expectations;
-    const previous = this.#previous(nowMs);
-    const verdict = computeVerdict(input, previous, this.#acceptances.read(state_file));
+    const { added, previous, verdict } = this.#judge(input);
+    this.#acceptances.add(state_file, added, nowMs);
     // After a restart, keep using the verdict from the file as `previous` until all targets have been read.
     const isRestarting = previous !== this.#previousVerdict && input.targets.some(({ isPending }) => isPending);
     if (!isRestarting) this.#previousVerdict = verdict;
     if (this.#writesStateFile) {
-      this.#acceptances.update(state_file, findingsOf(verdict), nowMs);
+      this.#seenFaults.update(
+        state_file,
+        { ...input, findings: findingsOf(verdict) },
+        Object.keys(this.#settings.digests),
+      );
       if (!isRestarting) this.#verdictFile.write(state_file, verdict, nowMs);
     }
     this.history.add(verdict, nowMs);
     return { input, verdict };
   }
 
-  #previous(nowMs: number): Verdict | undefined {
-    return this.#previousVerdict ?? this.#verdictFile.read(this.#settings.expectations.state_file, nowMs);
+  /** Computes the verdict, and the lines that it adds to the acceptances. */
+  #judge(input: CheckInput) {
+    const { nowMs, targets } = input;
+    const { state_file } = this.#settings.expectations;
+    const previous = this.#previousVerdict ?? this.#verdictFile.read(state_file, nowMs);
+    const acceptances = this.#acceptances.read(state_file);
+    const draft = computeVerdict(input, previous, acceptances);
+    const previousFindings = previous ? findingsOf(previous) : [];
+    const added = settle(acceptances, { findings: findingsOf(draft), previousFindings, targets, nowMs });
+    const verdict =
+      added.entries.length === 0 ? draft : computeVerdict(input, previous, this.#acceptances.read(state_file, added));
+    return { added, previous, verdict };
   }
 
   #observation(views: readonly TargetView[], nowMs: number): Observation {
@@ -212,6 +229,7 @@ export class Assessment {
   }
 
   close(): Promise<void> {
+    this.#seenFaults.close();
     return this.#expectations.close();
   }
 

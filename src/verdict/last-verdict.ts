@@ -4,8 +4,8 @@ import { z } from 'zod';
 import { type DatedFinding, findingStates, verdictStates } from '../checks/finding.ts';
 import { clusterParts } from '../engine/cluster-part.ts';
 import { describeError } from '../engine/errors.ts';
-import { replaceFile } from './acceptances.ts';
-import { findingsOf, type Verdict } from './verdict.ts';
+import { isNotFound, replaceFile } from './line-file.ts';
+import { findingsOf, type PreviousVerdict, type Verdict } from './verdict.ts';
 
 // The schemas only check the fields that the next verdict requires. `looseObject` keeps the others.
 const findingSchema = z.looseObject({
@@ -68,14 +68,14 @@ export class LastVerdict {
     this.#log = log;
   }
 
-  read(stateFile: string | undefined, nowMs: number): Verdict | undefined {
+  read(stateFile: string | undefined, nowMs: number): PreviousVerdict | undefined {
     if (stateFile === undefined) return undefined;
     try {
       const { atMs, verdict } = fileSchema.parse(JSON.parse(readFileSync(verdictFile(stateFile), 'utf8')));
-      return Math.abs(nowMs - atMs) < MAX_AGE_MS ? (renameFields(verdict, internalNames) as Verdict) : undefined;
+      if (Math.abs(nowMs - atMs) >= MAX_AGE_MS) return undefined;
+      return { ...(renameFields(verdict, internalNames) as Verdict), isStored: true };
     } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'ENOENT')
-        this.#log.warn({ reason: describeError(error) }, 'cannot read the last verdict');
+      if (!isNotFound(error)) this.#log.warn({ reason: describeError(error) }, 'cannot read the last verdict');
       return undefined;
     }
   }

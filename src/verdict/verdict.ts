@@ -13,7 +13,7 @@ import {
 import { findFaults } from '../checks/index.ts';
 import { partsOfSource } from '../checks/monitoring.ts';
 import { type ClusterPart, clusterParts } from '../engine/cluster-part.ts';
-import { type AcceptanceList, covers } from './acceptances.ts';
+import { type AcceptanceList, covers } from './acceptances/acceptance.ts';
 import { findCauses } from './causes.ts';
 import { describeFindings } from './describe.ts';
 import { awaitConfirmation } from './work-in-progress.ts';
@@ -39,20 +39,25 @@ export interface Verdict {
   readonly unwatched: readonly ClusterPart[];
 }
 
+export interface PreviousVerdict extends Verdict {
+  /** Set if it is from before a restart. Its findings may then have the ids of an earlier release. */
+  readonly isStored?: true;
+}
+
 export const findingsOf = ({ parts }: Pick<Verdict, 'parts'>): readonly DatedFinding[] =>
   parts.flatMap(({ findings }) => findings);
 
 /** Runs all checks and derives the verdict. This is a pure function: the time comes from `input.nowMs`. */
 export function computeVerdict(
   input: CheckInput,
-  previous?: Verdict,
+  previous?: PreviousVerdict,
   acceptances: AcceptanceList = new Map(),
 ): Verdict {
   const { nowMs, targets } = input;
   const previousFindings = previous ? findingsOf(previous) : [];
   const faults = findFaults({ ...input, previousFindings });
   const wasRead = previous !== undefined && !previousFindings.some(({ isPending }) => isPending);
-  const datedFaults = addStartTimes(faults, previousFindings, nowMs);
+  const datedFaults = addStartTimes(faults, previous, nowMs);
   const confirmed = awaitConfirmation(datedFaults, wasRead ? previousFindings : undefined, input);
   const findings = addCausesAndAcceptances(confirmed, acceptances, nowMs);
   const monitoredParts = new Set<ClusterPart>([
@@ -77,36 +82,49 @@ export function computeVerdict(
 /** Keeps only the worst finding per check and thing. A fault that gets worse keeps its start time. */
 function addStartTimes(
   faults: readonly Finding[],
-  previousFindings: readonly DatedFinding[],
+  previous: PreviousVerdict | undefined,
   nowMs: number,
 ): readonly DatedFinding[] {
-  const startTimes = new Map(previousFindings.map(({ key, sinceMs }) => [key, sinceMs]));
+  const startTimes = new Map((previous ? findingsOf(previous) : []).map(({ key, sinceMs }) => [key, sinceMs]));
+  const formerStart = ({ formerId }: Finding) =>
+    previous?.isStored && formerId ? startTimes.get(findingKey(formerId)) : undefined;
   const worstByKey = new Map<string, DatedFinding>();
   for (const fault of faults) {
     const key = findingKey(fault);
     const existing = worstByKey.get(key);
     if (existing && !isWorse(fault.state, existing.state)) continue;
-    worstByKey.set(key, { ...fault, key, sinceMs: fault.sinceMs ?? startTimes.get(key) ?? nowMs });
+    worstByKey.set(key, {
+      ...fault,
+      key,
+      sinceMs: fault.sinceMs ?? startTimes.get(key) ?? formerStart(fault) ?? nowMs,
+    });
   }
   return [...worstByKey.values()];
 }
 
-/** A finding also counts as accepted if all findings that explain it are accepted. */
+/** An unreachable target is `unknown` for its parts, and `degraded` for rackwatch itself. That is the same fault. */
+const isWorseThanCause = (effect: DatedFinding, cause: DatedFinding): boolean =>
+  isWorse(effect.state, cause.state) && !(effect.part === 'watching' && cause.state === 'unknown');
+
+/** A finding also counts as accepted if all findings that explain it are accepted, and it is not worse than its cause. */
 function addCausesAndAcceptances(
   findings: readonly DatedFinding[],
   acceptances: AcceptanceList,
   nowMs: number,
 ): readonly DatedFinding[] {
-  const acceptedUntil = (finding: DatedFinding | undefined) => {
-    const acceptance = finding && acceptances.get(finding.key);
+  const until = (finding: DatedFinding, check: string | undefined) => {
+    const acceptance = check === undefined ? undefined : acceptances.get(findingKey({ check, thing: finding.thing }));
     return acceptance && covers(acceptance, finding, nowMs) ? acceptance.untilMs : undefined;
   };
+  const ownUntil = (finding: DatedFinding) => until(finding, finding.check) ?? until(finding, finding.worseCheck);
+  const acceptedUntil = (finding: DatedFinding, cause: DatedFinding | undefined) =>
+    ownUntil(finding) ?? (cause && !isWorseThanCause(finding, cause) ? ownUntil(cause) : undefined);
   let causes = findCauses(findings);
-  const accepted = new Set(findings.filter((finding) => acceptedUntil(finding) ?? acceptedUntil(causes.get(finding))));
+  const accepted = new Set(findings.filter((finding) => acceptedUntil(finding, causes.get(finding))));
   if (accepted.size > 0) causes = findCauses(findings, (finding) => accepted.has(finding));
   return findings.map((finding) => {
     const cause = causes.get(finding);
-    const acceptedUntilMs = acceptedUntil(finding) ?? acceptedUntil(cause);
+    const acceptedUntilMs = acceptedUntil(finding, cause);
     return {
       ...finding,
       ...(cause && { cause: { check: cause.check, thing: cause.thing } }),

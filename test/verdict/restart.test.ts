@@ -1,12 +1,5 @@
 import fc from 'fast-check';
-import pino from 'pino';
 import { expect, test } from 'vitest';
-import { expectationsConfig } from '../../src/config/expectations.ts';
-import { limitsConfig } from '../../src/config/limits.ts';
-import type { TargetView } from '../../src/engine/target.ts';
-import { insights } from '../../src/insights/index.ts';
-import { sources } from '../../src/sources/index.ts';
-import { Assessment, type AssessmentSettings } from '../../src/verdict/assessment.ts';
 import type { Verdict } from '../../src/verdict/verdict.ts';
 import { createCluster, faults, observe } from '../checks/clusters/cluster.ts';
 import { pick } from '../checks/clusters/dice.ts';
@@ -14,32 +7,10 @@ import { NOW_SECONDS } from '../checks/clusters/members.ts';
 import { anyKind, findingsOf } from '../checks/clusters/properties.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
 import { temporaryFile } from '../support/temporary.ts';
+import { start, viewsOf } from './assessing.ts';
 
-const log = pino({ level: 'silent' });
 const startMs = NOW_SECONDS * 1000;
 const MINUTE_MS = 60_000;
-
-const start = (stateFile?: string): Assessment =>
-  new Assessment(
-    {
-      insights: insights.map((insight) => ({ insight, config: insight.configSchema?.parse({}) ?? {} })),
-      expectations: expectationsConfig.parse(stateFile === undefined ? {} : { state_file: stateFile }),
-      limits: limitsConfig.parse({}),
-      digests: {},
-      profiles: new Map(sources.map(({ name, profile }) => [name, profile])),
-    } as AssessmentSettings,
-    { log, writesStateFile: true },
-  );
-
-/** Targets as the program has them after a cycle. Before the first one they are pending. */
-const viewsOf = (observed: ObservedCluster, isPending = false): TargetView[] =>
-  Object.entries(observed).flatMap(([source, all]) =>
-    all.map(({ facts, target = source, up = true }) => {
-      const read = { lastCycle: { outcomes: [] }, ageSeconds: 0, ...(up ? { snapshot: { facts } } : {}) };
-      const view = { source, target, up: up && !isPending, errorCounts: new Map(), ...(isPending ? {} : read) };
-      return view as unknown as TargetView;
-    }),
-  );
 
 const describe = (verdict: Verdict): readonly string[] =>
   findingsOf(verdict)

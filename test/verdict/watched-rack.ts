@@ -43,7 +43,7 @@ export async function watchRack(...names: readonly string[]) {
       check(findingsOf(app.verdict()));
       await app.scrape(app.deadline(), { sources: ['rackwatch'], targets: [] });
     }, 100);
-  return { app, config, faults: rack.state.faults, scrapeUntil, server, stateFile };
+  return { app, config, faults: rack.state.faults, rack, scrapeUntil, server, stateFile };
 }
 
 /** The name, inode, modification time and content of each file beside the state file. */

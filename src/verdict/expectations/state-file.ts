@@ -1,18 +1,10 @@
-import {
-  appendFileSync,
-  existsSync,
-  lchownSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  statSync,
-  unlinkSync,
-} from 'node:fs';
+import { existsSync, readdirSync, readFileSync, renameSync, unlinkSync } from 'node:fs';
 import { open, rename } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { z } from 'zod';
 import { describeError } from '../../engine/errors.ts';
 import type { KnownThing } from '../../model/inventories/things.ts';
+import { appendLines, parseJson, parseLines } from '../line-file.ts';
 import type { Absence } from './absence-timer.ts';
 import type { Pattern } from './memory.ts';
 
@@ -117,14 +109,6 @@ const acceptFile = (file: string): string => `${file}.accept`;
 export const appendAcceptances = (file: string, patterns: readonly Pattern[]): void =>
   appendLines(acceptFile(file), patterns, file);
 
-/** Appends JSON lines for the running service to read. If run as root, gives the file the owner of the state file. */
-export function appendLines(file: string, lines: readonly object[], stateFile: string): void {
-  appendFileSync(file, lines.map((line) => `${JSON.stringify(line)}\n`).join(''), { mode: 0o600 });
-  const { gid, uid } = statSync(stateFile, { throwIfNoEntry: false }) ?? statSync(dirname(stateFile));
-  // lchown does not follow a symbolic link, which the user of the service could have created.
-  if (process.getuid?.() === 0) lchownSync(file, uid, gid);
-}
-
 /** Reads and removes the entries that `rackwatch accept` has written. Ignores invalid lines. */
 export function takeAcceptances(file: string): readonly Pattern[] {
   if (!existsSync(acceptFile(file))) return [];
@@ -134,19 +118,4 @@ export function takeAcceptances(file: string): readonly Pattern[] {
   const text = readFileSync(takenFile, 'utf8');
   unlinkSync(takenFile);
   return parseLines(thingKey.partial(), text);
-}
-
-/** Parses JSON lines. Ignores invalid ones. */
-export const parseLines = <T>(schema: z.ZodType<T>, text: string): readonly T[] =>
-  text.split('\n').flatMap((line) => {
-    const { data, success } = schema.safeParse(parseJson(line));
-    return success ? [data] : [];
-  });
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }

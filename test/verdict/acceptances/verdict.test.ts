@@ -1,14 +1,14 @@
-import { mkdtempSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { CheckInput } from '../../src/checks/check.ts';
-import { redundancyRows } from '../../src/model/redundancy.ts';
-import { createLogger } from '../../src/telemetry/logger.ts';
-import { Acceptances, appendAcceptance, readAcceptances } from '../../src/verdict/acceptances.ts';
-import { computeVerdict, type Verdict } from '../../src/verdict/verdict.ts';
-import { inputOf, targetsOf } from '../checks/judging.ts';
-import type { ObservedCluster } from '../insights/targets.ts';
+import type { CheckInput } from '../../../src/checks/check.ts';
+import { redundancyRows } from '../../../src/model/redundancy.ts';
+import { renderFindings } from '../../../src/ui/verdict-view.ts';
+import type { Acceptance } from '../../../src/verdict/acceptances/acceptance.ts';
+import { appendAcceptances, readAcceptances } from '../../../src/verdict/acceptances/files.ts';
+import { computeVerdict, findingsOf } from '../../../src/verdict/verdict.ts';
+import { inputOf } from '../../checks/judging.ts';
+import type { ObservedCluster } from '../../insights/targets.ts';
+import { temporaryFile } from '../../support/temporary.ts';
+import { start, viewsOf } from '../assessing.ts';
 
 const member = (name: string, status: string) => ({ name, url: `https://${name}:8443`, status, roles: [] });
 const instance = { project: 'p', name: 'i', kind: 'container', member: 'a', state: 'error', lastPowerRunning: true };
@@ -27,23 +27,19 @@ const clusterWith = (status: string): ObservedCluster => ({
   ],
 });
 
-const newFile = (): string => join(mkdtempSync(join(tmpdir(), 'acceptances-')), 'state.json');
+const newFile = (): string => temporaryFile('state.json');
 const blocked = { check: 'MemberBlocked', thing: 'server.a' };
+const offline = { check: 'MemberOffline', thing: 'server.a', untilMs: 1000 };
+const appendAcceptance = (file: string, acceptance: Acceptance) => appendAcceptances(file, [acceptance]);
 
-/** Does the same as a running rackwatch at each scrape. */
-function watch(file: string, acceptances = new Acceptances(createLogger('silent'))) {
-  let previous: Verdict | undefined;
-  return (observed: ObservedCluster, nowMs = 0, more: Partial<CheckInput> = {}) => {
-    const verdict = computeVerdict(inputOf(observed, { nowMs, ...more }), previous, acceptances.read(file));
-    acceptances.update(
-      file,
-      verdict.parts.flatMap(({ findings }) => findings),
-      nowMs,
-    );
-    previous = verdict;
-    return verdict;
-  };
+/** Starts a process, and returns a function that scrapes it. */
+function watch(file: string) {
+  const assessment = start(file);
+  return (observed: ObservedCluster, nowMs = 0) => assessment.update(viewsOf(observed), nowMs).verdict;
 }
+
+const judge = (file: string, observed: ObservedCluster, more: Partial<CheckInput> = {}) =>
+  computeVerdict(inputOf(observed, more), undefined, readAcceptances(file));
 
 test('an accepted fault stays visible until its date, without making a part degraded', () => {
   const file = newFile();
@@ -52,58 +48,56 @@ test('an accepted fault stays visible until its date, without making a part degr
   appendAcceptance(file, { ...blocked, untilMs: 1000 });
   const verdict = evaluate(clusterWith('blocked'));
   expect([verdict.state, verdict.sentence]).toEqual(['ok', 'All is well.']);
-  expect(verdict.parts.flatMap(({ findings }) => findings)).toMatchObject([{ ...blocked, acceptedUntilMs: 1000 }]);
+  expect(findingsOf(verdict)).toMatchObject([{ ...blocked, acceptedUntilMs: 1000 }]);
   expect(evaluate(clusterWith('blocked'), 1000).state).toBe('degraded');
-  expect(readAcceptances(file).size).toBe(0);
 });
 
-test('an acceptance ends with the fault: the next one is reported', () => {
+test('a fault that comes and goes stays accepted, also across a restart', () => {
   const file = newFile();
   const evaluate = watch(file);
   appendAcceptance(file, { ...blocked, untilMs: 1000 });
-  expect(
-    [clusterWith('blocked'), clusterWith('online'), clusterWith('blocked')].map((cluster) => evaluate(cluster).state),
-  ).toEqual([...['ok', 'ok', 'degraded']]);
+  for (const status of ['blocked', 'online', 'blocked', 'online'])
+    expect(evaluate(clusterWith(status)).state).toBe('ok');
+  expect(watch(file)(clusterWith('blocked')).state).toBe('ok');
 });
 
-test('an acceptance ends when the fault gets worse, and survives a restart until then', () => {
+test('an acceptance takes the state that is first seen, and covers no worse one', () => {
   const file = newFile();
-  const entry = { check: 'MemberOffline', thing: 'server.a', untilMs: 1000 };
-  appendAcceptance(file, entry);
+  appendAcceptance(file, offline);
   expect(watch(file)(clusterWith('offline')).state).toBe('ok');
   expect(readAcceptances(file).get('MemberOffline server.a')?.state).toBe('broken');
-  expect(watch(file)(clusterWith('offline')).state).toBe('ok');
-  appendAcceptance(file, { ...entry, state: 'degraded' });
+  appendAcceptance(file, { ...offline, state: 'degraded' });
   expect(watch(file)(clusterWith('offline')).state).toBe('broken');
+  appendAcceptance(file, offline);
+  expect(watch(file)(clusterWith('offline')).state).toBe('ok');
 });
 
-test('an acceptance is kept while the information about its fault is missing', () => {
+test('an effect that is worse than its accepted cause is not accepted, and the page lists it first', () => {
   const file = newFile();
-  const evaluate = watch(file);
-  appendAcceptance(file, { ...blocked, untilMs: 1000 });
-  const targets = targetsOf(clusterWith('online')).map((target) => ({ ...target, partial: ['members'] }));
-  expect(evaluate(clusterWith('blocked'), 1).state).toBe('ok');
-  expect(evaluate(clusterWith('online'), 2, { targets }).parts[0]?.state).toBe('ok');
-  expect(evaluate(clusterWith('blocked'), 3).state).toBe('ok');
-  evaluate(clusterWith('online'), 4);
-  expect(readAcceptances(file).size).toBe(0);
+  const powerSupplies = [{ id: '1', name: 'PS1', isPresent: true, isFailurePredicted: true }];
+  const components = [{ kind: 'system', id: '1', name: 'System', health: 'critical' }];
+  const observed = { bmc: [{ target: 'a', facts: { powerOn: true, powerSupplies, components } }] };
+  appendAcceptance(file, { check: 'BmcPsuFailurePredicted', thing: 'supply.a.1', untilMs: 1000 });
+  const verdict = judge(file, observed);
+  expect(
+    findingsOf(verdict).map(({ acceptedUntilMs, cause, state }) => [state, cause?.thing, acceptedUntilMs]),
+  ).toEqual([
+    ['degraded', undefined, 1000],
+    ['broken', 'supply.a.1', undefined],
+  ]);
+  expect(renderFindings(verdict, 0)).toMatch(/^<ul class="findings"><li class="broken">/);
 });
 
-test('an acceptance ends with the fault although something else has been unknown for a long time', () => {
+test('an accepted target that does not answer leaves no finding about rackwatch itself', () => {
   const file = newFile();
-  const evaluate = watch(file);
-  appendAcceptance(file, { ...blocked, untilMs: 1000 });
-  const withoutBmc = (status: string) => ({ ...clusterWith(status), bmc: [{ target: 'b', up: false, facts: {} }] });
-  evaluate(withoutBmc('blocked'), 1);
-  evaluate(withoutBmc('blocked'), 2);
-  expect(readAcceptances(file).size).toBe(1);
-  evaluate(withoutBmc('online'), 3);
-  expect(readAcceptances(file).size).toBe(0);
+  appendAcceptance(file, { check: 'BmcSilent', thing: 'target.bmc.a', untilMs: 1000 });
+  const verdict = watch(file)({ bmc: [{ target: 'a', up: false, facts: {} }] });
+  expect([verdict.state, findingsOf(verdict).map(({ check }) => check)]).toEqual(['ok', ['BmcSilent', 'TargetSilent']]);
 });
 
 test('an accepted server does not hide that a second failure causes an outage', () => {
   const file = newFile();
-  appendAcceptance(file, { check: 'MemberOffline', thing: 'server.a', untilMs: 1000 });
+  appendAcceptance(file, offline);
   const answers = { up: true, connected: true, model: 'clustered' };
   const withServers = (...servers: readonly object[]) => ({
     ...clusterWith('offline'),
@@ -117,7 +111,7 @@ test('an accepted server does not hide that a second failure causes an outage', 
   });
   const evaluate = (observed: ObservedCluster) => {
     const rows = redundancyRows(inputOf(observed).facts, { nowMs: 0 }, { expected: [] });
-    return watch(file)(observed, 0, { rows, servers: { a: 'a', b: 'b', c: 'c' } });
+    return judge(file, observed, { rows, servers: { a: 'a', b: 'b', c: 'c' } });
   };
   expect(evaluate(withServers({ up: false }, answers, answers)).state).toBe('ok');
   const outage = evaluate(withServers({ up: false }, { up: false }, { ...answers, connected: false }));
@@ -155,8 +149,8 @@ test.each<[part: string, observed: ObservedCluster]>([
   ],
 ])('an accepted server does not hide an outage of %s with a second cause', (part, observed) => {
   const file = newFile();
-  appendAcceptance(file, { check: 'MemberOffline', thing: 'server.a', untilMs: 1000 });
-  const verdict = watch(file)({ ...clusterWith('offline'), ...observed });
+  appendAcceptance(file, offline);
+  const verdict = judge(file, { ...clusterWith('offline'), ...observed });
   expect(verdict.parts.find((candidate) => candidate.part === part)?.state).toBe('broken');
 });
 

@@ -1,0 +1,55 @@
+import { findingKey } from '../../checks/finding.ts';
+import { type Acceptance, isInForce } from '../../verdict/acceptances/acceptance.ts';
+import { readAcceptances } from '../../verdict/acceptances/files.ts';
+import { readSeenFaults, type SeenFault } from '../../verdict/acceptances/seen-faults.ts';
+
+/** The processes of one configuration. */
+export interface Installation {
+  readonly configFile: string;
+  /** One for each process: `serve --source` has its own. */
+  readonly stateFiles: readonly string[];
+  /** The configured sources. */
+  readonly sources: readonly string[];
+}
+
+export interface RecentFaults {
+  /** The faults of the last day that running processes have seen. Those that still last come first. */
+  readonly seen: readonly SeenFault[];
+  /** The same, followed by those that only stopped processes have seen. */
+  readonly known: readonly SeenFault[];
+  /** Why a fault that is not in `seen` may exist anyway. Undefined if it does not. */
+  readonly gap: string | undefined;
+}
+
+export function readRecentFaults({ sources, stateFiles }: Installation): RecentFaults {
+  const files = stateFiles.flatMap((file) => readSeenFaults(file, Date.now()) ?? []);
+  const running = files.filter((file) => file.process);
+  const seen = unique(running.flatMap(({ faults }) => faults).toSorted(currentCausesFirst));
+  const known = unique([...seen, ...files.flatMap(({ faults }) => faults)]);
+  if (running.length === 0) return { seen, known, gap: 'no running rackwatch uses this state file' };
+  const unread = sources.filter((source) => !running.some(({ completeSources }) => completeSources.includes(source)));
+  const gap =
+    unread.length === 0 ? undefined : `the running rackwatch does not know all faults of ${unread.join(', ')}`;
+  return { seen, known, gap };
+}
+
+const currentCausesFirst = (a: SeenFault, b: SeenFault): number =>
+  Number(a.endedMs !== undefined) - Number(b.endedMs !== undefined) ||
+  Number(a.cause !== undefined) - Number(b.cause !== undefined);
+
+/** Keeps the first one of each finding. */
+function unique<F extends SeenFault | Acceptance>(faults: readonly F[]): readonly F[] {
+  const byKey = new Map<string, F>();
+  for (const fault of faults) if (!byKey.has(findingKey(fault))) byKey.set(findingKey(fault), fault);
+  return [...byKey.values()];
+}
+
+/** The acceptances in force, with the display name of their fault if it is known. */
+export function readNamedAcceptances({ stateFiles }: Installation, known: readonly SeenFault[]) {
+  const names = new Map(known.map((fault) => [findingKey(fault), fault.name]));
+  const all = stateFiles.flatMap((file) => [...readAcceptances(file).values()]);
+  return unique(all.filter((acceptance) => isInForce(acceptance, Date.now()))).map((acceptance) => ({
+    ...acceptance,
+    name: names.get(findingKey(acceptance)) ?? acceptance.thing,
+  }));
+}

@@ -1,0 +1,146 @@
+import { readFileSync, readlinkSync } from 'node:fs';
+import { hostname } from 'node:os';
+import type { Logger } from 'pino';
+import { z } from 'zod';
+import { type DatedFinding, findingKey, findingStates } from '../../checks/finding.ts';
+import { describeError } from '../../engine/errors.ts';
+import { parseJson, readIfExists, replaceFile } from '../line-file.ts';
+import type { Situation } from './settle.ts';
+
+type Observed = Omit<Situation, 'previousFindings'>;
+
+const findingId = z.object({ check: z.string(), thing: z.string() });
+
+const faultSchema = findingId.extend({
+  name: z.string(),
+  /** Absent while the fault is unconfirmed. */
+  state: z.enum(findingStates).optional(),
+  items: z.array(z.string()).readonly().optional(),
+  formerId: findingId.optional(),
+  cause: findingId.optional(),
+  acceptedUntilMs: z.number().optional(),
+  /** Absent while the fault lasts. */
+  endedMs: z.number().optional(),
+});
+
+const fileSchema = z.object({
+  atMs: z.number(),
+  /** Absent after the process has stopped. */
+  process: z.object({ pid: z.number().int().positive(), namespace: z.string() }).optional(),
+  /** The sources whose faults are all listed. */
+  completeSources: z.array(z.string()),
+  faults: z.array(faultSchema),
+});
+
+export type SeenFault = z.output<typeof faultSchema>;
+export type SeenFile = z.output<typeof fileSchema>;
+
+/** How long a fault that has ended can still be accepted. */
+const MEMORY_MS = 24 * 3_600_000;
+const MAX_FAULTS = 10_000;
+const HEARTBEAT_MS = 5 * 60_000;
+
+const seenFile = (stateFile: string): string => `${stateFile}.seen`;
+
+/** Returns undefined if the file does not exist or is invalid. */
+export function readSeenFaults(stateFile: string, nowMs: number): SeenFile | undefined {
+  const { data } = fileSchema.safeParse(parseJson(readIfExists(seenFile(stateFile))));
+  if (!data) return undefined;
+  const isRunning = isAlive(data, nowMs);
+  const faults = data.faults
+    .map((fault) => (isRunning ? fault : { endedMs: data.atMs, ...fault }))
+    .filter(({ endedMs = nowMs }) => nowMs - endedMs < MEMORY_MS);
+  return isRunning ? { ...data, faults } : { atMs: data.atMs, completeSources: [], faults };
+}
+
+/** A process id only has a meaning on one host, during one boot, and in one container. */
+function pidNamespace(): string {
+  try {
+    return `${readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim()} ${readlinkSync('/proc/self/ns/pid')}`;
+  } catch {
+    return hostname();
+  }
+}
+
+/** In another namespace, a process that was killed counts as running until it has missed three heartbeats. */
+function isAlive({ atMs, process: writer }: SeenFile, nowMs: number): boolean {
+  if (!writer || Math.abs(nowMs - atMs) > 3 * HEARTBEAT_MS) return false;
+  if (writer.namespace !== pidNamespace()) return true;
+  try {
+    return process.kill(writer.pid, 0);
+  } catch (error) {
+    // The process of another user exists, but may not be signalled.
+    return (error as NodeJS.ErrnoException).code === 'EPERM';
+  }
+}
+
+function toSeenFault(finding: DatedFinding): SeenFault {
+  const { acceptedUntilMs, cause, check, formerId, isUnconfirmed, items, name, state, thing } = finding;
+  return { check, thing, name, state: isUnconfirmed ? undefined : state, items, formerId, cause, acceptedUntilMs };
+}
+
+/** Lists the faults of the last day in a file, with which `rackwatch accept` verifies its arguments. */
+export class SeenFaults {
+  readonly #log: Logger;
+  #file: string | undefined;
+  #faults: readonly SeenFault[] = [];
+  #updatedAtMs = 0;
+  #writtenText = '';
+  #writtenAtMs = 0;
+  #isFailing = false;
+
+  constructor(log: Logger) {
+    this.#log = log;
+  }
+
+  /** Writes the file if the faults have changed, and as a heartbeat. @param sources the sources of this process */
+  update(stateFile: string | undefined, { findings, nowMs, targets }: Observed, sources: readonly string[]): void {
+    if (stateFile !== this.#file) this.#open(stateFile, nowMs);
+    if (stateFile === undefined) return;
+    this.#updatedAtMs = nowMs;
+    const current = findings.filter(({ isPending }) => !isPending).map(toSeenFault);
+    const keys = new Set(current.map(findingKey));
+    // The faults stay sorted by their end, so the limit removes the oldest ones.
+    const ended = this.#faults
+      .filter((fault) => !keys.has(findingKey(fault)) && nowMs - (fault.endedMs ?? nowMs) < MEMORY_MS)
+      .map((fault) => (fault.endedMs === undefined ? { ...fault, endedMs: nowMs } : fault));
+    this.#faults = [...current, ...ended].slice(0, MAX_FAULTS);
+    // Checks combine several sources, so one that has not been read can hide faults of all.
+    const isComplete = current.length <= MAX_FAULTS && !targets.some(({ isPending }) => isPending);
+    const content = { completeSources: isComplete ? [...sources] : [], faults: [...this.#faults] };
+    const text = JSON.stringify(content);
+    if (text === this.#writtenText && Math.abs(nowMs - this.#writtenAtMs) < HEARTBEAT_MS) return;
+    if (!this.#write({ atMs: nowMs, process: { pid: process.pid, namespace: pidNamespace() }, ...content })) return;
+    this.#writtenText = text;
+    this.#writtenAtMs = nowMs;
+  }
+
+  /** Records that the process has stopped. */
+  close(): void {
+    this.#write({ atMs: this.#updatedAtMs, completeSources: [], faults: [...this.#faults] });
+    this.#file = undefined;
+  }
+
+  #open(stateFile: string | undefined, nowMs: number): void {
+    this.close();
+    this.#file = stateFile;
+    this.#writtenText = '';
+    try {
+      this.#faults = (stateFile === undefined ? undefined : readSeenFaults(stateFile, nowMs))?.faults ?? [];
+    } catch (error) {
+      this.#log.warn({ reason: describeError(error) }, 'cannot read the recent faults');
+    }
+  }
+
+  #write(content: SeenFile): boolean {
+    if (this.#file === undefined) return false;
+    try {
+      replaceFile(seenFile(this.#file), JSON.stringify(content));
+      this.#isFailing = false;
+    } catch (error) {
+      if (!this.#isFailing) this.#log.warn({ reason: describeError(error) }, 'cannot write the recent faults');
+      this.#isFailing = true;
+    }
+    return !this.#isFailing;
+  }
+}

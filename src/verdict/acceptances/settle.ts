@@ -1,0 +1,105 @@
+import type { WatchedTarget } from '../../checks/check.ts';
+import { type DatedFinding, findingKey, isWorse } from '../../checks/finding.ts';
+import { type Acceptance, type AcceptanceList, isInForce } from './acceptance.ts';
+import type { AcceptanceLines } from './files.ts';
+import { findByName } from './select.ts';
+
+export interface Situation {
+  readonly findings: readonly DatedFinding[];
+  readonly previousFindings: readonly DatedFinding[];
+  readonly targets: readonly WatchedTarget[];
+  readonly nowMs: number;
+}
+
+/**
+ * Completes the acceptances that were stored without knowledge of the fault: by an earlier release, or without a
+ * running process. Returns the lines to add. This is a pure function.
+ */
+export function settle(acceptances: AcceptanceList, situation: Situation): AcceptanceLines {
+  const entries: Acceptance[] = [];
+  const scopes: Acceptance[] = [];
+  const open = [...acceptances.values()].filter((acceptance) => isInForce(acceptance, situation.nowMs));
+  const byKey = new Map(open.length === 0 ? [] : situation.findings.map((finding) => [finding.key, finding]));
+  for (const acceptance of open) {
+    const { heirs, settled } = settleOne(acceptance, byKey.get(findingKey(acceptance)), situation);
+    // An acceptance without a revision is from an earlier release, and so older than that of the heir.
+    const inherited = heirs
+      .filter(({ key }) => acceptance.revision !== undefined || !acceptances.has(key))
+      .map((heir) => inherit(acceptance, heir));
+    entries.push(...inherited);
+    scopes.push(...inherited, ...(isSameScope(settled, acceptance) ? [] : [settled]));
+  }
+  return { entries, scopes };
+}
+
+const isSameScope = (a: Acceptance, b: Acceptance): boolean =>
+  (['state', 'items', 'unread', 'isReplaced'] as const).every(
+    (field) => JSON.stringify(a[field]) === JSON.stringify(b[field]),
+  );
+
+interface Outcome {
+  readonly settled: Acceptance;
+  /** Findings with other ids that the acceptance means. */
+  readonly heirs: readonly DatedFinding[];
+}
+
+function settleOne(acceptance: Acceptance, finding: DatedFinding | undefined, situation: Situation): Outcome {
+  const { heirs, unread } = findRenamed(acceptance, situation);
+  if (finding) return { heirs, settled: { ...narrow(acceptance, finding), unread } };
+  const named = acceptance.state === undefined && heirs.length === 0 ? findNamed(acceptance, situation) : [];
+  if (heirs.length + named.length === 0) return { heirs, settled: { ...acceptance, unread } };
+  // An ambiguous name must not wait until one of its findings is left.
+  return { heirs: named.length === 1 ? named : heirs, settled: { ...acceptance, unread: [], isReplaced: true } };
+}
+
+/** Limits the acceptance to the state and the items that are first seen. */
+function narrow(acceptance: Acceptance, { isPending, isUnconfirmed, items, state }: DatedFinding): Acceptance {
+  if (isPending || isUnconfirmed) return acceptance;
+  return { ...acceptance, state: acceptance.state ?? state, items: acceptance.items ?? items };
+}
+
+function inherit({ state: formerState, untilMs }: Acceptance, heir: DatedFinding): Acceptance {
+  const acceptance = narrow({ check: heir.check, thing: heir.thing, untilMs, unread: [] }, heir);
+  return formerState && isWorse(heir.state, formerState) ? { ...acceptance, state: formerState } : acceptance;
+}
+
+function findNamed({ check, thing }: Acceptance, { findings }: Situation): readonly DatedFinding[] {
+  const candidates = findings.filter((finding) => finding.check === check && !finding.isPending);
+  return findByName(candidates, thing);
+}
+
+/**
+ * Finds the findings whose former id is that of the acceptance. They must exist when `serve` first looks, or appear
+ * with the first read of a target or collector that had no data then.
+ */
+function findRenamed(acceptance: Acceptance, { findings, previousFindings, targets }: Situation) {
+  const { unread: before } = acceptance;
+  if (before?.length === 0) return { heirs: [], unread: before };
+  const key = findingKey(acceptance);
+  const renamed = findings.filter(({ formerId }) => formerId && findingKey(formerId) === key);
+  if (before === undefined) return { heirs: renamed, unread: renamed.length > 0 ? [] : targets.flatMap(listUnread) };
+  const { hasFirstRead, unread } = followReads(new Set(before), targets);
+  const heirs = hasFirstRead ? renamed.filter((heir) => !previousFindings.some(({ key }) => key === heir.key)) : [];
+  return { heirs, unread: heirs.length > 0 ? [] : unread };
+}
+
+const idOf = ({ source, target }: WatchedTarget, collector = ''): string => `${source} ${target} ${collector}`;
+
+const listUnread = (target: WatchedTarget): readonly string[] =>
+  target.up ? [...target.failed, ...target.partial].map((collector) => idOf(target, collector)) : [idOf(target)];
+
+/** Removes the targets and collectors that have been read since, and adds the targets that these have discovered. */
+function followReads(before: ReadonlySet<string>, targets: readonly WatchedTarget[]) {
+  const unread = new Set(before);
+  const readSources = new Set<string>();
+  for (const target of targets.filter(({ up }) => up)) {
+    const stillUnread = listUnread(target);
+    const read = [...before].filter((id) => id.startsWith(idOf(target)) && !stillUnread.includes(id));
+    for (const id of read) unread.delete(id);
+    if (read.includes(idOf(target))) for (const id of stillUnread) unread.add(id);
+    if (read.length > 0) readSources.add(target.source);
+  }
+  for (const target of targets)
+    if (target.isPending && !target.isOutdated && readSources.has(target.source)) unread.add(idOf(target));
+  return { hasFirstRead: readSources.size > 0, unread: [...unread] };
+}

@@ -1,0 +1,35 @@
+import pino, { type Logger } from 'pino';
+import { expectationsConfig } from '../../src/config/expectations.ts';
+import { limitsConfig } from '../../src/config/limits.ts';
+import type { TargetView } from '../../src/engine/target.ts';
+import { insights } from '../../src/insights/index.ts';
+import { sources } from '../../src/sources/index.ts';
+import { Assessment, type AssessmentSettings } from '../../src/verdict/assessment.ts';
+import type { ObservedCluster } from '../insights/targets.ts';
+
+/** The assessment of a `serve` that has just started. */
+export const start = (
+  stateFile?: string,
+  log: Logger = pino({ level: 'silent' }),
+  sourceNames: readonly string[] = [],
+): Assessment =>
+  new Assessment(
+    {
+      insights: insights.map((insight) => ({ insight, config: insight.configSchema?.parse({}) ?? {} })),
+      expectations: expectationsConfig.parse(stateFile === undefined ? {} : { state_file: stateFile }),
+      limits: limitsConfig.parse({}),
+      digests: Object.fromEntries(sourceNames.map((name) => [name, ''])),
+      profiles: new Map(sources.map(({ name, profile }) => [name, profile])),
+    } as AssessmentSettings,
+    { log, writesStateFile: true },
+  );
+
+/** Targets as the program has them after a cycle. Before the first one they are pending. */
+export const viewsOf = (observed: ObservedCluster, isPending = false): TargetView[] =>
+  Object.entries(observed).flatMap(([source, all]) =>
+    all.map(({ facts, target = source, up = true }) => {
+      const read = { lastCycle: { outcomes: [] }, ageSeconds: 0, ...(up ? { snapshot: { facts } } : {}) };
+      const view = { source, target, up: up && !isPending, errorCounts: new Map(), ...(isPending ? {} : read) };
+      return view as unknown as TargetView;
+    }),
+  );
