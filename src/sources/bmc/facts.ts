@@ -1,5 +1,5 @@
 import { defineFacts } from '../../engine/insight.ts';
-import type { Component, HealthState, PowerSupply } from './hardware/hardware.ts';
+import type { Component, HealthState, PowerSupply, SensorReport } from './hardware/hardware.ts';
 
 /** Facts of one BMC. Missing fields are unknown. */
 export interface BmcFacts {
@@ -35,16 +35,27 @@ export interface BmcFacts {
   readonly airCelsius: number;
   /** Worst state of the temperatures, fans, voltages and other readings. */
   readonly worstSensorState: HealthState;
+  /** Fans and other sensors with a reading that are beyond a limit. */
+  readonly faultySensors: readonly FaultySensor[];
   /** Drives, memory, processors and other components with a health state. */
   readonly components: readonly Component[];
   /** Whether all components were readable. */
   readonly componentsComplete: boolean;
 }
 
+export interface FaultySensor
+  extends Pick<SensorReport, 'name' | 'number' | 'quantity' | 'unit' | 'value' | 'thresholds'> {
+  readonly health: Exclude<HealthState, 'ok' | 'absent'>;
+  /** Whether another sensor of the BMC has the same name. Name and number together are unique. */
+  readonly isNameShared?: boolean;
+}
+
 interface SensorStateFacts {
   readonly sensor: string;
   /** Number of the sensor in the BMC. */
   readonly number: string;
+  /** Set if another discrete sensor has the same number, which happens on boards with several controllers. */
+  readonly isNumberShared?: true;
   readonly states: readonly string[];
   /** Whether the sensor supports the state `presence_detected`. */
   readonly reportsPresence: boolean;

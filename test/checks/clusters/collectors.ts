@@ -63,6 +63,7 @@ export const collectors: { readonly [S in keyof Facts]: Readonly<Partial<Record<
     powerSuppliesComplete: 'power-supplies',
     fans: 'sensors',
     fansComplete: 'sensors',
+    faultySensors: 'sensors',
     redundancies: 'sensors',
     airCelsius: 'sensors',
     worstSensorState: 'sensors',

@@ -63,6 +63,7 @@ export const answerOfBmcs = (servers: readonly Server[], { members }: Members): 
     const { chassisFaults, components, fans, hasPower, member, name, supplies } = server;
     const powerOn = hasPower && members.find(({ name }) => name === member)?.hasPower !== false;
     const isCritical = fans.some(({ health }) => health === 'critical');
+    const readFans = powerOn ? fans : fans.map((fan) => ({ ...fan, hasSpeed: false, health: 'critical' as const }));
     return {
       target: name,
       facts: {
@@ -75,7 +76,10 @@ export const answerOfBmcs = (servers: readonly Server[], { members }: Members): 
         powerSuppliesComplete: true,
         fansComplete: true,
         redundancies: [],
-        fans: powerOn ? fans : fans.map((fan) => ({ ...fan, hasSpeed: false, health: 'critical' as const })),
+        fans: readFans,
+        faultySensors: readFans.flatMap(({ health, name, number }) =>
+          health === 'critical' ? [{ name, number, health, thresholds: {} }] : [],
+        ),
         components,
         componentsComplete: true,
         worstSensorState: isCritical || !powerOn ? 'critical' : 'ok',

@@ -1,5 +1,5 @@
 import { type Emit, emitState, gauge } from '../../../engine/metric.ts';
-import type { BmcFacts } from '../facts.ts';
+import type { BmcFacts, FaultySensor } from '../facts.ts';
 import { healthStates, type Quantity, type SensorReport } from '../hardware/hardware.ts';
 import { type BmcCollector, trackCompleteness } from '../target.ts';
 
@@ -92,6 +92,18 @@ function airTemperature(reports: readonly SensorReport[], inletValues: readonly 
 /** Matches the states of IPMI's generic event type 0Bh (redundancy). */
 const isRedundancy = (state: string): boolean => /redundan|insufficient_resources/.test(state);
 
+/** Fan sensors without a quantity only report redundancy or presence, so they do not count as fans. */
+const isFan = ({ kind, quantity }: SensorReport): boolean => kind === 'fan' && quantity !== undefined;
+
+const listFaultySensors = (reports: readonly SensorReport[]): readonly FaultySensor[] =>
+  reports.flatMap((report) => {
+    if (report.health === undefined || report.health === 'ok' || report.health === 'absent') return [];
+    if (report.states.length > 0 && !isFan(report)) return [];
+    const { entity: _entity, isInlet: _isInlet, kind: _kind, states: _states, ...sensor } = report;
+    const isNameShared = reports.some((other) => other !== report && other.name === report.name);
+    return [{ ...sensor, health: report.health, isNameShared }];
+  });
+
 function readFacts(reports: readonly SensorReport[]): Partial<BmcFacts> {
   // Ignores discrete sensors, because the components that they monitor have their own checks.
   const healths = reports.flatMap(({ health, states }) =>
@@ -99,13 +111,11 @@ function readFacts(reports: readonly SensorReport[]): Partial<BmcFacts> {
   );
   const worst = healths.toSorted((a, b) => healthStates.indexOf(b) - healthStates.indexOf(a))[0];
   return {
-    // Fan sensors without a quantity only report redundancy or presence, so they do not count as fans.
-    fans: reports.flatMap(({ health, kind, name, number, quantity, value = -1 }) =>
+    fans: reports.filter(isFan).map(({ health, name, number, value = -1 }) =>
       // A speed of 0 is valid if the BMC also reports a health state, because fans may stop while the server is cool.
-      kind === 'fan' && quantity
-        ? [{ name, number, ...(health ? { health } : {}), hasSpeed: health ? value >= 0 : value > 0 }]
-        : [],
+      ({ name, number, ...(health ? { health } : {}), hasSpeed: health ? value >= 0 : value > 0 }),
     ),
+    faultySensors: listFaultySensors(reports),
     redundancies: reports.flatMap(({ kind, name, states }) =>
       states.flatMap((state) =>
         state.isAsserted && isRedundancy(state.name) ? [{ sensor: name, kind, state: state.name }] : [],
@@ -114,7 +124,11 @@ function readFacts(reports: readonly SensorReport[]): Partial<BmcFacts> {
     sensorStates: reports.flatMap(({ name: sensor, number, states }) => {
       const asserted = states.flatMap(({ isAsserted, name }) => (isAsserted ? [name] : []));
       const reportsPresence = states.some(({ name }) => name === 'presence_detected');
-      return asserted.length > 0 ? [{ sensor, number, states: asserted, reportsPresence }] : [];
+      if (asserted.length === 0) return [];
+      const isNumberShared = reports.some(
+        (other) => other.number === number && other.name !== sensor && other.states.length > 0,
+      );
+      return [{ sensor, number, states: asserted, reportsPresence, ...(isNumberShared && { isNumberShared }) }];
     }),
     hasIntrusionSensor: reports.some(({ states }) => states.some(({ name }) => name === 'general_chassis_intrusion')),
     ...(worst ? { worstSensorState: worst } : {}),

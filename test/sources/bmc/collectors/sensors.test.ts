@@ -48,3 +48,26 @@ test('the worst state is that of a reading, because power supplies and drives ha
   expect((await collect([working, { ...supply, states }]))?.worstSensorState).toBe('ok');
   expect((await collect([{ ...working, health: 'critical' }]))?.worstSensorState).toBe('critical');
 });
+
+test('lists each sensor beyond a limit, with or without a reading, but no discrete sensor', async () => {
+  const thresholds = { upper_critical: 90 };
+  const temperature = { name: 'Temp', kind: 'temperature', quantity: 'temperature', thresholds, states: [] } as const;
+  const states = [{ name: 'input_lost', isAsserted: true }];
+  const facts = await collect([
+    { ...temperature, number: '1', health: 'ok', value: 40 },
+    { ...temperature, number: '2', health: 'critical', value: 95 },
+    { ...fan, name: 'FAN1', number: '3', quantity: 'fan_rpm', health: 'nonrecoverable' },
+    { ...fan, name: 'FAN2', number: '4', quantity: 'fan_rpm', health: 'absent' },
+    { name: 'PS2 Status', number: '5', kind: 'power_supply', health: 'critical', thresholds: {}, states },
+  ]);
+  expect(facts?.faultySensors).toMatchObject([
+    { name: 'Temp', number: '2', health: 'critical', value: 95, thresholds, isNameShared: true },
+    { name: 'FAN1', number: '3', health: 'nonrecoverable', isNameShared: false },
+  ]);
+});
+
+test('marks discrete sensors of different controllers that have the same number', async () => {
+  const sensor = { kind: 'processor', thresholds: {}, states: [{ name: 'ierr', isAsserted: true }] };
+  const facts = await collect(['1', '1', '2'].map((number, index) => ({ ...sensor, name: `CPU${index}`, number })));
+  expect(facts?.sensorStates?.map(({ isNumberShared = false }) => isNumberShared)).toEqual([true, true, false]);
+});
