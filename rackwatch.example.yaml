@@ -956,11 +956,16 @@ sources:
   # Things that are never reported as missing. All keys of an entry must match.
   # accepted: []
 
-# Limits of checks and alerts, by the name of the alert.
+# Thresholds and delays, by the name of the alert. A threshold applies to the status page, `preflight` and the
+# rules of `rackwatch rules --config`. `ALERT.for: 10m` sets how long a fault must last before any one alert
+# fires.
 # limits:
 
-  # Used memory of a host without caches, as a ratio.
-  # MemberMemoryFull: 0.95
+  # Minimum of names that rackwatch can match between two sources, as a ratio.
+  # JoinIncomplete: 1
+
+  # Members in maintenance that are too many, as a ratio of all members.
+  # SeveralMembersInMaintenance: 0.5
 
   # Used space of a local storage pool, as a ratio.
   # StoragePoolNearlyFull: 0.85
@@ -968,26 +973,171 @@ sources:
   # Used space of a local storage pool at which its instances may stop, as a ratio.
   # StoragePoolFull: 0.97
 
-  # Used space of a file system or disk of an instance, as a ratio.
-  # InstanceDiskNearlyFull: 0.9
+  # Used memory of a host without caches, as a ratio.
+  # MemberMemoryFull: 0.95
 
-  # Used part of a project limit, as a ratio.
-  # ProjectQuotaNear: 0.9
+  # Maximum offset of the clock of a member from the median of all members, in seconds.
+  # MemberClockOff: 3
+
+  # Maximum number of different sets of versions among the members.
+  # MemberVersionsDiffer: 1
+
+  # Used space of a file system of a host, as a ratio.
+  # HostDiskNearlyFull: 0.9
+
+  # Maximum error of the kernel clock at which it counts as not synchronised, in seconds.
+  # HostClockFree: 16
 
   # Minimum remaining validity of a certificate, in days.
   # CertificateExpiring: 30
 
+  # Remaining validity at which the automatic renewal of an ACME certificate has failed, in days.
+  # CertificateExpiring.acme: 14
+
   # Minimum remaining validity of a certificate that the cluster needs, in days.
   # CertificateExpiresSoon: 7
-
-  # Maximum offset of the clock of a member from the median of all members, in seconds.
-  # MemberClockOff: 3
 
   # Maximum duration of an LXD or Incus operation, in hours.
   # OperationHangs: 6
 
   # Maximum time since the server last updated its images, in days.
   # ImagesNotUpdated: 45
+
+  # Used part of a project limit, as a ratio.
+  # ProjectQuotaNear: 0.9
+
+  # Used space of a file system or disk of an instance, as a ratio.
+  # InstanceDiskNearlyFull: 0.9
+
+  # Minimum remaining write endurance of a drive, as a ratio.
+  # BmcDriveUnhealthy: 0.1
+
+  # Maximum number of firmware versions among the servers of one product.
+  # BmcFirmwareDiffers: 1
+
+  # Minimum free space in the event log of a BMC, in bytes.
+  # BmcEventLogNearlyFull: 1024
+
+  # Number of times that an OSD goes down or returns within half an hour.
+  # CephOsdFlapping: 4
+
+  # Used space of an OSD that is about to stop writes, as a ratio. At most Ceph's own full ratio minus 0.05
+  # applies.
+  # CephOsdFull: 0.9
+
+  # Used space of an OSD, as a ratio. Ceph's own nearfull ratio applies if it is lower.
+  # CephOsdNearlyFull: 0.8
+
+  # Latency of an OSD below which it never counts as slow, in seconds.
+  # CephOsdSlow: 0.01
+
+  # Latency of a slow OSD, as a multiple of the median of its device class.
+  # CephOsdSlow.factor: 5
+
+  # Used part of the quota of a Ceph pool, as a ratio.
+  # CephPoolNearQuota: 0.9
+
+  # Predicted used space of a Ceph pool, as a ratio.
+  # CephPoolFillingUp: 0.85
+
+  # Period of this prediction, in days.
+  # CephPoolFillingUp.days: 14
+
+  # Used space of a Ceph pool below which its growth is ignored, as a ratio.
+  # CephPoolFillingUp.min_used: 0.5
+
+  # Minimum of free IPv4 addresses of a network, as a ratio.
+  # NetworkAddressesFew: 0.05
+
+  # Maximum number of moves of a gateway within half an hour.
+  # OvnGatewayMoving: 6
+
+  # Number of starts of ovn-northd within 15 minutes.
+  # OvnNorthdCrashing: 4
+
+  # Maximum number of state changes of a tunnel within half an hour.
+  # OvnTunnelFlapping: 6
+
+  # Maximum number of full flow computations of ovn-controller per second.
+  # OvnControllerRecomputing: 1
+
+  # Used part of the connection tracking table, as a ratio.
+  # ConnectionsNearlyFull: 0.9
+
+  # Maximum number of packets per second that the datapath of Open vSwitch drops.
+  # OvnPacketsLost: 1
+
+  # Maximum number of packets per second that NAT drops for lack of a port.
+  # NatPortsExhausted: 1
+
+  # Traffic of a link, as a ratio of its speed.
+  # LinkBusy: 0.8
+
+  # Maximum number of damaged frames per minute at a switch port.
+  # SwitchFcsErrors: 1
+
+  # Maximum number of discarded frames per second at a switch port.
+  # SwitchDiscards: 10
+
+  # Number of restarts of another routing daemon within half an hour. Only the alert counts them.
+  # FrrDaemonDown: 3
+
+  # Number of starts of bgpd within half an hour.
+  # BgpdCrashing: 3
+
+  # Number of losses of a BGP session within half an hour.
+  # BgpSessionFlapping: 3
+
+  # Number of losses of a BFD session within half an hour.
+  # BfdSessionFlapping: 3
+
+  # Maximum number of state changes of a virtual router within half an hour.
+  # VrrpFlapping: 6
+
+  # Minimum remaining validity of DNSSEC signatures, in days. At most a quarter of their whole validity applies.
+  # DnsSignatureExpiring: 2
+
+  # Responses of unbound with SERVFAIL, as a ratio.
+  # UnboundServfail: 0.1
+
+  # Queries per second below which these failures are ignored.
+  # UnboundServfail.min_rate: 0.2
+
+  # Sessions of a frontend or of HAProxy, as a ratio of their limit.
+  # HaproxySessionsNearLimit: 0.9
+
+  # Maximum number of HAProxy workers that still run after reloads.
+  # HaproxyOldWorkers: 5
+
+  # Responses of a frontend with a 5xx status, as a ratio.
+  # HaproxyErrors: 0.05
+
+  # Requests per second below which these errors are ignored.
+  # HaproxyErrors.min_rate: 0.2
+
+  # Maximum number of requests that wait for a server of a backend.
+  # HaproxyQueue: 0
+
+  # Successful scrapes within three minutes that at least one replica needs, as a ratio.
+  # RackwatchDown: 0.25
+
+  # Minimum of successful scrapes of a replica within 15 minutes, as a ratio.
+  # RackwatchScrapesFailing: 0.9
+
+  # Successful scrapes below which the replica counts as down instead, as a ratio.
+  # RackwatchScrapesFailing.down: 0.25
+
+  # Successful scrapes within three minutes that each replica needs, as a ratio.
+  # RackwatchReplicaDown: 0.25
+
+  # Failed notifications of a receiver within 15 minutes, as a ratio.
+  # AlertmanagerNotificationsFailing: 0.5
+
+  # Number of these failures up to which they are ignored.
+  # AlertmanagerNotificationsFailing.count: 1.5
+
+  # Part of the last day in which the loss of the member must have been survivable, as a ratio.
+  # MemberLossNotSurvivable: 0.5
 
 # Metrics derived from several sources. Disable one with `name: false`.
 # insights:

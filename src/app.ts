@@ -1,4 +1,5 @@
 import type { Logger } from 'pino';
+import { createLimits } from './checks/limits.ts';
 import { configuredInsights, configuredSources, loadConfig, settingsDigests } from './config/load.ts';
 import type { Config } from './config/schema.ts';
 import { type Clock, systemClock } from './engine/clock.ts';
@@ -264,7 +265,7 @@ export class App {
     return {
       insights: configuredInsights(config, this.#options.insights),
       expectations: config.expectations,
-      limits: config.limits,
+      limits: createLimits(config.limits),
       digests: settingsDigests(config, this.#options.sources),
       profiles: new Map(this.#options.sources.map(({ name, profile }) => [name, profile])),
     };

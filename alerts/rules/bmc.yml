@@ -1,5 +1,7 @@
-# Hardware of the servers, as reported by their BMCs. Maintenance mutes only BmcPoweredOff. BMCs of a fleet are scraped
-# separately, so the rules detect lost scrapes for each member.
+# Generated from src/checks and src/rules by `npm run rules`.
+#
+# Hardware of the servers, as reported by their BMCs. Maintenance mutes only BmcPoweredOff. BMCs of a fleet are
+# scraped separately, so the rules detect lost scrapes for each member.
 groups:
   - name: bmc
     rules:
@@ -10,56 +12,58 @@ groups:
         expr: group by (cluster, member) (last_over_time(bmc_up[5m])) unless on (cluster, member) bmc_up
       - record: bmc:rackwatch_scrapes:down
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(bmc:rackwatch_scrapes:down[4m]))
-      - record: rackwatch_scrapes:bmc_bios_info
-        expr: max without (instance, replica, job) (label_replace(bmc_firmware_info{component=~"(?i)(.* )?bios( .*)?|uefi|system rom"}, "part", "$1", "component", "(.*)")) or rackwatch_scrapes:bmc_bios_info and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_bios_info[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:bmc_chassis_fault
-        expr: max without (instance, replica, job) (bmc_chassis_fault) or rackwatch_scrapes:bmc_chassis_fault and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_chassis_fault[5m]) and on (cluster) bmc:rackwatch_scrapes:down
       - record: rackwatch_scrapes:bmc_chassis_power_on
         expr: max without (instance, replica, job) (bmc_chassis_power_on) or rackwatch_scrapes:bmc_chassis_power_on and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_chassis_power_on[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:bmc_psu_failed
+        expr: max without (instance, replica, job) ({__name__=~"bmc_psu_(failed|configuration_error)"}) or rackwatch_scrapes:bmc_psu_failed and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_psu_failed[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:bmc_psu_input_lost
+        expr: max without (instance, replica, job) ({__name__=~"bmc_psu_(input_lost|input_out_of_range)"}) or rackwatch_scrapes:bmc_psu_input_lost and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_psu_input_lost[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:bmc_psu_failure_predicted
+        expr: max without (instance, replica, job) (bmc_psu_failure_predicted) or rackwatch_scrapes:bmc_psu_failure_predicted and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_psu_failure_predicted[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:bmc_psu_present
+        expr: max without (instance, replica, job) (bmc_psu_present) or rackwatch_scrapes:bmc_psu_present and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_psu_present[5m]) and on (cluster) bmc:rackwatch_scrapes:down
       - record: rackwatch_scrapes:bmc_drive_health
         expr: max without (instance, replica, job) (bmc_drive_health) or rackwatch_scrapes:bmc_drive_health and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_drive_health[5m]) and on (cluster) bmc:rackwatch_scrapes:down
       - record: rackwatch_scrapes:bmc_drive_life_left_ratio
         expr: max without (instance, replica, job) (bmc_drive_life_left_ratio) or rackwatch_scrapes:bmc_drive_life_left_ratio and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_drive_life_left_ratio[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:bmc_info
-        expr: max without (instance, replica, job) (bmc_info) or rackwatch_scrapes:bmc_info and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_info[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:bmc_intrusion
-        expr: max without (instance, replica, job) (bmc_intrusion) or rackwatch_scrapes:bmc_intrusion and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_intrusion[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:bmc_log_entries
-        expr: max without (instance, replica, job) (bmc_log_entries) or rackwatch_scrapes:bmc_log_entries and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_log_entries[5m]) and on (cluster) bmc:rackwatch_scrapes:down
       - record: rackwatch_scrapes:bmc_part_unhealthy
         expr: max without (instance, replica, job) ({__name__=~"bmc_(memory|processor|storage_controller|volume|battery|manager|pcie_device|network_adapter|nic|redundancy)_health", state=~"warning|critical"}) or rackwatch_scrapes:bmc_part_unhealthy and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_part_unhealthy[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:bmc_psu_failed
-        expr: max without (instance, replica, job) ({__name__=~"bmc_psu_(failed|configuration_error)"}) or rackwatch_scrapes:bmc_psu_failed and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_psu_failed[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:bmc_psu_failure_predicted
-        expr: max without (instance, replica, job) (bmc_psu_failure_predicted) or rackwatch_scrapes:bmc_psu_failure_predicted and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_psu_failure_predicted[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:bmc_psu_input_lost
-        expr: max without (instance, replica, job) ({__name__=~"bmc_psu_(input_lost|input_out_of_range)"}) or rackwatch_scrapes:bmc_psu_input_lost and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_psu_input_lost[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:bmc_psu_present
-        expr: max without (instance, replica, job) (bmc_psu_present) or rackwatch_scrapes:bmc_psu_present and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_psu_present[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:bmc_system_unhealthy
+        expr: max without (instance, replica, job) ({__name__=~"bmc_(system|chassis)_health", state=~"warning|critical"}) or rackwatch_scrapes:bmc_system_unhealthy and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_system_unhealthy[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:bmc_chassis_fault
+        expr: max without (instance, replica, job) (bmc_chassis_fault) or rackwatch_scrapes:bmc_chassis_fault and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_chassis_fault[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:bmc_intrusion
+        expr: max without (instance, replica, job) (bmc_intrusion) or rackwatch_scrapes:bmc_intrusion and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_intrusion[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:bmc_state
+        expr: max without (instance, replica, job) (bmc_discrete_state) or rackwatch_scrapes:bmc_state and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_state[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:bmc_info
+        expr: max without (instance, replica, job) (bmc_info) or rackwatch_scrapes:bmc_info and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_info[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:bmc_bios_info
+        expr: max without (instance, replica, job) (label_replace(bmc_firmware_info{component=~"(?i)(.* )?bios( .*)?|uefi|system rom"}, "part", "$1", "component", "(.*)")) or rackwatch_scrapes:bmc_bios_info and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_bios_info[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:bmc_bios_of_product
+        expr: max by (cluster, member, part, version) (rackwatch_scrapes:bmc_bios_info) * on (cluster, member) group_left (manufacturer, product) topk by (cluster, member) (1, rackwatch_scrapes:bmc_info{product!=""})
+      - record: rackwatch_scrapes:bmc_sensor_state
+        expr: max without (instance, replica, job) (bmc_sensor_state) or rackwatch_scrapes:bmc_sensor_state and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_sensor_state[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:bmc_log_entries
+        expr: max without (instance, replica, job) (bmc_log_entries) or rackwatch_scrapes:bmc_log_entries and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_log_entries[5m]) and on (cluster) bmc:rackwatch_scrapes:down
       - record: rackwatch_scrapes:bmc_sel_events
         expr: max without (instance, replica, job) (bmc_sel_events_total) or rackwatch_scrapes:bmc_sel_events and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_sel_events[5m]) and on (cluster) bmc:rackwatch_scrapes:down
       - record: rackwatch_scrapes:bmc_sel_free_bytes
         expr: max without (instance, replica, job) (bmc_sel_free_bytes) or rackwatch_scrapes:bmc_sel_free_bytes and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_sel_free_bytes[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:bmc_sensor_state
-        expr: max without (instance, replica, job) (bmc_sensor_state) or rackwatch_scrapes:bmc_sensor_state and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_sensor_state[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:bmc_state
-        expr: max without (instance, replica, job) (bmc_discrete_state) or rackwatch_scrapes:bmc_state and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_state[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:bmc_system_unhealthy
-        expr: max without (instance, replica, job) ({__name__=~"bmc_(system|chassis)_health", state=~"warning|critical"}) or rackwatch_scrapes:bmc_system_unhealthy and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_system_unhealthy[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:bmc_bios_of_product
-        expr: max by (cluster, member, part, version) (rackwatch_scrapes:bmc_bios_info) * on (cluster, member) group_left (manufacturer, product) topk by (cluster, member) (1, rackwatch_scrapes:bmc_info{product!=""})
 
-      - alert: BmcPsuFailed
-        expr: rackwatch_scrapes:bmc_psu_failed == 1
-        for: 2m # two readings of the BMC
+      - alert: BmcPoweredOff
+        expr: rackwatch_scrapes:bmc_chassis_power_on == 0
+        for: 5m # a power cycle takes a minute
         keep_firing_for: 5m
-        labels: { severity: warning, component: hardware }
+        labels: { severity: warning, component: hardware, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: Power supply {{ $labels.psu }} of {{ $labels.member }} has failed
-          description: "{{ $labels.member }} only has its other power supply. ipmitool sdr type 'Power Supply' shows the states. Replace {{ $labels.psu }}; the server can keep running."
-          runbook_url: /runbooks/BmcPsuFailed.md
+          summary: "{{ $labels.member }} is switched off"
+          description: >-
+            According to its BMC, {{ $labels.member }} has been switched off for five minutes, and it is not in maintenance. Read
+            ipmitool sel elist before you switch it on with ipmitool chassis power on.
+          runbook_url: /runbooks/BmcPoweredOff.md
           dashboard_url: /d/rackwatch-hardware
-          dashboard_panel: "82999" # Power supplies
+          dashboard_panel: "49860" # Power state
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
             {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
@@ -71,6 +75,21 @@ groups:
             {{ if $index }}, {{ else }}State of the cluster: {{ end }}{{ .Labels.part }} {{ .Labels.state }}
             {{- end }}
 
+      - alert: BmcPsuFailed
+        expr: rackwatch_scrapes:bmc_psu_failed == 1
+        for: 2m # two readings of the BMC
+        keep_firing_for: 5m
+        labels: { severity: warning, component: hardware }
+        annotations:
+          summary: Power supply {{ $labels.psu }} of {{ $labels.member }} has failed
+          description: >-
+            {{ $labels.member }} only has its other power supply. ipmitool sdr type 'Power Supply' shows the states. Replace
+            {{ $labels.psu }}; the server can keep running.
+          runbook_url: /runbooks/BmcPsuFailed.md
+          dashboard_url: /d/rackwatch-hardware
+          dashboard_panel: "82999" # Power supplies
+          verdict: *verdict
+
       - alert: BmcPsuInputLost
         expr: rackwatch_scrapes:bmc_psu_input_lost == 1
         for: 2m # ignores the switchover of a transfer switch, and short voltage drops
@@ -78,25 +97,10 @@ groups:
         labels: { severity: warning, component: hardware }
         annotations:
           summary: Power supply {{ $labels.psu }} of {{ $labels.member }} has no input power
-          description: The input voltage of {{ $labels.psu }} of {{ $labels.member }} is missing or out of range. If other servers report the same, the cause is a PDU, a fuse or the UPS. Check the PDU first, then the cable.
+          description: >-
+            The input voltage of {{ $labels.psu }} of {{ $labels.member }} is missing or out of range. If other servers report
+            the same, the cause is a PDU, a fuse or the UPS. Check the PDU first, then the cable.
           runbook_url: /runbooks/BmcPsuInputLost.md
-          dashboard_url: /d/rackwatch-hardware
-          dashboard_panel: "82999" # Power supplies
-          verdict: *verdict
-
-      # A bay that was always empty is not a fault. The alert keeps itself firing until the power supply is back, because a query
-      # over the whole absence would read weeks of samples at each evaluation.
-      - alert: BmcPsuRemoved
-        expr: >-
-          rackwatch_scrapes:bmc_psu_present == 0
-          and on (cluster, member, psu, id) (max_over_time(bmc_psu_present[6h]) == 1 or last_over_time(ALERTS{alertname="BmcPsuRemoved"}[6h]))
-        for: 15m # time to exchange a power supply
-        keep_firing_for: 5m
-        labels: { severity: warning, component: hardware }
-        annotations:
-          summary: Power supply {{ $labels.psu }} of {{ $labels.member }} is missing
-          description: "{{ $labels.psu }} of {{ $labels.member }} was there, and is now missing: it was removed, or is so defective that the BMC does not detect it. {{ $labels.member }} only has its other power supply. Insert one, or silence the alert if the bay is to stay empty."
-          runbook_url: /runbooks/BmcPsuRemoved.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "82999" # Power supplies
           verdict: *verdict
@@ -114,10 +118,122 @@ groups:
           dashboard_panel: "82999" # Power supplies
           verdict: *verdict
 
-      # Covers threshold sensors, including those without a current reading, because a failed fan may have none. States of power
-      # supplies, drives and memory have their own alerts: a BMC reports a failed power supply as "critical", although the server
-      # has another one. The fans and voltages of a server that is switched off can be "critical" as well, so such servers are
-      # excluded. Aggregated over the two critical states.
+      # A bay that was always empty is not a fault. The alert keeps itself firing until the power supply is back,
+      # because a query over the whole absence would read weeks of samples at each evaluation.
+      - alert: BmcPsuRemoved
+        expr: >-
+          rackwatch_scrapes:bmc_psu_present == 0
+          and on (cluster, member, psu, id) (max_over_time(bmc_psu_present[6h]) == 1 or last_over_time(ALERTS{alertname="BmcPsuRemoved"}[6h]))
+        for: 15m # time to exchange a power supply
+        keep_firing_for: 5m
+        labels: { severity: warning, component: hardware }
+        annotations:
+          summary: Power supply {{ $labels.psu }} of {{ $labels.member }} is missing
+          description: >-
+            {{ $labels.psu }} of {{ $labels.member }} was there, and is now missing: it was removed, or is so defective that
+            the BMC does not detect it. {{ $labels.member }} only has its other power supply. Insert one, or silence the alert
+            if the bay is to stay empty.
+          runbook_url: /runbooks/BmcPsuRemoved.md
+          dashboard_url: /d/rackwatch-hardware
+          dashboard_panel: "82999" # Power supplies
+          verdict: *verdict
+
+      # Aggregated over the two states that are not healthy.
+      - alert: BmcDriveUnhealthy
+        expr: >-
+          max without (state) (rackwatch_scrapes:bmc_drive_health{state=~"warning|critical"}) == 1
+          or rackwatch_scrapes:bmc_drive_life_left_ratio < 0.1
+        for: 5m # two readings of a slow BMC
+        keep_firing_for: 5m
+        labels: { severity: warning, component: hardware }
+        annotations:
+          summary: Drive {{ $labels.drive }} of {{ $labels.member }} is not healthy
+          description: >-
+            The BMC of {{ $labels.member }} reports drive {{ $labels.drive }} as worn or failing. Find its OSD with ceph
+            device ls-by-host {{ $labels.member }}, and remove it from the cluster before it fails.
+          runbook_url: /runbooks/BmcDriveUnhealthy.md
+          dashboard_url: /d/rackwatch-hardware
+          dashboard_panel: "63641" # Drives
+          verdict: *verdict
+
+      # Aggregated over the two states that are not healthy.
+      - alert: BmcPartUnhealthy
+        expr: max without (state) (rackwatch_scrapes:bmc_part_unhealthy) == 1
+        for: 5m # two readings of a slow BMC
+        keep_firing_for: 5m
+        labels: { severity: warning, component: hardware }
+        annotations:
+          summary: "{{ or $labels.module $labels.processor $labels.controller $labels.volume $labels.battery $labels.manager $labels.device $labels.adapter $labels.nic $labels.redundancy }} of {{ $labels.member }} is not healthy"
+          description: >-
+            The BMC of {{ $labels.member }} reports this part as worn or failed. If several parts have the same name, the
+            label id identifies it. The BMC's web page and ipmitool sel elist show the reason and the time. Evacuate the
+            member before you open it.
+          runbook_url: /runbooks/BmcPartUnhealthy.md
+          dashboard_url: /d/rackwatch-hardware
+          dashboard_panel: "69712" # Unhealthy parts
+          verdict: *verdict
+
+      # The overall health that the BMC reports, which includes parts that rackwatch cannot read. Aggregated over
+      # the two states.
+      - alert: BmcSystemUnhealthy
+        expr: max without (state) (rackwatch_scrapes:bmc_system_unhealthy) == 1
+        for: 15m # the alert about the part fires first
+        keep_firing_for: 5m
+        labels: { severity: warning, component: hardware }
+        annotations:
+          summary: "{{ or $labels.system $labels.chassis }} of {{ $labels.member }} is not healthy"
+          description: >-
+            The BMC of {{ $labels.member }} reports that the server as a whole is not healthy. Another alert of this server
+            names the part. If there is none, see the BMC's web page and its log.
+          runbook_url: /runbooks/BmcSystemUnhealthy.md
+          dashboard_url: /d/rackwatch-hardware
+          dashboard_panel: "69712" # Unhealthy parts
+          verdict: *verdict
+
+      # If a sensor reports that the chassis is open, BmcSensorFault fires instead.
+      - alert: BmcChassisFault
+        expr: >-
+          rackwatch_scrapes:bmc_chassis_fault == 1
+          or label_replace(rackwatch_scrapes:bmc_intrusion == 1, "fault", "intrusion", "", "")
+          unless on (cluster, member) rackwatch_scrapes:bmc_state{state="general_chassis_intrusion"}
+        for: 5m # some boards report a fault while they start
+        keep_firing_for: 5m
+        labels: { severity: warning, component: hardware }
+        annotations:
+          summary: "{{ $labels.member }} reports a fault of {{ $labels.fault }}"
+          description: >-
+            The chassis of {{ $labels.member }} reports a fault of {{ $labels.fault }}. ipmitool chassis status shows it, and
+            ipmitool sel elist its time and details.
+          runbook_url: /runbooks/BmcChassisFault.md
+          dashboard_url: /d/rackwatch-hardware
+          dashboard_panel: "54513" # Faults by chassis
+          verdict: *verdict
+
+      # Aggregated over the servers of one product, which should have equal versions of the BMC, and of the BIOS if
+      # it is reported. Versions are compared per protocol, because IPMI and Redfish format the same version
+      # differently: "2.78" and "iLO 5 v2.78".
+      - alert: BmcFirmwareDiffers
+        expr: >-
+          max by (cluster, manufacturer, product) (count by (cluster, manufacturer, product, protocol) (count by (cluster, manufacturer, product, protocol, firmware) (rackwatch_scrapes:bmc_info{product!="", firmware!=""}))) > 1
+          or count by (cluster, manufacturer, product, part) (count by (cluster, manufacturer, product, part, version) (rackwatch_scrapes:bmc_bios_of_product)) > 1
+        for: 1d # an update of all servers takes some time
+        keep_firing_for: 5m
+        labels: { severity: info, component: hardware }
+        annotations:
+          summary: '{{ or $labels.part "BMC" }} of {{ $labels.product }}: {{ $value }} firmware versions'
+          description: >-
+            Servers of {{ $labels.manufacturer }} {{ $labels.product }} have had {{ $value }} different firmware versions for
+            a day. bmc_info shows the versions of the BMCs, and bmc_firmware_info those of other parts. Update the older
+            ones.
+          runbook_url: /runbooks/BmcFirmwareDiffers.md
+          dashboard_url: /d/rackwatch-hardware
+          dashboard_panel: "86530" # Firmware
+          verdict: *verdict
+
+      # Covers threshold sensors, including those without a current reading, because a failed fan may have none.
+      # States of power supplies, drives and memory have their own alerts: a BMC reports a failed power supply as
+      # "critical", although the server has another one. The fans and voltages of a server that is switched off can
+      # be "critical" as well, so such servers are excluded. Aggregated over the two critical states.
       - alert: BmcSensorCritical
         expr: >-
           max without (state) (rackwatch_scrapes:bmc_sensor_state{state=~"critical|nonrecoverable"}) == 1
@@ -128,7 +244,9 @@ groups:
         labels: { severity: critical, component: hardware }
         annotations:
           summary: "{{ $labels.sensor }} of {{ $labels.member }} is critical"
-          description: The BMC of {{ $labels.member }} reports {{ $labels.sensor }} as critical. A server that overheats switches itself off. ipmitool sensor get '{{ $labels.sensor }}' shows the reading and its thresholds.
+          description: >-
+            The BMC of {{ $labels.member }} reports {{ $labels.sensor }} as critical. A server that overheats switches itself
+            off. ipmitool sensor get '{{ $labels.sensor }}' shows the reading and its thresholds.
           runbook_url: /runbooks/BmcSensorCritical.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "97201" # Sensors beyond their limits
@@ -144,89 +262,18 @@ groups:
         labels: { severity: warning, component: hardware }
         annotations:
           summary: "{{ $labels.sensor }} of {{ $labels.member }} is out of its range"
-          description: "{{ $labels.sensor }} of {{ $labels.member }} has exceeded its first threshold for 15 minutes. ipmitool sensor get '{{ $labels.sensor }}' shows the reading and its thresholds. Compare it with the other servers."
+          description: >-
+            {{ $labels.sensor }} of {{ $labels.member }} has exceeded its first threshold for 15 minutes. ipmitool sensor get
+            '{{ $labels.sensor }}' shows the reading and its thresholds. Compare it with the other servers.
           runbook_url: /runbooks/BmcSensorWarning.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "97201" # Sensors beyond their limits
           verdict: *verdict
 
-      # If a sensor reports that the chassis is open, BmcSensorFault fires instead.
-      - alert: BmcChassisFault
-        expr: >-
-          rackwatch_scrapes:bmc_chassis_fault == 1
-          or label_replace(rackwatch_scrapes:bmc_intrusion == 1, "fault", "intrusion", "", "")
-          unless on (cluster, member) rackwatch_scrapes:bmc_state{state="general_chassis_intrusion"}
-        for: 5m # some boards report a fault while they start
-        keep_firing_for: 5m
-        labels: { severity: warning, component: hardware }
-        annotations:
-          summary: "{{ $labels.member }} reports a fault of {{ $labels.fault }}"
-          description: The chassis of {{ $labels.member }} reports a fault of {{ $labels.fault }}. ipmitool chassis status shows it, and ipmitool sel elist its time and details.
-          runbook_url: /runbooks/BmcChassisFault.md
-          dashboard_url: /d/rackwatch-hardware
-          dashboard_panel: "54513" # Faults by chassis
-          verdict: *verdict
-
-      - alert: BmcPoweredOff
-        expr: rackwatch_scrapes:bmc_chassis_power_on == 0
-        for: 5m # a power cycle takes a minute
-        keep_firing_for: 5m
-        labels: { severity: warning, component: hardware, absent: "{{ $labels.member }}", scope: member }
-        annotations:
-          summary: "{{ $labels.member }} is switched off"
-          description: According to its BMC, {{ $labels.member }} has been switched off for five minutes, and it is not in maintenance. Read ipmitool sel elist before you switch it on with ipmitool chassis power on.
-          runbook_url: /runbooks/BmcPoweredOff.md
-          dashboard_url: /d/rackwatch-hardware
-          dashboard_panel: "49860" # Power state
-          verdict: *verdict
-
-      # Aggregated over the two states that are not healthy.
-      - alert: BmcDriveUnhealthy
-        expr: >-
-          max without (state) (rackwatch_scrapes:bmc_drive_health{state=~"warning|critical"}) == 1
-          or rackwatch_scrapes:bmc_drive_life_left_ratio < 0.1
-        for: 5m # two readings of a slow BMC
-        keep_firing_for: 5m
-        labels: { severity: warning, component: hardware }
-        annotations:
-          summary: Drive {{ $labels.drive }} of {{ $labels.member }} is not healthy
-          description: The BMC of {{ $labels.member }} reports drive {{ $labels.drive }} as worn or failing. Find its OSD with ceph device ls-by-host {{ $labels.member }}, and remove it from the cluster before it fails.
-          runbook_url: /runbooks/BmcDriveUnhealthy.md
-          dashboard_url: /d/rackwatch-hardware
-          dashboard_panel: "63641" # Drives
-          verdict: *verdict
-
-      # Aggregated over the two states that are not healthy.
-      - alert: BmcPartUnhealthy
-        expr: max without (state) (rackwatch_scrapes:bmc_part_unhealthy) == 1
-        for: 5m # two readings of a slow BMC
-        keep_firing_for: 5m
-        labels: { severity: warning, component: hardware }
-        annotations:
-          summary: "{{ or $labels.module $labels.processor $labels.controller $labels.volume $labels.battery $labels.manager $labels.device $labels.adapter $labels.nic $labels.redundancy }} of {{ $labels.member }} is not healthy"
-          description: The BMC of {{ $labels.member }} reports this part as worn or failed. If several parts have the same name, the label id identifies it. The BMC's web page and ipmitool sel elist show the reason and the time. Evacuate the member before you open it.
-          runbook_url: /runbooks/BmcPartUnhealthy.md
-          dashboard_url: /d/rackwatch-hardware
-          dashboard_panel: "69712" # Unhealthy parts
-          verdict: *verdict
-
-      # The overall health that the BMC reports, which includes parts that rackwatch cannot read. Aggregated over the two states.
-      - alert: BmcSystemUnhealthy
-        expr: max without (state) (rackwatch_scrapes:bmc_system_unhealthy) == 1
-        for: 15m # the alert about the part fires first
-        keep_firing_for: 5m
-        labels: { severity: warning, component: hardware }
-        annotations:
-          summary: "{{ or $labels.system $labels.chassis }} of {{ $labels.member }} is not healthy"
-          description: The BMC of {{ $labels.member }} reports that the server as a whole is not healthy. Another alert of this server names the part. If there is none, see the BMC's web page and its log.
-          runbook_url: /runbooks/BmcSystemUnhealthy.md
-          dashboard_url: /d/rackwatch-hardware
-          dashboard_panel: "69712" # Unhealthy parts
-          verdict: *verdict
-
-      # States of discrete sensors, except those of power supplies and drives, which have their own alerts. Power units and cables
-      # share the states failure_detected and configuration_error with power supplies and processors. For these two states, the
-      # rule excludes power supplies and processors, which it recognises by their state presence_detected.
+      # States of discrete sensors, except those of power supplies and drives, which have their own alerts. Power
+      # units and cables share the states failure_detected and configuration_error with power supplies and
+      # processors. For these two states, the rule excludes power supplies and processors, which it recognises by
+      # their state presence_detected.
       - alert: BmcSensorFault
         expr: >-
           rackwatch_scrapes:bmc_state{state=~"ierr|parity|redundancy_lost|ac_lost|(sensor|fru)_failure|.*uncorr.*|.*limit_(reached|exceeded)|.*_nmi|.*_intrusion|(therm|frb|scrub|critical|insuf|pci|bus_(f|t)|eisa|undet|fault|run_time|soft_p|nonrecov|battery_(f|l)|controller_(off|unav)|post_(e|h)).*"} == 1
@@ -237,34 +284,18 @@ groups:
         labels: { severity: warning, component: hardware }
         annotations:
           summary: "{{ $labels.sensor }} of {{ $labels.member }} reports {{ $labels.state }}"
-          description: "{{ $labels.sensor }} of {{ $labels.member }} has been in the state {{ $labels.state }} for two minutes. ipmitool sel elist shows the time of the change, and other events at that time."
+          description: >-
+            {{ $labels.sensor }} of {{ $labels.member }} has been in the state {{ $labels.state }} for two minutes. ipmitool sel
+            elist shows the time of the change, and other events at that time.
           runbook_url: /runbooks/BmcSensorFault.md
           dashboard_url: /d/rackwatch-server
           dashboard_panel: "53656" # States of discrete sensors
           verdict: *verdict
 
-      # Aggregated over the servers of one product, which should have equal versions of the BMC, and of the BIOS if it is
-      # reported. Versions are compared per protocol, because IPMI and Redfish format the same version differently: "2.78" and
-      # "iLO 5 v2.78".
-      - alert: BmcFirmwareDiffers
-        expr: >-
-          max by (cluster, manufacturer, product) (count by (cluster, manufacturer, product, protocol) (count by (cluster, manufacturer, product, protocol, firmware) (rackwatch_scrapes:bmc_info{product!="", firmware!=""}))) > 1
-          or count by (cluster, manufacturer, product, part) (count by (cluster, manufacturer, product, part, version) (rackwatch_scrapes:bmc_bios_of_product)) > 1
-        for: 1d # an update of all servers takes some time
-        keep_firing_for: 5m
-        labels: { severity: info, component: hardware }
-        annotations:
-          summary: '{{ or $labels.part "BMC" }} of {{ $labels.product }}: {{ $value }} firmware versions'
-          description: Servers of {{ $labels.manufacturer }} {{ $labels.product }} have had {{ $value }} different firmware versions for a day. bmc_info shows the versions of the BMCs, and bmc_firmware_info those of other parts. Update the older ones.
-          runbook_url: /runbooks/BmcFirmwareDiffers.md
-          dashboard_url: /d/rackwatch-hardware
-          dashboard_panel: "86530" # Firmware
-          verdict: *verdict
-
-      # Aggregated over the logs of one BMC, because many BMCs write the same event to two logs. Over IPMI, the alert only covers
-      # events that can end before their sensor is read again: machine checks and bus errors. The sensor alerts cover the other
-      # events. The rule avoids increase(), which in VictoriaMetrics counts the first sample of a series, and thus old events.
-      # After a reset of the counter, all its events are new.
+      # Aggregated over the logs of one BMC, because many BMCs write the same event to two logs. Over IPMI, the
+      # alert only covers events that can end before their sensor is read again: machine checks and bus errors. The
+      # sensor alerts cover the other events. The rule avoids increase(), which in VictoriaMetrics counts the first
+      # sample of a series, and thus old events. After a reset of the counter, all its events are new.
       - alert: BmcLogCritical
         expr: >-
           max by (cluster, member) (rackwatch_scrapes:bmc_log_entries{severity="critical"} - max without (instance, replica, job) (min_over_time(bmc_log_entries{severity="critical"}[1h]))
@@ -275,15 +306,17 @@ groups:
         labels: { severity: warning, component: hardware }
         annotations:
           summary: The BMC of {{ $labels.member }} logged a critical event
-          description: An event log of {{ $labels.member }} has {{ $value | printf "%.0f" }} new critical entries within an hour. The BMC's web page, or ipmitool sel elist, shows their text.
+          description: >-
+            An event log of {{ $labels.member }} has {{ $value | printf "%.0f" }} new critical entries within an hour. The
+            BMC's web page, or ipmitool sel elist, shows their text.
           runbook_url: /runbooks/BmcLogCritical.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "64913" # Event log entries
           verdict: *verdict
 
-      # Avoids increase(), like BmcLogCritical. All events of the counter are new if it was reset, or if it appeared with the first
-      # error and therefore has fewer samples than the counters of other kinds. Aggregated over the kinds, to compare with the
-      # oldest series.
+      # Avoids increase(), like BmcLogCritical. All events of the counter are new if it was reset, or if it appeared
+      # with the first error and therefore has fewer samples than the counters of other kinds. Aggregated over the
+      # kinds, to compare with the oldest series.
       - alert: BmcMemoryErrors
         expr: >-
           max without (instance, replica, job, kind) (last_over_time(bmc_sel_events_total{kind="memory"}[1h])
@@ -295,7 +328,10 @@ groups:
         labels: { severity: warning, component: hardware }
         annotations:
           summary: "{{ $labels.member }} logged memory errors"
-          description: The event log of {{ $labels.member }} has {{ $value | printf "%.0f" }} new memory events within an hour. Corrected errors are often followed by uncorrected ones. ipmitool sel elist names the module. Evacuate the member and replace the module.
+          description: >-
+            The event log of {{ $labels.member }} has {{ $value | printf "%.0f" }} new memory events within an hour. Corrected
+            errors are often followed by uncorrected ones. ipmitool sel elist names the module. Evacuate the member and
+            replace the module.
           runbook_url: /runbooks/BmcMemoryErrors.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "45680" # New entries by kind
@@ -309,7 +345,9 @@ groups:
         labels: { severity: info, component: hardware }
         annotations:
           summary: The event log of {{ $labels.member }} is nearly full
-          description: The event log of {{ $labels.member }} has {{ $value | humanize1024 }}B left. Save it with ipmitool sel save FILE, then clear it with ipmitool sel clear.
+          description: >-
+            The event log of {{ $labels.member }} has {{ $value | humanize1024 }}B left. Save it with ipmitool sel save FILE,
+            then clear it with ipmitool sel clear.
           runbook_url: /runbooks/BmcEventLogNearlyFull.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "26147" # Free space in the event log

@@ -1,6 +1,8 @@
-# Ceph. The rules use the metrics `rackwatch_ceph_*`, which disappear if the managers do not know the current state. The native
-# metrics of the managers may keep old values in that case. Only alerts that a rebooting member explains have the label `absent`
-# or `maintenance: expected`.
+# Generated from src/checks and src/rules by `npm run rules`.
+#
+# Ceph. The rules use the metrics `rackwatch_ceph_*`, which disappear if the managers do not know the current
+# state. The native metrics of the managers may keep old values in that case. Only alerts that a rebooting
+# member explains have the label `absent` or `maintenance: expected`.
 groups:
   - name: ceph
     rules:
@@ -11,75 +13,99 @@ groups:
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
       - record: ceph:rackwatch_scrapes:down
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(ceph:rackwatch_scrapes:down[4m]))
-      # Scrapes are more than a minute apart. Alerts with `for: 1m` then wait a minute longer, so that they need a second reading.
-      # The offset excludes targets that are too new to have five samples.
-      - record: ceph:rackwatch_scrapes:slow
-        expr: min by (cluster) (count_over_time(up[5m30s]) and up offset 5m and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
-      - record: rackwatch_scrapes:ceph_daemon_slow_ops
-        expr: max without (instance, replica, job) (rackwatch_ceph_daemon_slow_ops) or rackwatch_scrapes:ceph_daemon_slow_ops and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_daemon_slow_ops[5m]) and on (cluster) ceph:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:ceph_quorum_state
+        expr: max without (instance, replica, job) (rackwatch_ceph_quorum_state) or rackwatch_scrapes:ceph_quorum_state and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_quorum_state[5m]) and on (cluster) ceph:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ceph_data_fresh
         expr: max without (instance, replica, job) (rackwatch_ceph_data_fresh) or rackwatch_scrapes:ceph_data_fresh and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_data_fresh[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_filesystem_ranks
-        expr: max without (instance, replica, job) (rackwatch_ceph_filesystem_ranks) or rackwatch_scrapes:ceph_filesystem_ranks and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_filesystem_ranks[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_flag_set
-        expr: max without (instance, replica, job) (rackwatch_ceph_flag_set) or rackwatch_scrapes:ceph_flag_set and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_flag_set[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_full_ratio
-        expr: max without (instance, replica, job) (rackwatch_ceph_full_ratio) or rackwatch_scrapes:ceph_full_ratio and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_full_ratio[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_health_check_active
-        expr: max without (instance, replica, job) (rackwatch_ceph_health_check_active) or rackwatch_scrapes:ceph_health_check_active and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_health_check_active[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_health_state
-        expr: max without (instance, replica, job) (rackwatch_ceph_health_state) or rackwatch_scrapes:ceph_health_state and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_health_state[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_mon_in_quorum
-        expr: max without (instance, replica, job) (rackwatch_ceph_mon_in_quorum) or rackwatch_scrapes:ceph_mon_in_quorum and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_mon_in_quorum[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_mon_reachable
-        expr: max without (instance, replica, job) (rackwatch_ceph_mon_reachable) or rackwatch_scrapes:ceph_mon_reachable and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_mon_reachable[5m]) and on (cluster) ceph:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ceph_monitors_reachable
         expr: max without (instance, replica, job) (rackwatch_ceph_mons_reachable) or rackwatch_scrapes:ceph_monitors_reachable and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_monitors_reachable[5m]) and on (cluster) ceph:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ceph_mons_majority
         expr: max without (instance, replica, job) (rackwatch_ceph_mons_majority) or rackwatch_scrapes:ceph_mons_majority and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_mons_majority[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_objects_unfound
-        expr: max without (instance, replica, job) (rackwatch_ceph_objects_unfound) or rackwatch_scrapes:ceph_objects_unfound and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_objects_unfound[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_osd_up
-        expr: max without (instance, replica, job) (rackwatch_ceph_osd_up) or rackwatch_scrapes:ceph_osd_up and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_osd_up[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_osd_up_changes30m
-        expr: max without (instance, replica, job) (changes(rackwatch_ceph_osd_up[30m]) and rackwatch_ceph_osd_up) or rackwatch_scrapes:ceph_osd_up_changes30m and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_osd_up_changes30m[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_osd_used_ratio
-        expr: max without (instance, replica, job) (rackwatch_ceph_osd_used_ratio) or rackwatch_scrapes:ceph_osd_used_ratio and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_osd_used_ratio[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      # Inactive placement groups of all pools, as counted by the monitors. A state without placement groups has no series.
-      - record: rackwatch_scrapes:ceph_pgs_inactive
-        expr: max without (instance, replica, job) (rackwatch_ceph_pgs - ignoring (state) rackwatch_ceph_pgs_state{state="active"} or rackwatch_ceph_pgs unless ignoring (state) rackwatch_ceph_pgs_state{state="active"}) or rackwatch_scrapes:ceph_pgs_inactive and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_pgs_inactive[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_pool_pgs
-        expr: max without (instance, replica, job) (rackwatch_ceph_pool_pgs) or rackwatch_scrapes:ceph_pool_pgs and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_pool_pgs[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_pool_pgs_state
-        expr: max without (instance, replica, job) (rackwatch_ceph_pool_pgs_state) or rackwatch_scrapes:ceph_pool_pgs_state and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_pool_pgs_state[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_pool_quota_bytes_used
-        expr: max without (instance, replica, job) (rackwatch_ceph_pool_stored_bytes / rackwatch_ceph_pool_quota_bytes) or rackwatch_scrapes:ceph_pool_quota_bytes_used and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_pool_quota_bytes_used[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_pool_quota_objects_used
-        expr: max without (instance, replica, job) (rackwatch_ceph_pool_objects / rackwatch_ceph_pool_quota_objects) or rackwatch_scrapes:ceph_pool_quota_objects_used and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_pool_quota_objects_used[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_pool_used_ratio
-        expr: max without (instance, replica, job) (rackwatch_ceph_pool_used_ratio) or rackwatch_scrapes:ceph_pool_used_ratio and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_pool_used_ratio[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_quorum_state
-        expr: max without (instance, replica, job) (rackwatch_ceph_quorum_state) or rackwatch_scrapes:ceph_quorum_state and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_quorum_state[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ceph_health_warning
-        expr: max without (level) (rackwatch_scrapes:ceph_health_check_active{level="warn", check!~"POOL_FULL|OSD_FULL|MDS_READ_ONLY"}) or max without (level) (rackwatch_scrapes:ceph_health_check_active{level="error", check=~"AUTH_(EMERGENCY|INSECURE)_.*"}) or label_replace(max without (state) (rackwatch_scrapes:ceph_health_state{state="warn"}) unless on (cluster) rackwatch_scrapes:ceph_health_check_active, "check", "HEALTH_WARN", "", "")
-      # Keeps CephHealthWarning firing until the next successful scrape, because its `keep_firing_for` is too short to bridge an
-      # outage of rackwatch.
-      - record: rackwatch_scrapes:ceph_health_warning_before
-        expr: max without (alertname, alertstate, component, instance, job, maintenance, replica, severity) (ALERTS{alertname="CephHealthWarning", alertstate="firing"}) and on (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
-      - record: rackwatch_scrapes:ceph_pgs_inactive_before
-        expr: max by (cluster, pool) (ALERTS{alertname="CephPgsInactive"}) and on (cluster) rackwatch_scrapes:ceph_monitors_reachable unless on (cluster) (rackwatch_scrapes:ceph_pool_pgs_state{state="active"} or rackwatch_scrapes:ceph_data_fresh == 1 unless on (cluster) rackwatch_scrapes:ceph_pgs_inactive > 0)
-      - record: rackwatch_scrapes:ceph_operations
-        expr: sum by (cluster) (increase(rackwatch_ceph_pool_operations_total[5m]))
-
-      # A rackwatch replica without access to the storage network also reports no quorum, so a replica with current data takes
-      # precedence. rackwatch before 0.2 has no rackwatch_ceph_quorum_state. For these releases, the alert fires if some monitors
-      # respond, but too few for a quorum, and no manager has current data.
+      # A rackwatch replica without access to the storage network also reports no quorum, so a replica with current
+      # data takes precedence. rackwatch before 0.2 has no rackwatch_ceph_quorum_state. For these releases, the alert
+      # fires if some monitors respond, but too few for a quorum, and no manager has current data.
       - record: rackwatch_scrapes:ceph_quorum_lost
         expr: >-
           max without (state) (rackwatch_scrapes:ceph_quorum_state{state="no"}) == 1
           unless on (cluster) rackwatch_scrapes:ceph_data_fresh == 1
           or (rackwatch_scrapes:ceph_monitors_reachable < rackwatch_scrapes:ceph_mons_majority) > 0
           unless on (cluster) (rackwatch_scrapes:ceph_quorum_state or rackwatch_scrapes:ceph_data_fresh == 1)
+      # Scrapes are more than a minute apart. Alerts with `for: 1m` then wait a minute longer, so that they need a second reading.
+      # The offset excludes targets that are too new to have five samples.
+      - record: ceph:rackwatch_scrapes:slow
+        expr: min by (cluster) (count_over_time(up[5m30s]) and up offset 5m and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
+      - record: rackwatch_scrapes:ceph_mon_in_quorum
+        expr: max without (instance, replica, job) (rackwatch_ceph_mon_in_quorum) or rackwatch_scrapes:ceph_mon_in_quorum and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_mon_in_quorum[5m]) and on (cluster) ceph:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:ceph_mon_reachable
+        expr: max without (instance, replica, job) (rackwatch_ceph_mon_reachable) or rackwatch_scrapes:ceph_mon_reachable and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_mon_reachable[5m]) and on (cluster) ceph:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:ceph_filesystem_ranks
+        expr: max without (instance, replica, job) (rackwatch_ceph_filesystem_ranks) or rackwatch_scrapes:ceph_filesystem_ranks and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_filesystem_ranks[5m]) and on (cluster) ceph:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:ceph_finding
+        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:ceph_finding and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_finding[5m]) and on (cluster) ceph:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:ceph_health_check_active
+        expr: max without (instance, replica, job) (rackwatch_ceph_health_check_active) or rackwatch_scrapes:ceph_health_check_active and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_health_check_active[5m]) and on (cluster) ceph:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:ceph_health_state
+        expr: max without (instance, replica, job) (rackwatch_ceph_health_state) or rackwatch_scrapes:ceph_health_state and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_health_state[5m]) and on (cluster) ceph:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:ceph_health_warning
+        expr: max without (level) (rackwatch_scrapes:ceph_health_check_active{level="warn", check!~"POOL_FULL|OSD_FULL|MDS_READ_ONLY"}) or max without (level) (rackwatch_scrapes:ceph_health_check_active{level="error", check=~"AUTH_(EMERGENCY|INSECURE)_.*"}) or label_replace(max without (state) (rackwatch_scrapes:ceph_health_state{state="warn"}) unless on (cluster) rackwatch_scrapes:ceph_health_check_active, "check", "HEALTH_WARN", "", "")
+      # Keeps CephHealthWarning firing until the next successful scrape, because its `keep_firing_for` is too short to
+      # bridge an outage of rackwatch.
+      - record: rackwatch_scrapes:ceph_health_warning_before
+        expr: max without (alertname, alertstate, component, instance, job, maintenance, replica, severity) (ALERTS{alertname="CephHealthWarning", alertstate="firing"}) and on (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
+      - record: rackwatch_scrapes:ceph_pool_quota_bytes_used
+        expr: max without (instance, replica, job) (rackwatch_ceph_pool_stored_bytes / rackwatch_ceph_pool_quota_bytes) or rackwatch_scrapes:ceph_pool_quota_bytes_used and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_pool_quota_bytes_used[5m]) and on (cluster) ceph:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:ceph_pool_quota_objects_used
+        expr: max without (instance, replica, job) (rackwatch_ceph_pool_objects / rackwatch_ceph_pool_quota_objects) or rackwatch_scrapes:ceph_pool_quota_objects_used and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_pool_quota_objects_used[5m]) and on (cluster) ceph:rackwatch_scrapes:down
+      # Ceph reports most of these as warnings, but clients that write hang or get an error. A full OSD also raises
+      # POOL_FULL for its pools. While an OSD is full, POOL_FULL therefore only counts if a pool has reached its
+      # quota. Aggregated over `level`, because these checks stop writes whether they are warnings or errors.
+      - record: rackwatch_scrapes:ceph_writes_refused
+        expr: >-
+          max without (level) (rackwatch_scrapes:ceph_health_check_active{check=~"OSD_FULL|MDS_READ_ONLY"}) == 1
+          or max without (level) (rackwatch_scrapes:ceph_health_check_active{check="POOL_FULL"}) == 1
+          unless on (cluster) (rackwatch_scrapes:ceph_health_check_active{check="OSD_FULL"} unless on (cluster) (rackwatch_scrapes:ceph_pool_quota_bytes_used >= 1 or rackwatch_scrapes:ceph_pool_quota_objects_used >= 1))
+      - record: rackwatch_scrapes:ceph_flag_set
+        expr: max without (instance, replica, job) (rackwatch_ceph_flag_set) or rackwatch_scrapes:ceph_flag_set and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_flag_set[5m]) and on (cluster) ceph:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:ceph_operations
+        expr: sum by (cluster) (increase(rackwatch_ceph_pool_operations_total[5m]))
+      - record: rackwatch_scrapes:ceph_osd_up
+        expr: max without (instance, replica, job) (rackwatch_ceph_osd_up) or rackwatch_scrapes:ceph_osd_up and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_osd_up[5m]) and on (cluster) ceph:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:ceph_osd_up_changes30m
+        expr: max without (instance, replica, job) (changes(rackwatch_ceph_osd_up[30m]) and rackwatch_ceph_osd_up) or rackwatch_scrapes:ceph_osd_up_changes30m and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_osd_up_changes30m[5m]) and on (cluster) ceph:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:ceph_osd_used_ratio
+        expr: max without (instance, replica, job) (rackwatch_ceph_osd_used_ratio) or rackwatch_scrapes:ceph_osd_used_ratio and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_osd_used_ratio[5m]) and on (cluster) ceph:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:ceph_full_ratio
+        expr: max without (instance, replica, job) (rackwatch_ceph_full_ratio) or rackwatch_scrapes:ceph_full_ratio and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_full_ratio[5m]) and on (cluster) ceph:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:ceph_daemon_slow_ops
+        expr: max without (instance, replica, job) (rackwatch_ceph_daemon_slow_ops) or rackwatch_scrapes:ceph_daemon_slow_ops and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_daemon_slow_ops[5m]) and on (cluster) ceph:rackwatch_scrapes:down
+      # For writes, the median commit latency of each OSD over four minutes. Idle OSDs report 0 and are omitted. For
+      # reads, the mean latency, if performance counters are available.
+      - record: osd:rackwatch_ceph_latency_seconds:typical
+        expr: >-
+          label_replace(max without (instance, replica, job) (quantile_over_time(0.5, rackwatch_ceph_osd_commit_latency_seconds[4m])) > 0, "operation", "write", "", "")
+          or max without (instance, replica, job) (
+            rate(rackwatch_ceph_osd_operation_latency_seconds_sum{operation="read"}[4m30s])
+            / (rate(rackwatch_ceph_osd_operation_latency_seconds_count{operation="read"}[4m30s]) > 0.1)
+          )
+      - record: rackwatch_scrapes:ceph_osd_latency
+        expr: max without (instance, replica, job) (osd:rackwatch_ceph_latency_seconds:typical and on (cluster, osd) (rackwatch_ceph_osd_commit_latency_seconds or rackwatch_ceph_osd_operation_latency_seconds_count)) or rackwatch_scrapes:ceph_osd_latency and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_osd_latency[5m]) and on (cluster) ceph:rackwatch_scrapes:down
+      - record: device_class:rackwatch_ceph_latency_seconds:typical
+        expr: quantile by (cluster, device_class, operation) (0.5, rackwatch_scrapes:ceph_osd_latency) and count by (cluster, device_class, operation) (rackwatch_scrapes:ceph_osd_latency) > 2 or min by (cluster, device_class, operation) (rackwatch_scrapes:ceph_osd_latency)
+      - record: rackwatch_scrapes:ceph_objects_unfound
+        expr: max without (instance, replica, job) (rackwatch_ceph_objects_unfound) or rackwatch_scrapes:ceph_objects_unfound and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_objects_unfound[5m]) and on (cluster) ceph:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:ceph_pool_pgs
+        expr: max without (instance, replica, job) (rackwatch_ceph_pool_pgs) or rackwatch_scrapes:ceph_pool_pgs and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_pool_pgs[5m]) and on (cluster) ceph:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:ceph_pool_pgs_state
+        expr: max without (instance, replica, job) (rackwatch_ceph_pool_pgs_state) or rackwatch_scrapes:ceph_pool_pgs_state and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_pool_pgs_state[5m]) and on (cluster) ceph:rackwatch_scrapes:down
+      # Inactive placement groups of all pools, as counted by the monitors. A state without placement groups has no
+      # series.
+      - record: rackwatch_scrapes:ceph_pgs_inactive
+        expr: max without (instance, replica, job) (rackwatch_ceph_pgs - ignoring (state) rackwatch_ceph_pgs_state{state="active"} or rackwatch_ceph_pgs unless ignoring (state) rackwatch_ceph_pgs_state{state="active"}) or rackwatch_scrapes:ceph_pgs_inactive and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_pgs_inactive[5m]) and on (cluster) ceph:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:ceph_pgs_inactive_before
+        expr: max by (cluster, pool) (ALERTS{alertname="CephPgsInactive"}) and on (cluster) rackwatch_scrapes:ceph_monitors_reachable unless on (cluster) (rackwatch_scrapes:ceph_pool_pgs_state{state="active"} or rackwatch_scrapes:ceph_data_fresh == 1 unless on (cluster) rackwatch_scrapes:ceph_pgs_inactive > 0)
+      - record: rackwatch_scrapes:ceph_pool_used_ratio
+        expr: max without (instance, replica, job) (rackwatch_ceph_pool_used_ratio) or rackwatch_scrapes:ceph_pool_used_ratio and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_pool_used_ratio[5m]) and on (cluster) ceph:rackwatch_scrapes:down
+
       - alert: CephQuorumLost
         expr: rackwatch_scrapes:ceph_quorum_lost unless on (cluster) ceph:rackwatch_scrapes:slow or rackwatch_scrapes:ceph_quorum_lost and rackwatch_scrapes:ceph_quorum_lost offset 1m
         for: 1m # monitors elect a new quorum within seconds
@@ -87,7 +113,10 @@ groups:
         labels: { severity: critical, component: ceph }
         annotations:
           summary: Ceph has no quorum
-          description: No majority of the monitors responds, or they do not agree. Clients hang as soon as they need a monitor, and with them every instance on Ceph. Start the monitors that are down with systemctl start ceph-mon@HOST. With rackwatch's inhibition rules, this mutes 11 kinds of alert about its effects.
+          description: >-
+            No majority of the monitors responds, or they do not agree. Clients hang as soon as they need a monitor, and with
+            them every instance on Ceph. Start the monitors that are down with systemctl start ceph-mon@HOST.
+            With rackwatch's inhibition rules, this mutes 11 kinds of alert about its effects.
           runbook_url: /runbooks/CephQuorumLost.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "89539" # Quorum
@@ -102,30 +131,37 @@ groups:
             {{ if $index }}, {{ else }}State of the cluster: {{ end }}{{ .Labels.part }} {{ .Labels.state }}
             {{- end }}
 
-      # Inactive placement groups can block the managers, and with them these metrics: since Ceph 20.2, a manager waits for the
-      # list of images of each RBD pool. The alert therefore keeps the last known state of a pool until a manager or the monitors
-      # report a newer one. The state from the monitors is in the finding CephPgsInactive, whose label `thing` names the pool.
-      # Aggregated over the other labels of the finding. A placement group without any remaining OSD keeps its last state and is
-      # stale.
-      - alert: CephPgsInactive
-        expr: >-
-          max without (check, member, thing, name) (label_replace(rackwatch_scrapes:ceph_finding{check="CephPgsInactive"}, "pool", "$1", "thing", "cephpool[.](.+)"))
-          or rackwatch_scrapes:ceph_pool_pgs - max without (state) (rackwatch_scrapes:ceph_pool_pgs_state{state="active"}) > 0
-          or max without (state) (rackwatch_scrapes:ceph_pool_pgs_state{state="stale"}) > 0
-          or on (cluster, pool) rackwatch_scrapes:ceph_pgs_inactive_before
-          or on (cluster) rackwatch_scrapes:ceph_pgs_inactive > 0
-        for: 5m # placement groups peer for seconds when an OSD stops or starts; a new pool takes a minute
-        keep_firing_for: 7m # longer than CephHealthError, which it mutes
-        labels: { severity: critical, component: ceph }
+      - alert: CephDataStale
+        expr: rackwatch_scrapes:ceph_data_fresh == 0
+        for: 5m # a failover of the manager takes half a minute to a minute
+        keep_firing_for: 5m
+        labels: { severity: warning, component: ceph }
         annotations:
-          summary: "{{ if $labels.pool }}Pool {{ $labels.pool }}{{ else }}Ceph{{ end }} has placement groups that serve no data"
+          summary: The managers of Ceph report no current state
           description: >-
-            Placement groups{{ if $labels.pool }} of {{ $labels.pool }}{{ end }} have been inactive for five minutes. Clients that read or write there hang.
-            ceph health detail names the placement groups, and ceph osd tree down the OSDs to start.
-            {{- with printf "max by (affected, name) (last_over_time(rackwatch_finding_affects_info{cluster=%q, check='CephPgsInactive', thing=~%q}[5m]))" $labels.cluster (or $labels.pool "ceph.*" | printf "(cephpool[.])?%s") | query | sortByLabel "affected" }} Possibly affected:{{ range $index, $one := . }}{{ if lt $index 10 }}{{ if $index }},{{ end }} {{ .Labels.name }}{{ end }}{{ end }}{{ if gt (len .) 10 }} and others on the status page{{ end }}.{{ end }}
-          runbook_url: /runbooks/CephPgsInactive.md
+            The data about Ceph has been out of date for five minutes, so other alerts about Ceph may be missing. Inactive
+            placement groups can block a manager. Run ceph health detail first, and start OSDs that are down. Only restart a
+            manager if the storage works.
+          runbook_url: /runbooks/CephDataStale.md
           dashboard_url: /d/rackwatch-storage
-          dashboard_panel: "47241" # PGs by state
+          dashboard_panel: "62348" # Manager data
+          verdict: *verdict
+
+      # The cluster's own list decides: it also has monitors that are not configured, and those that answer but
+      # cannot join the quorum. Whether rackwatch reaches a monitor only counts while the quorum is unknown.
+      - alert: CephMonitorDown
+        expr: rackwatch_scrapes:ceph_mon_in_quorum == 0 or rackwatch_scrapes:ceph_mon_reachable == 0 unless on (cluster) rackwatch_scrapes:ceph_mon_in_quorum
+        for: 5m # a monitor that restarts is back within seconds
+        keep_firing_for: 5m
+        labels: { severity: warning, component: ceph, absent: "{{ $labels.member }}", scope: member }
+        annotations:
+          summary: Monitor {{ $labels.mon }} is down
+          description: >-
+            The monitor {{ $labels.mon }} has been out of the quorum or unreachable for five minutes. With three monitors, the
+            next failure ends the quorum. Check systemctl status ceph-mon@{{ $labels.mon }} and df -h /var/lib/ceph/mon there.
+          runbook_url: /runbooks/CephMonitorDown.md
+          dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "74731" # Monitors
           verdict: *verdict
 
       - alert: CephFilesystemDown
@@ -135,27 +171,32 @@ groups:
         labels: { severity: critical, component: ceph }
         annotations:
           summary: No MDS serves the file system {{ $labels.filesystem }}
-          description: No MDS has a rank of {{ $labels.filesystem }}, and all its clients hang. ceph fs status shows the state of each MDS. Start one on a member with systemctl start ceph-mds@HOST.
+          description: >-
+            No MDS has a rank of {{ $labels.filesystem }}, and all its clients hang. ceph fs status shows the state of each
+            MDS. Start one on a member with systemctl start ceph-mds@HOST.
           runbook_url: /runbooks/CephFilesystemDown.md
           dashboard_url: /d/rackwatch-ceph
           dashboard_panel: "66429" # File systems
           verdict: *verdict
 
-      - alert: CephObjectsUnfound
-        expr: rackwatch_scrapes:ceph_objects_unfound > 0
-        for: 5m # Ceph searches for copies while an OSD starts
-        keep_firing_for: 7m # longer than CephHealthError, which it mutes
-        labels: { severity: critical, component: ceph }
+      - alert: CephManagersConflict
+        expr: rackwatch_scrapes:ceph_finding{check="CephManagersConflict"} == 1
+        for: 10m # a failover takes less time
+        keep_firing_for: 5m
+        labels: { severity: warning, component: ceph, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: Ceph cannot find {{ $value }} objects
-          description: No running OSD has a valid copy of {{ $value }} objects, and clients that read them hang. An OSD that is down may have copies, so start all OSDs first. ceph health detail names the placement groups.
-          runbook_url: /runbooks/CephObjectsUnfound.md
+          summary: "{{ $labels.name }}: managers and monitors report different states"
+          description: >-
+            Several managers claim to be active, the monitors report another active manager than the one that responds, or
+            rackwatch cannot reach the monitors. Compare ceph mgr stat with the status page.
+          runbook_url: /runbooks/CephManagersConflict.md
           dashboard_url: /d/rackwatch-storage
-          dashboard_panel: "99343" # Objects
+          dashboard_panel: "59633" # Faults
           verdict: *verdict
 
-      # One alert per health check, so that a permanent error does not hide others. Since 19.2.6 and 20.2.4, Ceph reports old keys
-      # of clients and daemons as errors; CephHealthWarning covers them. Aggregated over `level`, which has only one value here.
+      # One alert per health check, so that a permanent error does not hide others. Since 19.2.6 and 20.2.4, Ceph
+      # reports old keys of clients and daemons as errors; CephHealthWarning covers them. Aggregated over `level`,
+      # which has only one value here.
       - alert: CephHealthError
         expr: >-
           max without (level) (rackwatch_scrapes:ceph_health_check_active{level="error", check!~"AUTH_(EMERGENCY|INSECURE)_.*"}) == 1
@@ -164,61 +205,19 @@ groups:
         keep_firing_for: 5m
         labels: { severity: critical, component: ceph }
         annotations:
-          summary: "Ceph reports the error {{ $labels.check }}"
-          description: Ceph has reported the error {{ $labels.check }} for five minutes. ceph health detail names the daemons, pools or placement groups.
+          summary: Ceph reports the error {{ $labels.check }}
+          description: >-
+            Ceph has reported the error {{ $labels.check }} for five minutes. ceph health detail names the daemons, pools or
+            placement groups.
           runbook_url: /runbooks/CephHealthError.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "66619" # Health checks
           verdict: *verdict
 
-      # A daemon reports an operation as slow after 30 s. With a failing disk, slow operations persist.
-      - alert: CephSlowOps
-        expr: rackwatch_scrapes:ceph_daemon_slow_ops > 0
-        for: 5m # peering after a reboot slows some operations down for a minute
-        keep_firing_for: 5m
-        labels: { severity: warning, component: ceph }
-        annotations:
-          summary: "{{ $labels.daemon }} on {{ $labels.member }} has {{ $value }} slow operations"
-          description: >-
-            {{ $labels.daemon }} has reported slow operations for five minutes ({{ $value }} now), which take over 30 s. Disks of instances hang.
-            ceph daemon {{ $labels.daemon }} dump_ops_in_flight on {{ $labels.member }} shows what they wait for.
-            {{- with printf "max by (affected, name) (last_over_time(rackwatch_finding_affects_info{cluster=%q, check='CephSlowOps', thing=%q}[5m]))" $labels.cluster $labels.daemon | query | sortByLabel "affected" }} Possibly affected:{{ range $index, $one := . }}{{ if lt $index 10 }}{{ if $index }},{{ end }} {{ .Labels.name }}{{ end }}{{ end }}{{ if gt (len .) 10 }} and others on the status page{{ end }}.{{ end }}
-          runbook_url: /runbooks/CephSlowOps.md
-          dashboard_url: /d/rackwatch-storage
-          dashboard_panel: "65009" # Daemons with slow operations
-          verdict: *verdict
-
-      # Ceph reports most of these as warnings, but clients that write hang or get an error. A full OSD also raises POOL_FULL for
-      # its pools. While an OSD is full, POOL_FULL therefore only counts if a pool has reached its quota. Aggregated over `level`,
-      # because these checks stop writes whether they are warnings or errors.
-      - record: rackwatch_scrapes:ceph_writes_refused
-        expr: >-
-          max without (level) (rackwatch_scrapes:ceph_health_check_active{check=~"OSD_FULL|MDS_READ_ONLY"}) == 1
-          or max without (level) (rackwatch_scrapes:ceph_health_check_active{check="POOL_FULL"}) == 1
-          unless on (cluster) (rackwatch_scrapes:ceph_health_check_active{check="OSD_FULL"} unless on (cluster) (rackwatch_scrapes:ceph_pool_quota_bytes_used >= 1 or rackwatch_scrapes:ceph_pool_quota_objects_used >= 1))
-      - alert: CephWritesRefused
-        expr: rackwatch_scrapes:ceph_writes_refused unless on (cluster) ceph:rackwatch_scrapes:slow or rackwatch_scrapes:ceph_writes_refused and rackwatch_scrapes:ceph_writes_refused offset 1m
-        for: 1m # none of these faults ends by itself
-        keep_firing_for: 7m # longer than CephHealthError, which it mutes
-        labels: { severity: critical, component: ceph }
-        annotations:
-          summary: >-
-            Ceph refuses writes:
-            {{ if eq $labels.check "OSD_FULL" }}an OSD is full
-            {{- else if eq $labels.check "MDS_READ_ONLY" }}a file system is read-only
-            {{- else if printf "rackwatch_scrapes:ceph_pool_quota_bytes_used{cluster=%q} >= 0.9 or rackwatch_scrapes:ceph_pool_quota_objects_used{cluster=%q} >= 0.9" $labels.cluster $labels.cluster | query }}a pool has reached its quota
-            {{- else }}a pool is full{{ end }}
-          description: "{{ $labels.check }} has been reported for a minute. Clients that write there hang or get an error. ceph health detail names the pool, the OSD or the MDS, and ceph df detail shows quotas and free space."
-          runbook_url: /runbooks/CephWritesRefused.md
-          dashboard_url: /d/rackwatch-storage
-          dashboard_panel: "66619" # Health checks
-          verdict: *verdict
-
-      # The table in the runbook describes each check, and shows whether the absence of a member explains it. Managers before
-      # 16.2.8 only report that there is a warning, without its name.
+      # The table in the runbook describes each check, and shows whether the absence of a member explains it.
+      # Managers before 16.2.8 only report that there is a warning, without its name.
       - alert: CephHealthWarning
-        expr: >-
-          label_replace(rackwatch_scrapes:ceph_health_warning or rackwatch_scrapes:ceph_health_warning_before, "maintenance", "expected", "check", "MON_(DOWN|NETSPLIT)|MGR_DOWN|OSD_([A-Z_]+_)?DOWN|OSD(MAP)?_FLAGS|OSD_SLOW_PING_TIME_.*|PG_(AVAILABILITY|DEGRADED)|OBJECT_MISPLACED|TOO_FEW_OSDS|FS_(DEGRADED|WITH_FAILED_MDS)|MDS_(INSUFFICIENT_STANDBY|UP_LESS_THAN_MAX)|HOST_IN_MAINTENANCE|(CEPHADM|UPGRADE)_.*|NVMEOF_GATEWAY_DOWN|(DEGRADED|RECOVERING)_STRETCH_MODE|HEALTH_WARN") == 1
+        expr: label_replace(rackwatch_scrapes:ceph_health_warning or rackwatch_scrapes:ceph_health_warning_before, "maintenance", "expected", "check", "MON_(DOWN|NETSPLIT)|MGR_DOWN|OSD_([A-Z_]+_)?DOWN|OSD(MAP)?_FLAGS|OSD_SLOW_PING_TIME_.*|PG_(AVAILABILITY|DEGRADED)|OBJECT_MISPLACED|TOO_FEW_OSDS|FS_(DEGRADED|WITH_FAILED_MDS)|MDS_(INSUFFICIENT_STANDBY|UP_LESS_THAN_MAX)|HOST_IN_MAINTENANCE|(CEPHADM|UPGRADE)_.*|NVMEOF_GATEWAY_DOWN|(DEGRADED|RECOVERING)_STRETCH_MODE|HEALTH_WARN") == 1
         for: 15m # many checks end by themselves, such as a late scrub, and a daemon restarts in less time
         keep_firing_for: 1m # shorter than CephOsdDown and CephMonitorDown, which mute it
         labels: { severity: warning, component: ceph }
@@ -286,32 +285,57 @@ groups:
             {{- else if match "^(DEGRADED|RECOVERING)_STRETCH_MODE$" $labels.check }} one of two sites is offline
             {{- else if eq $labels.check "HEALTH_WARN" }} the release does not report the name of the health check
             {{- else }} the check {{ $labels.check }} is raised{{ end }}
-          description: Ceph has reported the health check {{ $labels.check }} for 15 minutes. ceph health detail names the daemons, pools or placement groups, and the runbook has the steps for each check.
+          description: >-
+            Ceph has reported the health check {{ $labels.check }} for 15 minutes. ceph health detail names the daemons, pools
+            or placement groups, and the runbook has the steps for each check.
           runbook_url: /runbooks/CephHealthWarning.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "66619" # Health checks
           verdict: *verdict
 
-      # After `ceph osd pause`, all clients hang, and Ceph reports a warning. Managers omit the pause flags. Without a key
-      # for the monitors, the rule assumes a pause if Ceph raises OSDMAP_FLAGS, no reported flag explains it, and the clients of a
-      # normally busy cluster are idle. The last condition excludes other unreported flags, such as nosnaptrim, which stop no
-      # client. Aggregated over the flags, because a pause sets two, and over the pools.
+      - alert: CephWritesRefused
+        expr: rackwatch_scrapes:ceph_writes_refused unless on (cluster) ceph:rackwatch_scrapes:slow or rackwatch_scrapes:ceph_writes_refused and rackwatch_scrapes:ceph_writes_refused offset 1m
+        for: 1m # none of these faults ends by itself
+        keep_firing_for: 7m # longer than CephHealthError, which it mutes
+        labels: { severity: critical, component: ceph }
+        annotations:
+          summary: >-
+            Ceph refuses writes:
+            {{ if eq $labels.check "OSD_FULL" }}an OSD is full
+            {{- else if eq $labels.check "MDS_READ_ONLY" }}a file system is read-only
+            {{- else if printf "rackwatch_scrapes:ceph_pool_quota_bytes_used{cluster=%q} >= 0.9 or rackwatch_scrapes:ceph_pool_quota_objects_used{cluster=%q} >= 0.9" $labels.cluster $labels.cluster | query }}a
+            pool has reached its quota
+            {{- else }}a pool is full{{ end }}
+          description: >-
+            {{ $labels.check }} has been reported for a minute. Clients that write there hang or get an error. ceph health
+            detail names the pool, the OSD or the MDS, and ceph df detail shows quotas and free space.
+          runbook_url: /runbooks/CephWritesRefused.md
+          dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "66619" # Health checks
+          verdict: *verdict
+
+      # After `ceph osd pause`, all clients hang, and Ceph reports a warning. Managers omit the pause flags. Without
+      # a key for the monitors, the rule assumes a pause if Ceph raises OSDMAP_FLAGS, no reported flag explains it,
+      # and the clients of a normally busy cluster are idle. The last condition excludes other unreported flags,
+      # such as nosnaptrim, which stop no client. Aggregated over the flags, because a pause sets two, and over the
+      # pools.
       - alert: CephPaused
-        expr: >-
-          (max by (cluster) (rackwatch_scrapes:ceph_flag_set{flag=~"pauserd|pausewr|full"}) == 1 or max by (cluster) (rackwatch_scrapes:ceph_health_check_active{check="OSDMAP_FLAGS"}) == 1 unless on (cluster) (rackwatch_scrapes:ceph_flag_set == 1 or rackwatch_scrapes:ceph_flag_set{flag="pauserd"}) and on (cluster) rackwatch_scrapes:ceph_operations == 0 and on (cluster) quantile_over_time(0.5, sum by (cluster) (rate(rackwatch_ceph_pool_operations_total[5m]))[1d:5m]) > 0)
+        expr: (max by (cluster) (rackwatch_scrapes:ceph_flag_set{flag=~"pauserd|pausewr|full"}) == 1 or max by (cluster) (rackwatch_scrapes:ceph_health_check_active{check="OSDMAP_FLAGS"}) == 1 unless on (cluster) (rackwatch_scrapes:ceph_flag_set == 1 or rackwatch_scrapes:ceph_flag_set{flag="pauserd"}) and on (cluster) rackwatch_scrapes:ceph_operations == 0 and on (cluster) quantile_over_time(0.5, sum by (cluster) (rate(rackwatch_ceph_pool_operations_total[5m]))[1d:5m]) > 0)
         for: 2m # time to correct a mistake
         keep_firing_for: 5m
         labels: { severity: critical, component: ceph }
         annotations:
           summary: Ceph is paused
-          description: Reads, writes or both have been paused for two minutes, so every instance on Ceph hangs. Unless the cluster is being shut down, run ceph osd unpause. ceph osd dump | grep flags shows the flags.
+          description: >-
+            Reads, writes or both have been paused for two minutes, so every instance on Ceph hangs. Unless the cluster is being
+            shut down, run ceph osd unpause. ceph osd dump | grep flags shows the flags.
           runbook_url: /runbooks/CephPaused.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "61038" # Flags
           verdict: *verdict
 
-      # CephScrubDisabled and CephPaused cover the flags that disable scrubs or pause the cluster. nosnaptrim, notieragent and
-      # noautoscale do not prevent recovery; CephHealthWarning reports them.
+      # CephScrubDisabled and CephPaused cover the flags that disable scrubs or pause the cluster. nosnaptrim,
+      # notieragent and noautoscale do not prevent recovery; CephHealthWarning reports them.
       - alert: CephFlagLeftSet
         expr: rackwatch_scrapes:ceph_flag_set{flag!~"noscrub|nodeep_scrub|nosnaptrim|notieragent|noautoscale|full|pause|pauserd|pausewr"} == 1
         for: 1h # work on an OSD takes less time
@@ -319,7 +343,9 @@ groups:
         labels: { severity: warning, component: ceph, maintenance: expected }
         annotations:
           summary: The flag {{ $labels.flag }} is set in Ceph
-          description: "{{ $labels.flag }} has been set for an hour, and no member is in maintenance. Ceph does not recover after the next failure. If nobody is working on it, run ceph osd unset {{ $labels.flag }}."
+          description: >-
+            {{ $labels.flag }} has been set for an hour, and no member is in maintenance. Ceph does not recover after the
+            next failure. If nobody is working on it, run ceph osd unset {{ $labels.flag }}.
           runbook_url: /runbooks/CephFlagLeftSet.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "61038" # Flags
@@ -332,38 +358,13 @@ groups:
         labels: { severity: info, component: ceph }
         annotations:
           summary: Scrubs of Ceph have been disabled for a day ({{ $labels.flag }})
-          description: "{{ $labels.flag }} has been set for a day. Only scrubs detect damaged copies. Run ceph osd unset {{ $labels.flag }}; in commands, nodeep_scrub is written nodeep-scrub."
+          description: >-
+            {{ $labels.flag }} has been set for a day. Only scrubs detect damaged copies. Run ceph osd unset
+            {{ $labels.flag }}; in commands, nodeep_scrub is written nodeep-scrub.
           runbook_url: /runbooks/CephScrubDisabled.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "61038" # Flags
           verdict: *verdict
-
-      - alert: CephDataStale
-        expr: rackwatch_scrapes:ceph_data_fresh == 0
-        for: 5m # a failover of the manager takes half a minute to a minute
-        keep_firing_for: 5m
-        labels: { severity: warning, component: ceph }
-        annotations:
-          summary: The managers of Ceph report no current state
-          description: The data about Ceph has been out of date for five minutes, so other alerts about Ceph may be missing. Inactive placement groups can block a manager. Run ceph health detail first, and start OSDs that are down. Only restart a manager if the storage works.
-          runbook_url: /runbooks/CephDataStale.md
-          dashboard_url: /d/rackwatch-storage
-          dashboard_panel: "62348" # Manager data
-          verdict: *verdict
-
-      # For writes, the median commit latency of each OSD over four minutes. Idle OSDs report 0 and are omitted. For reads, the
-      # mean latency, if performance counters are available.
-      - record: osd:rackwatch_ceph_latency_seconds:typical
-        expr: >-
-          label_replace(max without (instance, replica, job) (quantile_over_time(0.5, rackwatch_ceph_osd_commit_latency_seconds[4m])) > 0, "operation", "write", "", "")
-          or max without (instance, replica, job) (
-            rate(rackwatch_ceph_osd_operation_latency_seconds_sum{operation="read"}[4m30s])
-            / (rate(rackwatch_ceph_osd_operation_latency_seconds_count{operation="read"}[4m30s]) > 0.1)
-          )
-      - record: rackwatch_scrapes:ceph_osd_latency
-        expr: max without (instance, replica, job) (osd:rackwatch_ceph_latency_seconds:typical and on (cluster, osd) (rackwatch_ceph_osd_commit_latency_seconds or rackwatch_ceph_osd_operation_latency_seconds_count)) or rackwatch_scrapes:ceph_osd_latency and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_osd_latency[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-      - record: device_class:rackwatch_ceph_latency_seconds:typical
-        expr: quantile by (cluster, device_class, operation) (0.5, rackwatch_scrapes:ceph_osd_latency) and count by (cluster, device_class, operation) (rackwatch_scrapes:ceph_osd_latency) > 2 or min by (cluster, device_class, operation) (rackwatch_scrapes:ceph_osd_latency)
 
       # An OSD that was destroyed or has never started has no member and device class.
       - alert: CephOsdDown
@@ -373,14 +374,17 @@ groups:
         labels: { severity: warning, component: ceph, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: OSD {{ $labels.osd }}{{ with $labels.device_class }} ({{ . }}){{ end }}{{ with $labels.member }} on {{ . }}{{ end }} is down
-          description: OSD {{ $labels.osd }}{{ with $labels.member }} on {{ . }}{{ end }} has been down for five minutes. After ten minutes, Ceph copies its data to other OSDs. journalctl -u ceph-osd@{{ $labels.osd }} and dmesg on {{ or $labels.member "its host" }} show whether the disk or only the process has failed.
+          description: >-
+            OSD {{ $labels.osd }}{{ with $labels.member }} on {{ . }}{{ end }} has been down for five minutes. After ten minutes,
+            Ceph copies its data to other OSDs. journalctl -u ceph-osd@{{ $labels.osd }} and dmesg on
+            {{ or $labels.member "its host" }} show whether the disk or only the process has failed.
           runbook_url: /runbooks/CephOsdDown.md
           dashboard_url: /d/rackwatch-ceph
           dashboard_panel: "43945" # OSDs
           verdict: *verdict
 
-      # A reboot or an upgrade stops an OSD once, not twice in half an hour. Each time that the OSD stops, Ceph starts to move its
-      # data.
+      # A reboot or an upgrade stops an OSD once, not twice in half an hour. Each time that the OSD stops, Ceph
+      # starts to move its data.
       - alert: CephOsdFlapping
         expr: rackwatch_scrapes:ceph_osd_up_changes30m >= 4
         for: 1m # the range of the query already delays the alert
@@ -388,76 +392,14 @@ groups:
         labels: { severity: warning, component: ceph }
         annotations:
           summary: OSD {{ $labels.osd }} on {{ $labels.member }} repeatedly goes down and returns
-          description: OSD {{ $labels.osd }} ({{ $labels.device_class }}) on {{ $labels.member }} has gone down or returned {{ $value }} times within half an hour. Possible causes are a hanging disk, a link with packet loss, or too little memory. See journalctl -u ceph-osd@{{ $labels.osd }} and dmesg there. ceph osd out {{ $labels.osd }} removes it from the cluster.
+          description: >-
+            OSD {{ $labels.osd }} ({{ $labels.device_class }}) on {{ $labels.member }} has gone down or returned {{ $value }}
+            times within half an hour. Possible causes are a hanging disk, a link with packet loss, or too little memory. See
+            journalctl -u ceph-osd@{{ $labels.osd }} and dmesg there. ceph osd out {{ $labels.osd }} removes it from the
+            cluster.
           runbook_url: /runbooks/CephOsdFlapping.md
           dashboard_url: /d/rackwatch-ceph
           dashboard_panel: "43945" # OSDs
-          verdict: *verdict
-
-      # The cluster's own list decides: it also has monitors that are not configured, and those that answer but cannot join the
-      # quorum. Whether rackwatch reaches a monitor only counts while the quorum is unknown.
-      - alert: CephMonitorDown
-        expr: rackwatch_scrapes:ceph_mon_in_quorum == 0 or rackwatch_scrapes:ceph_mon_reachable == 0 unless on (cluster) rackwatch_scrapes:ceph_mon_in_quorum
-        for: 5m # a monitor that restarts is back within seconds
-        keep_firing_for: 5m
-        labels: { severity: warning, component: ceph, absent: "{{ $labels.member }}", scope: member }
-        annotations:
-          summary: Monitor {{ $labels.mon }} is down
-          description: The monitor {{ $labels.mon }} has been out of the quorum or unreachable for five minutes. With three monitors, the next failure ends the quorum. Check systemctl status ceph-mon@{{ $labels.mon }} and df -h /var/lib/ceph/mon there.
-          runbook_url: /runbooks/CephMonitorDown.md
-          dashboard_url: /d/rackwatch-storage
-          dashboard_panel: "74731" # Monitors
-          verdict: *verdict
-
-      # A disk with five times the median latency of its class slows all its placement groups down. Any latency below 10 ms is
-      # fine. Idle OSDs report 0 and are ignored. The latency of reads comes from the performance counters. A class with two OSDs
-      # uses the faster one instead of the median. Aggregated over reads and writes.
-      - alert: CephOsdSlow
-        expr: >-
-          max without (operation) (rackwatch_scrapes:ceph_osd_latency > 0.01 and on (cluster, osd, operation) rackwatch_scrapes:ceph_osd_latency > on (cluster, device_class, operation) group_left () 5 * device_class:rackwatch_ceph_latency_seconds:typical)
-        for: 5m # a compaction slows an OSD down for a minute or two
-        keep_firing_for: 5m
-        labels: { severity: warning, component: ceph }
-        annotations:
-          summary: "OSD {{ $labels.osd }} on {{ $labels.member }} is slow: {{ $value | humanizeDuration }} per operation"
-          description: >-
-            OSD {{ $labels.osd }} ({{ $labels.device_class }}) on {{ $labels.member }} takes {{ $value | humanizeDuration }} for an operation, over five times the median of its class.
-            {{- with printf "count by (pool) (last_over_time(rackwatch_ceph_pool_pgs{cluster=%q}[5m]) unless on (pool) last_over_time(rackwatch_ceph_pool_layout_info{cluster=%q, device_class!~%q}[5m]))" $labels.cluster $labels.cluster (printf "|%s" $labels.device_class) | query | sortByLabel "pool" }} Possibly affected pools:{{ range $index, $pool := . }}{{ if $index }},{{ end }} {{ .Labels.pool }}{{ end }}.{{ end }}
-            The disk may be failing: smartctl -a, and ceph device ls-by-host {{ $labels.member }}.
-          runbook_url: /runbooks/CephOsdSlow.md
-          dashboard_url: /d/rackwatch-ceph
-          dashboard_panel: "50295" # Commit latency by OSD
-          verdict: *verdict
-
-      - alert: CephPgsInconsistent
-        expr: max without (state) (rackwatch_scrapes:ceph_pool_pgs_state{state="inconsistent"}) > 0
-        for: 15m # a repair may already be running
-        keep_firing_for: 5m
-        labels: { severity: warning, component: ceph }
-        annotations:
-          summary: "Pool {{ $labels.pool }}: copies differ in {{ $value }} placement groups"
-          description: A scrub found different copies in {{ $value }} placement groups of {{ $labels.pool }}. rados list-inconsistent-obj PG shows which disk is wrong, and ceph pg repair PG repairs the copies.
-          runbook_url: /runbooks/CephPgsInconsistent.md
-          dashboard_url: /d/rackwatch-storage
-          dashboard_panel: "47241" # PGs by state
-          verdict: *verdict
-
-      # Ceph does not move data to an OSD above 0.9 (backfillfull), and stops all writes at 0.95 (full). One full OSD stops its
-      # pools. If Ceph reports lower ratios, the rule uses them. Aggregated over all labels of the ratios, because they apply to
-      # the whole cluster, and two rackwatch replicas may label them differently.
-      - alert: CephOsdNearlyFull
-        expr: >-
-          rackwatch_scrapes:ceph_osd_used_ratio > 0.8
-          or rackwatch_scrapes:ceph_osd_used_ratio > on (cluster) group_left () max by (cluster) (rackwatch_scrapes:ceph_full_ratio{threshold="nearfull"})
-        for: 15m # recovery temporarily fills OSDs
-        keep_firing_for: 5m
-        labels: { severity: warning, component: ceph }
-        annotations:
-          summary: OSD {{ $labels.osd }} on {{ $labels.member }} is {{ $value | humanizePercentage }} full
-          description: OSD {{ $labels.osd }} ({{ $labels.device_class }}) on {{ $labels.member }} is {{ $value | humanizePercentage }} full. By default, Ceph moves no data to it at 90 %, and its pools accept no writes at 95 %. ceph osd df tree shows whether only this one or all are full.
-          runbook_url: /runbooks/CephOsdNearlyFull.md
-          dashboard_url: /d/rackwatch-storage
-          dashboard_panel: "32467" # Usage by OSD
           verdict: *verdict
 
       # Aggregated like in CephOsdNearlyFull.
@@ -470,14 +412,139 @@ groups:
         labels: { severity: critical, component: ceph }
         annotations:
           summary: OSD {{ $labels.osd }} on {{ $labels.member }} is {{ $value | humanizePercentage }} full
-          description: OSD {{ $labels.osd }} ({{ $labels.device_class }}) on {{ $labels.member }} is {{ $value | humanizePercentage }} full. At 95 %, or a lower configured limit, all its pools stop accepting writes, and all instances on them hang. Delete or move data now.
+          description: >-
+            OSD {{ $labels.osd }} ({{ $labels.device_class }}) on {{ $labels.member }} is {{ $value | humanizePercentage }}
+            full. At 95 %, or a lower configured limit, all its pools stop accepting writes, and all instances on them hang.
+            Delete or move data now.
           runbook_url: /runbooks/CephOsdFull.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "32467" # Usage by OSD
           verdict: *verdict
 
-      # Ceph does not warn before a quota is reached, because mon_pool_quota_warn_threshold is 0. At the quota, clients that write
-      # hang.
+      # Ceph does not move data to an OSD above 0.9 (backfillfull), and stops all writes at 0.95 (full). One full
+      # OSD stops its pools. If Ceph reports lower ratios, the rule uses them. Aggregated over all labels of the
+      # ratios, because they apply to the whole cluster, and two rackwatch replicas may label them differently.
+      - alert: CephOsdNearlyFull
+        expr: >-
+          rackwatch_scrapes:ceph_osd_used_ratio > 0.8
+          or rackwatch_scrapes:ceph_osd_used_ratio > on (cluster) group_left () max by (cluster) (rackwatch_scrapes:ceph_full_ratio{threshold="nearfull"})
+        for: 15m # recovery temporarily fills OSDs
+        keep_firing_for: 5m
+        labels: { severity: warning, component: ceph }
+        annotations:
+          summary: OSD {{ $labels.osd }} on {{ $labels.member }} is {{ $value | humanizePercentage }} full
+          description: >-
+            OSD {{ $labels.osd }} ({{ $labels.device_class }}) on {{ $labels.member }} is {{ $value | humanizePercentage }}
+            full. By default, Ceph moves no data to it at 90 %, and its pools accept no writes at 95 %. ceph osd df tree shows
+            whether only this one or all are full.
+          runbook_url: /runbooks/CephOsdNearlyFull.md
+          dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "32467" # Usage by OSD
+          verdict: *verdict
+
+      # A daemon reports an operation as slow after 30 s. With a failing disk, slow operations persist.
+      - alert: CephSlowOps
+        expr: rackwatch_scrapes:ceph_daemon_slow_ops > 0
+        for: 5m # peering after a reboot slows some operations down for a minute
+        keep_firing_for: 5m
+        labels: { severity: warning, component: ceph }
+        annotations:
+          summary: "{{ $labels.daemon }} on {{ $labels.member }} has {{ $value }} slow operations"
+          description: >-
+            {{ $labels.daemon }} has reported slow operations for five minutes ({{ $value }} now), which take over 30 s. Disks of
+            instances hang.
+            ceph daemon {{ $labels.daemon }} dump_ops_in_flight on {{ $labels.member }} shows what they wait for.
+            {{- with printf "max by (affected, name) (last_over_time(rackwatch_finding_affects_info{cluster=%q, check='CephSlowOps', thing=%q}[5m]))" $labels.cluster $labels.daemon | query | sortByLabel "affected" }}
+            Possibly affected:{{ range $index, $one := . }}{{ if lt $index 10 }}{{ if $index }},{{ end }}
+            {{ .Labels.name }}{{ end }}{{ end }}{{ if gt (len .) 10 }} and others on the status page{{ end }}.{{ end }}
+          runbook_url: /runbooks/CephSlowOps.md
+          dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "65009" # Daemons with slow operations
+          verdict: *verdict
+
+      # A disk with five times the median latency of its class slows all its placement groups down. Any latency
+      # below 10 ms is fine. Idle OSDs report 0 and are ignored. The latency of reads comes from the performance
+      # counters. A class with two OSDs uses the faster one instead of the median. Aggregated over reads and writes.
+      - alert: CephOsdSlow
+        expr: max without (operation) (rackwatch_scrapes:ceph_osd_latency > 0.01 and on (cluster, osd, operation) rackwatch_scrapes:ceph_osd_latency > on (cluster, device_class, operation) group_left () 5 * device_class:rackwatch_ceph_latency_seconds:typical)
+        for: 5m # a compaction slows an OSD down for a minute or two
+        keep_firing_for: 5m
+        labels: { severity: warning, component: ceph }
+        annotations:
+          summary: "OSD {{ $labels.osd }} on {{ $labels.member }} is slow: {{ $value | humanizeDuration }} per operation"
+          description: >-
+            OSD {{ $labels.osd }} ({{ $labels.device_class }}) on {{ $labels.member }} takes {{ $value | humanizeDuration }}
+            for an operation, over five times the median of its class.
+            {{- with printf "count by (pool) (last_over_time(rackwatch_ceph_pool_pgs{cluster=%q}[5m]) unless on (pool) last_over_time(rackwatch_ceph_pool_layout_info{cluster=%q, device_class!~%q}[5m]))" $labels.cluster $labels.cluster (printf "|%s" $labels.device_class) | query | sortByLabel "pool" }}
+            Possibly affected pools:{{ range $index, $pool := . }}{{ if $index }},{{ end }}
+            {{ .Labels.pool }}{{ end }}.{{ end }}
+            The disk may be failing: smartctl -a, and ceph device ls-by-host {{ $labels.member }}.
+          runbook_url: /runbooks/CephOsdSlow.md
+          dashboard_url: /d/rackwatch-ceph
+          dashboard_panel: "50295" # Commit latency by OSD
+          verdict: *verdict
+
+      - alert: CephObjectsUnfound
+        expr: rackwatch_scrapes:ceph_objects_unfound > 0
+        for: 5m # Ceph searches for copies while an OSD starts
+        keep_firing_for: 7m # longer than CephHealthError, which it mutes
+        labels: { severity: critical, component: ceph }
+        annotations:
+          summary: Ceph cannot find {{ $value }} objects
+          description: >-
+            No running OSD has a valid copy of {{ $value }} objects, and clients that read them hang. An OSD that is down may
+            have copies, so start all OSDs first. ceph health detail names the placement groups.
+          runbook_url: /runbooks/CephObjectsUnfound.md
+          dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "99343" # Objects
+          verdict: *verdict
+
+      # Inactive placement groups can block the managers, and with them these metrics: since Ceph 20.2, a manager
+      # waits for the list of images of each RBD pool. The alert therefore keeps the last known state of a pool
+      # until a manager or the monitors report a newer one. The state from the monitors is in the finding
+      # CephPgsInactive, whose label `thing` names the pool. Aggregated over the other labels of the finding. A
+      # placement group without any remaining OSD keeps its last state and is stale.
+      - alert: CephPgsInactive
+        expr: >-
+          max without (check, member, thing, name) (label_replace(rackwatch_scrapes:ceph_finding{check="CephPgsInactive"}, "pool", "$1", "thing", "cephpool[.](.+)"))
+          or rackwatch_scrapes:ceph_pool_pgs - max without (state) (rackwatch_scrapes:ceph_pool_pgs_state{state="active"}) > 0
+          or max without (state) (rackwatch_scrapes:ceph_pool_pgs_state{state="stale"}) > 0
+          or on (cluster, pool) rackwatch_scrapes:ceph_pgs_inactive_before
+          or on (cluster) rackwatch_scrapes:ceph_pgs_inactive > 0
+        for: 5m # placement groups peer for seconds when an OSD stops or starts; a new pool takes a minute
+        keep_firing_for: 7m # longer than CephHealthError, which it mutes
+        labels: { severity: critical, component: ceph }
+        annotations:
+          summary: "{{ if $labels.pool }}Pool {{ $labels.pool }}{{ else }}Ceph{{ end }} has placement groups that serve no data"
+          description: >-
+            Placement groups{{ if $labels.pool }} of {{ $labels.pool }}{{ end }} have been inactive for five minutes. Clients that
+            read or write there hang.
+            ceph health detail names the placement groups, and ceph osd tree down the OSDs to start.
+            {{- with printf "max by (affected, name) (last_over_time(rackwatch_finding_affects_info{cluster=%q, check='CephPgsInactive', thing=~%q}[5m]))" $labels.cluster (or $labels.pool "ceph.*" | printf "(cephpool[.])?%s") | query | sortByLabel "affected" }}
+            Possibly affected:{{ range $index, $one := . }}{{ if lt $index 10 }}{{ if $index }},{{ end }}
+            {{ .Labels.name }}{{ end }}{{ end }}{{ if gt (len .) 10 }} and others on the status page{{ end }}.{{ end }}
+          runbook_url: /runbooks/CephPgsInactive.md
+          dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "47241" # PGs by state
+          verdict: *verdict
+
+      - alert: CephPgsInconsistent
+        expr: max without (state) (rackwatch_scrapes:ceph_pool_pgs_state{state="inconsistent"}) > 0
+        for: 15m # a repair may already be running
+        keep_firing_for: 5m
+        labels: { severity: warning, component: ceph }
+        annotations:
+          summary: "Pool {{ $labels.pool }}: copies differ in {{ $value }} placement groups"
+          description: >-
+            A scrub found different copies in {{ $value }} placement groups of {{ $labels.pool }}. rados list-inconsistent-obj
+            PG shows which disk is wrong, and ceph pg repair PG repairs the copies.
+          runbook_url: /runbooks/CephPgsInconsistent.md
+          dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "47241" # PGs by state
+          verdict: *verdict
+
+      # Ceph does not warn before a quota is reached, because mon_pool_quota_warn_threshold is 0. At the quota,
+      # clients that write hang.
       - alert: CephPoolNearQuota
         expr: rackwatch_scrapes:ceph_pool_quota_bytes_used >= 0.9 or rackwatch_scrapes:ceph_pool_quota_objects_used >= 0.9
         for: 5m # ignores a large file that is soon deleted
@@ -485,15 +552,19 @@ groups:
         labels: { severity: warning, component: ceph }
         annotations:
           summary: Pool {{ $labels.pool }} has used {{ $value | humanizePercentage }} of its quota
-          description: Pool {{ $labels.pool }} has used {{ $value | humanizePercentage }} of its quota for bytes or objects. At 100 %, clients that write there hang. ceph osd pool get-quota {{ $labels.pool }} shows the limits. Increase them, or delete data.
+          description: >-
+            Pool {{ $labels.pool }} has used {{ $value | humanizePercentage }} of its quota for bytes or objects. At 100 %,
+            clients that write there hang. ceph osd pool get-quota {{ $labels.pool }} shows the limits. Increase them, or
+            delete data.
           runbook_url: /runbooks/CephPoolNearQuota.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "29635" # Pools
           verdict: *verdict
 
-      # Two weeks are sufficient to order disks. The growth of the last day must also fill the pool, so the condition ends a day
-      # after a restore, before `for` does. 26 hours always contain a nightly backup, even a late one. Growth is measured from the
-      # minimum, because the deletion of old backups would otherwise restart `for`.
+      # Two weeks are sufficient to order disks. The growth of the last day must also fill the pool, so the
+      # condition ends a day after a restore, before `for` does. 26 hours always contain a nightly backup, even a
+      # late one. Growth is measured from the minimum, because the deletion of old backups would otherwise restart
+      # `for`.
       - alert: CephPoolFillingUp
         expr: >-
           rackwatch_scrapes:ceph_pool_used_ratio > 0.5
@@ -504,25 +575,10 @@ groups:
         labels: { severity: info, component: ceph }
         annotations:
           summary: Pool {{ $labels.pool }} will be full within two weeks
-          description: Pool {{ $labels.pool }} is {{ $value | humanizePercentage }} full. With the growth of the last three days, it will exceed 85 % within 14 days. Find the growing images on the dashboard, or order disks.
+          description: >-
+            Pool {{ $labels.pool }} is {{ $value | humanizePercentage }} full. With the growth of the last three days, it will
+            exceed 85 % within 14 days. Find the growing images on the dashboard, or order disks.
           runbook_url: /runbooks/CephPoolFillingUp.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "29635" # Pools
-          verdict: *verdict
-
-      # Generated from src/checks by `npm run docs`: change the check instead.
-      - record: rackwatch_scrapes:ceph_finding
-        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:ceph_finding and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_finding[5m]) and on (cluster) ceph:rackwatch_scrapes:down
-
-      - alert: CephManagersConflict
-        expr: rackwatch_scrapes:ceph_finding{check="CephManagersConflict"} == 1
-        for: 10m # a failover takes less time
-        keep_firing_for: 5m
-        labels: { severity: warning, component: ceph, absent: "{{ $labels.member }}", scope: member }
-        annotations:
-          summary: "{{ $labels.name }}: managers and monitors report different states"
-          description: "Several managers claim to be active, the monitors report another active manager than the one that responds, or rackwatch cannot reach the monitors. Compare ceph mgr stat with the status page."
-          runbook_url: /runbooks/CephManagersConflict.md
-          dashboard_url: /d/rackwatch-storage
-          dashboard_panel: "59633" # Faults
           verdict: *verdict

@@ -1,3 +1,5 @@
+# Generated from src/checks and src/rules by `npm run rules`.
+#
 # DNS: responses of each server at its own address, and at the anycast address that clients use.
 groups:
   - name: dns
@@ -9,24 +11,26 @@ groups:
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
       - record: dns:rackwatch_scrapes:down
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(dns:rackwatch_scrapes:down[4m]))
-      # Scrapes are more than a minute apart. Alerts with `for: 1m` then wait a minute longer, so that they need a second reading.
-      # The offset excludes targets that are too new to have five samples.
-      - record: dns:rackwatch_scrapes:slow
-        expr: min by (cluster) (count_over_time(up[5m30s]) and up offset 5m and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
-      - record: rackwatch_scrapes:dns_answer_correct
-        expr: max without (instance, replica, job) (dns_answer_correct) or rackwatch_scrapes:dns_answer_correct and on (cluster) dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_answer_correct[5m]) and on (cluster) dns:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:dns_anycast_server_known_min10m
-        expr: max without (instance, replica, job) (min_over_time(dns_anycast_server_known[10m])) or rackwatch_scrapes:dns_anycast_server_known_min10m and on (cluster) dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_anycast_server_known_min10m[5m]) and on (cluster) dns:rackwatch_scrapes:down
       - record: rackwatch_scrapes:dns_up
         expr: max without (instance, replica, job) (dns_up) or rackwatch_scrapes:dns_up and on (cluster) dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_up[5m]) and on (cluster) dns:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:dns_zone_serial_lag
-        expr: max without (instance, replica, job) (dns_zone_serial_lag) or rackwatch_scrapes:dns_zone_serial_lag and on (cluster) dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_zone_serial_lag[5m]) and on (cluster) dns:rackwatch_scrapes:down
-
       # Aggregated over servers, because one working server is sufficient. Each anycast address counts separately.
       - record: rackwatch_scrapes:dns_service_down
         expr: >-
           max by (cluster, role, name) (rackwatch_scrapes:dns_up{role="anycast"}) == 0
           or max by (cluster, role) (rackwatch_scrapes:dns_up{role!="anycast"}) == 0
+      # Scrapes are more than a minute apart. Alerts with `for: 1m` then wait a minute longer, so that they need a second reading.
+      # The offset excludes targets that are too new to have five samples.
+      - record: dns:rackwatch_scrapes:slow
+        expr: min by (cluster) (count_over_time(up[5m30s]) and up offset 5m and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
+      - record: rackwatch_scrapes:dns_anycast_server_known_min10m
+        expr: max without (instance, replica, job) (min_over_time(dns_anycast_server_known[10m])) or rackwatch_scrapes:dns_anycast_server_known_min10m and on (cluster) dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_anycast_server_known_min10m[5m]) and on (cluster) dns:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:dns_finding
+        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:dns_finding and on (cluster) dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_finding[5m]) and on (cluster) dns:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:dns_answer_correct
+        expr: max without (instance, replica, job) (dns_answer_correct) or rackwatch_scrapes:dns_answer_correct and on (cluster) dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_answer_correct[5m]) and on (cluster) dns:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:dns_zone_serial_lag
+        expr: max without (instance, replica, job) (dns_zone_serial_lag) or rackwatch_scrapes:dns_zone_serial_lag and on (cluster) dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_zone_serial_lag[5m]) and on (cluster) dns:rackwatch_scrapes:down
+
       - alert: DnsServiceDown
         expr: rackwatch_scrapes:dns_service_down unless on (cluster) dns:rackwatch_scrapes:slow or rackwatch_scrapes:dns_service_down and rackwatch_scrapes:dns_service_down offset 1m
         for: 1m # a route moves to the next server within seconds
@@ -34,7 +38,10 @@ groups:
         labels: { severity: critical, component: services }
         annotations:
           summary: No DNS server answers ({{ $labels.role }}{{ with $labels.name }} {{ . }}{{ end }})
-          description: No server with the role {{ $labels.role }} responds to any query{{ with $labels.name }} at the address {{ . }}{{ end }}. Everything that needs names fails. Run dig @ADDRESS with the unicast address of each server, then check whether the anycast route is announced.
+          description: >-
+            No server with the role {{ $labels.role }} responds to any query{{ with $labels.name }} at the address
+            {{ . }}{{ end }}. Everything that needs names fails. Run dig @ADDRESS with the unicast address of each server,
+            then check whether the anycast route is announced.
           runbook_url: /runbooks/DnsServiceDown.md
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "60459" # Servers
@@ -56,38 +63,13 @@ groups:
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: DNS server {{ $labels.name }} does not answer ({{ $labels.role }})
-          description: "{{ $labels.name }}{{ with $labels.member }} on {{ . }} runs, but{{ end }} does not respond at its own address. Clients whose anycast route leads to it have no DNS. Read the log of the server in the instance, and withdraw its route until it responds."
+          description: >-
+            {{ $labels.name }}{{ with $labels.member }} on {{ . }} runs, but{{ end }} does not respond at its own address.
+            Clients whose anycast route leads to it have no DNS. Read the log of the server in the instance, and withdraw its
+            route until it responds.
           runbook_url: /runbooks/DnsOriginDown.md
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "60459" # Servers
-          verdict: *verdict
-
-      - alert: DnsAnswerWrong
-        expr: rackwatch_scrapes:dns_answer_correct{role!="anycast"} == 0 and on (cluster, project, name, role) rackwatch_scrapes:dns_up == 1
-        for: 5m # ignores a resolver whose default route has just changed, and a zone that is loading
-        keep_firing_for: 5m
-        labels: { severity: warning, component: services }
-        annotations:
-          summary: "{{ $labels.name }} answers {{ $labels.zone }}{{ $labels.domain }} incorrectly"
-          description: "{{ $labels.name }} responds, but the response for {{ $labels.zone }}{{ $labels.domain }} is wrong. rackwatch expects an authoritative SOA record for a zone, a record for a name, and SERVFAIL for a name with an invalid signature. An expired zone returns SERVFAIL. dig @ADDRESS {{ $labels.zone }}{{ $labels.domain }} shows the response."
-          runbook_url: /runbooks/DnsAnswerWrong.md
-          dashboard_url: /d/rackwatch-dns
-          dashboard_panel: "57435" # Zones and names
-          verdict: *verdict
-
-      # Ignores a server whose lag has decreased within ten minutes, because it still transfers the zone. Some zones never have
-      # the same serial on all servers: LXD and Incus use the current time as the serial of a network zone.
-      - alert: DnsSerialLag
-        expr: rackwatch_scrapes:dns_zone_serial_lag > 0 unless resets(rackwatch_scrapes:dns_zone_serial_lag[10m]) > 0
-        for: 15m # a server that missed the notification checks for changes after the refresh time of the zone
-        keep_firing_for: 5m
-        labels: { severity: warning, component: services }
-        annotations:
-          summary: "{{ $labels.name }} has an old version of {{ $labels.zone }}"
-          description: "{{ $labels.name }} has returned an old version of {{ $labels.zone }} for 15 minutes, so clients get different data depending on the server. Search for the transfer in the log of the server."
-          runbook_url: /runbooks/DnsSerialLag.md
-          dashboard_url: /d/rackwatch-dns
-          dashboard_panel: "57435" # Zones and names
           verdict: *verdict
 
       # Queries to the anycast address reach different servers, so an unknown server answers only some of them.
@@ -98,27 +80,12 @@ groups:
         labels: { severity: warning, component: services }
         annotations:
           summary: An unknown server answers at the anycast address {{ $labels.name }}
-          description: The server that responds at {{ $labels.name }} is none of the known servers. A forgotten or foreign server announces the route. dig +nsid @{{ $labels.name }} shows its name, and the route tables show its location.
+          description: >-
+            The server that responds at {{ $labels.name }} is none of the known servers. A forgotten or foreign server
+            announces the route. dig +nsid @{{ $labels.name }} shows its name, and the route tables show its location.
           runbook_url: /runbooks/DnsOriginMismatch.md
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "93072" # Servers behind the anycast address
-          verdict: *verdict
-
-      # Generated from src/checks by `npm run docs`: change the check instead.
-      - record: rackwatch_scrapes:dns_finding
-        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:dns_finding and on (cluster) dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_finding[5m]) and on (cluster) dns:rackwatch_scrapes:down
-
-      - alert: DnsSerialWentBack
-        expr: rackwatch_scrapes:dns_finding{check="DnsSerialWentBack"} == 1
-        for: 15m # a server that starts with an old file fetches the newest version
-        keep_firing_for: 5m
-        labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
-        annotations:
-          summary: "A zone has a lower serial than before: {{ $labels.name }}"
-          description: "Other servers keep the version with the higher serial, and never fetch this one. Clients get old data from them. Set a serial that is higher than that of every server."
-          runbook_url: /runbooks/DnsSerialWentBack.md
-          dashboard_url: /d/rackwatch-dns
-          dashboard_panel: "59633" # Faults
           verdict: *verdict
 
       - alert: DnsTcpFailing
@@ -128,7 +95,9 @@ groups:
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: "{{ $labels.name }} does not answer DNS by TCP"
-          description: "Small responses arrive by UDP, but large ones and zone transfers fail. A firewall blocks TCP port 53, or the server does not listen there."
+          description: >-
+            Small responses arrive by UDP, but large ones and zone transfers fail. A firewall blocks TCP port 53, or the
+            server does not listen there.
           runbook_url: /runbooks/DnsTcpFailing.md
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "59633" # Faults
@@ -141,8 +110,60 @@ groups:
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: "{{ $labels.name }} resolves only names from its cache"
-          description: "The resolver only answers names from its cache, perhaps with expired data, because it cannot reach other servers. Check its external connection."
+          description: >-
+            The resolver only answers names from its cache, perhaps with expired data, because it cannot reach other servers.
+            Check its external connection.
           runbook_url: /runbooks/DnsRecursionFailing.md
+          dashboard_url: /d/rackwatch-dns
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+
+      - alert: DnsAnswerWrong
+        expr: rackwatch_scrapes:dns_answer_correct{role!="anycast"} == 0 and on (cluster, project, name, role) rackwatch_scrapes:dns_up == 1
+        for: 5m # ignores a resolver whose default route has just changed, and a zone that is loading
+        keep_firing_for: 5m
+        labels: { severity: warning, component: services }
+        annotations:
+          summary: "{{ $labels.name }} answers {{ $labels.zone }}{{ $labels.domain }} incorrectly"
+          description: >-
+            {{ $labels.name }} responds, but the response for {{ $labels.zone }}{{ $labels.domain }} is wrong. rackwatch
+            expects an authoritative SOA record for a zone, a record for a name, and SERVFAIL for a name with an invalid
+            signature. An expired zone returns SERVFAIL. dig @ADDRESS {{ $labels.zone }}{{ $labels.domain }} shows the
+            response.
+          runbook_url: /runbooks/DnsAnswerWrong.md
+          dashboard_url: /d/rackwatch-dns
+          dashboard_panel: "57435" # Zones and names
+          verdict: *verdict
+
+      # Ignores a server whose lag has decreased within ten minutes, because it still transfers the zone. Some zones
+      # never have the same serial on all servers: LXD and Incus use the current time as the serial of a network
+      # zone.
+      - alert: DnsSerialLag
+        expr: rackwatch_scrapes:dns_zone_serial_lag > 0 unless resets(rackwatch_scrapes:dns_zone_serial_lag[10m]) > 0
+        for: 15m # a server that missed the notification checks for changes after the refresh time of the zone
+        keep_firing_for: 5m
+        labels: { severity: warning, component: services }
+        annotations:
+          summary: "{{ $labels.name }} has an old version of {{ $labels.zone }}"
+          description: >-
+            {{ $labels.name }} has returned an old version of {{ $labels.zone }} for 15 minutes, so clients get different data
+            depending on the server. Search for the transfer in the log of the server.
+          runbook_url: /runbooks/DnsSerialLag.md
+          dashboard_url: /d/rackwatch-dns
+          dashboard_panel: "57435" # Zones and names
+          verdict: *verdict
+
+      - alert: DnsSerialWentBack
+        expr: rackwatch_scrapes:dns_finding{check="DnsSerialWentBack"} == 1
+        for: 15m # a server that starts with an old file fetches the newest version
+        keep_firing_for: 5m
+        labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
+        annotations:
+          summary: "A zone has a lower serial than before: {{ $labels.name }}"
+          description: >-
+            Other servers keep the version with the higher serial, and never fetch this one. Clients get old data from them.
+            Set a serial that is higher than that of every server.
+          runbook_url: /runbooks/DnsSerialWentBack.md
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "59633" # Faults
           verdict: *verdict
@@ -153,8 +174,10 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: "The DNSSEC signatures of {{ $labels.name }} expire soon, or have expired"
-          description: "After the expiry, validating resolvers answer all names of the zone with SERVFAIL. The signer has stopped, or a server does not fetch the new version. Sign the zone again."
+          summary: The DNSSEC signatures of {{ $labels.name }} expire soon, or have expired
+          description: >-
+            After the expiry, validating resolvers answer all names of the zone with SERVFAIL. The signer has stopped, or a
+            server does not fetch the new version. Sign the zone again.
           runbook_url: /runbooks/DnsSignatureExpiring.md
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "59633" # Faults
@@ -166,8 +189,10 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: "The DS records of {{ $labels.name }} match none of its keys"
-          description: "Validating resolvers answer all names of the zone with SERVFAIL. The zone has new keys, and its parent still has the DS records of the old ones. Replace them at the registrar, or restore the old key."
+          summary: The DS records of {{ $labels.name }} match none of its keys
+          description: >-
+            Validating resolvers answer all names of the zone with SERVFAIL. The zone has new keys, and its parent still has
+            the DS records of the old ones. Replace them at the registrar, or restore the old key.
           runbook_url: /runbooks/DnsDelegationBroken.md
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "59633" # Faults

@@ -1,5 +1,8 @@
-# Metrics of node_exporter on the members, if prometheus.yml scrapes it. Without it, these alerts cannot fire. `instance`
-# identifies the host: only the scrape job in prometheus.yml adds the label `member`, and your own job may not.
+# Generated from src/checks and src/rules by `npm run rules`.
+#
+# Metrics of node_exporter on the members, if prometheus.yml scrapes it. Without it, these alerts cannot fire.
+# `instance` identifies the host: only the scrape job in prometheus.yml adds the label `member`, and your own
+# job may not.
 groups:
   - name: hosts
     rules:
@@ -20,7 +23,10 @@ groups:
         labels: { severity: warning, component: lxd }
         annotations:
           summary: "{{ $labels.mountpoint }} of {{ or $labels.member $labels.instance }} is {{ $value | humanizePercentage }} full"
-          description: "{{ $labels.mountpoint }} on {{ or $labels.member $labels.instance }} is {{ $value | humanizePercentage }} full. When it is full, the log, the database of LXD and upgrades stop. Ceph's monitor stops at 95 %. du -xh -d2 {{ $labels.mountpoint }} shows the large directories."
+          description: >-
+            {{ $labels.mountpoint }} on {{ or $labels.member $labels.instance }} is {{ $value | humanizePercentage }} full.
+            When it is full, the log, the database of LXD and upgrades stop. Ceph's monitor stops at 95 %. du -xh -d2
+            {{ $labels.mountpoint }} shows the large directories.
           runbook_url: /runbooks/HostDiskNearlyFull.md
           dashboard_url: /d/rackwatch-server
           dashboard_panel: "66429" # File systems
@@ -35,8 +41,8 @@ groups:
             {{ if $index }}, {{ else }}State of the cluster: {{ end }}{{ .Labels.part }} {{ .Labels.state }}
             {{- end }}
 
-      # Without `rtcsync`, chrony does not set the kernel's sync status, so the rule also checks the maximum error. That reaches
-      # 16 s, the limit of the kernel, only if nothing adjusts the clock.
+      # Without `rtcsync`, chrony does not set the kernel's sync status, so the rule also checks the maximum error.
+      # That reaches 16 s, the limit of the kernel, only if nothing adjusts the clock.
       - alert: HostClockFree
         expr: host:node_timex_sync_status:newest == 0 unless host:node_timex_maxerror_seconds:newest < 16
         for: 15m # after a boot, synchronisation takes some time
@@ -44,7 +50,10 @@ groups:
         labels: { severity: warning, component: lxd }
         annotations:
           summary: The clock of {{ or $labels.member $labels.instance }} is not synchronised
-          description: The kernel of {{ or $labels.member $labels.instance }} has reported for 15 minutes that its clock is not synchronised. It drifts by up to some seconds a day, and Ceph's monitors tolerate 0.05 s. chronyc sources on the member shows which time servers respond.
+          description: >-
+            The kernel of {{ or $labels.member $labels.instance }} has reported for 15 minutes that its clock is not
+            synchronised. It drifts by up to some seconds a day, and Ceph's monitors tolerate 0.05 s. chronyc sources on the
+            member shows which time servers respond.
           runbook_url: /runbooks/HostClockFree.md
           dashboard_url: /d/rackwatch-server
           dashboard_panel: "92003" # NTP sync
@@ -57,7 +66,10 @@ groups:
         labels: { severity: warning, component: hardware }
         annotations:
           summary: "{{ $labels.device }} of {{ or $labels.member $labels.instance }} lacks {{ $value }} of its disks"
-          description: The array {{ $labels.device }} on {{ or $labels.member $labels.instance }} lacks {{ $value }} of its disks, and may not survive the loss of another one. /proc/mdstat shows the missing disk, and whether the array is being rebuilt.
+          description: >-
+            The array {{ $labels.device }} on {{ or $labels.member $labels.instance }} lacks {{ $value }} of its disks, and
+            may not survive the loss of another one. /proc/mdstat shows the missing disk, and whether the array is being
+            rebuilt.
           runbook_url: /runbooks/HostArrayDegraded.md
           dashboard_url: /d/rackwatch-server
           dashboard_panel: "58320" # Software RAID

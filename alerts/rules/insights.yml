@@ -1,4 +1,7 @@
-# Alerts that combine several sources: missing routes, exhausted redundancy, and failures that the cluster would not survive.
+# Generated from src/checks and src/rules by `npm run rules`.
+#
+# Alerts that combine several sources: missing routes, exhausted redundancy, and failures that the cluster would
+# not survive.
 groups:
   - name: insights
     rules:
@@ -11,10 +14,6 @@ groups:
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(insights:rackwatch_scrapes:down[4m]))
       - record: rackwatch_scrapes:join_coverage_ratio
         expr: max without (instance, replica, job) (rackwatch_join_coverage_ratio) or rackwatch_scrapes:join_coverage_ratio and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:join_coverage_ratio[5m]) and on (cluster) insights:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:redundancy_designed
-        expr: max without (instance, replica, job) (max without (component) (label_replace(rackwatch_redundancy_expected - rackwatch_redundancy_minimum, "part", "$1", "component", "(.*)"))) or rackwatch_scrapes:redundancy_designed and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:redundancy_designed[5m]) and on (cluster) insights:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:redundancy_faults_tolerated
-        expr: max without (instance, replica, job) (max without (component) (label_replace(rackwatch_redundancy_faults_tolerated, "part", "$1", "component", "(.*)"))) or rackwatch_scrapes:redundancy_faults_tolerated and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:redundancy_faults_tolerated[5m]) and on (cluster) insights:rackwatch_scrapes:down
       - record: rackwatch_scrapes:route_missing
         expr: max without (instance, replica, job) (rackwatch_route_missing) or rackwatch_scrapes:route_missing and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:route_missing[5m]) and on (cluster) insights:rackwatch_scrapes:down
       - record: rackwatch_scrapes:route_received
@@ -25,19 +24,25 @@ groups:
         expr: max without (instance, replica, job) (rackwatch_survives_member_loss unless rackwatch_member_loss_by_design_info) or rackwatch_scrapes:survives_member_loss and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:survives_member_loss[5m]) and on (cluster) insights:rackwatch_scrapes:down
       - record: rackwatch_scrapes:survives_osd_loss
         expr: max without (instance, replica, job) (rackwatch_survives_osd_loss) or rackwatch_scrapes:survives_osd_loss and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:survives_osd_loss[5m]) and on (cluster) insights:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:redundancy_faults_tolerated
+        expr: max without (instance, replica, job) (max without (component) (label_replace(rackwatch_redundancy_faults_tolerated, "part", "$1", "component", "(.*)"))) or rackwatch_scrapes:redundancy_faults_tolerated and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:redundancy_faults_tolerated[5m]) and on (cluster) insights:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:redundancy_designed
+        expr: max without (instance, replica, job) (max without (component) (label_replace(rackwatch_redundancy_expected - rackwatch_redundancy_minimum, "part", "$1", "component", "(.*)"))) or rackwatch_scrapes:redundancy_designed and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:redundancy_designed[5m]) and on (cluster) insights:rackwatch_scrapes:down
 
-      # Aggregated over routers and next hops, because one route is sufficient.
-      - alert: PrefixUnreachable
-        expr: max without (router, nexthop) (rackwatch_scrapes:route_received) == 0
-        for: 3m # after a failure, graceful restart keeps routes for two minutes
-        keep_firing_for: 7m # longer than RouteMissing, which it mutes
-        labels: { severity: critical, component: routes }
+      # Below 1, the member of some instance or OSD is unknown, and alerts about it lack the label `member`.
+      - alert: JoinIncomplete
+        expr: rackwatch_scrapes:join_coverage_ratio < 1
+        for: 1h # data about new or moved instances is temporarily incomplete
+        keep_firing_for: 5m
+        labels: { severity: info, component: rackwatch, maintenance: expected }
         annotations:
-          summary: No router has a route to {{ $labels.prefix }}
-          description: "{{ $labels.prefix }} should be announced, but no responding router has a route to it. Its service is not reachable from the internet. Run vtysh -c 'show bgp {{ if match `:` $labels.prefix }}ipv6{{ else }}ipv4{{ end }} unicast {{ $labels.prefix }}' on a router, then check the instance or network of this prefix."
-          runbook_url: /runbooks/PrefixUnreachable.md
-          dashboard_url: /d/rackwatch-routing
-          dashboard_panel: "44667" # Routers by prefix
+          summary: rackwatch cannot match all names for {{ $labels.join }} ({{ $value | humanizePercentage }})
+          description: >-
+            Only {{ $value | humanizePercentage }} of {{ $labels.join }} can be matched, because LXD or Incus, Ceph, OVN and
+            the BMCs use different names. Add the names under members in the configuration of rackwatch.
+          runbook_url: /runbooks/JoinIncomplete.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "61108" # Names matched between sources
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
             {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
@@ -57,10 +62,31 @@ groups:
         labels: { severity: warning, component: routes }
         annotations:
           summary: The route to {{ $labels.prefix }} via {{ $labels.nexthop }} is missing
-          description: "{{ $labels.prefix }} via {{ $labels.nexthop }} should be announced, but a router lacks it. Other next hops may carry the traffic. rackwatch_route_missing names the router. Compare lxc (or incus) network get NETWORK bgp.ipv4.nexthop with vtysh -c 'show bgp {{ if match `:` $labels.prefix }}ipv6{{ else }}ipv4{{ end }} unicast {{ $labels.prefix }}'."
+          description: >-
+            {{ $labels.prefix }} via {{ $labels.nexthop }} should be announced, but a router lacks it. Other next hops may
+            carry the traffic. rackwatch_route_missing names the router. Compare lxc (or incus) network get NETWORK
+            bgp.ipv4.nexthop with vtysh -c 'show bgp {{ if match `:` $labels.prefix }}ipv6{{ else }}ipv4{{ end }} unicast
+            {{ $labels.prefix }}'.
           runbook_url: /runbooks/RouteMissing.md
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "24079" # Missing routes
+          verdict: *verdict
+
+      # Aggregated over routers and next hops, because one route is sufficient.
+      - alert: PrefixUnreachable
+        expr: max without (router, nexthop) (rackwatch_scrapes:route_received) == 0
+        for: 3m # after a failure, graceful restart keeps routes for two minutes
+        keep_firing_for: 7m # longer than RouteMissing, which it mutes
+        labels: { severity: critical, component: routes }
+        annotations:
+          summary: No router has a route to {{ $labels.prefix }}
+          description: >-
+            {{ $labels.prefix }} should be announced, but no responding router has a route to it. Its service is not reachable
+            from the internet. Run vtysh -c 'show bgp {{ if match `:` $labels.prefix }}ipv6{{ else }}ipv4{{ end }} unicast
+            {{ $labels.prefix }}' on a router, then check the instance or network of this prefix.
+          runbook_url: /runbooks/PrefixUnreachable.md
+          dashboard_url: /d/rackwatch-routing
+          dashboard_panel: "44667" # Routers by prefix
           verdict: *verdict
 
       # Aggregated over routers, because a route that all of them have is one fault, at the peer that announces it.
@@ -71,46 +97,20 @@ groups:
         labels: { severity: warning, component: routes }
         annotations:
           summary: "{{ $labels.prefix }} is unexpectedly announced via {{ $labels.nexthop }}"
-          description: A router has a route to {{ $labels.prefix }} via {{ $labels.nexthop }} that is not in the configuration of the cluster. It may lead traffic to a wrong destination. vtysh -c 'show bgp {{ if match `:` $labels.prefix }}ipv6{{ else }}ipv4{{ end }} unicast {{ $labels.prefix }}' shows which peer announces it.
+          description: >-
+            A router has a route to {{ $labels.prefix }} via {{ $labels.nexthop }} that is not in the configuration of the
+            cluster. It may lead traffic to a wrong destination. vtysh -c 'show bgp
+            {{ if match `:` $labels.prefix }}ipv6{{ else }}ipv4{{ end }} unicast {{ $labels.prefix }}' shows which peer
+            announces it.
           runbook_url: /runbooks/RouteUnexpected.md
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "63086" # Unexpected routes
           verdict: *verdict
 
-      # Power supplies, fans, bonds and links have their own alerts, which name the faulty unit. The label `component` of the metric is
-      # renamed to `part`, because alerts have their own label `component`.
-      - alert: RedundancyExhausted
-        expr: rackwatch_scrapes:redundancy_faults_tolerated{part!~"psu|fan|bond_leg|mesh_link"} == 0 and rackwatch_scrapes:redundancy_designed > 0
-        for: 10m # longer than a restart
-        keep_firing_for: 5m
-        labels: { severity: warning, component: redundancy, maintenance: expected }
-        annotations:
-          # The name of a gateway is that of its network in OVN. The texts look up the name in LXD or Incus.
-          summary: The next failure of {{ $labels.part }}{{ with $labels.name }} {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster . | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ . }}{{ end }}{{ end }} is an outage
-          description: The component {{ $labels.part }}{{ with $labels.name }} {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster . | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ . }}{{ end }}{{ end }} has only the minimum number of working units left. Users notice nothing yet. The dashboard about redundancy shows the missing ones. Repair them before any maintenance.
-          runbook_url: /runbooks/RedundancyExhausted.md
-          dashboard_url: /d/rackwatch-cluster
-          dashboard_panel: "30050" # Redundancy
-          verdict: *verdict
-
-      # Quorums, gateways, VRRP and providers have their own alerts, which describe the effect on users. The label `component` of
-      # the metric is renamed to `part`, because alerts have their own label `component`.
-      - alert: RedundancyBelowMinimum
-        expr: rackwatch_scrapes:redundancy_faults_tolerated{part=~"ceph_mgr|ceph_mds|ceph_osd_host|ovn_northd|lxd_voter|anycast_origin"} < 0
-        for: 3m # failovers take at most a minute
-        keep_firing_for: 5m
-        labels: { severity: critical, component: redundancy }
-        annotations:
-          summary: There are fewer {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} than the cluster needs
-          description: The component {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} has fewer working units than the cluster needs. Something does not work for users, or cannot be changed. The dashboard about redundancy shows the missing ones.
-          runbook_url: /runbooks/RedundancyBelowMinimum.md
-          dashboard_url: /d/rackwatch-cluster
-          dashboard_panel: "30050" # Redundancy
-          verdict: *verdict
-
-      # Ignores storage_recovery: if a pool has as many copies as hosts, Ceph can never restore the copies of a lost host. The
-      # alert fires only if the loss was survivable for most of the last day, or if the alert was already active in that day. A
-      # shorter period would cause false alerts: even a cluster with too little memory survives the loss of an evacuated member.
+      # Ignores storage_recovery: if a pool has as many copies as hosts, Ceph can never restore the copies of a lost
+      # host. The alert fires only if the loss was survivable for most of the last day, or if the alert was already
+      # active in that day. A shorter period would cause false alerts: even a cluster with too little memory
+      # survives the loss of an evacuated member.
       - alert: MemberLossNotSurvivable
         expr: >-
           rackwatch_scrapes:survives_member_loss{resource!="storage_recovery"} == 0
@@ -120,7 +120,10 @@ groups:
         labels: { severity: warning, component: survival, maintenance: expected }
         annotations:
           summary: "The cluster would not survive the loss of {{ $labels.member }}: {{ $labels.resource }}{{ with $labels.name }} {{ . }}{{ end }}"
-          description: "If {{ $labels.member }} failed now, the other members could not replace it: {{ $labels.resource }}{{ with $labels.name }} {{ . }}{{ end }} would not be sufficient. rackwatch_member_loss_margin_bytes and _ratio show how much is missing. Free or add capacity, or accept the risk."
+          description: >-
+            If {{ $labels.member }} failed now, the other members could not replace it:
+            {{ $labels.resource }}{{ with $labels.name }} {{ . }}{{ end }} would not be sufficient.
+            rackwatch_member_loss_margin_bytes and _ratio show how much is missing. Free or add capacity, or accept the risk.
           runbook_url: /runbooks/MemberLossNotSurvivable.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "33827" # Loss of a server
@@ -134,22 +137,49 @@ groups:
         labels: { severity: warning, component: survival, maintenance: expected }
         annotations:
           summary: "{{ $labels.member }} cannot replace one of its {{ $value }} {{ $labels.device_class }} OSDs"
-          description: If one of {{ $value }} {{ $labels.device_class }} OSDs of {{ $labels.member }} failed now, the other OSDs of this class on the host could not take its data without becoming full. Free space in this class, or add an OSD to the host.
+          description: >-
+            If one of {{ $value }} {{ $labels.device_class }} OSDs of {{ $labels.member }} failed now, the other OSDs of this
+            class on the host could not take its data without becoming full. Free space in this class, or add an OSD to the
+            host.
           runbook_url: /runbooks/OsdLossNotSurvivable.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "54717" # Space after the loss of an OSD
           verdict: *verdict
 
-      # Below 1, the member of some instance or OSD is unknown, and alerts about it lack the label `member`.
-      - alert: JoinIncomplete
-        expr: rackwatch_scrapes:join_coverage_ratio < 1
-        for: 1h # data about new or moved instances is temporarily incomplete
+      # Quorums, gateways, VRRP and providers have their own alerts, which describe the effect on users. The label
+      # `component` of the metric is renamed to `part`, because alerts have their own label `component`.
+      - alert: RedundancyBelowMinimum
+        expr: rackwatch_scrapes:redundancy_faults_tolerated{part=~"ceph_mgr|ceph_mds|ceph_osd_host|ovn_northd|lxd_voter|anycast_origin"} < 0
+        for: 3m # failovers take at most a minute
         keep_firing_for: 5m
-        labels: { severity: info, component: rackwatch, maintenance: expected }
+        labels: { severity: critical, component: redundancy }
         annotations:
-          summary: rackwatch cannot match all names for {{ $labels.join }} ({{ $value | humanizePercentage }})
-          description: Only {{ $value | humanizePercentage }} of {{ $labels.join }} can be matched, because LXD or Incus, Ceph, OVN and the BMCs use different names. Add the names under members in the configuration of rackwatch.
-          runbook_url: /runbooks/JoinIncomplete.md
-          dashboard_url: /d/rackwatch-self
-          dashboard_panel: "61108" # Names matched between sources
+          summary: There are fewer {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} than the cluster needs
+          description: >-
+            The component {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} has fewer working units than the cluster
+            needs. Something does not work for users, or cannot be changed. The dashboard about redundancy shows the missing
+            ones.
+          runbook_url: /runbooks/RedundancyBelowMinimum.md
+          dashboard_url: /d/rackwatch-cluster
+          dashboard_panel: "30050" # Redundancy
+          verdict: *verdict
+
+      # Power supplies, fans, bonds and links have their own alerts, which name the faulty unit. The label
+      # `component` of the metric is renamed to `part`, because alerts have their own label `component`. The name of
+      # a gateway is that of its network in OVN. The texts look up the name in LXD or Incus.
+      - alert: RedundancyExhausted
+        expr: rackwatch_scrapes:redundancy_faults_tolerated{part!~"psu|fan|bond_leg|mesh_link"} == 0 and rackwatch_scrapes:redundancy_designed > 0
+        for: 10m # longer than a restart
+        keep_firing_for: 5m
+        labels: { severity: warning, component: redundancy, maintenance: expected }
+        annotations:
+          summary: The next failure of {{ $labels.part }}{{ with $labels.name }} {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster . | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ . }}{{ end }}{{ end }} is an outage
+          description: >-
+            The component {{ $labels.part }}{{ with $labels.name }}
+            {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster . | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ . }}{{ end }}{{ end }}
+            has only the minimum number of working units left. Users notice nothing yet. The dashboard about redundancy shows
+            the missing ones. Repair them before any maintenance.
+          runbook_url: /runbooks/RedundancyExhausted.md
+          dashboard_url: /d/rackwatch-cluster
+          dashboard_panel: "30050" # Redundancy
           verdict: *verdict

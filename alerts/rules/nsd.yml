@@ -1,3 +1,5 @@
+# Generated from src/checks and src/rules by `npm run rules`.
+#
 # NSD, from its control channel. dns.yml has the alerts about its responses.
 groups:
   - name: nsd
@@ -11,6 +13,8 @@ groups:
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(nsd:rackwatch_scrapes:down[4m]))
       - record: rackwatch_scrapes:nsd_up
         expr: max without (instance, replica, job) (nsd_up) or rackwatch_scrapes:nsd_up and on (cluster) nsd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:nsd_up[5m]) and on (cluster) nsd:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:nsd_finding
+        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:nsd_finding and on (cluster) nsd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:nsd_finding[5m]) and on (cluster) nsd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:nsd_zone_state
         expr: max without (instance, replica, job) (nsd_zone_state) or rackwatch_scrapes:nsd_zone_state and on (cluster) nsd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:nsd_zone_state[5m]) and on (cluster) nsd:rackwatch_scrapes:down
 
@@ -21,7 +25,10 @@ groups:
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: NSD in {{ $labels.name }} does not answer its control channel
-          description: "{{ $labels.name }}{{ with $labels.member }} on {{ . }}{{ end }} runs, but NSD in it has stopped, or its process for zone transfers hangs. In the latter case it still answers with its current zones, but gets no updates. Run nsd-control status in the instance to see which."
+          description: >-
+            {{ $labels.name }}{{ with $labels.member }} on {{ . }}{{ end }} runs, but NSD in it has stopped, or its process
+            for zone transfers hangs. In the latter case it still answers with its current zones, but gets no updates. Run
+            nsd-control status in the instance to see which.
           runbook_url: /runbooks/NsdDown.md
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "60459" # Servers
@@ -36,6 +43,21 @@ groups:
             {{ if $index }}, {{ else }}State of the cluster: {{ end }}{{ .Labels.part }} {{ .Labels.state }}
             {{- end }}
 
+      - alert: NsdCatalogInvalid
+        expr: rackwatch_scrapes:nsd_finding{check="NsdCatalogInvalid"} == 1
+        for: 10m # the next version of the catalog may be valid
+        keep_firing_for: 5m
+        labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
+        annotations:
+          summary: "NSD rejects a catalog zone: {{ $labels.name }}"
+          description: >-
+            The server neither adds new zones nor removes old ones until the catalog is valid. It still answers the zones that
+            it has. nsd-control zonestatus shows the reason.
+          runbook_url: /runbooks/NsdCatalogInvalid.md
+          dashboard_url: /d/rackwatch-dns
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+
       - alert: NsdZoneExpired
         expr: rackwatch_scrapes:nsd_zone_state{state="expired"} == 1
         for: 2m # short, because NSD has already failed to refresh the zone for days
@@ -43,7 +65,10 @@ groups:
         labels: { severity: warning, component: services }
         annotations:
           summary: Zone {{ $labels.zone }} has expired in {{ $labels.name }}
-          description: NSD in {{ $labels.name }} answers {{ $labels.zone }} with SERVFAIL, because it has not reached the primary server before the zone expired. Resolvers use the other servers until the zone expires there as well. Check the connection to the primary server.
+          description: >-
+            NSD in {{ $labels.name }} answers {{ $labels.zone }} with SERVFAIL, because it has not reached the primary server
+            before the zone expired. Resolvers use the other servers until the zone expires there as well. Check the
+            connection to the primary server.
           runbook_url: /runbooks/NsdZoneExpired.md
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "62140" # Zones
@@ -56,25 +81,11 @@ groups:
         labels: { severity: warning, component: services }
         annotations:
           summary: NSD in {{ $labels.name }} cannot refresh {{ $labels.zone }}
-          description: The primary server of {{ $labels.zone }} has not responded to NSD in {{ $labels.name }} for an hour. NSD still answers with its current data, but only until the zone expires. Run nsd-control zonestatus in the instance, then check the connection to the primary server, and the TSIG key of the transfer.
+          description: >-
+            The primary server of {{ $labels.zone }} has not responded to NSD in {{ $labels.name }} for an hour. NSD still
+            answers with its current data, but only until the zone expires. Run nsd-control zonestatus in the instance, then
+            check the connection to the primary server, and the TSIG key of the transfer.
           runbook_url: /runbooks/NsdZoneNotRefreshed.md
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "62140" # Zones
-          verdict: *verdict
-
-      # Generated from src/checks by `npm run docs`: change the check instead.
-      - record: rackwatch_scrapes:nsd_finding
-        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:nsd_finding and on (cluster) nsd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:nsd_finding[5m]) and on (cluster) nsd:rackwatch_scrapes:down
-
-      - alert: NsdCatalogInvalid
-        expr: rackwatch_scrapes:nsd_finding{check="NsdCatalogInvalid"} == 1
-        for: 10m # the next version of the catalog may be valid
-        keep_firing_for: 5m
-        labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
-        annotations:
-          summary: "NSD rejects a catalog zone: {{ $labels.name }}"
-          description: "The server neither adds new zones nor removes old ones until the catalog is valid. It still answers the zones that it has. nsd-control zonestatus shows the reason."
-          runbook_url: /runbooks/NsdCatalogInvalid.md
-          dashboard_url: /d/rackwatch-dns
-          dashboard_panel: "59633" # Faults
           verdict: *verdict

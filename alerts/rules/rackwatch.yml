@@ -1,6 +1,9 @@
-# rackwatch itself, the delivery of its alerts, and sources that do not respond. Without the data of a source, no other alert
-# about it can fire. Expressions use the maximum of all replicas of rackwatch, so that two replicas send one alert.
-# last_over_time() uses the newest sample, so that a lost scrape neither ends nor delays an alert (see README.md).
+# Generated from src/checks and src/rules by `npm run rules`.
+#
+# rackwatch itself, the delivery of its alerts, and sources that do not respond. Without the data of a source,
+# no other alert about it can fire. Expressions use the maximum of all replicas of rackwatch, so that two
+# replicas send one alert. last_over_time() uses the newest sample, so that a lost scrape neither ends nor
+# delays an alert (see README.md).
 groups:
   - name: rackwatch
     rules:
@@ -11,41 +14,30 @@ groups:
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
       - record: rackwatch:rackwatch_scrapes:down
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(rackwatch:rackwatch_scrapes:down[4m]))
-      - record: rackwatch_scrapes:bmc_up
-        expr: max without (instance, replica, job) (bmc_up) or rackwatch_scrapes:bmc_up and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_up[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:collector_repeated_series
-        expr: max without (instance, replica, job) (rackwatch_collector_repeated_series) or rackwatch_scrapes:collector_repeated_series and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:collector_repeated_series[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:collector_success
-        expr: max without (instance, replica, job) (rackwatch_collector_success) or rackwatch_scrapes:collector_success and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:collector_success[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:expected_missing
-        expr: max without (instance, replica, job) (rackwatch_expected_missing) or rackwatch_scrapes:expected_missing and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:expected_missing[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:insight_success
-        expr: max without (instance, replica, job) (rackwatch_insight_success) or rackwatch_scrapes:insight_success and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:insight_success[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:target_up
+        expr: max without (instance, replica, job) (rackwatch_target_up) or rackwatch_scrapes:target_up and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:target_up[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
       - record: rackwatch_scrapes:monitors_reachable
         expr: max without (instance, replica, job) (rackwatch_ceph_mons_reachable) or rackwatch_scrapes:monitors_reachable and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:monitors_reachable[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:target_absent
+        expr: max without (instance, replica, job) (topk by (cluster, target) (1, rackwatch_absence_info{target!=""} or on (cluster, target) last_over_time(rackwatch_absence_info{target!=""}[1h]))) or rackwatch_scrapes:target_absent and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:target_absent[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:bmc_up
+        expr: max without (instance, replica, job) (bmc_up) or rackwatch_scrapes:bmc_up and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_up[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:collector_success
+        expr: max without (instance, replica, job) (rackwatch_collector_success) or rackwatch_scrapes:collector_success and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:collector_success[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:collector_repeated_series
+        expr: max without (instance, replica, job) (rackwatch_collector_repeated_series) or rackwatch_scrapes:collector_repeated_series and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:collector_repeated_series[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
       - record: rackwatch_scrapes:samples_refused
         expr: max without (instance, replica, job) ({__name__=~"rackwatch_(refused|impossible|trimmed)_samples"}) or rackwatch_scrapes:samples_refused and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:samples_refused[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
       - record: rackwatch_scrapes:series_left_out
         expr: max without (instance, replica, job) (rackwatch_series_left_out) or rackwatch_scrapes:series_left_out and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:series_left_out[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:target_absent
-        expr: max without (instance, replica, job) (topk by (cluster, target) (1, rackwatch_absence_info{target!=""} or on (cluster, target) last_over_time(rackwatch_absence_info{target!=""}[1h]))) or rackwatch_scrapes:target_absent and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:target_absent[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:target_up
-        expr: max without (instance, replica, job) (rackwatch_target_up) or rackwatch_scrapes:target_up and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:target_up[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
-      - record: instance:rackwatch_config_last_reload_successful:newest
-        expr: rackwatch_config_last_reload_successful or instance:rackwatch_config_last_reload_successful:newest and on (cluster, instance) max_over_time(up[5m]) > up
-      - record: instance:rackwatch_expectations_saved:newest
-        expr: rackwatch_expectations_saved or instance:rackwatch_expectations_saved:newest and on (cluster, instance) max_over_time(up[5m]) > up
-      - record: instance:alerting_config_last_reload_successful:newest
-        expr: prometheus_config_last_reload_successful or alertmanager_config_last_reload_successful or instance:alerting_config_last_reload_successful:newest and on (cluster, instance) max_over_time(up[5m]) > up
-      - record: instance:alertmanager_cluster_members:newest
-        expr: alertmanager_cluster_members or instance:alertmanager_cluster_members:newest and on (cluster, instance) max_over_time(up[5m]) > up
-      - record: instance:alertmanager_notifications_failed:increase15m
-        expr: increase(alertmanager_notifications_failed_total[15m]) and alertmanager_notifications_failed_total or instance:alertmanager_notifications_failed:increase15m and on (cluster, instance) max_over_time(up[5m]) > up
-
-      # A scrape target counts as rackwatch if it has the label `exporter: rackwatch` from prometheus.yml, if its job is called
-      # rackwatch, or if a rackwatch has responded in its job within the last day. The last case excludes targets that responded
-      # as another program, and includes targets that have never responded. The window is three minutes, but the name keeps its
-      # released suffix `2m`.
+      - record: rackwatch_scrapes:insight_success
+        expr: max without (instance, replica, job) (rackwatch_insight_success) or rackwatch_scrapes:insight_success and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:insight_success[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:expected_missing
+        expr: max without (instance, replica, job) (rackwatch_expected_missing) or rackwatch_scrapes:expected_missing and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:expected_missing[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
+      # A scrape target counts as rackwatch if it has the label `exporter: rackwatch` from prometheus.yml, if its job
+      # is called rackwatch, or if a rackwatch has responded in its job within the last day. The last case excludes
+      # targets that responded as another program, and includes targets that have never responded. The window is three
+      # minutes, but the name keeps its released suffix `2m`.
       - record: instance:rackwatch_scrapes:success_ratio2m
         expr: >-
           avg_over_time(up{exporter="rackwatch"}[3m]) or avg_over_time(up{job="rackwatch"}[3m])
@@ -56,30 +48,37 @@ groups:
           avg_over_time(up{exporter="rackwatch"}[15m]) or avg_over_time(up{job="rackwatch"}[15m])
           or avg_over_time(up[15m]) and on (cluster, job) last_over_time(rackwatch_build_info[1d])
           unless on (cluster, job, instance) (max_over_time(up[1d]) == 1 unless on (cluster, job, instance) last_over_time(rackwatch_build_info[1d]))
+      - record: instance:rackwatch_config_last_reload_successful:newest
+        expr: rackwatch_config_last_reload_successful or instance:rackwatch_config_last_reload_successful:newest and on (cluster, instance) max_over_time(up[5m]) > up
+      - record: instance:rackwatch_expectations_saved:newest
+        expr: rackwatch_expectations_saved or instance:rackwatch_expectations_saved:newest and on (cluster, instance) max_over_time(up[5m]) > up
+      - record: instance:alertmanager_notifications_failed:increase15m
+        expr: increase(alertmanager_notifications_failed_total[15m]) and alertmanager_notifications_failed_total or instance:alertmanager_notifications_failed:increase15m and on (cluster, instance) max_over_time(up[5m]) > up
+      - record: instance:alerting_config_last_reload_successful:newest
+        expr: prometheus_config_last_reload_successful or alertmanager_config_last_reload_successful or instance:alerting_config_last_reload_successful:newest and on (cluster, instance) max_over_time(up[5m]) > up
+      - record: instance:alertmanager_cluster_members:newest
+        expr: alertmanager_cluster_members or instance:alertmanager_cluster_members:newest and on (cluster, instance) max_over_time(up[5m]) > up
 
-      # Immediate and permanent. A dead man's switch outside of the cluster raises an alarm if it no longer receives this alert.
-      - alert: Watchdog
-        expr: vector(1)
-        labels: { severity: none, component: rackwatch }
-        annotations:
-          summary: Alerting works
-          description: This alert always fires. If the dead man's switch does not receive it any more, Prometheus, Alertmanager or the connection to that service has failed.
-          runbook_url: /runbooks/Watchdog.md
-          dashboard_url: /d/rackwatch-self
-
-      # Aggregated over replicas, because one that responds is sufficient. The threshold is 25 %: an occasional successful scrape
-      # is not enough to monitor the cluster, and a restart fails only two to four scrapes.
-      - alert: RackwatchDown
-        expr: max by (cluster) (instance:rackwatch_scrapes:success_ratio2m) < 0.25
-        for: 1m # with the three minutes of the average, this is over twice the duration of a restart
-        keep_firing_for: 5m
+      # Each target is covered by one of the following *Silent alerts, which test/alerts/targets.test.ts checks.
+      # This alert fires before those about single sources, and mutes them. It ignores BMCs and switches, which work
+      # without the servers, and services, which are read less often. Aggregated over all sources, because there is
+      # one cause.
+      - alert: AllSourcesSilent
+        expr: >-
+          max by (cluster) (rackwatch_scrapes:target_up{source=~"lxd|incus|ceph|ovn|frr"}) == 0
+          and count by (cluster) (count by (cluster, source) (rackwatch_scrapes:target_up{source=~"lxd|incus|ceph|ovn|frr"})) > 1
+        for: 2m # same as FrrAllRoutersSilent, the fastest alert about a single source
+        keep_firing_for: 14m # longer than the alerts of single sources, which it mutes
         labels: { severity: critical, component: rackwatch }
         annotations:
-          summary: No scrape of rackwatch succeeds
-          description: For every rackwatch process, less than a quarter of the scrapes in the last three minutes have succeeded (at most {{ $value | humanizePercentage }}). Other alerts of this cluster may neither fire nor end. Start with systemctl status rackwatch, and the page of targets in Prometheus.
-          runbook_url: /runbooks/RackwatchDown.md
+          summary: Nothing in the cluster responds
+          description: >-
+            No source has responded to rackwatch for two minutes. The cluster is down, or rackwatch has no connection to it. Try
+            to reach a member from another host, then the switch, then the BMCs.
+            With rackwatch's inhibition rules, this mutes 7 kinds of alert about its effects.
+          runbook_url: /runbooks/AllSourcesSilent.md
           dashboard_url: /d/rackwatch-self
-          dashboard_panel: "10963" # Successful scrapes
+          dashboard_panel: "79007" # Targets
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
             {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
@@ -91,171 +90,6 @@ groups:
             {{ if $index }}, {{ else }}State of the cluster: {{ end }}{{ .Labels.part }} {{ .Labels.state }}
             {{- end }}
 
-      # Per replica, because each is scraped separately. A restart causes a single lost scrape; continuous losses delay all alerts.
-      # An outage lowers the average for 15 minutes after its end. RackwatchDown has reported it, and resets `for` until less than
-      # ten of these minutes remain.
-      - alert: RackwatchScrapesFailing
-        expr: (instance:rackwatch_scrapes:success_ratio15m < 0.9) >= 0.25 unless on (cluster) max_over_time(ALERTS{alertname="RackwatchDown", alertstate="firing"}[3m])
-        for: 10m # longer than an upgrade with its restarts
-        keep_firing_for: 15m # the average of 15 minutes varies around the threshold
-        labels: { severity: warning, component: rackwatch }
-        annotations:
-          summary: Only {{ $value | humanizePercentage }} of the scrapes of rackwatch at {{ $labels.instance }} succeed
-          description: "{{ $value | humanizePercentage }} of the scrapes of rackwatch at {{ $labels.instance }} in the last 15 minutes have succeeded. Alerts are late, and those with a long `for` may not fire. The page of targets in Prometheus shows the reason, and scrape_duration_seconds shows whether scrapes are slow."
-          runbook_url: /runbooks/RackwatchScrapesFailing.md
-          dashboard_url: /d/rackwatch-self
-          dashboard_panel: "10963" # Successful scrapes
-          verdict: *verdict
-
-      # Per replica, because RackwatchDown covers the loss of all replicas.
-      - alert: RackwatchReplicaDown
-        expr: instance:rackwatch_scrapes:success_ratio2m < 0.25
-        for: 10m # the host of the replica may be rebooting
-        keep_firing_for: 5m
-        labels: { severity: info, component: rackwatch, maintenance: expected }
-        annotations:
-          summary: rackwatch at {{ $labels.instance }} is not scraped
-          description: One of the rackwatch processes has not responded for ten minutes. Alerts still work as long as another one responds. Start with systemctl status rackwatch there.
-          runbook_url: /runbooks/RackwatchReplicaDown.md
-          dashboard_url: /d/rackwatch-self
-          dashboard_panel: "10963" # Successful scrapes
-          verdict: *verdict
-
-      # Per replica, because each has its own configuration file.
-      - alert: RackwatchConfigReloadFailed
-        expr: instance:rackwatch_config_last_reload_successful:newest == 0
-        for: 5m # time to correct a mistake and reload again
-        keep_firing_for: 5m
-        labels: { severity: warning, component: rackwatch }
-        annotations:
-          summary: rackwatch has rejected its configuration
-          description: rackwatch at {{ $labels.instance }} has rejected its file at the last reload and still uses the old configuration. It would not start after a restart. rackwatch check --config FILE shows line and column of the mistake.
-          runbook_url: /runbooks/RackwatchConfigReloadFailed.md
-          dashboard_url: /d/rackwatch-self
-          dashboard_panel: "62497" # Errors of the process
-          verdict: *verdict
-
-      - alert: RackwatchCollectorFailing
-        expr: rackwatch_scrapes:collector_success == 0 and on (cluster, source, target) rackwatch_scrapes:target_up == 1
-        for: 10m # LXD and Ceph are "busy" for minutes while a member leaves or returns
-        keep_firing_for: 5m
-        labels: { severity: warning, component: rackwatch, maintenance: expected }
-        annotations:
-          summary: Collector {{ $labels.source }}/{{ $labels.collector }} fails on {{ $labels.target }}
-          description: The target responds, but this collector has failed for ten minutes. Its metrics are missing, and alerts that use them cannot fire. The status page of rackwatch and rackwatch_collector_errors_total show the reason.
-          runbook_url: /runbooks/RackwatchCollectorFailing.md
-          dashboard_url: /d/rackwatch-self
-          dashboard_panel: "96015" # Failing collectors
-          verdict: *verdict
-
-      - alert: RackwatchSeriesRepeated
-        expr: rackwatch_scrapes:collector_repeated_series > 0
-        for: 15m # two things may temporarily have the same name during a replacement
-        keep_firing_for: 5m
-        labels: { severity: info, component: rackwatch }
-        annotations:
-          summary: Collector {{ $labels.source }}/{{ $labels.collector }} has duplicate series for {{ $labels.target }}
-          description: "{{ $value }} series of this collector have the same labels as others and are not exposed, so faults in them are not detected. This is a bug of rackwatch, or {{ $labels.target }} has two things with the same name."
-          runbook_url: /runbooks/RackwatchSeriesRepeated.md
-          dashboard_url: /d/rackwatch-self
-          dashboard_panel: "72549" # Duplicate series
-          verdict: *verdict
-
-      - alert: RackwatchSamplesRefused
-        expr: rackwatch_scrapes:samples_refused > 0
-        for: 10m # a daemon may return incomplete metrics during an upgrade
-        keep_firing_for: 5m
-        labels: { severity: warning, component: rackwatch }
-        annotations:
-          summary: "{{ $labels.member }} returns metrics that rackwatch drops or changes"
-          description: "{{ $value }} lines of the metrics of {{ $labels.member }} were dropped or lost a label. Either the server is newer than rackwatch and has new labels, or the name of a disk or network card inside an instance contains a forged series. rackwatch doctor shows which."
-          runbook_url: /runbooks/RackwatchSamplesRefused.md
-          dashboard_url: /d/rackwatch-self
-          dashboard_panel: "15686" # Dropped series and samples
-          verdict: *verdict
-
-      - alert: RackwatchSeriesLeftOut
-        expr: rackwatch_scrapes:series_left_out > 0
-        for: 15m # containers start and stop
-        keep_firing_for: 5m
-        labels: { severity: warning, component: rackwatch }
-        annotations:
-          summary: "{{ $labels.source }}/{{ $labels.target }} has more series than max_series allows"
-          description: "{{ $value }} series are not exposed, and alerts that use them cannot fire. Drop families that you do not need (drop_families), or increase max_series."
-          runbook_url: /runbooks/RackwatchSeriesLeftOut.md
-          dashboard_url: /d/rackwatch-self
-          dashboard_panel: "15686" # Dropped series and samples
-          verdict: *verdict
-
-      # Per replica, because each process has its own log.
-      - alert: RackwatchFaultCaught
-        expr: sum without (replica) (increase(rackwatch_faults_total[1h])) > 0
-        labels: { severity: info, component: rackwatch }
-        annotations:
-          summary: rackwatch has a bug, and continues
-          description: An unexpected error occurred in rackwatch at {{ $labels.instance }}. The process continues, but data of a target may be missing. Its log contains the stack trace.
-          runbook_url: /runbooks/RackwatchFaultCaught.md
-          dashboard_url: /d/rackwatch-self
-          dashboard_panel: "62497" # Errors of the process
-          verdict: *verdict
-
-      # Per replica, because each process has its own log.
-      - alert: RackwatchLogLost
-        expr: sum without (replica) (increase(rackwatch_log_lines_dropped_total[15m])) > 0
-        labels: { severity: warning, component: rackwatch }
-        annotations:
-          summary: The log of rackwatch cannot be written
-          description: rackwatch at {{ $labels.instance }} continues without its log. The disk of the host is full, or the process that reads its standard error has stopped.
-          runbook_url: /runbooks/RackwatchLogLost.md
-          dashboard_url: /d/rackwatch-self
-          dashboard_panel: "62497" # Errors of the process
-          verdict: *verdict
-
-      # Per replica, because each has its own state file.
-      - alert: RackwatchStateNotSaved
-        expr: instance:rackwatch_expectations_saved:newest == 0
-        for: 10m # rackwatch tries again at each change
-        keep_firing_for: 5m
-        labels: { severity: warning, component: rackwatch }
-        annotations:
-          summary: rackwatch cannot write its state file
-          description: "rackwatch at {{ $labels.instance }} cannot write its state file (expectations.state_file). After its next restart, it does not report things that are missing by then, and reports accepted faults again. Its log shows the reason."
-          runbook_url: /runbooks/RackwatchStateNotSaved.md
-          dashboard_url: /d/rackwatch-self
-          dashboard_panel: "62497" # Errors of the process
-          verdict: *verdict
-
-      - alert: RackwatchInsightFailing
-        expr: rackwatch_scrapes:insight_success == 0
-        for: 10m # insights are computed at each scrape; a single failure may be caused by incomplete data
-        keep_firing_for: 5m
-        labels: { severity: warning, component: rackwatch }
-        annotations:
-          summary: Insight {{ $labels.insight }} fails
-          description: rackwatch has not been able to compute {{ $labels.insight }} for ten minutes. Its metrics are missing, and alerts that use them cannot fire. This is a bug of rackwatch; its log contains the stack trace.
-          runbook_url: /runbooks/RackwatchInsightFailing.md
-          dashboard_url: /d/rackwatch-self
-          dashboard_panel: "62497" # Errors of the process
-          verdict: *verdict
-
-      # Each target is covered by one of the following *Silent alerts, which test/alerts/targets.test.ts checks. This alert fires
-      # before those about single sources, and mutes them. It ignores BMCs and switches, which work without the servers, and
-      # services, which are read less often. Aggregated over all sources, because there is one cause.
-      - alert: AllSourcesSilent
-        expr: >-
-          max by (cluster) (rackwatch_scrapes:target_up{source=~"lxd|incus|ceph|ovn|frr"}) == 0
-          and count by (cluster) (count by (cluster, source) (rackwatch_scrapes:target_up{source=~"lxd|incus|ceph|ovn|frr"})) > 1
-        for: 2m # same as FrrAllRoutersSilent, the fastest alert about a single source
-        keep_firing_for: 14m # longer than the alerts of single sources, which it mutes
-        labels: { severity: critical, component: rackwatch }
-        annotations:
-          summary: Nothing in the cluster responds
-          description: No source has responded to rackwatch for two minutes. The cluster is down, or rackwatch has no connection to it. Try to reach a member from another host, then the switch, then the BMCs. With rackwatch's inhibition rules, this mutes 7 kinds of alert about its effects.
-          runbook_url: /runbooks/AllSourcesSilent.md
-          dashboard_url: /d/rackwatch-self
-          dashboard_panel: "79007" # Targets
-          verdict: *verdict
-
       # Targets of all sources that none of the following alerts covers.
       - alert: TargetSilent
         expr: >-
@@ -266,7 +100,10 @@ groups:
         labels: { severity: warning, component: rackwatch }
         annotations:
           summary: "{{ $labels.target }} ({{ $labels.source }}) does not respond"
-          description: "{{ $labels.target }} of the source {{ $labels.source }} has not responded to rackwatch for five minutes. Its metrics are missing, and alerts that use them cannot fire. The status page of rackwatch shows the reason, and rackwatch doctor tries again."
+          description: >-
+            {{ $labels.target }} of the source {{ $labels.source }} has not responded to rackwatch for five minutes. Its metrics
+            are missing, and alerts that use them cannot fire. The status page of rackwatch shows the reason, and rackwatch
+            doctor tries again.
           runbook_url: /runbooks/TargetSilent.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets
@@ -279,7 +116,9 @@ groups:
         labels: { severity: critical, component: lxd }
         annotations:
           summary: The API of LXD or Incus responds on no member
-          description: No member has responded for three minutes. Instances may still run, but cannot be managed. It is unknown whether members are in maintenance, so no alert is muted. Run lxc (or incus) cluster list on each member.
+          description: >-
+            No member has responded for three minutes. Instances may still run, but cannot be managed. It is unknown whether
+            members are in maintenance, so no alert is muted. Run lxc (or incus) cluster list on each member.
           runbook_url: /runbooks/ClusterSilent.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets
@@ -287,21 +126,22 @@ groups:
 
       # Aggregated over source and target, because the label `member` has the name of the target.
       - alert: MemberSilent
-        expr: >-
-          max without (source, target) (label_replace(rackwatch_scrapes:target_up{source=~"lxd|incus", target!~"cluster|instances"}, "member", "$1", "target", "(.*)")) == 0
+        expr: max without (source, target) (label_replace(rackwatch_scrapes:target_up{source=~"lxd|incus", target!~"cluster|instances"}, "member", "$1", "target", "(.*)")) == 0
         for: 5m # an upgrade stops the LXD daemon for one or two minutes
         keep_firing_for: 5m
         labels: { severity: warning, component: lxd, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: LXD or Incus on {{ $labels.member }} does not respond
-          description: LXD or Incus on {{ $labels.member }} has not responded to rackwatch for five minutes. Metrics of its links, local storage and instances are missing. Run systemctl status snap.lxd.daemon, or incus, there.
+          description: >-
+            LXD or Incus on {{ $labels.member }} has not responded to rackwatch for five minutes. Metrics of its links, local
+            storage and instances are missing. Run systemctl status snap.lxd.daemon, or incus, there.
           runbook_url: /runbooks/MemberSilent.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets
           verdict: *verdict
 
-      # If managers do not respond but a monitor does, CephDataStale fires instead. Aggregated over the Ceph clusters of one
-      # configuration.
+      # If managers do not respond but a monitor does, CephDataStale fires instead. Aggregated over the Ceph
+      # clusters of one configuration.
       - alert: CephSilent
         expr: max without (target) (rackwatch_scrapes:target_up{source="ceph"}) == 0 unless on (cluster) rackwatch_scrapes:monitors_reachable > 0
         for: 3m # a failover of the manager takes half a minute, and the monitors respond meanwhile
@@ -309,7 +149,10 @@ groups:
         labels: { severity: critical, component: ceph }
         annotations:
           summary: Ceph does not respond
-          description: No manager and no monitor has responded for three minutes. The storage is down, or rackwatch has no connection to it. Run ceph -s on a member. With rackwatch's inhibition rules, this mutes 11 kinds of alert about its effects.
+          description: >-
+            No manager and no monitor has responded for three minutes. The storage is down, or rackwatch has no connection to it.
+            Run ceph -s on a member.
+            With rackwatch's inhibition rules, this mutes 11 kinds of alert about its effects.
           runbook_url: /runbooks/CephSilent.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets
@@ -323,7 +166,10 @@ groups:
         labels: { severity: critical, component: ovn }
         annotations:
           summary: No OVN database responds
-          description: No server of the OVN databases has responded for three minutes. Existing traffic continues, but no change of a network has an effect. Run ovn-nbctl show on a member. With rackwatch's inhibition rules, this mutes 15 kinds of alert about its effects.
+          description: >-
+            No server of the OVN databases has responded for three minutes. Existing traffic continues, but no change of a network
+            has an effect. Run ovn-nbctl show on a member.
+            With rackwatch's inhibition rules, this mutes 15 kinds of alert about its effects.
           runbook_url: /runbooks/OvnSilent.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets
@@ -337,7 +183,9 @@ groups:
         labels: { severity: critical, component: frr }
         annotations:
           summary: No router responds
-          description: None of the FRR routers has responded for two minutes. If they are down, the cluster has no internet access. Run lxc (or incus) list frr, and check whether a service is reachable from outside.
+          description: >-
+            None of the FRR routers has responded for two minutes. If they are down, the cluster has no internet access. Run lxc
+            (or incus) list frr, and check whether a service is reachable from outside.
           runbook_url: /runbooks/FrrAllRoutersSilent.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets
@@ -352,14 +200,16 @@ groups:
         labels: { severity: warning, component: frr, maintenance: expected }
         annotations:
           summary: Router {{ $labels.target }} does not respond
-          description: "{{ $labels.target }} has not responded to rackwatch for five minutes. The other routers carry its traffic. Run lxc (or incus) list {{ $labels.target }}, and systemctl status frr in it."
+          description: >-
+            {{ $labels.target }} has not responded to rackwatch for five minutes. The other routers carry its traffic. Run lxc (or
+            incus) list {{ $labels.target }}, and systemctl status frr in it.
           runbook_url: /runbooks/FrrRouterSilent.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets
           verdict: *verdict
 
-      # A BMC has standby power, so a reboot of its server does not explain this alert. Aggregated over the protocols with which
-      # rackwatch reads the BMC.
+      # A BMC has standby power, so a reboot of its server does not explain this alert. Aggregated over the
+      # protocols with which rackwatch reads the BMC.
       - alert: BmcSilent
         expr: max without (protocol) (rackwatch_scrapes:bmc_up) == 0
         for: 15m # BMCs sometimes hang and recover, and take minutes to restart
@@ -367,11 +217,235 @@ groups:
         labels: { severity: warning, component: hardware }
         annotations:
           summary: The BMC of {{ $labels.member }} does not respond
-          description: The state of power supplies, fans and temperatures of {{ $labels.member }} is unknown, and the server cannot be switched off remotely. Run ipmitool -I lanplus -H ADDRESS -U monitor mc info, or ipmitool mc reset cold on the server itself.
+          description: >-
+            The state of power supplies, fans and temperatures of {{ $labels.member }} is unknown, and the server cannot be
+            switched off remotely. Run ipmitool -I lanplus -H ADDRESS -U monitor mc info, or ipmitool mc reset cold on the
+            server itself.
           runbook_url: /runbooks/BmcSilent.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "89174" # BMCs unreachable
           verdict: *verdict
+
+      - alert: RackwatchCollectorFailing
+        expr: rackwatch_scrapes:collector_success == 0 and on (cluster, source, target) rackwatch_scrapes:target_up == 1
+        for: 10m # LXD and Ceph are "busy" for minutes while a member leaves or returns
+        keep_firing_for: 5m
+        labels: { severity: warning, component: rackwatch, maintenance: expected }
+        annotations:
+          summary: Collector {{ $labels.source }}/{{ $labels.collector }} fails on {{ $labels.target }}
+          description: >-
+            The target responds, but this collector has failed for ten minutes. Its metrics are missing, and alerts that use them
+            cannot fire. The status page of rackwatch and rackwatch_collector_errors_total show the reason.
+          runbook_url: /runbooks/RackwatchCollectorFailing.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "96015" # Failing collectors
+          verdict: *verdict
+
+      - alert: RackwatchSeriesRepeated
+        expr: rackwatch_scrapes:collector_repeated_series > 0
+        for: 15m # two things may temporarily have the same name during a replacement
+        keep_firing_for: 5m
+        labels: { severity: info, component: rackwatch }
+        annotations:
+          summary: Collector {{ $labels.source }}/{{ $labels.collector }} has duplicate series for {{ $labels.target }}
+          description: >-
+            {{ $value }} series of this collector have the same labels as others and are not exposed, so faults in them are
+            not detected. This is a bug of rackwatch, or {{ $labels.target }} has two things with the same name.
+          runbook_url: /runbooks/RackwatchSeriesRepeated.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "72549" # Duplicate series
+          verdict: *verdict
+
+      - alert: RackwatchSamplesRefused
+        expr: rackwatch_scrapes:samples_refused > 0
+        for: 10m # a daemon may return incomplete metrics during an upgrade
+        keep_firing_for: 5m
+        labels: { severity: warning, component: rackwatch }
+        annotations:
+          summary: "{{ $labels.member }} returns metrics that rackwatch drops or changes"
+          description: >-
+            {{ $value }} lines of the metrics of {{ $labels.member }} were dropped or lost a label. Either the server is newer
+            than rackwatch and has new labels, or the name of a disk or network card inside an instance contains a forged
+            series. rackwatch doctor shows which.
+          runbook_url: /runbooks/RackwatchSamplesRefused.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "15686" # Dropped series and samples
+          verdict: *verdict
+
+      - alert: RackwatchSeriesLeftOut
+        expr: rackwatch_scrapes:series_left_out > 0
+        for: 15m # containers start and stop
+        keep_firing_for: 5m
+        labels: { severity: warning, component: rackwatch }
+        annotations:
+          summary: "{{ $labels.source }}/{{ $labels.target }} has more series than max_series allows"
+          description: >-
+            {{ $value }} series are not exposed, and alerts that use them cannot fire. Drop families that you do not need
+            (drop_families), or increase max_series.
+          runbook_url: /runbooks/RackwatchSeriesLeftOut.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "15686" # Dropped series and samples
+          verdict: *verdict
+
+      - alert: RackwatchInsightFailing
+        expr: rackwatch_scrapes:insight_success == 0
+        for: 10m # insights are computed at each scrape; a single failure may be caused by incomplete data
+        keep_firing_for: 5m
+        labels: { severity: warning, component: rackwatch }
+        annotations:
+          summary: Insight {{ $labels.insight }} fails
+          description: >-
+            rackwatch has not been able to compute {{ $labels.insight }} for ten minutes. Its metrics are missing, and alerts
+            that use them cannot fire. This is a bug of rackwatch; its log contains the stack trace.
+          runbook_url: /runbooks/RackwatchInsightFailing.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "62497" # Errors of the process
+          verdict: *verdict
+
+      # Things that depend on a missing thing get no alert of their own. Discovered targets, such as DNS servers,
+      # are missing while an evacuation has stopped their instances, so they get the label `maintenance: expected`.
+      - alert: ExpectedMissing
+        expr: label_replace(rackwatch_scrapes:expected_missing, "maintenance", "expected", "kind", "target") == 1
+        for: 15m # longer than any restart
+        keep_firing_for: 5m
+        labels: { severity: warning, component: rackwatch, absent: "{{ $labels.member }}", scope: member }
+        annotations:
+          summary: "{{ $labels.source }}{{ with $labels.target }} {{ . }}{{ end }}: the {{ $labels.kind }} {{ $labels.name }} is missing"
+          description: >-
+            The {{ $labels.kind }} {{ $labels.name }} existed before, or is expected by the configuration, but
+            {{ with $labels.target }}{{ . }} ({{ $labels.source }}){{ else }}{{ $labels.source }}{{ end }} has not reported it
+            for 15 minutes. If this is intended, run rackwatch accept --config FILE --name '{{ $labels.name }}'. Otherwise check
+            {{ or $labels.target $labels.name }}.
+          runbook_url: /runbooks/ExpectedMissing.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "85681" # Expected but missing
+          verdict: *verdict
+
+      # Aggregated over replicas, because one that responds is sufficient. The threshold is 25 %: an occasional
+      # successful scrape is not enough to monitor the cluster, and a restart fails only two to four scrapes.
+      - alert: RackwatchDown
+        expr: max by (cluster) (instance:rackwatch_scrapes:success_ratio2m) < 0.25
+        for: 1m # with the three minutes of the average, this is over twice the duration of a restart
+        keep_firing_for: 5m
+        labels: { severity: critical, component: rackwatch }
+        annotations:
+          summary: No scrape of rackwatch succeeds
+          description: >-
+            For every rackwatch process, less than a quarter of the scrapes in the last three minutes have succeeded (at most
+            {{ $value | humanizePercentage }}). Other alerts of this cluster may neither fire nor end. Start with systemctl
+            status rackwatch, and the page of targets in Prometheus.
+          runbook_url: /runbooks/RackwatchDown.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "10963" # Successful scrapes
+          verdict: *verdict
+
+      # Per replica, because each is scraped separately. A restart causes a single lost scrape; continuous losses
+      # delay all alerts. An outage lowers the average for 15 minutes after its end. RackwatchDown has reported it,
+      # and resets `for` until less than ten of these minutes remain.
+      - alert: RackwatchScrapesFailing
+        expr: (instance:rackwatch_scrapes:success_ratio15m < 0.9) >= 0.25 unless on (cluster) max_over_time(ALERTS{alertname="RackwatchDown", alertstate="firing"}[3m])
+        for: 10m # longer than an upgrade with its restarts
+        keep_firing_for: 15m # the average of 15 minutes varies around the threshold
+        labels: { severity: warning, component: rackwatch }
+        annotations:
+          summary: Only {{ $value | humanizePercentage }} of the scrapes of rackwatch at {{ $labels.instance }} succeed
+          description: >-
+            {{ $value | humanizePercentage }} of the scrapes of rackwatch at {{ $labels.instance }} in the last 15 minutes
+            have succeeded. Alerts are late, and those with a long `for` may not fire. The page of targets in Prometheus
+            shows the reason, and scrape_duration_seconds shows whether scrapes are slow.
+          runbook_url: /runbooks/RackwatchScrapesFailing.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "10963" # Successful scrapes
+          verdict: *verdict
+
+      # Per replica, because RackwatchDown covers the loss of all replicas.
+      - alert: RackwatchReplicaDown
+        expr: instance:rackwatch_scrapes:success_ratio2m < 0.25
+        for: 10m # the host of the replica may be rebooting
+        keep_firing_for: 5m
+        labels: { severity: info, component: rackwatch, maintenance: expected }
+        annotations:
+          summary: rackwatch at {{ $labels.instance }} is not scraped
+          description: >-
+            One of the rackwatch processes has not responded for ten minutes. Alerts still work as long as another one responds.
+            Start with systemctl status rackwatch there.
+          runbook_url: /runbooks/RackwatchReplicaDown.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "10963" # Successful scrapes
+          verdict: *verdict
+
+      # Per replica, because each has its own configuration file.
+      - alert: RackwatchConfigReloadFailed
+        expr: instance:rackwatch_config_last_reload_successful:newest == 0
+        for: 5m # time to correct a mistake and reload again
+        keep_firing_for: 5m
+        labels: { severity: warning, component: rackwatch }
+        annotations:
+          summary: rackwatch has rejected its configuration
+          description: >-
+            rackwatch at {{ $labels.instance }} has rejected its file at the last reload and still uses the old configuration.
+            It would not start after a restart. rackwatch check --config FILE shows line and column of the mistake.
+          runbook_url: /runbooks/RackwatchConfigReloadFailed.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "62497" # Errors of the process
+          verdict: *verdict
+
+      # Per replica, because each process has its own log.
+      - alert: RackwatchFaultCaught
+        expr: sum without (replica) (increase(rackwatch_faults_total[1h])) > 0
+        labels: { severity: info, component: rackwatch }
+        annotations:
+          summary: rackwatch has a bug, and continues
+          description: >-
+            An unexpected error occurred in rackwatch at {{ $labels.instance }}. The process continues, but data of a target
+            may be missing. Its log contains the stack trace.
+          runbook_url: /runbooks/RackwatchFaultCaught.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "62497" # Errors of the process
+          verdict: *verdict
+
+      # Per replica, because each process has its own log.
+      - alert: RackwatchLogLost
+        expr: sum without (replica) (increase(rackwatch_log_lines_dropped_total[15m])) > 0
+        labels: { severity: warning, component: rackwatch }
+        annotations:
+          summary: The log of rackwatch cannot be written
+          description: >-
+            rackwatch at {{ $labels.instance }} continues without its log. The disk of the host is full, or the process that
+            reads its standard error has stopped.
+          runbook_url: /runbooks/RackwatchLogLost.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "62497" # Errors of the process
+          verdict: *verdict
+
+      # Per replica, because each has its own state file.
+      - alert: RackwatchStateNotSaved
+        expr: instance:rackwatch_expectations_saved:newest == 0
+        for: 10m # rackwatch tries again at each change
+        keep_firing_for: 5m
+        labels: { severity: warning, component: rackwatch }
+        annotations:
+          summary: rackwatch cannot write its state file
+          description: >-
+            rackwatch at {{ $labels.instance }} cannot write its state file (expectations.state_file). After its next restart,
+            it does not report things that are missing by then, and reports accepted faults again. Its log shows the reason.
+          runbook_url: /runbooks/RackwatchStateNotSaved.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "62497" # Errors of the process
+          verdict: *verdict
+
+      # Immediate and permanent. A dead man's switch outside of the cluster raises an alarm if it no longer receives
+      # this alert.
+      - alert: Watchdog
+        expr: vector(1)
+        labels: { severity: none, component: rackwatch }
+        annotations:
+          summary: Alerting works
+          description: >-
+            This alert always fires. If the dead man's switch does not receive it any more, Prometheus, Alertmanager or the
+            connection to that service has failed.
+          runbook_url: /runbooks/Watchdog.md
+          dashboard_url: /d/rackwatch-self
 
       # Aggregated over the Prometheus servers, which have the same rule files.
       - alert: PrometheusRulesFailing
@@ -380,16 +454,19 @@ groups:
         labels: { severity: warning, component: rackwatch }
         annotations:
           summary: Prometheus cannot evaluate its rules
-          description: Rules of {{ $labels.rule_group }} fail, so their alerts cannot fire. The log of Prometheus and its page of rules show the error.
+          description: >-
+            Rules of {{ $labels.rule_group }} fail, so their alerts cannot fire. The log of Prometheus and its page of rules
+            show the error.
           runbook_url: /runbooks/PrometheusRulesFailing.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "85944" # Dropped alerts and failed rules
           verdict: *verdict
 
-      # Alertmanager repeats a failed notification with the next one of its group, so only repeated failures in more than half of
-      # all attempts count. Aggregated over the reasons, and over the Alertmanagers, which use the same receivers. There is one
-      # alert per receiver if Alertmanager runs with --enable-feature=receiver-name-in-metrics. Without this flag, the frequent
-      # notifications to the dead man's switch hide a failing webhook.
+      # Alertmanager repeats a failed notification with the next one of its group, so only repeated failures in more
+      # than half of all attempts count. Aggregated over the reasons, and over the Alertmanagers, which use the same
+      # receivers. There is one alert per receiver if Alertmanager runs with
+      # --enable-feature=receiver-name-in-metrics. Without this flag, the frequent notifications to the dead man's
+      # switch hide a failing webhook.
       - alert: AlertmanagerNotificationsFailing
         expr: >-
           sum by (cluster, integration, receiver_name) (instance:alertmanager_notifications_failed:increase15m) > 1.5
@@ -399,7 +476,10 @@ groups:
         labels: { severity: critical, component: rackwatch }
         annotations:
           summary: Notifications by {{ $labels.integration }} fail
-          description: More than half of Alertmanager's notifications through {{ $labels.integration }}{{ with $labels.receiver_name }} ({{ . }}){{ end }} in the last 15 minutes have failed. Read the log of Alertmanager, then test the receiver yourself.
+          description: >-
+            More than half of Alertmanager's notifications through {{ $labels.integration }}{{ with $labels.receiver_name }}
+            ({{ . }}){{ end }} in the last 15 minutes have failed. Read the log of Alertmanager, then test the receiver
+            yourself.
           runbook_url: /runbooks/AlertmanagerNotificationsFailing.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "91344" # Failed notifications
@@ -414,7 +494,10 @@ groups:
         labels: { severity: warning, component: rackwatch }
         annotations:
           summary: Prometheus at {{ $labels.instance }} cannot send its alerts to any Alertmanager
-          description: Prometheus at {{ $labels.instance }} has dropped its alerts for five minutes, because no Alertmanager accepted them. You received this message because an Alertmanager accepts alerts again, or from another Prometheus. Check systemctl status prometheus-alertmanager, and the section alerting in prometheus.yml.
+          description: >-
+            Prometheus at {{ $labels.instance }} has dropped its alerts for five minutes, because no Alertmanager accepted them.
+            You received this message because an Alertmanager accepts alerts again, or from another Prometheus. Check
+            systemctl status prometheus-alertmanager, and the section alerting in prometheus.yml.
           runbook_url: /runbooks/PrometheusAlertsDropped.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "85944" # Dropped alerts and failed rules
@@ -428,7 +511,10 @@ groups:
         labels: { severity: warning, component: rackwatch }
         annotations:
           summary: "{{ $labels.job }} at {{ $labels.instance }} has rejected its configuration"
-          description: "{{ $labels.job }} at {{ $labels.instance }} has rejected its file at the last reload and still uses the old configuration. It would not start after a restart, and then no alerts would be sent. promtool check config and amtool check-config show the line of the mistake."
+          description: >-
+            {{ $labels.job }} at {{ $labels.instance }} has rejected its file at the last reload and still uses the old
+            configuration. It would not start after a restart, and then no alerts would be sent. promtool check config and
+            amtool check-config show the line of the mistake.
           runbook_url: /runbooks/AlertingReloadFailed.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "11738" # Configuration and mesh
@@ -442,23 +528,11 @@ groups:
         labels: { severity: info, component: rackwatch }
         annotations:
           summary: Alertmanagers are not connected to each other
-          description: An Alertmanager only knows {{ $value }} members of its mesh, including itself, but more are scraped. All notifications are sent twice, and silences only apply to one Alertmanager. Compare --cluster.peer of both, and test port 9094 with TCP and UDP.
+          description: >-
+            An Alertmanager only knows {{ $value }} members of its mesh, including itself, but more are scraped. All
+            notifications are sent twice, and silences only apply to one Alertmanager. Compare --cluster.peer of both, and
+            test port 9094 with TCP and UDP.
           runbook_url: /runbooks/AlertmanagerMeshBroken.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "11738" # Configuration and mesh
-          verdict: *verdict
-
-      # Things that depend on a missing thing get no alert of their own. Discovered targets, such as DNS servers, are missing
-      # while an evacuation has stopped their instances, so they get the label `maintenance: expected`.
-      - alert: ExpectedMissing
-        expr: label_replace(rackwatch_scrapes:expected_missing, "maintenance", "expected", "kind", "target") == 1
-        for: 15m # longer than any restart
-        keep_firing_for: 5m
-        labels: { severity: warning, component: rackwatch, absent: "{{ $labels.member }}", scope: member }
-        annotations:
-          summary: "{{ $labels.source }}{{ with $labels.target }} {{ . }}{{ end }}: the {{ $labels.kind }} {{ $labels.name }} is missing"
-          description: The {{ $labels.kind }} {{ $labels.name }} existed before, or is expected by the configuration, but {{ with $labels.target }}{{ . }} ({{ $labels.source }}){{ else }}{{ $labels.source }}{{ end }} has not reported it for 15 minutes. If this is intended, run rackwatch accept --config FILE --name '{{ $labels.name }}'. Otherwise check {{ or $labels.target $labels.name }}.
-          runbook_url: /runbooks/ExpectedMissing.md
-          dashboard_url: /d/rackwatch-self
-          dashboard_panel: "85681" # Expected but missing
           verdict: *verdict

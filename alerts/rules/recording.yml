@@ -1,6 +1,9 @@
-# Recording rules that both panels and alerts use, or that join many series. Replicas of rackwatch expose the same series except
-# for `instance`, and the maximum selects one of them. The rules query the metrics of LXD and Incus separately, because rate()
-# removes the metric name: after a migration, one selector for both would return duplicate series.
+# Generated from src/checks and src/rules by `npm run rules`.
+#
+# Recording rules that both panels and alerts use, or that join many series. Replicas of rackwatch expose the
+# same series except for `instance`, and the maximum selects one of them. The rules query the metrics of LXD and
+# Incus separately, because rate() removes the metric name: after a migration, one selector for both would
+# return duplicate series.
 groups:
   - name: traffic
     rules:
@@ -12,16 +15,16 @@ groups:
         expr: sum by (cluster, project) (max without (instance, replica, job) (rate(lxd_network_receive_bytes_total{device!="lo"}[5m]) or rate(incus_network_receive_bytes_total{device!="lo"}[5m])))
       - record: project:network_transmit_bytes:rate5m
         expr: sum by (cluster, project) (max without (instance, replica, job) (rate(lxd_network_transmit_bytes_total{device!="lo"}[5m]) or rate(incus_network_transmit_bytes_total{device!="lo"}[5m])))
-      # rackwatch reads a switch every one to two minutes, and the window must contain three reads. At a scrape
-      # interval of 15 s, its samples span exactly eight reads.
+      # rackwatch reads a switch every one to two minutes, and the window must contain three reads. At a
+      # scrape interval of 15 s, its samples span exactly eight reads.
       - record: role:switch_receive_bytes:rate8m
         expr: sum by (cluster, role) (max by (cluster, switch, ifName) (rate(ifHCInOctets[8m15s])) * on (cluster, switch, ifName) group_left (role) max by (cluster, switch, ifName, role) (switch_port_info))
       - record: role:switch_transmit_bytes:rate8m
         expr: sum by (cluster, role) (max by (cluster, switch, ifName) (rate(ifHCOutOctets[8m15s])) * on (cluster, switch, ifName) group_left (role) max by (cluster, switch, ifName, role) (switch_port_info))
   - name: cpu
     rules:
-      # From node_exporter or IncusOS. A ratio of two rates is also correct while the series are younger than the window. The
-      # last term ends the series as soon as the host stops to report.
+      # From node_exporter or IncusOS. A ratio of two rates is also correct while the series are younger than
+      # the window. The last term ends the series as soon as the host stops to report.
       - record: member:node_cpu_used:ratio5m
         expr: >-
           sum by (cluster, member) (max without (instance, replica, job) (rate(node_cpu_seconds_total{member!="", mode!~"idle|iowait"}[5m])))
@@ -51,8 +54,8 @@ groups:
           and on (cluster, member) rackwatch_member_reachable == 1
   - name: storage
     rules:
-      # The average of all operations of a class. With the average of the OSDs' averages, idle OSDs would count as much as busy
-      # ones.
+      # The average of all operations of a class. With the average of the OSDs' averages, idle OSDs would
+      # count as much as busy ones.
       - record: device_class:rackwatch_ceph_osd_operation_latency_seconds:mean5m
         expr: >-
           sum by (cluster, device_class, operation) (max without (instance, replica, job) (rate(rackwatch_ceph_osd_operation_latency_seconds_sum[5m])))

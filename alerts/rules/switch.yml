@@ -1,5 +1,7 @@
-# The switch that connects the servers. rackwatch reads it once a minute. Metrics that start with if, dot3 or cisco are named
-# after their MIB objects.
+# Generated from src/checks and src/rules by `npm run rules`.
+#
+# The switch that connects the servers. rackwatch reads it once a minute. Metrics that start with if, dot3 or
+# cisco are named after their MIB objects.
 groups:
   - name: switch
     rules:
@@ -10,40 +12,42 @@ groups:
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
       - record: switch:rackwatch_scrapes:down
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(switch:rackwatch_scrapes:down[4m]))
-      - record: rackwatch_scrapes:cErrDisableIfStatusCause
-        expr: max without (instance, replica, job) (cErrDisableIfStatusCause) or rackwatch_scrapes:cErrDisableIfStatusCause and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:cErrDisableIfStatusCause[5m]) and on (cluster) switch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:cable_fault
-        expr: max without (instance, replica, job) (rackwatch_cable_fault) or rackwatch_scrapes:cable_fault and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:cable_fault[5m]) and on (cluster) switch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ciscoEnvMonFanState
-        expr: max without (instance, replica, job) (ciscoEnvMonFanState) or rackwatch_scrapes:ciscoEnvMonFanState and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ciscoEnvMonFanState[5m]) and on (cluster) switch:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:switch_up
+        expr: max without (instance, replica, job) (switch_up) or rackwatch_scrapes:switch_up and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_up[5m]) and on (cluster) switch:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ciscoEnvMonSupplyState
         expr: max without (instance, replica, job) (ciscoEnvMonSupplyState) or rackwatch_scrapes:ciscoEnvMonSupplyState and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ciscoEnvMonSupplyState[5m]) and on (cluster) switch:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:switch_part_healthy
+        expr: max without (instance, replica, job) (switch_part_healthy) or rackwatch_scrapes:switch_part_healthy and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_part_healthy[5m]) and on (cluster) switch:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:ciscoEnvMonFanState
+        expr: max without (instance, replica, job) (ciscoEnvMonFanState) or rackwatch_scrapes:ciscoEnvMonFanState and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ciscoEnvMonFanState[5m]) and on (cluster) switch:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ciscoEnvMonTemperatureState
         expr: max without (instance, replica, job) (ciscoEnvMonTemperatureState) or rackwatch_scrapes:ciscoEnvMonTemperatureState and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ciscoEnvMonTemperatureState[5m]) and on (cluster) switch:rackwatch_scrapes:down
       - record: rackwatch_scrapes:cswRingRedundant
         expr: max without (instance, replica, job) (cswRingRedundant) or rackwatch_scrapes:cswRingRedundant and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:cswRingRedundant[5m]) and on (cluster) switch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:dot3StatsDuplexStatus
-        expr: max without (instance, replica, job) (dot3StatsDuplexStatus) or rackwatch_scrapes:dot3StatsDuplexStatus and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dot3StatsDuplexStatus[5m]) and on (cluster) switch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:dot3StatsFCSErrors_rate15m
-        expr: max without (instance, replica, job) (rate(dot3StatsFCSErrors[15m]) and dot3StatsFCSErrors) or rackwatch_scrapes:dot3StatsFCSErrors_rate15m and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dot3StatsFCSErrors_rate15m[5m]) and on (cluster) switch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ifAdminStatus
-        expr: max without (instance, replica, job) (ifAdminStatus) or rackwatch_scrapes:ifAdminStatus and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ifAdminStatus[5m]) and on (cluster) switch:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ifOperStatus
         expr: max without (instance, replica, job) (ifOperStatus) or rackwatch_scrapes:ifOperStatus and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ifOperStatus[5m]) and on (cluster) switch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:ifOutDiscards_rate15m
-        expr: max without (instance, replica, job) (rate(ifOutDiscards[15m]) and ifOutDiscards) or rackwatch_scrapes:ifOutDiscards_rate15m and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ifOutDiscards_rate15m[5m]) and on (cluster) switch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:switch_absent
-        expr: max without (instance, replica, job) (topk by (cluster, switch, ifName) (1, rackwatch_absence_info{ifName!=""} or on (cluster, switch, ifName) last_over_time(rackwatch_absence_info{ifName!=""}[1h]))) or rackwatch_scrapes:switch_absent and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_absent[5m]) and on (cluster) switch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:switch_lag_member_in_sync
-        expr: max without (instance, replica, job) (switch_lag_member_in_sync) or rackwatch_scrapes:switch_lag_member_in_sync and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_lag_member_in_sync[5m]) and on (cluster) switch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:switch_neighbor_info
-        expr: max without (instance, replica, job) (switch_neighbor_info) or rackwatch_scrapes:switch_neighbor_info and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_neighbor_info[5m]) and on (cluster) switch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:switch_part_healthy
-        expr: max without (instance, replica, job) (switch_part_healthy) or rackwatch_scrapes:switch_part_healthy and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_part_healthy[5m]) and on (cluster) switch:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:ifAdminStatus
+        expr: max without (instance, replica, job) (ifAdminStatus) or rackwatch_scrapes:ifAdminStatus and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ifAdminStatus[5m]) and on (cluster) switch:rackwatch_scrapes:down
       - record: rackwatch_scrapes:switch_port_info
         expr: max without (instance, replica, job) (topk by (cluster, switch, ifName) (1, switch_port_info)) or rackwatch_scrapes:switch_port_info and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_port_info[5m]) and on (cluster) switch:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:switch_up
-        expr: max without (instance, replica, job) (switch_up) or rackwatch_scrapes:switch_up and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_up[5m]) and on (cluster) switch:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:dot3StatsDuplexStatus
+        expr: max without (instance, replica, job) (dot3StatsDuplexStatus) or rackwatch_scrapes:dot3StatsDuplexStatus and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dot3StatsDuplexStatus[5m]) and on (cluster) switch:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:cErrDisableIfStatusCause
+        expr: max without (instance, replica, job) (cErrDisableIfStatusCause) or rackwatch_scrapes:cErrDisableIfStatusCause and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:cErrDisableIfStatusCause[5m]) and on (cluster) switch:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:switch_lag_member_in_sync
+        expr: max without (instance, replica, job) (switch_lag_member_in_sync) or rackwatch_scrapes:switch_lag_member_in_sync and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_lag_member_in_sync[5m]) and on (cluster) switch:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:switch_absent
+        expr: max without (instance, replica, job) (topk by (cluster, switch, ifName) (1, rackwatch_absence_info{ifName!=""} or on (cluster, switch, ifName) last_over_time(rackwatch_absence_info{ifName!=""}[1h]))) or rackwatch_scrapes:switch_absent and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_absent[5m]) and on (cluster) switch:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:dot3StatsFCSErrors_rate15m
+        expr: max without (instance, replica, job) (rate(dot3StatsFCSErrors[15m]) and dot3StatsFCSErrors) or rackwatch_scrapes:dot3StatsFCSErrors_rate15m and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dot3StatsFCSErrors_rate15m[5m]) and on (cluster) switch:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:ifOutDiscards_rate15m
+        expr: max without (instance, replica, job) (rate(ifOutDiscards[15m]) and ifOutDiscards) or rackwatch_scrapes:ifOutDiscards_rate15m and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ifOutDiscards_rate15m[5m]) and on (cluster) switch:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:cable_fault
+        expr: max without (instance, replica, job) (rackwatch_cable_fault) or rackwatch_scrapes:cable_fault and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:cable_fault[5m]) and on (cluster) switch:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:switch_neighbor_info
+        expr: max without (instance, replica, job) (switch_neighbor_info) or rackwatch_scrapes:switch_neighbor_info and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_neighbor_info[5m]) and on (cluster) switch:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:switch_finding
+        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:switch_finding and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_finding[5m]) and on (cluster) switch:rackwatch_scrapes:down
 
       - alert: SwitchDown
         expr: rackwatch_scrapes:switch_up == 0
@@ -52,7 +56,10 @@ groups:
         labels: { severity: critical, component: switch }
         annotations:
           summary: Switch {{ $labels.switch }} does not respond
-          description: "{{ $labels.switch }} has not responded for two minutes. If members do not respond either, the switch has failed. Otherwise the cause is its management port, its SNMP agent or the login. Check its lights, then run rackwatch doctor."
+          description: >-
+            {{ $labels.switch }} has not responded for two minutes. If members do not respond either, the switch has failed.
+            Otherwise the cause is its management port, its SNMP agent or the login. Check its lights, then run rackwatch
+            doctor.
           runbook_url: /runbooks/SwitchDown.md
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "35084" # Switches unreachable
@@ -67,93 +74,8 @@ groups:
             {{ if $index }}, {{ else }}State of the cluster: {{ end }}{{ .Labels.part }} {{ .Labels.state }}
             {{- end }}
 
-      # A port that never had a link during the last week counts as unused, and is ignored.
-      - alert: SwitchPortDown
-        expr: >-
-          (rackwatch_scrapes:ifOperStatus != 1 and on (cluster, switch, ifName) rackwatch_scrapes:ifAdminStatus == 1 and on (cluster, switch, ifName) min_over_time(ifOperStatus[7d]) == 1) * on (cluster, switch, ifName) group_left (role) rackwatch_scrapes:switch_port_info
-        for: 2m # ignores a port reset by the device at the other end
-        keep_firing_for: 5m
-        labels: { severity: warning, component: switch }
-        annotations:
-          summary: Port {{ $labels.ifName }} of {{ $labels.switch }} ({{ $labels.ifAlias }}) has no link
-          description: The role of this port is {{ $labels.role }}. Check first whether the device at the other end is switched on, then the cable. Run show interfaces {{ $labels.ifName }} status on the switch.
-          runbook_url: /runbooks/SwitchPortDown.md
-          dashboard_url: /d/rackwatch-switch
-          dashboard_panel: "25936" # Ports of the switch
-          verdict: *verdict
-
-      # Ignores ports without a link: either the server is off, or LinkDown fires. While a server starts, its port has a link but
-      # is not in the bundle.
-      - alert: SwitchLagLegMissing
-        expr: >-
-          ((rackwatch_scrapes:switch_lag_member_in_sync == 0) * on (cluster, switch, ifName) group_left (absent) rackwatch_scrapes:switch_absent or ignoring (absent) rackwatch_scrapes:switch_lag_member_in_sync == 0)
-          and on (cluster, switch, ifName) rackwatch_scrapes:ifOperStatus == 1
-        for: 15m # longer than the start of a server
-        keep_firing_for: 5m
-        labels: { severity: warning, component: switch, maintenance: expected }
-        annotations:
-          summary: Port {{ $labels.ifName }} of {{ $labels.switch }} is not active in its bundle
-          description: The port has a link, but the two ends do not agree that it belongs to {{ or $labels.lag "a bundle" }}. The bundle has less bandwidth and no redundancy, which the server may not detect. Compare show lacp neighbor with /proc/net/bonding on the server.
-          runbook_url: /runbooks/SwitchLagLegMissing.md
-          dashboard_url: /d/rackwatch-switch
-          dashboard_panel: "84829" # Unbundled ports
-          verdict: *verdict
-
-      - alert: SwitchFcsErrors
-        expr: rackwatch_scrapes:dot3StatsFCSErrors_rate15m > 1 / 60
-        for: 15m # plugging in a cable damages some frames
-        keep_firing_for: 5m
-        labels: { severity: warning, component: switch }
-        annotations:
-          summary: Port {{ $labels.ifName }} of {{ $labels.switch }} receives damaged frames
-          description: More than one frame a minute from {{ or $labels.ifAlias "the other end" }} has a wrong checksum and must be sent again. The cause is the cable, a connector or a transceiver. Replace the cable first.
-          runbook_url: /runbooks/SwitchFcsErrors.md
-          dashboard_url: /d/rackwatch-switch
-          dashboard_panel: "25334" # Lost frames
-          verdict: *verdict
-
-      - alert: SwitchDiscards
-        expr: rackwatch_scrapes:ifOutDiscards_rate15m > 10
-        for: 15m # short peaks fill the small buffers of any switch
-        keep_firing_for: 5m
-        labels: { severity: warning, component: switch }
-        annotations:
-          summary: "{{ $labels.switch }} drops frames for {{ $labels.ifName }}"
-          description: More than ten frames a second for {{ or $labels.ifAlias "this port" }} are dropped. The port is busy, or many ports send to it at the same time. Check its traffic and the senders.
-          runbook_url: /runbooks/SwitchDiscards.md
-          dashboard_url: /d/rackwatch-switch
-          dashboard_panel: "25334" # Lost frames
-          verdict: *verdict
-
-      # The series exists while the port is disabled.
-      - alert: SwitchPortErrDisabled
-        expr: rackwatch_scrapes:cErrDisableIfStatusCause > 0
-        for: 2m # two readings of the switch
-        keep_firing_for: 5m
-        labels: { severity: warning, component: switch }
-        annotations:
-          summary: "{{ $labels.switch }} has disabled {{ $labels.ifName }}"
-          description: The switch has detected a problem at {{ or $labels.ifAlias "this port" }}, such as a loop or a flapping link, and has disabled the port until someone enables it. show interfaces status err-disabled shows the reason.
-          runbook_url: /runbooks/SwitchPortErrDisabled.md
-          dashboard_url: /d/rackwatch-switch
-          dashboard_panel: "82737" # Error-disabled ports
-          verdict: *verdict
-
-      - alert: SwitchHalfDuplex
-        expr: rackwatch_scrapes:dot3StatsDuplexStatus == 2 and on (cluster, switch, ifName) rackwatch_scrapes:ifOperStatus == 1
-        for: 15m # a BMC may change the duplex mode while its server starts
-        keep_firing_for: 5m
-        labels: { severity: warning, component: switch }
-        annotations:
-          summary: "{{ $labels.ifName }} of {{ $labels.switch }} uses half duplex"
-          description: Only one end of the link to {{ or $labels.ifAlias "this port" }} uses autonegotiation, so frames collide under load. Enable it at both ends.
-          runbook_url: /runbooks/SwitchHalfDuplex.md
-          dashboard_url: /d/rackwatch-switch
-          dashboard_panel: "25936" # Ports of the switch
-          verdict: *verdict
-
-      # The alerts for supplies, fans and temperature ignore the state 5 (notPresent), which is an empty bay. Switches without
-      # CISCO-ENVMON-MIB only have switch_part_healthy.
+      # The alerts for supplies, fans and temperature ignore the state 5 (notPresent), which is an empty bay.
+      # Switches without CISCO-ENVMON-MIB only have switch_part_healthy.
       - alert: SwitchSupplyFailed
         expr: >-
           rackwatch_scrapes:ciscoEnvMonSupplyState > 1 != 5
@@ -164,7 +86,9 @@ groups:
         labels: { severity: warning, component: switch }
         annotations:
           summary: Power supply {{ or $labels.ciscoEnvMonSupplyStatusDescr $labels.part }} of {{ $labels.switch }} has failed
-          description: "{{ $labels.switch }} only has its other power supply, if there is one. Check the input power first, then replace the power supply; the switch can keep running. show env power shows both."
+          description: >-
+            {{ $labels.switch }} only has its other power supply, if there is one. Check the input power first, then replace
+            the power supply; the switch can keep running. show env power shows both.
           runbook_url: /runbooks/SwitchSupplyFailed.md
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "81498" # Parts
@@ -180,7 +104,9 @@ groups:
         labels: { severity: warning, component: switch }
         annotations:
           summary: Fan {{ or $labels.ciscoEnvMonFanStatusDescr $labels.part }} of {{ $labels.switch }} has failed
-          description: The other fans still cool {{ $labels.switch }}. Watch its temperature, and replace the fan module; the switch can keep running. show env fan shows all fans.
+          description: >-
+            The other fans still cool {{ $labels.switch }}. Watch its temperature, and replace the fan module; the switch can
+            keep running. show env fan shows all fans.
           runbook_url: /runbooks/SwitchFanFailed.md
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "81498" # Parts
@@ -196,27 +122,126 @@ groups:
         labels: { severity: warning, component: switch }
         annotations:
           summary: "{{ $labels.switch }} is too warm"
-          description: "{{ or $labels.ciscoEnvMonTemperatureStatusDescr $labels.part }} has exceeded its limit. If the temperature increases further, the switch switches itself off and disconnects the cluster. Check the inlet temperatures of the servers: if they are high as well, the room is too warm."
+          description: >-
+            {{ or $labels.ciscoEnvMonTemperatureStatusDescr $labels.part }} has exceeded its limit. If the temperature
+            increases further, the switch switches itself off and disconnects the cluster. Check the inlet temperatures of the
+            servers: if they are high as well, the room is too warm.
           runbook_url: /runbooks/SwitchTooWarm.md
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "81498" # Parts
           verdict: *verdict
 
-      # Fires if a neighbour that the port had during the last hour is gone, and the port now has a different one.
-      - alert: SwitchNeighborChanged
-        expr: >-
-          max without (instance, replica, job) (last_over_time(switch_neighbor_info[1h]))
-          unless on (cluster, switch, ifName, protocol, neighbor, neighbor_port) rackwatch_scrapes:switch_neighbor_info
-          and on (cluster, switch, ifName, protocol) rackwatch_scrapes:switch_neighbor_info
-        for: 5m # a starting server may first have another name
+      # Only stacks of two or more switches have this series.
+      - alert: SwitchStackRingOpen
+        expr: rackwatch_scrapes:cswRingRedundant == 2
+        for: 5m # ignores the restart of a switch in the stack
         keep_firing_for: 5m
-        labels: { severity: info, component: switch }
+        labels: { severity: warning, component: switch }
         annotations:
-          summary: "{{ $labels.ifName }} of {{ $labels.switch }} no longer leads to {{ $labels.neighbor }}"
-          description: Another device is connected instead of {{ $labels.neighbor_port }} of {{ $labels.neighbor }}. Check whether the cable was moved intentionally. show lldp neighbors names the new device.
-          runbook_url: /runbooks/SwitchNeighborChanged.md
+          summary: The ring of the stack {{ $labels.switch }} is open
+          description: >-
+            The switches of the stack are connected in one direction only. The next failure of a cable or switch splits the
+            stack, and both parts use the same address. show switch stack-ports shows the cable.
+          runbook_url: /runbooks/SwitchStackRingOpen.md
           dashboard_url: /d/rackwatch-switch
-          dashboard_panel: "50899" # Neighbours
+          dashboard_panel: "81498" # Parts
+          verdict: *verdict
+
+      # A port that never had a link during the last week counts as unused, and is ignored.
+      - alert: SwitchPortDown
+        expr: (rackwatch_scrapes:ifOperStatus != 1 and on (cluster, switch, ifName) rackwatch_scrapes:ifAdminStatus == 1 and on (cluster, switch, ifName) min_over_time(ifOperStatus[7d]) == 1) * on (cluster, switch, ifName) group_left (role) rackwatch_scrapes:switch_port_info
+        for: 2m # ignores a port reset by the device at the other end
+        keep_firing_for: 5m
+        labels: { severity: warning, component: switch }
+        annotations:
+          summary: Port {{ $labels.ifName }} of {{ $labels.switch }} ({{ $labels.ifAlias }}) has no link
+          description: >-
+            The role of this port is {{ $labels.role }}. Check first whether the device at the other end is switched on, then
+            the cable. Run show interfaces {{ $labels.ifName }} status on the switch.
+          runbook_url: /runbooks/SwitchPortDown.md
+          dashboard_url: /d/rackwatch-switch
+          dashboard_panel: "25936" # Ports of the switch
+          verdict: *verdict
+
+      - alert: SwitchHalfDuplex
+        expr: rackwatch_scrapes:dot3StatsDuplexStatus == 2 and on (cluster, switch, ifName) rackwatch_scrapes:ifOperStatus == 1
+        for: 15m # a BMC may change the duplex mode while its server starts
+        keep_firing_for: 5m
+        labels: { severity: warning, component: switch }
+        annotations:
+          summary: "{{ $labels.ifName }} of {{ $labels.switch }} uses half duplex"
+          description: >-
+            Only one end of the link to {{ or $labels.ifAlias "this port" }} uses autonegotiation, so frames collide under
+            load. Enable it at both ends.
+          runbook_url: /runbooks/SwitchHalfDuplex.md
+          dashboard_url: /d/rackwatch-switch
+          dashboard_panel: "25936" # Ports of the switch
+          verdict: *verdict
+
+      # The series exists while the port is disabled.
+      - alert: SwitchPortErrDisabled
+        expr: rackwatch_scrapes:cErrDisableIfStatusCause > 0
+        for: 2m # two readings of the switch
+        keep_firing_for: 5m
+        labels: { severity: warning, component: switch }
+        annotations:
+          summary: "{{ $labels.switch }} has disabled {{ $labels.ifName }}"
+          description: >-
+            The switch has detected a problem at {{ or $labels.ifAlias "this port" }}, such as a loop or a flapping link, and
+            has disabled the port until someone enables it. show interfaces status err-disabled shows the reason.
+          runbook_url: /runbooks/SwitchPortErrDisabled.md
+          dashboard_url: /d/rackwatch-switch
+          dashboard_panel: "82737" # Error-disabled ports
+          verdict: *verdict
+
+      # Ignores ports without a link: either the server is off, or LinkDown fires. While a server starts, its port
+      # has a link but is not in the bundle.
+      - alert: SwitchLagLegMissing
+        expr: >-
+          ((rackwatch_scrapes:switch_lag_member_in_sync == 0) * on (cluster, switch, ifName) group_left (absent) rackwatch_scrapes:switch_absent or ignoring (absent) rackwatch_scrapes:switch_lag_member_in_sync == 0)
+          and on (cluster, switch, ifName) rackwatch_scrapes:ifOperStatus == 1
+        for: 15m # longer than the start of a server
+        keep_firing_for: 5m
+        labels: { severity: warning, component: switch, maintenance: expected }
+        annotations:
+          summary: Port {{ $labels.ifName }} of {{ $labels.switch }} is not active in its bundle
+          description: >-
+            The port has a link, but the two ends do not agree that it belongs to {{ or $labels.lag "a bundle" }}. The bundle
+            has less bandwidth and no redundancy, which the server may not detect. Compare show lacp neighbor with
+            /proc/net/bonding on the server.
+          runbook_url: /runbooks/SwitchLagLegMissing.md
+          dashboard_url: /d/rackwatch-switch
+          dashboard_panel: "84829" # Unbundled ports
+          verdict: *verdict
+
+      - alert: SwitchFcsErrors
+        expr: rackwatch_scrapes:dot3StatsFCSErrors_rate15m > 1 / 60
+        for: 15m # plugging in a cable damages some frames
+        keep_firing_for: 5m
+        labels: { severity: warning, component: switch }
+        annotations:
+          summary: Port {{ $labels.ifName }} of {{ $labels.switch }} receives damaged frames
+          description: >-
+            More than one frame a minute from {{ or $labels.ifAlias "the other end" }} has a wrong checksum and must be sent
+            again. The cause is the cable, a connector or a transceiver. Replace the cable first.
+          runbook_url: /runbooks/SwitchFcsErrors.md
+          dashboard_url: /d/rackwatch-switch
+          dashboard_panel: "25334" # Lost frames
+          verdict: *verdict
+
+      - alert: SwitchDiscards
+        expr: rackwatch_scrapes:ifOutDiscards_rate15m > 10
+        for: 15m # short peaks fill the small buffers of any switch
+        keep_firing_for: 5m
+        labels: { severity: warning, component: switch }
+        annotations:
+          summary: "{{ $labels.switch }} drops frames for {{ $labels.ifName }}"
+          description: >-
+            More than ten frames a second for {{ or $labels.ifAlias "this port" }} are dropped. The port is busy, or many
+            ports send to it at the same time. Check its traffic and the senders.
+          runbook_url: /runbooks/SwitchDiscards.md
+          dashboard_url: /d/rackwatch-switch
+          dashboard_panel: "25334" # Lost frames
           verdict: *verdict
 
       # The switch is read once a minute and the member at each scrape, so they can disagree briefly after a change.
@@ -231,7 +256,8 @@ groups:
             {{ if eq $labels.fault "wrong_port" }}The port leads to {{ $labels.device }} of {{ $labels.member }}, and its
             description names another destination. Correct the cable or the description.
             {{- else if eq $labels.fault "wrong_bundle" }}The legs of one bond of {{ $labels.member }} are in several bundles of
-            the switch, or in a bundle with other ports. Only one bundle carries traffic. Compare show etherchannel summary with the cables.
+            the switch, or in a bundle with other ports. Only one bundle carries traffic. Compare show etherchannel summary
+            with the cables.
             {{- else }}Only one end has a link, and frames that it sends are lost. Check
             {{ $labels.device }} of {{ $labels.member }}, then replace the cable.{{ end }}
           runbook_url: /runbooks/SwitchCableWrong.md
@@ -239,23 +265,24 @@ groups:
           dashboard_panel: "47011" # Cables to members
           verdict: *verdict
 
-      # Only stacks of two or more switches have this series.
-      - alert: SwitchStackRingOpen
-        expr: rackwatch_scrapes:cswRingRedundant == 2
-        for: 5m # ignores the restart of a switch in the stack
+      # Fires if a neighbour that the port had during the last hour is gone, and the port now has a different one.
+      - alert: SwitchNeighborChanged
+        expr: >-
+          max without (instance, replica, job) (last_over_time(switch_neighbor_info[1h]))
+          unless on (cluster, switch, ifName, protocol, neighbor, neighbor_port) rackwatch_scrapes:switch_neighbor_info
+          and on (cluster, switch, ifName, protocol) rackwatch_scrapes:switch_neighbor_info
+        for: 5m # a starting server may first have another name
         keep_firing_for: 5m
-        labels: { severity: warning, component: switch }
+        labels: { severity: info, component: switch }
         annotations:
-          summary: The ring of the stack {{ $labels.switch }} is open
-          description: The switches of the stack are connected in one direction only. The next failure of a cable or switch splits the stack, and both parts use the same address. show switch stack-ports shows the cable.
-          runbook_url: /runbooks/SwitchStackRingOpen.md
+          summary: "{{ $labels.ifName }} of {{ $labels.switch }} no longer leads to {{ $labels.neighbor }}"
+          description: >-
+            Another device is connected instead of {{ $labels.neighbor_port }} of {{ $labels.neighbor }}. Check whether the
+            cable was moved intentionally. show lldp neighbors names the new device.
+          runbook_url: /runbooks/SwitchNeighborChanged.md
           dashboard_url: /d/rackwatch-switch
-          dashboard_panel: "81498" # Parts
+          dashboard_panel: "50899" # Neighbours
           verdict: *verdict
-
-      # Generated from src/checks by `npm run docs`: change the check instead.
-      - record: rackwatch_scrapes:switch_finding
-        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:switch_finding and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_finding[5m]) and on (cluster) switch:rackwatch_scrapes:down
 
       - alert: SwitchLightOutOfRange
         expr: rackwatch_scrapes:switch_finding{check="SwitchLightOutOfRange"} == 1
@@ -263,8 +290,10 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: switch, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: "The received light of {{ $labels.name }} is outside of the limits of its transceiver"
-          description: "The link still works. With less light, frames are damaged, and finally the link fails. Clean both connectors, then replace the patch cable, then the transceiver at the other end."
+          summary: The received light of {{ $labels.name }} is outside of the limits of its transceiver
+          description: >-
+            The link still works. With less light, frames are damaged, and finally the link fails. Clean both connectors, then
+            replace the patch cable, then the transceiver at the other end.
           runbook_url: /runbooks/SwitchLightOutOfRange.md
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "59633" # Faults
@@ -276,8 +305,10 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning, component: switch, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: "The transceiver in {{ $labels.name }} works outside of its limits"
-          description: "Its temperature or the light that it transmits is outside of the limits of the module. The link will fail. Prepare a spare transceiver, and check the temperature of the switch."
+          summary: The transceiver in {{ $labels.name }} works outside of its limits
+          description: >-
+            Its temperature or the light that it transmits is outside of the limits of the module. The link will fail. Prepare
+            a spare transceiver, and check the temperature of the switch.
           runbook_url: /runbooks/SwitchTransceiverFailing.md
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "59633" # Faults

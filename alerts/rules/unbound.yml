@@ -1,3 +1,5 @@
+# Generated from src/checks and src/rules by `npm run rules`.
+#
 # unbound, from its own statistics. dns.yml has the alerts about its responses.
 groups:
   - name: unbound
@@ -9,8 +11,8 @@ groups:
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
       - record: unbound:rackwatch_scrapes:down
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(unbound:rackwatch_scrapes:down[4m]))
-      - record: rackwatch_scrapes:unbound_answers
-        expr: max without (instance, replica, job) (rate(unbound_answer_rcodes_total[10m]) and unbound_answer_rcodes_total) or rackwatch_scrapes:unbound_answers and on (cluster) unbound:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:unbound_answers[5m]) and on (cluster) unbound:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:unbound_up
+        expr: max without (instance, replica, job) (unbound_up) or rackwatch_scrapes:unbound_up and on (cluster) unbound:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:unbound_up[5m]) and on (cluster) unbound:rackwatch_scrapes:down
       - record: unbound:queries_dropped:rate5m
         expr: >-
           rate(unbound_request_list_exceeded_total[5m]) > 0
@@ -22,8 +24,8 @@ groups:
           or rate(unbound_queries_timed_out_total[5m]) > 0
       - record: rackwatch_scrapes:unbound_dropped
         expr: max without (instance, replica, job) (unbound:queries_dropped:rate5m) or rackwatch_scrapes:unbound_dropped and on (cluster) unbound:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:unbound_dropped[5m]) and on (cluster) unbound:rackwatch_scrapes:down
-      - record: rackwatch_scrapes:unbound_up
-        expr: max without (instance, replica, job) (unbound_up) or rackwatch_scrapes:unbound_up and on (cluster) unbound:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:unbound_up[5m]) and on (cluster) unbound:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:unbound_answers
+        expr: max without (instance, replica, job) (rate(unbound_answer_rcodes_total[10m]) and unbound_answer_rcodes_total) or rackwatch_scrapes:unbound_answers and on (cluster) unbound:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:unbound_answers[5m]) and on (cluster) unbound:rackwatch_scrapes:down
 
       - alert: UnboundDown
         expr: rackwatch_scrapes:unbound_up == 0
@@ -32,7 +34,10 @@ groups:
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: unbound in {{ $labels.name }} does not answer its control channel
-          description: "{{ $labels.name }}{{ with $labels.member }} on {{ . }}{{ end }} runs, but unbound in it has stopped or hangs. If its control channel hangs, it does not answer DNS queries either. unbound-control status in the instance shows whether it has stopped or hangs."
+          description: >-
+            {{ $labels.name }}{{ with $labels.member }} on {{ . }}{{ end }} runs, but unbound in it has stopped or hangs. If
+            its control channel hangs, it does not answer DNS queries either. unbound-control status in the instance shows
+            whether it has stopped or hangs.
           runbook_url: /runbooks/UnboundDown.md
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "60459" # Servers
@@ -55,23 +60,26 @@ groups:
         labels: { severity: warning, component: services }
         annotations:
           summary: unbound in {{ $labels.name }} drops queries
-          description: Its request list is full, or queries exceed a limit, so some clients of {{ $labels.name }} get no response. Usually, the servers that it queries are slow or unreachable. Otherwise, its limits are too low for its load.
+          description: >-
+            Its request list is full, or queries exceed a limit, so some clients of {{ $labels.name }} get no response.
+            Usually, the servers that it queries are slow or unreachable. Otherwise, its limits are too low for its load.
           runbook_url: /runbooks/UnboundQueriesDropped.md
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "12507" # Dropped queries
           verdict: *verdict
 
-      # Aggregated over response codes, for the ratio. Requires 0.2 queries per second, because with fewer, a single failure gives
-      # a high ratio.
+      # Aggregated over response codes, for the ratio. Requires 0.2 queries per second, because with fewer, a single
+      # failure gives a high ratio.
       - alert: UnboundServfail
-        expr: >-
-          sum without (rcode) (rackwatch_scrapes:unbound_answers{rcode="SERVFAIL"}) / (sum without (rcode) (rackwatch_scrapes:unbound_answers) > 0.2) > 0.1
+        expr: sum without (rcode) (rackwatch_scrapes:unbound_answers{rcode="SERVFAIL"}) / (sum without (rcode) (rackwatch_scrapes:unbound_answers) > 0.2) > 0.1
         for: 10m # clients may repeat queries for one broken domain
         keep_firing_for: 5m
         labels: { severity: warning, component: services }
         annotations:
           summary: "{{ $value | humanizePercentage }} of the responses of unbound in {{ $labels.name }} are failures"
-          description: "{{ $labels.name }} answers with SERVFAIL, because other servers do not respond, or signatures are invalid. unbound_answers_bogus counts the latter. If it does not increase, check the external connection of the instance."
+          description: >-
+            {{ $labels.name }} answers with SERVFAIL, because other servers do not respond, or signatures are invalid.
+            unbound_answers_bogus counts the latter. If it does not increase, check the external connection of the instance.
           runbook_url: /runbooks/UnboundServfail.md
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "62408" # SERVFAIL rate

@@ -1,47 +1,8 @@
-# Generated from src/checks by `npm run docs`.
+# Generated from src/checks by `npm run rules`.
 rule_files:
   - ../rules/dns.yml
 evaluation_interval: 1m
 tests:
-  - name: DnsSerialWentBack
-    interval: 1m
-    input_series:
-      - series: rackwatch_finding{check="DnsSerialWentBack",part="services",member="abydos",thing="t.1",name="THING",state="degraded"}
-        values: _x10 1x16 _x15 1x20
-      - series: rackwatch_member_maintenance{member="abydos"}
-        values: 0x41 1x20
-    alert_rule_test:
-      - eval_time: 9m
-        alertname: DnsSerialWentBack
-        exp_alerts: []
-      - eval_time: 26m
-        alertname: DnsSerialWentBack
-        exp_alerts:
-          - exp_labels:
-              check: DnsSerialWentBack
-              member: abydos
-              thing: t.1
-              name: THING
-              severity: warning
-              component: services
-              absent: abydos
-              scope: member
-            exp_annotations:
-              summary: "A zone has a lower serial than before: THING"
-              description: Other servers keep the version with the higher serial, and never fetch this one. Clients get old data from them. Set a serial that is higher than that of every server.
-              verdict: ""
-              runbook_url: /runbooks/DnsSerialWentBack.md
-              dashboard_url: /d/rackwatch-dns
-              dashboard_panel: "59633"
-      - eval_time: 39m
-        alertname: DnsSerialWentBack
-        exp_alerts: []
-    promql_expr_test:
-      - expr: ALERTS{alertname="DnsSerialWentBack", alertstate="firing"}
-        eval_time: 59m
-        exp_samples:
-          - labels: ALERTS{alertname="DnsSerialWentBack", alertstate="firing", check="DnsSerialWentBack", member="abydos", thing="t.1", name="THING", severity="warning", component="services", absent="abydos", scope="member"}
-            value: 1
   - name: DnsTcpFailing
     interval: 1m
     input_series:
@@ -119,6 +80,45 @@ tests:
         eval_time: 39m
         exp_samples:
           - labels: ALERTS{alertname="DnsRecursionFailing", alertstate="firing", check="DnsRecursionFailing", member="abydos", thing="t.1", name="THING", severity="warning", component="services", absent="abydos", scope="member"}
+            value: 1
+  - name: DnsSerialWentBack
+    interval: 1m
+    input_series:
+      - series: rackwatch_finding{check="DnsSerialWentBack",part="services",member="abydos",thing="t.1",name="THING",state="degraded"}
+        values: _x10 1x16 _x15 1x20
+      - series: rackwatch_member_maintenance{member="abydos"}
+        values: 0x41 1x20
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: DnsSerialWentBack
+        exp_alerts: []
+      - eval_time: 26m
+        alertname: DnsSerialWentBack
+        exp_alerts:
+          - exp_labels:
+              check: DnsSerialWentBack
+              member: abydos
+              thing: t.1
+              name: THING
+              severity: warning
+              component: services
+              absent: abydos
+              scope: member
+            exp_annotations:
+              summary: "A zone has a lower serial than before: THING"
+              description: Other servers keep the version with the higher serial, and never fetch this one. Clients get old data from them. Set a serial that is higher than that of every server.
+              verdict: ""
+              runbook_url: /runbooks/DnsSerialWentBack.md
+              dashboard_url: /d/rackwatch-dns
+              dashboard_panel: "59633"
+      - eval_time: 39m
+        alertname: DnsSerialWentBack
+        exp_alerts: []
+    promql_expr_test:
+      - expr: ALERTS{alertname="DnsSerialWentBack", alertstate="firing"}
+        eval_time: 59m
+        exp_samples:
+          - labels: ALERTS{alertname="DnsSerialWentBack", alertstate="firing", check="DnsSerialWentBack", member="abydos", thing="t.1", name="THING", severity="warning", component="services", absent="abydos", scope="member"}
             value: 1
   - name: DnsSignatureExpiring
     interval: 1m

@@ -1,4 +1,4 @@
-# Generated from src/checks by `npm run docs`.
+# Generated from src/checks by `npm run rules`.
 rule_files:
   - ../rules/frr.yml
 evaluation_interval: 1m

@@ -1,8 +1,86 @@
-# Generated from src/checks by `npm run docs`.
+# Generated from src/checks by `npm run rules`.
 rule_files:
   - ../rules/ovn.yml
 evaluation_interval: 1m
 tests:
+  - name: OvnNextHopDown
+    interval: 1m
+    input_series:
+      - series: rackwatch_finding{check="OvnNextHopDown",part="network",member="abydos",thing="t.1",name="THING",state="degraded"}
+        values: _x10 1x6 _x15 1x10
+      - series: rackwatch_member_maintenance{member="abydos"}
+        values: 0x31 1x10
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: OvnNextHopDown
+        exp_alerts: []
+      - eval_time: 16m
+        alertname: OvnNextHopDown
+        exp_alerts:
+          - exp_labels:
+              check: OvnNextHopDown
+              member: abydos
+              thing: t.1
+              name: THING
+              severity: warning
+              component: ovn
+              absent: abydos
+              scope: member
+            exp_annotations:
+              summary: "A logical router cannot reach its next hop: THING"
+              description: BFD between the router port and the next hop is down, and OVN does not use the routes over it. Without another next hop, the network has no external access. Check the next hop and its BFD session.
+              verdict: ""
+              runbook_url: /runbooks/OvnNextHopDown.md
+              dashboard_url: /d/rackwatch-network
+              dashboard_panel: "59633"
+      - eval_time: 29m
+        alertname: OvnNextHopDown
+        exp_alerts: []
+    promql_expr_test:
+      - expr: ALERTS{alertname="OvnNextHopDown", alertstate="firing"}
+        eval_time: 39m
+        exp_samples:
+          - labels: ALERTS{alertname="OvnNextHopDown", alertstate="firing", check="OvnNextHopDown", member="abydos", thing="t.1", name="THING", severity="warning", component="ovn", absent="abydos", scope="member"}
+            value: 1
+  - name: OvnUplinkDown
+    interval: 1m
+    input_series:
+      - series: rackwatch_finding{check="OvnUplinkDown",part="network",member="abydos",thing="t.1",name="THING",state="degraded"}
+        values: _x10 1x3 _x15 1x7
+      - series: rackwatch_member_maintenance{member="abydos"}
+        values: 0x28 1x7
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: OvnUplinkDown
+        exp_alerts: []
+      - eval_time: 13m
+        alertname: OvnUplinkDown
+        exp_alerts:
+          - exp_labels:
+              check: OvnUplinkDown
+              member: abydos
+              thing: t.1
+              name: THING
+              severity: critical
+              component: ovn
+              absent: abydos
+              scope: member
+            exp_annotations:
+              summary: THING has no external access through abydos
+              description: Its gateway is on abydos, and no port of the uplink bridge there has a link. OVN does not detect this, and does not move the gateway. Connect the cable, or evacuate abydos.
+              verdict: ""
+              runbook_url: /runbooks/OvnUplinkDown.md
+              dashboard_url: /d/rackwatch-network
+              dashboard_panel: "59633"
+      - eval_time: 26m
+        alertname: OvnUplinkDown
+        exp_alerts: []
+    promql_expr_test:
+      - expr: ALERTS{alertname="OvnUplinkDown", alertstate="firing"}
+        eval_time: 33m
+        exp_samples:
+          - labels: ALERTS{alertname="OvnUplinkDown", alertstate="firing", check="OvnUplinkDown", member="abydos", thing="t.1", name="THING", severity="critical", component="ovn", absent="abydos", scope="member"}
+            value: 1
   - name: OvnDatabaseMemberDead
     interval: 1m
     input_series:
@@ -80,45 +158,6 @@ tests:
         eval_time: 39m
         exp_samples:
           - labels: ALERTS{alertname="OvnNorthdCutOff", alertstate="firing", check="OvnNorthdCutOff", member="abydos", thing="t.1", name="THING", severity="warning", component="ovn", absent="abydos", scope="member"}
-            value: 1
-  - name: OvnNextHopDown
-    interval: 1m
-    input_series:
-      - series: rackwatch_finding{check="OvnNextHopDown",part="network",member="abydos",thing="t.1",name="THING",state="degraded"}
-        values: _x10 1x6 _x15 1x10
-      - series: rackwatch_member_maintenance{member="abydos"}
-        values: 0x31 1x10
-    alert_rule_test:
-      - eval_time: 9m
-        alertname: OvnNextHopDown
-        exp_alerts: []
-      - eval_time: 16m
-        alertname: OvnNextHopDown
-        exp_alerts:
-          - exp_labels:
-              check: OvnNextHopDown
-              member: abydos
-              thing: t.1
-              name: THING
-              severity: warning
-              component: ovn
-              absent: abydos
-              scope: member
-            exp_annotations:
-              summary: "A logical router cannot reach its next hop: THING"
-              description: BFD between the router port and the next hop is down, and OVN does not use the routes over it. Without another next hop, the network has no external access. Check the next hop and its BFD session.
-              verdict: ""
-              runbook_url: /runbooks/OvnNextHopDown.md
-              dashboard_url: /d/rackwatch-network
-              dashboard_panel: "59633"
-      - eval_time: 29m
-        alertname: OvnNextHopDown
-        exp_alerts: []
-    promql_expr_test:
-      - expr: ALERTS{alertname="OvnNextHopDown", alertstate="firing"}
-        eval_time: 39m
-        exp_samples:
-          - labels: ALERTS{alertname="OvnNextHopDown", alertstate="firing", check="OvnNextHopDown", member="abydos", thing="t.1", name="THING", severity="warning", component="ovn", absent="abydos", scope="member"}
             value: 1
   - name: OvnChassisStale
     interval: 1m
@@ -198,44 +237,44 @@ tests:
         exp_samples:
           - labels: ALERTS{alertname="OvnSystemIdShared", alertstate="firing", check="OvnSystemIdShared", member="abydos", thing="t.1", name="THING", severity="warning", component="ovn", absent="abydos", scope="member"}
             value: 1
-  - name: OvnUplinkDown
+  - name: OvnControllerCutOff
     interval: 1m
     input_series:
-      - series: rackwatch_finding{check="OvnUplinkDown",part="network",member="abydos",thing="t.1",name="THING",state="degraded"}
-        values: _x10 1x3 _x15 1x7
+      - series: rackwatch_finding{check="OvnControllerCutOff",part="network",member="abydos",thing="t.1",name="THING",state="degraded"}
+        values: _x10 1x6 _x15 1x10
       - series: rackwatch_member_maintenance{member="abydos"}
-        values: 0x28 1x7
+        values: 0x31 1x10
     alert_rule_test:
       - eval_time: 9m
-        alertname: OvnUplinkDown
+        alertname: OvnControllerCutOff
         exp_alerts: []
-      - eval_time: 13m
-        alertname: OvnUplinkDown
+      - eval_time: 16m
+        alertname: OvnControllerCutOff
         exp_alerts:
           - exp_labels:
-              check: OvnUplinkDown
+              check: OvnControllerCutOff
               member: abydos
               thing: t.1
               name: THING
-              severity: critical
+              severity: warning
               component: ovn
               absent: abydos
               scope: member
             exp_annotations:
-              summary: THING has no external access through abydos
-              description: Its gateway is on abydos, and no port of the uplink bridge there has a link. OVN does not detect this, and does not move the gateway. Connect the cable, or evacuate abydos.
+              summary: ovn-controller on abydos does not receive changes
+              description: It has no connection to the southbound database, hangs, is not running, or waits for the version of ovn-northd. Traffic on abydos is not affected yet. Instances that start or move there have no network, and gateways do not move to it. journalctl -u ovn-controller on abydos has the reason.
               verdict: ""
-              runbook_url: /runbooks/OvnUplinkDown.md
+              runbook_url: /runbooks/OvnControllerCutOff.md
               dashboard_url: /d/rackwatch-network
               dashboard_panel: "59633"
-      - eval_time: 26m
-        alertname: OvnUplinkDown
+      - eval_time: 29m
+        alertname: OvnControllerCutOff
         exp_alerts: []
     promql_expr_test:
-      - expr: ALERTS{alertname="OvnUplinkDown", alertstate="firing"}
-        eval_time: 33m
+      - expr: ALERTS{alertname="OvnControllerCutOff", alertstate="firing"}
+        eval_time: 39m
         exp_samples:
-          - labels: ALERTS{alertname="OvnUplinkDown", alertstate="firing", check="OvnUplinkDown", member="abydos", thing="t.1", name="THING", severity="critical", component="ovn", absent="abydos", scope="member"}
+          - labels: ALERTS{alertname="OvnControllerCutOff", alertstate="firing", check="OvnControllerCutOff", member="abydos", thing="t.1", name="THING", severity="warning", component="ovn", absent="abydos", scope="member"}
             value: 1
   - name: OvnVswitchPortFailed
     interval: 1m
@@ -275,43 +314,4 @@ tests:
         eval_time: 39m
         exp_samples:
           - labels: ALERTS{alertname="OvnVswitchPortFailed", alertstate="firing", check="OvnVswitchPortFailed", member="abydos", thing="t.1", name="THING", severity="warning", component="ovn", absent="abydos", scope="member"}
-            value: 1
-  - name: OvnControllerCutOff
-    interval: 1m
-    input_series:
-      - series: rackwatch_finding{check="OvnControllerCutOff",part="network",member="abydos",thing="t.1",name="THING",state="degraded"}
-        values: _x10 1x6 _x15 1x10
-      - series: rackwatch_member_maintenance{member="abydos"}
-        values: 0x31 1x10
-    alert_rule_test:
-      - eval_time: 9m
-        alertname: OvnControllerCutOff
-        exp_alerts: []
-      - eval_time: 16m
-        alertname: OvnControllerCutOff
-        exp_alerts:
-          - exp_labels:
-              check: OvnControllerCutOff
-              member: abydos
-              thing: t.1
-              name: THING
-              severity: warning
-              component: ovn
-              absent: abydos
-              scope: member
-            exp_annotations:
-              summary: ovn-controller on abydos does not receive changes
-              description: It has no connection to the southbound database, hangs, is not running, or waits for the version of ovn-northd. Traffic on abydos is not affected yet. Instances that start or move there have no network, and gateways do not move to it. journalctl -u ovn-controller on abydos has the reason.
-              verdict: ""
-              runbook_url: /runbooks/OvnControllerCutOff.md
-              dashboard_url: /d/rackwatch-network
-              dashboard_panel: "59633"
-      - eval_time: 29m
-        alertname: OvnControllerCutOff
-        exp_alerts: []
-    promql_expr_test:
-      - expr: ALERTS{alertname="OvnControllerCutOff", alertstate="firing"}
-        eval_time: 39m
-        exp_samples:
-          - labels: ALERTS{alertname="OvnControllerCutOff", alertstate="firing", check="OvnControllerCutOff", member="abydos", thing="t.1", name="THING", severity="warning", component="ovn", absent="abydos", scope="member"}
             value: 1

@@ -1,10 +1,10 @@
-import type { Limits } from '../config/limits.ts';
 import type { ClusterPart, SourceProfile } from '../engine/cluster-part.ts';
 import type { FactsOf, FactsView, HasSeen, TargetFacts } from '../engine/insight.ts';
 import type { KnownThing } from '../model/inventories/things.ts';
 import type { RedundancyRow } from '../model/redundancy/row.ts';
 import type { ServerMembers } from '../model/survival/server-members.ts';
 import type { DatedFinding, Fault, Finding } from './finding.ts';
+import type { Limits } from './template.ts';
 import { thingId } from './things.ts';
 
 /** State of a target, as input for checks. */
@@ -49,88 +49,65 @@ export interface CheckInput {
 }
 
 /** Collectors without which a check reports `unknown`. */
-interface RequiredCollectors {
+export interface RequiredCollectors {
   readonly source: FactsOf<object>;
   readonly collectors: readonly string[];
   /** Subject of the message if one of them fails: `the state of the OSDs`. */
   readonly subject: string;
 }
 
-/** An alert that fires for the findings of a check. `npm run docs` generates its rule, its test and its runbook. */
-export interface CheckAlert {
-  /** An existing rule file, without `.yml`. Users list the files in their configuration, so do not add new ones. */
-  readonly file: string;
-  readonly severity: 'critical' | 'warning' | 'info';
-  /** Value of the label `component`, by which alerts are grouped: `ceph`. */
-  readonly component: string;
-  /** How long the fault must last before the alert fires, and the reason for this delay. */
-  readonly for: readonly [duration: `${number}m`, reason: string];
-  /** May use `{{ $labels.name }}` and `{{ $labels.member }}`, as in `{{ $labels.name }} is read-only`. */
-  readonly summary: string;
-  /** The effect on users, and the first step of the repair. */
-  readonly description: string;
-  /** UID of a dashboard with a panel that shows the fault. */
-  readonly dashboard: string;
-  /** The runbook in Markdown, below the summary: the effects, and what to do. */
-  readonly runbook: string;
+/** The input of one check. */
+export interface CheckContext extends CheckInput {
+  /** Name of the running check. */
+  readonly check: string;
+  /** The findings of the checks that have run before this one. */
+  readonly findings: readonly Finding[];
 }
 
 /** A pure function from facts to faults. */
+export type Find = (context: CheckContext) => readonly Fault[];
+
 export interface Check {
-  /** Name of the alert that reports the same fault. */
-  readonly name: string;
   readonly part: ClusterPart;
   readonly needs?: RequiredCollectors;
-  /** Generates an alert from the check. Only set if no hand-written alert rule reports the fault. */
-  readonly alert?: CheckAlert;
-  find(input: CheckInput): readonly Fault[];
+  readonly find: Find;
 }
 
-export const defineCheck = (options: Omit<Check, 'find'>, find: Check['find']): Check => ({ ...options, find });
-
-export interface TargetInput extends CheckInput {
+export interface TargetInput extends CheckContext {
   readonly target: string;
 }
 
 export type FindOnTarget<F> = (facts: Partial<F>, input: TargetInput) => readonly Fault[];
 
-export interface TargetCheckOptions extends Pick<Check, 'name' | 'alert'> {
-  /** Collectors of the source without which the check reports `unknown`. */
-  readonly needs?: readonly string[];
-  /** Subject of the message if one of them fails: `the state of the OSDs`. */
-  readonly subject?: string;
-}
-
 /**
- * Returns a variant of `defineCheck` whose `find` runs once for each target of the source.
+ * Runs `find` once for each target of the source.
  * @param isChecked selects the targets to check; by default all targets that are up
  */
-export const checkTargetsOf =
+export const forEachTarget =
   <F extends object>(
     source: FactsOf<F>,
-    part: ClusterPart,
+    find: FindOnTarget<F>,
     isChecked: (target: TargetFacts<F>) => boolean = ({ up }) => up,
-  ) =>
-  ({ needs: collectors = [], subject = '', ...options }: TargetCheckOptions, find: FindOnTarget<F>): Check => ({
-    ...options,
-    part,
-    needs: { source, collectors, subject },
-    find: (input) =>
-      input.facts
-        .of(source)
-        .filter(isChecked)
-        .flatMap(({ facts, target }) => find(facts, { ...input, target })),
-  });
+  ): Find =>
+  (context) =>
+    context.facts
+      .of(source)
+      .filter(isChecked)
+      .flatMap(({ facts, target }) => find(facts, { ...context, target }));
 
-/** Runs the checks and adds the name of the check to each finding. */
-export const runChecks = (checks: readonly Check[], input: CheckInput): Finding[] =>
-  checks.flatMap((check) =>
-    [...findFailedCollectors(check, input.targets), ...check.find(input)].map((fault) => ({
-      part: check.part,
-      ...fault,
-      check: check.name,
-    })),
-  );
+/** For a fault that can be detected in several ways. */
+export const allOf =
+  (...finds: readonly Find[]): Find =>
+  (context) =>
+    finds.flatMap((find) => find(context));
+
+/** Runs a check and adds its name to each finding. */
+export const runCheck = (check: Check, context: CheckContext): readonly Finding[] =>
+  [...findFailedCollectors(check, context.targets), ...check.find(context)].map((fault) => ({
+    part: check.part,
+    ...fault,
+    check: context.check,
+  }));
 
 /** One finding for each required collector that has failed on a target that is up. */
 function findFailedCollectors({ needs }: Check, targets: readonly WatchedTarget[]): Fault[] {

@@ -1,46 +1,135 @@
-import { chassisChecks } from './chassis.ts';
-import { type Check, type CheckInput, runChecks } from './check.ts';
-import { dnsChecks } from './dns.ts';
+import { type CheckInput, runCheck } from './check.ts';
+import type { FaultDefinition } from './definition.ts';
 import type { Finding } from './finding.ts';
-import { hardwareChecks } from './hardware.ts';
-import { instanceChecks } from './instances.ts';
-import { linkChecks } from './links.ts';
-import { loadBalancerChecks } from './load-balancers.ts';
-import { lxdLimitChecks } from './lxd-limits.ts';
-import { memberChecks } from './members.ts';
-import { expectationChecks, findTargetFailures } from './monitoring.ts';
-import { networkChecks } from './network.ts';
-import { redundancyFindings } from './redundancy.ts';
-import { routingChecks } from './routing.ts';
-import { storageChecks } from './storage.ts';
-import { switchChecks } from './switches.ts';
-import { transceiverChecks } from './transceivers.ts';
+import { componentFaults } from './hardware/components.ts';
+import { eventLogFaults } from './hardware/event-log.ts';
+import { sensorFaults } from './hardware/sensors.ts';
+import { supplieFaults } from './hardware/supplies.ts';
+import { resourceFaults } from './instances/resources.ts';
+import { stateFaults } from './instances/state.ts';
+import { absenceFaults } from './members/absence.ts';
+import { certificateFaults } from './members/certificates.ts';
+import { lxdDaemonFaults } from './members/daemon.ts';
+import { hostFaults } from './members/hosts.ts';
+import { maintenanceFaults } from './members/maintenance.ts';
+import { nodeExporterFaults } from './members/node-exporter.ts';
+import { localPoolFaults } from './members/pools.ts';
+import { datapathFaults } from './network/datapath.ts';
+import { linkFaults } from './network/links.ts';
+import { networkFaults } from './network/networks.ts';
+import { ovnControllerFaults } from './network/ovn-controllers.ts';
+import { ovnDatabaseFaults } from './network/ovn-databases.ts';
+import { ovnGatewayFaults } from './network/ovn-gateways.ts';
+import { ovnNorthdFaults } from './network/ovn-northd.ts';
+import { ovnPortFaults } from './network/ovn-ports.ts';
+import { ovnQuorumFaults } from './network/ovn-quorum.ts';
+import { ovnTunnelFaults } from './network/ovn-tunnels.ts';
+import { switchCableFaults } from './network/switch-cables.ts';
+import { switchHardwareFaults } from './network/switch-hardware.ts';
+import { switchPortFaults } from './network/switch-ports.ts';
+import { transceiverFaults } from './network/transceivers.ts';
+import { fromFindings } from './recordings.ts';
+import { survivalFaults } from './redundancy/survival.ts';
+import { redundancyFaults } from './redundancy/units.ts';
+import { bfdFaults } from './routing/bfd.ts';
+import { bgpFaults } from './routing/bgp.ts';
+import { frrDaemonFaults } from './routing/daemons.ts';
+import { routeFaults } from './routing/routes.ts';
+import { transitFaults } from './routing/transit.ts';
+import { vrrpFaults } from './routing/vrrp.ts';
+import { dnsServerFaults } from './services/dns-servers.ts';
+import { dnsZoneFaults } from './services/dns-zones.ts';
+import { dnssecFaults } from './services/dnssec.ts';
+import { haproxyFaults } from './services/haproxy.ts';
+import { haproxyBackendFaults } from './services/haproxy-backends.ts';
+import { nsdFaults } from './services/nsd.ts';
+import { ovnBalancerFaults } from './services/ovn-load-balancers.ts';
+import { unboundFaults } from './services/unbound.ts';
+import { cephDaemonFaults } from './storage/daemons.ts';
+import { flagFaults } from './storage/flags.ts';
+import { healthFaults } from './storage/health.ts';
+import { latencyFaults } from './storage/latency.ts';
+import { osdFaults } from './storage/osds.ts';
+import { placementGroupFaults } from './storage/placement-groups.ts';
+import { cephPoolFaults } from './storage/pools.ts';
+import { alertingFaults } from './watching/alerting.ts';
+import { collectorFaults } from './watching/collectors.ts';
+import { expectationFaults } from './watching/expectations.ts';
+import { processFaults } from './watching/process.ts';
+import { scrapeFaults } from './watching/scrapes.ts';
+import { silentSourceFaults } from './watching/silent-sources.ts';
 
-export const checks: readonly Check[] = [
-  ...memberChecks,
-  ...instanceChecks,
-  ...lxdLimitChecks,
-  ...hardwareChecks,
-  ...storageChecks,
-  ...networkChecks,
-  ...chassisChecks,
-  ...linkChecks,
-  ...switchChecks,
-  ...transceiverChecks,
-  ...routingChecks,
-  ...dnsChecks,
-  ...loadBalancerChecks,
-  ...expectationChecks,
+/** All faults, in the order of their checks and of their alerts in a file. The checks of redundancy must come last. */
+export const faults: readonly FaultDefinition[] = [
+  ...silentSourceFaults,
+  ...collectorFaults,
+  ...absenceFaults,
+  ...maintenanceFaults,
+  ...localPoolFaults,
+  ...stateFaults,
+  ...hostFaults,
+  ...nodeExporterFaults,
+  ...certificateFaults,
+  ...lxdDaemonFaults,
+  ...resourceFaults,
+  ...supplieFaults,
+  ...componentFaults,
+  ...sensorFaults,
+  ...eventLogFaults,
+  ...cephDaemonFaults,
+  ...healthFaults,
+  ...flagFaults,
+  ...osdFaults,
+  ...latencyFaults,
+  ...placementGroupFaults,
+  ...cephPoolFaults,
+  ...networkFaults,
+  ...ovnGatewayFaults,
+  ...ovnPortFaults,
+  ...ovnDatabaseFaults,
+  ...ovnQuorumFaults,
+  ...ovnNorthdFaults,
+  ...ovnTunnelFaults,
+  ...ovnControllerFaults,
+  ...datapathFaults,
+  ...linkFaults,
+  ...switchHardwareFaults,
+  ...switchPortFaults,
+  ...switchCableFaults,
+  ...transceiverFaults,
+  ...frrDaemonFaults,
+  ...transitFaults,
+  ...bgpFaults,
+  ...bfdFaults,
+  ...vrrpFaults,
+  ...routeFaults,
+  ...dnsServerFaults,
+  ...dnsZoneFaults,
+  ...dnssecFaults,
+  ...unboundFaults,
+  ...nsdFaults,
+  ...haproxyFaults,
+  ...haproxyBackendFaults,
+  ...ovnBalancerFaults,
+  ...expectationFaults,
+  ...scrapeFaults,
+  ...processFaults,
+  ...alertingFaults,
+  ...survivalFaults,
+  ...redundancyFaults,
 ];
 
-/** Names of all checks, except the source-specific ones for unreachable targets (`SourceProfile.unreachableAlert`). */
-export const checkNames: readonly string[] = [
-  ...new Set(checks.map(({ name }) => name)),
-  ...['RedundancyBelowMinimum', 'RedundancyExhausted', 'TargetSilent', 'RackwatchCollectorFailing'],
-];
+/** Faults whose alert fires for the findings of their check. */
+export const faultsWithoutPromql = faults.filter(({ alert }) => alert.expr === fromFindings);
 
-/** Runs all checks. Redundancy comes last, because it only reports failed units that no other check has found. */
+export const checkNames: readonly string[] = faults.flatMap(({ check, name }) => (check ? [name] : []));
+
+/** Runs all checks. */
 export function findFaults(input: CheckInput): readonly Finding[] {
-  const findings = [...findTargetFailures(input), ...runChecks(checks, input)];
-  return [...findings, ...redundancyFindings(input.rows, findings)];
+  const findings: Finding[] = [];
+  for (const { check, name } of faults) {
+    if (!check) continue;
+    for (const finding of runCheck(check, { ...input, check: name, findings })) findings.push(finding);
+  }
+  return findings;
 }

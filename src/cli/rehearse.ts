@@ -3,7 +3,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { parse } from 'yaml';
 import { suggest } from '../config/messages.ts';
 import { describeError } from '../engine/errors.ts';
-import { type Rule, readShippedRules } from './alerts/shipped-rules.ts';
+import { renderRules } from '../rules/render.ts';
+import type { Rule } from '../rules/rule.ts';
 import type { CliOptions } from './options.ts';
 import { splitUrlCredentials } from './server-url.ts';
 
@@ -43,7 +44,7 @@ export async function rehearse(options: CliOptions, name: string): Promise<numbe
 }
 
 function findRule(name: string): Rule {
-  const alerts = readShippedRules().flatMap((group) => group.rules.filter(({ alert }) => alert !== undefined));
+  const alerts = renderRules().filter(({ alert }) => alert !== undefined);
   const rule = alerts.find(({ alert }) => alert === name);
   if (rule) return rule;
   const names = alerts.map(({ alert = '' }) => alert);

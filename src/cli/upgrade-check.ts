@@ -1,6 +1,6 @@
 import { parse } from 'yaml';
 import { describeError } from '../engine/errors.ts';
-import { readShippedRuleFiles } from './alerts/shipped-rules.ts';
+import { renderRuleFiles } from '../rules/render.ts';
 import type { CliOptions } from './options.ts';
 import { splitUrlCredentials } from './server-url.ts';
 import {
@@ -16,8 +16,6 @@ const TIMEOUT_MS = 10_000;
 /** Prints the changes that this release needs in Prometheus and Alertmanager; returns 1 if there are any. */
 export async function upgradeCheck(options: CliOptions): Promise<number> {
   const { alertmanager = 'http://127.0.0.1:9093', prometheus = 'http://127.0.0.1:9090' } = options;
-  const shippedFiles = readShippedRuleFiles();
-  if (shippedFiles.length === 0) throw new Error('alerts/rules is missing from this installation');
   const [{ groups }, { activeTargets }, { yaml }, status, silences] = await Promise.all([
     readPrometheus<{ groups: readonly LoadedGroup[] }>(prometheus, 'rules'),
     readPrometheus<{ activeTargets: readonly ScrapeTarget[] }>(prometheus, 'targets?state=active'),
@@ -27,7 +25,7 @@ export async function upgradeCheck(options: CliOptions): Promise<number> {
   ]);
   const { rule_files: patterns = [] } = parse(yaml) as { rule_files?: readonly string[] };
   const changes = [
-    ...checkPrometheus({ groups, targets: activeTargets, patterns }, shippedFiles),
+    ...checkPrometheus({ groups, targets: activeTargets, patterns }, renderRuleFiles()),
     ...checkAlertmanager(parse(status.config.original) as AlertmanagerConfig, silences),
   ];
   process.stdout.write(changes.map(formatChange).join('') || 'Nothing to change for this release.\n');

@@ -1,4 +1,5 @@
-import { componentId, supplyStateText } from '../checks/hardware.ts';
+import { componentId } from '../checks/hardware/servers.ts';
+import { supplyStateText } from '../checks/hardware/supplies.ts';
 import { thingId } from '../checks/things.ts';
 import type { FactsView } from '../engine/insight.ts';
 import { type BmcFacts, bmcFacts } from '../sources/bmc/facts.ts';

@@ -1,5 +1,4 @@
-import { instanceId } from '../checks/instances.ts';
-import { linkId } from '../checks/links.ts';
+import { instanceId, linkId } from '../checks/ids.ts';
 import { thingId } from '../checks/things.ts';
 import type { FactsView } from '../engine/insight.ts';
 import { isRunning, viewCluster } from '../model/cluster-view.ts';

@@ -1,5 +1,5 @@
 import { worst } from '../checks/finding.ts';
-import { sessionId } from '../checks/routing.ts';
+import { sessionId } from '../checks/ids.ts';
 import { thingId } from '../checks/things.ts';
 import type { FactsView } from '../engine/insight.ts';
 import { type FrrFacts, type FrrPeer, type FrrVirtualRouter, frrFacts } from '../sources/frr/facts.ts';

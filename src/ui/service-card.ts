@@ -1,6 +1,6 @@
-import { dnsId } from '../checks/dns.ts';
 import { worst } from '../checks/finding.ts';
-import { programId } from '../checks/programs.ts';
+import { dnsId } from '../checks/services/dns-servers.ts';
+import { programId } from '../checks/services/programs.ts';
 import { thingId } from '../checks/things.ts';
 import type { Service } from '../config/services.ts';
 import type { FactsOf, FactsView, TargetFacts } from '../engine/insight.ts';

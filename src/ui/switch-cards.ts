@@ -1,5 +1,5 @@
 import { worst } from '../checks/finding.ts';
-import { portId, switchComponentId } from '../checks/switches.ts';
+import { portId, switchComponentId } from '../checks/ids.ts';
 import { thingId } from '../checks/things.ts';
 import type { FactsView } from '../engine/insight.ts';
 import { listAt } from '../engine/list-at.ts';

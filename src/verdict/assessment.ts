@@ -1,8 +1,8 @@
 import type { z } from 'zod';
 import type { CheckInput } from '../checks/check.ts';
-import { toWatchedTarget } from '../checks/monitoring.ts';
+import type { Limits } from '../checks/template.ts';
+import { toWatchedTarget } from '../checks/watching/targets.ts';
 import type { ExpectationsConfig } from '../config/expectations.ts';
-import type { Limits } from '../config/limits.ts';
 import type { ConfiguredInsight } from '../config/load.ts';
 import type { SourceProfile } from '../engine/cluster-part.ts';
 import { SourceError } from '../engine/errors.ts';

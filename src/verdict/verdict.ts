@@ -11,7 +11,7 @@ import {
   worst,
 } from '../checks/finding.ts';
 import { findFaults } from '../checks/index.ts';
-import { partsOfSource } from '../checks/monitoring.ts';
+import { partsOfSource } from '../checks/watching/targets.ts';
 import { type ClusterPart, clusterParts } from '../engine/cluster-part.ts';
 import { type AcceptanceList, covers } from './acceptances/acceptance.ts';
 import { findCauses } from './causes.ts';

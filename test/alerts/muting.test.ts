@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checks } from '../../src/checks/index.ts';
+import { faultsWithoutPromql } from '../../src/checks/index.ts';
 import { keepSecondsOf } from './durations.ts';
 import { alerts, alertsInMaintenance, isMuted, type LabelSet } from './shipped.ts';
 
@@ -23,7 +23,7 @@ const ofMember = [
   ...['MemberClockOff', 'MemberSilent', 'NsdDown', 'OvnBackendDown', 'OvnChassisBehind', 'OvnDatabaseServerCutOff'],
   ...['OvnDatabaseServerDown', 'OvnGatewayNotPreferred', 'OvnPortDown', 'OvnTunnelDown', 'SwitchLagLegMissing'],
   ...['FrrRouterSilent', 'UnboundDown'],
-  ...checks.flatMap(({ alert, name }) => (alert && alert.severity !== 'critical' ? [name] : [])),
+  ...faultsWithoutPromql.flatMap(({ alert, name }) => (alert.severity !== 'critical' ? [name] : [])),
 ];
 
 /** Alerts on connections with two ends. Either end can be absent. */

@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest';
 import { scenarios } from '../../src/demo/scenarios/index.ts';
 import { delayOf } from '../../tools/proof/delays.ts';
 import { monitoringFaults, proofs, realFaults } from '../../tools/proof/faults.ts';
-import { countMutedKinds } from '../../tools/proof/muted.ts';
 import { formatSeconds, renderTable } from '../../tools/proof/table.ts';
 import { firstFaults, secondFaults } from './real-faults.ts';
 import { type Alert, alerts } from './shipped.ts';
@@ -42,19 +41,6 @@ test.each([
   [88_230, '1 d 30 min 30 s'],
 ])('%d s is formatted as %s', (seconds, expected) => {
   expect(formatSeconds(seconds)).toBe(expected);
-});
-
-test('alerts that mute at least five kinds of alert state their number', () => {
-  const notifying = alerts.filter(({ labels }) => labels['severity'] !== 'none');
-  const expected = notifying
-    .map(({ alert }) => [alert, countMutedKinds(alert)] as const)
-    .filter(([, count]) => count >= 5);
-  const stated = notifying.flatMap(({ alert, annotations: { description = '' } }) => {
-    const count = / this mutes (\d+) kinds of alert\b/.exec(description)?.[1];
-    return count === undefined ? [] : [[alert, Number(count)]];
-  });
-  expect(stated).toEqual(expected);
-  expect(stated.map(([alert]) => alert)).toContain('MemberOffline');
 });
 
 describe('the table', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isFaultState } from '../../src/checks/sensor-states.ts';
+import { isFaultState } from '../../src/checks/hardware/sensor-states.ts';
 import { eventStates } from '../../src/protocols/ipmi/event-states.ts';
 import { alerts } from '../alerts/shipped.ts';
 import { findingsOf, verdictOf } from './judging.ts';

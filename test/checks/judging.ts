@@ -1,8 +1,8 @@
 import type { CheckInput, WatchedTarget } from '../../src/checks/check.ts';
 import type { Finding } from '../../src/checks/finding.ts';
 import { findFaults } from '../../src/checks/index.ts';
-import { toWatchedTarget } from '../../src/checks/monitoring.ts';
-import { limitsConfig } from '../../src/config/limits.ts';
+import { defaultLimits } from '../../src/checks/limits.ts';
+import { toWatchedTarget } from '../../src/checks/watching/targets.ts';
 import { sources } from '../../src/sources/index.ts';
 import { computeVerdict, type Verdict } from '../../src/verdict/verdict.ts';
 import { type ObservedCluster, viewOf } from '../insights/targets.ts';
@@ -28,7 +28,7 @@ export const inputOf = (observed: ObservedCluster, given: Partial<CheckInput> = 
   missing: [],
   nowMs: 0,
   hasSeen: () => false,
-  limits: limitsConfig.parse({}),
+  limits: defaultLimits,
   ...given,
 });
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Finding } from '../../src/checks/finding.ts';
-import { redundancyFindings } from '../../src/checks/redundancy.ts';
+import { redundancyFindings } from '../../src/checks/redundancy/missing-units.ts';
 import type { RedundancyRow } from '../../src/model/redundancy/row.ts';
 
 const serverDown = (thing: string): Finding => ({

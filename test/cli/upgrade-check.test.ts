@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { type RuleGroup, readShippedRuleFiles } from '../../src/cli/alerts/shipped-rules.ts';
 import { checkAlertmanager, migrateMatcher, parseMatchers } from '../../src/cli/upgrade-check/check-alertmanager.ts';
 import { checkPrometheus, type LoadedGroup } from '../../src/cli/upgrade-check/check-prometheus.ts';
+import { renderRuleFiles } from '../../src/rules/render.ts';
+import type { RuleGroup } from '../../src/rules/rule.ts';
+import { readShippedRuleFiles } from '../alerts/rule-files.ts';
 import { configFile, oneSource } from './program.ts';
 import { runCommand } from './run-command.ts';
 
@@ -53,10 +55,9 @@ const load = (path: (name: string) => string, names = shipped.map(({ file }) => 
 const inFolder = (name: string) => `/etc/rules/${name}`;
 const allBut = (missing: string) => shipped.map(({ file }) => file).filter((file) => file !== missing);
 const check = (groups: readonly LoadedGroup[], more = {}) =>
-  checkPrometheus({ groups, targets: [], patterns: [], ...more }, shipped).map(({ location, suggestedLines }) => [
-    location,
-    ...suggestedLines,
-  ]);
+  checkPrometheus({ groups, targets: [], patterns: [], ...more }, renderRuleFiles()).map(
+    ({ location, suggestedLines }) => [location, ...suggestedLines],
+  );
 
 test.each(shipped.map(({ file }) => file))('names the missing file %s', (file) => {
   expect(check(load(inFolder, allBut(file)))).toEqual([['prometheus.yml: rule_files', `- /etc/rules/${file}`]]);

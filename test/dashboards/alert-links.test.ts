@@ -1,10 +1,10 @@
 import { parser } from '@prometheus-io/lezer-promql';
 import { expect, test } from 'vitest';
 import { FAULTS_TITLE } from '../../dashboards/src/kit/findings.ts';
-import { panelId } from '../../dashboards/src/kit/panel-id.ts';
-import { checks } from '../../src/checks/index.ts';
-import { readShippedRules } from '../../src/cli/alerts/shipped-rules.ts';
+import { faultsWithoutPromql } from '../../src/checks/index.ts';
+import { panelId } from '../../src/rules/panel-id.ts';
 import { isRightOfSet } from '../alerts/durations.ts';
+import { readShippedRules } from '../alerts/rule-files.ts';
 import { alerts, readShipped } from '../alerts/shipped.ts';
 import { buildCatalogue } from '../support/catalogue.ts';
 import { labelsOf, seriesOf } from '../support/promql.ts';
@@ -97,11 +97,8 @@ test.each(alerts.filter(({ alert }) => alert !== 'Watchdog'))(
   },
 );
 
-test.each(checks.filter(({ alert }) => alert))(
-  'the panel of $name lists the findings of its part',
-  ({ alert, part }) => {
-    const [, dashboard] = built.find(([, { uid }]) => uid === alert?.dashboard) ?? [];
-    const panel = (dashboard ? contentPanels(dashboard) : []).find(({ id }) => id === panelId(FAULTS_TITLE));
-    expect(panel?.targets?.[0]?.expr).toContain(`part="${part}"`);
-  },
-);
+test.each(faultsWithoutPromql)('the panel of $name lists the findings of its part', ({ alert, check }) => {
+  const [, dashboard] = built.find(([, { uid }]) => uid === alert.dashboard[0]) ?? [];
+  const panel = (dashboard ? contentPanels(dashboard) : []).find(({ id }) => id === panelId(FAULTS_TITLE));
+  expect(panel?.targets?.[0]?.expr).toContain(`part="${check?.part}"`);
+});

@@ -1,7 +1,6 @@
 import pino, { type Logger } from 'pino';
 import { z } from 'zod';
 import { App, type DemoControls } from '../../src/app.ts';
-import { limitsConfig } from '../../src/config/limits.ts';
 import { SourceError } from '../../src/engine/errors.ts';
 import { type AnyInsight, defineFacts } from '../../src/engine/insight.ts';
 import { gauge } from '../../src/engine/metric.ts';
@@ -96,7 +95,7 @@ export function appOf(options: Options = {}): App {
       log: { level: 'silent' as 'fatal' },
       sources: { fake: settings },
       members: {},
-      limits: limitsConfig.parse({}),
+      limits: {},
       expectations: { forget_after: 86_400_000, expected: [], accepted: [] },
       insights: {},
     },

@@ -1,11 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { metricNamesIn } from '../../src/cli/alerts/metric-names.ts';
-import { type RuleGroup, readShippedRules } from '../../src/cli/alerts/shipped-rules.ts';
 import { renamedAlerts } from '../../src/cli/upgrade-check/old-names.ts';
 import { insights } from '../../src/insights/index.ts';
+import type { RuleGroup } from '../../src/rules/rule.ts';
 import { selfMetrics } from '../../src/telemetry/self-metrics.ts';
 import { expectationMetrics } from '../../src/verdict/expectations/expectations.ts';
+import { readShippedRules } from '../alerts/rule-files.ts';
 import { alerts, type RuleTest, resolveRecordings, ruleTests } from '../alerts/shipped.ts';
 import { runCommand } from '../cli/run-command.ts';
 import { linesOf, pathOf, releases } from './releases.ts';

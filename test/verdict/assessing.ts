@@ -1,6 +1,6 @@
 import pino, { type Logger } from 'pino';
+import { defaultLimits } from '../../src/checks/limits.ts';
 import { expectationsConfig } from '../../src/config/expectations.ts';
-import { limitsConfig } from '../../src/config/limits.ts';
 import type { TargetView } from '../../src/engine/target.ts';
 import { insights } from '../../src/insights/index.ts';
 import { sources } from '../../src/sources/index.ts';
@@ -17,7 +17,7 @@ export const start = (
     {
       insights: insights.map((insight) => ({ insight, config: insight.configSchema?.parse({}) ?? {} })),
       expectations: expectationsConfig.parse(stateFile === undefined ? {} : { state_file: stateFile }),
-      limits: limitsConfig.parse({}),
+      limits: defaultLimits,
       digests: Object.fromEntries(sourceNames.map((name) => [name, ''])),
       profiles: new Map(sources.map(({ name, profile }) => [name, profile])),
     } as AssessmentSettings,

@@ -52,8 +52,12 @@ interface Key {
   readonly required: boolean;
 }
 
+/** Omits the delay of each alert in `limits`: the description of `limits` explains them all. */
+const keysOf = ({ properties = {} }: SchemaNode) =>
+  Object.entries(properties).filter(([name]) => !name.endsWith('.for'));
+
 function* listKeys(node: SchemaNode, prefix: string): Generator<Key> {
-  for (const [name, child] of Object.entries(node.properties ?? {})) {
+  for (const [name, child] of keysOf(node)) {
     const path = prefix === '' ? name : `${prefix}.${name}`;
     yield { path, node: child, required: node.required?.includes(name) ?? false };
     yield* listKeys(child, path);
@@ -86,7 +90,7 @@ export function exampleConfig(): string {
 }
 
 function renderMapping(node: SchemaNode, example: Readonly<Record<string, unknown>>, depth: number): string[] {
-  return Object.entries(node.properties ?? {}).flatMap(([name, child]) => {
+  return keysOf(node).flatMap(([name, child]) => {
     const value = example[name] ?? child.example;
     const comment = wrap(child.description ?? '', 110 - depth).map((line) => `# ${line}`);
     return [

@@ -1,8 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { z } from 'zod';
-import { checks } from '../../src/checks/index.ts';
 import { sources } from '../../src/sources/index.ts';
-import { describeCheckAlerts } from './check-alerts.ts';
 import { describeCommands } from './command-reference.ts';
 import { describeConfig, exampleConfig, jsonSchema } from './config-reference.ts';
 import { root, updateFiles } from './generated-files.ts';
@@ -15,7 +13,6 @@ function* generateFiles(): Generator<[file: string, text: string]> {
   yield ['src/engine/ERRORS.md', describeErrors()];
   yield ['src/config/CONFIGURATION.md', describeConfig()];
   yield ['src/config/rackwatch.schema.json', jsonSchema()];
-  yield* describeCheckAlerts(checks, root);
   yield ['docs/command-line.md', describeCommands()];
   yield ['docs/sources.md', withSourceTable(readFileSync(`${root}docs/sources.md`, 'utf8'))];
   yield ['rackwatch.example.yaml', exampleConfig()];

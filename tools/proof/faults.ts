@@ -1,4 +1,4 @@
-import { checks } from '../../src/checks/index.ts';
+import { faultsWithoutPromql } from '../../src/checks/index.ts';
 import { scenarios } from '../../src/demo/scenarios/index.ts';
 
 /** Faults of the monitoring itself, which no scenario of the demo covers, with their description. */
@@ -155,10 +155,8 @@ const insights: readonly Row[] = [
   ['JoinIncomplete', 'port-unbound', { join: 'port_chassis' }],
 ];
 
-/** Alerts that are generated from checks. */
-const findings: readonly Row[] = checks.flatMap(({ alert, name }) =>
-  alert ? [[name, 'host-suffers', { thing: 'proof' }]] : [],
-);
+/** Alerts that fire for the findings of their check. */
+const findings: readonly Row[] = faultsWithoutPromql.map(({ name }) => [name, 'host-suffers', { thing: 'proof' }]);
 
 const hosts: readonly Row[] = [
   ['BgpdCrashing', 'host-suffers'],

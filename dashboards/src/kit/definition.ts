@@ -1,6 +1,6 @@
 import type { Panel } from '@grafana/grafana-foundation-sdk/dashboard';
+import { panelId } from '../../../src/rules/panel-id.ts';
 import type { DashboardName } from './links.ts';
-import { panelId } from './panel-id.ts';
 import { minIntervalOf } from './rate-window.ts';
 
 export interface CommonOptions {

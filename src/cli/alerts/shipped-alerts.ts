@@ -1,5 +1,5 @@
+import { renderRules } from '../../rules/render.ts';
 import { type MetricNames, metricNamesIn } from './metric-names.ts';
-import { readShippedRules } from './shipped-rules.ts';
 
 export interface ShippedAlert {
   readonly name: string;
@@ -12,9 +12,8 @@ export interface ShippedAlert {
 /** Matches the recording rules that only track failed or slow scrapes. Their metrics are not inputs of an alert. */
 const scrapeStateRule = /rackwatch_scrapes:(lost|down|slow)$/;
 
-/** Empty if the program was installed without `alerts/rules`. */
-export function readShippedAlerts(folder?: string): readonly ShippedAlert[] {
-  const rules = readShippedRules(folder).flatMap((group) => group.rules);
+export function readShippedAlerts(): readonly ShippedAlert[] {
+  const rules = renderRules();
   const recordings = new Map(
     rules.flatMap(({ expr, record }) => (record && !scrapeStateRule.test(record) ? [[record, expr] as const] : [])),
   );

@@ -1,11 +1,16 @@
 import { z } from 'zod';
+import type { FaultDefinition } from '../../checks/definition.ts';
+import { faults } from '../../checks/index.ts';
+import { createLimits, delayKey, keyedLimitsOf } from '../../checks/limits.ts';
+import type { Limits } from '../../checks/template.ts';
 import { loadHttpOptions } from '../../config/http-access.ts';
 import type { Config } from '../../config/schema.ts';
 import { JsonApi } from '../../protocols/prometheus/api.ts';
-import { limitOf } from '../alerts/limits.ts';
+import { renderRules } from '../../rules/render.ts';
 
-/** A threshold in `limits` that differs from the rule in Prometheus, so the status page and the alert disagree. */
+/** A value of `limits` that differs from the rule in Prometheus. Delays are in seconds. */
 export interface LimitDifference {
+  /** The key in `limits`. */
   readonly alert: string;
   readonly configured: number;
   readonly loaded: number;
@@ -13,30 +18,69 @@ export interface LimitDifference {
 
 const TIMEOUT_MS = 10_000;
 
-const rulesResponse = z.object({
-  data: z.object({
-    groups: z.array(z.object({ rules: z.array(z.object({ name: z.string(), query: z.string() })) })),
-  }),
-});
+const loadedRule = z.object({ name: z.string(), query: z.string(), duration: z.number().optional() });
+type LoadedRule = z.output<typeof loadedRule>;
+
+const rulesResponse = z.object({ data: z.object({ groups: z.array(z.object({ rules: z.array(loadedRule) })) }) });
 
 /** Returns an empty list if no Prometheus is configured or it does not answer. */
-export async function compareLimits({ limits, links }: Config): Promise<readonly LimitDifference[]> {
+export async function compareLimits(config: Config): Promise<readonly LimitDifference[]> {
+  const loadedRules = await readLoadedRules(config);
+  if (loadedRules.length === 0) return [];
+  const limits = createLimits(config.limits);
+  const expressions = new Map(renderRules({ limits }).map(({ alert, expr }) => [alert, expr]));
+  return faults.flatMap((fault) =>
+    loadedRules
+      .filter(({ name }) => name === fault.name)
+      .flatMap((rule) => [
+        ...compareThresholds(fault, limits, numbersIn(expressions.get(fault.name) ?? ''), numbersIn(rule.query)),
+        ...compareDelay(rule, limits),
+      ]),
+  );
+}
+
+async function readLoadedRules({ links }: Config): Promise<readonly LoadedRule[]> {
   if (links.prometheus === undefined) return [];
   const api = new JsonApi({ url: links.prometheus, ...loadHttpOptions(links) });
   try {
-    const response = rulesResponse.safeParse(
-      await api.get('/api/v1/rules?type=alert', AbortSignal.timeout(TIMEOUT_MS)),
-    );
-    const rules = response.success ? response.data.data.groups.flatMap((group) => group.rules) : [];
-    return Object.entries(limits).flatMap(([alert, configured]) =>
-      rules.flatMap(({ name, query }) => {
-        const loaded = name === alert ? limitOf(query) : undefined;
-        return loaded === undefined || loaded === configured ? [] : [{ alert, configured, loaded }];
-      }),
-    );
+    const response = await api.get('/api/v1/rules?type=alert', AbortSignal.timeout(TIMEOUT_MS));
+    return rulesResponse.parse(response).data.groups.flatMap((group) => group.rules);
   } catch {
     return [];
   } finally {
     await api.close();
   }
+}
+
+/** Prometheus returns expressions in its own format, so only their numbers can be compared. Skips quoted text. */
+const numbersIn = (expr: string): readonly number[] =>
+  [...expr.matchAll(/"[^"]*"|(?<![\w.])(\d+(?:\.\d+)?(?:e[+-]?\d+)?)(?![\w.])/g)].flatMap(([, number]) =>
+    number === undefined ? [] : [Number(number)],
+  );
+
+/** The default of an alert without a check is not compared: `rules --set` may change it without any disagreement. */
+const compareThresholds = (
+  fault: FaultDefinition,
+  limits: Limits,
+  expectedNumbers: readonly number[],
+  loadedNumbers: readonly number[],
+): readonly LimitDifference[] =>
+  keyedLimitsOf(fault).flatMap(([key, limit]) => {
+    const configured = limits.of(limit);
+    if (limit.kind === 'constant' || (!fault.check && configured === limit.defaultValue)) return [];
+    const differences = loadedNumbers.filter((number) => !expectedNumbers.includes(number));
+    const loaded = differences.find((number) => number === limit.defaultValue) ?? differences.findLast(Boolean);
+    return loaded === undefined || loadedNumbers.includes(configured) ? [] : [{ alert: key, configured, loaded }];
+  });
+
+const unitSeconds = { ms: 0.001, s: 1, m: 60, h: 3600, d: 86_400, w: 604_800, y: 31_536_000 };
+
+function compareDelay({ duration: loaded = 0, name }: LoadedRule, limits: Limits): readonly LimitDifference[] {
+  const delay = limits.delayOf(name);
+  if (delay === undefined) return [];
+  const configured = [...delay.matchAll(/(\d+)([a-z]+)/g)].reduce(
+    (sum, [, count, unit]) => sum + Number(count) * unitSeconds[unit as keyof typeof unitSeconds],
+    0,
+  );
+  return configured === loaded ? [] : [{ alert: delayKey(name), configured, loaded }];
 }

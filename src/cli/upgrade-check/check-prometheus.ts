@@ -1,7 +1,7 @@
 import { basename, dirname, join } from 'node:path';
+import { faults } from '../../checks/index.ts';
 import { groupBy } from '../../engine/list-at.ts';
-import { sourcesOfAlerts } from '../alerts/alert-sources.ts';
-import type { RuleFile } from '../alerts/shipped-rules.ts';
+import type { RuleFile } from '../../rules/rule.ts';
 import type { Change } from './check-alertmanager.ts';
 import { renamedAlerts, renamedRecordings } from './old-names.ts';
 
@@ -44,7 +44,10 @@ export function checkPrometheus(running: RunningPrometheus, shipped: readonly Ru
 
 const rulesOf = ({ groups }: RuleFile) =>
   groups.flatMap(({ rules }) =>
-    rules.map(({ alert, labels, record = '' }) => ({ rule: alert ?? record, component: labels?.['component'] })),
+    rules.map(({ rule: { alert, labels, record = '' } }) => ({
+      rule: alert ?? record,
+      component: labels?.['component'],
+    })),
   );
 
 /** Maps loaded rackwatch rules to their files. A user rule with the same name differs in the label `component`. */
@@ -70,8 +73,10 @@ const renames = Object.entries(newNames);
 /** Covers only alerts, because this release still ships the recording rules under their old names, in another file. */
 const oldNames = new Map(Object.entries(renamedAlerts).map(([oldName, newName]) => [newName, oldName]));
 
+const alertsWithSources = new Set(faults.flatMap(({ alert, name }) => (alert.sources ? [name] : [])));
+
 function locate(shipped: RuleFile, pathsByRule: ReadonlyMap<string, string>): LocatedFile {
-  const { file: name } = shipped;
+  const name = `${shipped.name}.yml`;
   const rules = rulesOf(shipped);
   const pathOf = (rule: string) => pathsByRule.get(rule) ?? pathsByRule.get(oldNames.get(rule) ?? '');
   const paths = rules.flatMap(({ rule }) => pathOf(rule) ?? []);
@@ -79,8 +84,10 @@ function locate(shipped: RuleFile, pathsByRule: ReadonlyMap<string, string>): Lo
   const path = paths.find((file) => basename(file) === name) ?? paths[0];
   const missing = rules.filter(({ rule }) => !pathsByRule.has(rule));
   const usedComponents = new Set(rules.filter(({ rule }) => pathOf(rule)).map(({ component }) => component));
-  // `rackwatch rules --config` omits unused components. It may also omit single alerts that are in `sourcesOfAlerts`.
-  const required = missing.filter(({ component, rule }) => usedComponents.has(component) && !sourcesOfAlerts[rule]);
+  // `rackwatch rules --config` omits unused components. It may also omit single alerts that name their sources.
+  const required = missing.filter(
+    ({ component, rule }) => usedComponents.has(component) && !alertsWithSources.has(rule),
+  );
   return { name, path, missing: missing.map(({ rule }) => rule), missingRequired: required.map(({ rule }) => rule) };
 }
 

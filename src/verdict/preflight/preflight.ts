@@ -1,9 +1,9 @@
 import type { CheckInput } from '../../checks/check.ts';
 import { affectsState, type DatedFinding, type Finding, findingKey } from '../../checks/finding.ts';
+import { instanceId } from '../../checks/ids.ts';
 import { findFaults } from '../../checks/index.ts';
-import { instanceId } from '../../checks/instances.ts';
-import { partsOf } from '../../checks/monitoring.ts';
 import { thingId } from '../../checks/things.ts';
+import { partsOf } from '../../checks/watching/targets.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { changeFacts, changeTargets } from '../../model/changed-facts.ts';
 import { instanceName } from '../../model/index-of-instances.ts';

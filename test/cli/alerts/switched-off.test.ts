@@ -59,10 +59,6 @@ test('the command `check` lists disabled collectors with their alerts', async ()
   });
 });
 
-test('lists nothing if the alerts are not installed', () => {
-  expect(readShippedAlerts('/nowhere/rules/')).toEqual([]);
-});
-
 const withoutAny = (text: string) =>
   listUnconfiguredSources(
     parseConfig(configSchema(sources, insights), text, 'test'),

@@ -1,6 +1,6 @@
 import { stringify } from 'yaml';
-import { readShippedRules } from '../../../src/cli/alerts/shipped-rules.ts';
 import { sources } from '../../../src/sources/index.ts';
+import { readShippedRules } from '../../alerts/rule-files.ts';
 import { secondsOf } from '../../alerts/shipped.ts';
 import { built, contentPanels } from '../../dashboards/built.ts';
 

@@ -3,7 +3,8 @@ import { writeFileSync } from 'node:fs';
 import { createServer, type RequestListener } from 'node:http';
 import { type AddressInfo, createServer as createTcpServer } from 'node:net';
 import { afterEach, describe, expect, test } from 'vitest';
-import { loadBalancerChecks } from '../../../src/checks/load-balancers.ts';
+import type { CheckContext } from '../../../src/checks/check.ts';
+import { haproxyFaults } from '../../../src/checks/services/haproxy.ts';
 import { factsView } from '../../../src/engine/insight.ts';
 import { listUnreported } from '../../../src/model/unreported.ts';
 import { haproxyFacts } from '../../../src/sources/haproxy/facts.ts';
@@ -104,8 +105,8 @@ describe('HAProxy through its own metrics', () => {
     expect(listUnreported(facts).map(({ subject, target }) => [subject, target])).toEqual([
       ['stopped_frontends', 'h1'],
     ]);
-    const stopped = loadBalancerChecks.find(({ name }) => name === 'HaproxyFrontendStopped');
-    const findings = stopped?.find({ facts } as Parameters<typeof stopped.find>[0]);
+    const stopped = haproxyFaults.find(({ name }) => name === 'HaproxyFrontendStopped');
+    const findings = stopped?.check?.find({ facts } as CheckContext);
     expect(findings?.map(({ text }) => text)).toEqual(['the frontend old on h1 is stopped and refuses clients']);
   });
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { supplyStateText } from '../../../../src/checks/hardware.ts';
+import { supplyStateText } from '../../../../src/checks/hardware/supplies.ts';
 import { link, ok, useRedfish, V } from '../../../support/fakes/bmc/redfish.ts';
 import { deadline } from '../../../support/fakes/bmc/simulated.ts';
 

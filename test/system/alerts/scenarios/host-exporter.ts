@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { checks } from '../../../../src/checks/index.ts';
+import { faultsWithoutPromql } from '../../../../src/checks/index.ts';
 
 export interface HostExporter {
   readonly port: number;
@@ -11,11 +11,10 @@ export interface HostExporter {
 }
 
 /** A finding for each check with a generated alert. */
-const findings = checks
-  .filter(({ alert }) => alert)
-  .map(
-    ({ name, part }) => `rackwatch_finding{check="${name}",part="${part}",thing="proof",name="proof",state="broken"} 1`,
-  );
+const findings = faultsWithoutPromql.map(
+  ({ check, name }) =>
+    `rackwatch_finding{check="${name}",part="${check?.part}",thing="proof",name="proof",state="broken"} 1`,
+);
 
 /** Counters and start times that increase continuously during a fault. */
 const increasingSeries = [

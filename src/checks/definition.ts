@@ -1,0 +1,72 @@
+import type { Check } from './check.ts';
+import type { Limit } from './template.ts';
+import { type Comment, cluster, type Text, template } from './template.ts';
+
+/** All that rackwatch and Prometheus know about one kind of fault. */
+export interface FaultDefinition {
+  /** Name of the alert and of the check: `BmcPsuFailed`. */
+  readonly name: string;
+  /** The threshold that `limits:` sets under the name of the fault. */
+  readonly limit?: Limit;
+  /** Further thresholds, which `limits:` sets as `NAME.KEY`. */
+  readonly otherLimits?: Readonly<Record<string, Limit>>;
+  /** A worse fault. If a thing has both findings, the worse one is the cause of this one. */
+  readonly supersededBy?: string;
+  /** Alerts on rates, trends and the monitoring itself have no check. */
+  readonly check?: Check;
+  readonly alert: AlertDefinition;
+}
+
+/** Users list the files in their configuration, so do not add new ones. */
+export type RuleFileName =
+  | 'bmc'
+  | 'ceph'
+  | 'dns'
+  | 'frr'
+  | 'haproxy'
+  | 'hosts'
+  | 'insights'
+  | 'lxd'
+  | 'nsd'
+  | 'ovn'
+  | 'rackwatch'
+  | 'switch'
+  | 'unbound';
+
+/** The reason becomes a comment in the rule file. */
+type Duration = readonly [duration: `${number}${'m' | 'h' | 'd'}`, reason: string];
+
+export interface AlertDefinition {
+  readonly file: RuleFileName;
+  /** Value of the label `component`, by which notifications are grouped: `ceph`. */
+  readonly component: string;
+  readonly severity: 'critical' | 'warning' | 'info' | 'none';
+  /** Sources of which the alert needs one, if they follow neither from `file` nor from `component`. */
+  readonly sources?: readonly string[];
+  readonly comment?: Comment;
+  readonly expr: Text;
+  /** How long the fault must last before the alert fires. */
+  readonly for?: Duration;
+  /** Five minutes by default, which keeps the alert firing while rackwatch is down. */
+  readonly keepFiringFor?: Duration | false;
+  /** See "Muted during maintenance" in alerts/README.md. */
+  readonly labels?: { readonly absent?: string; readonly scope?: 'member'; readonly maintenance?: 'expected' };
+  readonly summary: Text;
+  /** The effect on users, and the first step of the repair. */
+  readonly description: Text;
+  /** Whether notifications start with the state of the cluster. True by default. */
+  readonly hasVerdict?: false;
+  /** UID of a dashboard, and the title of its panel that shows the fault. A renamed panel also needs its id. */
+  readonly dashboard: readonly [uid: string, panel?: string, id?: number];
+}
+
+export const defineFault = (definition: FaultDefinition): FaultDefinition => definition;
+
+/** Labels that mute an alert while its own member is offline or in maintenance. */
+export const mutedWithMember = { absent: '{{ $labels.member }}', scope: 'member' } as const;
+
+/** Labels that mute an alert while the member in `absent` is offline or in maintenance; without `absent`, any member. */
+export const mutedInMaintenance = { maintenance: 'expected' } as const;
+
+/** For texts: the name in LXD or Incus of the OVN network in the label `network`. */
+export const networkName = template`{{ range printf "topk(1, ovn_network_info{${cluster}=%q, network=%q, project!=''})" $labels.${cluster} $labels.network | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }}`;

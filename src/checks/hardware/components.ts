@@ -1,0 +1,213 @@
+import { allOf } from '../check.ts';
+import { defineFault, type FaultDefinition } from '../definition.ts';
+import type { Fault } from '../finding.ts';
+import { amountLimit, ratioLimit } from '../limit.ts';
+import { held, heldAs, recorded } from '../recordings.ts';
+import { cluster, delay, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+import { discreteState } from './sensors.ts';
+import {
+  componentId,
+  fanOrSupplyIds,
+  findUnhealthyComponents,
+  forEachServer,
+  isWholeSystem,
+  needsBmc,
+  type Server,
+} from './servers.ts';
+
+const minLifeLeft = ratioLimit(0.1, 'Minimum remaining write endurance of a drive, as a ratio.');
+
+/** Remaining fraction of a drive's rated write endurance. Same threshold as BmcDriveUnhealthy. */
+const MIN_LIFE_LEFT_RATIO = 0.1;
+
+/** Reports drives that are worn, but have no other fault. */
+const findWornDrives = ({ bmc: { components = [] }, owner }: Server): readonly Omit<Fault, 'member'>[] =>
+  components
+    .filter(({ health, lifeLeftRatio = 1 }) => lifeLeftRatio < MIN_LIFE_LEFT_RATIO && (health ?? 'ok') === 'ok')
+    .map((drive) => {
+      const name = `${drive.name} of ${owner}`;
+      const text = `drive ${name} has ${Math.round(100 * (drive.lifeLeftRatio ?? 0))} % of its rated writes left`;
+      return { state: 'degraded', thing: componentId(owner, drive), name, text };
+    });
+
+const bmcDriveUnhealthy = defineFault({
+  name: 'BmcDriveUnhealthy',
+  limit: minLifeLeft,
+  check: {
+    part: 'hardware',
+    needs: needsBmc('components'),
+    find: allOf(
+      findUnhealthyComponents(({ kind }) => kind === 'drive'),
+      forEachServer(findWornDrives),
+    ),
+  },
+  alert: {
+    file: 'bmc',
+    component: 'hardware',
+    severity: 'warning',
+    comment: ['Aggregated over the two states that are not healthy.'],
+    expr: promql`
+      max without (state) (${held('bmc_drive_health')}{state=~"warning|critical"}) == 1
+      or ${held('bmc_drive_life_left_ratio')} < ${minLifeLeft}
+    `,
+    for: ['5m', 'two readings of a slow BMC'],
+    summary: 'Drive {{ $labels.drive }} of {{ $labels.member }} is not healthy',
+    description: template`
+      The BMC of {{ $labels.member }} reports drive {{ $labels.drive }} as worn or failing. Find its OSD with ceph
+      device ls-by-host {{ $labels.member }}, and remove it from the cluster before it fails.
+    `,
+    dashboard: ['rackwatch-hardware', 'Drives'],
+  },
+});
+
+const partUnhealthy = heldAs(
+  'bmc_part_unhealthy',
+  '{__name__=~"bmc_(memory|processor|storage_controller|volume|battery|manager|pcie_device|network_adapter|nic|redundancy)_health", state=~"warning|critical"}',
+);
+
+const bmcPartUnhealthy = defineFault({
+  name: 'BmcPartUnhealthy',
+  check: {
+    part: 'hardware',
+    find: findUnhealthyComponents(
+      (component) => !isWholeSystem(component) && component.kind !== 'drive' && component.kind !== 'memory',
+    ),
+  },
+  alert: {
+    file: 'bmc',
+    component: 'hardware',
+    severity: 'warning',
+    comment: ['Aggregated over the two states that are not healthy.'],
+    expr: promql`max without (state) (${partUnhealthy}) == 1`,
+    for: ['5m', 'two readings of a slow BMC'],
+    summary:
+      '{{ or $labels.module $labels.processor $labels.controller $labels.volume $labels.battery $labels.manager $labels.device $labels.adapter $labels.nic $labels.redundancy }} of {{ $labels.member }} is not healthy',
+    description: template`
+      The BMC of {{ $labels.member }} reports this part as worn or failed. If several parts have the same name, the
+      label id identifies it. The BMC's web page and ipmitool sel elist show the reason and the time. Evacuate the
+      member before you open it.
+    `,
+    dashboard: ['rackwatch-hardware', 'Unhealthy parts'],
+  },
+});
+
+const systemUnhealthy = heldAs(
+  'bmc_system_unhealthy',
+  '{__name__=~"bmc_(system|chassis)_health", state=~"warning|critical"}',
+);
+
+const bmcSystemUnhealthy = defineFault({
+  name: 'BmcSystemUnhealthy',
+  check: {
+    part: 'hardware',
+    find: findUnhealthyComponents((_, unhealthy) => unhealthy.every(isWholeSystem)),
+  },
+  alert: {
+    file: 'bmc',
+    component: 'hardware',
+    severity: 'warning',
+    comment: [
+      'The overall health that the BMC reports, which includes parts that rackwatch cannot read. Aggregated over',
+      'the two states.',
+    ],
+    expr: promql`max without (state) (${systemUnhealthy}) == 1`,
+    for: ['15m', 'the alert about the part fires first'],
+    summary: '{{ or $labels.system $labels.chassis }} of {{ $labels.member }} is not healthy',
+    description: template`
+      The BMC of {{ $labels.member }} reports that the server as a whole is not healthy. Another alert of this server
+      names the part. If there is none, see the BMC's web page and its log.
+    `,
+    dashboard: ['rackwatch-hardware', 'Unhealthy parts'],
+  },
+});
+
+const bmcChassisFault = defineFault({
+  name: 'BmcChassisFault',
+  check: {
+    part: 'hardware',
+    find: allOf(
+      forEachServer((server) =>
+        (server.bmc.chassisFaults ?? []).map((fault) => ({
+          state: 'degraded',
+          thing: thingId('chassis', server.owner, fault),
+          name: server.owner,
+          text: `${server.owner} reports a ${fault.replaceAll('_', ' ')} fault`,
+          possibleCauses: /^(power|cooling)$/.test(fault) ? fanOrSupplyIds(server, fault === 'cooling') : [],
+        })),
+      ),
+      forEachServer(({ bmc: { hasIntrusionSensor, isIntruded }, owner }) => {
+        const text = `the chassis of ${owner} is or was open`;
+        // If the BMC has an intrusion sensor, BmcSensorFault reports it.
+        return isIntruded && !hasIntrusionSensor
+          ? [{ state: 'degraded', thing: thingId('chassis', owner, 'intrusion'), name: owner, text }]
+          : [];
+      }),
+    ),
+  },
+  alert: {
+    file: 'bmc',
+    component: 'hardware',
+    severity: 'warning',
+    comment: ['If a sensor reports that the chassis is open, BmcSensorFault fires instead.'],
+    expr: promql`
+      ${held('bmc_chassis_fault')} == 1
+      or label_replace(${held('bmc_intrusion')} == 1, "fault", "intrusion", "", "")
+      unless on (${cluster}, member) ${discreteState}{state="general_chassis_intrusion"}
+    `,
+    for: ['5m', 'some boards report a fault while they start'],
+    summary: '{{ $labels.member }} reports a fault of {{ $labels.fault }}',
+    description: template`
+      The chassis of {{ $labels.member }} reports a fault of {{ $labels.fault }}. ipmitool chassis status shows it, and
+      ipmitool sel elist its time and details.
+    `,
+    dashboard: ['rackwatch-hardware', 'Faults by chassis'],
+  },
+});
+
+const maxVersions = amountLimit(1, 'Maximum number of firmware versions among the servers of one product.');
+
+const biosInfo = heldAs(
+  'bmc_bios_info',
+  'label_replace(bmc_firmware_info{component=~"(?i)(.* )?bios( .*)?|uefi|system rom"}, "part", "$1", "component", "(.*)")',
+);
+
+const biosOfProduct = recorded(
+  'rackwatch_scrapes:bmc_bios_of_product',
+  promql`max by (${cluster}, member, part, version) (${biosInfo}) * on (${cluster}, member) group_left (manufacturer, product) topk by (${cluster}, member) (1, ${held('bmc_info')}{product!=""})`,
+);
+
+const bmcFirmwareDiffers = defineFault({
+  name: 'BmcFirmwareDiffers',
+  limit: maxVersions,
+  alert: {
+    file: 'bmc',
+    component: 'hardware',
+    severity: 'info',
+    comment: [
+      'Aggregated over the servers of one product, which should have equal versions of the BMC, and of the BIOS if',
+      'it is reported. Versions are compared per protocol, because IPMI and Redfish format the same version',
+      'differently: "2.78" and "iLO 5 v2.78".',
+    ],
+    expr: promql`
+      max by (${cluster}, manufacturer, product) (count by (${cluster}, manufacturer, product, protocol) (count by (${cluster}, manufacturer, product, protocol, firmware) (${held('bmc_info')}{product!="", firmware!=""}))) > ${maxVersions}
+      or count by (${cluster}, manufacturer, product, part) (count by (${cluster}, manufacturer, product, part, version) (${biosOfProduct})) > ${maxVersions}
+    `,
+    for: ['1d', 'an update of all servers takes some time'],
+    summary: '{{ or $labels.part "BMC" }} of {{ $labels.product }}: {{ $value }} firmware versions',
+    description: template`
+      Servers of {{ $labels.manufacturer }} {{ $labels.product }} have had {{ $value }} different firmware versions for
+      ${delay}. bmc_info shows the versions of the BMCs, and bmc_firmware_info those of other parts. Update the older
+      ones.
+    `,
+    dashboard: ['rackwatch-hardware', 'Firmware'],
+  },
+});
+
+export const componentFaults: readonly FaultDefinition[] = [
+  bmcDriveUnhealthy,
+  bmcPartUnhealthy,
+  bmcSystemUnhealthy,
+  bmcChassisFault,
+  bmcFirmwareDiffers,
+];

@@ -1,0 +1,135 @@
+import { defineFault, type FaultDefinition } from '../definition.ts';
+import { held, heldAs } from '../recordings.ts';
+import { cluster, delay, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+import { isFaultState } from './sensor-states.ts';
+import { fanOrSupplyIds, forEachServer, needsBmc, type Server } from './servers.ts';
+
+export const discreteState = heldAs('bmc_state', 'bmc_discrete_state');
+
+const bmcSensorCritical = defineFault({
+  name: 'BmcSensorCritical',
+  check: {
+    part: 'hardware',
+    needs: needsBmc('sensors'),
+    find: forEachServer((server) => findSensorFaults(server, 'broken')),
+  },
+  alert: {
+    file: 'bmc',
+    component: 'hardware',
+    severity: 'critical',
+    comment: [
+      'Covers threshold sensors, including those without a current reading, because a failed fan may have none.',
+      'States of power supplies, drives and memory have their own alerts: a BMC reports a failed power supply as',
+      '"critical", although the server has another one. The fans and voltages of a server that is switched off can',
+      'be "critical" as well, so such servers are excluded. Aggregated over the two critical states.',
+    ],
+    expr: promql`
+      max without (state) (${held('bmc_sensor_state')}{state=~"critical|nonrecoverable"}) == 1
+      unless on (${cluster}, member, sensor, number) ${discreteState}
+      unless on (${cluster}, member) ${held('bmc_chassis_power_on')} == 0
+    `,
+    for: ['2m', 'two readings; a single one may be noise on the bus'],
+    summary: '{{ $labels.sensor }} of {{ $labels.member }} is critical',
+    description: template`
+      The BMC of {{ $labels.member }} reports {{ $labels.sensor }} as critical. A server that overheats switches itself
+      off. ipmitool sensor get '{{ $labels.sensor }}' shows the reading and its thresholds.
+    `,
+    dashboard: ['rackwatch-hardware', 'Sensors beyond their limits'],
+  },
+});
+
+/**
+ * Reports each fan that has the given state. If no fan has it but the worst sensor does, reports one fault for the
+ * server. Ignores servers that are off, because their fans and voltages are out of range.
+ */
+function findSensorFaults(
+  { bmc: { fans = [], powerOn, worstSensorState }, owner }: Server,
+  state: 'broken' | 'degraded',
+) {
+  if (powerOn === false) return [];
+  const severityOf = (health: string | undefined) =>
+    health === 'critical' || health === 'nonrecoverable' ? 'broken' : health === 'noncritical' ? 'degraded' : undefined;
+  const stateText = state === 'broken' ? 'is critical' : 'is out of its range';
+  const faultyFans = fans.filter(({ health }) => severityOf(health) === state);
+  if (faultyFans.length > 0)
+    return faultyFans.map(({ name }) => ({
+      state,
+      thing: thingId('fan', owner, name),
+      name: `${name} of ${owner}`,
+      text: `fan ${name} of ${owner} ${stateText}`,
+    }));
+  if (severityOf(worstSensorState) !== state) return [];
+  return [{ state, thing: thingId('sensors', owner), name: owner, text: `a sensor of ${owner} ${stateText}` }];
+}
+
+const bmcSensorWarning = defineFault({
+  name: 'BmcSensorWarning',
+  check: {
+    part: 'hardware',
+    find: forEachServer((server) => findSensorFaults(server, 'degraded')),
+  },
+  alert: {
+    file: 'bmc',
+    component: 'hardware',
+    severity: 'warning',
+    expr: promql`
+      max without (state) (${held('bmc_sensor_state')}{state="noncritical"}) == 1
+      unless on (${cluster}, member, sensor, number) ${discreteState}
+      unless on (${cluster}, member) ${held('bmc_chassis_power_on')} == 0
+    `,
+    for: ['15m', 'fans pass this range when they change their speed'],
+    summary: '{{ $labels.sensor }} of {{ $labels.member }} is out of its range',
+    description: template`
+      {{ $labels.sensor }} of {{ $labels.member }} has exceeded its first threshold for ${delay}. ipmitool sensor get
+      '{{ $labels.sensor }}' shows the reading and its thresholds. Compare it with the other servers.
+    `,
+    dashboard: ['rackwatch-hardware', 'Sensors beyond their limits'],
+  },
+});
+
+const bmcSensorFault = defineFault({
+  name: 'BmcSensorFault',
+  check: {
+    part: 'hardware',
+    find: forEachServer((server) => {
+      const { bmc, owner } = server;
+      return (bmc.sensorStates ?? []).flatMap(({ reportsPresence, number, sensor, states }) => {
+        const faultState = states.find((state) => isFaultState(state, reportsPresence));
+        if (faultState === undefined) return [];
+        const name = `${sensor} of ${owner}`;
+        const text = `${name} reports ${faultState.replaceAll('_', ' ')}`;
+        // A redundancy sensor can also monitor memory. Fans and power supplies are not possible causes in that case.
+        const { kind = '' } = bmc.redundancies?.find((redundancy) => redundancy.sensor === sensor) ?? {};
+        const isCooling = kind === 'fan' || kind === 'cooling_device';
+        const possibleCauses = isCooling || kind.startsWith('power_') ? fanOrSupplyIds(server, isCooling) : [];
+        return [{ state: 'degraded', thing: thingId('sensors', owner, number), name, text, possibleCauses }];
+      });
+    }),
+  },
+  alert: {
+    file: 'bmc',
+    component: 'hardware',
+    severity: 'warning',
+    comment: [
+      'States of discrete sensors, except those of power supplies and drives, which have their own alerts. Power',
+      'units and cables share the states failure_detected and configuration_error with power supplies and',
+      'processors. For these two states, the rule excludes power supplies and processors, which it recognises by',
+      'their state presence_detected.',
+    ],
+    expr: promql`
+      ${discreteState}{state=~"ierr|parity|redundancy_lost|ac_lost|(sensor|fru)_failure|.*uncorr.*|.*limit_(reached|exceeded)|.*_nmi|.*_intrusion|(therm|frb|scrub|critical|insuf|pci|bus_(f|t)|eisa|undet|fault|run_time|soft_p|nonrecov|battery_(f|l)|controller_(off|unav)|post_(e|h)).*"} == 1
+      or ${discreteState}{state=~"failure_detected|configuration_error"} == 1
+      unless on (${cluster}, member, sensor, number) ${discreteState}{state="presence_detected"}
+    `,
+    for: ['2m', 'two readings of the BMC'],
+    summary: '{{ $labels.sensor }} of {{ $labels.member }} reports {{ $labels.state }}',
+    description: template`
+      {{ $labels.sensor }} of {{ $labels.member }} has been in the state {{ $labels.state }} for ${delay}. ipmitool sel
+      elist shows the time of the change, and other events at that time.
+    `,
+    dashboard: ['rackwatch-server', 'States of discrete sensors'],
+  },
+});
+
+export const sensorFaults: readonly FaultDefinition[] = [bmcSensorCritical, bmcSensorWarning, bmcSensorFault];

@@ -1,0 +1,82 @@
+import type { FactsView } from '../../engine/insight.ts';
+import { type BmcFacts, bmcFacts } from '../../sources/bmc/facts.ts';
+import type { CheckContext, Find, RequiredCollectors } from '../check.ts';
+import type { Fault } from '../finding.ts';
+import { thingId } from '../things.ts';
+
+type Component = BmcFacts['components'][number];
+
+export interface Server {
+  readonly bmc: Partial<BmcFacts>;
+  readonly target: string;
+  /** Name of the server in ids and messages: its member name, or the target name if it is not a cluster member. */
+  readonly owner: string;
+}
+
+/** Servers whose BMC answers. */
+const serversOf = (facts: FactsView): readonly Server[] =>
+  facts
+    .of(bmcFacts)
+    .flatMap(({ facts: bmc, target, up }) =>
+      up && bmc.reachable !== false ? [{ bmc, target, owner: bmc.member || target }] : [],
+    );
+
+export const supplyIds = ({ bmc: { powerSupplies = [] }, owner }: Server): readonly string[] =>
+  powerSupplies.map(({ id }) => thingId('supply', owner, id));
+
+export const fanIds = ({ bmc: { fans = [] }, owner }: Server): readonly string[] =>
+  fans.map(({ name }) => thingId('fan', owner, name));
+
+/** Ids of the fans or power supplies, as possible causes of a cooling or power fault. */
+export const fanOrSupplyIds = (server: Server, isCooling: boolean): readonly string[] =>
+  isCooling ? fanIds(server) : supplyIds(server);
+
+/** Power supplies and fans whose faults also make the component unhealthy. */
+function listCausesOf({ id, kind }: Component, server: Server): readonly string[] {
+  if (kind === 'redundancy') return fanOrSupplyIds(server, id.includes('.cooling.'));
+  return isWholeSystem({ kind }) ? [...supplyIds(server), ...fanIds(server)] : [];
+}
+
+/** Reports the unhealthy components that `isReported` selects. */
+export const findUnhealthyComponents = (
+  isReported: (component: Component, unhealthy: readonly Component[]) => boolean,
+): Find =>
+  forEachServer((server) => {
+    const { bmc, owner } = server;
+    return (bmc.components ?? [])
+      .filter(({ health }) => health === 'critical' || health === 'warning')
+      .filter((component, _, unhealthy) => isReported(component, unhealthy))
+      .map((component) => {
+        const isCritical = component.health === 'critical';
+        const name = `${component.name} of ${owner}`;
+        const text = `${component.kind.replaceAll('_', ' ')} ${name} ${isCritical ? 'has failed' : 'has a warning'}`;
+        return {
+          state: isCritical ? 'broken' : 'degraded',
+          thing: componentId(owner, component),
+          name,
+          text,
+          possibleCauses: listCausesOf(component, server),
+        };
+      });
+  });
+
+export const componentId = (owner: string, { id, kind }: Pick<Component, 'id' | 'kind'>): string =>
+  thingId('part', owner, kind, id);
+
+/** The health of a system or chassis summarizes all components, so it is only reported if none of them is unhealthy. */
+export const isWholeSystem = ({ kind }: Pick<Component, 'kind'>): boolean => kind === 'system' || kind === 'chassis';
+
+/** List each collector in only one check, to report its failure once. */
+export const needsBmc = (collector: string): RequiredCollectors => ({
+  source: bmcFacts,
+  collectors: [collector],
+  subject: 'the state of the hardware',
+});
+
+export const forEachServer =
+  (find: (server: Server, input: CheckContext) => readonly Omit<Fault, 'member'>[]): Find =>
+  (input) =>
+    serversOf(input.facts).flatMap((server) => {
+      const { member } = server.bmc;
+      return find(server, input).map((fault) => (member ? { ...fault, member } : fault));
+    });

@@ -1,0 +1,153 @@
+import { isInstalled, removedSupplies, reportsHealth } from '../../model/redundancy/hardware.ts';
+import type { BmcFacts } from '../../sources/bmc/facts.ts';
+import type { Find } from '../check.ts';
+import { defineFault, type FaultDefinition } from '../definition.ts';
+import type { Fault } from '../finding.ts';
+import { held, heldAs } from '../recordings.ts';
+import { cluster, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+import { forEachServer, needsBmc } from './servers.ts';
+
+type Supply = BmcFacts['powerSupplies'][number];
+
+const describeSupply = ({ id, name }: Supply, owner: string, state: Fault['state'], stateText: string) => ({
+  state,
+  thing: thingId('supply', owner, id),
+  name: `${name} of ${owner}`,
+  text: `power supply ${name} of ${owner} ${stateText}`,
+});
+
+/** Reports power supplies whose `supplyStateText` is a key of `severities`. */
+const findSupplies = (severities: Readonly<Record<string, Fault['state']>>): Find =>
+  forEachServer(({ bmc: { powerOn, powerSupplies = [] }, owner }) =>
+    powerSupplies.flatMap((supply) => {
+      const stateText = supplyStateText(supply);
+      const state = severities[stateText];
+      // Many BMCs do not report the state of power supplies while the server is off.
+      if (state === undefined || (state === 'unknown' && powerOn === false)) return [];
+      return [describeSupply(supply, owner, state, stateText)];
+    }),
+  );
+
+const psuFailed = heldAs('bmc_psu_failed', '{__name__=~"bmc_psu_(failed|configuration_error)"}');
+
+const bmcPsuFailed = defineFault({
+  name: 'BmcPsuFailed',
+  check: {
+    part: 'hardware',
+    needs: needsBmc('power-supplies'),
+    find: findSupplies({
+      'has failed': 'broken',
+      'does not match the others': 'degraded',
+      'does not report whether it works': 'unknown',
+    }),
+  },
+  alert: {
+    file: 'bmc',
+    component: 'hardware',
+    severity: 'warning',
+    expr: promql`${psuFailed} == 1`,
+    for: ['2m', 'two readings of the BMC'],
+    summary: 'Power supply {{ $labels.psu }} of {{ $labels.member }} has failed',
+    description: template`
+      {{ $labels.member }} only has its other power supply. ipmitool sdr type 'Power Supply' shows the states. Replace
+      {{ $labels.psu }}; the server can keep running.
+    `,
+    dashboard: ['rackwatch-hardware', 'Power supplies'],
+  },
+});
+
+/** The worst state of a power supply, as the end of a sentence about it. */
+export function supplyStateText(supply: Supply): string {
+  if (!isInstalled(supply)) return 'not installed';
+  if (supply.hasFailed) return 'has failed';
+  if (supply.isInputLost) return 'has no input power';
+  if (supply.isInputOutOfRange) return 'has an input voltage out of its range';
+  if (supply.hasConfigurationError) return 'does not match the others';
+  if (supply.isFailurePredicted) return 'predicts its failure';
+  if (supply.isOff) return 'is switched off';
+  return reportsHealth(supply) ? 'works' : 'does not report whether it works';
+}
+
+const psuInputLost = heldAs('bmc_psu_input_lost', '{__name__=~"bmc_psu_(input_lost|input_out_of_range)"}');
+
+const bmcPsuInputLost = defineFault({
+  name: 'BmcPsuInputLost',
+  check: {
+    part: 'hardware',
+    find: findSupplies({
+      'has no input power': 'broken',
+      'has an input voltage out of its range': 'degraded',
+    }),
+  },
+  alert: {
+    file: 'bmc',
+    component: 'hardware',
+    severity: 'warning',
+    expr: promql`${psuInputLost} == 1`,
+    for: ['2m', 'ignores the switchover of a transfer switch, and short voltage drops'],
+    summary: 'Power supply {{ $labels.psu }} of {{ $labels.member }} has no input power',
+    description: template`
+      The input voltage of {{ $labels.psu }} of {{ $labels.member }} is missing or out of range. If other servers report
+      the same, the cause is a PDU, a fuse or the UPS. Check the PDU first, then the cable.
+    `,
+    dashboard: ['rackwatch-hardware', 'Power supplies'],
+  },
+});
+
+const bmcPsuFailurePredicted = defineFault({
+  name: 'BmcPsuFailurePredicted',
+  check: {
+    part: 'hardware',
+    find: findSupplies({ 'predicts its failure': 'degraded' }),
+  },
+  alert: {
+    file: 'bmc',
+    component: 'hardware',
+    severity: 'warning',
+    expr: promql`${held('bmc_psu_failure_predicted')} == 1`,
+    for: ['15m', 'the cause may be a single reading of a fan or a temperature'],
+    summary: 'Power supply {{ $labels.psu }} of {{ $labels.member }} predicts its failure',
+    description:
+      '{{ $labels.psu }} of {{ $labels.member }} predicts its failure, or works with a warning. Order a spare one now.',
+    dashboard: ['rackwatch-hardware', 'Power supplies'],
+  },
+});
+
+const bmcPsuRemoved = defineFault({
+  name: 'BmcPsuRemoved',
+  check: {
+    part: 'hardware',
+    find: forEachServer(({ bmc, owner, target }, { hasSeen }) =>
+      removedSupplies(bmc, target, hasSeen).map((supply) => describeSupply(supply, owner, 'degraded', 'was removed')),
+    ),
+  },
+  alert: {
+    file: 'bmc',
+    component: 'hardware',
+    severity: 'warning',
+    comment: [
+      'A bay that was always empty is not a fault. The alert keeps itself firing until the power supply is back,',
+      'because a query over the whole absence would read weeks of samples at each evaluation.',
+    ],
+    expr: promql`
+      ${held('bmc_psu_present')} == 0
+      and on (${cluster}, member, psu, id) (max_over_time(bmc_psu_present[6h]) == 1 or last_over_time(ALERTS{alertname="BmcPsuRemoved"}[6h]))
+    `,
+    for: ['15m', 'time to exchange a power supply'],
+    summary: 'Power supply {{ $labels.psu }} of {{ $labels.member }} is missing',
+    description: template`
+      {{ $labels.psu }} of {{ $labels.member }} was there, and is now missing: it was removed, or is so defective that
+      the BMC does not detect it. {{ $labels.member }} only has its other power supply. Insert one, or silence the alert
+      if the bay is to stay empty.
+    `,
+    dashboard: ['rackwatch-hardware', 'Power supplies'],
+  },
+});
+
+export const supplieFaults: readonly FaultDefinition[] = [
+  bmcPsuFailed,
+  bmcPsuInputLost,
+  bmcPsuFailurePredicted,
+  bmcPsuRemoved,
+];

@@ -1,0 +1,234 @@
+import { instanceName } from '../../model/index-of-instances.ts';
+import { currentList } from '../../model/known-list.ts';
+import { lxdFacts } from '../../sources/lxd/facts.ts';
+import { type CheckInput, forEachTarget } from '../check.ts';
+import { defineFault, type FaultDefinition } from '../definition.ts';
+import { type Fault, ofMember } from '../finding.ts';
+import { instanceId } from '../ids.ts';
+import { amountLimit, ratioLimit } from '../limit.ts';
+import { heldAs, heldLxd, lxdOrIncus } from '../recordings.ts';
+import { cluster, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+import { DAY_MS, percent } from '../units.ts';
+
+const maxImageDays = amountLimit(45, 'Maximum time since the server last updated its images, in days.');
+
+const imagesNotUpdated = defineFault({
+  name: 'ImagesNotUpdated',
+  limit: maxImageDays,
+  check: {
+    part: 'instances',
+    find: forEachTarget(lxdFacts, ({ imageUpdates = [] }, { limits, nowMs }) =>
+      imageUpdates
+        .map(({ at, project }) => ({ project, days: (nowMs - at * 1000) / DAY_MS }))
+        .filter(({ days }) => days > limits.of(maxImageDays))
+        .map(({ days, project }) => ({
+          state: 'info',
+          thing: thingId('project', project, 'images'),
+          name: project,
+          text: `images of project ${project} have not been updated for ${Math.floor(days)} days`,
+        })),
+    ),
+  },
+  alert: {
+    file: 'lxd',
+    component: 'lxd',
+    severity: 'info',
+    comment: [
+      'Image servers have a new version every day, or at least every two or three weeks, so 45 days without one',
+      'indicate a fault.',
+    ],
+    expr: promql`time() - ${heldLxd('project_images_auto_updated_timestamp_seconds')} > ${maxImageDays} * 86400`,
+    summary: 'Images of project {{ $labels.project }} have not been updated for {{ $value | humanizeDuration }}',
+    description: template`
+      The server searches for new images every few hours, but has stored none for {{ $value | humanizeDuration }}. New
+      instances start with old packages and their vulnerabilities. Check in the log whether the server reaches the image
+      server: journalctl -u snap.lxd.daemon (or incus).
+    `,
+    dashboard: ['rackwatch-instances', 'Newest image by project'],
+  },
+});
+
+const maxQuotaUsed = ratioLimit(0.9, 'Used part of a project limit, as a ratio.');
+
+const projectUsedRatio = heldAs(
+  'project_used_ratio',
+  promql`${lxdOrIncus('project_usage')} / (${lxdOrIncus('project_limit')} > 0)`,
+);
+
+const projectQuotaNear = defineFault({
+  name: 'ProjectQuotaNear',
+  limit: maxQuotaUsed,
+  check: {
+    part: 'instances',
+    find: forEachTarget(lxdFacts, ({ projectUse = [] }, { limits }) =>
+      projectUse
+        .filter(({ usedRatio }) => usedRatio > limits.of(maxQuotaUsed))
+        .map(({ project, resource, usedRatio }) => ({
+          state: 'info',
+          thing: thingId('project', project, resource),
+          name: `${resource} of ${project}`,
+          text: `project ${project} uses ${percent(usedRatio)} of its limit of ${resource}`,
+        })),
+    ),
+  },
+  alert: {
+    file: 'lxd',
+    component: 'instances',
+    severity: 'info',
+    comment: ['Above 0.9, LXD may reject the next instance or volume.'],
+    expr: promql`${projectUsedRatio} > ${maxQuotaUsed}`,
+    for: ['30m', 'builds and migrations temporarily need space'],
+    summary: 'Project {{ $labels.project }} uses {{ $value | humanizePercentage }} of its {{ $labels.resource }}',
+    description: template`
+      Project {{ $labels.project }} uses {{ $value | humanizePercentage }} of its limit for {{ $labels.resource }}. The
+      server rejects anything above the limit. lxc (or incus) project info {{ $labels.project }} shows all limits.
+    `,
+    dashboard: ['rackwatch-instances', 'Limits of the projects'],
+  },
+});
+
+const snapshotDeadline = heldAs(
+  'snapshot_deadline_timestamp_seconds',
+  '{__name__=~"(lxd|incus)_(instance|volume)_snapshot_deadline_timestamp_seconds"}',
+);
+
+const snapshotOverdue = defineFault({
+  name: 'SnapshotOverdue',
+  check: {
+    part: 'instances',
+    find: forEachTarget(lxdFacts, ({ snapshotDeadlines = [] }, { nowMs }) =>
+      snapshotDeadlines
+        .filter(({ deadline }) => nowMs > deadline * 1000)
+        .map(({ deadline, member, name, pool, project }) => ({
+          thing:
+            pool === undefined ? instanceId({ name, project }) : thingId('volume', member ?? '', pool, project, name),
+          state: 'degraded',
+          name: `${project}/${name}`,
+          plural: 'snapshots are overdue',
+          ...ofMember(member),
+          text: `the snapshots of ${project}/${name} are overdue`,
+          sinceMs: deadline * 1000,
+        })),
+    ),
+  },
+  alert: {
+    file: 'lxd',
+    component: 'instances',
+    severity: 'warning',
+    comment: [
+      'The deadline is two intervals of the schedule after the last snapshot, so a single failed snapshot is not',
+      'reported.',
+    ],
+    expr: promql`time() - ${snapshotDeadline} > 0`,
+    for: ['1h', 'the server creates its snapshots one after the other'],
+    summary: 'Snapshots of {{ $labels.name }}{{ $labels.volume }} ({{ $labels.project }}) are overdue',
+    description: template`
+      According to the schedule, {{ with $labels.name }}instance {{ . }}{{ end }}{{ with $labels.volume }}volume
+      {{ . }}{{ end }} of project {{ $labels.project }} has missed two snapshots. Changes since the last snapshot are
+      not protected. The log of the server shows the reason.
+    `,
+    dashboard: ['rackwatch-instances', 'Snapshots by schedule'],
+  },
+});
+
+const maxDiskUsed = ratioLimit(0.9, 'Used space of a file system or disk of an instance, as a ratio.');
+
+const filesystemUsedRatio = heldAs(
+  'filesystem_used_ratio',
+  promql`1 - max without (member) ({__name__=~"(lxd|incus)_filesystem_avail_bytes", fstype!~"squashfs|iso9660|tmpfs|devtmpfs|overlay|fuse.*"}) / (max without (member) (${lxdOrIncus('filesystem_size_bytes')}) > 0)`,
+);
+
+const instanceDiskUsedRatio = heldAs(
+  'instance_disk_used_ratio',
+  promql`${lxdOrIncus('instance_disk_usage_bytes')} / (${lxdOrIncus('instance_disk_size_bytes')} > 0)`,
+);
+
+const instanceDiskNearlyFull = defineFault({
+  name: 'InstanceDiskNearlyFull',
+  limit: maxDiskUsed,
+  check: {
+    part: 'instances',
+    find: findFullDisks,
+  },
+  alert: {
+    file: 'lxd',
+    component: 'instances',
+    severity: 'warning',
+    comment: [
+      '0.9 leaves time to react. Uses the file systems that the kernel of the instance reports. If the root disk',
+      'has no file system of its own, the rule uses the disk devices and their quotas. This applies to containers',
+      'on dir and btrfs: Incus reports no file system for them, and LXD reports the whole pool with an empty label',
+      '`device`. StoragePoolNearlyFull covers the pool. The disk usage of a virtual machine is ignored, because',
+      'deleted data still counts, and snapshots may count as well. Aggregated over members, because a moved',
+      'instance has series on two members.',
+    ],
+    expr: promql`
+      ${filesystemUsedRatio}{device!=""} > ${maxDiskUsed}
+      or ${instanceDiskUsedRatio} > ${maxDiskUsed}
+      unless on (${cluster}, project, name) (${filesystemUsedRatio}{mountpoint="/", device!=""} or ${heldLxd('instance_info')}{kind="virtual-machine"})
+    `,
+    for: ['30m', 'a build or a database dump temporarily needs space'],
+    summary: '{{ $labels.name }} ({{ $labels.project }}) uses {{ $value | humanizePercentage }} of a disk',
+    description: template`
+      {{ with $labels.mountpoint }}{{ . }}{{ else }}Disk {{ $labels.device }}{{ end }} of {{ $labels.name }} in project
+      {{ $labels.project }} is {{ $value | humanizePercentage }} full. When it is full, programs in the instance fail at
+      their next write. Run df there, then lxc (or incus) config device show {{ $labels.name }} --project
+      {{ $labels.project }}.
+    `,
+    dashboard: ['rackwatch-instance', 'File systems'],
+  },
+});
+
+/**
+ * Reports the fullest file system of each instance. Skips file systems that span a whole storage pool, which
+ * StoragePoolNearlyFull reports. Disk devices only count if the kernel does not report the size of `/`.
+ */
+function findFullDisks({ facts, limits }: CheckInput): readonly Fault[] {
+  const filesystems = currentList(facts, lxdFacts, 'filesystems').filter(({ hasPoolSize }) => !hasPoolSize);
+  const withRootSize = new Set(filesystems.filter(({ mountOrDevice }) => mountOrDevice === '/').map(instanceName));
+  const disks = currentList(facts, lxdFacts, 'disks').filter((disk) => !withRootSize.has(instanceName(disk)));
+  const fullDisks = [...filesystems, ...disks].filter(({ usedRatio }) => usedRatio > limits.of(maxDiskUsed));
+  const fullest = new Map(
+    fullDisks.toSorted((a, b) => a.usedRatio - b.usedRatio).map((disk) => [instanceName(disk), disk]),
+  );
+  return [...fullest].map(([name, disk]) => ({
+    state: 'degraded',
+    thing: instanceId(disk),
+    name,
+    plural: 'instances have a nearly full disk',
+    text: `${disk.mountOrDevice} of ${name} is ${percent(disk.usedRatio)} full`,
+  }));
+}
+
+const oomKills = heldAs(
+  'instance_out_of_memory',
+  'increase(lxd_memory_OOM_kills_total[15m]) and lxd_memory_OOM_kills_total or increase(incus_memory_OOM_kills_total[15m]) and incus_memory_OOM_kills_total',
+);
+
+const instanceOutOfMemory = defineFault({
+  name: 'InstanceOutOfMemory',
+  alert: {
+    file: 'lxd',
+    component: 'instances',
+    severity: 'warning',
+    comment: ['Aggregated over members, because a moved instance has series on two members.'],
+    expr: promql`sum without (member) (${oomKills}) > 0`,
+    keepFiringFor: ['30m', 'a job that fails every few minutes is one fault'],
+    summary: '{{ $labels.name }} ({{ $labels.project }}) ran out of memory',
+    description: template`
+      The kernel has killed processes in {{ $labels.name }} of project {{ $labels.project }} within the last 15 minutes,
+      because the instance reached its memory limit. Check which services are missing there, then lxc (or incus) config
+      get {{ $labels.name }} limits.memory --project {{ $labels.project }}.
+    `,
+    dashboard: ['rackwatch-instance', 'OOM kills and crashes', 54048],
+  },
+});
+
+export const resourceFaults: readonly FaultDefinition[] = [
+  imagesNotUpdated,
+  projectQuotaNear,
+  snapshotOverdue,
+  instanceDiskNearlyFull,
+  instanceOutOfMemory,
+];

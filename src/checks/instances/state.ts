@@ -1,0 +1,195 @@
+import type { FactsView } from '../../engine/insight.ts';
+import { hasKnownState, isRunning, viewCluster } from '../../model/cluster-view.ts';
+import { instanceName } from '../../model/index-of-instances.ts';
+import { powerByMember } from '../../model/index-of-members.ts';
+import { displacedInstances, isInService, selfStoppedInstances } from '../../model/instances.ts';
+import { instancesWithoutDestination, isPinnedToMember } from '../../model/survival/destinations.ts';
+import { type InstanceFacts, lxdFacts } from '../../sources/lxd/facts.ts';
+import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
+import { type Fault, ofMember } from '../finding.ts';
+import { instanceId } from '../ids.ts';
+import { fromFindings, held, heldAs, heldLxd } from '../recordings.ts';
+import { delay, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+
+const instanceDown = defineFault({
+  name: 'InstanceDown',
+  check: {
+    part: 'instances',
+    needs: { source: lxdFacts, collectors: ['instances'], subject: 'the state of the instances' },
+    find: ({ facts }) => findDownInstances(facts),
+  },
+  alert: {
+    file: 'lxd',
+    component: 'instances',
+    severity: 'warning',
+    expr: promql`${held('rackwatch_instance_down')} == 1`,
+    for: ['5m', 'moving a container stops it for a minute or two'],
+    labels: mutedWithMember,
+    summary: '{{ $labels.name }} ({{ $labels.project }}) is down',
+    description: template`
+      {{ $labels.name }} of project {{ $labels.project }} on {{ $labels.member }} should run, but has been down for
+      ${delay}. Run lxc (or incus) info --show-log {{ $labels.name }} --project {{ $labels.project }}.
+    `,
+    dashboard: ['rackwatch-instance', 'Expected state', 57250],
+  },
+});
+
+const instanceFields = (instance: InstanceFacts) => ({
+  thing: instanceId(instance),
+  name: instanceName(instance),
+  member: instance.member,
+  dependsOn: [
+    thingId('server', instance.member),
+    // Lists both forms of the pool id: with the member for a local pool, and without it for a shared pool.
+    ...instance.pools.flatMap((pool) => [thingId('pool', instance.member, pool), thingId('pool', pool)]),
+  ],
+});
+
+/**
+ * Reports instances that should be running but are not, or whose state is unknown. An instance on a powered-off member
+ * is down. If its member has power but does not answer, the instance may still run.
+ */
+function findDownInstances(facts: FactsView): readonly Fault[] {
+  const view = viewCluster(facts);
+  return (view.instances ?? []).flatMap((instance): Fault[] => {
+    const hasPower = powerByMember(facts).get(instance.member) !== false;
+    const isKnown = hasKnownState(instance, view);
+    if (isKnown && ((hasPower && isRunning(instance)) || !isInService(instance))) return [];
+    const fields = instanceFields(instance);
+    const { name } = fields;
+    if (isKnown || !hasPower)
+      return [
+        { ...fields, state: 'broken', text: `${name} is down`, plural: 'instances are down', isOutOfService: true },
+      ];
+    const text = `the state of ${name} is unknown`;
+    return [{ ...fields, state: 'unknown', text, plural: 'instances have an unknown state' }];
+  });
+}
+
+const instanceDisplaced = defineFault({
+  name: 'InstanceDisplaced',
+  check: {
+    part: 'instances',
+    find: ({ facts }) =>
+      displacedInstances(viewCluster(facts)).map((instance) => ({
+        ...instanceFields(instance),
+        state: 'info',
+        plural: 'instances did not return after a maintenance',
+        text: `${instanceName(instance)} did not return after a maintenance`,
+      })),
+  },
+  alert: {
+    file: 'lxd',
+    component: 'instances',
+    severity: 'info',
+    expr: promql`${held('rackwatch_instance_displaced')} == 1`,
+    for: ['2h', 'time to move the instance back manually'],
+    labels: { absent: '{{ $labels.origin }}', maintenance: 'expected' },
+    summary: '{{ $labels.name }} ({{ $labels.project }}) has not returned to its member',
+    description: template`
+      {{ $labels.name }} is still on {{ $labels.member }}, although {{ $labels.origin }}, from which it was evacuated,
+      returned ${delay} ago. To move it back, run lxc (or incus) move {{ $labels.name }} --target {{ $labels.origin }}
+      --project {{ $labels.project }}.
+    `,
+    dashboard: ['rackwatch-instances', 'Displaced instances'],
+  },
+});
+
+const instanceWithoutDestination = defineFault({
+  name: 'InstanceWithoutDestination',
+  check: {
+    part: 'instances',
+    find: ({ facts }) =>
+      instancesWithoutDestination(facts)
+        .filter((destination) => !isPinnedToMember(destination))
+        .map(({ instance }) => ({
+          ...instanceFields(instance),
+          state: 'info',
+          plural: 'instances may run on no other member',
+          text: `${instanceName(instance)} can only run on ${instance.member}`,
+        })),
+  },
+  alert: {
+    file: 'lxd',
+    component: 'instances',
+    severity: 'info',
+    expr: fromFindings,
+    for: ['60m', 'time to change several members, groups or projects'],
+    labels: mutedWithMember,
+    summary: '{{ $labels.name }} can only run on {{ $labels.member }}',
+    description: template`
+      If {{ $labels.member }} fails or is evacuated, {{ $labels.name }} stays down, even if other members have enough
+      memory. Compare its architecture, cluster group and project with lxc (or incus) cluster list.
+    `,
+    dashboard: ['rackwatch-instances', 'Faults'],
+  },
+});
+
+const instanceEndedByItself = defineFault({
+  name: 'InstanceEndedByItself',
+  check: {
+    part: 'instances',
+    find: ({ facts }) =>
+      selfStoppedInstances(viewCluster(facts)).map((instance) => ({
+        state: 'degraded',
+        thing: instanceId(instance),
+        name: instanceName(instance),
+        text: `${instanceName(instance)} has stopped by itself`,
+        ...ofMember(instance.member),
+      })),
+  },
+  alert: {
+    file: 'lxd',
+    component: 'instances',
+    severity: 'warning',
+    comment: ['If an instance is expected to run, InstanceDown fires instead.'],
+    expr: promql`${held('rackwatch_instance_ended_by_itself')} == 1`,
+    for: ['5m', 'an instance that restarts itself stops first'],
+    labels: mutedWithMember,
+    summary: '{{ $labels.name }} ({{ $labels.project }}) has stopped by itself',
+    description: template`
+      {{ $labels.name }} of project {{ $labels.project }} on {{ $labels.member }} has stopped without a request: it was
+      shut down from inside, or its first process ended. The server does not start it again. Run lxc (or incus) start
+      {{ $labels.name }} --project {{ $labels.project }}.
+    `,
+    dashboard: ['rackwatch-instance', 'OOM kills and crashes', 54048],
+  },
+});
+
+const instanceAgentSeen = heldAs(
+  'instance_agent_seen',
+  'max_over_time(lxd_instance_agent_up[1d]) == 1 or max_over_time(incus_instance_agent_up[1d]) == 1',
+);
+
+const instanceAgentGone = defineFault({
+  name: 'InstanceAgentGone',
+  alert: {
+    file: 'lxd',
+    component: 'instances',
+    severity: 'info',
+    comment: [
+      'Ignores virtual machines that never had an agent, such as those with another operating system. The recording',
+      'rule `instance_agent_seen` queries the metrics of LXD and Incus separately, because max_over_time() removes',
+      'the metric name: on the day of a migration from LXD to Incus, one selector for both would return duplicate',
+      'series.',
+    ],
+    expr: promql`${heldLxd('instance_agent_up')} == 0 and ${instanceAgentSeen}`,
+    for: ['30m', 'the agent of a virtual machine starts last, also during upgrades'],
+    summary: 'The agent in {{ $labels.name }} ({{ $labels.project }}) does not respond any more',
+    description: template`
+      The agent of the virtual machine {{ $labels.name }} in project {{ $labels.project }} responded within the last
+      day, but not for ${delay}. The virtual machine runs, but its memory, file systems and addresses are unknown, and
+      alerts about them cannot fire. Start the agent in it with systemctl start lxd-agent (or incus-agent).
+    `,
+    dashboard: ['rackwatch-instance', 'VM agent', 38982],
+  },
+});
+
+export const stateFaults: readonly FaultDefinition[] = [
+  instanceDown,
+  instanceDisplaced,
+  instanceWithoutDestination,
+  instanceEndedByItself,
+  instanceAgentGone,
+];

@@ -1,0 +1,133 @@
+import { isRunning, viewCluster } from '../../model/cluster-view.ts';
+import { currentList } from '../../model/known-list.ts';
+import { lxdFacts } from '../../sources/lxd/facts.ts';
+import { type CheckInput, forEachTarget } from '../check.ts';
+import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
+import { memberSuffix, ofMember } from '../finding.ts';
+import { instanceId } from '../ids.ts';
+import { amountLimit } from '../limit.ts';
+import { heldLxd } from '../recordings.ts';
+import { delay, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+import { HOUR_MS } from '../units.ts';
+import { findWrongClocks } from './hosts.ts';
+import { poolFields } from './pools.ts';
+
+const maxOperationHours = amountLimit(6, 'Maximum duration of an LXD or Incus operation, in hours.');
+
+/** Commands and consoles run for as long as a user keeps them open. */
+const isInteractive = (description: string): boolean => ['Executing command', 'Showing console'].includes(description);
+
+const operationHangs = defineFault({
+  name: 'OperationHangs',
+  limit: maxOperationHours,
+  check: {
+    part: 'members',
+    find: forEachTarget(lxdFacts, ({ operations = [] }, { limits, nowMs }) =>
+      operations.flatMap(({ description, member, startedAt }) => {
+        const hours = (nowMs - startedAt * 1000) / HOUR_MS;
+        if (isInteractive(description) || hours <= limits.of(maxOperationHours)) return [];
+        return [
+          {
+            state: 'degraded',
+            thing: thingId('operation', member, description),
+            name: description,
+            ...ofMember(member),
+            sinceMs: startedAt * 1000,
+            text: `the operation "${description}"${memberSuffix(member)} has run for ${Math.floor(hours)} hours`,
+          },
+        ];
+      }),
+    ),
+  },
+  alert: {
+    file: 'lxd',
+    component: 'lxd',
+    severity: 'warning',
+    comment: [
+      'Even copying a large volume takes less than 6 h. Commands and consoles are ignored: they last as long as',
+      'they are used.',
+    ],
+    expr: promql`time() - ${heldLxd('operations_oldest_start_timestamp_seconds')}{description!~"Executing command|Showing console"} > ${maxOperationHours} * 3600`,
+    summary: 'An operation on {{ $labels.member }} has not ended: {{ $labels.description }}',
+    description: template`
+      The operation "{{ $labels.description }}" on {{ $labels.member }} has been running for
+      {{ $value | humanizeDuration }}. It blocks other operations on the same instance or volume, such as a stop, a move
+      or an evacuation. lxc (or incus) operation list shows it.
+    `,
+    dashboard: ['rackwatch-cluster', 'Operations in progress'],
+  },
+});
+
+/**
+ * Warnings about missing features of the kernel, the host or dnsmasq. Offline members are also ignored here, because
+ * MemberOffline reports them.
+ */
+const ignoredWarnings =
+  /CGroup|AppArmor|^SELinux|netfilter|^Missing virtiofsd$|^IPv6 networks|^Instance type not operational$|^Offline cluster member$/;
+
+const serverWarningActive = defineFault({
+  name: 'ServerWarningActive',
+  check: {
+    part: 'members',
+    find: forEachTarget(lxdFacts, ({ warnings = [] }, input) =>
+      warnings
+        .filter(({ type }) => !ignoredWarnings.test(type))
+        .map(({ member, type }) => ({
+          state: 'degraded',
+          thing: thingId('warning', member, type),
+          name: type,
+          ...ofMember(member),
+          text: `the server reports a warning${memberSuffix(member)}: ${type}`,
+          possibleCauses: findWarningCauses(type, member, input),
+        })),
+    ),
+  },
+  alert: {
+    file: 'lxd',
+    component: 'lxd',
+    severity: 'warning',
+    comment: [
+      "Selected by name, because LXD's severities are not useful: a failed autostart, a wrong clock and a",
+      'certificate that cannot be updated all are "low". Warnings about missing features of the kernel or the host',
+      'are ignored, and an offline member has its own alert. Aggregated over projects, to count all warnings of a',
+      'member.',
+    ],
+    expr: promql`sum without (project, severity_level) (${heldLxd('warnings')}{warning!~".*CGroup.*|.*AppArmor.*|SELinux.*|.*netfilter.*|Missing virtiofsd|IPv6 networks.*|Instance type not operational|Offline cluster member"}) > 0`,
+    for: ['15m', 'LXD resolves many of its warnings itself'],
+    labels: mutedInMaintenance,
+    summary: 'The server warns on {{ $labels.member }}: {{ $labels.warning }}',
+    description: template`
+      The server has had the warning "{{ $labels.warning }}" about {{ $value }} entities for ${delay}. lxc (or incus)
+      warning list shows them. Acknowledge them there when you know the cause.
+    `,
+    dashboard: ['rackwatch-maintenance', 'Server warnings'],
+  },
+});
+
+/** Returns the ids of the things whose faults may have caused an LXD or Incus warning on the member. */
+function findWarningCauses(type: string, member: string, input: CheckInput): readonly string[] {
+  const { facts } = input;
+  if (type === 'Storage pool unavailable')
+    return currentList(facts, lxdFacts, 'failedPools')
+      .filter((pool) => (pool.member ?? member) === member)
+      .map((pool) => poolFields(pool).thing);
+  if (type === 'Network unavailable')
+    return [
+      ...currentList(facts, lxdFacts, 'networks')
+        .filter(({ up }) => up === false)
+        .map(({ name, project }) => thingId('network', project, name)),
+      ...currentList(facts, lxdFacts, 'failedNetworks')
+        .filter((network) => network.member === member)
+        .map(({ name, project }) => thingId('network', project, name, member)),
+    ];
+  // "Failed to autostart instance" or "Failed autostarting instance"
+  if (type.includes('autostart'))
+    return (viewCluster(facts).instances ?? [])
+      .filter((instance) => instance.member === member && !isRunning(instance))
+      .map(instanceId);
+  // The warning can name a healthy member if the leader has the wrong clock, so any wrong clock explains it.
+  return type.startsWith('Time skew') ? findWrongClocks(input).map(({ thing }) => thing) : [];
+}
+
+export const lxdDaemonFaults: readonly FaultDefinition[] = [operationHangs, serverWarningActive];

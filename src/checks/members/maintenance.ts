@@ -1,0 +1,161 @@
+import { viewCluster } from '../../model/cluster-view.ts';
+import { isHealed } from '../../model/healing.ts';
+import { reportedPhase } from '../../model/maintenance.ts';
+import { type Component, toleratedFailures } from '../../model/redundancy/row.ts';
+import type { CheckInput } from '../check.ts';
+import { defineFault, type FaultDefinition } from '../definition.ts';
+import { enumerate, type Fault } from '../finding.ts';
+import { ratioLimit } from '../limit.ts';
+import { held, heldAs } from '../recordings.ts';
+import { cluster, delay, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+import { findMemberFaults } from './worst-fault.ts';
+
+const evacuatedMemberUnreachable = defineFault({
+  name: 'EvacuatedMemberUnreachable',
+  check: {
+    part: 'members',
+    find: findMemberFaults,
+  },
+  alert: {
+    file: 'lxd',
+    component: 'lxd',
+    severity: 'critical',
+    comment: [
+      'LXD still reports an evacuated member that has failed as "evacuated", so this uses rackwatch\'s own',
+      'connection.',
+    ],
+    expr: promql`${held('rackwatch_member_maintenance')} == 1 and on (${cluster}, member) ${held('rackwatch_member_reachable')} == 0`,
+    for: ['30m', 'a reboot with memory test and firmware updates takes up to 20 minutes'],
+    keepFiringFor: ['7m', 'longer than MaintenanceOverrun, which it mutes'],
+    summary: '{{ $labels.member }} has not returned from maintenance',
+    description: template`
+      {{ $labels.member }} was evacuated and has not responded for ${delay}. The cluster still shows it as evacuated.
+      Check its console through the BMC, and do not continue with the next member.
+    `,
+    dashboard: ['rackwatch-cluster', 'Members'],
+  },
+});
+
+const memberInMaintenance = defineFault({
+  name: 'MemberInMaintenance',
+  check: {
+    part: 'members',
+    find: findMemberFaults,
+  },
+  alert: {
+    file: 'lxd',
+    component: 'lxd',
+    severity: 'none',
+    comment: [
+      'Sends no notification, but mutes the expected alerts of a reboot. The state in LXD is not sufficient: it is',
+      '"online" as soon as a restore starts, and remains "evacuated" if the member does not return. Immediate, so',
+      'that it starts before them.',
+    ],
+    expr: promql`${held('rackwatch_member_maintenance')} == 1`,
+    keepFiringFor: [
+      '12m',
+      'muted faults may last five minutes after the restore, and their alerts five minutes longer',
+    ],
+    labels: { absent: '{{ $labels.member }}' },
+    summary: '{{ $labels.member }} is in maintenance',
+    description: template`
+      An evacuation of {{ $labels.member }} has started, and its restore has not ended. Expected alerts are muted, all
+      others are not.
+    `,
+    dashboard: ['rackwatch-cluster', 'Members'],
+  },
+});
+
+const maintenanceOverrun = defineFault({
+  name: 'MaintenanceOverrun',
+  alert: {
+    file: 'lxd',
+    component: 'lxd',
+    severity: 'warning',
+    expr: promql`${held('rackwatch_member_maintenance')} == 1`,
+    for: ['2h', 'four times the duration of evacuation, reboot and restore with 20 instances'],
+    summary: template`{{ $labels.member }} has been in maintenance for over ${delay}`,
+    description: template`
+      The evacuation of {{ $labels.member }} started more than ${delay} ago, and its restore has not ended. Until then,
+      the next failure may cause an outage, and alerts are muted. If the work is finished, run lxc (or incus) cluster
+      restore {{ $labels.member }}.
+    `,
+    dashboard: ['rackwatch-cluster', 'Members'],
+  },
+});
+
+const tooManyInMaintenance = ratioLimit(0.5, 'Members in maintenance that are too many, as a ratio of all members.');
+
+const spareNeeded = heldAs(
+  'spare_needed',
+  'rackwatch_redundancy_expected{component!~"psu|fan|bond_leg|mesh_link"} - rackwatch_redundancy_current > 1 and rackwatch_redundancy_faults_tolerated < 1',
+);
+
+const severalMembersInMaintenance = defineFault({
+  name: 'SeveralMembersInMaintenance',
+  limit: tooManyInMaintenance,
+  check: {
+    part: 'members',
+    find: findSeveralInMaintenance,
+  },
+  alert: {
+    file: 'lxd',
+    component: 'lxd',
+    severity: 'critical',
+    comment: [
+      'Two of forty members in maintenance are not a problem. The alert fires if at least half of all members are',
+      'in maintenance, or if a quorum, pool or gateway lacks two members and has no redundancy left. Aggregated',
+      'over members, to count them.',
+    ],
+    expr: promql`
+      count by (${cluster}) (${held('rackwatch_member_maintenance')} == 1) > 1
+      and on (${cluster}) (count by (${cluster}) (${held('rackwatch_member_maintenance')} == 1) >= ${tooManyInMaintenance} * count by (${cluster}) (${held('rackwatch_member_maintenance')}) or ${spareNeeded})
+    `,
+    for: ['2m', 'a restore may end after the next evacuation has started'],
+    summary: '{{ $value }} members are in maintenance at the same time, and redundancy is exhausted',
+    description: template`
+      With {{ $value }} evacuated members, a quorum, a pool or a gateway is lost, or would be after the next failure.
+      Stop, and restore one of the members before you reboot the next one. The dashboard about redundancy shows the
+      affected components.
+    `,
+    dashboard: ['rackwatch-cluster', 'Members'],
+  },
+});
+
+const perServerComponents: readonly Component[] = ['psu', 'fan', 'bond_leg', 'mesh_link'];
+
+/**
+ * Reports two or more members in maintenance if they are at least half of the cluster, or if a cluster-wide component
+ * is missing more than one unit and has no redundancy left.
+ */
+function findSeveralInMaintenance({ facts, rows }: CheckInput): readonly Fault[] {
+  const view = viewCluster(facts);
+  const { members = [] } = view;
+  const names = members
+    .filter((member) => !isHealed(member, view) && reportedPhase(member, view))
+    .map(({ name }) => name);
+  const isRedundancyLost = rows.some(
+    (row) =>
+      !perServerComponents.includes(row.component) && row.expected - row.current > 1 && toleratedFailures(row) < 1,
+  );
+  if (names.length < 2 || (names.length < members.length / 2 && !isRedundancyLost)) return [];
+  const text = `${names.length} members are in maintenance at once: ${enumerate(names)}`;
+  const possibleCauses = names.map((name) => thingId('server', name));
+  return [
+    {
+      state: 'degraded',
+      thing: thingId('redundancy', 'members'),
+      name: 'members in maintenance',
+      text,
+      possibleCauses,
+    },
+  ];
+}
+
+export const maintenanceFaults: readonly FaultDefinition[] = [
+  evacuatedMemberUnreachable,
+  memberInMaintenance,
+  maintenanceOverrun,
+  severalMembersInMaintenance,
+];

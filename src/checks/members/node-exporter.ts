@@ -1,0 +1,97 @@
+import { defineFault, type FaultDefinition } from '../definition.ts';
+import { amountLimit, ratioLimit } from '../limit.ts';
+import { heldPerInstance } from '../recordings.ts';
+import { delay, promql, template } from '../template.ts';
+
+const maxDiskUsed = ratioLimit(0.9, 'Used space of a file system of a host, as a ratio.');
+
+const hostDiskUsed = heldPerInstance(
+  'host:node_filesystem_used:ratio',
+  'max without (replica, job) (1 - node_filesystem_avail_bytes{mountpoint=~"/|/var(/log|/lib|/lib/ceph)?", fstype!="tmpfs"} / (node_filesystem_size_bytes > 0))',
+);
+
+const hostDiskNearlyFull = defineFault({
+  name: 'HostDiskNearlyFull',
+  limit: maxDiskUsed,
+  alert: {
+    file: 'hosts',
+    component: 'lxd',
+    severity: 'warning',
+    comment: [
+      "File systems of the operating system and of Ceph's monitors. Instances have their own disks and alerts.",
+    ],
+    expr: promql`${hostDiskUsed} > ${maxDiskUsed}`,
+    for: ['5m', 'unpacking a package temporarily needs space'],
+    summary:
+      '{{ $labels.mountpoint }} of {{ or $labels.member $labels.instance }} is {{ $value | humanizePercentage }} full',
+    description: template`
+      {{ $labels.mountpoint }} on {{ or $labels.member $labels.instance }} is {{ $value | humanizePercentage }} full.
+      When it is full, the log, the database of LXD and upgrades stop. Ceph's monitor stops at 95 %. du -xh -d2
+      {{ $labels.mountpoint }} shows the large directories.
+    `,
+    dashboard: ['rackwatch-server', 'File systems'],
+  },
+});
+
+const unsynchronisedError = amountLimit(
+  16,
+  'Maximum error of the kernel clock at which it counts as not synchronised, in seconds.',
+);
+
+const timexSyncStatus = heldPerInstance(
+  'host:node_timex_sync_status:newest',
+  'max without (replica, job) (node_timex_sync_status)',
+);
+
+const timexMaxerrorSeconds = heldPerInstance(
+  'host:node_timex_maxerror_seconds:newest',
+  'max without (replica, job) (node_timex_maxerror_seconds)',
+);
+
+const hostClockFree = defineFault({
+  name: 'HostClockFree',
+  limit: unsynchronisedError,
+  alert: {
+    file: 'hosts',
+    component: 'lxd',
+    severity: 'warning',
+    comment: [
+      "Without `rtcsync`, chrony does not set the kernel's sync status, so the rule also checks the maximum error.",
+      'That reaches 16 s, the limit of the kernel, only if nothing adjusts the clock.',
+    ],
+    expr: promql`${timexSyncStatus} == 0 unless ${timexMaxerrorSeconds} < ${unsynchronisedError}`,
+    for: ['15m', 'after a boot, synchronisation takes some time'],
+    summary: 'The clock of {{ or $labels.member $labels.instance }} is not synchronised',
+    description: template`
+      The kernel of {{ or $labels.member $labels.instance }} has reported for ${delay} that its clock is not
+      synchronised. It drifts by up to some seconds a day, and Ceph's monitors tolerate 0.05 s. chronyc sources on the
+      member shows which time servers respond.
+    `,
+    dashboard: ['rackwatch-server', 'NTP sync', 92003],
+  },
+});
+
+const mdDisksMissing = heldPerInstance(
+  'host:node_md_disks:missing',
+  'max without (replica, job) (node_md_disks_required - ignoring (state) node_md_disks{state="active"})',
+);
+
+const hostArrayDegraded = defineFault({
+  name: 'HostArrayDegraded',
+  alert: {
+    file: 'hosts',
+    component: 'hardware',
+    severity: 'warning',
+    expr: promql`${mdDisksMissing} > 0`,
+    for: ['5m', 'ignores a disk that returns after a reset'],
+    summary: '{{ $labels.device }} of {{ or $labels.member $labels.instance }} lacks {{ $value }} of its disks',
+    description: template`
+      The array {{ $labels.device }} on {{ or $labels.member $labels.instance }} lacks {{ $value }} of its disks, and
+      may not survive the loss of another one. /proc/mdstat shows the missing disk, and whether the array is being
+      rebuilt.
+    `,
+    dashboard: ['rackwatch-server', 'Software RAID'],
+  },
+});
+
+export const nodeExporterFaults: readonly FaultDefinition[] = [hostDiskNearlyFull, hostClockFree, hostArrayDegraded];

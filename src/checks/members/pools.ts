@@ -1,0 +1,154 @@
+import { knownList } from '../../model/known-list.ts';
+import { cephFacts } from '../../sources/ceph/facts.ts';
+import { type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
+import { type FindOnTarget, forEachTarget } from '../check.ts';
+import { defineFault, type FaultDefinition } from '../definition.ts';
+import { dependingOn, type Fault, ofMember } from '../finding.ts';
+import { ratioLimit } from '../limit.ts';
+import { heldAs, heldLxd } from '../recordings.ts';
+import { delay, type Limit, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+import { percent } from '../units.ts';
+
+/** The fields of a fault that identify a storage pool. Shared pools have no member. */
+export const poolFields = ({ member, name }: { readonly name: string; readonly member?: string }) => ({
+  thing: thingId('pool', ...(member === undefined ? [] : [member]), name),
+  name: member === undefined ? name : `${name} of ${member}`,
+  ...ofMember(member),
+});
+
+const storagePoolUnavailable = defineFault({
+  name: 'StoragePoolUnavailable',
+  check: {
+    part: 'members',
+    needs: {
+      source: lxdFacts,
+      collectors: ['shared-storage', 'local-storage'],
+      subject: 'the state of the storage pools',
+    },
+    find: forEachTarget(lxdFacts, ({ failedPools = [] }, { facts }) =>
+      failedPools.map((pool) => {
+        const fields = poolFields(pool);
+        const isOnCeph = knownList(facts, lxdFacts, 'pools')?.some(
+          ({ driver, name }) => name === pool.name && driver.startsWith('ceph'),
+        );
+        return {
+          ...dependingOn(
+            fields,
+            (isOnCeph ? facts.of(cephFacts) : []).map(({ target }) => thingId('ceph', target)),
+          ),
+          state: 'broken',
+          text: `the storage pool ${fields.name} cannot be used`,
+          isOutOfService: true,
+        };
+      }),
+    ),
+  },
+  alert: {
+    file: 'lxd',
+    component: 'lxd',
+    severity: 'critical',
+    expr: promql`${heldLxd('storage_pool_up')} == 0`,
+    for: [
+      '5m',
+      'Ceph does not respond during an election, and a host imports its pools one after the other when it starts',
+    ],
+    summary: 'Storage pool {{ $labels.pool }}{{ with $labels.member }} on {{ . }}{{ end }} cannot be used',
+    description: template`
+      The server has not been able to read pool {{ $labels.pool }} ({{ $labels.driver }}) for ${delay}. Instances on it
+      hang at their next read, or do not start. lxc (or incus) storage info {{ $labels.pool }} shows the reason.
+    `,
+    dashboard: ['rackwatch-storage', 'Storage pools'],
+  },
+});
+
+const nearlyFull = ratioLimit(0.85, 'Used space of a local storage pool, as a ratio.');
+
+const localPoolUsedRatio = heldAs(
+  'local_pool_used_ratio',
+  '{__name__=~"(lxd|incus)_storage_pool_used_bytes", driver!~"ceph.*"} / {__name__=~"(lxd|incus)_storage_pool_size_bytes", driver!~"ceph.*"}',
+);
+
+const localPoolInodesUsedRatio = heldAs(
+  'local_pool_inodes_used_ratio',
+  '{__name__=~"(lxd|incus)_storage_pool_inodes_used", driver!~"ceph.*"} / ({__name__=~"(lxd|incus)_storage_pool_inodes", driver!~"ceph.*"} > 0)',
+);
+
+const storagePoolNearlyFull = defineFault({
+  name: 'StoragePoolNearlyFull',
+  limit: nearlyFull,
+  check: {
+    part: 'members',
+    find: forEachTarget(lxdFacts, findFullPools(nearlyFull, 'degraded')),
+  },
+  alert: {
+    file: 'lxd',
+    component: 'lxd',
+    severity: 'warning',
+    comment: [
+      "0.85 leaves time to react. Pools on Ceph have their own alerts, which use Ceph's values and account for",
+      'replication.',
+    ],
+    expr: promql`${localPoolUsedRatio} > ${nearlyFull} or ${localPoolInodesUsedRatio} > ${nearlyFull}`,
+    for: ['30m', 'a backup temporarily needs space'],
+    summary: 'Storage pool {{ $labels.pool }} on {{ $labels.member }} is {{ $value | humanizePercentage }} full',
+    description: template`
+      Pool {{ $labels.pool }} ({{ $labels.driver }}) on {{ $labels.member }} uses {{ $value | humanizePercentage }} of
+      its space or inodes. When it is full, its instances hang at their next write. Run lxc (or incus) storage info
+      {{ $labels.pool }} --target {{ $labels.member }}.
+    `,
+    dashboard: ['rackwatch-storage', 'Storage pools over time'],
+  },
+});
+
+const full = ratioLimit(0.97, 'Used space of a local storage pool at which its instances may stop, as a ratio.');
+
+/** Excludes pools on Ceph, which the storage checks cover. */
+function findFullPools(limit: Limit, state: Fault['state']): FindOnTarget<LxdFacts> {
+  return ({ poolUse = [] }, { limits }) =>
+    poolUse
+      .filter(({ driver, usedRatio }) => !driver.startsWith('ceph') && usedRatio > limits.of(limit))
+      .map((pool) => {
+        // Drops `dependsOn`, because a member that is down or in maintenance is not the cause of a full pool.
+        const { dependsOn: _, ...fields } = poolFields(pool);
+        // If StoragePoolFull reports the same pool, make that finding the cause of this one.
+        const isAlsoFull = limit === nearlyFull && pool.usedRatio > limits.of(full);
+        return {
+          ...fields,
+          state,
+          text: `the storage pool ${fields.name} is ${percent(pool.usedRatio)} full`,
+          ...(isAlsoFull ? { possibleCauses: [fields.thing] } : {}),
+        };
+      });
+}
+
+const storagePoolFull = defineFault({
+  name: 'StoragePoolFull',
+  limit: full,
+  check: {
+    part: 'members',
+    find: forEachTarget(lxdFacts, findFullPools(full, 'broken')),
+  },
+  alert: {
+    file: 'lxd',
+    component: 'lxd',
+    severity: 'critical',
+    comment: ['0.97, because file systems such as btrfs and ZFS reject writes before they are completely full.'],
+    expr: promql`${localPoolUsedRatio} > ${full} or ${localPoolInodesUsedRatio} > ${full}`,
+    for: ['2m', 'short, because the remaining space can run out within minutes'],
+    keepFiringFor: ['7m', 'longer than StoragePoolNearlyFull, which it mutes'],
+    summary: 'Storage pool {{ $labels.pool }} on {{ $labels.member }} is full ({{ $value | humanizePercentage }})',
+    description: template`
+      Pool {{ $labels.pool }} ({{ $labels.driver }}) on {{ $labels.member }} uses {{ $value | humanizePercentage }} of
+      its space or inodes. Its instances hang, or will at their next write. Delete snapshots or move an instance now,
+      and check lxc (or incus) storage info {{ $labels.pool }} --target {{ $labels.member }}.
+    `,
+    dashboard: ['rackwatch-storage', 'Storage pools over time'],
+  },
+});
+
+export const localPoolFaults: readonly FaultDefinition[] = [
+  storagePoolUnavailable,
+  storagePoolNearlyFull,
+  storagePoolFull,
+];

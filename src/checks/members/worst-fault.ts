@@ -1,0 +1,104 @@
+import type { FactsView } from '../../engine/insight.ts';
+import { type ClusterView, viewCluster } from '../../model/cluster-view.ts';
+import { isHealed, mayRunTwice } from '../../model/healing.ts';
+import { powerByMember } from '../../model/index-of-members.ts';
+import { reportedPhase } from '../../model/maintenance.ts';
+import { oncePerView } from '../../model/once-per-view.ts';
+import type { MemberFacts } from '../../sources/lxd/facts.ts';
+import type { Find } from '../check.ts';
+import type { Fault } from '../finding.ts';
+import { thingId } from '../things.ts';
+
+/** The worst fault of a member, and the check that reports it. */
+type MemberFault = Pick<Fault, 'state' | 'text' | 'isOutOfService' | 'possibleCauses'> & { readonly check: string };
+
+const memberFaults = oncePerView((facts: FactsView): readonly (Fault & MemberFault)[] => {
+  const view = viewCluster(facts);
+  return (view.members ?? []).flatMap((member) => {
+    const { name } = member;
+    const fault = findWorstFault(member, view, powerByMember(facts).get(name));
+    if (!fault) return [];
+    const outageStartSeconds = view.currentOutages?.get(name);
+    const start = outageStartSeconds === undefined ? {} : { sinceMs: outageStartSeconds * 1000 };
+    const dependsOn = ['lxd', 'incus'].map((source) => thingId('target', source, 'cluster'));
+    return [{ thing: thingId('server', name), name, member: name, dependsOn, ...fault, ...start }];
+  });
+});
+
+const phaseTexts = {
+  evacuating: 'is being evacuated',
+  evacuated: 'is evacuated',
+  restoring: 'is being restored',
+} as const;
+
+const versionTexts = {
+  older: 'has an older version than other members, and must be upgraded',
+  newer: 'has a newer version, and waits until the other members are upgraded',
+} as const;
+
+/** Undefined for a healthy member. */
+function findWorstFault(
+  member: MemberFacts,
+  view: ClusterView,
+  isPowered: boolean | undefined,
+): MemberFault | undefined {
+  const { name, status } = member;
+  if (isHealed(member, view)) return describeHealed(member, view, isPowered);
+  const phase = reportedPhase(member, view);
+  if (isPowered === false) {
+    const state = phase ? 'degraded' : 'broken';
+    return { check: 'BmcPoweredOff', state, text: `${name} is powered off`, isOutOfService: true };
+  }
+  if (status === 'offline')
+    return { check: 'MemberOffline', state: 'broken', text: `${name} is offline`, isOutOfService: true };
+  const isUnreachable = view.reachable.get(name) === false;
+  if (phase) {
+    const text = `${name} ${phaseTexts[phase]}`;
+    return isUnreachable
+      ? {
+          check: 'EvacuatedMemberUnreachable',
+          state: 'degraded',
+          text: `${text} and does not answer`,
+          isOutOfService: true,
+        }
+      : { check: 'MemberInMaintenance', state: 'degraded', text, isOutOfService: true };
+  }
+  // An upgraded member waits for the older ones, and may not answer until then.
+  const possibleCauses = (view.members ?? []).flatMap((other) =>
+    other.version === 'older' ? thingId('server', other.name) : [],
+  );
+  if (status === 'blocked') {
+    const text = `${name} ${versionTexts[member.version ?? 'older']}`;
+    return { check: 'MemberBlocked', state: 'degraded', text, ...(member.version === 'newer' && { possibleCauses }) };
+  }
+  if (!isUnreachable) return undefined;
+  const text = `${name} does not answer rackwatch`;
+  return {
+    check: 'MemberSilent',
+    state: 'unknown',
+    text,
+    isOutOfService: true,
+    ...(possibleCauses.length > 0 && { possibleCauses }),
+  };
+}
+
+function describeHealed(member: MemberFacts, view: ClusterView, isPowered: boolean | undefined): MemberFault {
+  const { name } = member;
+  if (!mayRunTwice(member, view)) {
+    // The member has rebooted since the healing, and LXD starts no instances on evacuated members.
+    const text = `${name} is back after a failure and must be restored: its instances run on other members`;
+    return { check: 'MemberHealedAway', state: 'degraded', text, isOutOfService: true };
+  }
+  if (isPowered) {
+    const text = `${name} was evacuated by cluster healing but is still powered on: its instances may run twice`;
+    return { check: 'HealedMemberStillPowered', state: 'broken', text, isOutOfService: true };
+  }
+  const text = `${name} failed, and its instances were started on other members`;
+  return { check: 'MemberHealedAway', state: 'broken', text, isOutOfService: true };
+}
+
+/** Reports the members whose worst fault belongs to the running check. */
+export const findMemberFaults: Find = ({ check, facts }) =>
+  memberFaults(facts).flatMap(({ check: name, ...fault }) =>
+    name === check ? [{ ...fault, part: 'members' as const }] : [],
+  );

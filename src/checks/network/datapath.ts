@@ -1,0 +1,150 @@
+import { ovnFacts, type VswitchFacts } from '../../sources/ovn/facts.ts';
+import { forEachTarget } from '../check.ts';
+import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
+import { ofMember } from '../finding.ts';
+import { countLimit, ratioLimit } from '../limit.ts';
+import { fromFindings, heldAs, heldPerInstance } from '../recordings.ts';
+import { delay, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+
+export const noVswitch: VswitchFacts = { member: '', failedInterfaces: [], uplinks: [] };
+
+const ovnVswitchPortFailed = defineFault({
+  name: 'OvnVswitchPortFailed',
+  check: {
+    part: 'network',
+    find: forEachTarget(ovnFacts, ({ vswitch: { failedInterfaces, member } = noVswitch }) =>
+      failedInterfaces.map(({ error, name }) => ({
+        state: 'degraded',
+        thing: thingId('link', member, name),
+        name: `${name} of ${member}`,
+        isOutOfService: true,
+        text: `Open vSwitch of ${member} cannot open the port ${name}`,
+        details: [error],
+        ...ofMember(member),
+      })),
+    ),
+  },
+  alert: {
+    file: 'ovn',
+    component: 'ovn',
+    severity: 'warning',
+    expr: fromFindings,
+    for: ['5m', 'a card that is being replaced, or a driver that is reloaded'],
+    labels: mutedWithMember,
+    summary: 'Open vSwitch cannot open the port {{ $labels.name }}',
+    description: template`
+      OVN does not detect this: a gateway on {{ $labels.member }} stays there, and its networks have no external access
+      if this is the uplink. ovs-vsctl show on {{ $labels.member }} has the error.
+    `,
+    dashboard: ['rackwatch-network', 'Faults'],
+  },
+});
+
+const maxConnections = ratioLimit(0.9, 'Used part of the connection tracking table, as a ratio.');
+
+/** Same threshold as ConnectionsNearlyFull. A full connection tracking table drops new connections. */
+const MAX_CONNECTIONS_RATIO = 0.9;
+
+const vswitchConnectionsRatio = heldAs(
+  'ovn_vswitch_connections_ratio',
+  'ovn_vswitch_connections / (ovn_vswitch_connections_limit > 0)',
+);
+
+const nfConntrackEntriesRatio = heldPerInstance(
+  'host:node_nf_conntrack_entries:ratio',
+  'max without (replica, job) (node_nf_conntrack_entries / (node_nf_conntrack_entries_limit > 0))',
+);
+
+const connectionsNearlyFull = defineFault({
+  name: 'ConnectionsNearlyFull',
+  limit: maxConnections,
+  check: {
+    part: 'network',
+    find: forEachTarget(ovnFacts, ({ vswitch: { connectionsRatio = 0, member } = noVswitch }) => {
+      if (connectionsRatio <= MAX_CONNECTIONS_RATIO) return [];
+      const text = `the connection tracking table of ${member} is ${Math.round(connectionsRatio * 100)} % full`;
+      return [{ state: 'degraded', thing: thingId('connections', member), name: member, text, ...ofMember(member) }];
+    }),
+  },
+  alert: {
+    file: 'ovn',
+    component: 'network',
+    severity: 'warning',
+    comment: [
+      "node_exporter reports the kernel's connection tracking table, if prometheus.yml scrapes it. Open vSwitch",
+      'reports the table of a userspace datapath.',
+    ],
+    expr: promql`${vswitchConnectionsRatio} > ${maxConnections} or ${nfConntrackEntriesRatio} > ${maxConnections}`,
+    for: ['5m', 'closed connections remain in the table for up to two minutes'],
+    summary:
+      '{{ or $labels.member $labels.instance }} uses {{ $value | humanizePercentage }} of its connection tracking table',
+    description: template`
+      The connection tracking table of {{ or $labels.member $labels.instance }} is {{ $value | humanizePercentage }}
+      full. When it is full, new connections of all instances there are dropped, first those with NAT and access rules.
+      conntrack -S on the member counts the drops. Search for an instance that opens connections and closes none.
+    `,
+    dashboard: ['rackwatch-network', 'Tracked connections'],
+  },
+});
+
+const maxLostPackets = countLimit(1, 'Maximum number of packets per second that the datapath of Open vSwitch drops.');
+
+const vswitchDatapathLookupsRate5m = heldAs(
+  'ovn_vswitch_datapath_lookups_rate5m',
+  'rate(ovn_vswitch_datapath_lookups_total[5m]) and ovn_vswitch_datapath_lookups_total',
+);
+
+const ovnPacketsLost = defineFault({
+  name: 'OvnPacketsLost',
+  limit: maxLostPackets,
+  alert: {
+    file: 'ovn',
+    component: 'ovn',
+    severity: 'warning',
+    comment: ['Packets of new flows wait for ovs-vswitchd. If the queue is full, they are dropped.'],
+    expr: promql`max without (result) (${vswitchDatapathLookupsRate5m}{result="lost"}) > ${maxLostPackets}`,
+    for: ['10m', 'a port scan takes less time'],
+    summary: 'Open vSwitch on {{ $labels.member }} drops packets of new connections',
+    description: template`
+      ovs-vswitchd on {{ $labels.member }} is too slow for the number of new connections, and the datapath has dropped
+      packets for ${delay}. An instance opens very many connections, or the host has no free CPU time. ovs-appctl
+      dpctl/show on {{ $labels.member }} counts them as lost.
+    `,
+    dashboard: ['rackwatch-network', 'Flow misses'],
+  },
+});
+
+const maxNatDrops = countLimit(1, 'Maximum number of packets per second that NAT drops for lack of a port.');
+
+const natPortsExhausted = defineFault({
+  name: 'NatPortsExhausted',
+  limit: maxNatDrops,
+  alert: {
+    file: 'ovn',
+    component: 'network',
+    severity: 'warning',
+    comment: [
+      'Counts dropped packets whose connection would have the same addresses and ports after NAT as another one.',
+      'Two simultaneous packets of a new connection sometimes cause such a drop. More than one drop a second for',
+      'minutes means that NAT has no free port.',
+    ],
+    expr: promql`max without (replica, job) (rate(node_nf_conntrack_stat_insert_failed[5m])) > ${maxNatDrops}`,
+    for: ['5m', 'a burst of connections takes less time'],
+    summary: 'NAT on {{ or $labels.member $labels.instance }} has no free port for some connections',
+    description: template`
+      The kernel on {{ or $labels.member $labels.instance }} drops {{ $value | humanize }} packets a second of new
+      connections, because after NAT they would be the same as existing ones. A network whose source NAT has one address
+      has about 64,000 ports for each destination address and port. conntrack -L on the member shows the destination
+      with the most connections.
+    `,
+    dashboard: ['rackwatch-network', 'Exhausted NAT ports'],
+  },
+});
+
+export const datapathFaults: readonly FaultDefinition[] = [
+  ovnVswitchPortFailed,
+  connectionsNearlyFull,
+  ovnPacketsLost,
+  natPortsExhausted,
+];

@@ -1,0 +1,252 @@
+import type { FactsView } from '../../engine/insight.ts';
+import { groupBy } from '../../engine/list-at.ts';
+import { findCables } from '../../model/cables.ts';
+import { networksByName } from '../../model/index-of-networks.ts';
+import { linksAndBonds } from '../../model/links.ts';
+import { meshLinks } from '../../model/mesh-links.ts';
+import { oncePerView } from '../../model/once-per-view.ts';
+import { type LinkFacts, lxdFacts } from '../../sources/lxd/facts.ts';
+import { type Find, forEachTarget } from '../check.ts';
+import { defineFault, type FaultDefinition, mutedInMaintenance, mutedWithMember } from '../definition.ts';
+import type { Fault } from '../finding.ts';
+import { linkId } from '../ids.ts';
+import { ratioLimit } from '../limit.ts';
+import { heldAs, heldMerged, lxdOrIncus, recorded } from '../recordings.ts';
+import { cluster, delay, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+
+const linksByMember = oncePerView((facts) => groupBy(linksAndBonds(facts), ({ member }) => member));
+
+/** The server lists a managed bridge before it has created it. */
+const isBeingCreated = (facts: FactsView, { device }: LinkFacts): boolean =>
+  networksByName(facts).get(`default/${device}`)?.isIncomplete === true;
+
+/** Ids of the failed legs (ports) of a bond that is up. A leg has its own finding if it is configured as a link. */
+const listFailedLegs = ({ member, ports, up }: LinkFacts): readonly string[] =>
+  up ? ports.filter((port) => port.up === false).map(({ device }) => linkId({ device, member })) : [];
+
+/** Reports faulty network links of all reachable members. */
+const findLinks = (
+  isFaulty: (link: LinkFacts) => boolean,
+  describe: (link: LinkFacts) => Pick<Fault, 'state' | 'text' | 'isOutOfService'>,
+): Find =>
+  forEachTarget(lxdFacts, (_, { facts, previousFindings = [], target }) => {
+    const links = linksByMember(facts).get(target) ?? [];
+    const faulty = links.filter((link) => isFaulty(link) && !isBeingCreated(facts, link));
+    return faulty.map((link) => {
+      const { device, member } = link;
+      const thing = linkId(link);
+      // A mesh link also goes down when the member at its other end (`peerMember`) is off. The facts about that member
+      // expire after some minutes, so `dependsOn` of the previous finding is kept.
+      const peers = meshLinks(facts).filter((other) => other.member === member && other.device === device);
+      const servers = [member, ...peers.map(({ peerMember }) => peerMember)].map((name) => thingId('server', name));
+      const previousCauses = previousFindings.find((finding) => finding.thing === thing)?.dependsOn ?? [];
+      const dependsOn = [...new Set([...servers, ...findUnderlyingLink(link, links), ...previousCauses])];
+      // Both ends of a mesh link report the same fault, so the end on the member that sorts first is the cause.
+      const farEnds = meshLinks(facts).filter(
+        (other) =>
+          other.peerMember === member &&
+          other.member < member &&
+          peers.some(({ peerMember }) => peerMember === other.member),
+      );
+      const possibleCauses = [...listFailedLegs(link), ...listDisabledPorts(facts, link), ...farEnds.map(linkId)];
+      return { thing, name: `${device} of ${member}`, member, dependsOn, possibleCauses, ...describe(link) };
+    });
+  });
+
+const isMesh = ({ role }: LinkFacts): boolean => role === 'mesh';
+
+const describeDown = ({ device, member, role }: LinkFacts) => ({
+  ...({ state: 'degraded', isOutOfService: true } as const),
+  text: `the ${role === '' ? '' : `${role} `}link ${device} of ${member} is down`,
+});
+
+const linkUp = heldAs('link_up', '{__name__=~"(lxd|incus|rackwatch)_link_up"}');
+
+const linkDown = defineFault({
+  name: 'LinkDown',
+  check: {
+    part: 'network',
+    needs: { source: lxdFacts, collectors: ['links'], subject: 'the state of the links' },
+    find: findLinks((link) => link.up === false && !isMesh(link), describeDown),
+  },
+  alert: {
+    file: 'lxd',
+    component: 'network',
+    severity: 'warning',
+    comment: [
+      'Excludes mesh links, which are down while the member at the other end reboots. MeshLinkDown covers them.',
+    ],
+    expr: promql`${linkUp}{role!="mesh"} == 0`,
+    for: ['2m', 'spanning tree and LACP take up to a minute'],
+    keepFiringFor: ['7m', 'longer than BondLegLost, which it mutes'],
+    labels: mutedWithMember,
+    summary: '{{ $labels.device }} ({{ $labels.role }}) on {{ $labels.member }} is down',
+    description: template`
+      The {{ $labels.role }} link {{ $labels.device }} of {{ $labels.member }} has had no carrier for ${delay}. Run ip
+      -br link on the member, then check the port of the switch and the cable.
+    `,
+    dashboard: ['rackwatch-network', 'Links by member'],
+  },
+});
+
+/**
+ * A link fails with the links below it, and with all other links that use its ports, such as the VLANs of a bond.
+ * Returns the id of the link that counts as their cause: the bond, or else a port, or else the lowest one, by name.
+ */
+function findUnderlyingLink(link: LinkFacts, links: readonly LinkFacts[]): readonly string[] {
+  const { device, lowerDevices = [], ports } = link;
+  if (link.up !== false) return [];
+  const names = ports.map((port) => port.device);
+  const mayHaveLostPorts = !ports.some(({ up }) => up);
+  const isRelated = (other: LinkFacts) =>
+    mayHaveLostPorts ? other.ports.some((port) => names.includes(port.device)) : lowerDevices.includes(other.device);
+  const layerOf = (other: LinkFacts) =>
+    other.bondLegs ? 0 : names.includes(other.device) ? 1 : 2 + (other.lowerDevices?.length ?? 0);
+  const [lowest] = links
+    .filter((other) => other.up === false && isRelated(other))
+    .toSorted((a, b) => layerOf(a) - layerOf(b) || (a.device < b.device ? -1 : 1));
+  return lowest && lowest.device !== device ? [linkId(lowest)] : [];
+}
+
+/** Ids of the switch ports behind the link's down ports. Empty unless all of these switch ports are err-disabled. */
+function listDisabledPorts(facts: FactsView, { member, ports }: LinkFacts): readonly string[] {
+  const down = ports.filter(({ up }) => up === false).map(({ device }) => device);
+  const disabled = findCables(facts).filter(
+    (cable) => cable.isErrDisabled && cable.member === member && down.includes(cable.device),
+  );
+  return disabled.length < down.length ? [] : disabled.map((cable) => thingId('port', cable.switch, cable.ifName));
+}
+
+const absentMeshPeer = heldAs(
+  'lxd_absent',
+  promql`topk by (${cluster}, member, device) (1, rackwatch_absence_info{device!=""} or on (${cluster}, member, device) last_over_time(rackwatch_absence_info{device!=""}[1h]))`,
+);
+
+const meshLinkDown = defineFault({
+  name: 'MeshLinkDown',
+  check: {
+    part: 'network',
+    find: findLinks((link) => link.up === false && isMesh(link), describeDown),
+  },
+  alert: {
+    file: 'lxd',
+    component: 'network',
+    severity: 'warning',
+    expr: promql`
+      (${linkUp}{role="mesh"} == 0) * on (${cluster}, member, device) group_left (absent) ${absentMeshPeer}
+      or ignoring (absent) ${linkUp}{role="mesh"} == 0
+    `,
+    for: ['2m', 'LACP takes up to a minute'],
+    keepFiringFor: ['7m', 'longer than MeshBondLegLost, which it mutes'],
+    labels: mutedInMaintenance,
+    summary: 'Mesh link {{ $labels.device }} on {{ $labels.member }} is down',
+    description: template`
+      The mesh bond {{ $labels.device }} of {{ $labels.member }} has had no carrier for ${delay}. Traffic of Ceph and
+      OVN uses a longer path, or is interrupted. Run ip -br link on both members, then check the cables.
+    `,
+    dashboard: ['rackwatch-network', 'Links by member'],
+  },
+});
+
+const countFailedLegs = ({ bondLegs = 0, bondLegsUp = bondLegs, up }: LinkFacts): number =>
+  up ? bondLegs - bondLegsUp : 0;
+
+const describeFailedLegs = (link: LinkFacts) => ({
+  state: 'degraded' as const,
+  text: `the bond ${link.device} of ${link.member} has lost ${countFailedLegs(link)} of its ${link.bondLegs} legs`,
+});
+
+const linkBondLegsLost = heldMerged(
+  'link_bond_legs_lost',
+  promql`max without (instance, replica, job) (${lxdOrIncus('link_bond_legs')}) - min without (instance, replica, job) ({__name__=~"(lxd|incus|rackwatch)_link_bond_legs_up"})`,
+);
+
+const bondLegLost = defineFault({
+  name: 'BondLegLost',
+  check: {
+    part: 'network',
+    find: findLinks((link) => countFailedLegs(link) > 0 && !isMesh(link), describeFailedLegs),
+  },
+  alert: {
+    file: 'lxd',
+    component: 'network',
+    severity: 'warning',
+    expr: promql`${linkBondLegsLost}{role!="mesh"} > 0`,
+    for: ['2m', 'LACP takes up to a minute'],
+    labels: mutedWithMember,
+    summary: '{{ $labels.device }} on {{ $labels.member }} has lost {{ $value }} of its legs',
+    description: template`
+      The bond {{ $labels.device }} ({{ $labels.role }}) of {{ $labels.member }} lacks {{ $value }} of its legs, and may
+      have no redundancy left. cat /proc/net/bonding/{{ $labels.device }} shows the port. Then check its cable.
+    `,
+    dashboard: ['rackwatch-network', 'Links by member'],
+  },
+});
+
+const meshBondLegLost = defineFault({
+  name: 'MeshBondLegLost',
+  check: {
+    part: 'network',
+    find: findLinks((link) => countFailedLegs(link) > 0 && isMesh(link), describeFailedLegs),
+  },
+  alert: {
+    file: 'lxd',
+    component: 'network',
+    severity: 'warning',
+    expr: promql`
+      (${linkBondLegsLost}{role="mesh"} > 0) * on (${cluster}, member, device) group_left (absent) ${absentMeshPeer}
+      or ignoring (absent) ${linkBondLegsLost}{role="mesh"} > 0
+    `,
+    for: ['2m', 'LACP takes up to a minute'],
+    labels: mutedInMaintenance,
+    summary: 'Mesh bond {{ $labels.device }} on {{ $labels.member }} has lost {{ $value }} of its legs',
+    description: template`
+      The mesh bond {{ $labels.device }} of {{ $labels.member }} lacks {{ $value }} of its legs, which reduces Ceph's
+      bandwidth. cat /proc/net/bonding/{{ $labels.device }} shows the port. Then check its cable.
+    `,
+    dashboard: ['rackwatch-network', 'Links by member'],
+  },
+});
+
+const maxUtilization = ratioLimit(0.8, 'Traffic of a link, as a ratio of its speed.');
+
+const utilizationRatio = recorded(
+  'member_device:link_utilization:ratio5m',
+  promql`
+    max without (instance, replica, job) (
+    rate(lxd_link_receive_bytes_total[5m]) > rate(lxd_link_transmit_bytes_total[5m]) or rate(lxd_link_transmit_bytes_total[5m])
+    or rate(incus_link_receive_bytes_total[5m]) > rate(incus_link_transmit_bytes_total[5m]) or rate(incus_link_transmit_bytes_total[5m])
+    )
+    / max without (instance, replica, job) (last_over_time(${lxdOrIncus('link_speed_bytes_per_second')}[5m]) > 0)
+  `,
+  ['The direction with more traffic, because links are full duplex.'],
+);
+
+const linkUtilization = heldAs(
+  'link_utilization',
+  promql`${utilizationRatio} and on (${cluster}, member, device) ${lxdOrIncus('link_speed_bytes_per_second')}`,
+);
+
+const linkBusy = defineFault({
+  name: 'LinkBusy',
+  limit: maxUtilization,
+  alert: {
+    file: 'lxd',
+    component: 'network',
+    severity: 'warning',
+    comment: ['Above 0.8, queues and latency grow, and the average hides peaks that are already too high.'],
+    expr: promql`${linkUtilization} > ${maxUtilization}`,
+    for: ['15m', 'a backup or recovery of Ceph may fill a link for some minutes'],
+    labels: mutedInMaintenance,
+    summary:
+      '{{ $labels.device }} ({{ $labels.role }}) on {{ $labels.member }} uses {{ $value | humanizePercentage }} of its speed',
+    description: template`
+      The {{ $labels.role }} link {{ $labels.device }} of {{ $labels.member }} has used
+      {{ $value | humanizePercentage }} of its speed for ${delay}. The dashboard shows which project sends the traffic.
+    `,
+    dashboard: ['rackwatch-network', 'Busiest links'],
+  },
+});
+
+export const linkFaults: readonly FaultDefinition[] = [linkDown, meshLinkDown, bondLegLost, meshBondLegLost, linkBusy];

@@ -1,0 +1,154 @@
+import { listBridgePools } from '../../model/bridges.ts';
+import { networkTitle } from '../../model/index-of-networks.ts';
+import { currentList } from '../../model/known-list.ts';
+import { lxdFacts } from '../../sources/lxd/facts.ts';
+import { ovnFacts } from '../../sources/ovn/facts.ts';
+import { allOf, type CheckInput, forEachTarget } from '../check.ts';
+import { defineFault, type FaultDefinition, mutedInMaintenance, networkName } from '../definition.ts';
+import { type Fault, ofMember } from '../finding.ts';
+import { ratioLimit } from '../limit.ts';
+import { heldAs, heldLxd } from '../recordings.ts';
+import { delay, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+
+const networkUp = heldAs('network_up', '{__name__=~"(lxd|incus)_network_(up|member_up)"}');
+
+const networkUnavailable = defineFault({
+  name: 'NetworkUnavailable',
+  check: {
+    part: 'network',
+    find: allOf(
+      ({ facts }) =>
+        currentList(facts, lxdFacts, 'networks')
+          .filter(({ up }) => up === false)
+          .map(({ isIncomplete, name, project }) => ({
+            // No instance can use a network before it is created.
+            state: isIncomplete ? 'info' : 'degraded',
+            thing: thingId('network', project, name),
+            name: `${project}/${name}`,
+            text: `the network ${project}/${name} is ${isIncomplete ? 'not created on all members' : 'not started'}`,
+            plural: 'networks are not started',
+          })),
+      forEachTarget(lxdFacts, ({ failedNetworks = [] }) =>
+        failedNetworks.map(({ member, name, project }) => ({
+          state: 'degraded',
+          thing: thingId('network', project, name, member),
+          name: `${project}/${name} on ${member}`,
+          text: `the network ${project}/${name} is not started on ${member}`,
+          plural: 'networks are not started',
+          ...ofMember(member),
+        })),
+      ),
+    ),
+  },
+  alert: {
+    file: 'lxd',
+    component: 'network',
+    severity: 'warning',
+    expr: promql`${networkUp} == 0`,
+    for: ['10m', 'the server tries again every minute, and OVN may need to elect a leader first'],
+    labels: mutedInMaintenance,
+    summary:
+      'Network {{ $labels.network }} ({{ $labels.project }}) is not started{{ with $labels.member }} on {{ . }}{{ end }}',
+    description: template`
+      The server has not been able to start network {{ $labels.network }} of project {{ $labels.project }} for ${delay},
+      or has not created it on every member. Its instances start without a network, or not at all. lxc (or incus)
+      network show {{ $labels.network }} --project {{ $labels.project }}{{ with $labels.member }} --target
+      {{ . }}{{ end }} shows its status.
+    `,
+    dashboard: ['rackwatch-network', 'Path to the internet'],
+  },
+});
+
+const minAddressesFree = ratioLimit(0.05, 'Minimum of free IPv4 addresses of a network, as a ratio.');
+
+const networkAddressesFreeRatio = heldAs(
+  'network_addresses_free_ratio',
+  'ovn_network_addresses_free / (ovn_network_addresses > 8) or rackwatch_bridge_addresses_free / (rackwatch_bridge_addresses > 8)',
+);
+
+const networkAddressesFew = defineFault({
+  name: 'NetworkAddressesFew',
+  limit: minAddressesFree,
+  check: {
+    part: 'network',
+    find: findNearlyExhaustedPools,
+  },
+  alert: {
+    file: 'lxd',
+    component: 'network',
+    severity: 'warning',
+    comment: [
+      'Networks with at most eight addresses are ignored, because they are usually created for a fixed number of',
+      'instances.',
+    ],
+    expr: promql`${networkAddressesFreeRatio} < ${minAddressesFree}`,
+    for: ['15m', 'CI jobs temporarily create many instances'],
+    summary: template`${networkName}{{ with $labels.member }} on {{ . }}{{ end }} has {{ $value | humanizePercentage }} of its addresses left`,
+    description: template`
+      {{ $value | humanizePercentage }} of the IPv4 addresses of network ${networkName} are free. When none is left, new
+      instances start without an address and without an error. Check for reserved ranges and for leases of deleted
+      instances, then extend the range or the subnet.
+    `,
+    dashboard: ['rackwatch-network', 'Networks'],
+  },
+});
+
+/** Same thresholds as the alert NetworkAddressesFew. Networks with at most eight addresses are meant to be full. */
+const isNearlyExhausted = ({ free, size }: { readonly size: number; readonly free: number }): boolean =>
+  size > 8 && free / size < 0.05;
+
+function findNearlyExhaustedPools({ facts }: CheckInput): readonly Fault[] {
+  const ovnPools = currentList(facts, ovnFacts, 'addressPools').map((pool) => ({
+    pool,
+    thing: thingId('network', pool.network),
+    name: networkTitle(facts, pool.network),
+  }));
+  const bridgePools = listBridgePools(facts).map((pool) => {
+    const { member, network, project } = pool;
+    const thing = thingId('network', project, network, member);
+    return { pool, thing, name: `${project}/${network} on ${member}`, member };
+  });
+  return [...ovnPools, ...bridgePools]
+    .filter(({ pool }) => isNearlyExhausted(pool))
+    .map(({ pool: { free, size }, ...identity }) => ({
+      ...identity,
+      state: 'degraded',
+      plural: 'networks have few addresses left',
+      text: `${identity.name} has ${free} of ${size} addresses left`,
+    }));
+}
+
+const networkPeerDown = defineFault({
+  name: 'NetworkPeerDown',
+  check: {
+    part: 'network',
+    find: forEachTarget(lxdFacts, ({ networkPeers = [] }) =>
+      networkPeers
+        .filter(({ state }) => state === 'pending' || state === 'errored')
+        .map(({ name, network, project }) => ({
+          state: 'degraded',
+          thing: thingId('network', project, network, name),
+          name: `${project}/${network} ${name}`,
+          text: `the peer ${name} of network ${project}/${network} is not connected to another network`,
+        })),
+    ),
+  },
+  alert: {
+    file: 'lxd',
+    component: 'network',
+    severity: 'warning',
+    expr: promql`${heldLxd('network_peer_state')}{state=~"pending|errored"} == 1`,
+    for: ['1h', 'both peers are created manually, possibly by different people'],
+    summary: 'Peer {{ $labels.peer }} of network {{ $labels.network }} ({{ $labels.project }}) is not connected',
+    description: template`
+      The peer {{ $labels.peer }} of network {{ $labels.network }} in project {{ $labels.project }} has been
+      {{ $labels.state }} for ${delay}. The other network lacks the corresponding peer, so instances of the two networks
+      cannot reach each other. Run lxc (or incus) network peer list {{ $labels.network }} --project
+      {{ $labels.project }}.
+    `,
+    dashboard: ['rackwatch-network', 'Path to the internet'],
+  },
+});
+
+export const networkFaults: readonly FaultDefinition[] = [networkUnavailable, networkAddressesFew, networkPeerDown];

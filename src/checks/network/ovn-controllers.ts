@@ -1,0 +1,237 @@
+import type { FactsView } from '../../engine/insight.ts';
+import { listAt } from '../../engine/list-at.ts';
+import { currentList } from '../../model/known-list.ts';
+import { chassisBehind } from '../../model/redundancy/gateways.ts';
+import { currentVswitches } from '../../model/uplinks.ts';
+import { ovnFacts } from '../../sources/ovn/facts.ts';
+import { forEachTarget } from '../check.ts';
+import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
+import { enumerate, type Fault, ofMember } from '../finding.ts';
+import { amountLimit } from '../limit.ts';
+import { fromFindings, held, heldAs } from '../recordings.ts';
+import { cluster, delay, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+import { noVswitch } from './datapath.ts';
+import { listServersWithoutQuorum } from './ovn-databases.ts';
+
+const chassisNbCfgLagDelta5m = heldAs(
+  'ovn_chassis_nb_cfg_lag_delta5m',
+  'delta(ovn_chassis_nb_cfg_lag[5m]) and ovn_chassis_nb_cfg_lag',
+);
+
+const confirmations5m = heldAs(
+  'ovn_chassis_nb_cfg_timestamp_seconds_changes5m',
+  'changes(ovn_chassis_nb_cfg_timestamp_seconds[5m]) and ovn_chassis_nb_cfg_timestamp_seconds',
+);
+
+const ovnChassisBehind = defineFault({
+  name: 'OvnChassisBehind',
+  check: {
+    part: 'network',
+    needs: { source: ovnFacts, collectors: ['chassis'], subject: 'the state of the chassis' },
+    find: forEachTarget(ovnFacts, ({ chassis = [], newestConfigAtSeconds, stalledControllers = [] }, { nowMs }) => {
+      const behind = new Set(chassisBehind(chassis, nowMs, newestConfigAtSeconds));
+      return [
+        ...chassis
+          .filter(({ chassis: id, stale }) => behind.has(id) && !stale)
+          .map(({ chassis: id, member }) => describeBehind(member, 'does not apply the newest configuration', id)),
+        ...stalledControllers.map(({ member, sinceMs }) => ({
+          ...describeBehind(member, 'does not bind new ports'),
+          sinceMs,
+        })),
+      ];
+    }),
+  },
+  alert: {
+    file: 'ovn',
+    component: 'ovn',
+    severity: 'warning',
+    comment: [
+      'A stopped ovn-controller is only detected at the next change of a network. A chassis is not stuck if it',
+      'remains equally far behind while the configuration changes. Aggregated over all labels of ovn_sb_cfg,',
+      'because two rackwatch replicas may label it differently. If only the southbound database is read, a chassis',
+      'that still confirms changes is not stuck. Incus never increments nb_cfg, so there the changes are the ports',
+      'of starting instances.',
+    ],
+    expr: promql`
+      ${held('ovn_chassis_nb_cfg_lag')} > 0
+      unless ${chassisNbCfgLagDelta5m} < on (${cluster}) group_left () 0.5 * max by (${cluster}) (delta(ovn_sb_cfg[5m]))
+      unless (${confirmations5m} > 0 unless on (${cluster}) ${held('ovn_sb_cfg')})
+      or ${held('ovn_controller_overdue_ports')} > 0
+    `,
+    for: ['5m', 'a large change takes seconds'],
+    labels: mutedWithMember,
+    summary: 'ovn-controller on {{ $labels.member }} is {{ $value }} changes behind',
+    description: template`
+      The ovn-controller on {{ $labels.member }} has not confirmed the newest configuration for ${delay}. Running
+      instances there are not affected, but new or moved ones have no network. Run systemctl status ovn-controller on
+      {{ $labels.member }}.
+    `,
+    dashboard: ['rackwatch-network', 'Pending changes'],
+  },
+});
+
+function describeBehind(member: string, problem: string, chassis = ''): Fault {
+  const name = member || chassis;
+  const thing = thingId('controller', name);
+  const text = `ovn-controller of ${name} ${problem}`;
+  // If OvnControllerCutOff reports the same ovn-controller, that finding is the cause.
+  return { state: 'degraded', thing, name, text, possibleCauses: [thing], ...ofMember(member) };
+}
+
+const ovnChassisStale = defineFault({
+  name: 'OvnChassisStale',
+  check: {
+    part: 'network',
+    find: forEachTarget(ovnFacts, ({ chassis = [] }) =>
+      chassis
+        .filter(({ stale }) => stale)
+        .map(({ chassis: id, hostname = id }) => ({
+          state: 'info',
+          thing: thingId('chassis', id),
+          name: `${id} of ${hostname}`,
+          text: `the chassis ${id} is a leftover of ${hostname}`,
+          plural: 'chassis are leftovers',
+        })),
+    ),
+  },
+  alert: {
+    file: 'ovn',
+    component: 'ovn',
+    severity: 'info',
+    expr: fromFindings,
+    for: ['60m', 'the replacement of a host'],
+    labels: mutedWithMember,
+    summary: 'The chassis {{ $labels.name }} is a leftover',
+    description: template`
+      Its host has registered another chassis. Other members keep a tunnel to the old one, and OVN may choose it for a
+      gateway. ovn-sbctl chassis-del removes it.
+    `,
+    dashboard: ['rackwatch-network', 'Faults'],
+  },
+});
+
+const ovnSystemIdShared = defineFault({
+  name: 'OvnSystemIdShared',
+  check: {
+    part: 'network',
+    find: ({ facts }) =>
+      [...hostsBySystemId(facts)]
+        .filter(([, hosts]) => hosts.length > 1)
+        .map(([id, hosts]) => {
+          const name = enumerate(hosts);
+          const text = `${name} have the same system-id ${id}, and overwrite each other's chassis`;
+          return { state: 'broken', thing: thingId('controller', id), name, text };
+        }),
+  },
+  alert: {
+    file: 'ovn',
+    component: 'ovn',
+    severity: 'warning',
+    expr: fromFindings,
+    for: ['2m', 'a host that is replaced by its clone'],
+    labels: mutedWithMember,
+    summary: '{{ $labels.name }} have the same system-id in Open vSwitch',
+    description: template`
+      They overwrite the same chassis in the southbound database many times a second. Instances and gateways on them
+      lose their network, and ovn-controller uses a whole CPU. Give one of them a new system-id.
+    `,
+    dashboard: ['rackwatch-network', 'Faults'],
+  },
+});
+
+/**
+ * Hosts by system-id. A shared id is detected in two ways: from the Open vSwitch settings of the hosts, and from hosts
+ * that overwrite each other's row in the southbound database.
+ */
+function hostsBySystemId(facts: FactsView): ReadonlyMap<string, readonly string[]> {
+  const membersById = new Map<string, string[]>();
+  for (const { member, systemId } of currentVswitches(facts))
+    if (systemId !== undefined) listAt(membersById, systemId).push(member);
+  const writersById = currentList(facts, ovnFacts, 'chassis').map(
+    ({ chassis, writers = [] }) => [chassis, writers] as const,
+  );
+  return new Map([...writersById, ...[...membersById].filter(([, members]) => members.length > 1)]);
+}
+
+const controllerProblems = {
+  disconnected: 'has no connection to the southbound database',
+  silent: 'does not answer',
+  stopped: 'is not running',
+  mismatched: 'ignores all changes, because ovn-northd has another version',
+} as const;
+
+const ovnControllerCutOff = defineFault({
+  name: 'OvnControllerCutOff',
+  check: {
+    part: 'network',
+    find: forEachTarget(ovnFacts, ({ vswitch: { controller = 'connected', member } = noVswitch }, { facts }) => {
+      if (controller === 'connected') return [];
+      const southbound = currentList(facts, ovnFacts, 'databases').filter(({ db }) => db === 'southbound');
+      return [
+        {
+          state: 'degraded',
+          thing: thingId('controller', member),
+          name: member,
+          ...ofMember(member),
+          possibleCauses: controller === 'disconnected' ? listServersWithoutQuorum(southbound) : [],
+          text: `ovn-controller of ${member} ${controllerProblems[controller]}`,
+          plural: 'ovn-controllers do not receive changes',
+        },
+      ];
+    }),
+  },
+  alert: {
+    file: 'ovn',
+    component: 'ovn',
+    severity: 'warning',
+    expr: fromFindings,
+    for: ['5m', 'an upgrade or a restart of the database'],
+    labels: mutedWithMember,
+    summary: 'ovn-controller on {{ $labels.member }} does not receive changes',
+    description: template`
+      It has no connection to the southbound database, hangs, is not running, or waits for the version of ovn-northd.
+      Traffic on {{ $labels.member }} is not affected yet. Instances that start or move there have no network, and
+      gateways do not move to it. journalctl -u ovn-controller on {{ $labels.member }} has the reason.
+    `,
+    dashboard: ['rackwatch-network', 'Faults'],
+  },
+});
+
+const maxComputations = amountLimit(1, 'Maximum number of full flow computations of ovn-controller per second.');
+
+const controllerFlowComputationsRate5m = heldAs(
+  'ovn_controller_flow_computations_rate5m',
+  'rate(ovn_controller_flow_computations_total[5m]) and ovn_controller_flow_computations_total',
+);
+
+const ovnControllerRecomputing = defineFault({
+  name: 'OvnControllerRecomputing',
+  limit: maxComputations,
+  alert: {
+    file: 'ovn',
+    component: 'ovn',
+    severity: 'warning',
+    comment: [
+      'Normally, ovn-controller computes flows incrementally. A full computation takes seconds of CPU time in a',
+      'large network.',
+    ],
+    expr: promql`max without (kind) (${controllerFlowComputationsRate5m}{kind="full"}) > ${maxComputations}`,
+    for: ['10m', 'many starting instances cause some full computations'],
+    summary: 'ovn-controller on {{ $labels.member }} repeatedly computes all flows',
+    description: template`
+      ovn-controller on {{ $labels.member }} has computed all flows more than once a second for ${delay}. Changes of
+      networks are late there. Two hosts may have the same system-id: compare ovs-vsctl get Open_vSwitch .
+      external_ids:system-id on all members.
+    `,
+    dashboard: ['rackwatch-network', 'Restarts, recomputations and flaps'],
+  },
+});
+
+export const ovnControllerFaults: readonly FaultDefinition[] = [
+  ovnChassisBehind,
+  ovnChassisStale,
+  ovnSystemIdShared,
+  ovnControllerCutOff,
+  ovnControllerRecomputing,
+];

@@ -1,0 +1,170 @@
+import { listDatabases, unconfiguredMembers } from '../../model/ovn-voters.ts';
+import { createMemberLookup } from '../../model/survival/server-members.ts';
+import { type DatabaseServerFacts, type OvnFacts, ovnFacts } from '../../sources/ovn/facts.ts';
+import { type CheckInput, forEachTarget } from '../check.ts';
+import { defineFault, type FaultDefinition, mutedInMaintenance, mutedWithMember } from '../definition.ts';
+import { type Fault, ofMember } from '../finding.ts';
+import { fromFindings, held, heldAs } from '../recordings.ts';
+import { cluster, delay, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+
+const absentServer = heldAs(
+  'ovn_absent_server',
+  promql`topk by (${cluster}, server) (1, rackwatch_absence_info{server!=""} or on (${cluster}, server) last_over_time(rackwatch_absence_info{server!=""}[1h]))`,
+);
+
+const ovnDatabaseServerDown = defineFault({
+  name: 'OvnDatabaseServerDown',
+  check: {
+    part: 'network',
+    needs: { source: ovnFacts, collectors: ['databases'], subject: 'the state of the databases' },
+    find: forEachTarget(ovnFacts, (ovn, input) =>
+      findServerFaults(ovn, input, {
+        isFaulty: ({ up }) => !up,
+        describe: () => 'does not answer',
+        pluralText: 'database servers do not answer',
+      }),
+    ),
+  },
+  alert: {
+    file: 'ovn',
+    component: 'ovn',
+    severity: 'warning',
+    expr: promql`
+      (${held('ovn_db_up')} == 0) * on (${cluster}, server) group_left (absent) ${absentServer}
+      or ignoring (absent) ${held('ovn_db_up')} == 0
+    `,
+    for: ['5m', 'a server reads its log for some seconds after a restart'],
+    labels: mutedInMaintenance,
+    summary: "OVN's {{ $labels.db }} server {{ $labels.server }} does not answer",
+    description: template`
+      The server {{ $labels.server }} of OVN's {{ $labels.db }} database has not responded for ${delay}. The others
+      continue, but with three servers the next failure stops the database. Run systemctl status ovn-central there.
+    `,
+    dashboard: ['rackwatch-network', 'Database servers'],
+  },
+});
+
+interface ServerFaultRule {
+  isFaulty(server: DatabaseServerFacts): boolean;
+  /** Returns the end of the message, such as `does not answer`. */
+  describe(server: string, db: string): string;
+  readonly pluralText: string;
+}
+
+function findServerFaults(
+  { databases = [] }: Partial<OvnFacts>,
+  { facts, servers: serverMembers = {} }: CheckInput,
+  rule: ServerFaultRule,
+): readonly Fault[] {
+  const memberOf = createMemberLookup(facts, serverMembers);
+  return databases.flatMap(({ db, servers }) => {
+    // If the database has no majority, the stopped servers count as the cause for the running, disconnected ones.
+    const stopped = servers.some(({ connected }) => connected) ? [] : servers.filter(({ up }) => !up);
+    return servers.filter(rule.isFaulty).map(({ server, up }) => ({
+      state: 'degraded',
+      thing: thingId(db, server),
+      name: `${server} (${db})`,
+      plural: rule.pluralText,
+      isOutOfService: true,
+      ...ofMember(memberOf(server)),
+      text: `the ${db} database server ${server} ${rule.describe(server, db)}`,
+      possibleCauses: up ? stopped.map((other) => thingId(db, other.server)) : [],
+    }));
+  });
+}
+
+/** Texts for the RAFT statuses that explain why a server is disconnected. Its control socket reports the status. */
+const raftStatusTexts: Readonly<Record<string, string>> = {
+  joining: 'has not joined its cluster yet',
+  leaving: 'is leaving its cluster',
+  left: 'has left its cluster',
+  failed: 'has stopped after an error, such as a full disk',
+};
+
+const raftStatusOf = ({ raftServers = [] }: Partial<OvnFacts>, server: string, db: string): string =>
+  raftServers.find((candidate) => candidate.server === server && candidate.db === db)?.status ?? '';
+
+const ovnDatabaseServerCutOff = defineFault({
+  name: 'OvnDatabaseServerCutOff',
+  check: {
+    part: 'network',
+    find: forEachTarget(ovnFacts, (ovn, input) =>
+      findServerFaults(ovn, input, {
+        isFaulty: ({ connected, up }) => up && connected === false,
+        describe: (server, db) => raftStatusTexts[raftStatusOf(ovn, server, db)] ?? 'has no contact with the majority',
+        pluralText: 'database servers have no contact with the majority',
+      }),
+    ),
+  },
+  alert: {
+    file: 'ovn',
+    component: 'ovn',
+    severity: 'warning',
+    expr: promql`
+      ((${held('ovn_db_connected')} == 0) * on (${cluster}, server) group_left (absent) ${absentServer} or ignoring (absent) ${held('ovn_db_connected')} == 0)
+      and on (${cluster}, db, server) ${held('ovn_db_up')} == 1
+    `,
+    for: ['5m', 'a server that joins again first needs to catch up'],
+    labels: mutedInMaintenance,
+    summary: "OVN's {{ $labels.db }} server {{ $labels.server }} is disconnected from the others",
+    description: template`
+      {{ $labels.server }} returns old data, because it has not been connected to a majority of OVN's {{ $labels.db }}
+      servers for ${delay}. ovs-appctl cluster/status there names the missing server.
+    `,
+    dashboard: ['rackwatch-network', 'Database servers'],
+  },
+});
+
+const ovnDatabaseMemberDead = defineFault({
+  name: 'OvnDatabaseMemberDead',
+  check: {
+    part: 'network',
+    find: forEachTarget(ovnFacts, findDeadMembers),
+  },
+  alert: {
+    file: 'ovn',
+    component: 'ovn',
+    severity: 'warning',
+    expr: fromFindings,
+    for: ['5m', 'a server that restarts'],
+    labels: mutedWithMember,
+    summary: 'A dead server counts in the majority of an OVN database: {{ $labels.name }}',
+    description: template`
+      The RAFT cluster lists this server, but has no contact with it. The database tolerates fewer failures than the
+      number of its running servers suggests, so a reboot can end the quorum. Start the server, or remove it with
+      ovs-appctl cluster/kick.
+    `,
+    dashboard: ['rackwatch-network', 'Faults'],
+  },
+});
+
+function findDeadMembers(ovn: Partial<OvnFacts>, { facts, servers = {} }: CheckInput): readonly Fault[] {
+  const memberOf = createMemberLookup(facts, servers);
+  return listDatabases(ovn).flatMap((database) =>
+    unconfiguredMembers(database)
+      .filter(({ isInContact }) => !isInContact)
+      .map(({ address, id }) => ({
+        state: 'degraded',
+        thing: thingId(database.db, id),
+        name: `${id} at ${address} (${database.db})`,
+        text: `the ${database.db} cluster counts the dead server ${id} at ${address} in its majority`,
+        plural: 'dead database servers count in the majority',
+        ...ofMember(memberOf(address)),
+        // A server that has formed a cluster of its own is dead for the others.
+        possibleCauses: [thingId('database', database.db)],
+      })),
+  );
+}
+
+/** Ids of all servers of each database that has lost its majority. No client can use such a database. */
+export const listServersWithoutQuorum = (databases: OvnFacts['databases']): readonly string[] =>
+  databases
+    .filter(({ servers }) => !servers.some(({ connected }) => connected))
+    .flatMap(({ db, servers }) => servers.map(({ server }) => thingId(db, server)));
+
+export const ovnDatabaseFaults: readonly FaultDefinition[] = [
+  ovnDatabaseServerDown,
+  ovnDatabaseServerCutOff,
+  ovnDatabaseMemberDead,
+];

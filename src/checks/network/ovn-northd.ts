@@ -1,0 +1,128 @@
+import { MAX_CHANGE_DELAY_MS, type OvnFacts, ovnFacts } from '../../sources/ovn/facts.ts';
+import { type CheckInput, forEachTarget } from '../check.ts';
+import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
+import type { Fault } from '../finding.ts';
+import { amountLimit } from '../limit.ts';
+import { fromFindings, held, heldAs } from '../recordings.ts';
+import { delay, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+import { listServersWithoutQuorum } from './ovn-databases.ts';
+
+const sbCfgChanges5m = heldAs('ovn_sb_cfg_changes5m', 'changes(ovn_sb_cfg[5m]) and ovn_sb_cfg');
+
+const ovnNorthdStuck = defineFault({
+  name: 'OvnNorthdStuck',
+  check: {
+    part: 'network',
+    find: forEachTarget(ovnFacts, findStuckNorthd),
+  },
+  alert: {
+    file: 'ovn',
+    component: 'ovn',
+    severity: 'critical',
+    comment: [
+      'In a busy network, northd is always one or two changes behind. It is only stuck if it is behind and makes no',
+      'progress. Incus never increments nb_cfg, so rackwatch also compares the contents of the two databases.',
+    ],
+    expr: promql`
+      ${held('ovn_nb_cfg')} - ${held('ovn_sb_cfg')} > 0 unless ${sbCfgChanges5m} > 0
+      or ${held('ovn_northd_overdue_changes')} > 0
+    `,
+    for: ['5m', 'northd takes seconds, even for a large change'],
+    summary: 'ovn-northd does not process changes',
+    description: template`
+      ovn-northd has been {{ $value }} changes behind the northbound database for ${delay}. New instances have no
+      network, and moved ones lose theirs. Run systemctl status ovn-northd on each member; one of them must be active.
+    `,
+    dashboard: ['rackwatch-network', 'Pending changes'],
+  },
+});
+
+function findStuckNorthd(ovn: Partial<OvnFacts>, { nowMs }: CheckInput): readonly Fault[] {
+  const { hasChangesOfUnknownAge, northdStalledSinceMs: sinceMs } = ovn;
+  if (sinceMs === undefined) return [];
+  // The local ovn-northd may be the active one, so a fault there counts as the cause.
+  const fault = {
+    thing: thingId('northd', 'active'),
+    name: 'ovn-northd',
+    sinceMs,
+    possibleCauses: [thingId('northd', 'local')],
+  };
+  if (nowMs - sinceMs > MAX_CHANGE_DELAY_MS)
+    return [{ ...fault, state: 'broken', text: 'ovn-northd does not process network changes' }];
+  // `doctor` and `preflight` read only once, and must not report that all is well.
+  const text = 'network changes have been waiting for ovn-northd for an unknown time';
+  return hasChangesOfUnknownAge ? [{ ...fault, state: 'unknown', text }] : [];
+}
+
+/** The end of the finding's text for each status of ovn-northd. */
+const northdStatusTexts: Readonly<Record<string, string>> = {
+  paused: 'is paused',
+  silent: 'does not answer',
+  stopped: 'is not running',
+};
+
+const ovnNorthdCutOff = defineFault({
+  name: 'OvnNorthdCutOff',
+  check: {
+    part: 'network',
+    find: forEachTarget(ovnFacts, ({ databases = [], northd }) =>
+      northd && (!northd.connected || northd.status === 'paused')
+        ? [
+            {
+              state: 'degraded',
+              thing: thingId('northd', 'local'),
+              name: 'ovn-northd',
+              text: `the ovn-northd on the host of rackwatch ${northdStatusTexts[northd.status] ?? 'is not connected to both databases'}`,
+              dependsOn: listServersWithoutQuorum(databases),
+            },
+          ]
+        : [],
+    ),
+  },
+  alert: {
+    file: 'ovn',
+    component: 'ovn',
+    severity: 'warning',
+    expr: fromFindings,
+    for: ['5m', 'an upgrade or a restart of the databases'],
+    labels: mutedWithMember,
+    summary: 'ovn-northd on the host of rackwatch cannot process changes',
+    description: template`
+      It has no connection to at least one database, is paused, hangs, or is not running. It cannot take over if the
+      active ovn-northd fails, and if it is the active one, no change of a network has an effect. ovn-appctl -t
+      ovn-northd status shows whether it is paused.
+    `,
+    dashboard: ['rackwatch-network', 'Faults'],
+  },
+});
+
+const crashingStarts = amountLimit(4, 'Number of starts of ovn-northd within 15 minutes.');
+
+const northdStartChanges15m = heldAs(
+  'ovn_northd_start_timestamp_seconds_changes15m',
+  'changes(ovn_northd_start_timestamp_seconds[15m]) and ovn_northd_start_timestamp_seconds',
+);
+
+const ovnNorthdCrashing = defineFault({
+  name: 'OvnNorthdCrashing',
+  limit: crashingStarts,
+  alert: {
+    file: 'ovn',
+    component: 'ovn',
+    severity: 'warning',
+    comment: ['After each crash, a new northd process takes over and responds, so no other alert detects the crashes.'],
+    expr: promql`${northdStartChanges15m} >= ${crashingStarts}`,
+    for: ['1m', 'the range of the query already delays the alert'],
+    keepFiringFor: ['15m', 'a process that has been up for a while may still be unstable'],
+    summary: 'ovn-northd restarts repeatedly',
+    description: template`
+      The ovn-northd on the host of rackwatch has started {{ $value }} times within 15 minutes. Network changes are
+      applied late, so instances may wait for their network. journalctl -u ovn-northd there shows the reason. Possible
+      causes are too little memory, or an invalid entry in a database, which stops all ovn-northd processes.
+    `,
+    dashboard: ['rackwatch-network', 'Restarts, recomputations and flaps'],
+  },
+});
+
+export const ovnNorthdFaults: readonly FaultDefinition[] = [ovnNorthdStuck, ovnNorthdCutOff, ovnNorthdCrashing];

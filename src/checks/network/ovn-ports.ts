@@ -1,0 +1,105 @@
+import { isRunning } from '../../model/cluster-view.ts';
+import { instanceName, instancesByUuid } from '../../model/index-of-instances.ts';
+import { isMisplaced, ovnFacts, type PortFacts } from '../../sources/ovn/facts.ts';
+import { type CheckInput, forEachTarget } from '../check.ts';
+import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
+import type { Fault } from '../finding.ts';
+import { missingThingId } from '../ids.ts';
+import { held, heldAs } from '../recordings.ts';
+import { dependenciesOf } from '../services/programs.ts';
+import { cluster, delay, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+
+const ovnPortMisplaced = defineFault({
+  name: 'OvnPortMisplaced',
+  check: {
+    part: 'network',
+    find: forEachTarget(ovnFacts, ({ ports = [] }, input) =>
+      describePorts(ports.filter(isMisplaced), input, {
+        status: 'bound to another member than its instance',
+        pluralText: 'ports are bound to another member than their instance',
+      }),
+    ),
+  },
+  alert: {
+    file: 'ovn',
+    component: 'ovn',
+    severity: 'warning',
+    expr: promql`${held('ovn_port_location_mismatch')} == 1`,
+    for: ['5m', 'a live migration temporarily binds the port on both members'],
+    summary: 'The port of {{ $labels.name }} ({{ $labels.project }}) is bound on the wrong member',
+    description: template`
+      OVN has bound {{ $labels.device }} of {{ $labels.name }} on {{ $labels.member }}, but the instance runs on another
+      member, so it gets no traffic. Search for a leftover interface on {{ $labels.member }} with ovs-vsctl find
+      interface external_ids:iface-id!="".
+    `,
+    dashboard: ['rackwatch-instance', 'Ports'],
+  },
+});
+
+/** Only ports of running instances are expected to work. */
+function describePorts(
+  ports: readonly PortFacts[],
+  { facts, missing }: CheckInput,
+  wording: { readonly status: string; readonly pluralText: string },
+): readonly Fault[] {
+  return ports.flatMap(({ device, instanceUuid, location, state }) => {
+    const instance = instancesByUuid(facts).get(instanceUuid);
+    if (!instance || !isRunning(instance) || location === undefined || state === 'disabled') return [];
+    const name = `${device} of ${instanceName(instance)}`;
+    const { member } = instance;
+    return [
+      {
+        state: 'degraded',
+        thing: thingId('nic', instance.project, instance.name, device),
+        name,
+        member,
+        plural: wording.pluralText,
+        text: `the port ${name} is ${wording.status}`,
+        dependsOn: dependenciesOf(instance),
+        // Without a working ovn-controller, the ports of the member are not bound.
+        possibleCauses: [
+          thingId('controller', member),
+          ...missing.filter((thing) => thing.kind === 'chassis' && thing.member === member).map(missingThingId),
+        ],
+      },
+    ];
+  });
+}
+
+const runningInstance = heldAs('ovn_running_instance', '{__name__=~"(lxd|incus)_instance_state", state="running"}');
+
+const ovnPortDown = defineFault({
+  name: 'OvnPortDown',
+  check: {
+    part: 'network',
+    needs: { source: ovnFacts, collectors: ['ports'], subject: 'the state of the ports' },
+    find: forEachTarget(ovnFacts, ({ ports = [] }, input) => {
+      const unbound = ports.filter(({ chassis }) => chassis === undefined);
+      const down = ports.filter(({ chassis, state }) => chassis !== undefined && state === 'down');
+      return [
+        ...describePorts(unbound, input, {
+          status: 'bound to no chassis',
+          pluralText: 'ports are bound to no chassis',
+        }),
+        ...describePorts(down, input, { status: 'down', pluralText: 'ports are down' }),
+      ];
+    }),
+  },
+  alert: {
+    file: 'ovn',
+    component: 'ovn',
+    severity: 'warning',
+    expr: promql`${held('ovn_port_up')} == 0 and on (${cluster}, project, name) ${runningInstance} == 1`,
+    for: ['5m', 'a port is up within seconds after an instance has started or moved'],
+    labels: mutedWithMember,
+    summary: '{{ $labels.name }} ({{ $labels.project }}) has no network on {{ $labels.device }}',
+    description: template`
+      {{ $labels.name }} runs, but its port {{ $labels.device }} on network {{ $labels.network }} has been down for
+      ${delay}. Run systemctl status ovn-controller and ovs-vsctl show on {{ $labels.member }}.
+    `,
+    dashboard: ['rackwatch-instance', 'Ports'],
+  },
+});
+
+export const ovnPortFaults: readonly FaultDefinition[] = [ovnPortMisplaced, ovnPortDown];

@@ -1,0 +1,80 @@
+import { meshLinks } from '../../model/mesh-links.ts';
+import { ovnFacts } from '../../sources/ovn/facts.ts';
+import { type CheckInput, forEachTarget } from '../check.ts';
+import { defineFault, type FaultDefinition } from '../definition.ts';
+import { linkId } from '../ids.ts';
+import { amountLimit } from '../limit.ts';
+import { held, heldAs } from '../recordings.ts';
+import { delay, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+
+const meshLinksBetween = (facts: CheckInput['facts'], member: string, peer: string): readonly string[] =>
+  meshLinks(facts).flatMap((link) => (link.member === member && link.peerMember === peer ? [linkId(link)] : []));
+
+const ovnTunnelDown = defineFault({
+  name: 'OvnTunnelDown',
+  check: {
+    part: 'network',
+    needs: { source: ovnFacts, collectors: ['tunnels'], subject: 'the state of the tunnels' },
+    find: forEachTarget(ovnFacts, ({ tunnels = [] }, { facts }) =>
+      tunnels
+        .filter(({ up }) => up === false)
+        .map(({ member, peer }) => ({
+          state: 'degraded',
+          thing: thingId('tunnel', member, peer),
+          name: `${member} to ${peer}`,
+          member,
+          text: `${member} does not reach ${peer} through their tunnel`,
+          plural: 'tunnels are down',
+          dependsOn: [thingId('server', peer), thingId('server', member), ...meshLinksBetween(facts, member, peer)],
+          // Both ends report the same fault. The finding of the member whose name sorts first counts as the cause.
+          possibleCauses: peer < member ? [thingId('tunnel', peer, member)] : [],
+        })),
+    ),
+  },
+  alert: {
+    file: 'ovn',
+    component: 'ovn',
+    severity: 'warning',
+    comment: ['Muted while the member at either end is offline or in maintenance.'],
+    expr: promql`${held('ovn_tunnel_up')} == 0`,
+    for: ['2m', 'BFD takes seconds, and the failure of a member is detected by then'],
+    labels: { absent: '{{ $labels.peer }}', maintenance: 'expected' },
+    summary: 'The tunnel from {{ $labels.member }} to {{ $labels.peer }} is down',
+    description: template`
+      Open vSwitch on {{ $labels.member }} has not reached {{ $labels.peer }} through the tunnel for ${delay}. Instances
+      on these members cannot reach each other, and gateways may move. Test ping between the tunnel addresses, with
+      small and with full-sized packets.
+    `,
+    dashboard: ['rackwatch-network', 'Tunnels'],
+  },
+});
+
+const maxFlaps = amountLimit(6, 'Maximum number of state changes of a tunnel within half an hour.');
+
+const tunnelFlapsIncrease30m = heldAs(
+  'ovn_tunnel_flaps_increase30m',
+  'increase(ovn_tunnel_flaps_total[30m]) and ovn_tunnel_flaps_total',
+);
+
+const ovnTunnelFlapping = defineFault({
+  name: 'OvnTunnelFlapping',
+  limit: maxFlaps,
+  alert: {
+    file: 'ovn',
+    component: 'ovn',
+    severity: 'warning',
+    comment: ['BFD counts both the loss and the return, so a reboot counts as two.'],
+    expr: promql`${tunnelFlapsIncrease30m} > ${maxFlaps}`,
+    for: ['1m', 'the range of the query already delays the alert'],
+    summary: 'The tunnel from {{ $labels.member }} to {{ $labels.peer }} flaps',
+    description: template`
+      BFD on the tunnel from {{ $labels.member }} to {{ $labels.peer }} has changed its state more than six times within
+      half an hour. Each time, gateways move and connections are interrupted. Check for packet loss between the two
+      members.
+    `,
+    dashboard: ['rackwatch-network', 'Restarts, recomputations and flaps'],
+  },
+});
+
+export const ovnTunnelFaults: readonly FaultDefinition[] = [ovnTunnelDown, ovnTunnelFlapping];

@@ -1,0 +1,234 @@
+import type { FactsView } from '../../engine/insight.ts';
+import { type Cable, findCables } from '../../model/cables.ts';
+import { oncePerView } from '../../model/once-per-view.ts';
+import { linkedPorts } from '../../model/redundancy/switches.ts';
+import { switchFacts } from '../../sources/switch/facts.ts';
+import { forEachTarget } from '../check.ts';
+import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
+import type { Fault } from '../finding.ts';
+import { linkId, portId } from '../ids.ts';
+import { countLimit } from '../limit.ts';
+import { held, heldAs } from '../recordings.ts';
+import { cluster, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+
+export const identifyPort = (target: string, ifName: string) => ({
+  thing: portId(target, ifName),
+  name: `${ifName} of ${target}`,
+});
+
+const portInfo = heldAs('switch_port_info', promql`topk by (${cluster}, switch, ifName) (1, switch_port_info)`);
+
+const switchPortDown = defineFault({
+  name: 'SwitchPortDown',
+  check: {
+    part: 'network',
+    needs: { source: switchFacts, collectors: ['interfaces'], subject: 'the state of the ports' },
+    find: forEachTarget(switchFacts, ({ ports = [] }, { facts, target }) =>
+      ports
+        .filter(({ isEnabled, isUp, role }) => role !== undefined && isEnabled && !isUp)
+        .map(({ ifAlias, ifName }) => ({
+          state: 'degraded',
+          ...identifyPort(target, ifName),
+          ...causesOfPortFault(facts, target, ifName),
+          text: `port ${ifName} of ${target} (${ifAlias}) has no link`,
+        })),
+    ),
+  },
+  alert: {
+    file: 'switch',
+    component: 'switch',
+    severity: 'warning',
+    comment: ['A port that never had a link during the last week counts as unused, and is ignored.'],
+    expr: promql`(${held('ifOperStatus')} != 1 and on (${cluster}, switch, ifName) ${held('ifAdminStatus')} == 1 and on (${cluster}, switch, ifName) min_over_time(ifOperStatus[7d]) == 1) * on (${cluster}, switch, ifName) group_left (role) ${portInfo}`,
+    for: ['2m', 'ignores a port reset by the device at the other end'],
+    summary: 'Port {{ $labels.ifName }} of {{ $labels.switch }} ({{ $labels.ifAlias }}) has no link',
+    description: template`
+      The role of this port is {{ $labels.role }}. Check first whether the device at the other end is switched on, then
+      the cable. Run show interfaces {{ $labels.ifName }} status on the switch.
+    `,
+    dashboard: ['rackwatch-switch', 'Ports of the switch'],
+  },
+});
+
+/** The cables to members, by the id of the switch port. */
+export const cablesByPort = oncePerView(
+  (facts): ReadonlyMap<string, Cable> =>
+    new Map(findCables(facts).map((cable) => [portId(cable.switch, cable.ifName), cable])),
+);
+
+/**
+ * Possible causes: the server at the other end is off, the server's link is down, or the same port has another
+ * finding (the switch has disabled it, or it is cabled incorrectly).
+ */
+function causesOfPortFault(
+  facts: FactsView,
+  target: string,
+  ifName: string,
+): Pick<Fault, 'dependsOn' | 'possibleCauses'> {
+  const port = portId(target, ifName);
+  const cable = cablesByPort(facts).get(port);
+  if (!cable) return { possibleCauses: [port] };
+  const { bond, device, member } = cable;
+  return { dependsOn: [thingId('server', member)], possibleCauses: [port, linkId({ member, device: bond ?? device })] };
+}
+
+const switchHalfDuplex = defineFault({
+  name: 'SwitchHalfDuplex',
+  check: {
+    part: 'network',
+    find: forEachTarget(switchFacts, ({ ports = [] }, { target }) =>
+      ports
+        .filter(({ isHalfDuplex, isUp }) => isUp && isHalfDuplex)
+        .map(({ ifName }) => ({
+          state: 'degraded',
+          ...identifyPort(target, ifName),
+          text: `port ${ifName} of ${target} runs at half duplex`,
+        })),
+    ),
+  },
+  alert: {
+    file: 'switch',
+    component: 'switch',
+    severity: 'warning',
+    expr: promql`${held('dot3StatsDuplexStatus')} == 2 and on (${cluster}, switch, ifName) ${held('ifOperStatus')} == 1`,
+    for: ['15m', 'a BMC may change the duplex mode while its server starts'],
+    summary: '{{ $labels.ifName }} of {{ $labels.switch }} uses half duplex',
+    description: template`
+      Only one end of the link to {{ or $labels.ifAlias "this port" }} uses autonegotiation, so frames collide under
+      load. Enable it at both ends.
+    `,
+    dashboard: ['rackwatch-switch', 'Ports of the switch'],
+  },
+});
+
+const switchPortErrDisabled = defineFault({
+  name: 'SwitchPortErrDisabled',
+  check: {
+    part: 'network',
+    find: forEachTarget(switchFacts, ({ ports = [] }, { target }) =>
+      ports
+        .filter(({ isErrDisabled }) => isErrDisabled)
+        .map(({ ifAlias, ifName }) => ({
+          state: 'degraded',
+          ...identifyPort(target, ifName),
+          text: `${target} has disabled its port ${ifName}${ifAlias && ` (${ifAlias})`} by itself`,
+        })),
+    ),
+  },
+  alert: {
+    file: 'switch',
+    component: 'switch',
+    severity: 'warning',
+    comment: ['The series exists while the port is disabled.'],
+    expr: promql`${held('cErrDisableIfStatusCause')} > 0`,
+    for: ['2m', 'two readings of the switch'],
+    summary: '{{ $labels.switch }} has disabled {{ $labels.ifName }}',
+    description: template`
+      The switch has detected a problem at {{ or $labels.ifAlias "this port" }}, such as a loop or a flapping link, and
+      has disabled the port until someone enables it. show interfaces status err-disabled shows the reason.
+    `,
+    dashboard: ['rackwatch-switch', 'Error-disabled ports'],
+  },
+});
+
+const absentNeighbor = heldAs(
+  'switch_absent',
+  promql`topk by (${cluster}, switch, ifName) (1, rackwatch_absence_info{ifName!=""} or on (${cluster}, switch, ifName) last_over_time(rackwatch_absence_info{ifName!=""}[1h]))`,
+);
+
+const switchLagLegMissing = defineFault({
+  name: 'SwitchLagLegMissing',
+  check: {
+    part: 'network',
+    find: forEachTarget(switchFacts, ({ lagPorts = [], ports = [] }, { facts, target }) => {
+      const linked = linkedPorts(ports);
+      return lagPorts
+        .filter(({ ifName, isInSync }) => linked.has(ifName) && !isInSync)
+        .map(({ bundle, ifName }) => ({
+          state: 'degraded',
+          ...identifyPort(target, ifName),
+          ...causesOfPortFault(facts, target, ifName),
+          text: `port ${ifName} of ${target} is not active in ${bundle || 'a bundle'}`,
+        }));
+    }),
+  },
+  alert: {
+    file: 'switch',
+    component: 'switch',
+    severity: 'warning',
+    comment: [
+      'Ignores ports without a link: either the server is off, or LinkDown fires. While a server starts, its port',
+      'has a link but is not in the bundle.',
+    ],
+    expr: promql`
+      ((${held('switch_lag_member_in_sync')} == 0) * on (${cluster}, switch, ifName) group_left (absent) ${absentNeighbor} or ignoring (absent) ${held('switch_lag_member_in_sync')} == 0)
+      and on (${cluster}, switch, ifName) ${held('ifOperStatus')} == 1
+    `,
+    for: ['15m', 'longer than the start of a server'],
+    labels: mutedInMaintenance,
+    summary: 'Port {{ $labels.ifName }} of {{ $labels.switch }} is not active in its bundle',
+    description: template`
+      The port has a link, but the two ends do not agree that it belongs to {{ or $labels.lag "a bundle" }}. The bundle
+      has less bandwidth and no redundancy, which the server may not detect. Compare show lacp neighbor with
+      /proc/net/bonding on the server.
+    `,
+    dashboard: ['rackwatch-switch', 'Unbundled ports'],
+  },
+});
+
+const maxDamagedFrames = countLimit(1, 'Maximum number of damaged frames per minute at a switch port.');
+
+const dot3StatsFCSErrorsRate15m = heldAs(
+  'dot3StatsFCSErrors_rate15m',
+  'rate(dot3StatsFCSErrors[15m]) and dot3StatsFCSErrors',
+);
+
+const switchFcsErrors = defineFault({
+  name: 'SwitchFcsErrors',
+  limit: maxDamagedFrames,
+  alert: {
+    file: 'switch',
+    component: 'switch',
+    severity: 'warning',
+    expr: promql`${dot3StatsFCSErrorsRate15m} > ${maxDamagedFrames} / 60`,
+    for: ['15m', 'plugging in a cable damages some frames'],
+    summary: 'Port {{ $labels.ifName }} of {{ $labels.switch }} receives damaged frames',
+    description: template`
+      More than one frame a minute from {{ or $labels.ifAlias "the other end" }} has a wrong checksum and must be sent
+      again. The cause is the cable, a connector or a transceiver. Replace the cable first.
+    `,
+    dashboard: ['rackwatch-switch', 'Lost frames'],
+  },
+});
+
+const maxDiscards = countLimit(10, 'Maximum number of discarded frames per second at a switch port.');
+
+const ifOutDiscardsRate15m = heldAs('ifOutDiscards_rate15m', 'rate(ifOutDiscards[15m]) and ifOutDiscards');
+
+const switchDiscards = defineFault({
+  name: 'SwitchDiscards',
+  limit: maxDiscards,
+  alert: {
+    file: 'switch',
+    component: 'switch',
+    severity: 'warning',
+    expr: promql`${ifOutDiscardsRate15m} > ${maxDiscards}`,
+    for: ['15m', 'short peaks fill the small buffers of any switch'],
+    summary: '{{ $labels.switch }} drops frames for {{ $labels.ifName }}',
+    description: template`
+      More than ten frames a second for {{ or $labels.ifAlias "this port" }} are dropped. The port is busy, or many
+      ports send to it at the same time. Check its traffic and the senders.
+    `,
+    dashboard: ['rackwatch-switch', 'Lost frames'],
+  },
+});
+
+export const switchPortFaults: readonly FaultDefinition[] = [
+  switchPortDown,
+  switchHalfDuplex,
+  switchPortErrDisabled,
+  switchLagLegMissing,
+  switchFcsErrors,
+  switchDiscards,
+];

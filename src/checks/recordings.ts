@@ -1,0 +1,96 @@
+import { type Comment, cluster, promql, type Recording, type Template, type Text } from './template.ts';
+
+/* Recording rules through which alerts read metrics. See "Failed scrapes" in alerts/README.md. */
+
+/** A recording rule with exactly this name and expression. It is added to the file of the alerts that use it. */
+export function recorded(name: string, expr: Text, comment: Comment = []): Recording {
+  const recording: Recording = {
+    name,
+    expr,
+    comment,
+    render(context) {
+      context.record(recording);
+      return name;
+    },
+  };
+  return recording;
+}
+
+/** The scrape targets that are a rackwatch. */
+export const rackwatchScrapes = promql`up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (${cluster}, job, instance) last_over_time(rackwatch_build_info[1d])`;
+
+/** Every successful scrape has one of these series. */
+export const scrapedSeries = '{__name__=~"rackwatch_(build_info|target_up)"}';
+
+/** Each file has its own rules about the state of scrapes, so that users can load any subset of the files. */
+const perFile = (create: (file: string) => Template): Template => ({
+  render: (context) => create(context.file).render(context),
+});
+
+const holdComment = [
+  'Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last',
+  'values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that',
+  '`keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.',
+];
+
+/** BMCs of a fleet are scraped separately, so their file detects lost scrapes for each member. */
+const whileLost = perFile((file) => {
+  const [labels, series] = file === 'bmc' ? [promql`${cluster}, member`, 'bmc_up'] : [cluster, scrapedSeries];
+  const expr = promql`group by (${labels}) (last_over_time(${series}[5m])) unless on (${labels}) ${series}`;
+  return promql`on (${labels}) ${recorded(`${file}:rackwatch_scrapes:lost`, expr, holdComment)}`;
+});
+
+const whileDown = perFile((file) => {
+  const name = `${file}:rackwatch_scrapes:down`;
+  const expr = promql`max by (${cluster}) (${rackwatchScrapes}) == 0 unless on (${cluster}) (last_over_time(rackwatch_build_info[6m]) or last_over_time(${name}[4m]))`;
+  return promql`on (${cluster}) ${recorded(name, expr)}`;
+});
+
+/** Records `rackwatch_scrapes:NAME`, and keeps its last values while scrapes fail. `expr` must merge the replicas. */
+export function heldMerged(name: string, expr: Text, comment?: Comment): Recording {
+  const record = `rackwatch_scrapes:${name}`;
+  const whileScrapesFail = promql`${record} and ${whileLost} or last_over_time(${record}[5m]) and ${whileDown}`;
+  return recorded(record, promql`${expr} or ${whileScrapesFail}`, comment);
+}
+
+/** Like `heldMerged`, with the maximum of all replicas. */
+export const heldAs = (name: string, expr: Text, comment?: Comment): Recording =>
+  heldMerged(name, promql`max without (instance, replica, job) (${expr})`, comment);
+
+/** The current value of a metric of rackwatch, from all replicas and across failed scrapes. */
+export const held = (metric: string): Recording => heldAs(metric.replace(/^rackwatch_/, ''), metric);
+
+/** Selects a metric that has the prefix `lxd_` or `incus_`, depending on the server. */
+export const lxdOrIncus = (metric: string): string => `{__name__=~"(lxd|incus)_${metric}"}`;
+
+/** Like `held`, for a metric of LXD or Incus. */
+export const heldLxd = (metric: string): Recording => heldAs(metric, lxdOrIncus(metric));
+
+/** For metrics of one scrape target, such as node_exporter: keeps the last values for five minutes of failed scrapes. */
+export const heldPerInstance = (name: string, expr: Text): Recording =>
+  recorded(name, promql`${expr} or ${name} and on (${cluster}, instance) max_over_time(up[5m]) > up`);
+
+const slowScrapes = perFile((file) =>
+  recorded(
+    `${file}:rackwatch_scrapes:slow`,
+    promql`min by (${cluster}) (count_over_time(up[5m30s]) and up offset 5m and on (${cluster}, job, instance) ${scrapedSeries}) < 5`,
+    [
+      'Scrapes are more than a minute apart. Alerts with `for: 1m` then wait a minute longer, so that they need a second reading.',
+      'The offset excludes targets that are too new to have five samples.',
+    ],
+  ),
+);
+
+/** For alerts with `for: 1m`: requires a second reading if scrapes are more than a minute apart. */
+export const readTwice = (fault: Recording): Template =>
+  promql`${fault} unless on (${cluster}) ${slowScrapes} or ${fault} and ${fault} offset 1m`;
+
+/** Without the label `state`, so that `for` does not restart when a fault gets worse. */
+export const heldFindings = perFile((file) =>
+  heldAs(`${file}_finding`, 'max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})'),
+);
+
+/** The expression of an alert that fires for the findings of its check. It needs a scrape of the full `/metrics`. */
+export const fromFindings: Template = {
+  render: (context) => `${heldFindings.render(context)}{check="${context.alert}"} == 1`,
+};

@@ -1,0 +1,173 @@
+import type { ClusterPart } from '../../engine/cluster-part.ts';
+import { type Component, type RedundancyRow, toleratedFailures } from '../../model/redundancy/row.ts';
+import type { Find } from '../check.ts';
+import { enumerate, type Finding, findingKey, memberSuffix } from '../finding.ts';
+import { thingId } from '../things.ts';
+
+interface ComponentProfile {
+  readonly part: ClusterPart;
+  /** The noun for one redundant unit in messages. */
+  readonly unit: string;
+  /** Only set if the plural is irregular. */
+  readonly unitPlural?: string;
+  /** Prefixes of the ids of things whose faults can explain a missing unit. */
+  readonly causePrefixes: (row: RedundancyRow) => string | readonly string[];
+}
+
+/** Name of the server or switch that has the power supply or fan. For a switch, it is the first word of `name`. */
+const ownerOf = ({ member = '', name = '' }: RedundancyRow): string => member || name.split(' ')[0] || '';
+
+const profiles: Readonly<Record<Component, ComponentProfile>> = {
+  psu: {
+    part: 'hardware',
+    unit: 'power supply',
+    unitPlural: 'power supplies',
+    causePrefixes: (row) => `supply.${ownerOf(row)}.`,
+  },
+  fan: { part: 'hardware', unit: 'fan', causePrefixes: (row) => `fan.${ownerOf(row)}.` },
+  bond_leg: {
+    part: 'network',
+    unit: 'bond leg',
+    // A row without a member belongs to a switch.
+    causePrefixes: ({ member, name = '' }) => (member ? `link.${member}.${name}` : `port.${name.split(' ')[0]}.`),
+  },
+  mesh_link: { part: 'network', unit: 'mesh link', causePrefixes: ({ member = '' }) => `link.${member}.` },
+  // A switch counts as failed if none of the links through it is up.
+  switch: { part: 'network', unit: 'switch', unitPlural: 'switches', causePrefixes: () => 'link.' },
+  ceph_mon: { part: 'storage', unit: 'Ceph monitor', causePrefixes: () => 'mon.' },
+  ceph_mgr: {
+    part: 'storage',
+    unit: 'Ceph manager',
+    causePrefixes: () => ['mgr.', 'server.', 'missing.ceph.cluster.manager.'],
+  },
+  ceph_mds: {
+    part: 'storage',
+    unit: 'MDS',
+    unitPlural: 'MDS',
+    causePrefixes: ({ name = '' }) => [`filesystem.${name}`, 'server.', 'missing.ceph.cluster.mds.'],
+  },
+  ceph_osd_host: { part: 'storage', unit: 'OSD host', causePrefixes: () => 'osd.' },
+  ovn_nb: { part: 'network', unit: 'northbound database server', causePrefixes: () => 'northbound.' },
+  ovn_sb: { part: 'network', unit: 'southbound database server', causePrefixes: () => 'southbound.' },
+  ovn_northd: { part: 'network', unit: 'ovn-northd', unitPlural: 'ovn-northd', causePrefixes: () => 'northd.' },
+  ovn_gateway: {
+    part: 'network',
+    unit: 'gateway chassis',
+    unitPlural: 'gateway chassis',
+    causePrefixes: ({ name = '' }) => [
+      ...['controller.', 'missing.ovn.ovn.chassis.', 'server.', 'link.'],
+      `gateway.${name}`,
+    ],
+  },
+  lxd_voter: { part: 'members', unit: 'database voter', causePrefixes: () => 'server.' },
+  vrrp_backup: {
+    part: 'routing',
+    unit: 'VRRP router',
+    // The name is `VRID/ADDRESS`.
+    causePrefixes: ({ name = '' }) => ['target.frr.', `vrrp.${name.replace('/', '.')}`],
+  },
+  bgp_transit: { part: 'routing', unit: 'transit peer', causePrefixes: () => 'session.' },
+  anycast_origin: {
+    part: 'routing',
+    unit: 'anycast origin',
+    causePrefixes: ({ failedInstances = [] }) =>
+      failedInstances.flatMap((instance) =>
+        ['instance', 'dns.authoritative', 'dns.resolver'].map((kind) => `${kind}.${instance.project}.${instance.name}`),
+      ),
+  },
+  backend: {
+    part: 'services',
+    unit: 'server of a backend',
+    unitPlural: 'servers of a backend',
+    causePrefixes: ({ name = '' }) => `backend.${name}`,
+  },
+};
+
+/**
+ * Reports components that have fewer working units than the minimum. A component that meets the minimum but has fewer
+ * units than expected is only reported if no other finding explains the missing units. Components of the same kind and
+ * with the same counts, such as the gateways of all networks, share a finding. Components with a known cause are
+ * grouped separately from those without one.
+ */
+export function redundancyFindings(rows: readonly RedundancyRow[], findings: readonly Finding[]): readonly Finding[] {
+  const groups = new Map<string, Group>();
+  for (const row of rows) {
+    const isBelowMinimum = toleratedFailures(row) < 0;
+    if (row.current >= row.expected && !isBelowMinimum) continue;
+    const prefixes = [profiles[row.component].causePrefixes(row)].flat();
+    const unitFindings = findings.filter(
+      (finding) => canExplainMissingUnit(finding) && prefixes.some((prefix) => matchesPrefix(finding.thing, prefix)),
+    );
+    if (!isBelowMinimum && unitFindings.length > 0) continue;
+    const causeIds = unitFindings.filter(({ state }) => state !== 'unknown').map(({ thing }) => thing);
+    // The result is unknown if the units in an unknown state would be enough to reach the minimum.
+    const isUnknown = row.current + unitFindings.length - causeIds.length >= row.minimum;
+    const { component, current, expected, member = '', minimum } = row;
+    const key = [component, member, current, expected, minimum, isUnknown, causeIds.length > 0].join(' ');
+    const group = groups.get(key) ?? { rows: [], causeIds: [], isUnknown };
+    groups.set(key, group);
+    group.rows.push(row);
+    group.causeIds.push(...causeIds);
+  }
+  const groupFindings = [...groups.values()].map((group) => ({ group, finding: describeGroup(group) }));
+  const keys = groupFindings.map(({ finding }) => findingKey(finding));
+  return groupFindings.map(({ finding, group }) => {
+    const isDuplicateKey = keys.filter((key) => key === findingKey(finding)).length > 1;
+    return isDuplicateKey ? { ...finding, thing: `${finding.thing}.${namesOf(group).toSorted()[0]}` } : finding;
+  });
+}
+
+/** A server, instance or OSD with a known fault still counts as working unless its finding has `isOutOfService`. */
+const canExplainMissingUnit = ({ isOutOfService, state, thing }: Finding): boolean =>
+  state === 'unknown' || (state !== 'info' && (isOutOfService === true || !/^(server|instance|osd)\./.test(thing)));
+
+/** Compares whole segments of ids: `backend.app` matches itself and `backend.app.s1`, but not `backend.app2`. */
+const matchesPrefix = (thing: string, prefix: string): boolean =>
+  thing === prefix || thing.startsWith(prefix.endsWith('.') ? prefix : `${prefix}.`);
+
+interface Group {
+  readonly rows: RedundancyRow[];
+  /** Things whose faults explain the missing units. */
+  readonly causeIds: string[];
+  readonly isUnknown: boolean;
+}
+
+const namesOf = ({ rows }: Group): readonly string[] => rows.flatMap(({ name }) => name ?? []);
+
+function describeGroup(group: Group): Finding {
+  const { causeIds, isUnknown, rows } = group;
+  const first = rows[0] as RedundancyRow;
+  const { component, member } = first;
+  const names = namesOf(group);
+  const titles = rows.flatMap(({ name, title = name }) => title ?? []);
+  // A failed bond is not an outage by itself, because the member can have other links.
+  const isBroken = toleratedFailures(first) < 0 && component !== 'bond_leg';
+  const idSegments = [component, ...(member === undefined ? [] : [member]), ...(names.length === 1 ? names : [])];
+  return {
+    check: isBroken ? 'RedundancyBelowMinimum' : 'RedundancyExhausted',
+    part: profiles[component].part,
+    state: !isBroken ? 'degraded' : isUnknown ? 'unknown' : 'broken',
+    thing: thingId('redundancy', ...idSegments),
+    name: [component, member, titles.length === 1 ? titles[0] : undefined]
+      .filter((segment) => segment !== undefined)
+      .join(' '),
+    text: describeRow(first, titles),
+    possibleCauses: causeIds,
+    ...(member === undefined ? {} : { member }),
+  };
+}
+
+function describeRow(
+  { component, current, expected, member, minimum }: RedundancyRow,
+  names: readonly string[],
+): string {
+  const { unit, unitPlural = `${unit}s` } = profiles[component];
+  const minimumSuffix = current < minimum ? ` (${minimum} needed)` : '';
+  const namesSuffix = names.length > 0 ? ` for ${enumerate(names)}` : '';
+  const counts = `${current} of ${expected} ${expected === 1 ? unit : unitPlural} ${current === 1 ? 'works' : 'work'}`;
+  return `${counts}${minimumSuffix}${namesSuffix}${memberSuffix(member)}`;
+}
+
+/** Must run after all other checks, because it only reports failed units that they have not found. */
+export const findMissingUnits: Find = ({ check, findings, rows }) =>
+  redundancyFindings(rows, findings).filter((finding) => finding.check === check);

@@ -1,0 +1,88 @@
+import { createMemberLookup } from '../../model/survival/server-members.ts';
+import { isLinkLocal } from '../../model/vrrp.ts';
+import { type FrrBfdSession, frrFacts } from '../../sources/frr/facts.ts';
+import { forEachTarget } from '../check.ts';
+import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
+import { type Fault, ofMember } from '../finding.ts';
+import { amountLimit } from '../limit.ts';
+import { held, heldAs } from '../recordings.ts';
+import { cluster, delay, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+import { absentPeer } from './sessions.ts';
+
+const bfdSessionDown = defineFault({
+  name: 'BfdSessionDown',
+  check: {
+    part: 'routing',
+    find: forEachTarget(frrFacts, ({ bfdSessions = [] }, { facts, servers = {}, target: router }) => {
+      const memberOf = createMemberLookup(facts, servers);
+      return bfdSessions
+        .filter(({ shutdown, up }) => !up && !shutdown)
+        .map((session) => describeBfdSession(session, router, memberOf(session.peer)));
+    }),
+  },
+  alert: {
+    file: 'frr',
+    component: 'frr',
+    severity: 'warning',
+    expr: promql`
+      ((${held('frr_bfd_peer_state')} == 0) * on (${cluster}, router, vrf, peer) group_left (absent, member) ${absentPeer} or ignoring (absent, member) ${held('frr_bfd_peer_state')} == 0)
+      unless ignoring (absent, member) ${held('frr_bfd_peer_admin_down')} == 1
+    `,
+    for: ['5m', 'longer than the restart of a router'],
+    labels: mutedInMaintenance,
+    summary: 'BFD between {{ $labels.router }} and {{ $labels.peer }} is down',
+    description: template`
+      The BFD session of {{ $labels.router }} with {{ $labels.peer }} has been down for ${delay}, so a failed link is
+      only detected after the hold time of BGP. Run vtysh -c 'show bfd peer {{ $labels.peer }}' there.
+    `,
+    dashboard: ['rackwatch-routing', 'BFD'],
+  },
+});
+
+function describeBfdSession(
+  { interface: device, peer, vrf }: FrrBfdSession,
+  router: string,
+  member: string | undefined,
+): Fault {
+  const peerName = isLinkLocal(peer) && device !== '' ? device : peer;
+  return {
+    state: 'degraded',
+    thing: thingId('bfd', router, vrf, peerName),
+    name: `${router} with ${peerName}`,
+    text: `the BFD session of ${router} with ${peerName} is down`,
+    plural: 'BFD sessions are down',
+    // The BGP session with the same peer fails at the same time, so its fault explains this one.
+    possibleCauses: [thingId('session', router, vrf, peerName)],
+    dependsOn: [thingId('daemon', router, 'bfdd'), ...(ofMember(member).dependsOn ?? [])],
+  };
+}
+
+const flappingDrops = amountLimit(3, 'Number of losses of a BFD session within half an hour.');
+
+const bfdPeerSessionDownIncrease30m = heldAs(
+  'frr_bfd_peer_session_down_increase30m',
+  'increase(frr_bfd_peer_session_down_total[30m]) and frr_bfd_peer_session_down_total',
+);
+
+const bfdSessionFlapping = defineFault({
+  name: 'BfdSessionFlapping',
+  limit: flappingDrops,
+  alert: {
+    file: 'frr',
+    component: 'frr',
+    severity: 'warning',
+    comment: ['Maintenance of either side drops the session fewer than three times in half an hour.'],
+    expr: promql`${bfdPeerSessionDownIncrease30m} >= ${flappingDrops}`,
+    for: ['1m', 'the range of the query already delays the alert'],
+    summary: 'BFD between {{ $labels.router }} and {{ $labels.peer }} flaps',
+    description: template`
+      The BFD session of {{ $labels.router }} with {{ $labels.peer }} has gone down at least three times within half an
+      hour, and with it BGP. Packets are lost, or the timers are too short for the link. Run vtysh -c 'show bfd peer
+      {{ $labels.peer }} counters' there.
+    `,
+    dashboard: ['rackwatch-routing', 'Flaps and restarts', 56961],
+  },
+});
+
+export const bfdFaults: readonly FaultDefinition[] = [bfdSessionDown, bfdSessionFlapping];

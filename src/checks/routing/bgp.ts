@@ -1,0 +1,152 @@
+import { frrFacts } from '../../sources/frr/facts.ts';
+import { forEachTarget } from '../check.ts';
+import { defineFault, type FaultDefinition, mutedInMaintenance, mutedWithMember } from '../definition.ts';
+import { amountLimit } from '../limit.ts';
+import { fromFindings, held, heldAs } from '../recordings.ts';
+import { cluster, delay, promql, template } from '../template.ts';
+import { absentPeer, findFailedSessions, identifySession, titleOf } from './sessions.ts';
+
+const bgpSessionDown = defineFault({
+  name: 'BgpSessionDown',
+  check: {
+    part: 'routing',
+    find: findFailedSessions(({ role }) => role !== 'transit'),
+  },
+  alert: {
+    file: 'frr',
+    component: 'frr',
+    severity: 'warning',
+    comment: [
+      'Sessions with hosts and other routers, which end when a member reboots. FRR learns the AS number of some',
+      'peers with their first session, which starts a new series. The last `unless` ignores the old series.',
+    ],
+    expr: promql`
+      ((${held('frr_bgp_peer_state')} == 0) * on (${cluster}, router, vrf, peer) group_left (absent, member) ${absentPeer} or ignoring (absent, member) ${held('frr_bgp_peer_state')} == 0)
+      unless on (${cluster}, router, vrf, local_as, peer, peer_as) ${held('frr_bgp_peer_info')}{role="transit"}
+      unless on (${cluster}, router, vrf, afi, safi, peer) ${held('frr_bgp_peer_state')} == 1
+    `,
+    for: ['10m', 'ignores a host that reboots without an evacuation'],
+    labels: mutedInMaintenance,
+    summary: '{{ $labels.router }} has no session with {{ $labels.peer }} ({{ $labels.afi }})',
+    description: template`
+      {{ $labels.router }} has had no {{ $labels.afi }} session with {{ $labels.peer }} (AS {{ $labels.peer_as }}) for
+      ${delay}. The routes of this peer are only reachable through others, or not at all. Run vtysh -c 'show bgp
+      neighbors {{ $labels.peer }}' there.
+    `,
+    dashboard: ['rackwatch-routing', 'Sessions'],
+  },
+});
+
+const flappingDrops = amountLimit(3, 'Number of losses of a BGP session within half an hour.');
+
+const bgpPeerDroppedIncrease30m = heldAs(
+  'frr_bgp_peer_dropped_increase30m',
+  'increase(frr_bgp_peer_dropped_total[30m]) and frr_bgp_peer_dropped_total',
+);
+
+const bgpSessionFlapping = defineFault({
+  name: 'BgpSessionFlapping',
+  limit: flappingDrops,
+  alert: {
+    file: 'frr',
+    component: 'frr',
+    severity: 'warning',
+    comment: ['Maintenance of either side drops the session fewer than three times in half an hour.'],
+    expr: promql`${bgpPeerDroppedIncrease30m} >= ${flappingDrops}`,
+    for: ['1m', 'the range of the query already delays the alert'],
+    summary: 'The session of {{ $labels.router }} with {{ $labels.peer }} flaps',
+    description: template`
+      {{ $labels.router }} has lost its session with {{ $labels.peer }} (AS {{ $labels.peer_as }})
+      {{ $value | printf "%.0f" }} times within half an hour. Each time, its routes are withdrawn and announced again.
+      vtysh -c 'show bgp neighbors {{ $labels.peer }}' shows the last notification.
+    `,
+    dashboard: ['rackwatch-routing', 'Sessions lost'],
+  },
+});
+
+const bgpPolicyMissing = defineFault({
+  name: 'BgpPolicyMissing',
+  check: {
+    part: 'routing',
+    find: forEachTarget(frrFacts, ({ peers = [] }, { target: router }) =>
+      peers
+        .filter(({ withoutPolicy = [] }) => withoutPolicy.length > 0)
+        .map((peer) => ({
+          state: 'degraded',
+          ...identifySession(peer, router),
+          isOutOfService: true,
+          text: `the session of ${router} with ${titleOf(peer)} has no routing policy, and exchanges no route`,
+        })),
+    ),
+  },
+  alert: {
+    file: 'frr',
+    component: 'frr',
+    severity: 'warning',
+    expr: fromFindings,
+    for: ['10m', 'an operator may still be configuring the session'],
+    labels: mutedWithMember,
+    summary: '{{ $labels.name }}: the session has no routing policy, so it exchanges no routes',
+    description: template`
+      FRR exchanges no routes with an eBGP peer without a policy (RFC 8212), although the session is established. vtysh
+      -c 'show bgp summary' marks it with (Policy). Add a route-map for both directions.
+    `,
+    dashboard: ['rackwatch-routing', 'Faults'],
+  },
+});
+
+const bgpPrefixLimitHit = defineFault({
+  name: 'BgpPrefixLimitHit',
+  check: {
+    part: 'routing',
+    find: forEachTarget(frrFacts, ({ peers = [] }, { target: router }) =>
+      peers
+        .filter(({ limitHit }) => limitHit)
+        .map((peer) => ({
+          state: 'degraded',
+          ...identifySession(peer, router),
+          isOutOfService: true,
+          text: `${router} ended the session with ${titleOf(peer)}, which sent more prefixes than allowed`,
+        })),
+    ),
+  },
+  alert: {
+    file: 'frr',
+    component: 'frr',
+    severity: 'warning',
+    expr: promql`${held('frr_bgp_peer_prefix_limit_hit')} == 1`,
+    for: ['2m', 'the session stays down unless a restart timer is configured'],
+    summary: '{{ $labels.router }} closed the session with {{ $labels.peer }} because of too many prefixes',
+    description: template`
+      {{ $labels.router }} closed the session with {{ $labels.peer }} (AS {{ $labels.peer_as }}), which sent more
+      prefixes than allowed. The peer leaks routes, or the limit is too low. Only run clear bgp {{ $labels.peer }} when
+      you know the cause.
+    `,
+    dashboard: ['rackwatch-routing', 'Sessions'],
+  },
+});
+
+const bgpShutDownForgotten = defineFault({
+  name: 'BgpShutDownForgotten',
+  alert: {
+    file: 'frr',
+    component: 'frr',
+    severity: 'info',
+    expr: promql`${held('frr_bgp_peer_admin_down')} == 1`,
+    for: ['1d', 'maintenance of a provider takes less time'],
+    summary: 'The session of {{ $labels.router }} with {{ $labels.peer }} is shut down',
+    description: template`
+      The session of {{ $labels.router }} with {{ $labels.peer }} (AS {{ $labels.peer_as }}) has been shut down for at
+      least ${delay}. If the maintenance is over, enable it with no neighbor {{ $labels.peer }} shutdown.
+    `,
+    dashboard: ['rackwatch-routing', 'Sessions shut down'],
+  },
+});
+
+export const bgpFaults: readonly FaultDefinition[] = [
+  bgpSessionDown,
+  bgpSessionFlapping,
+  bgpPolicyMissing,
+  bgpPrefixLimitHit,
+  bgpShutDownForgotten,
+];

@@ -1,0 +1,125 @@
+import type { FactsView } from '../../engine/insight.ts';
+import { instanceName } from '../../model/index-of-instances.ts';
+import { instancesByPrefix } from '../../model/routes/plan.ts';
+import type { CheckInput } from '../check.ts';
+import { defineFault, type FaultDefinition } from '../definition.ts';
+import { enumerate } from '../finding.ts';
+import { held } from '../recordings.ts';
+import { promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+
+const routeMissing = defineFault({
+  name: 'RouteMissing',
+  check: {
+    part: 'routing',
+    find: ({ missingRoutes }) =>
+      missingRoutes.map(({ prefix, router }) => ({
+        state: 'degraded',
+        thing: thingId('route', router, prefix),
+        name: `${prefix} of ${router}`,
+        text: `${router} lacks the route ${prefix}`,
+        plural: 'routes are missing',
+        dependsOn: [thingId('daemon', router, 'bgpd'), thingId('prefix', prefix)],
+      })),
+  },
+  alert: {
+    file: 'insights',
+    component: 'routes',
+    severity: 'warning',
+    comment: [
+      'Aggregated over routers, because a route that all of them lack is one fault, at the peer that announces it.',
+    ],
+    expr: promql`max without (router) (${held('rackwatch_route_missing')}) == 1`,
+    for: ['5m', 'a router learns its routes within a minute after its start'],
+    summary: 'The route to {{ $labels.prefix }} via {{ $labels.nexthop }} is missing',
+    description: template`
+      {{ $labels.prefix }} via {{ $labels.nexthop }} should be announced, but a router lacks it. Other next hops may
+      carry the traffic. rackwatch_route_missing names the router. Compare lxc (or incus) network get NETWORK
+      bgp.ipv4.nexthop with vtysh -c 'show bgp {{ if match \`:\` $labels.prefix }}ipv6{{ else }}ipv4{{ end }} unicast
+      {{ $labels.prefix }}'.
+    `,
+    dashboard: ['rackwatch-routing', 'Missing routes'],
+  },
+});
+
+const prefixUnreachable = defineFault({
+  name: 'PrefixUnreachable',
+  check: {
+    part: 'routing',
+    find: ({ facts, missingRoutes, unreachablePrefixes = [] }) =>
+      unreachablePrefixes.map((prefix) => ({
+        state: 'broken',
+        thing: thingId('prefix', prefix),
+        name: prefix,
+        isOutOfService: true,
+        text: `no router has a route to ${prefix}`,
+        plural: 'prefixes have no route on any router',
+        ...describeOrigins(facts, prefix, missingRoutes),
+      })),
+  },
+  alert: {
+    file: 'insights',
+    component: 'routes',
+    severity: 'critical',
+    comment: ['Aggregated over routers and next hops, because one route is sufficient.'],
+    expr: promql`max without (router, nexthop) (${held('rackwatch_route_received')}) == 0`,
+    for: ['3m', 'after a failure, graceful restart keeps routes for two minutes'],
+    keepFiringFor: ['7m', 'longer than RouteMissing, which it mutes'],
+    summary: 'No router has a route to {{ $labels.prefix }}',
+    description: template`
+      {{ $labels.prefix }} should be announced, but no responding router has a route to it. Its service is not reachable
+      from the internet. Run vtysh -c 'show bgp {{ if match \`:\` $labels.prefix }}ipv6{{ else }}ipv4{{ end }} unicast
+      {{ $labels.prefix }}' on a router, then check the instance or network of this prefix.
+    `,
+    dashboard: ['rackwatch-routing', 'Routers by prefix'],
+  },
+});
+
+/** Names the instances that have the prefix. Its possible causes are bgpd of the routers, and their silent members. */
+function describeOrigins(facts: FactsView, prefix: string, missingRoutes: CheckInput['missingRoutes']) {
+  const instances = instancesByPrefix(facts).get(prefix) ?? [];
+  const routers = missingRoutes.filter((route) => route.prefix === prefix).map(({ router }) => router);
+  const members = instances.flatMap(({ configUnknown, member }) => (configUnknown ? [member] : []));
+  return {
+    dependsOn: [
+      ...routers.map((name) => thingId('daemon', name, 'bgpd')),
+      ...members.map((name) => thingId('server', name)),
+    ],
+    ...(instances.length > 0 && { details: [`It belongs to ${enumerate(instances.map(instanceName))}.`] }),
+  };
+}
+
+const routeUnexpected = defineFault({
+  name: 'RouteUnexpected',
+  check: {
+    part: 'routing',
+    find: ({ strayRoutes = [] }) =>
+      strayRoutes.map(({ nexthop, prefix }) => ({
+        state: 'degraded',
+        thing: thingId('prefix', prefix, nexthop),
+        name: `${prefix} via ${nexthop}`,
+        text: `${prefix} is announced via ${nexthop}, but no network or instance there uses it`,
+        plural: 'routes are unexpected',
+      })),
+  },
+  alert: {
+    file: 'insights',
+    component: 'routes',
+    severity: 'warning',
+    comment: [
+      'Aggregated over routers, because a route that all of them have is one fault, at the peer that announces it.',
+    ],
+    expr: promql`max without (router) (${held('rackwatch_route_unexpected')}) == 1`,
+    for: ['15m', 'both members may announce a moved instance until graceful restart ends'],
+    summary: '{{ $labels.prefix }} is unexpectedly announced via {{ $labels.nexthop }}',
+    description: template`
+      A router has a route to {{ $labels.prefix }} via {{ $labels.nexthop }} that is not in the configuration of the
+      cluster. It may lead traffic to a wrong destination. vtysh -c 'show bgp
+      {{ if match \`:\` $labels.prefix }}ipv6{{ else }}ipv4{{ end }} unicast {{ $labels.prefix }}' shows which peer
+      announces it.
+    `,
+    dashboard: ['rackwatch-routing', 'Unexpected routes'],
+  },
+});
+
+export const routeFaults: readonly FaultDefinition[] = [routeMissing, prefixUnreachable, routeUnexpected];

@@ -1,0 +1,77 @@
+import type { FactsView } from '../../engine/insight.ts';
+import { createPeerMemberLookup, findRouterOf, instancesOfRouters } from '../../model/survival/absences.ts';
+import { createMemberLookup } from '../../model/survival/server-members.ts';
+import { type FrrPeer, frrFacts } from '../../sources/frr/facts.ts';
+import { type Find, forEachTarget } from '../check.ts';
+import { dependingOn, enumerate, type Fault, ofMember } from '../finding.ts';
+import { instanceId, sessionId } from '../ids.ts';
+import { heldAs } from '../recordings.ts';
+import { cluster, promql } from '../template.ts';
+import { thingId } from '../things.ts';
+
+/** Reports BGP sessions that are down or lack an expected address family, unless an administrator shut them down. */
+export const findFailedSessions = (isChecked: (peer: FrrPeer) => boolean): Find =>
+  forEachTarget(frrFacts, ({ peers = [] }, { facts, servers = {}, target: router }) => {
+    const failed = peers.filter(
+      (peer) => !peer.adminDown && isChecked(peer) && (!peer.established || inactiveFamilies(peer).length > 0),
+    );
+    if (failed.length === 0) return [];
+    const memberOf = createPeerMemberLookup(facts, createMemberLookup(facts, servers));
+    return failed.map((peer) => {
+      if (peer.role === 'transit') return describeSession(peer, router);
+      const { dependsOn, possibleCauses } = findPeerCauses(facts, router, peer);
+      return { ...dependingOn(describeSession(peer, router, memberOf(peer)), dependsOn), possibleCauses };
+    });
+  });
+
+/** Possible causes of a failed session on the peer's router: its bgpd, its instance and its end of the session. */
+function findPeerCauses(
+  facts: FactsView,
+  router: string,
+  peer: FrrPeer,
+): Required<Pick<Fault, 'dependsOn' | 'possibleCauses'>> {
+  const routerOf = findRouterOf(facts);
+  const otherRouter = routerOf(peer);
+  if (otherRouter === undefined || otherRouter === router) return { dependsOn: [], possibleCauses: [] };
+  const instance = instancesOfRouters(facts).get(otherRouter);
+  const sessions = facts
+    .of(frrFacts)
+    .filter(({ target, up }) => up && target === otherRouter)
+    .flatMap(({ facts: { peers = [] } }) => peers.filter((remote) => routerOf(remote) === router))
+    .map((remote) => sessionId(otherRouter, remote));
+  return {
+    dependsOn: [thingId('daemon', otherRouter, 'bgpd'), ...(instance ? [instanceId(instance)] : []), ...sessions],
+    // Both routers report the same fault. The finding of the router whose name sorts first counts as the cause.
+    possibleCauses: otherRouter < router ? sessions : [],
+  };
+}
+
+const inactiveFamilies = ({ families, otherFamilies }: FrrPeer): readonly string[] => [
+  ...Object.entries(families).flatMap(([afi, isUp]) => (isUp ? [] : [`${afi}/unicast`])),
+  ...Object.entries(otherFamilies).flatMap(([family, isUp]) => (isUp ? [] : [family])),
+];
+
+export const titleOf = ({ description, name }: FrrPeer): string => description ?? name;
+
+export const identifySession = (peer: FrrPeer, router: string) => ({
+  thing: sessionId(router, peer),
+  name: `${router} with ${titleOf(peer)}`,
+});
+
+function describeSession(peer: FrrPeer, router: string, member?: string): Fault {
+  const problem = peer.established ? `no longer exchanges ${enumerate(inactiveFamilies(peer))}` : 'has no session';
+  const session = identifySession(peer, router);
+  return {
+    ...session,
+    state: 'degraded',
+    plural: 'sessions are down',
+    text: `${router} ${problem} with ${titleOf(peer)}`,
+    // Includes the session itself, so that BgpPrefixLimitHit or BgpPolicyMissing can be the cause.
+    dependsOn: [thingId('daemon', router, 'bgpd'), ...(ofMember(member).dependsOn ?? []), session.thing],
+  };
+}
+
+export const absentPeer = heldAs(
+  'frr_absent',
+  promql`topk by (${cluster}, router, vrf, peer) (1, rackwatch_absence_info{peer!=""} or on (${cluster}, router, vrf, peer) last_over_time(rackwatch_absence_info{peer!=""}[1h]))`,
+);

@@ -1,0 +1,119 @@
+import { frrFacts } from '../../sources/frr/facts.ts';
+import { defineFault, type FaultDefinition } from '../definition.ts';
+import { held, heldAs, readTwice, recorded } from '../recordings.ts';
+import { cluster, delay, promql, template } from '../template.ts';
+import { findFailedSessions } from './sessions.ts';
+
+const routerUp = heldAs(
+  'frr_router_up',
+  'label_replace(max without (source) (rackwatch_target_up{source="frr"}), "router", "$1", "target", "(.*)")',
+);
+
+const transitUp = recorded(
+  'rackwatch_scrapes:frr_transit_up',
+  promql`(${held('frr_bgp_peer_state')}{safi="unicast"} == bool 1) and on (${cluster}, router, vrf, local_as, peer, peer_as) ${held('frr_bgp_peer_info')}{role="transit"} unless on (${cluster}, router) ${routerUp} == 0`,
+);
+
+const transitLost = recorded(
+  'rackwatch_scrapes:frr_transit_lost',
+  promql`max by (${cluster}, vrf, afi) (${transitUp}) == 0`,
+  ['Aggregated over routers and peers, because one session with one provider is sufficient.'],
+);
+
+const bgpTransitLost = defineFault({
+  name: 'BgpTransitLost',
+  alert: {
+    file: 'frr',
+    component: 'frr',
+    severity: 'critical',
+    expr: readTwice(transitLost),
+    for: ['1m', 'longer than a reset of a session'],
+    keepFiringFor: ['11m', 'longer than BgpTransitPeerDown, which it mutes'],
+    summary: 'No session with any provider ({{ $labels.afi }})',
+    description: template`
+      No router has an established session with any provider for {{ $labels.afi }}. The cluster has no internet access
+      for this address family. Run vtysh -c 'show bgp summary' on each router, check the WAN links, then call the
+      provider.
+    `,
+    dashboard: ['rackwatch-routing', 'Sessions'],
+  },
+});
+
+const bgpTransitGone = defineFault({
+  name: 'BgpTransitGone',
+  alert: {
+    file: 'frr',
+    component: 'frr',
+    severity: 'critical',
+    comment: [
+      'If bgpd is disabled or has lost its configuration, no session is reported as down. Aggregated over routers',
+      'and peers, because one configured session is sufficient, whether it is up or down. The rule uses the roles',
+      'of the last day, because rackwatch reads the role of a peer later than its state.',
+    ],
+    expr: promql`
+      max by (${cluster}, vrf, afi) (max_over_time(frr_bgp_peer_state{safi="unicast"}[1d]) and on (${cluster}, router, vrf, local_as, peer, peer_as) max_over_time(frr_bgp_peer_info{role="transit"}[1d])) == 1
+      unless max by (${cluster}, vrf, afi) (${held('frr_bgp_peer_state')}{safi="unicast"} and on (${cluster}, router, vrf, local_as, peer, peer_as) max_over_time(frr_bgp_peer_info{role="transit"}[1d]))
+      and on (${cluster}) ${routerUp} == 1
+    `,
+    for: ['2m', 'a restarted bgpd lists its sessions immediately'],
+    summary: 'No router has a configured session with a provider any more ({{ $labels.afi }})',
+    description: template`
+      There were sessions with providers for {{ $labels.afi }} within the last day, and now no router lists any, up or
+      down. bgpd does not run, or has lost its configuration. Run vtysh -c 'show bgp summary' and systemctl status frr
+      on each router, then check /etc/frr/daemons and frr.conf.
+    `,
+    dashboard: ['rackwatch-routing', 'Sessions'],
+  },
+});
+
+const bgpTransitPeerDown = defineFault({
+  name: 'BgpTransitPeerDown',
+  alert: {
+    file: 'frr',
+    component: 'frr',
+    severity: 'warning',
+    comment: ['Aggregated over our routers, because one session is sufficient.'],
+    expr: promql`max by (${cluster}, vrf, afi, peer, peer_as) (${transitUp}) == 0`,
+    for: ['3m', 'ignores a reset, and a restart of the only router with a session'],
+    keepFiringFor: ['9m', 'longer than BgpTransitSessionDown, which it mutes'],
+    summary: "No router has a session with the provider's router {{ $labels.peer }} ({{ $labels.afi }})",
+    description: template`
+      None of our routers has a session with {{ $labels.peer }} (AS {{ $labels.peer_as }}) for {{ $labels.afi }}. The
+      remaining provider is a single point of failure. vtysh -c 'show bgp neighbors {{ $labels.peer }}' shows why the
+      last session ended. Call the provider.
+    `,
+    dashboard: ['rackwatch-routing', 'Sessions'],
+  },
+});
+
+const bgpTransitSessionDown = defineFault({
+  name: 'BgpTransitSessionDown',
+  check: {
+    // Only this BGP check has `needs`, so that a failed collector is reported once.
+    part: 'routing',
+    needs: { source: frrFacts, collectors: ['bgp'], subject: 'the state of the BGP sessions' },
+    find: findFailedSessions(({ role }) => role === 'transit'),
+  },
+  alert: {
+    file: 'frr',
+    component: 'frr',
+    severity: 'warning',
+    expr: promql`max without (safi) (${held('frr_bgp_peer_state')}{safi="unicast"} and on (${cluster}, router, vrf, local_as, peer, peer_as) ${held('frr_bgp_peer_info')}{role="transit"}) == 0`,
+    for: ['3m', 'a router opens its sessions within a minute after its start'],
+    keepFiringFor: ['7m', 'longer than BfdSessionDown, which it mutes'],
+    summary: '{{ $labels.router }} has no session with provider {{ $labels.peer }} ({{ $labels.afi }})',
+    description: template`
+      {{ $labels.router }} has had no {{ $labels.afi }} session with {{ $labels.peer }} (AS {{ $labels.peer_as }}) for
+      ${delay}. Other routers still have a session with it. Run vtysh -c 'show bgp neighbors {{ $labels.peer }}' there,
+      then ping the peer from there.
+    `,
+    dashboard: ['rackwatch-routing', 'Sessions'],
+  },
+});
+
+export const transitFaults: readonly FaultDefinition[] = [
+  bgpTransitLost,
+  bgpTransitGone,
+  bgpTransitPeerDown,
+  bgpTransitSessionDown,
+];

@@ -1,0 +1,76 @@
+import { countMasters } from '../../model/vrrp.ts';
+import { frrFacts } from '../../sources/frr/facts.ts';
+import { defineFault, type FaultDefinition } from '../definition.ts';
+import { amountLimit } from '../limit.ts';
+import { held, heldAs, readTwice, recorded } from '../recordings.ts';
+import { promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+
+const vrrpMastersWrong = recorded(
+  'rackwatch_scrapes:frr_vrrp_masters_wrong',
+  promql`${held('frr_vrrp_masters')} != 1`,
+  ['One alert for both faults: without a master there is no gateway, and with two there is an address conflict.'],
+);
+
+const vrrpMasterCount = defineFault({
+  name: 'VrrpMasterCount',
+  check: {
+    part: 'routing',
+    needs: { source: frrFacts, collectors: ['vrrp'], subject: 'the state of the virtual addresses' },
+    find: ({ facts }) =>
+      countMasters(facts)
+        .filter(({ count }) => count !== 1)
+        .map(({ address, count, vrid }) => ({
+          state: 'broken',
+          thing: thingId('vrrp', String(vrid), address),
+          name: `${vrid} (${address})`,
+          text: `virtual router ${vrid} (${address}) has ${count === 0 ? 'no master' : `${count} masters`}`,
+        })),
+  },
+  alert: {
+    file: 'frr',
+    component: 'frr',
+    severity: 'critical',
+    expr: readTwice(vrrpMastersWrong),
+    for: ['1m', 'an election takes three to four advertisement intervals, which are seconds'],
+    keepFiringFor: ['6m', 'includes the minute for a second reading after an outage of rackwatch'],
+    summary: 'Virtual router {{ $labels.vrid }} at {{ $labels.address }} has {{ $value }} masters',
+    description: template`
+      Virtual router {{ $labels.vrid }} with the address {{ $labels.address }} has {{ $value }} masters instead of one.
+      Without a master, OVN networks have no external access; with two, half of the packets are lost. Run vtysh -c 'show
+      vrrp' on each router, then check the uplink VLAN.
+    `,
+    dashboard: ['rackwatch-routing', 'VRRP masters'],
+  },
+});
+
+const maxTransitions = amountLimit(6, 'Maximum number of state changes of a virtual router within half an hour.');
+
+const vrrpStateTransitionsIncrease30m = heldAs(
+  'frr_vrrp_state_transitions_increase30m',
+  'increase(frr_vrrp_state_transitions_total[30m]) and frr_vrrp_state_transitions_total',
+);
+
+const vrrpFlapping = defineFault({
+  name: 'VrrpFlapping',
+  limit: maxTransitions,
+  alert: {
+    file: 'frr',
+    component: 'frr',
+    severity: 'warning',
+    comment: [
+      'VrrpMasterCount misses an address that moves between two scrapes, because each scrape finds one master.',
+    ],
+    expr: promql`${vrrpStateTransitionsIncrease30m} > ${maxTransitions}`,
+    for: ['1m', 'the range of the query already delays the alert'],
+    summary: 'Virtual router {{ $labels.vrid }} moves repeatedly between routers',
+    description: template`
+      Virtual router {{ $labels.vrid }} on {{ $labels.interface }} of {{ $labels.router }} has changed its state more
+      than six times within half an hour. Each time, connections through its address are interrupted. Advertisements are
+      lost: check the switch and the load of the routers.
+    `,
+    dashboard: ['rackwatch-routing', 'Flaps and restarts', 56961],
+  },
+});
+
+export const vrrpFaults: readonly FaultDefinition[] = [vrrpMasterCount, vrrpFlapping];

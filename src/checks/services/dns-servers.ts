@@ -1,0 +1,235 @@
+import type { Service } from '../../config/services.ts';
+import { anycastAnswers, type DnsServerFacts, dnsServers } from '../../model/dns.ts';
+import { dnsFacts } from '../../sources/dns/facts.ts';
+import { type CheckInput, forEachTarget } from '../check.ts';
+import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
+import { dependingOn, type Fault, rankOf } from '../finding.ts';
+import { fromFindings, held, heldAs, readTwice, recorded } from '../recordings.ts';
+import { cluster, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+import { findUnmatchedRules, memberAndDependenciesOf } from './programs.ts';
+
+const serviceDown = recorded(
+  'rackwatch_scrapes:dns_service_down',
+  promql`
+    max by (${cluster}, role, name) (${held('dns_up')}{role="anycast"}) == 0
+    or max by (${cluster}, role) (${held('dns_up')}{role!="anycast"}) == 0
+  `,
+  ['Aggregated over servers, because one working server is sufficient. Each anycast address counts separately.'],
+);
+
+const dnsServiceDown = defineFault({
+  name: 'DnsServiceDown',
+  check: {
+    part: 'services',
+    needs: { source: dnsFacts, collectors: ['answers', 'instances'], subject: 'the state of the DNS servers' },
+    find: findUnresponsiveServers,
+  },
+  alert: {
+    file: 'dns',
+    component: 'services',
+    severity: 'critical',
+    expr: readTwice(serviceDown),
+    for: ['1m', 'a route moves to the next server within seconds'],
+    keepFiringFor: ['7m', 'the alerts that it mutes end later, because their data is read once a minute'],
+    summary: 'No DNS server answers ({{ $labels.role }}{{ with $labels.name }} {{ . }}{{ end }})',
+    description: template`
+      No server with the role {{ $labels.role }} responds to any query{{ with $labels.name }} at the address
+      {{ . }}{{ end }}. Everything that needs names fails. Run dig @ADDRESS with the unicast address of each server,
+      then check whether the anycast route is announced.
+    `,
+    dashboard: ['rackwatch-dns', 'Servers'],
+  },
+});
+
+/** A hung instance has a finding for both roles, authoritative and resolver. The worse one explains the other. */
+function findUnresponsiveServers({ facts }: CheckInput): readonly Fault[] {
+  const all = dnsServers(facts);
+  const down = all.flatMap(({ server }) =>
+    server.hasAnswered ? [] : [{ server, fault: describeUnresponsive(server, all) }],
+  );
+  const worstFirst = down
+    .map(({ fault }) => fault)
+    .toSorted((a, b) => rankOf(a.state) - rankOf(b.state) || (a.thing < b.thing ? -1 : 1));
+  return down.map(({ fault, server }) => {
+    const cause = worstFirst.find(({ thing }) => dnsIdsOf(server).includes(thing));
+    return dependingOn(fault, cause ? [cause.thing] : []);
+  });
+}
+
+type Server = DnsServerFacts['server'];
+
+export const dnsId = ({ name, project, role }: Server): string => thingId('dns', role, project, name);
+
+export const serverFields = (server: Server) => ({
+  thing: dnsId(server),
+  name: server.name,
+  ...memberAndDependenciesOf(server),
+});
+
+/** Whether no server of the same role and group works. */
+const isGroupDown = (
+  { group, role }: Server,
+  all: readonly DnsServerFacts[],
+  works: (server: Server) => boolean,
+): boolean => !all.some(({ server }) => server.role === role && server.group === group && works(server));
+
+/** The state is `broken` for an anycast address, or if no server of the group answers. Otherwise it is `degraded`. */
+function describeUnresponsive(server: Server, all: readonly DnsServerFacts[]): Fault {
+  const { group, name, role } = server;
+  const fields = { ...serverFields(server), isOutOfService: true };
+  if (role === 'anycast') {
+    const origins = all.filter((other) => other.server.role !== 'anycast' && other.server.group === group);
+    const areAllDown = origins.every((origin) => !origin.server.hasAnswered);
+    const causes = areAllDown ? origins.map((origin) => dnsId(origin.server)) : [];
+    const text = `the anycast address ${name} does not answer`;
+    return { ...dependingOn(fields, causes), state: 'broken', text, plural: 'anycast addresses do not answer' };
+  }
+  const state = isGroupDown(server, all, ({ hasAnswered }) => hasAnswered) ? 'broken' : 'degraded';
+  const text = `the ${role} DNS server ${name} does not answer`;
+  return { ...fields, state, text, plural: `${role} DNS servers do not answer` };
+}
+
+/** Ids of the DNS servers in an instance. */
+export function dnsIdsOf({ name, project }: Service): string[] {
+  return ['authoritative', 'resolver'].map((role) => thingId('dns', role, project, name));
+}
+
+/** The role of a group for messages: `authoritative`, `resolver`, or `resolver.1` if several groups are configured. */
+const roleOf = (group: string): string => group.replace('resolvers', 'resolver');
+
+const dnsOriginDown = defineFault({
+  name: 'DnsOriginDown',
+  check: {
+    part: 'services',
+    find: forEachTarget(dnsFacts, ({ instanceCounts = new Map<string, number>() }) =>
+      [...instanceCounts].flatMap(([group, count]) => findUnmatchedRules(`${roleOf(group)} DNS servers`, count)),
+    ),
+  },
+  alert: {
+    file: 'dns',
+    component: 'services',
+    severity: 'warning',
+    expr: promql`${held('dns_up')}{role!="anycast"} == 0`,
+    for: ['2m', 'longer than a restart, or the start of a container that was moved'],
+    keepFiringFor: ['7m', 'NsdDown and UnboundDown, which it mutes, end later: their data is read once a minute'],
+    labels: mutedWithMember,
+    summary: 'DNS server {{ $labels.name }} does not answer ({{ $labels.role }})',
+    description: template`
+      {{ $labels.name }}{{ with $labels.member }} on {{ . }} runs, but{{ end }} does not respond at its own address.
+      Clients whose anycast route leads to it have no DNS. Read the log of the server in the instance, and withdraw its
+      route until it responds.
+    `,
+    dashboard: ['rackwatch-dns', 'Servers'],
+  },
+});
+
+const anycastServerKnownMin10m = heldAs(
+  'dns_anycast_server_known_min10m',
+  'min_over_time(dns_anycast_server_known[10m])',
+);
+
+const dnsOriginMismatch = defineFault({
+  name: 'DnsOriginMismatch',
+  check: {
+    part: 'services',
+    find: ({ facts }) =>
+      anycastAnswers(facts)
+        .filter(({ isKnown }) => !isKnown)
+        .map(({ server }) => ({
+          state: 'degraded',
+          thing: dnsId(server),
+          name: server.name,
+          text: `the unknown server ${server.nsid} answers at the anycast address ${server.name}`,
+        })),
+  },
+  alert: {
+    file: 'dns',
+    component: 'services',
+    severity: 'warning',
+    comment: [
+      'Queries to the anycast address reach different servers, so an unknown server answers only some of them.',
+    ],
+    expr: promql`${anycastServerKnownMin10m} == 0`,
+    for: [
+      '15m',
+      'a new server is unknown for a minute after its route appears, and the 10m minimum stays 0 for ten more',
+    ],
+    summary: 'An unknown server answers at the anycast address {{ $labels.name }}',
+    description: template`
+      The server that responds at {{ $labels.name }} is none of the known servers. A forgotten or foreign server
+      announces the route. dig +nsid @{{ $labels.name }} shows its name, and the route tables show its location.
+    `,
+    dashboard: ['rackwatch-dns', 'Servers behind the anycast address'],
+  },
+});
+
+const dnsTcpFailing = defineFault({
+  name: 'DnsTcpFailing',
+  check: {
+    part: 'services',
+    find: ({ facts }) =>
+      dnsServers(facts)
+        .filter(({ server }) => server.hasAnswered && server.answersTcp === false)
+        .map(({ server }) => ({
+          ...serverFields(server),
+          state: 'degraded',
+          text: `${server.name} does not answer by TCP, so clients do not get large answers`,
+        })),
+  },
+  alert: {
+    file: 'dns',
+    component: 'services',
+    severity: 'warning',
+    expr: fromFindings,
+    for: ['10m', 'a restart, and a few lost packets'],
+    labels: mutedWithMember,
+    summary: '{{ $labels.name }} does not answer DNS by TCP',
+    description: template`
+      Small responses arrive by UDP, but large ones and zone transfers fail. A firewall blocks TCP port 53, or the
+      server does not listen there.
+    `,
+    dashboard: ['rackwatch-dns', 'Faults'],
+  },
+});
+
+const dnsRecursionFailing = defineFault({
+  name: 'DnsRecursionFailing',
+  check: {
+    part: 'services',
+    find: ({ facts }) => {
+      const resolvers = dnsServers(facts).filter(({ server }) => server.role === 'resolver' && server.hasAnswered);
+      return resolvers
+        .filter(({ server }) => server.resolvesUncached === false)
+        .map(({ server }) => ({
+          ...serverFields(server),
+          state: isGroupDown(server, resolvers, ({ resolvesUncached }) => resolvesUncached !== false)
+            ? 'broken'
+            : 'degraded',
+          text: `${server.name} resolves only names that it has in its cache`,
+        }));
+    },
+  },
+  alert: {
+    file: 'dns',
+    component: 'services',
+    severity: 'warning',
+    expr: fromFindings,
+    for: ['5m', 'a route change or a restart of the uplink'],
+    labels: mutedWithMember,
+    summary: '{{ $labels.name }} resolves only names from its cache',
+    description: template`
+      The resolver only answers names from its cache, perhaps with expired data, because it cannot reach other servers.
+      Check its external connection.
+    `,
+    dashboard: ['rackwatch-dns', 'Faults'],
+  },
+});
+
+export const dnsServerFaults: readonly FaultDefinition[] = [
+  dnsServiceDown,
+  dnsOriginDown,
+  dnsOriginMismatch,
+  dnsTcpFailing,
+  dnsRecursionFailing,
+];

@@ -1,0 +1,133 @@
+import {
+  type DnsServerFacts,
+  dnsServers,
+  hasSerialDecreased,
+  isOutdated,
+  type ServedSerial,
+  servedSerials,
+} from '../../model/dns.ts';
+import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
+import { enumerate, type Fault } from '../finding.ts';
+import { fromFindings, held } from '../recordings.ts';
+import { cluster, delay, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+import { dnsId, serverFields } from './dns-servers.ts';
+import { nsdZoneId } from './nsd.ts';
+import { memberAndDependenciesOf } from './programs.ts';
+
+const dnsAnswerWrong = defineFault({
+  name: 'DnsAnswerWrong',
+  check: {
+    part: 'services',
+    find: ({ facts }) => dnsServers(facts).flatMap(findWrongAnswers),
+  },
+  alert: {
+    file: 'dns',
+    component: 'services',
+    severity: 'warning',
+    expr: promql`${held('dns_answer_correct')}{role!="anycast"} == 0 and on (${cluster}, project, name, role) ${held('dns_up')} == 1`,
+    for: ['5m', 'ignores a resolver whose default route has just changed, and a zone that is loading'],
+    summary: '{{ $labels.name }} answers {{ $labels.zone }}{{ $labels.domain }} incorrectly',
+    description: template`
+      {{ $labels.name }} responds, but the response for {{ $labels.zone }}{{ $labels.domain }} is wrong. rackwatch
+      expects an authoritative SOA record for a zone, a record for a name, and SERVFAIL for a name with an invalid
+      signature. An expired zone returns SERVFAIL. dig @ADDRESS {{ $labels.zone }}{{ $labels.domain }} shows the
+      response.
+    `,
+    dashboard: ['rackwatch-dns', 'Zones and names'],
+  },
+});
+
+/** The state is `broken` if no server of the group answers a zone correctly, as when it has expired on all of them. */
+function findWrongAnswers(
+  { isCorrectByDomain = new Map<string, boolean>(), server }: DnsServerFacts,
+  _index: number,
+  all: readonly DnsServerFacts[],
+): readonly Fault[] {
+  const wrongDomains = [...isCorrectByDomain].filter(([, isCorrect]) => !isCorrect).map(([domain]) => domain);
+  if (!server.hasAnswered || wrongDomains.length === 0 || server.role === 'anycast') return [];
+  const isServed = (zone: string) =>
+    all.some((other) => other.server.group === server.group && other.isCorrectByDomain?.get(zone) === true);
+  const state = server.role === 'authoritative' && !wrongDomains.every(isServed) ? 'broken' : 'degraded';
+  const target = server.project === '' ? server.name : `${server.project}/${server.name}`;
+  const possibleCauses = [
+    // The zone is missing from NSD, or has expired there.
+    ...wrongDomains.flatMap((zone) => [thingId('missing', 'nsd', target, 'zone', zone), nsdZoneId(server, zone)]),
+    // A resolver that only answers from its cache soon fails for all names.
+    ...(server.resolvesUncached === false ? [dnsId(server)] : []),
+  ];
+  const text = `${server.name} answers ${enumerate(wrongDomains)} incorrectly`;
+  return [{ ...serverFields(server), state, possibleCauses, text }];
+}
+
+const zoneFields = ({ server, zone }: ServedSerial) => ({
+  thing: `${dnsId(server)}.${zone}`,
+  name: `${zone} on ${server.name}`,
+  ...memberAndDependenciesOf(server),
+});
+
+const dnsSerialLag = defineFault({
+  name: 'DnsSerialLag',
+  check: {
+    part: 'services',
+    find: ({ facts, nowMs }) =>
+      servedSerials(facts)
+        .filter((serial) => isOutdated(serial, nowMs))
+        .map((serial) => ({
+          ...zoneFields(serial),
+          state: 'degraded',
+          plural: 'zones are answered from an old version',
+          text: `${serial.server.name} answers ${serial.zone} from an old version`,
+        })),
+  },
+  alert: {
+    file: 'dns',
+    component: 'services',
+    severity: 'warning',
+    comment: [
+      'Ignores a server whose lag has decreased within ten minutes, because it still transfers the zone. Some zones',
+      'never have the same serial on all servers: LXD and Incus use the current time as the serial of a network',
+      'zone.',
+    ],
+    expr: promql`${held('dns_zone_serial_lag')} > 0 unless resets(${held('dns_zone_serial_lag')}[10m]) > 0`,
+    for: ['15m', 'a server that missed the notification checks for changes after the refresh time of the zone'],
+    summary: '{{ $labels.name }} has an old version of {{ $labels.zone }}',
+    description: template`
+      {{ $labels.name }} has returned an old version of {{ $labels.zone }} for ${delay}, so clients get different data
+      depending on the server. Search for the transfer in the log of the server.
+    `,
+    dashboard: ['rackwatch-dns', 'Zones and names'],
+  },
+});
+
+const dnsSerialWentBack = defineFault({
+  name: 'DnsSerialWentBack',
+  check: {
+    part: 'services',
+    find: ({ facts, nowMs }) =>
+      servedSerials(facts)
+        .filter((serial) => hasSerialDecreased(serial, nowMs))
+        .map((served) => {
+          const { decreasedFrom, serial } = served;
+          const fields = zoneFields(served);
+          const text = `the serial of ${fields.name} is lower than before (${serial} after ${decreasedFrom}), so other servers do not fetch this version`;
+          return { ...fields, state: 'degraded', text };
+        }),
+  },
+  alert: {
+    file: 'dns',
+    component: 'services',
+    severity: 'warning',
+    expr: fromFindings,
+    for: ['15m', 'a server that starts with an old file fetches the newest version'],
+    labels: mutedWithMember,
+    summary: 'A zone has a lower serial than before: {{ $labels.name }}',
+    description: template`
+      Other servers keep the version with the higher serial, and never fetch this one. Clients get old data from them.
+      Set a serial that is higher than that of every server.
+    `,
+    dashboard: ['rackwatch-dns', 'Faults'],
+  },
+});
+
+export const dnsZoneFaults: readonly FaultDefinition[] = [dnsAnswerWrong, dnsSerialLag, dnsSerialWentBack];

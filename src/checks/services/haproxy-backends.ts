@@ -1,0 +1,225 @@
+import { type Backend, backendsOf } from '../../model/backends.ts';
+import { defineFault, type FaultDefinition, mutedInMaintenance, mutedWithMember } from '../definition.ts';
+import { enumerate, type Fault } from '../finding.ts';
+import { countLimit, ratioLimit } from '../limit.ts';
+import { fromFindings, held, heldAs } from '../recordings.ts';
+import { cluster, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+import { type Balancer, balancersOf, createFault, forEachBalancer } from './haproxy.ts';
+import { dependenciesOf, memberAndDependenciesOf } from './programs.ts';
+
+const backendLost = heldAs(
+  'haproxy_backend_lost',
+  'max without (part, state) (rackwatch_finding{check="HaproxyNoServers", state="broken"})',
+);
+
+const haproxyNoServers = defineFault({
+  name: 'HaproxyNoServers',
+  check: {
+    part: 'services',
+    find: (input) => {
+      const backends = backendsOf(input.facts);
+      return [
+        ...backends.flatMap(findBackendOutage),
+        ...balancersOf(input).flatMap((balancer) => findUnreachableBackends(balancer, backends)),
+      ];
+    },
+  },
+  alert: {
+    file: 'haproxy',
+    component: 'services',
+    severity: 'critical',
+    comment: [
+      'A backend without configured servers is not down. Aggregated over load balancers, because one that reaches a',
+      'server is sufficient. Backends with the same name are independent if their load balancers have no common',
+      'server. Only rackwatch can determine this, so the rule also uses its finding.',
+    ],
+    expr: promql`
+      min without (name, member, state) (${held('haproxy_backend_status')}{state="DOWN"}) == 1
+      or max without (check, member, thing, name) (label_replace(label_replace(${backendLost}, "proxy", "$1", "name", "(?:.+/)?([^ /]+)(?: of .+)?"), "project", "$1", "name", "(.+)/.+")) == 1
+    `,
+    for: ['2m', 'ignores a restart of the only server, or its move to another member'],
+    keepFiringFor: ['12m', 'longer than the alerts that it mutes, which would otherwise be sent after the repair'],
+    summary: 'No server of {{ $labels.proxy }} is available{{ with $labels.project }} ({{ . }}){{ end }}',
+    description: template`
+      No load balancer reaches any server of the backend {{ $labels.proxy }}, so its users get errors. Check the servers
+      first, then the network between them and the load balancer. show stat at the socket of HAProxy shows the result of
+      each health check.
+    `,
+    dashboard: ['rackwatch-haproxy', 'Backends down', 31682],
+  },
+});
+
+const hasServerUp = ({ servers }: Backend): boolean => servers.some(({ isUp }) => isUp);
+
+/** Reports a backend without a usable server. Clients get errors even if the servers are only in maintenance. */
+function findBackendOutage(backend: Backend): readonly Fault[] {
+  if (hasServerUp(backend)) return [];
+  const { name, servers } = backend;
+  const subject = servers.length === 1 ? 'the only server' : 'all servers';
+  const state = servers.every(({ isAdminDown }) => isAdminDown) ? 'in maintenance or drained' : 'down';
+  // Host failures explain the outage only if every server is on a host that is down, or is in maintenance.
+  const isExplained = servers.every(({ isInstanceDown, isAdminDown }) => isInstanceDown || isAdminDown);
+  return [
+    {
+      state: 'broken',
+      thing: thingId('backend', name),
+      name,
+      isOutOfService: true,
+      text: `${subject} of the backend ${name} ${servers.length === 1 ? 'is' : 'are'} ${state}`,
+      dependsOn: isExplained ? servers.flatMap(({ instance }) => dependenciesOf(instance)) : [],
+    },
+  ];
+}
+
+/**
+ * Reports backends that this load balancer cannot reach, although another load balancer can. Clients of this load
+ * balancer get errors.
+ */
+function findUnreachableBackends({ servers = [], service }: Balancer, backends: readonly Backend[]): readonly Fault[] {
+  const unreachable = new Set(servers.map(({ backend }) => backend));
+  for (const { backend, isUp } of servers) if (isUp) unreachable.delete(backend);
+  return backends
+    .filter((backend) => backend.balancers.includes(service) && unreachable.has(backend.proxy) && hasServerUp(backend))
+    .map(({ proxy }) =>
+      createFault(service, proxy, { text: `${service.name} reaches no server of the backend ${proxy}` }),
+    );
+}
+
+const haproxyServerDown = defineFault({
+  name: 'HaproxyServerDown',
+  check: {
+    part: 'services',
+    find: ({ facts }) =>
+      backendsOf(facts)
+        .filter(hasServerUp)
+        .flatMap(({ name: backend, servers }) =>
+          servers
+            // Servers that are in maintenance or drained (`isAdminDown`) are not faulty.
+            .filter(({ isAdminDown, isUp }) => !isUp && !isAdminDown)
+            .map(({ instance, name }) => ({
+              state: 'degraded',
+              thing: thingId('backend', backend, name),
+              name: `${name} of ${backend}`,
+              text: `the server ${name} of the backend ${backend} is down`,
+              plural: 'servers of backends are down',
+              ...(instance && memberAndDependenciesOf(instance)),
+            })),
+        ),
+  },
+  alert: {
+    file: 'haproxy',
+    component: 'services',
+    severity: 'warning',
+    comment: [
+      "Ignores servers that an operator has drained or set to maintenance. HAProxy's own count is used if the",
+      'insights are disabled. Aggregated over load balancers: the one that reports the most servers as down counts.',
+    ],
+    expr: promql`
+      label_replace(${held('rackwatch_backend_servers_down')} > 0, "absent", "$1", "member", "(.*)")
+      or max without (name, member, state) (${held('haproxy_backend_agg_server_status')}{state="DOWN"}) > 0
+      unless on (${cluster}, project, proxy) ${held('rackwatch_backend_servers_down')}
+    `,
+    for: ['5m', 'ignores a restart, and an instance that moves'],
+    labels: mutedInMaintenance,
+    summary:
+      '{{ $value }} of the servers of {{ $labels.proxy }} down{{ with $labels.member }} on {{ . }}{{ end }}{{ with $labels.project }} ({{ . }}){{ end }}',
+    description: template`
+      Load balancers do not reach {{ $value }} of the servers of the backend {{ $labels.proxy }}, and use the others. A
+      load balancer that reaches none returns errors. The status page, and show stat at the socket of HAProxy, name the
+      servers.
+    `,
+    dashboard: ['rackwatch-haproxy', 'Backends'],
+  },
+});
+
+const haproxyAgentSilent = defineFault({
+  name: 'HaproxyAgentSilent',
+  check: {
+    part: 'services',
+    find: forEachBalancer(({ servers = [], service }) => {
+      const silent = servers
+        .filter(({ isAgentCheckFailing }) => isAgentCheckFailing)
+        .map(({ backend, name }) => `${backend}/${name}`);
+      const agents = silent.length === 1 ? 'agent of the server' : 'agents of the servers';
+      const text = `HAProxy on ${service.name} does not reach the ${agents} ${enumerate(silent)}`;
+      return silent.length > 0 ? [createFault(service, 'agents', { text })] : [];
+    }),
+  },
+  alert: {
+    file: 'haproxy',
+    component: 'services',
+    severity: 'warning',
+    expr: fromFindings,
+    for: ['10m', 'a restart of the agent'],
+    labels: mutedWithMember,
+    summary: 'HAProxy cannot reach agents of its servers: {{ $labels.name }}',
+    description: template`
+      HAProxy keeps the last weight and state that the agent has returned. A drained server stays drained, and an
+      overloaded one gets as many requests as before. Check the agent on the server.
+    `,
+    dashboard: ['rackwatch-haproxy', 'Faults'],
+  },
+});
+
+const maxErrors = ratioLimit(0.05, 'Responses of a frontend with a 5xx status, as a ratio.');
+
+const minRequests = countLimit(0.2, 'Requests per second below which these errors are ignored.');
+
+const frontendHttpResponsesRate5m = heldAs(
+  'haproxy_frontend_http_responses_rate5m',
+  'rate(haproxy_frontend_http_responses_total[5m]) and haproxy_frontend_http_responses_total',
+);
+
+const haproxyErrors = defineFault({
+  name: 'HaproxyErrors',
+  limit: maxErrors,
+  otherLimits: { min_rate: minRequests },
+  alert: {
+    file: 'haproxy',
+    component: 'services',
+    severity: 'warning',
+    comment: [
+      'Aggregated over load balancers and response codes, for the ratio. Requires more than 0.2 requests per',
+      'second, because with less traffic a single error gives a high ratio.',
+    ],
+    expr: promql`sum without (name, member, code) (${frontendHttpResponsesRate5m}{code="5xx"}) / (sum without (name, member, code) (${frontendHttpResponsesRate5m}) > ${minRequests}) > ${maxErrors}`,
+    for: ['5m', 'ignores the deployment of a new version'],
+    summary:
+      '{{ $value | humanizePercentage }} of the responses of {{ $labels.proxy }} are errors{{ with $labels.project }} ({{ . }}){{ end }}',
+    description: template`
+      More than 5 % of the responses of the frontend {{ $labels.proxy }} have a 5xx status. HAProxy itself returns 503
+      if no server is available, and 504 after a timeout. Other errors come from the servers; see their logs.
+    `,
+    dashboard: ['rackwatch-haproxy', '5xx rate', 88411],
+  },
+});
+
+const maxQueued = countLimit(0, 'Maximum number of requests that wait for a server of a backend.');
+
+const haproxyQueue = defineFault({
+  name: 'HaproxyQueue',
+  limit: maxQueued,
+  alert: {
+    file: 'haproxy',
+    component: 'services',
+    severity: 'warning',
+    comment: ['Aggregated over load balancers, which have the same servers.'],
+    expr: promql`max without (name, member) (${held('haproxy_backend_current_queue')}) > ${maxQueued}`,
+    for: ['5m', 'ignores a short peak of requests'],
+    summary: 'Requests to {{ $labels.proxy }} wait for a server{{ with $labels.project }} ({{ . }}){{ end }}',
+    description: template`
+      All servers of the backend {{ $labels.proxy }} have reached maxconn, so {{ $value }} more requests wait at the
+      load balancer. Users notice the delay. The usual cause is slow or missing servers, not more users.
+    `,
+    dashboard: ['rackwatch-haproxy', 'Queued requests'],
+  },
+});
+
+export const haproxyBackendFaults: readonly FaultDefinition[] = [
+  haproxyNoServers,
+  haproxyServerDown,
+  haproxyAgentSilent,
+  haproxyErrors,
+  haproxyQueue,
+];

@@ -1,0 +1,198 @@
+import { type Frontend, type HaproxyFacts, haproxyFacts } from '../../sources/haproxy/facts.ts';
+import type { CheckInput, Find } from '../check.ts';
+import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
+import { type Fault, plural } from '../finding.ts';
+import { countLimit, ratioLimit } from '../limit.ts';
+import { fromFindings, held } from '../recordings.ts';
+import { promql, template } from '../template.ts';
+import { checkControlChannel, memberAndDependenciesOf, programId } from './programs.ts';
+
+const haproxyDown = defineFault({
+  name: 'HaproxyDown',
+  check: checkControlChannel('HAProxy', haproxyFacts),
+  alert: {
+    file: 'haproxy',
+    component: 'services',
+    severity: 'warning',
+    expr: promql`${held('haproxy_up')} == 0`,
+    for: ['2m', 'longer than a restart, or the start of a container that was moved'],
+    labels: mutedWithMember,
+    summary: 'HAProxy in {{ $labels.name }} does not answer',
+    description: template`
+      {{ $labels.name }}{{ with $labels.member }} on {{ . }}{{ end }} runs, but HAProxy in it does not respond at its
+      socket. Clients of this load balancer get no response. Run systemctl status haproxy in the instance, and withdraw
+      its address until it works.
+    `,
+    dashboard: ['rackwatch-haproxy', 'Load balancers'],
+  },
+});
+
+/** Facts of a load balancer that answers. */
+export type Balancer = Partial<HaproxyFacts> & Pick<HaproxyFacts, 'service'>;
+
+export const balancersOf = ({ facts }: CheckInput): readonly Balancer[] =>
+  facts
+    .of(haproxyFacts)
+    .flatMap(({ facts: { service, ...rest }, up }) => (up && service ? [{ ...rest, service }] : []));
+
+export const forEachBalancer =
+  (find: (balancer: Balancer, all: readonly Balancer[], input: CheckInput) => readonly Fault[]): Find =>
+  (input) =>
+    balancersOf(input).flatMap((balancer, _, all) => find(balancer, all, input));
+
+const haproxyFrontendStopped = defineFault({
+  name: 'HaproxyFrontendStopped',
+  check: {
+    part: 'services',
+    find: forEachBalancer(findStoppedFrontends),
+  },
+  alert: {
+    file: 'haproxy',
+    component: 'services',
+    severity: 'warning',
+    expr: fromFindings,
+    for: ['10m', 'an operator may stop a frontend briefly to move its clients'],
+    labels: mutedWithMember,
+    summary: 'A frontend is stopped: {{ $labels.name }}',
+    description: template`
+      HAProxy rejects all clients of this frontend, although its servers may work. It was disabled at the socket of
+      HAProxy. If it is paused, the command enable frontend NAME enables it again. If it is stopped, reload HAProxy.
+    `,
+    dashboard: ['rackwatch-haproxy', 'Faults'],
+  },
+});
+
+/** A fault of one load balancer. `subject` is a proxy name, a topic such as `reload`, or empty for the process. */
+export const createFault = (
+  service: HaproxyFacts['service'],
+  subject: string,
+  fault: Pick<Fault, 'text'> & Partial<Fault>,
+) => ({
+  state: 'degraded' as const,
+  name: subject === '' ? service.name : `${subject} on ${service.name}`,
+  thing: [programId('HAProxy', service), ...(subject === '' ? [] : [subject])].join('.'),
+  ...memberAndDependenciesOf(service),
+  ...fault,
+});
+
+/** A stopped frontend is only `degraded` if clients can still use it on another load balancer of the project. */
+function findStoppedFrontends({ frontends = [], service }: Balancer, all: readonly Balancer[]): readonly Fault[] {
+  const openFrontends = new Set(
+    all
+      .filter((balancer) => balancer.service.project === service.project)
+      .flatMap((balancer) => balancer.frontends ?? [])
+      .flatMap(({ isOpen, name }) => (isOpen === false ? [] : [name])),
+  );
+  return frontends
+    .filter(({ isOpen }) => isOpen === false)
+    .map(({ name }) =>
+      createFault(service, name, {
+        state: openFrontends.has(name) ? 'degraded' : 'broken',
+        text: `the frontend ${name} on ${service.name} is stopped and refuses clients`,
+      }),
+    );
+}
+
+const maxSessionsUsed = ratioLimit(0.9, 'Sessions of a frontend or of HAProxy, as a ratio of their limit.');
+
+/** Same threshold as HaproxySessionsNearLimit. */
+const MAX_SESSION_RATIO = 0.9;
+
+const isNearlyFull = ({ limit, sessions = 0 }: Frontend): boolean =>
+  limit !== undefined && sessions / limit > MAX_SESSION_RATIO;
+
+const haproxySessionsNearLimit = defineFault({
+  name: 'HaproxySessionsNearLimit',
+  limit: maxSessionsUsed,
+  check: {
+    part: 'services',
+    find: forEachBalancer(({ frontends = [], service }) =>
+      frontends.filter(isNearlyFull).map(({ limit = 0, name, sessions = 0 }) => {
+        const subject = name === '' ? 'HAProxy' : `the frontend ${name}`;
+        return createFault(service, name, {
+          text: `${subject} on ${service.name} has ${sessions} of ${limit} connections`,
+        });
+      }),
+    ),
+  },
+  alert: {
+    file: 'haproxy',
+    component: 'services',
+    severity: 'warning',
+    expr: promql`
+      ${held('haproxy_frontend_current_sessions')} / (${held('haproxy_frontend_limit_sessions')} > 0) > ${maxSessionsUsed}
+      or ${held('haproxy_process_current_connections')} / (${held('haproxy_process_max_connections')} > 0) > ${maxSessionsUsed}
+    `,
+    for: ['5m', 'ignores a short peak of requests'],
+    summary:
+      '{{ with $labels.proxy }}{{ . }}{{ else }}HAProxy{{ end }}{{ with $labels.name }} in {{ . }}{{ end }} uses {{ $value | humanizePercentage }} of its allowed sessions',
+    description: template`
+      When {{ with $labels.proxy }}the frontend {{ . }}{{ else }}HAProxy{{ end }} reaches its limit, it accepts no more
+      connections, and clients hang. Increase maxconn if there is enough memory, or find the clients with many sessions.
+    `,
+    dashboard: ['rackwatch-haproxy', 'Sessions'],
+  },
+});
+
+const haproxyReloadFailed = defineFault({
+  name: 'HaproxyReloadFailed',
+  check: {
+    part: 'services',
+    find: forEachBalancer(({ failedReloads = 0, service }) => {
+      const text = `HAProxy on ${service.name} rejects its new configuration`;
+      return failedReloads > 0 ? [createFault(service, 'reload', { text })] : [];
+    }),
+  },
+  alert: {
+    file: 'haproxy',
+    component: 'services',
+    severity: 'warning',
+    expr: promql`${held('haproxy_failed_reloads')} > 0`,
+    for: ['2m', 'ignores a mistake that is corrected immediately'],
+    summary: 'HAProxy in {{ $labels.name }} rejects its new configuration',
+    description: template`
+      The last reload of HAProxy in {{ $labels.name }} has failed. It keeps its previous configuration, and would not
+      start after a reboot. Run haproxy -c -f /etc/haproxy/haproxy.cfg in the instance to find the mistake.
+    `,
+    dashboard: ['rackwatch-haproxy', 'Failed reloads'],
+  },
+});
+
+const maxOldWorkers = countLimit(5, 'Maximum number of HAProxy workers that still run after reloads.');
+
+/** A few old workers remain while clients keep their connections, such as WebSockets. */
+const MAX_OLD_WORKERS = 5;
+
+const haproxyOldWorkers = defineFault({
+  name: 'HaproxyOldWorkers',
+  limit: maxOldWorkers,
+  check: {
+    part: 'services',
+    find: forEachBalancer(({ oldWorkers = 0, service }) => {
+      const text = `${plural(oldWorkers, 'old worker')} of HAProxy on ${service.name} still run after reloads`;
+      return oldWorkers > MAX_OLD_WORKERS ? [createFault(service, 'workers', { state: 'info', text })] : [];
+    }),
+  },
+  alert: {
+    file: 'haproxy',
+    component: 'services',
+    severity: 'info',
+    expr: fromFindings,
+    for: ['60m', 'old workers exit when their clients disconnect'],
+    labels: mutedWithMember,
+    summary: 'HAProxy has many old workers: {{ $labels.name }}',
+    description: template`
+      Each reload leaves a worker that serves its old connections with the old configuration, and keeps its memory. Set
+      hard-stop-after in the section global, or reload less often.
+    `,
+    dashboard: ['rackwatch-haproxy', 'Faults'],
+  },
+});
+
+export const haproxyFaults: readonly FaultDefinition[] = [
+  haproxyDown,
+  haproxyFrontendStopped,
+  haproxySessionsNearLimit,
+  haproxyReloadFailed,
+  haproxyOldWorkers,
+];

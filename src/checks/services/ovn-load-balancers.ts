@@ -1,0 +1,121 @@
+import type { FactsView } from '../../engine/insight.ts';
+import { isRunning } from '../../model/cluster-view.ts';
+import { instancesByUuid } from '../../model/index-of-instances.ts';
+import { networkTitle } from '../../model/index-of-networks.ts';
+import type { InstanceFacts } from '../../sources/lxd/facts.ts';
+import { type BackendFacts, type OvnFacts, ovnFacts, type VirtualServiceFacts } from '../../sources/ovn/facts.ts';
+import { forEachTarget } from '../check.ts';
+import { defineFault, type FaultDefinition, mutedInMaintenance, networkName } from '../definition.ts';
+import { held, heldAs, heldLxd } from '../recordings.ts';
+import { cluster, delay, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+import { dependenciesOf } from './programs.ts';
+
+const hasNoOnlineBackend = ({ online }: VirtualServiceFacts): boolean => online === 0;
+
+const virtualServiceId = ({ protocol, vip }: VirtualServiceFacts): string => thingId('balanced', `${vip}/${protocol}`);
+
+const ovnLoadBalancerDown = defineFault({
+  name: 'OvnLoadBalancerDown',
+  check: {
+    part: 'services',
+    needs: { source: ovnFacts, collectors: ['load-balancers'], subject: 'the state of the load balancers' },
+    find: forEachTarget(ovnFacts, (ovn, { facts }) =>
+      (ovn.virtualServices ?? []).filter(hasNoOnlineBackend).map((virtualService) => {
+        const { backends, network, protocol, vip } = virtualService;
+        const instances = backends.map((backend) => findInstance(ovn, facts, { backend, network }));
+        const stopped = instances.flatMap((instance) => (instance && !isRunning(instance) ? [instance] : []));
+        return {
+          state: 'broken',
+          thing: virtualServiceId(virtualService),
+          name: `${vip}/${protocol}`,
+          text: `no backend of ${vip}/${protocol} answers its health check`,
+          // Stopped instances explain the outage only if the instances of all backends are stopped.
+          dependsOn: stopped.length < backends.length ? [] : stopped.flatMap(dependenciesOf),
+        };
+      }),
+    ),
+  },
+  alert: {
+    file: 'ovn',
+    component: 'ovn',
+    severity: 'critical',
+    comment: ['Without access to OVN, this uses the states that LXD or Incus report.'],
+    expr: promql`
+      ${held('ovn_load_balancer_backends_online')} == 0
+      or ${heldLxd('load_balancer_backends_online')} == 0
+      unless on (${cluster}) ${held('ovn_load_balancer_backends_online')}
+    `,
+    for: ['3m', 'backends that are moved one after the other may all be down for a minute or two'],
+    summary: 'No backend of {{ $labels.vip }} responds',
+    description: template`
+      The health checks of all backends of the load balancer at {{ $labels.vip }}/{{ $labels.protocol }} on
+      ${networkName} have failed for ${delay}, and clients cannot connect. Check the service in one of its instances,
+      then the health check itself.
+    `,
+    dashboard: ['rackwatch-network', 'Backends up'],
+  },
+});
+
+function findInstance(
+  { backends = [] }: Partial<OvnFacts>,
+  facts: FactsView,
+  { backend, network }: Pick<BackendFacts, 'backend' | 'network'>,
+): InstanceFacts | undefined {
+  const found = backends.find((candidate) => candidate.backend === backend && candidate.network === network);
+  return found && instancesByUuid(facts).get(found.instanceUuid);
+}
+
+const absentBackend = heldAs(
+  'ovn_absent_backend',
+  promql`topk by (${cluster}, network, backend) (1, rackwatch_absence_info{backend!=""} or on (${cluster}, network, backend) last_over_time(rackwatch_absence_info{backend!=""}[1h]))`,
+);
+
+const ovnBackendDown = defineFault({
+  name: 'OvnBackendDown',
+  check: {
+    part: 'network',
+    find: forEachTarget(ovnFacts, (ovn, { facts }) =>
+      (ovn.failedBackends ?? []).map(({ backend, network, protocol, state }) => {
+        const instance = findInstance(ovn, facts, { backend, network });
+        const usesBackend = (service: VirtualServiceFacts) =>
+          service.network === network && service.protocol === protocol && service.backends.includes(backend);
+        return {
+          state: 'degraded',
+          thing: thingId('backend', network, backend, protocol),
+          name: backend,
+          text: `the backend ${backend} on ${networkTitle(facts, network)} is ${state}`,
+          plural: 'backends of load balancers are down',
+          dependsOn: dependenciesOf(instance),
+          possibleCauses: (ovn.virtualServices ?? [])
+            .filter(hasNoOnlineBackend)
+            .filter(usesBackend)
+            .map(virtualServiceId),
+        };
+      }),
+    ),
+  },
+  alert: {
+    file: 'ovn',
+    component: 'ovn',
+    severity: 'warning',
+    comment: ['Without access to OVN, this uses the states that LXD or Incus report.'],
+    expr: promql`
+      (${held('ovn_service_monitor_state')}{state=~"offline|error"} == 1) * on (${cluster}, network, backend) group_left (absent) ${absentBackend}
+      or ignoring (absent) ${held('ovn_service_monitor_state')}{state=~"offline|error"} == 1
+      or ${heldLxd('load_balancer_backend_state')}{state=~"offline|error"} == 1
+      unless on (${cluster}) ${held('ovn_service_monitor_state')}
+    `,
+    for: ['5m', 'ignores the restart of a backend'],
+    labels: mutedInMaintenance,
+    summary: template`Backend {{ $labels.backend }} on ${networkName} is {{ $labels.state }}`,
+    description: template`
+      The health check of the load balancer has reported {{ $labels.backend }}/{{ $labels.protocol }} on ${networkName}
+      as {{ $labels.state }} for ${delay}. The other backends take over its requests. Check the service in this
+      instance.
+    `,
+    dashboard: ['rackwatch-network', 'Backends down'],
+  },
+});
+
+export const ovnBalancerFaults: readonly FaultDefinition[] = [ovnLoadBalancerDown, ovnBackendDown];

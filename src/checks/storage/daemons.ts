@@ -1,0 +1,214 @@
+import { isMemberDown } from '../../model/index-of-members.ts';
+import { monitorsOf } from '../../model/redundancy/ceph.ts';
+import { majorityOf } from '../../model/redundancy/row.ts';
+import { type CephFacts, cephFacts } from '../../sources/ceph/facts.ts';
+import type { TargetInput } from '../check.ts';
+import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
+import { dependingOn, enumerate, type Fault, ofMember } from '../finding.ts';
+import { fromFindings, held, heldAs, readTwice, recorded } from '../recordings.ts';
+import { cluster, delay, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+import { evenIfStale, ifFresh } from './freshness.ts';
+
+export const monitorsReachable = heldAs('ceph_monitors_reachable', 'rackwatch_ceph_mons_reachable');
+
+const quorumLost = recorded(
+  'rackwatch_scrapes:ceph_quorum_lost',
+  promql`
+    max without (state) (${held('rackwatch_ceph_quorum_state')}{state="no"}) == 1
+    unless on (${cluster}) ${held('rackwatch_ceph_data_fresh')} == 1
+    or (${monitorsReachable} < ${held('rackwatch_ceph_mons_majority')}) > 0
+    unless on (${cluster}) (${held('rackwatch_ceph_quorum_state')} or ${held('rackwatch_ceph_data_fresh')} == 1)
+  `,
+  [
+    'A rackwatch replica without access to the storage network also reports no quorum, so a replica with current',
+    'data takes precedence. rackwatch before 0.2 has no rackwatch_ceph_quorum_state. For these releases, the alert',
+    'fires if some monitors respond, but too few for a quorum, and no manager has current data.',
+  ],
+);
+
+const cephQuorumLost = defineFault({
+  name: 'CephQuorumLost',
+  check: {
+    part: 'storage',
+    find: evenIfStale(findLostQuorum),
+  },
+  alert: {
+    file: 'ceph',
+    component: 'ceph',
+    severity: 'critical',
+    expr: readTwice(quorumLost),
+    for: ['1m', 'monitors elect a new quorum within seconds'],
+    keepFiringFor: ['12m', 'the warnings that it mutes end later, because managers return after the monitors'],
+    summary: 'Ceph has no quorum',
+    description: template`
+      No majority of the monitors responds, or they do not agree. Clients hang as soon as they need a monitor, and with
+      them every instance on Ceph. Start the monitors that are down with systemctl start ceph-mon@HOST.
+    `,
+    dashboard: ['rackwatch-storage', 'Quorum'],
+  },
+});
+
+/** Offline members explain the lost quorum only if the remaining monitors are too few for a majority. */
+function findLostQuorum(ceph: Partial<CephFacts>, { facts, target }: TargetInput): readonly Fault[] {
+  if (!ceph.staleReasons?.includes('no_quorum')) return [];
+  const monitors = monitorsOf(ceph);
+  const offline = monitors.filter(({ member }) => isMemberDown(facts, member));
+  const isExplained = monitors.length - offline.length < (ceph.mons?.majority ?? majorityOf(monitors.length));
+  const dependsOn = isExplained ? offline.map(({ member }) => thingId('server', member)) : [];
+  const text = 'Ceph has no quorum';
+  return [{ state: 'broken', thing: thingId('ceph', target), name: 'Ceph', text, isOutOfService: true, dependsOn }];
+}
+
+const cephDataStale = defineFault({
+  name: 'CephDataStale',
+  check: {
+    part: 'storage',
+    needs: { source: cephFacts, collectors: ['freshness'], subject: 'the freshness of the Ceph data' },
+    find: evenIfStale(findStaleData),
+  },
+  alert: {
+    file: 'ceph',
+    component: 'ceph',
+    severity: 'warning',
+    expr: promql`${held('rackwatch_ceph_data_fresh')} == 0`,
+    for: ['5m', 'a failover of the manager takes half a minute to a minute'],
+    summary: 'The managers of Ceph report no current state',
+    description: template`
+      The data about Ceph has been out of date for ${delay}, so other alerts about Ceph may be missing. Inactive
+      placement groups can block a manager. Run ceph health detail first, and start OSDs that are down. Only restart a
+      manager if the storage works.
+    `,
+    dashboard: ['rackwatch-storage', 'Manager data'],
+  },
+});
+
+const staleTexts: Readonly<Record<string, string>> = {
+  no_quorum: 'the monitors have no quorum',
+  quorum_unclear: 'too few monitors are reachable to know whether they have a quorum',
+  no_manager: 'no manager answers',
+  frozen: 'the manager serves stale metrics',
+};
+
+function findStaleData({ staleReasons = [] }: Partial<CephFacts>, { target }: TargetInput): readonly Fault[] {
+  if (staleReasons.length === 0) return [];
+  const thing = thingId('target', 'ceph', target);
+  const reasons = enumerate(staleReasons.map((reason) => staleTexts[reason] ?? reason));
+  const text = `the state of Ceph is out of date: ${reasons}`;
+  return [{ state: 'unknown', thing, name: 'Ceph', text, dependsOn: [thingId('ceph', target)] }];
+}
+
+const cephMonitorDown = defineFault({
+  name: 'CephMonitorDown',
+  check: {
+    // Monitors answer rackwatch directly, even while the data from the managers is stale.
+    part: 'storage',
+    needs: { source: cephFacts, collectors: ['monitors'], subject: 'the state of the monitors' },
+    find: evenIfStale(findDownMonitors),
+  },
+  alert: {
+    file: 'ceph',
+    component: 'ceph',
+    severity: 'warning',
+    comment: [
+      "The cluster's own list decides: it also has monitors that are not configured, and those that answer but",
+      'cannot join the quorum. Whether rackwatch reaches a monitor only counts while the quorum is unknown.',
+    ],
+    expr: promql`${held('rackwatch_ceph_mon_in_quorum')} == 0 or ${held('rackwatch_ceph_mon_reachable')} == 0 unless on (${cluster}) ${held('rackwatch_ceph_mon_in_quorum')}`,
+    for: ['5m', 'a monitor that restarts is back within seconds'],
+    labels: mutedWithMember,
+    summary: 'Monitor {{ $labels.mon }} is down',
+    description: template`
+      The monitor {{ $labels.mon }} has been out of the quorum or unreachable for ${delay}. With three monitors, the
+      next failure ends the quorum. Check systemctl status ceph-mon@{{ $labels.mon }} and df -h /var/lib/ceph/mon there.
+    `,
+    dashboard: ['rackwatch-storage', 'Monitors'],
+  },
+});
+
+function findDownMonitors(ceph: Partial<CephFacts>, { target }: TargetInput): readonly Fault[] {
+  return monitorsOf(ceph)
+    .filter(({ inQuorum, reachable }) => inQuorum === false || (inQuorum === undefined && reachable === false))
+    .map(({ inQuorum, member, name }) => ({
+      // If the quorum is lost, that finding explains the faults of the monitors.
+      ...dependingOn(ofMember(member), [thingId('ceph', target)]),
+      state: 'degraded',
+      thing: thingId('mon', name),
+      name,
+      isOutOfService: true,
+      plural: 'monitors are down',
+      text: `the monitor ${name} ${inQuorum === false ? 'is out of the quorum' : 'does not answer'}`,
+    }));
+}
+
+const cephFilesystemDown = defineFault({
+  name: 'CephFilesystemDown',
+  check: {
+    part: 'storage',
+    needs: { source: cephFacts, collectors: ['daemons'], subject: 'the state of the file systems' },
+    find: ifFresh(findUnservedFilesystems),
+  },
+  alert: {
+    file: 'ceph',
+    component: 'ceph',
+    severity: 'critical',
+    expr: promql`${held('rackwatch_ceph_filesystem_ranks')} == 0`,
+    for: ['3m', 'a standby takes over after 15 seconds and replays its journal'],
+    keepFiringFor: ['7m', 'longer than CephHealthError, which it mutes'],
+    summary: 'No MDS serves the file system {{ $labels.filesystem }}',
+    description: template`
+      No MDS has a rank of {{ $labels.filesystem }}, and all its clients hang. ceph fs status shows the state of each
+      MDS. Start one on a member with systemctl start ceph-mds@HOST.
+    `,
+    dashboard: ['rackwatch-ceph', 'File systems'],
+  },
+});
+
+function findUnservedFilesystems({ filesystems = [], mdss = [] }: Partial<CephFacts>): readonly Fault[] {
+  return filesystems
+    .filter((name) => !mdss.some(({ filesystem, rank }) => filesystem === name && rank !== undefined))
+    .map((name) => ({ state: 'broken', thing: thingId('filesystem', name), name, text: `no MDS serves ${name}` }));
+}
+
+const conflictTexts: Readonly<Record<string, string>> = {
+  several_active: 'several Ceph managers claim to be active: one of them is cut off and serves stale metrics',
+  monitors_unreachable: 'rackwatch cannot reach the Ceph monitors',
+  other_active: 'the monitors of Ceph report another active manager than the one that responds',
+};
+
+const cephManagersConflict = defineFault({
+  name: 'CephManagersConflict',
+  check: {
+    part: 'storage',
+    find: ifFresh(({ conflicts = [] }, { target }) =>
+      conflicts.map((conflict) => ({
+        state: 'degraded',
+        thing: thingId('ceph', target, conflict),
+        name: 'Ceph',
+        text: conflictTexts[conflict] ?? conflict,
+      })),
+    ),
+  },
+  alert: {
+    file: 'ceph',
+    component: 'ceph',
+    severity: 'warning',
+    expr: fromFindings,
+    for: ['10m', 'a failover takes less time'],
+    labels: mutedWithMember,
+    summary: '{{ $labels.name }}: managers and monitors report different states',
+    description: template`
+      Several managers claim to be active, the monitors report another active manager than the one that responds, or
+      rackwatch cannot reach the monitors. Compare ceph mgr stat with the status page.
+    `,
+    dashboard: ['rackwatch-storage', 'Faults'],
+  },
+});
+
+export const cephDaemonFaults: readonly FaultDefinition[] = [
+  cephQuorumLost,
+  cephDataStale,
+  cephMonitorDown,
+  cephFilesystemDown,
+  cephManagersConflict,
+];

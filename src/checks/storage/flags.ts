@@ -1,0 +1,114 @@
+import type { CephFacts } from '../../sources/ceph/facts.ts';
+import type { TargetInput } from '../check.ts';
+import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
+import type { Fault } from '../finding.ts';
+import { held, recorded } from '../recordings.ts';
+import { cluster, delay, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+import { ifFresh } from './freshness.ts';
+
+const pausingFlags: readonly string[] = ['pauserd', 'pausewr', 'full'];
+
+const findPausingFlags = ({ health }: Partial<CephFacts>, { target }: TargetInput): readonly Fault[] =>
+  (health?.flags ?? [])
+    .filter((flag) => pausingFlags.includes(flag))
+    .map((flag) => ({
+      state: 'broken',
+      thing: thingId('ceph', target, flag),
+      name: flag,
+      text: `all clients of Ceph are paused by the flag ${flag}`,
+      // `ceph osd pause` sets both flags.
+      possibleCauses: flag === 'pausewr' ? [thingId('ceph', target, 'pauserd')] : [],
+    }));
+
+const cephOperations = recorded(
+  'rackwatch_scrapes:ceph_operations',
+  promql`sum by (${cluster}) (increase(rackwatch_ceph_pool_operations_total[5m]))`,
+);
+
+const cephPaused = defineFault({
+  name: 'CephPaused',
+  check: {
+    part: 'storage',
+    find: ifFresh(findPausingFlags),
+  },
+  alert: {
+    file: 'ceph',
+    component: 'ceph',
+    severity: 'critical',
+    comment: [
+      'After `ceph osd pause`, all clients hang, and Ceph reports a warning. Managers omit the pause flags. Without',
+      'a key for the monitors, the rule assumes a pause if Ceph raises OSDMAP_FLAGS, no reported flag explains it,',
+      'and the clients of a normally busy cluster are idle. The last condition excludes other unreported flags,',
+      'such as nosnaptrim, which stop no client. Aggregated over the flags, because a pause sets two, and over the',
+      'pools.',
+    ],
+    expr: promql`(max by (${cluster}) (${held('rackwatch_ceph_flag_set')}{flag=~"pauserd|pausewr|full"}) == 1 or max by (${cluster}) (${held('rackwatch_ceph_health_check_active')}{check="OSDMAP_FLAGS"}) == 1 unless on (${cluster}) (${held('rackwatch_ceph_flag_set')} == 1 or ${held('rackwatch_ceph_flag_set')}{flag="pauserd"}) and on (${cluster}) ${cephOperations} == 0 and on (${cluster}) quantile_over_time(0.5, sum by (${cluster}) (rate(rackwatch_ceph_pool_operations_total[5m]))[1d:5m]) > 0)`,
+    for: ['2m', 'time to correct a mistake'],
+    summary: 'Ceph is paused',
+    description: template`
+      Reads, writes or both have been paused for ${delay}, so every instance on Ceph hangs. Unless the cluster is being
+      shut down, run ceph osd unpause. ceph osd dump | grep flags shows the flags.
+    `,
+    dashboard: ['rackwatch-storage', 'Flags'],
+  },
+});
+
+/** These flags do not stop recovery. CephHealthWarning reports them instead of CephFlagLeftSet. */
+const harmlessFlags: readonly string[] = ['noscrub', 'nodeep_scrub', 'nosnaptrim', 'notieragent', 'noautoscale'];
+
+const findOtherFlags = ({ health }: Partial<CephFacts>, { target }: TargetInput): readonly Fault[] =>
+  (health?.flags ?? [])
+    .filter((flag) => !pausingFlags.includes(flag) && !harmlessFlags.includes(flag))
+    .map((flag) => ({
+      state: 'degraded',
+      thing: thingId('ceph', target, flag),
+      name: flag,
+      text: `the flag ${flag} is set in Ceph`,
+      plural: 'flags are set in Ceph',
+    }));
+
+const cephFlagLeftSet = defineFault({
+  name: 'CephFlagLeftSet',
+  check: {
+    part: 'storage',
+    find: ifFresh(findOtherFlags),
+  },
+  alert: {
+    file: 'ceph',
+    component: 'ceph',
+    severity: 'warning',
+    comment: [
+      'CephScrubDisabled and CephPaused cover the flags that disable scrubs or pause the cluster. nosnaptrim,',
+      'notieragent and noautoscale do not prevent recovery; CephHealthWarning reports them.',
+    ],
+    expr: promql`${held('rackwatch_ceph_flag_set')}{flag!~"noscrub|nodeep_scrub|nosnaptrim|notieragent|noautoscale|full|pause|pauserd|pausewr"} == 1`,
+    for: ['1h', 'work on an OSD takes less time'],
+    labels: mutedInMaintenance,
+    summary: 'The flag {{ $labels.flag }} is set in Ceph',
+    description: template`
+      {{ $labels.flag }} has been set for ${delay}, and no member is in maintenance. Ceph does not recover after the
+      next failure. If nobody is working on it, run ceph osd unset {{ $labels.flag }}.
+    `,
+    dashboard: ['rackwatch-storage', 'Flags'],
+  },
+});
+
+const cephScrubDisabled = defineFault({
+  name: 'CephScrubDisabled',
+  alert: {
+    file: 'ceph',
+    component: 'ceph',
+    severity: 'info',
+    expr: promql`${held('rackwatch_ceph_flag_set')}{flag=~"noscrub|nodeep_scrub"} == 1`,
+    for: ['1d', 'scrubs are paused for a night of backups, but not for longer'],
+    summary: template`Scrubs of Ceph have been disabled for ${delay} ({{ $labels.flag }})`,
+    description: template`
+      {{ $labels.flag }} has been set for ${delay}. Only scrubs detect damaged copies. Run ceph osd unset
+      {{ $labels.flag }}; in commands, nodeep_scrub is written nodeep-scrub.
+    `,
+    dashboard: ['rackwatch-storage', 'Flags'],
+  },
+});
+
+export const flagFaults: readonly FaultDefinition[] = [cephPaused, cephFlagLeftSet, cephScrubDisabled];

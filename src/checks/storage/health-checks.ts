@@ -1,0 +1,161 @@
+import { describeCheck } from '../../model/ceph-checks.ts';
+import type { CephCheckFacts, CephFacts } from '../../sources/ceph/facts.ts';
+import type { TargetInput } from '../check.ts';
+import { enumerate, type Fault } from '../finding.ts';
+import { missingThingId } from '../ids.ts';
+import { findWrongClocks } from '../members/hosts.ts';
+import { thingId } from '../things.ts';
+import { osdLimits, usedRatio } from './osds.ts';
+
+type Ceph = Partial<CephFacts>;
+
+type HealthAlert = 'CephHealthError' | 'CephHealthWarning' | 'CephWritesRefused';
+
+/**
+ * Since 19.2.6 and 20.2.4, Ceph reports keys of old, insecure types as an error. rackwatch only warns, because they do
+ * not endanger data and may be needed for weeks.
+ */
+const oldKeyChecks = /^AUTH_(EMERGENCY_CIPHERS|INSECURE_.*(KEY|TICKETS))/;
+
+const refusedWriteChecks = /^(POOL_FULL|OSD_FULL|MDS_READ_ONLY)$/;
+
+/** Returns one finding for each Ceph health check that the given alert covers. */
+export const findHealthFaults =
+  (alert: HealthAlert) =>
+  (ceph: Ceph, input: TargetInput): readonly Fault[] => {
+    const { target } = input;
+    const { checks = [], status } = ceph.health ?? {};
+    const thing = thingId('ceph', target);
+    if (!ceph.health) return [];
+    if (status === undefined) {
+      const text = 'the health of Ceph is unknown';
+      return alert === 'CephHealthError' ? [{ state: 'unknown', thing, name: 'Ceph', text }] : [];
+    }
+    if (checks.length === 0 && alert === alertsByStatus[status]) {
+      if (status === 'error') return [{ ...describeHealthFault(alert, 'HEALTH_ERR'), thing }];
+      // Any known fault or flag can be the reason for the warning.
+      const possibleCauses = relatedThings.flatMap(([, listThings]) => listThings(ceph, target));
+      return [{ ...describeHealthFault(alert, 'HEALTH_WARN'), thing, possibleCauses }];
+    }
+    return checks
+      .filter((check) => alertsOf(check, ceph).includes(alert))
+      .map((check) => {
+        const checkThing = thingId('ceph', target, check.name);
+        return {
+          ...describeHealthFault(alert, check.name),
+          thing: checkThing,
+          ...(oldKeyChecks.test(check.name) ? { text: describeOldKeys(check) } : {}),
+          ...(check.name === 'POOL_FULL' ? describeQuotas(ceph) : {}),
+          // If CephWritesRefused reports the same health check, it becomes the cause of the CephHealthError finding.
+          possibleCauses: [
+            ...listRelatedThings(check, ceph, target),
+            ...listIndependentCauses(check, input),
+            ...(alert === 'CephHealthError' ? [checkThing] : []),
+          ],
+          dependsOn: isCausedByAbsence(check) ? hostsOf(ceph) : [],
+          ...(check.summary === undefined ? {} : { details: describeCheck(check) }),
+        };
+      });
+  };
+
+/** Things whose faults raise the health check, and which rackwatch detects independently of Ceph's current data. */
+function listIndependentCauses({ name }: CephCheckFacts, input: TargetInput): readonly string[] {
+  if (name === 'MON_CLOCK_SKEW') return findWrongClocks(input).map(({ thing }) => thing);
+  const isCausedByMds = /^(FS_DEGRADED|FS_WITH_FAILED_MDS|MDS_INSUFFICIENT_STANDBY|MDS_UP_LESS_THAN_MAX)$/.test(name);
+  return isCausedByMds ? input.missing.filter(({ kind }) => kind === 'mds').map(missingThingId) : [];
+}
+
+/** Managers before 16.2.8 report that there is a warning or an error, but not the names of the checks. */
+const alertsByStatus = { ok: undefined, warn: 'CephHealthWarning', error: 'CephHealthError' } as const;
+
+const describeHealthFault = (alert: HealthAlert, name: string) => ({
+  state: alert === 'CephHealthWarning' ? ('degraded' as const) : ('broken' as const),
+  name,
+  ...(alert === 'CephWritesRefused'
+    ? { text: `Ceph refuses writes: ${name}` }
+    : { text: `Ceph reports ${name}`, plural: 'Ceph health checks are failing' }),
+});
+
+function alertsOf({ level, name }: CephCheckFacts, { health, pools = [] }: Ceph): readonly HealthAlert[] {
+  if (oldKeyChecks.test(name)) return ['CephHealthWarning'];
+  // A full OSD also raises POOL_FULL, which then only duplicates OSD_FULL unless a quota is reached.
+  const isQuotaReached = pools.some(({ usedQuota = 0 }) => usedQuota >= 1);
+  const hasFullOsd = health?.checks.some((check) => check.name === 'OSD_FULL');
+  const isRefused = refusedWriteChecks.test(name) && (name !== 'POOL_FULL' || isQuotaReached || !hasFullOsd);
+  return [
+    ...(isRefused ? ['CephWritesRefused' as const] : []),
+    ...(level === 'error' ? ['CephHealthError' as const] : []),
+    ...(level === 'warn' && !refusedWriteChecks.test(name) ? ['CephHealthWarning' as const] : []),
+  ];
+}
+
+/** Ceph's summary only has the number of clients. The details have a line for each client. */
+function describeOldKeys({ details = [], name }: CephCheckFacts): string {
+  const clients = details.flatMap((line) => /entity (\S+) using insecure key type/.exec(line)?.[1] ?? []);
+  return clients.length > 0
+    ? `old keys of Ceph are still used by ${enumerate(clients)}`
+    : `Ceph accepts old keys (${name})`;
+}
+
+/** Ceph also raises POOL_FULL for a full OSD. */
+function describeQuotas({ pools = [] }: Ceph): { readonly text?: string } {
+  const names = pools.filter(({ usedQuota = 0 }) => usedQuota >= 1).map(({ name }) => name);
+  return names.length > 0 ? { text: `Ceph refuses writes: the quota of ${enumerate(names)} is reached` } : {};
+}
+
+/** Whether an absent member can cause the health check. The alert CephHealthWarning makes the same distinction. */
+const isCausedByAbsence = ({ name }: CephCheckFacts): boolean =>
+  /^(MON_DOWN|MON_NETSPLIT|MGR_DOWN|OSD_([A-Z_]+_)?DOWN|OSD_SLOW_PING_TIME_.*|PG_AVAILABILITY|PG_DEGRADED|OBJECT_MISPLACED|TOO_FEW_OSDS|FS_DEGRADED|FS_WITH_FAILED_MDS|MDS_INSUFFICIENT_STANDBY|MDS_UP_LESS_THAN_MAX|HOST_IN_MAINTENANCE|CEPHADM_.*|(DEGRADED|RECOVERING)_STRETCH_MODE)$/.test(
+    name,
+  );
+
+const hostsOf = ({ mdss = [], mgrs = [], mons, osds = [] }: Ceph): readonly string[] =>
+  [...new Set([...osds, ...(mons?.mons ?? []), ...mgrs, ...mdss].map(({ member }) => member))]
+    .filter((member) => member !== '')
+    .map((member) => thingId('server', member));
+
+/** For each health check, the things whose own findings report the same fault. */
+const relatedThings: readonly (readonly [
+  check: RegExp,
+  listThings: (ceph: Ceph, target: string) => readonly string[],
+])[] = [
+  [
+    /^(OSD_([A-Z_]+_)?DOWN|PG_AVAILABILITY|PG_DEGRADED|OBJECT_MISPLACED|TOO_FEW_OSDS|OBJECT_UNFOUND)$/,
+    (ceph) => listDownOsds(ceph),
+  ],
+  [/^PG_AVAILABILITY$/, ({ pools = [] }) => pools.map(({ name }) => thingId('cephpool', name))],
+  [
+    /^(PG_DAMAGED|OSD_SCRUB_ERRORS)$/,
+    ({ pools = [] }) => pools.filter((pool) => pool.inconsistentPgs).map(({ name }) => thingId('cephpool', name)),
+  ],
+  [/^MON_DOWN$/, ({ mons }) => (mons?.mons ?? []).map(({ name }) => thingId('mon', name))],
+  [/^(FS|MDS)_/, ({ filesystems = [] }) => filesystems.map((name) => thingId('filesystem', name))],
+  // Ceph keeps counting the slow operations of an OSD that has died.
+  [/^SLOW_OPS$/, (ceph) => [...(ceph.health?.slowOps?.keys() ?? []), ...listDownOsds(ceph)]],
+  [/^(OBJECT_UNFOUND|PG_DAMAGED)$/, (_, target) => [thingId('ceph', target, 'unfound')]],
+  [/^OSDMAP_FLAGS$/, ({ health }, target) => (health?.flags ?? []).map((flag) => thingId('ceph', target, flag))],
+  [
+    /^(OSD_FULL|(OSD|POOL)_(NEARFULL|BACKFILLFULL)|PG_(BACKFILL|RECOVERY)_FULL)$/,
+    (ceph) => listOsdsAbove(ceph, osdLimits(ceph).nearlyFull),
+  ],
+  [
+    /^POOL_NEAR_FULL$/,
+    ({ pools = [] }) => pools.filter(({ usedQuota }) => usedQuota).map(({ name }) => thingId('cephpool', name)),
+  ],
+  [/^POOL_FULL$/, (ceph) => listOsdsAbove(ceph, osdLimits(ceph).full)],
+  // Fallback if the OSD usage is unknown: Ceph's OSD_*FULL health checks are the cause.
+  [
+    /^(POOL_(NEARFULL|BACKFILLFULL)|PG_(BACKFILL|RECOVERY)_FULL)$/,
+    (_, target) =>
+      ['OSD_NEARFULL', 'OSD_BACKFILLFULL', 'OSD_FULL'].map((osdCheck) => thingId('ceph', target, osdCheck)),
+  ],
+];
+
+const listDownOsds = ({ osds = [] }: Ceph): readonly string[] =>
+  osds.filter(({ up }) => up === false).map(({ id }) => thingId('osd', id));
+
+const listOsdsAbove = ({ osds = [] }: Ceph, limit: number): readonly string[] =>
+  osds.filter((osd) => usedRatio(osd) > limit).map(({ id }) => thingId('osd', id));
+
+const listRelatedThings = ({ name }: CephCheckFacts, ceph: Ceph, target: string): readonly string[] =>
+  relatedThings.flatMap(([check, listThings]) => (check.test(name) ? listThings(ceph, target) : []));

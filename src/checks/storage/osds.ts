@@ -1,0 +1,182 @@
+import { type CephFacts, type CephOsdFacts, cephFacts } from '../../sources/ceph/facts.ts';
+import type { Find } from '../check.ts';
+import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
+import { type Fault, ofMember } from '../finding.ts';
+import { amountLimit, ratioLimit } from '../limit.ts';
+import { held, heldAs } from '../recordings.ts';
+import { cluster, delay, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+import { ifFresh } from './freshness.ts';
+
+/** `text` is the part of the message after the name of the OSD. */
+type OsdFault = Pick<Fault, 'state' | 'text' | 'plural' | 'isOutOfService' | 'possibleCauses'>;
+
+export const identifyOsd = ({ id, member }: CephOsdFacts) => ({
+  thing: thingId('osd', id),
+  name: member === '' ? `osd.${id}` : `osd.${id} of ${member}`,
+  ...ofMember(member),
+});
+
+const forEachOsd = (findFault: (osd: CephOsdFacts, ceph: Partial<CephFacts>) => OsdFault | undefined): Find =>
+  ifFresh((ceph) =>
+    (ceph.osds ?? []).flatMap((osd) => {
+      const fault = findFault(osd, ceph);
+      if (!fault) return [];
+      const identity = identifyOsd(osd);
+      return [{ ...identity, ...fault, text: `${identity.name} ${fault.text}` }];
+    }),
+  );
+
+const cephOsdDown = defineFault({
+  name: 'CephOsdDown',
+  check: {
+    part: 'storage',
+    needs: { source: cephFacts, collectors: ['osds'], subject: 'the state of the OSDs' },
+    find: forEachOsd(describeOsdState),
+  },
+  alert: {
+    file: 'ceph',
+    component: 'ceph',
+    severity: 'warning',
+    comment: ['An OSD that was destroyed or has never started has no member and device class.'],
+    expr: promql`${held('rackwatch_ceph_osd_up')} == 0`,
+    for: ['5m', 'an OSD restarts within one or two minutes'],
+    labels: mutedWithMember,
+    summary:
+      'OSD {{ $labels.osd }}{{ with $labels.device_class }} ({{ . }}){{ end }}{{ with $labels.member }} on {{ . }}{{ end }} is down',
+    description: template`
+      OSD {{ $labels.osd }}{{ with $labels.member }} on {{ . }}{{ end }} has been down for ${delay}. After ten minutes,
+      Ceph copies its data to other OSDs. journalctl -u ceph-osd@{{ $labels.osd }} and dmesg on
+      {{ or $labels.member "its host" }} show whether the disk or only the process has failed.
+    `,
+    dashboard: ['rackwatch-ceph', 'OSDs'],
+  },
+});
+
+function describeOsdState({ up }: CephOsdFacts): OsdFault | undefined {
+  if (up === undefined) return { state: 'unknown', text: 'has an unknown state', plural: 'OSDs have an unknown state' };
+  return up ? undefined : { state: 'degraded', text: 'is down', plural: 'OSDs are down', isOutOfService: true };
+}
+
+const flappingChanges = amountLimit(4, 'Number of times that an OSD goes down or returns within half an hour.');
+
+const osdUpChanges30m = heldAs(
+  'ceph_osd_up_changes30m',
+  'changes(rackwatch_ceph_osd_up[30m]) and rackwatch_ceph_osd_up',
+);
+
+const cephOsdFlapping = defineFault({
+  name: 'CephOsdFlapping',
+  limit: flappingChanges,
+  alert: {
+    file: 'ceph',
+    component: 'ceph',
+    severity: 'warning',
+    comment: [
+      'A reboot or an upgrade stops an OSD once, not twice in half an hour. Each time that the OSD stops, Ceph',
+      'starts to move its data.',
+    ],
+    expr: promql`${osdUpChanges30m} >= ${flappingChanges}`,
+    for: ['1m', 'the range of the query already delays the alert'],
+    keepFiringFor: ['15m', 'an OSD that has been up for a while may still be unstable'],
+    summary: 'OSD {{ $labels.osd }} on {{ $labels.member }} repeatedly goes down and returns',
+    description: template`
+      OSD {{ $labels.osd }} ({{ $labels.device_class }}) on {{ $labels.member }} has gone down or returned {{ $value }}
+      times within half an hour. Possible causes are a hanging disk, a link with packet loss, or too little memory. See
+      journalctl -u ceph-osd@{{ $labels.osd }} and dmesg there. ceph osd out {{ $labels.osd }} removes it from the
+      cluster.
+    `,
+    dashboard: ['rackwatch-ceph', 'OSDs'],
+  },
+});
+
+const osdFull = ratioLimit(
+  0.9,
+  "Used space of an OSD that is about to stop writes, as a ratio. At most Ceph's own full ratio minus 0.05 applies.",
+);
+
+/** The thresholds are lower if Ceph's own ratios are low. */
+export const osdLimits = ({ fullRatios: { full = 1, nearfull = 1 } = {} }: Partial<CephFacts>) => ({
+  nearlyFull: Math.min(0.8, nearfull),
+  full: Math.min(0.9, full - 0.05),
+});
+
+const cephOsdFull = defineFault({
+  name: 'CephOsdFull',
+  limit: osdFull,
+  check: {
+    part: 'storage',
+    find: forEachOsd((osd, ceph) => describeOsdUsage(osd, osdLimits(ceph).full, 'broken')),
+  },
+  alert: {
+    file: 'ceph',
+    component: 'ceph',
+    severity: 'critical',
+    comment: ['Aggregated like in CephOsdNearlyFull.'],
+    expr: promql`
+      ${held('rackwatch_ceph_osd_used_ratio')} > ${osdFull}
+      or ${held('rackwatch_ceph_osd_used_ratio')} > on (${cluster}) group_left () (max by (${cluster}) (${held('rackwatch_ceph_full_ratio')}{threshold="full"}) - 0.05)
+    `,
+    for: ['5m', 'short, because the remaining space can run out within minutes'],
+    keepFiringFor: ['7m', 'longer than CephOsdNearlyFull, which it mutes'],
+    summary: 'OSD {{ $labels.osd }} on {{ $labels.member }} is {{ $value | humanizePercentage }} full',
+    description: template`
+      OSD {{ $labels.osd }} ({{ $labels.device_class }}) on {{ $labels.member }} is {{ $value | humanizePercentage }}
+      full. At 95 %, or a lower configured limit, all its pools stop accepting writes, and all instances on them hang.
+      Delete or move data now.
+    `,
+    dashboard: ['rackwatch-storage', 'Usage by OSD'],
+  },
+});
+
+/** Fill level as a ratio; 0 if unknown. */
+export const usedRatio = ({ sizeBytes, usedBytes }: CephOsdFacts): number =>
+  sizeBytes && usedBytes !== undefined ? usedBytes / sizeBytes : 0;
+
+function describeOsdUsage(osd: CephOsdFacts, limit: number, state: 'broken' | 'degraded'): OsdFault | undefined {
+  const ratio = usedRatio(osd);
+  if (ratio <= limit) return undefined;
+  const text = `is ${Math.floor(ratio * 100)} % full`;
+  // A full OSD has both findings. Listing the OSD itself makes CephOsdFull the cause of CephOsdNearlyFull.
+  return state === 'broken'
+    ? { state, text, plural: 'OSDs are full' }
+    : { state, text, plural: 'OSDs are nearly full', possibleCauses: [thingId('osd', osd.id)] };
+}
+
+const osdNearlyFull = ratioLimit(
+  0.8,
+  "Used space of an OSD, as a ratio. Ceph's own nearfull ratio applies if it is lower.",
+);
+
+const cephOsdNearlyFull = defineFault({
+  name: 'CephOsdNearlyFull',
+  limit: osdNearlyFull,
+  check: {
+    part: 'storage',
+    find: forEachOsd((osd, ceph) => describeOsdUsage(osd, osdLimits(ceph).nearlyFull, 'degraded')),
+  },
+  alert: {
+    file: 'ceph',
+    component: 'ceph',
+    severity: 'warning',
+    comment: [
+      'Ceph does not move data to an OSD above 0.9 (backfillfull), and stops all writes at 0.95 (full). One full',
+      'OSD stops its pools. If Ceph reports lower ratios, the rule uses them. Aggregated over all labels of the',
+      'ratios, because they apply to the whole cluster, and two rackwatch replicas may label them differently.',
+    ],
+    expr: promql`
+      ${held('rackwatch_ceph_osd_used_ratio')} > ${osdNearlyFull}
+      or ${held('rackwatch_ceph_osd_used_ratio')} > on (${cluster}) group_left () max by (${cluster}) (${held('rackwatch_ceph_full_ratio')}{threshold="nearfull"})
+    `,
+    for: ['15m', 'recovery temporarily fills OSDs'],
+    summary: 'OSD {{ $labels.osd }} on {{ $labels.member }} is {{ $value | humanizePercentage }} full',
+    description: template`
+      OSD {{ $labels.osd }} ({{ $labels.device_class }}) on {{ $labels.member }} is {{ $value | humanizePercentage }}
+      full. By default, Ceph moves no data to it at 90 %, and its pools accept no writes at 95 %. ceph osd df tree shows
+      whether only this one or all are full.
+    `,
+    dashboard: ['rackwatch-storage', 'Usage by OSD'],
+  },
+});
+
+export const osdFaults: readonly FaultDefinition[] = [cephOsdDown, cephOsdFlapping, cephOsdFull, cephOsdNearlyFull];

@@ -1,0 +1,177 @@
+import { onlineMembers } from '../../model/index-of-members.ts';
+import { type CephFacts, cephFacts } from '../../sources/ceph/facts.ts';
+import type { TargetInput } from '../check.ts';
+import { defineFault, type FaultDefinition } from '../definition.ts';
+import { type Fault, plural } from '../finding.ts';
+import { held, heldAs, heldFindings, recorded } from '../recordings.ts';
+import { cluster, delay, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+import { listAffectedClients, listAffectedPools } from './affected-clients.ts';
+import { monitorsReachable } from './daemons.ts';
+import { ifFresh } from './freshness.ts';
+import { forEachPool, namesOf } from './pools.ts';
+
+const cephObjectsUnfound = defineFault({
+  name: 'CephObjectsUnfound',
+  check: {
+    part: 'storage',
+    find: ifFresh(({ health }, { target }) =>
+      health?.unfoundObjects
+        ? [
+            {
+              state: 'broken',
+              thing: thingId('ceph', target, 'unfound'),
+              name: 'Ceph',
+              text: `Ceph cannot find ${plural(health.unfoundObjects, 'object')}`,
+            },
+          ]
+        : [],
+    ),
+  },
+  alert: {
+    file: 'ceph',
+    component: 'ceph',
+    severity: 'critical',
+    expr: promql`${held('rackwatch_ceph_objects_unfound')} > 0`,
+    for: ['5m', 'Ceph searches for copies while an OSD starts'],
+    keepFiringFor: ['7m', 'longer than CephHealthError, which it mutes'],
+    summary: 'Ceph cannot find {{ $value }} objects',
+    description: template`
+      No running OSD has a valid copy of {{ $value }} objects, and clients that read them hang. An OSD that is down may
+      have copies, so start all OSDs first. ceph health detail names the placement groups.
+    `,
+    dashboard: ['rackwatch-storage', 'Objects'],
+  },
+});
+
+const pgsInactive = heldAs(
+  'ceph_pgs_inactive',
+  'rackwatch_ceph_pgs - ignoring (state) rackwatch_ceph_pgs_state{state="active"} or rackwatch_ceph_pgs unless ignoring (state) rackwatch_ceph_pgs_state{state="active"}',
+  [
+    'Inactive placement groups of all pools, as counted by the monitors. A state without placement groups has no',
+    'series.',
+  ],
+);
+
+const pgsInactiveBefore = recorded(
+  'rackwatch_scrapes:ceph_pgs_inactive_before',
+  promql`max by (${cluster}, pool) (ALERTS{alertname="CephPgsInactive"}) and on (${cluster}) ${monitorsReachable} unless on (${cluster}) (${held('rackwatch_ceph_pool_pgs_state')}{state="active"} or ${held('rackwatch_ceph_data_fresh')} == 1 unless on (${cluster}) ${pgsInactive} > 0)`,
+);
+
+const cephPgsInactive = defineFault({
+  name: 'CephPgsInactive',
+  check: {
+    part: 'storage',
+    needs: { source: cephFacts, collectors: ['pools'], subject: 'the state of the pools' },
+    find: ifFresh(findInactivePgs),
+  },
+  alert: {
+    file: 'ceph',
+    component: 'ceph',
+    severity: 'critical',
+    comment: [
+      'Inactive placement groups can block the managers, and with them these metrics: since Ceph 20.2, a manager',
+      'waits for the list of images of each RBD pool. The alert therefore keeps the last known state of a pool',
+      'until a manager or the monitors report a newer one. The state from the monitors is in the finding',
+      'CephPgsInactive, whose label `thing` names the pool. Aggregated over the other labels of the finding. A',
+      'placement group without any remaining OSD keeps its last state and is stale.',
+    ],
+    expr: promql`
+      max without (check, member, thing, name) (label_replace(${heldFindings}{check="CephPgsInactive"}, "pool", "$1", "thing", "cephpool[.](.+)"))
+      or ${held('rackwatch_ceph_pool_pgs')} - max without (state) (${held('rackwatch_ceph_pool_pgs_state')}{state="active"}) > 0
+      or max without (state) (${held('rackwatch_ceph_pool_pgs_state')}{state="stale"}) > 0
+      or on (${cluster}, pool) ${pgsInactiveBefore}
+      or on (${cluster}) ${pgsInactive} > 0
+    `,
+    for: ['5m', 'placement groups peer for seconds when an OSD stops or starts; a new pool takes a minute'],
+    keepFiringFor: ['7m', 'longer than CephHealthError, which it mutes'],
+    summary:
+      '{{ if $labels.pool }}Pool {{ $labels.pool }}{{ else }}Ceph{{ end }} has placement groups that serve no data',
+    description: template`
+      Placement groups{{ if $labels.pool }} of {{ $labels.pool }}{{ end }} have been inactive for ${delay}. Clients that
+      read or write there hang.
+      ceph health detail names the placement groups, and ceph osd tree down the OSDs to start.
+      {{- with printf "max by (affected, name) (last_over_time(rackwatch_finding_affects_info{${cluster}=%q, check='CephPgsInactive', thing=~%q}[5m]))" $labels.${cluster} (or $labels.pool "ceph.*" | printf "(cephpool[.])?%s") | query | sortByLabel "affected" }}
+      Possibly affected:{{ range $index, $one := . }}{{ if lt $index 10 }}{{ if $index }},{{ end }}
+      {{ .Labels.name }}{{ end }}{{ end }}{{ if gt (len .) 10 }} and others on the status page{{ end }}.{{ end }}
+    `,
+    dashboard: ['rackwatch-storage', 'PGs by state'],
+  },
+});
+
+/**
+ * Reports pools with inactive placement groups. If only the cluster-wide total is known, it reports Ceph as a whole:
+ * the monitors report the total before the counts per pool are available.
+ */
+function findInactivePgs(
+  { health, osds = [], pools = [] }: Partial<CephFacts>,
+  { facts, target }: TargetInput,
+): readonly Fault[] {
+  const downOsdHosts = [...new Set(osds.flatMap(({ member, up }) => (up === false && member !== '' ? member : [])))];
+  const onlineHosts = new Set(onlineMembers(facts).map(({ name }) => name));
+  // Offline servers only count as the cause if no OSD is down on an online server.
+  const dependsOn = downOsdHosts.some((host) => onlineHosts.has(host))
+    ? []
+    : downOsdHosts.map((host) => thingId('server', host));
+  const faults = pools
+    .filter(({ inactivePgs = 0 }) => inactivePgs > 0)
+    .map(
+      ({ name }): Fault => ({
+        state: 'broken',
+        thing: thingId('cephpool', name),
+        name,
+        text: `${name} does not serve all data`,
+        plural: 'pools do not serve all data',
+        dependsOn,
+        ...listAffectedClients(facts, name),
+      }),
+    );
+  if (faults.length > 0 || !health?.inactivePgs) return faults;
+  const verb = health.inactivePgs === 1 ? 'does' : 'do';
+  const text = `${plural(health.inactivePgs, 'placement group')} of Ceph ${verb} not serve data`;
+  const poolsWithoutCounts = namesOf(pools.filter(({ inactivePgs }) => inactivePgs === undefined));
+  return [
+    {
+      state: 'broken',
+      thing: thingId('ceph', target, 'pgs'),
+      name: 'Ceph',
+      text,
+      ...listAffectedPools(facts, poolsWithoutCounts),
+    },
+  ];
+}
+
+const cephPgsInconsistent = defineFault({
+  name: 'CephPgsInconsistent',
+  check: {
+    part: 'storage',
+    find: forEachPool(({ inconsistentPgs = 0, name }) =>
+      inconsistentPgs > 0
+        ? {
+            state: 'degraded',
+            plural: 'pools have inconsistent copies',
+            text: `copies differ in ${plural(inconsistentPgs, 'placement group')} of ${name}`,
+          }
+        : undefined,
+    ),
+  },
+  alert: {
+    file: 'ceph',
+    component: 'ceph',
+    severity: 'warning',
+    expr: promql`max without (state) (${held('rackwatch_ceph_pool_pgs_state')}{state="inconsistent"}) > 0`,
+    for: ['15m', 'a repair may already be running'],
+    summary: 'Pool {{ $labels.pool }}: copies differ in {{ $value }} placement groups',
+    description: template`
+      A scrub found different copies in {{ $value }} placement groups of {{ $labels.pool }}. rados list-inconsistent-obj
+      PG shows which disk is wrong, and ceph pg repair PG repairs the copies.
+    `,
+    dashboard: ['rackwatch-storage', 'PGs by state'],
+  },
+});
+
+export const placementGroupFaults: readonly FaultDefinition[] = [
+  cephObjectsUnfound,
+  cephPgsInactive,
+  cephPgsInconsistent,
+];

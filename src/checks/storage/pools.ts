@@ -1,0 +1,109 @@
+import type { CephPoolFacts } from '../../sources/ceph/facts.ts';
+import type { Find } from '../check.ts';
+import { defineFault, type FaultDefinition } from '../definition.ts';
+import type { Fault } from '../finding.ts';
+import { amountLimit, ratioLimit } from '../limit.ts';
+import { held, heldAs } from '../recordings.ts';
+import { promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+import { ifFresh } from './freshness.ts';
+
+const nearQuota = ratioLimit(0.9, 'Used part of the quota of a Ceph pool, as a ratio.');
+
+type PoolFault = Omit<Fault, 'thing' | 'name'>;
+
+export const forEachPool = (findFault: (pool: CephPoolFacts, target: string) => PoolFault | undefined): Find =>
+  ifFresh(({ pools = [] }, { target }) =>
+    pools.flatMap((pool) => {
+      const fault = findFault(pool, target);
+      return fault ? [{ ...fault, thing: thingId('cephpool', pool.name), name: pool.name }] : [];
+    }),
+  );
+
+/** Same threshold as the alert CephPoolNearQuota. Ceph does not warn before a quota is reached. */
+const MAX_QUOTA_RATIO = 0.9;
+
+export const poolQuotaBytesUsed = heldAs(
+  'ceph_pool_quota_bytes_used',
+  'rackwatch_ceph_pool_stored_bytes / rackwatch_ceph_pool_quota_bytes',
+);
+
+export const poolQuotaObjectsUsed = heldAs(
+  'ceph_pool_quota_objects_used',
+  'rackwatch_ceph_pool_objects / rackwatch_ceph_pool_quota_objects',
+);
+
+const cephPoolNearQuota = defineFault({
+  name: 'CephPoolNearQuota',
+  limit: nearQuota,
+  check: {
+    part: 'storage',
+    find: forEachPool(({ name, usedQuota = 0 }, target) =>
+      usedQuota >= MAX_QUOTA_RATIO
+        ? {
+            state: 'degraded',
+            plural: 'pools are close to their quotas',
+            text: `the pool ${name} has used ${Math.floor(usedQuota * 100)} % of its quota`,
+            possibleCauses: usedQuota >= 1 ? [thingId('ceph', target, 'POOL_FULL')] : [],
+          }
+        : undefined,
+    ),
+  },
+  alert: {
+    file: 'ceph',
+    component: 'ceph',
+    severity: 'warning',
+    comment: [
+      'Ceph does not warn before a quota is reached, because mon_pool_quota_warn_threshold is 0. At the quota,',
+      'clients that write hang.',
+    ],
+    expr: promql`${poolQuotaBytesUsed} >= ${nearQuota} or ${poolQuotaObjectsUsed} >= ${nearQuota}`,
+    for: ['5m', 'ignores a large file that is soon deleted'],
+    summary: 'Pool {{ $labels.pool }} has used {{ $value | humanizePercentage }} of its quota',
+    description: template`
+      Pool {{ $labels.pool }} has used {{ $value | humanizePercentage }} of its quota for bytes or objects. At 100 %,
+      clients that write there hang. ceph osd pool get-quota {{ $labels.pool }} shows the limits. Increase them, or
+      delete data.
+    `,
+    dashboard: ['rackwatch-storage', 'Pools'],
+  },
+});
+
+const maxPredicted = ratioLimit(0.85, 'Predicted used space of a Ceph pool, as a ratio.');
+
+const predictedDays = amountLimit(14, 'Period of this prediction, in days.');
+
+const minUsed = ratioLimit(0.5, 'Used space of a Ceph pool below which its growth is ignored, as a ratio.');
+
+const cephPoolFillingUp = defineFault({
+  name: 'CephPoolFillingUp',
+  limit: maxPredicted,
+  otherLimits: { days: predictedDays, min_used: minUsed },
+  alert: {
+    file: 'ceph',
+    component: 'ceph',
+    severity: 'info',
+    comment: [
+      'Two weeks are sufficient to order disks. The growth of the last day must also fill the pool, so the',
+      'condition ends a day after a restore, before `for` does. 26 hours always contain a nightly backup, even a',
+      'late one. Growth is measured from the minimum, because the deletion of old backups would otherwise restart',
+      '`for`.',
+    ],
+    expr: promql`
+      ${held('rackwatch_ceph_pool_used_ratio')} > ${minUsed}
+      and predict_linear(max without (instance, replica, job) (rackwatch_ceph_pool_used_ratio)[3d:10m], ${predictedDays} * 86400) > ${maxPredicted}
+      and ${held('rackwatch_ceph_pool_used_ratio')} + ${predictedDays} * (${held('rackwatch_ceph_pool_used_ratio')} - min without (instance, replica, job) (min_over_time(rackwatch_ceph_pool_used_ratio[26h]))) > ${maxPredicted}
+    `,
+    for: ['2d', 'a single import meets the condition while it runs and for 26 more hours'],
+    summary: 'Pool {{ $labels.pool }} will be full within two weeks',
+    description: template`
+      Pool {{ $labels.pool }} is {{ $value | humanizePercentage }} full. With the growth of the last three days, it will
+      exceed 85 % within 14 days. Find the growing images on the dashboard, or order disks.
+    `,
+    dashboard: ['rackwatch-storage', 'Pools'],
+  },
+});
+
+export const namesOf = (pools: readonly CephPoolFacts[]): readonly string[] => pools.map(({ name }) => name);
+
+export const cephPoolFaults: readonly FaultDefinition[] = [cephPoolNearQuota, cephPoolFillingUp];

@@ -1,0 +1,165 @@
+import { defineFault, type FaultDefinition } from '../definition.ts';
+import { countLimit, ratioLimit } from '../limit.ts';
+import { heldPerInstance } from '../recordings.ts';
+import { cluster, delay, promql, template } from '../template.ts';
+
+const watchdog = defineFault({
+  name: 'Watchdog',
+  alert: {
+    file: 'rackwatch',
+    component: 'rackwatch',
+    severity: 'none',
+    comment: [
+      "Immediate and permanent. A dead man's switch outside of the cluster raises an alarm if it no longer receives",
+      'this alert.',
+    ],
+    expr: 'vector(1)',
+    keepFiringFor: false,
+    summary: 'Alerting works',
+    description: template`
+      This alert always fires. If the dead man's switch does not receive it any more, Prometheus, Alertmanager or the
+      connection to that service has failed.
+    `,
+    hasVerdict: false,
+    dashboard: ['rackwatch-self'],
+  },
+});
+
+const prometheusRulesFailing = defineFault({
+  name: 'PrometheusRulesFailing',
+  alert: {
+    file: 'rackwatch',
+    component: 'rackwatch',
+    severity: 'warning',
+    comment: ['Aggregated over the Prometheus servers, which have the same rule files.'],
+    expr: promql`sum by (${cluster}, rule_group) (increase(prometheus_rule_evaluation_failures_total[5m])) > 0`,
+    for: ['5m', 'a restart may cause a single failure'],
+    keepFiringFor: false,
+    summary: 'Prometheus cannot evaluate its rules',
+    description: template`
+      Rules of {{ $labels.rule_group }} fail, so their alerts cannot fire. The log of Prometheus and its page of rules
+      show the error.
+    `,
+    dashboard: ['rackwatch-self', 'Dropped alerts and failed rules'],
+  },
+});
+
+const maxFailedRatio = ratioLimit(0.5, 'Failed notifications of a receiver within 15 minutes, as a ratio.');
+
+const maxFailedCount = countLimit(1.5, 'Number of these failures up to which they are ignored.');
+
+const alertmanagerNotificationsFailedIncrease15m = heldPerInstance(
+  'instance:alertmanager_notifications_failed:increase15m',
+  'increase(alertmanager_notifications_failed_total[15m]) and alertmanager_notifications_failed_total',
+);
+
+const alertmanagerNotificationsFailing = defineFault({
+  name: 'AlertmanagerNotificationsFailing',
+  limit: maxFailedRatio,
+  otherLimits: { count: maxFailedCount },
+  alert: {
+    file: 'rackwatch',
+    component: 'rackwatch',
+    severity: 'critical',
+    comment: [
+      'Alertmanager repeats a failed notification with the next one of its group, so only repeated failures in more',
+      'than half of all attempts count. Aggregated over the reasons, and over the Alertmanagers, which use the same',
+      'receivers. There is one alert per receiver if Alertmanager runs with',
+      "--enable-feature=receiver-name-in-metrics. Without this flag, the frequent notifications to the dead man's",
+      'switch hide a failing webhook.',
+    ],
+    expr: promql`
+      sum by (${cluster}, integration, receiver_name) (${alertmanagerNotificationsFailedIncrease15m}) > ${maxFailedCount}
+      and sum by (${cluster}, integration, receiver_name) (${alertmanagerNotificationsFailedIncrease15m}) / sum by (${cluster}, integration, receiver_name) (increase(alertmanager_notifications_total[15m])) > ${maxFailedRatio}
+    `,
+    for: ['1m', 'the range of the query already delays the alert'],
+    keepFiringFor: ['15m', 'there may be no notifications to send for a while'],
+    summary: 'Notifications by {{ $labels.integration }} fail',
+    description: template`
+      More than half of Alertmanager's notifications through {{ $labels.integration }}{{ with $labels.receiver_name }}
+      ({{ . }}){{ end }} in the last 15 minutes have failed. Read the log of Alertmanager, then test the receiver
+      yourself.
+    `,
+    dashboard: ['rackwatch-self', 'Failed notifications'],
+  },
+});
+
+const prometheusAlertsDropped = defineFault({
+  name: 'PrometheusAlertsDropped',
+  alert: {
+    file: 'rackwatch',
+    component: 'rackwatch',
+    severity: 'warning',
+    comment: [
+      'Per replica, because each Prometheus has its own connections to the Alertmanagers. Aggregated over the known',
+      'Alertmanagers.',
+    ],
+    expr: 'sum without (alertmanager) (increase(prometheus_notifications_dropped_total[5m])) > 0',
+    for: ['5m', 'a restart of Alertmanager loses nothing, because firing alerts are sent again every minute'],
+    keepFiringFor: ['10m', 'there may be no notifications to send for a while'],
+    summary: 'Prometheus at {{ $labels.instance }} cannot send its alerts to any Alertmanager',
+    description: template`
+      Prometheus at {{ $labels.instance }} has dropped its alerts for ${delay}, because no Alertmanager accepted them.
+      You received this message because an Alertmanager accepts alerts again, or from another Prometheus. Check
+      systemctl status prometheus-alertmanager, and the section alerting in prometheus.yml.
+    `,
+    dashboard: ['rackwatch-self', 'Dropped alerts and failed rules'],
+  },
+});
+
+const alertingConfigLastReloadSuccessful = heldPerInstance(
+  'instance:alerting_config_last_reload_successful:newest',
+  'prometheus_config_last_reload_successful or alertmanager_config_last_reload_successful',
+);
+
+const alertingReloadFailed = defineFault({
+  name: 'AlertingReloadFailed',
+  alert: {
+    file: 'rackwatch',
+    component: 'rackwatch',
+    severity: 'warning',
+    comment: ['Per replica, because each has its own configuration file.'],
+    expr: promql`${alertingConfigLastReloadSuccessful} == 0`,
+    for: ['5m', 'time to correct a mistake and reload again'],
+    summary: '{{ $labels.job }} at {{ $labels.instance }} has rejected its configuration',
+    description: template`
+      {{ $labels.job }} at {{ $labels.instance }} has rejected its file at the last reload and still uses the old
+      configuration. It would not start after a restart, and then no alerts would be sent. promtool check config and
+      amtool check-config show the line of the mistake.
+    `,
+    dashboard: ['rackwatch-self', 'Configuration and mesh'],
+  },
+});
+
+const alertmanagerClusterMembers = heldPerInstance(
+  'instance:alertmanager_cluster_members:newest',
+  'alertmanager_cluster_members',
+);
+
+const alertmanagerMeshBroken = defineFault({
+  name: 'AlertmanagerMeshBroken',
+  alert: {
+    file: 'rackwatch',
+    component: 'rackwatch',
+    severity: 'info',
+    comment: ['Aggregated over the scraped Alertmanagers, each of which should know all others.'],
+    expr: promql`min by (${cluster}) (${alertmanagerClusterMembers}) < count by (${cluster}) (${alertmanagerClusterMembers})`,
+    for: ['15m', 'longer than a restart and the subsequent DNS lookup of the peers'],
+    summary: 'Alertmanagers are not connected to each other',
+    description: template`
+      An Alertmanager only knows {{ $value }} members of its mesh, including itself, but more are scraped. All
+      notifications are sent twice, and silences only apply to one Alertmanager. Compare --cluster.peer of both, and
+      test port 9094 with TCP and UDP.
+    `,
+    dashboard: ['rackwatch-self', 'Configuration and mesh'],
+  },
+});
+
+export const alertingFaults: readonly FaultDefinition[] = [
+  watchdog,
+  prometheusRulesFailing,
+  alertmanagerNotificationsFailing,
+  prometheusAlertsDropped,
+  alertingReloadFailed,
+  alertmanagerMeshBroken,
+];

@@ -1,0 +1,141 @@
+import type { WatchedTarget } from '../check.ts';
+import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
+import type { Fault } from '../finding.ts';
+import { ratioLimit } from '../limit.ts';
+import { held, heldAs } from '../recordings.ts';
+import { cluster, delay, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+
+/** A check that needs a failed collector reports `unknown` itself. */
+const describeFailedCollectors = ({ failed, partial, profile, source, target }: WatchedTarget): readonly Fault[] =>
+  [...failed, ...partial].map((collector) => ({
+    state: 'degraded',
+    isOutOfService: true,
+    thing: thingId('collector', source, target, collector),
+    name: `${source} ${target} ${collector}`,
+    text: `${profile.title} ${target}: the collector "${collector}" failed`,
+  }));
+
+const rackwatchCollectorFailing = defineFault({
+  name: 'RackwatchCollectorFailing',
+  check: {
+    part: 'watching',
+    find: ({ targets }) => targets.filter(({ up }) => up).flatMap(describeFailedCollectors),
+  },
+  alert: {
+    file: 'rackwatch',
+    component: 'rackwatch',
+    severity: 'warning',
+    expr: promql`${held('rackwatch_collector_success')} == 0 and on (${cluster}, source, target) ${held('rackwatch_target_up')} == 1`,
+    for: ['10m', 'LXD and Ceph are "busy" for minutes while a member leaves or returns'],
+    labels: mutedInMaintenance,
+    summary: 'Collector {{ $labels.source }}/{{ $labels.collector }} fails on {{ $labels.target }}',
+    description: template`
+      The target responds, but this collector has failed for ${delay}. Its metrics are missing, and alerts that use them
+      cannot fire. The status page of rackwatch and rackwatch_collector_errors_total show the reason.
+    `,
+    dashboard: ['rackwatch-self', 'Failing collectors'],
+  },
+});
+
+const rackwatchSeriesRepeated = defineFault({
+  name: 'RackwatchSeriesRepeated',
+  alert: {
+    file: 'rackwatch',
+    component: 'rackwatch',
+    severity: 'info',
+    expr: promql`${held('rackwatch_collector_repeated_series')} > 0`,
+    for: ['15m', 'two things may temporarily have the same name during a replacement'],
+    summary: 'Collector {{ $labels.source }}/{{ $labels.collector }} has duplicate series for {{ $labels.target }}',
+    description: template`
+      {{ $value }} series of this collector have the same labels as others and are not exposed, so faults in them are
+      not detected. This is a bug of rackwatch, or {{ $labels.target }} has two things with the same name.
+    `,
+    dashboard: ['rackwatch-self', 'Duplicate series'],
+  },
+});
+
+const refusedSamples = heldAs('samples_refused', '{__name__=~"rackwatch_(refused|impossible|trimmed)_samples"}');
+
+const rackwatchSamplesRefused = defineFault({
+  name: 'RackwatchSamplesRefused',
+  alert: {
+    file: 'rackwatch',
+    component: 'rackwatch',
+    severity: 'warning',
+    expr: promql`${refusedSamples} > 0`,
+    for: ['10m', 'a daemon may return incomplete metrics during an upgrade'],
+    summary: '{{ $labels.member }} returns metrics that rackwatch drops or changes',
+    description: template`
+      {{ $value }} lines of the metrics of {{ $labels.member }} were dropped or lost a label. Either the server is newer
+      than rackwatch and has new labels, or the name of a disk or network card inside an instance contains a forged
+      series. rackwatch doctor shows which.
+    `,
+    dashboard: ['rackwatch-self', 'Dropped series and samples'],
+  },
+});
+
+const rackwatchSeriesLeftOut = defineFault({
+  name: 'RackwatchSeriesLeftOut',
+  alert: {
+    file: 'rackwatch',
+    component: 'rackwatch',
+    severity: 'warning',
+    expr: promql`${held('rackwatch_series_left_out')} > 0`,
+    for: ['15m', 'containers start and stop'],
+    summary: '{{ $labels.source }}/{{ $labels.target }} has more series than max_series allows',
+    description: template`
+      {{ $value }} series are not exposed, and alerts that use them cannot fire. Drop families that you do not need
+      (drop_families), or increase max_series.
+    `,
+    dashboard: ['rackwatch-self', 'Dropped series and samples'],
+  },
+});
+
+const rackwatchInsightFailing = defineFault({
+  name: 'RackwatchInsightFailing',
+  alert: {
+    file: 'rackwatch',
+    component: 'rackwatch',
+    severity: 'warning',
+    expr: promql`${held('rackwatch_insight_success')} == 0`,
+    for: ['10m', 'insights are computed at each scrape; a single failure may be caused by incomplete data'],
+    summary: 'Insight {{ $labels.insight }} fails',
+    description: template`
+      rackwatch has not been able to compute {{ $labels.insight }} for ${delay}. Its metrics are missing, and alerts
+      that use them cannot fire. This is a bug of rackwatch; its log contains the stack trace.
+    `,
+    dashboard: ['rackwatch-self', 'Errors of the process'],
+  },
+});
+
+const minCoverage = ratioLimit(1, 'Minimum of names that rackwatch can match between two sources, as a ratio.');
+
+const joinIncomplete = defineFault({
+  name: 'JoinIncomplete',
+  limit: minCoverage,
+  alert: {
+    file: 'insights',
+    component: 'rackwatch',
+    severity: 'info',
+    comment: ['Below 1, the member of some instance or OSD is unknown, and alerts about it lack the label `member`.'],
+    expr: promql`${held('rackwatch_join_coverage_ratio')} < ${minCoverage}`,
+    for: ['1h', 'data about new or moved instances is temporarily incomplete'],
+    labels: mutedInMaintenance,
+    summary: 'rackwatch cannot match all names for {{ $labels.join }} ({{ $value | humanizePercentage }})',
+    description: template`
+      Only {{ $value | humanizePercentage }} of {{ $labels.join }} can be matched, because LXD or Incus, Ceph, OVN and
+      the BMCs use different names. Add the names under members in the configuration of rackwatch.
+    `,
+    dashboard: ['rackwatch-self', 'Names matched between sources'],
+  },
+});
+
+export const collectorFaults: readonly FaultDefinition[] = [
+  rackwatchCollectorFailing,
+  rackwatchSeriesRepeated,
+  rackwatchSamplesRefused,
+  rackwatchSeriesLeftOut,
+  rackwatchInsightFailing,
+  joinIncomplete,
+];

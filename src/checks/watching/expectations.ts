@@ -1,0 +1,93 @@
+import type { ClusterPart } from '../../engine/cluster-part.ts';
+import type { FactsView } from '../../engine/insight.ts';
+import { instanceOfTarget } from '../../model/inventories/deleted-things.ts';
+import type { KnownThing } from '../../model/inventories/things.ts';
+import { currentList } from '../../model/known-list.ts';
+import { cephFacts } from '../../sources/ceph/facts.ts';
+import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
+import { type Fault, ofMember } from '../finding.ts';
+import { instanceId, missingThingId } from '../ids.ts';
+import { held } from '../recordings.ts';
+import { delay, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+import { partsOfSource } from './targets.ts';
+import type { Causes } from './unreachable.ts';
+
+const expectedMissing = defineFault({
+  name: 'ExpectedMissing',
+  check: {
+    part: 'watching',
+    find: ({ facts, missing, targets }) =>
+      missing.map((thing) => {
+        const profile = targets.find(({ source }) => source === thing.source)?.profile;
+        return {
+          ...describeMissing(thing, profile && partsOfSource(profile)[0]),
+          ...findCausesOfMissing(thing, facts),
+        };
+      }),
+  },
+  alert: {
+    file: 'rackwatch',
+    component: 'rackwatch',
+    severity: 'warning',
+    comment: [
+      'Things that depend on a missing thing get no alert of their own. Discovered targets, such as DNS servers,',
+      'are missing while an evacuation has stopped their instances, so they get the label `maintenance: expected`.',
+    ],
+    expr: promql`label_replace(${held('rackwatch_expected_missing')}, "maintenance", "expected", "kind", "target") == 1`,
+    for: ['15m', 'longer than any restart'],
+    labels: mutedWithMember,
+    summary:
+      '{{ $labels.source }}{{ with $labels.target }} {{ . }}{{ end }}: the {{ $labels.kind }} {{ $labels.name }} is missing',
+    description: template`
+      The {{ $labels.kind }} {{ $labels.name }} existed before, or is expected by the configuration, but
+      {{ with $labels.target }}{{ . }} ({{ $labels.source }}){{ else }}{{ $labels.source }}{{ end }} has not reported it
+      for ${delay}. If this is intended, run rackwatch accept --config FILE --name '{{ $labels.name }}'. Otherwise check
+      {{ or $labels.target $labels.name }}.
+    `,
+    dashboard: ['rackwatch-self', 'Expected but missing', 85681],
+  },
+});
+
+/** Turns `bgp_peer` into `BGP peer`. */
+const nounOf = (kind: string): string =>
+  kind.replaceAll('_', ' ').replace(/^(bgp|bfd|mds|osd|ospf|vrrp)\b/, (abbreviation) => abbreviation.toUpperCase());
+
+function describeMissing(missing: KnownThing, part: ClusterPart | undefined): Fault {
+  const { kind, member, name, target } = missing;
+  const network = kind === 'gateway' ? missing.of?.name : undefined;
+  const fullName = network ?? (target === '' ? name : `${name} of ${target}`);
+  const noun = nounOf(kind);
+  return {
+    state: 'degraded',
+    thing: missingThingId(missing),
+    name: fullName,
+    text: `the ${noun} ${network ? 'of ' : ''}${fullName} is gone`,
+    plural: `${pluralOf(noun)} are gone`,
+    ...ofMember(member),
+    ...(part && { part }),
+  };
+}
+
+/** Returns the things whose faults can explain why this thing is missing. */
+function findCausesOfMissing(thing: KnownThing, facts: FactsView): Partial<Causes> {
+  const { kind, member = '' } = thing;
+  if (kind === 'mds')
+    return {
+      possibleCauses: currentList(facts, cephFacts, 'filesystems').map((filesystem) =>
+        thingId('filesystem', filesystem),
+      ),
+    };
+  // ovn-controller removes its chassis when it stops.
+  if (kind === 'chassis') return { possibleCauses: [thingId('controller', member)] };
+  // The target of a service disappears when its instance stops.
+  const instance = instanceOfTarget(thing);
+  return instance ? { dependsOn: [instanceId(instance)] } : {};
+}
+
+function pluralOf(noun: string): string {
+  if (/(sis|MDS)$/.test(noun)) return noun;
+  return /y$/.test(noun) ? noun.replace(/y$/, 'ies') : /s$/.test(noun) ? `${noun}es` : `${noun}s`;
+}
+
+export const expectationFaults: readonly FaultDefinition[] = [expectedMissing];

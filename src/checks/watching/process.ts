@@ -1,0 +1,92 @@
+import { defineFault, type FaultDefinition } from '../definition.ts';
+import { heldPerInstance } from '../recordings.ts';
+import { promql, template } from '../template.ts';
+
+const configLastReloadSuccessful = heldPerInstance(
+  'instance:rackwatch_config_last_reload_successful:newest',
+  'rackwatch_config_last_reload_successful',
+);
+
+const rackwatchConfigReloadFailed = defineFault({
+  name: 'RackwatchConfigReloadFailed',
+  alert: {
+    file: 'rackwatch',
+    component: 'rackwatch',
+    severity: 'warning',
+    comment: ['Per replica, because each has its own configuration file.'],
+    expr: promql`${configLastReloadSuccessful} == 0`,
+    for: ['5m', 'time to correct a mistake and reload again'],
+    summary: 'rackwatch has rejected its configuration',
+    description: template`
+      rackwatch at {{ $labels.instance }} has rejected its file at the last reload and still uses the old configuration.
+      It would not start after a restart. rackwatch check --config FILE shows line and column of the mistake.
+    `,
+    dashboard: ['rackwatch-self', 'Errors of the process'],
+  },
+});
+
+const rackwatchFaultCaught = defineFault({
+  name: 'RackwatchFaultCaught',
+  alert: {
+    file: 'rackwatch',
+    component: 'rackwatch',
+    severity: 'info',
+    comment: ['Per replica, because each process has its own log.'],
+    expr: 'sum without (replica) (increase(rackwatch_faults_total[1h])) > 0',
+    keepFiringFor: false,
+    summary: 'rackwatch has a bug, and continues',
+    description: template`
+      An unexpected error occurred in rackwatch at {{ $labels.instance }}. The process continues, but data of a target
+      may be missing. Its log contains the stack trace.
+    `,
+    dashboard: ['rackwatch-self', 'Errors of the process'],
+  },
+});
+
+const rackwatchLogLost = defineFault({
+  name: 'RackwatchLogLost',
+  alert: {
+    file: 'rackwatch',
+    component: 'rackwatch',
+    severity: 'warning',
+    comment: ['Per replica, because each process has its own log.'],
+    expr: 'sum without (replica) (increase(rackwatch_log_lines_dropped_total[15m])) > 0',
+    keepFiringFor: false,
+    summary: 'The log of rackwatch cannot be written',
+    description: template`
+      rackwatch at {{ $labels.instance }} continues without its log. The disk of the host is full, or the process that
+      reads its standard error has stopped.
+    `,
+    dashboard: ['rackwatch-self', 'Errors of the process'],
+  },
+});
+
+const expectationsSaved = heldPerInstance(
+  'instance:rackwatch_expectations_saved:newest',
+  'rackwatch_expectations_saved',
+);
+
+const rackwatchStateNotSaved = defineFault({
+  name: 'RackwatchStateNotSaved',
+  alert: {
+    file: 'rackwatch',
+    component: 'rackwatch',
+    severity: 'warning',
+    comment: ['Per replica, because each has its own state file.'],
+    expr: promql`${expectationsSaved} == 0`,
+    for: ['10m', 'rackwatch tries again at each change'],
+    summary: 'rackwatch cannot write its state file',
+    description: template`
+      rackwatch at {{ $labels.instance }} cannot write its state file (expectations.state_file). After its next restart,
+      it does not report things that are missing by then, and reports accepted faults again. Its log shows the reason.
+    `,
+    dashboard: ['rackwatch-self', 'Errors of the process'],
+  },
+});
+
+export const processFaults: readonly FaultDefinition[] = [
+  rackwatchConfigReloadFailed,
+  rackwatchFaultCaught,
+  rackwatchLogLost,
+  rackwatchStateNotSaved,
+];

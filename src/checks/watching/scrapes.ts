@@ -1,0 +1,116 @@
+import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
+import { ratioLimit } from '../limit.ts';
+import { recorded } from '../recordings.ts';
+import { cluster, delay, promql, template } from '../template.ts';
+
+const minSuccess = ratioLimit(
+  0.25,
+  'Successful scrapes within three minutes that at least one replica needs, as a ratio.',
+);
+
+const successRatio2m = recorded(
+  'instance:rackwatch_scrapes:success_ratio2m',
+  promql`
+    avg_over_time(up{exporter="rackwatch"}[3m]) or avg_over_time(up{job="rackwatch"}[3m])
+    or avg_over_time(up[3m]) and on (${cluster}, job) last_over_time(rackwatch_build_info[1d])
+    unless on (${cluster}, job, instance) (max_over_time(up[1d]) == 1 unless on (${cluster}, job, instance) last_over_time(rackwatch_build_info[1d]))
+  `,
+  [
+    'A scrape target counts as rackwatch if it has the label `exporter: rackwatch` from prometheus.yml, if its job',
+    'is called rackwatch, or if a rackwatch has responded in its job within the last day. The last case excludes',
+    'targets that responded as another program, and includes targets that have never responded. The window is three',
+    'minutes, but the name keeps its released suffix `2m`.',
+  ],
+);
+
+const rackwatchDown = defineFault({
+  name: 'RackwatchDown',
+  limit: minSuccess,
+  alert: {
+    file: 'rackwatch',
+    component: 'rackwatch',
+    severity: 'critical',
+    comment: [
+      'Aggregated over replicas, because one that responds is sufficient. The threshold is 25 %: an occasional',
+      'successful scrape is not enough to monitor the cluster, and a restart fails only two to four scrapes.',
+    ],
+    expr: promql`max by (${cluster}) (${successRatio2m}) < ${minSuccess}`,
+    for: ['1m', 'with the three minutes of the average, this is over twice the duration of a restart'],
+    summary: 'No scrape of rackwatch succeeds',
+    description: template`
+      For every rackwatch process, less than a quarter of the scrapes in the last three minutes have succeeded (at most
+      {{ $value | humanizePercentage }}). Other alerts of this cluster may neither fire nor end. Start with systemctl
+      status rackwatch, and the page of targets in Prometheus.
+    `,
+    dashboard: ['rackwatch-self', 'Successful scrapes'],
+  },
+});
+
+const minSteadySuccess = ratioLimit(0.9, 'Minimum of successful scrapes of a replica within 15 minutes, as a ratio.');
+
+const outageSuccess = ratioLimit(
+  0.25,
+  'Successful scrapes below which the replica counts as down instead, as a ratio.',
+);
+
+const successRatio15m = recorded(
+  'instance:rackwatch_scrapes:success_ratio15m',
+  promql`
+    avg_over_time(up{exporter="rackwatch"}[15m]) or avg_over_time(up{job="rackwatch"}[15m])
+    or avg_over_time(up[15m]) and on (${cluster}, job) last_over_time(rackwatch_build_info[1d])
+    unless on (${cluster}, job, instance) (max_over_time(up[1d]) == 1 unless on (${cluster}, job, instance) last_over_time(rackwatch_build_info[1d]))
+  `,
+);
+
+const rackwatchScrapesFailing = defineFault({
+  name: 'RackwatchScrapesFailing',
+  limit: minSteadySuccess,
+  otherLimits: { down: outageSuccess },
+  alert: {
+    file: 'rackwatch',
+    component: 'rackwatch',
+    severity: 'warning',
+    comment: [
+      'Per replica, because each is scraped separately. A restart causes a single lost scrape; continuous losses',
+      'delay all alerts. An outage lowers the average for 15 minutes after its end. RackwatchDown has reported it,',
+      'and resets `for` until less than ten of these minutes remain.',
+    ],
+    expr: promql`(${successRatio15m} < ${minSteadySuccess}) >= ${outageSuccess} unless on (${cluster}) max_over_time(ALERTS{alertname="RackwatchDown", alertstate="firing"}[3m])`,
+    for: ['10m', 'longer than an upgrade with its restarts'],
+    keepFiringFor: ['15m', 'the average of 15 minutes varies around the threshold'],
+    summary: 'Only {{ $value | humanizePercentage }} of the scrapes of rackwatch at {{ $labels.instance }} succeed',
+    description: template`
+      {{ $value | humanizePercentage }} of the scrapes of rackwatch at {{ $labels.instance }} in the last 15 minutes
+      have succeeded. Alerts are late, and those with a long \`for\` may not fire. The page of targets in Prometheus
+      shows the reason, and scrape_duration_seconds shows whether scrapes are slow.
+    `,
+    dashboard: ['rackwatch-self', 'Successful scrapes'],
+  },
+});
+
+const minReplicaSuccess = ratioLimit(
+  0.25,
+  'Successful scrapes within three minutes that each replica needs, as a ratio.',
+);
+
+const rackwatchReplicaDown = defineFault({
+  name: 'RackwatchReplicaDown',
+  limit: minReplicaSuccess,
+  alert: {
+    file: 'rackwatch',
+    component: 'rackwatch',
+    severity: 'info',
+    comment: ['Per replica, because RackwatchDown covers the loss of all replicas.'],
+    expr: promql`${successRatio2m} < ${minReplicaSuccess}`,
+    for: ['10m', 'the host of the replica may be rebooting'],
+    labels: mutedInMaintenance,
+    summary: 'rackwatch at {{ $labels.instance }} is not scraped',
+    description: template`
+      One of the rackwatch processes has not responded for ${delay}. Alerts still work as long as another one responds.
+      Start with systemctl status rackwatch there.
+    `,
+    dashboard: ['rackwatch-self', 'Successful scrapes'],
+  },
+});
+
+export const scrapeFaults: readonly FaultDefinition[] = [rackwatchDown, rackwatchScrapesFailing, rackwatchReplicaDown];

@@ -1,0 +1,269 @@
+import { allOf } from '../check.ts';
+import { defineFault, type FaultDefinition, mutedInMaintenance, mutedWithMember } from '../definition.ts';
+import { releasedConstant } from '../limit.ts';
+import { findMemberFaults } from '../members/worst-fault.ts';
+import { held, heldAs } from '../recordings.ts';
+import { cluster, delay, promql, template } from '../template.ts';
+import { findUnreachableTargets } from './unreachable.ts';
+
+const oneSource = releasedConstant(1);
+
+const allSourcesSilent = defineFault({
+  name: 'AllSourcesSilent',
+  limit: oneSource,
+  alert: {
+    file: 'rackwatch',
+    component: 'rackwatch',
+    severity: 'critical',
+    comment: [
+      'Each target is covered by one of the following *Silent alerts, which test/alerts/targets.test.ts checks.',
+      'This alert fires before those about single sources, and mutes them. It ignores BMCs and switches, which work',
+      'without the servers, and services, which are read less often. Aggregated over all sources, because there is',
+      'one cause.',
+    ],
+    expr: promql`
+      max by (${cluster}) (${held('rackwatch_target_up')}{source=~"lxd|incus|ceph|ovn|frr"}) == 0
+      and count by (${cluster}) (count by (${cluster}, source) (${held('rackwatch_target_up')}{source=~"lxd|incus|ceph|ovn|frr"})) > ${oneSource}
+    `,
+    for: ['2m', 'same as FrrAllRoutersSilent, the fastest alert about a single source'],
+    keepFiringFor: ['14m', 'longer than the alerts of single sources, which it mutes'],
+    summary: 'Nothing in the cluster responds',
+    description: template`
+      No source has responded to rackwatch for ${delay}. The cluster is down, or rackwatch has no connection to it. Try
+      to reach a member from another host, then the switch, then the BMCs.
+    `,
+    dashboard: ['rackwatch-self', 'Targets'],
+  },
+});
+
+const targetSilent = defineFault({
+  name: 'TargetSilent',
+  check: {
+    part: 'watching',
+    find: findUnreachableTargets,
+  },
+  alert: {
+    file: 'rackwatch',
+    component: 'rackwatch',
+    severity: 'warning',
+    comment: ['Targets of all sources that none of the following alerts covers.'],
+    expr: promql`
+      ${held('rackwatch_target_up')}{source!~"lxd|incus|ceph|ovn|frr|bmc"} == 0
+      or ${held('rackwatch_target_up')}{source=~"lxd|incus", target="instances"} == 0
+    `,
+    for: ['5m', 'longer than a restart'],
+    summary: '{{ $labels.target }} ({{ $labels.source }}) does not respond',
+    description: template`
+      {{ $labels.target }} of the source {{ $labels.source }} has not responded to rackwatch for ${delay}. Its metrics
+      are missing, and alerts that use them cannot fire. The status page of rackwatch shows the reason, and rackwatch
+      doctor tries again.
+    `,
+    dashboard: ['rackwatch-self', 'Targets'],
+  },
+});
+
+const clusterSilent = defineFault({
+  name: 'ClusterSilent',
+  check: {
+    part: 'members',
+    find: findUnreachableTargets,
+  },
+  alert: {
+    file: 'rackwatch',
+    component: 'lxd',
+    severity: 'critical',
+    expr: promql`max without (target) (${held('rackwatch_target_up')}{source=~"lxd|incus", target="cluster"}) == 0`,
+    for: ['3m', 'rackwatch uses any member; three minutes are longer than an election of the leader'],
+    keepFiringFor: ['7m', 'longer than TargetSilent, which it mutes'],
+    summary: 'The API of LXD or Incus responds on no member',
+    description: template`
+      No member has responded for ${delay}. Instances may still run, but cannot be managed. It is unknown whether
+      members are in maintenance, so no alert is muted. Run lxc (or incus) cluster list on each member.
+    `,
+    dashboard: ['rackwatch-self', 'Targets'],
+  },
+});
+
+const memberSilent = defineFault({
+  name: 'MemberSilent',
+  check: {
+    part: 'members',
+    find: allOf(findUnreachableTargets, findMemberFaults),
+  },
+  alert: {
+    file: 'rackwatch',
+    component: 'lxd',
+    severity: 'warning',
+    comment: ['Aggregated over source and target, because the label `member` has the name of the target.'],
+    expr: promql`max without (source, target) (label_replace(${held('rackwatch_target_up')}{source=~"lxd|incus", target!~"cluster|instances"}, "member", "$1", "target", "(.*)")) == 0`,
+    for: ['5m', 'an upgrade stops the LXD daemon for one or two minutes'],
+    labels: mutedWithMember,
+    summary: 'LXD or Incus on {{ $labels.member }} does not respond',
+    description: template`
+      LXD or Incus on {{ $labels.member }} has not responded to rackwatch for ${delay}. Metrics of its links, local
+      storage and instances are missing. Run systemctl status snap.lxd.daemon, or incus, there.
+    `,
+    dashboard: ['rackwatch-self', 'Targets'],
+  },
+});
+
+const reachableMonitors = heldAs('monitors_reachable', 'rackwatch_ceph_mons_reachable');
+
+const cephSilent = defineFault({
+  name: 'CephSilent',
+  check: {
+    part: 'storage',
+    find: findUnreachableTargets,
+  },
+  alert: {
+    file: 'rackwatch',
+    component: 'ceph',
+    severity: 'critical',
+    comment: [
+      'If managers do not respond but a monitor does, CephDataStale fires instead. Aggregated over the Ceph',
+      'clusters of one configuration.',
+    ],
+    expr: promql`max without (target) (${held('rackwatch_target_up')}{source="ceph"}) == 0 unless on (${cluster}) ${reachableMonitors} > 0`,
+    for: ['3m', 'a failover of the manager takes half a minute, and the monitors respond meanwhile'],
+    keepFiringFor: ['12m', 'the warnings that it mutes end later, because managers return after the monitors'],
+    summary: 'Ceph does not respond',
+    description: template`
+      No manager and no monitor has responded for ${delay}. The storage is down, or rackwatch has no connection to it.
+      Run ceph -s on a member.
+    `,
+    dashboard: ['rackwatch-self', 'Targets'],
+  },
+});
+
+const ovnSilent = defineFault({
+  name: 'OvnSilent',
+  check: {
+    part: 'network',
+    find: findUnreachableTargets,
+  },
+  alert: {
+    file: 'rackwatch',
+    component: 'ovn',
+    severity: 'critical',
+    comment: ['Aggregated over target, because there is only one.'],
+    expr: promql`max without (target) (${held('rackwatch_target_up')}{source="ovn"}) == 0`,
+    for: ['3m', 'an election of the databases takes seconds'],
+    keepFiringFor: ['12m', 'mutes warnings until servers and daemons have reconnected'],
+    summary: 'No OVN database responds',
+    description: template`
+      No server of the OVN databases has responded for ${delay}. Existing traffic continues, but no change of a network
+      has an effect. Run ovn-nbctl show on a member.
+    `,
+    dashboard: ['rackwatch-self', 'Targets'],
+  },
+});
+
+const frrAllRoutersSilent = defineFault({
+  name: 'FrrAllRoutersSilent',
+  alert: {
+    file: 'rackwatch',
+    component: 'frr',
+    severity: 'critical',
+    comment: ['Aggregated over the routers, because the alert fires only if all of them are silent.'],
+    expr: promql`max without (target) (${held('rackwatch_target_up')}{source="frr"}) == 0`,
+    for: ['2m', 'routers restart one after the other, never all together'],
+    keepFiringFor: ['10m', 'the routers do not return together'],
+    summary: 'No router responds',
+    description: template`
+      None of the FRR routers has responded for ${delay}. If they are down, the cluster has no internet access. Run lxc
+      (or incus) list frr, and check whether a service is reachable from outside.
+    `,
+    dashboard: ['rackwatch-self', 'Targets'],
+  },
+});
+
+const absentRouter = heldAs(
+  'target_absent',
+  promql`topk by (${cluster}, target) (1, rackwatch_absence_info{target!=""} or on (${cluster}, target) last_over_time(rackwatch_absence_info{target!=""}[1h]))`,
+);
+
+const frrRouterSilent = defineFault({
+  name: 'FrrRouterSilent',
+  check: {
+    part: 'routing',
+    find: findUnreachableTargets,
+  },
+  alert: {
+    file: 'rackwatch',
+    component: 'frr',
+    severity: 'warning',
+    expr: promql`
+      (max without (source) (${held('rackwatch_target_up')}{source="frr"}) == 0) * on (${cluster}, target) group_left (absent) ${absentRouter}
+      or ignoring (absent) max without (source) (${held('rackwatch_target_up')}{source="frr"}) == 0
+    `,
+    for: ['5m', 'time for the instance to restart and for its daemons to load their routes'],
+    labels: mutedInMaintenance,
+    summary: 'Router {{ $labels.target }} does not respond',
+    description: template`
+      {{ $labels.target }} has not responded to rackwatch for ${delay}. The other routers carry its traffic. Run lxc (or
+      incus) list {{ $labels.target }}, and systemctl status frr in it.
+    `,
+    dashboard: ['rackwatch-self', 'Targets'],
+  },
+});
+
+const bmcSilent = defineFault({
+  name: 'BmcSilent',
+  check: {
+    part: 'hardware',
+    find: findUnreachableTargets,
+  },
+  alert: {
+    file: 'rackwatch',
+    component: 'hardware',
+    severity: 'warning',
+    comment: [
+      'A BMC has standby power, so a reboot of its server does not explain this alert. Aggregated over the',
+      'protocols with which rackwatch reads the BMC.',
+    ],
+    expr: promql`max without (protocol) (${held('bmc_up')}) == 0`,
+    for: ['15m', 'BMCs sometimes hang and recover, and take minutes to restart'],
+    summary: 'The BMC of {{ $labels.member }} does not respond',
+    description: template`
+      The state of power supplies, fans and temperatures of {{ $labels.member }} is unknown, and the server cannot be
+      switched off remotely. Run ipmitool -I lanplus -H ADDRESS -U monitor mc info, or ipmitool mc reset cold on the
+      server itself.
+    `,
+    dashboard: ['rackwatch-hardware', 'BMCs unreachable'],
+  },
+});
+
+const switchDown = defineFault({
+  name: 'SwitchDown',
+  check: {
+    part: 'network',
+    find: findUnreachableTargets,
+  },
+  alert: {
+    file: 'switch',
+    component: 'switch',
+    severity: 'critical',
+    expr: promql`${held('switch_up')} == 0`,
+    for: ['2m', 'a busy switch gives SNMP the lowest priority'],
+    summary: 'Switch {{ $labels.switch }} does not respond',
+    description: template`
+      {{ $labels.switch }} has not responded for ${delay}. If members do not respond either, the switch has failed.
+      Otherwise the cause is its management port, its SNMP agent or the login. Check its lights, then run rackwatch
+      doctor.
+    `,
+    dashboard: ['rackwatch-switch', 'Switches unreachable'],
+  },
+});
+
+export const silentSourceFaults: readonly FaultDefinition[] = [
+  allSourcesSilent,
+  targetSilent,
+  clusterSilent,
+  memberSilent,
+  cephSilent,
+  ovnSilent,
+  frrAllRoutersSilent,
+  frrRouterSilent,
+  bmcSilent,
+  switchDown,
+];

@@ -1,0 +1,39 @@
+import type { ClusterPart, SourceProfile } from '../../engine/cluster-part.ts';
+import type { TargetView } from '../../engine/target.ts';
+import type { WatchedTarget } from '../check.ts';
+
+const unknownSource: SourceProfile = {
+  title: 'unknown',
+  healthyTexts: {},
+  unreachableAlert: () => 'TargetSilent',
+  dashboards: {},
+};
+
+/** @param profiles the profiles of all sources, by source name */
+export const toWatchedTarget =
+  (profiles: ReadonlyMap<string, SourceProfile>) =>
+  ({ isOutdated, lastCycle, snapshot, source, target, up }: TargetView): WatchedTarget => {
+    const failures = lastCycle?.outcomes.filter(({ failure }) => failure) ?? [];
+    const failedCollectors = (isPartial: boolean) =>
+      failures.filter(({ partial = false }) => partial === isPartial).map(({ collector }) => collector);
+    const profile = profiles.get(source) ?? unknownSource;
+    return {
+      source,
+      target,
+      profile,
+      isPending: lastCycle === undefined || isOutdated === true,
+      ...(isOutdated && { isOutdated }),
+      hasAnswered: snapshot !== undefined && profile.hasAnswered?.(snapshot.facts) === true,
+      up: up && snapshot !== undefined,
+      failed: failedCollectors(false),
+      partial: failedCollectors(true),
+    };
+  };
+
+/** Parts of the cluster that the source covers. */
+export const partsOfSource = ({ healthyTexts }: SourceProfile): readonly ClusterPart[] =>
+  Object.keys(healthyTexts) as ClusterPart[];
+
+/** Parts of the cluster that the target covers. */
+export const partsOf = ({ profile, target }: WatchedTarget): readonly ClusterPart[] =>
+  profile.partsOf?.(target) ?? partsOfSource(profile);

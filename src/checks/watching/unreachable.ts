@@ -1,0 +1,61 @@
+import type { FactsView } from '../../engine/insight.ts';
+import { findCables } from '../../model/cables.ts';
+import { homeMemberOf } from '../../model/index-of-instances.ts';
+import { instancesOfRouters } from '../../model/survival/absences.ts';
+import { bmcFacts } from '../../sources/bmc/facts.ts';
+import { frrFacts } from '../../sources/frr/facts.ts';
+import type { Find, WatchedTarget } from '../check.ts';
+import type { Fault, Finding } from '../finding.ts';
+import { instanceId } from '../ids.ts';
+import { thingId } from '../things.ts';
+import { partsOf } from './targets.ts';
+
+export type Causes = Required<Pick<Fault, 'dependsOn' | 'possibleCauses'>>;
+
+/** Possible causes of an unreachable target: the server or instance that hosts it, or the switch port of a BMC. */
+function listCauses({ source, target }: WatchedTarget, facts: FactsView): Causes {
+  const instance = source === frrFacts.source ? instancesOfRouters(facts).get(target) : undefined;
+  const cables = source === bmcFacts.source ? findCables(facts) : [];
+  return {
+    dependsOn: instance
+      ? [thingId('server', homeMemberOf(instance)), instanceId(instance)]
+      : [thingId('server', target)],
+    possibleCauses: cables
+      .filter(({ device, isUpAtSwitch, member }) => device === 'bmc' && member === target && !isUpAtSwitch)
+      .map((cable) => thingId('port', cable.switch, cable.ifName)),
+  };
+}
+
+function describeUnreachable(watched: WatchedTarget, { dependsOn, possibleCauses }: Causes): readonly Finding[] {
+  const { isOutdated, isPending, profile, source, target } = watched;
+  const name = target === 'cluster' || target === source ? profile.title : `${profile.title} ${target}`;
+  const text = isPending ? `${name} has not been read ${isOutdated ? 'recently' : 'yet'}` : `${name} does not answer`;
+  const common = { name, text, isPending, possibleCauses };
+  const thing = thingId('target', source, target);
+  // If the LXD target `cluster` is unreachable, it counts as the cause for the other unreachable LXD targets.
+  const clusterTargetId = thingId('target', source, 'cluster');
+  const check = profile.unreachableAlert(target);
+  return [
+    ...partsOf(watched).map((part, index): Finding => {
+      const unknownPart = { ...common, check, part, state: 'unknown' } as const;
+      return index === 0
+        ? { ...unknownPart, thing, dependsOn: [clusterTargetId, ...dependsOn], isOutOfService: true }
+        : { ...unknownPart, thing: `${thing}.${part}`, dependsOn: [thing] };
+    }),
+    {
+      ...common,
+      check: 'TargetSilent',
+      part: 'watching',
+      state: 'degraded',
+      thing,
+      dependsOn: [clusterTargetId, thing, ...dependsOn],
+    },
+  ];
+}
+
+/** Reports the unreachable targets that belong to the running check. The parts that they cover become `unknown`. */
+export const findUnreachableTargets: Find = ({ check, facts, targets }) =>
+  targets
+    .filter(({ hasAnswered, up }) => !up && !hasAnswered)
+    .flatMap((target) => describeUnreachable(target, listCauses(target, facts)))
+    .filter((finding) => finding.check === check);

@@ -1,0 +1,135 @@
+import { lxdOrIncus, recorded } from '../checks/recordings.ts';
+import { cluster, promql } from '../checks/template.ts';
+import type { RecordingFile } from './files.ts';
+
+export const dashboardRecordings: RecordingFile = {
+  name: 'recording',
+  comment: [
+    'Recording rules that both panels and alerts use, or that join many series. Replicas of rackwatch expose the',
+    'same series except for `instance`, and the maximum selects one of them. The rules query the metrics of LXD and',
+    'Incus separately, because rate() removes the metric name: after a migration, one selector for both would',
+    'return duplicate series.',
+  ],
+  groups: [
+    {
+      name: 'traffic',
+      recordings: [
+        recorded(
+          'role:link_receive_bytes:rate5m',
+          promql`sum by (${cluster}, role) (max without (instance, replica, job) (rate(lxd_link_receive_bytes_total[5m]) or rate(incus_link_receive_bytes_total[5m])))`,
+        ),
+        recorded(
+          'role:link_transmit_bytes:rate5m',
+          promql`sum by (${cluster}, role) (max without (instance, replica, job) (rate(lxd_link_transmit_bytes_total[5m]) or rate(incus_link_transmit_bytes_total[5m])))`,
+        ),
+        recorded(
+          'project:network_receive_bytes:rate5m',
+          promql`sum by (${cluster}, project) (max without (instance, replica, job) (rate(lxd_network_receive_bytes_total{device!="lo"}[5m]) or rate(incus_network_receive_bytes_total{device!="lo"}[5m])))`,
+        ),
+        recorded(
+          'project:network_transmit_bytes:rate5m',
+          promql`sum by (${cluster}, project) (max without (instance, replica, job) (rate(lxd_network_transmit_bytes_total{device!="lo"}[5m]) or rate(incus_network_transmit_bytes_total{device!="lo"}[5m])))`,
+        ),
+        recorded(
+          'role:switch_receive_bytes:rate8m',
+          promql`sum by (${cluster}, role) (max by (${cluster}, switch, ifName) (rate(ifHCInOctets[8m15s])) * on (${cluster}, switch, ifName) group_left (role) max by (${cluster}, switch, ifName, role) (switch_port_info))`,
+          [
+            'rackwatch reads a switch every one to two minutes, and the window must contain three reads. At a',
+            'scrape interval of 15 s, its samples span exactly eight reads.',
+          ],
+        ),
+        recorded(
+          'role:switch_transmit_bytes:rate8m',
+          promql`sum by (${cluster}, role) (max by (${cluster}, switch, ifName) (rate(ifHCOutOctets[8m15s])) * on (${cluster}, switch, ifName) group_left (role) max by (${cluster}, switch, ifName, role) (switch_port_info))`,
+        ),
+      ],
+    },
+    {
+      name: 'cpu',
+      recordings: [
+        recorded(
+          'member:node_cpu_used:ratio5m',
+          promql`
+            sum by (${cluster}, member) (max without (instance, replica, job) (rate(node_cpu_seconds_total{member!="", mode!~"idle|iowait"}[5m])))
+            / sum by (${cluster}, member) (max without (instance, replica, job) (rate(node_cpu_seconds_total{member!=""}[5m])))
+            and on (${cluster}, member) node_cpu_seconds_total{cpu="0", mode="idle"}
+          `,
+          [
+            'From node_exporter or IncusOS. A ratio of two rates is also correct while the series are younger than',
+            'the window. The last term ends the series as soon as the host stops to report.',
+          ],
+        ),
+        recorded(
+          'member_project_name:cpu_seconds:rate5m',
+          promql`sum by (${cluster}, member, project, name) (max without (instance, replica, job) (rate(lxd_cpu_seconds_total{mode!="idle"}[5m]) or rate(incus_cpu_seconds_total{mode!="idle"}[5m])))`,
+          ['In cores. Virtual machines also report their idle time.'],
+        ),
+        recorded(
+          'member:instances_cpu_used:ratio5m',
+          promql`
+            (sum by (${cluster}, member) (member_project_name:cpu_seconds:rate5m) or 0 * max by (${cluster}, member) (rackwatch_member_reachable))
+            / max by (${cluster}, member) (${lxdOrIncus('cluster_member_cpus')})
+            and on (${cluster}, member) rackwatch_member_reachable == 1
+          `,
+          ['A member without running instances has the value 0.'],
+        ),
+      ],
+    },
+    {
+      name: 'memory',
+      recordings: [
+        recorded(
+          'member:memory_used:bytes',
+          promql`
+            max by (${cluster}, member) (${lxdOrIncus('cluster_member_memory_used_bytes')})
+            or max by (${cluster}, member) (node_memory_MemTotal_bytes{member!=""} - node_memory_MemAvailable_bytes)
+          `,
+          ['Some releases of Incus do not report the used memory of a host.'],
+        ),
+        recorded(
+          'member:instances_memory_used:bytes',
+          promql`
+            (sum by (${cluster}, member) (max without (instance, replica, job) (${lxdOrIncus('memory_MemTotal_bytes')} - ${lxdOrIncus('memory_MemAvailable_bytes')}))
+            or 0 * max by (${cluster}, member) (rackwatch_member_reachable))
+            and on (${cluster}, member) rackwatch_member_reachable == 1
+          `,
+          ['A member without running instances has the value 0.'],
+        ),
+      ],
+    },
+    {
+      name: 'storage',
+      recordings: [
+        recorded(
+          'device_class:rackwatch_ceph_osd_operation_latency_seconds:mean5m',
+          promql`
+            sum by (${cluster}, device_class, operation) (max without (instance, replica, job) (rate(rackwatch_ceph_osd_operation_latency_seconds_sum[5m])))
+            / (sum by (${cluster}, device_class, operation) (max without (instance, replica, job) (rate(rackwatch_ceph_osd_operation_latency_seconds_count[5m]))) > 0)
+          `,
+          [
+            "The average of all operations of a class. With the average of the OSDs' averages, idle OSDs would",
+            'count as much as busy ones.',
+          ],
+        ),
+        recorded(
+          'device_class:rackwatch_ceph_osd_bluestore_commit_latency_seconds:mean5m',
+          promql`
+            sum by (${cluster}, device_class) (max without (instance, replica, job) (rate(rackwatch_ceph_osd_bluestore_commit_latency_seconds_sum[5m])))
+            / (sum by (${cluster}, device_class) (max without (instance, replica, job) (rate(rackwatch_ceph_osd_bluestore_commit_latency_seconds_count[5m]))) > 0)
+          `,
+        ),
+      ],
+    },
+    {
+      name: 'old-names',
+      comment: ['Names of release 0.1.0, for existing dashboards and rules.'],
+      recordings: [
+        recorded('role:lxd_link_receive_bytes:rate5m', 'role:link_receive_bytes:rate5m'),
+        recorded('role:lxd_link_transmit_bytes:rate5m', 'role:link_transmit_bytes:rate5m'),
+        recorded('project:lxd_network_receive_bytes:rate5m', 'project:network_receive_bytes:rate5m'),
+        recorded('project:lxd_network_transmit_bytes:rate5m', 'project:network_transmit_bytes:rate5m'),
+        recorded('member_device:lxd_link_utilization:ratio5m', 'member_device:link_utilization:ratio5m'),
+      ],
+    },
+  ],
+};

@@ -1,0 +1,87 @@
+import type { FaultDefinition } from '../checks/definition.ts';
+import { faults } from '../checks/index.ts';
+import { defaultLimits } from '../checks/limits.ts';
+import type { Limits } from '../checks/template.ts';
+import { type Recording, type RenderContext, render } from '../checks/template.ts';
+import { type Links, renderAnnotations } from './annotations.ts';
+import { alertFiles, type RecordingFile } from './files.ts';
+import { mutedKinds as shippedMutedKinds } from './muted-kinds.ts';
+import { dashboardRecordings } from './recording.ts';
+import { type CommentedRule, groupsOf, type Rule, type RuleFile } from './rule.ts';
+
+export interface RuleSettings extends Links {
+  readonly limits?: Limits;
+  readonly clusterLabel?: string | undefined;
+  /** For the generator, which computes these numbers. */
+  readonly mutedKinds?: Readonly<Record<string, number>>;
+}
+
+/** The files that `alerts/prometheus.yml` loads, sorted by name. */
+export function renderRuleFiles(settings: RuleSettings = {}): readonly RuleFile[] {
+  const withAlerts = Object.entries(alertFiles).map(([name, comment]) => {
+    const selected = faults.filter(({ alert }) => alert.file === name);
+    const { context, recordings } = createContext(name, settings);
+    const alerts = selected.map((fault) => renderAlert(fault, settings, context));
+    return { name, comment, groups: [{ name, rules: [...recordings(), ...alerts] }] };
+  });
+  return [...withAlerts, renderRecordingFile(dashboardRecordings, settings)].toSorted((a, b) =>
+    a.name < b.name ? -1 : 1,
+  );
+}
+
+/** All rules of `renderRuleFiles`, as Prometheus reads them. */
+export const renderRules = (settings?: RuleSettings): readonly Rule[] =>
+  renderRuleFiles(settings)
+    .flatMap(groupsOf)
+    .flatMap(({ rules }) => rules);
+
+export function renderRecordingFile(file: RecordingFile, settings: RuleSettings = {}): RuleFile {
+  const groups = file.groups.map(({ recordings: list, ...group }) => {
+    const { context, recordings } = createContext(file.name, settings);
+    for (const recording of list) context.record(recording);
+    return { ...group, rules: recordings() };
+  });
+  return { ...file, groups };
+}
+
+/** The context collects the recording rules that templates use, each after the rules that it reads. */
+function createContext(file: string, { clusterLabel = 'cluster', limits = defaultLimits }: RuleSettings) {
+  const recordings = new Map<string, CommentedRule>();
+  const context: RenderContext = {
+    clusterLabel,
+    limits,
+    file,
+    alert: '',
+    delay: '',
+    record({ comment, expr, name }: Recording) {
+      const rule = { record: name, expr: render(expr, context) };
+      const known = recordings.get(name);
+      if (known && known.rule.expr !== rule.expr) throw new Error(`${file}: ${name} has two different expressions`);
+      if (!known) recordings.set(name, { rule, comment: comment.map((line) => render(line, context)) });
+    },
+  };
+  return { context, recordings: () => [...recordings.values()] };
+}
+
+const defaultKeepFiring = ['5m', undefined] as const;
+
+function renderAlert(fault: FaultDefinition, settings: RuleSettings, fileContext: RenderContext): CommentedRule {
+  const { alert, name } = fault;
+  const { comment = [], component, keepFiringFor = defaultKeepFiring, labels, severity } = alert;
+  const delay = fileContext.limits.delayOf(name) ?? alert.for?.[0];
+  const context = { ...fileContext, alert: name, delay: delay ?? '' };
+  const [keepFiring, keepFiringReason] = keepFiringFor || [];
+  const mutedKinds = (settings.mutedKinds ?? shippedMutedKinds)[name];
+  return {
+    comment: comment.map((line) => render(line, context)),
+    notes: { for: alert.for?.[1], keep_firing_for: keepFiringReason, dashboard_panel: alert.dashboard[1] },
+    rule: {
+      alert: name,
+      expr: render(alert.expr, context),
+      ...(delay && { for: delay }),
+      ...(keepFiring && { keep_firing_for: keepFiring }),
+      labels: { severity, component, ...labels },
+      annotations: renderAnnotations(fault, settings, mutedKinds, context),
+    },
+  };
+}

@@ -1,0 +1,16 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { parse } from 'yaml';
+import type { RuleGroup } from '../../src/rules/rule.ts';
+
+const shippedFolder = fileURLToPath(new URL('../../alerts/rules/', import.meta.url));
+
+/** Parses the files of this or another release. The `compat-` files are only for migrations from other exporters. */
+export const readShippedRuleFiles = (folder = shippedFolder) =>
+  readdirSync(folder)
+    .filter((file) => file.endsWith('.yml') && !file.startsWith('compat-'))
+    .map((file) => ({ ...(parse(readFileSync(join(folder, file), 'utf8')) as { groups: RuleGroup[] }), file }));
+
+export const readShippedRules = (folder?: string): readonly RuleGroup[] =>
+  readShippedRuleFiles(folder).flatMap(({ groups }) => groups);
