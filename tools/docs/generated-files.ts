@@ -5,10 +5,15 @@ import { fileURLToPath } from 'node:url';
 export const root = fileURLToPath(new URL('../../', import.meta.url));
 
 /**
- * Writes generated files that have changed. With `--check`, lists them and exits with 1.
+ * Writes generated files that have changed. With `--check`, lists them and exits with 1. With `--list`, prints the paths
+ * of all files.
  * @param command the npm command that the error message recommends
  */
 export function updateFiles(files: Iterable<readonly [file: string, text: string]>, command: string): void {
+  if (process.argv.includes('--list')) {
+    for (const [file] of files) process.stdout.write(`${file}\n`);
+    return;
+  }
   const outdated = [...files].filter(
     ([file, text]) => !existsSync(root + file) || readFileSync(root + file, 'utf8') !== text,
   );
