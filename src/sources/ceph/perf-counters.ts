@@ -1,10 +1,11 @@
 import { codeOf, type ErrorCode } from '../../engine/errors.ts';
 import { decodePerfDump } from '../../protocols/ceph/admin-socket/osd-counters.ts';
-import { explainFetchError, notMetricsError, requireOk } from '../../protocols/ceph/manager/cause.ts';
+import { explainFetchError } from '../../protocols/ceph/manager/cause.ts';
 import { countCommits, isDecodedFamily } from '../../protocols/ceph/manager/cluster.ts';
 import { metricsUrl } from '../../protocols/ceph/manager/managers.ts';
 import { PERF_COUNTER_FAMILY } from '../../protocols/ceph/manager/osds.ts';
 import { mergeSamples, parseSamples, type Samples } from '../../protocols/ceph/manager/samples.ts';
+import { notMetricsError, requireOk } from '../../protocols/http/require-ok.ts';
 import type { HttpResponse } from '../../protocols/http/response.ts';
 
 interface ExporterFailure {

@@ -1,7 +1,7 @@
 import { codeOf, describeError } from '../../engine/errors.ts';
-import { notMetricsError, requireOk } from '../../protocols/ceph/manager/cause.ts';
 import { HttpTextClient, type HttpTextOptions } from '../../protocols/ceph/manager/http-text.ts';
 import type { ControlChannel, Reply } from '../../protocols/control/channel.ts';
+import { notMetricsError, requireOk } from '../../protocols/http/require-ok.ts';
 import { withTimeout } from '../../protocols/with-timeout.ts';
 import { isMetricsText, usedFamilies } from './metrics-text.ts';
 

@@ -11,8 +11,8 @@ import {
 import { SourceError } from '../../engine/errors.ts';
 import type { Metric, MetricType } from '../../engine/metric.ts';
 import { type Collector, defineSource } from '../../engine/source.ts';
-import { requireOk } from '../../protocols/ceph/manager/cause.ts';
 import { HttpClient } from '../../protocols/http/client.ts';
+import { requireOk } from '../../protocols/http/require-ok.ts';
 
 const nginxConfig = z
   .strictObject({

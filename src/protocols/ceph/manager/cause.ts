@@ -1,32 +1,10 @@
-import { describeError, SourceError } from '../../../engine/errors.ts';
-import { explainUnauthorized } from '../../http/authorization.ts';
-import type { HttpResponse } from '../../http/response.ts';
-
-/** Throws a SourceError that explains the status unless it is 200. */
-export function requireOk({ body, credentials, headers, status }: HttpResponse): void {
-  if (status === 200) return;
-  if (status === 401) throw new SourceError('auth', explainUnauthorized(credentials));
-  if (status === 403) throw new SourceError('forbidden', 'access denied (403)');
-  if (status === 404) throw new SourceError('not_found', 'page not found (404)');
-  if (status >= 300 && status < 400)
-    throw new SourceError(
-      'protocol',
-      `it redirects to ${headers['location'] ?? 'nowhere'} (${status}): configure that address`,
-    );
-  throw new SourceError('unavailable', explainSlowCollection(body) ?? `status ${status}`);
-}
+import { describeError } from '../../../engine/errors.ts';
 
 /** If collecting takes longer than `scrape_interval`, the manager returns an error by default (mgr/prometheus). */
-function explainSlowCollection(body: Buffer): string | undefined {
+export function explainSlowCollection(body: Buffer): string | undefined {
   const [, seconds] = /Gathering data took ([\d.]+) seconds/.exec(body.toString('latin1', 0, 4096)) ?? [];
   const remedy = 'ceph config set mgr mgr/prometheus/scrape_interval, and ceph mgr fail';
   return seconds && `collecting takes ${seconds} s, longer than its scrape_interval: increase it (${remedy})`;
-}
-
-/** @param service name of the expected service, such as `HAProxy` */
-export function notMetricsError(body: Buffer, service: string): SourceError {
-  const isHtml = /^\s*<(!doctype|html|head|body)/i.test(body.toString('latin1', 0, 200));
-  return new SourceError('protocol', `not the metrics of ${service}${isHtml ? ': HTML' : ''}`);
 }
 
 /** Explanations of OpenSSL's and Node's certificate errors. */

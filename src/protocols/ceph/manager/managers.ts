@@ -2,8 +2,9 @@ import { setMaxListeners } from 'node:events';
 import { delay } from '../../../engine/clock.ts';
 import { codeOf, type ErrorCode, SourceError } from '../../../engine/errors.ts';
 import { clockOffsetOf } from '../../http/client.ts';
+import { notMetricsError, requireOk } from '../../http/require-ok.ts';
 import type { HttpResponse } from '../../http/response.ts';
-import { explainFetchError, notMetricsError, requireOk } from './cause.ts';
+import { explainFetchError, explainSlowCollection } from './cause.ts';
 import type { FetchText } from './http-text.ts';
 
 /**
@@ -129,7 +130,7 @@ function classify(manager: string, response: HttpResponse) {
   const location = headers['location']?.toString();
   if (status >= 300 && status < 400 && location !== undefined && isOtherHost(manager, location))
     return { state: 'standby' } as const;
-  requireOk(response);
+  requireOk(response, explainSlowCollection);
   if (body.length === 0) return { state: 'standby' } as const;
   if (!hasClusterMetrics(body)) throw notMetricsError(body, 'a Ceph cluster');
   if (body.at(-1) !== LINE_FEED) throw new SourceError('protocol', 'the response is truncated');
