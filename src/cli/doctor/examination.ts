@@ -7,6 +7,7 @@ import type { DescribedTarget } from '../../engine/target-pool.ts';
 import type { InsightResult } from '../../insights/run-insight.ts';
 import { measureJoins } from '../../model/joins/misses.ts';
 import { predictNextFailure } from '../../model/next-failure/next-failure.ts';
+import type { NotVerified } from '../../model/not-verified/item.ts';
 import { listNotVerified } from '../../model/not-verified.ts';
 import { listUnreported } from '../../model/unreported.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
@@ -19,7 +20,14 @@ import { alertsUsing } from '../alerts/switched-off.ts';
 import { fullReadTimeoutMs } from '../open-app.ts';
 import { listAlertsThatCannotFire } from './cannot-fire.ts';
 import type { DoctorInput } from './input.ts';
-import { type HealthCheck, isOk, type Missing, type Report, type TargetReport } from './report.ts';
+import {
+  type HealthCheck,
+  isOk,
+  type Missing,
+  type NotVerifiedReport,
+  type Report,
+  type TargetReport,
+} from './report.ts';
 import { compareLimits } from './rule-limits.ts';
 import { countAllSeries } from './series.ts';
 import { alertsOnDroppedFamilies } from './unmatched/families.ts';
@@ -44,8 +52,8 @@ export async function examine(
   const { sentence, state } = app.verdict();
   const input: DoctorInput = { config, sources, insights, views, facts, alerts, nowMs: Date.now() };
   const alertsThatCannotFire = [...listAlertsThatCannotFire(input), ...alertsOnDroppedFamilies(input)];
-  const unreported = listUnreported(facts).map(({ metrics, ...value }) => ({
-    ...value,
+  const unreported = listUnreported(facts).map(({ metrics, remedy, source, subject, target, what }) => ({
+    ...{ source, target, subject, what, remedy },
     alerts: alertsUsing(metrics, alerts),
   }));
   const listedAlerts = new Set([...alertsThatCannotFire, ...unreported].flatMap((entry) => entry.alerts));
@@ -60,9 +68,9 @@ export async function examine(
     without_input: listWithoutInput(input, insightResults, panels, listedAlerts),
     health_checks: listHealthChecks(facts),
     untold: unreported,
-    not_verified: listNotVerified(facts),
+    not_verified: listNotVerified(facts).map(reportNotVerified),
     not_configured: listUnconfiguredSources(config, sources, alerts, panels),
-    joins: measureJoins(facts),
+    joins: measureJoins(facts).map(({ join, missed, names, total }) => ({ join, total, missed, names })),
     series: countAllSeries(config, views, usedMetrics),
     next_failure: predictNextFailure(app.failureImpact()),
   };
@@ -84,10 +92,22 @@ function reportTarget(view: TargetView, descriptions: readonly DescribedTarget[]
     clock_offset_seconds:
       description?.clockOffsetSeconds === undefined ? null : Math.round(description.clockOffsetSeconds) + 0,
     took_seconds: lastCycle ? Math.round(lastCycle.durationSeconds * 1000) / 1000 : null,
-    unreached_addresses: description?.unreached ?? [],
+    unreached_addresses: (description?.unreached ?? []).map(({ address, cause, code }) => ({
+      address,
+      code,
+      ...(cause !== undefined && { cause }),
+    })),
     advice: description?.advice ?? [],
   };
 }
+
+const reportNotVerified = ({ alerts, reason, remedy, source, subject }: NotVerified): NotVerifiedReport => ({
+  source,
+  subject,
+  reason,
+  remedy,
+  alerts,
+});
 
 const noResponse: Failure = { code: 'timeout', message: 'no response' };
 

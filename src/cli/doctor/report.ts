@@ -1,8 +1,7 @@
 import type { VerdictState } from '../../checks/finding.ts';
 import type { ErrorCode } from '../../engine/errors.ts';
-import type { Join } from '../../model/joins/misses.ts';
+import type { JoinName } from '../../model/joins/misses.ts';
 import type { NextFailure } from '../../model/next-failure/next-failure.ts';
-import type { NotVerified } from '../../model/not-verified/item.ts';
 import type { UnconfiguredSource } from '../alerts/not-configured.ts';
 import type { LimitDifference } from './rule-limits.ts';
 import type { SeriesReport } from './series.ts';
@@ -24,7 +23,7 @@ export interface Report {
   /** Values that a monitored system does not report with its current settings; informational. */
   readonly untold: readonly UnreportedValues[];
   /** What rackwatch cannot check on this cluster; informational. */
-  readonly not_verified: readonly NotVerified[];
+  readonly not_verified: readonly NotVerifiedReport[];
   /** Active health checks of Ceph; informational. */
   readonly health_checks: readonly HealthCheck[];
   readonly idle_alerts: readonly AlertsThatCannotFire[];
@@ -37,7 +36,7 @@ export interface Report {
   /** Sources that are not configured; informational. */
   readonly not_configured: readonly UnconfiguredSource[];
   /** How many names match between two systems, such as OSD hosts and members. */
-  readonly joins: readonly Join[];
+  readonly joins: readonly JoinReport[];
   /** Number of series, and families that could be dropped; informational. */
   readonly series: SeriesReport;
   readonly next_failure: NextFailure;
@@ -97,6 +96,23 @@ export interface UnreportedValues {
   readonly remedy: string;
   /** Alerts that cannot fire without the values. */
   readonly alerts: readonly string[];
+}
+
+export interface NotVerifiedReport {
+  readonly source: string;
+  readonly subject: string;
+  readonly reason: string;
+  readonly remedy: string;
+  /** Alerts that miss the fault. */
+  readonly alerts: readonly string[];
+}
+
+export interface JoinReport {
+  readonly join: JoinName;
+  readonly total: number;
+  readonly missed: number;
+  /** Names of the first unmatched things. */
+  readonly names: readonly string[];
 }
 
 /** Alerts that cannot fire, and the reason. */

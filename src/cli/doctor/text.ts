@@ -1,10 +1,18 @@
 import { describeCheck } from '../../model/ceph-checks.ts';
-import { type Join, type JoinName, joinDescriptions } from '../../model/joins/misses.ts';
+import { type JoinName, joinDescriptions } from '../../model/joins/misses.ts';
 import type { NextFailure } from '../../model/next-failure/next-failure.ts';
 import { describeMemberLoss, describeOsdLoss, describeRedundancy } from '../../model/next-failure/next-failure-text.ts';
-import type { NotVerified } from '../../model/not-verified/item.ts';
 import type { UnconfiguredSource } from '../alerts/not-configured.ts';
-import type { AlertsThatCannotFire, HealthCheck, Missing, Report, TargetReport, UnreportedValues } from './report.ts';
+import type {
+  AlertsThatCannotFire,
+  HealthCheck,
+  JoinReport,
+  Missing,
+  NotVerifiedReport,
+  Report,
+  TargetReport,
+  UnreportedValues,
+} from './report.ts';
 import { describeSeries } from './series.ts';
 import { describeUnmatched, type UnmatchedLine } from './unmatched/line.ts';
 import type { WithoutInput } from './without-input.ts';
@@ -199,7 +207,7 @@ const describeUnreported = ({ alerts, remedy, source, target, what }: Unreported
   ...(alerts.length === 0 ? [] : [`    cannot fire: ${alerts.join(', ')}`]),
 ];
 
-const describeNotVerified = ({ alerts, reason, remedy, source, subject }: NotVerified): string[] => [
+const describeNotVerified = ({ alerts, reason, remedy, source, subject }: NotVerifiedReport): string[] => [
   `  ${source}: ${subject}`,
   `    reason:    ${reason}`,
   `    to verify: ${remedy}`,
@@ -244,7 +252,7 @@ const remedies: Readonly<Partial<Record<JoinName, string>>> = {
   bmc_member: 'set sources.bmc.targets[].member to the name of an LXD member',
 };
 
-function describeJoins(joins: readonly Join[]): Line[] {
+function describeJoins(joins: readonly JoinReport[]): Line[] {
   const rows = alignColumns(
     joins.map(({ join, missed, total }) => [join, `${total - missed} of ${total}`, joinDescriptions[join]]),
   );
