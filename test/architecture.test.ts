@@ -57,38 +57,105 @@ describe('imports', () => {
       imports.get('src/cli/run.ts')?.filter((path) => !/\/(commands|help|options|errors|sighup)\.ts$/.test(path)),
     ).toEqual([]);
   });
+});
 
-  const ofEngine = /^src\/engine\/(abort|clock|errors|event-loop)\.ts$/;
-  const rules: readonly [name: string, files: RegExp, mayImport: (folder: string) => RegExp][] = [
-    ['the engine', /^src\/engine\/()/, () => /^src\/(engine\/|foreign-errors\.ts$)/],
-    [
-      'a protocol',
-      /^src\/protocols\/([^/]+)\//,
-      (folder) =>
-        new RegExp(`^src/protocols/(${folder}|http|tls|websocket)/|^src/protocols/[\\w-]+.ts$|${ofEngine.source}`),
-    ],
-    [
-      'a source',
-      /^src\/sources\/([^/]+)\//,
-      (folder) => new RegExp(`^src/(engine|protocols|config)/|^src/sources/${folder}/`),
-    ],
-    ['the model', /^src\/model\/()/, () => /^src\/(engine|model|config)\/|^src\/sources\/[^/]+\/facts\.ts$/],
-    [
-      'an insight',
-      /^src\/insights\/()/,
-      () => /^src\/(engine|model|insights|config)\/|^src\/sources\/[^/]+\/facts\.ts$/,
-    ],
-    ['a check', /^src\/checks\/()/, () => /^src\/(engine|checks|model|config)\/|^src\/sources\/[^/]+\/facts\.ts$/],
-    ['the demo', /^src\/demo\/()/, () => /^src\/(engine|demo)\//],
-  ];
-  test.each(rules)('the imports of %s are allowed', (_, files, mayImport) => {
-    const wrong = sources.flatMap((file) => {
-      const folder = files.exec(file)?.[1];
-      if (folder === undefined) return [];
-      const allowed = mayImport(folder);
-      return (imports.get(file) ?? []).filter((path) => !allowed.test(path)).map((path) => `${file}: ${path}`);
-    });
+const FACTS = 'sources/*/facts.ts';
+
+/**
+ * The folders and files of `src/` in the order of their imports, with the earlier ones that each may import. `*` is one
+ * name. Besides, the files of a folder may import each other, but one protocol or source may not import another.
+ */
+const layers: Readonly<Record<string, readonly string[] | 'all earlier'>> = {
+  'version.ts': [],
+  'foreign-errors.ts': [],
+  engine: ['foreign-errors.ts'],
+  demo: ['engine'],
+  protocols: ['abort', 'clock', 'errors', 'event-loop'].map((name) => `engine/${name}.ts`),
+  config: ['foreign-errors.ts', 'engine', 'protocols'],
+  sources: ['engine', 'protocols', 'config'],
+  model: ['engine', 'config', FACTS],
+  insights: ['engine', 'config', FACTS, 'model'],
+  checks: ['engine', 'config', FACTS, 'model'],
+  rules: ['checks'],
+  verdict: ['engine', 'config', FACTS, 'model', 'insights', 'checks'],
+  telemetry: ['version.ts', 'engine', 'insights', 'checks', 'verdict'],
+  'app.ts': ['engine', 'config', 'model', 'insights', 'checks', 'verdict', 'telemetry'],
+  ui: ['version.ts', 'engine', 'protocols/prometheus', 'config', FACTS, 'model', 'checks', 'verdict', 'app.ts'],
+  http: ['engine', 'protocols', 'config', 'checks', 'verdict', 'app.ts', 'ui'],
+  cli: 'all earlier',
+  'main.ts': ['cli'],
+  'healthy.ts': [],
+};
+
+/** The only imports against this order: the keys of `limits:` are the names of the faults. */
+const isAboutLimits = (file: string, path: string): boolean =>
+  file === 'src/config/limits.ts' && path.startsWith('src/checks/');
+
+/** Protocols that others are built on. */
+const baseProtocols = ['protocols/*.ts', 'protocols/http', 'protocols/tls', 'protocols/websocket'];
+
+const layerNames = Object.keys(layers);
+const layerOf = (file: string): string => file.split('/')[1] ?? '';
+const isIn = (path: string, pattern: string): boolean =>
+  new RegExp(`^src/${pattern.replaceAll('.', '[.]').replaceAll('*', '[^/]+')}(/|$)`).test(path);
+
+function allowedImportsOf(file: string): readonly string[] {
+  const layer = layerOf(file);
+  const listed = layers[layer] ?? [];
+  const earlier = listed === 'all earlier' ? layerNames.slice(0, layerNames.indexOf(layer)) : listed;
+  const own = /^src\/((?:protocols|sources)\/[^/]+)\//.exec(file)?.[1] ?? layer;
+  return [...earlier, own, ...(layer === 'protocols' ? baseProtocols : [])];
+}
+
+describe('layers', () => {
+  test('every folder is a layer', () => {
+    expect(layerNames.toSorted()).toEqual([...new Set(sources.map(layerOf))].toSorted());
+  });
+
+  test.each(Object.entries(layers))('%s may only import earlier layers', (layer, listed) => {
+    const earlier = layerNames.slice(0, layerNames.indexOf(layer));
+    const named = listed === 'all earlier' ? [] : listed.map((pattern) => layerOf(`src/${pattern}`));
+    expect(earlier).toEqual(expect.arrayContaining(named));
+  });
+
+  test.each(layerNames)('the imports of %s are allowed', (layer) => {
+    const wrong = sources
+      .filter((file) => layerOf(file) === layer)
+      .flatMap((file) =>
+        [...(imports.get(file) ?? []), ...(dynamic.get(file) ?? [])]
+          .filter(
+            (path) => !isAboutLimits(file, path) && !allowedImportsOf(file).some((allowed) => isIn(path, allowed)),
+          )
+          .map((path) => `${file}: ${path}`),
+      );
     expect(wrong).toEqual([]);
+  });
+
+  const findLines = (folders: readonly string[], pattern: RegExp): string[] =>
+    sources
+      .filter((file) => folders.includes(layerOf(file)))
+      .flatMap((file) =>
+        read(file)
+          .split('\n')
+          .flatMap((line) => (pattern.test(line) ? `${file}: ${line}` : [])),
+      );
+  const pure = ['model', 'insights', 'checks', 'rules'];
+
+  // A WeakMap is allowed, because it can only memoize a result for one view of the facts.
+  test.each([
+    ['classes', /^(export )?class /],
+    ['variables of a module', /^(export )?(let |const \w+(: .+)? = (new (Map|Set)(<.+>)?\(\)|\[\]|\{\});)/],
+    ['files or timers', /'node:fs|\bset(Interval|Timeout)\(/],
+  ])('the model, insights, checks, rules and pages keep no state in %s', (_, pattern) => {
+    expect(findLines([...pure, 'ui'], pattern)).toEqual([]);
+  });
+
+  test('the model, insights, checks and rules get the time as an argument', () => {
+    expect(findLines(pure, /\bDate\.now\(|new Date\(\)/)).toEqual([]);
+  });
+
+  test('the model and the checks declare no metrics', () => {
+    expect(findLines(['model', 'checks'], /engine\/metric\.ts'/)).toEqual([]);
   });
 });
 
@@ -103,7 +170,7 @@ pages.push(...filesBelow('src', 'README.md'));
 
 describe('pages', () => {
   test('docs/architecture.md names files and folders that exist', () => {
-    const named = [...read('docs/architecture.md').matchAll(/`((?:src|test)\/[\w/.-]+)`/g)].map(
+    const named = [...read('docs/architecture.md').matchAll(/`((?:src|test|tools)\/[\w/.-]+)`/g)].map(
       ([, path = '']) => path,
     );
     expect(named.length).toBeGreaterThan(40);

@@ -2,14 +2,14 @@ import Fastify, { type FastifyInstance } from 'fastify';
 import { Histogram } from 'prom-client';
 import type { App } from '../app.ts';
 import { describeError } from '../engine/errors.ts';
-import { demoRoutes } from '../ui/demo-controls.ts';
-import { statusPageRoutes } from '../ui/page.ts';
 import { controlAccess } from './access-control.ts';
 import { adminRoutes } from './admin.ts';
 import { preflightRoute, probeRoute, serviceDiscoveryRoute, verdictRoute } from './api.ts';
+import { demoRoutes } from './demo-controls.ts';
 import { metricsRoute } from './metrics.ts';
 import { logRefusals } from './refusal-log.ts';
 import { limitRequests, requestLimits } from './request-limits.ts';
+import { statusPageRoutes } from './status-page.ts';
 import type { WebConfig } from './web-config.ts';
 import { applyWebConfig } from './web-protection.ts';
 

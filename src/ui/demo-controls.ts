@@ -1,31 +1,9 @@
-import type { FastifyInstance } from 'fastify';
 import type { DemoControls } from '../app.ts';
 import { escapeHtml } from './html.ts';
 
 type ScenarioGroup = DemoControls['scenarioGroups'][number];
 
-/** `POST /demo/play/NAME` and `POST /demo/reset`, for the buttons on the status page of the demo. */
-export function demoRoutes(server: FastifyInstance, demo: DemoControls): void {
-  server.register(async (scope) => {
-    // Browsers send this content type even for a form without fields.
-    scope.addContentTypeParser('application/x-www-form-urlencoded', (_request, payload, done) => {
-      payload.resume();
-      done(null);
-    });
-    scope.post<{ Params: { name: string } }>('/demo/play/:name', async ({ params: { name } }, reply) => {
-      if (!listScenarios(demo).some((scenario) => scenario.name === name))
-        return reply.code(404).send(`There is no scenario ${name}.\n`);
-      demo.play(name);
-      return reply.redirect('/', 303);
-    });
-    scope.post('/demo/reset', async (_request, reply) => {
-      demo.reset();
-      return reply.redirect('/', 303);
-    });
-  });
-}
-
-const listScenarios = ({ scenarioGroups }: DemoControls) => scenarioGroups.flatMap(({ scenarios }) => scenarios);
+export const listScenarios = ({ scenarioGroups }: DemoControls) => scenarioGroups.flatMap(({ scenarios }) => scenarios);
 
 export function renderDemo(demo: DemoControls): string {
   const { scenarioGroups, latestRun } = demo;

@@ -1,22 +1,21 @@
-import type { FastifyInstance } from 'fastify';
 import type { App } from '../app.ts';
+import type { FiringAlert } from '../protocols/prometheus/api.ts';
+import type { HistoryScope, Span } from '../verdict/history.ts';
 import { version } from '../version.ts';
 import { renderDemo, renderScenarioLog } from './demo-controls.ts';
 import { escapeHtml } from './html.ts';
 import { renderImpact, selectedServerStyle } from './impact.ts';
 import { renderPanel } from './item-panel.ts';
-import { liveRoute } from './live.ts';
 import { buildRack } from './model.ts';
-import { type MonitoringData, MonitoringReader } from './monitoring.ts';
 import { renderRack } from './rack-picture.ts';
 import { renderAlerts, renderRecentEvents } from './recent.ts';
 import { renderRedundancy } from './redundancy.ts';
-import { contentSecurityPolicy, script } from './script.ts';
+import { script } from './script.ts';
 import { style } from './style.ts';
 import { renderAge, renderTargets, renderUnreported } from './targets.ts';
 import { renderFindings, renderVerdict } from './verdict-view.ts';
 
-interface Query {
+export interface PageQuery {
   /** Id of the item whose details are shown. */
   readonly part?: string;
   /** Server whose loss is simulated. */
@@ -27,25 +26,17 @@ interface Query {
   readonly follow?: string;
 }
 
-const AUTO_REFRESH_SECONDS = 5;
-
-/** `GET /` is the status page, and `GET /live` sends its changes. */
-export function statusPageRoutes(server: FastifyInstance, app: App): void {
-  const monitoring = new MonitoringReader(() => app.config.links, app.log);
-  server.addHook('onClose', () => monitoring.close());
-  server.get<{ Querystring: Query }>('/', async ({ query }, reply) => {
-    if (Array.isArray(query.part)) return reply.code(400).send('name one part: /?part=ID\n');
-    return reply
-      .type('text/html; charset=utf-8')
-      .header('content-security-policy', contentSecurityPolicy)
-      .header('cache-control', 'no-store')
-      .send(renderPage(app, query, monitoring.read(Date.now())));
-  });
-  liveRoute(server, () => renderLive(app, monitoring.read(Date.now())));
+/** Data from Prometheus and Alertmanager, if their addresses are configured. */
+export interface MonitoringData {
+  /** States of the last 24 hours, including the time before this process was started. */
+  readonly history?: ReadonlyMap<HistoryScope, readonly Span[]>;
+  readonly alerts?: readonly FiringAlert[];
 }
 
+const AUTO_REFRESH_SECONDS = 5;
+
 /** Renders the section of the page that `/live` updates. It is the same for all viewers. */
-function renderLive(app: App, { alerts, history }: MonitoringData): string {
+export function renderLive(app: App, { alerts, history }: MonitoringData): string {
   const verdict = app.verdict();
   const nowMs = Date.now();
   const acceptSettings = { configFile: app.configFile, stateFile: app.config.expectations.state_file };
@@ -56,7 +47,11 @@ ${renderRack(buildRack(app.facts(), verdict, app.serverMembers))}
 <details><summary>Targets</summary>${renderTargets(app.views())}${renderUnreported(app.facts())}</details></div>`;
 }
 
-function renderPage(app: App, { follow, kiosk, part: itemId, without }: Query, monitoring: MonitoringData): string {
+export function renderPage(
+  app: App,
+  { follow, kiosk, part: itemId, without }: PageQuery,
+  monitoring: MonitoringData,
+): string {
   const metaTag = follow === undefined ? '' : `<meta http-equiv="refresh" content="${AUTO_REFRESH_SECONDS}">`;
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1">${metaTag}

@@ -2,9 +2,9 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import pino from 'pino';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { MonitoringReader, spansOf } from '../../src/http/monitoring.ts';
 import { buildServer } from '../../src/http/server.ts';
-import { MonitoringReader, spansOf } from '../../src/ui/monitoring.ts';
-import { appOf } from '../http/fake-source.ts';
+import { appOf } from './fake-source.ts';
 
 /** Responses of the server by path. A number is a status without a body. */
 let answers: Record<string, unknown> = {};

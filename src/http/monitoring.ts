@@ -3,14 +3,8 @@ import { type VerdictState, verdictStates } from '../checks/finding.ts';
 import { loadHttpOptions } from '../config/http-access.ts';
 import type { Config } from '../config/schema.ts';
 import { describeError } from '../engine/errors.ts';
-import {
-  type FiringAlert,
-  JsonApi,
-  type Range,
-  type RangeSeries,
-  readFiringAlerts,
-  readRange,
-} from '../protocols/prometheus/api.ts';
+import { JsonApi, type Range, type RangeSeries, readFiringAlerts, readRange } from '../protocols/prometheus/api.ts';
+import type { MonitoringData } from '../ui/page.ts';
 import { HISTORY_MS, type HistoryScope, type Span } from '../verdict/history.ts';
 
 /** Minimum interval between requests while a page is open. */
@@ -18,13 +12,6 @@ const REFRESH_INTERVAL_MS = 60_000;
 const TIMEOUT_MS = 10_000;
 /** Step of the range query: about one sample per SVG unit of the history bar (240 units for 24 hours). */
 const STEP_MS = 5 * 60_000;
-
-/** Data from Prometheus and Alertmanager, if their addresses are configured. */
-export interface MonitoringData {
-  /** States of the last 24 hours, including the time before this process was started. */
-  readonly history?: ReadonlyMap<HistoryScope, readonly Span[]>;
-  readonly alerts?: readonly FiringAlert[];
-}
 
 type Links = Config['links'];
 
