@@ -85,7 +85,7 @@ function renderZsh(): string[] {
 }
 
 function renderFish(): string[] {
-  const line = (...parts: readonly string[]) => ['complete -c rackwatch', ...parts].join(' ');
+  const line = (...words: readonly string[]) => ['complete -c rackwatch', ...words].join(' ');
   return [
     '# fish completion of rackwatch',
     // `-f` disables the completion of file names; `-F` enables it again for one option.

@@ -57,14 +57,14 @@ export function createIdentity({ commonName, usage, ageDays = 1, hosts = [], val
 }
 
 /** Encodes a DER element: tag, length and value (ITU-T X.690 section 8.1). */
-function der(tag: number, ...parts: readonly Uint8Array[]): Buffer {
-  const value = Buffer.concat(parts);
+function der(tag: number, ...chunks: readonly Uint8Array[]): Buffer {
+  const value = Buffer.concat(chunks);
   if (value.length < 0x80) return Buffer.concat([Buffer.from([tag, value.length]), value]);
   const length = value.length < 0x100 ? [0x81, value.length] : [0x82, value.length >> 8, value.length & 0xff];
   return Buffer.concat([Buffer.from([tag, ...length]), value]);
 }
 
-const sequence = (...parts: readonly Uint8Array[]): Buffer => der(0x30, ...parts);
+const sequence = (...chunks: readonly Uint8Array[]): Buffer => der(0x30, ...chunks);
 const objectId = (hex: string): Buffer => der(0x06, Buffer.from(hex, 'hex'));
 
 const oid = {
@@ -107,7 +107,7 @@ function generalName(host: string): Buffer {
 }
 
 function ipv6Bytes(address: string): Buffer {
-  const [head = [], tail = []] = address.split('::').map((part) => part.split(':').filter(Boolean));
+  const [head = [], tail = []] = address.split('::').map((half) => half.split(':').filter(Boolean));
   const zeros = Array.from({ length: 8 - head.length - tail.length }, () => '0');
   const words = [...head, ...zeros, ...tail];
   return Buffer.from(words.map((word) => word.padStart(4, '0')).join(''), 'hex');

@@ -185,7 +185,7 @@ function createInstance(project: string, name: string, index: number): DemoInsta
   const projectNetworks = networks.filter((network) => network.project === project);
   const network = projectNetworks[index % projectNetworks.length] as DemoNetwork;
   const ordinal = /^(?:frr|dns|ntp|haproxy|pg)(\d)$/.exec(name)?.[1];
-  const hostPart = 10 + index;
+  const hostNumber = 10 + index;
   const externalRoute = externalRoutes[name];
   return {
     key,
@@ -196,8 +196,8 @@ function createInstance(project: string, name: string, index: number): DemoInsta
     home: ordinal ? memberName(Number(ordinal) - 1) : memberName(seed[0] as number),
     network: network.name,
     mac: seed.toString('hex', 1, 4).replace(/(..)(..)(..)/, '00:16:3e:$1:$2:$3'),
-    ipv4: network.ipv4.replace('0/24', String(hostPart)),
-    ipv6: network.ipv6.replace('/64', hostPart.toString(16)),
+    ipv4: network.ipv4.replace('0/24', String(hostNumber)),
+    ipv6: network.ipv6.replace('/64', hostNumber.toString(16)),
     cpus: 1 + ((seed[4] as number) % 8),
     memoryBytes: (1 + ((seed[5] as number) % 8)) * 2 ** 30,
     stopped: name === 'old' || name === 'scratch',

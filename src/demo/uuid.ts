@@ -3,9 +3,9 @@ import { createHash } from 'node:crypto';
 /** A large simulated cluster needs the same ten thousand UUIDs twice a second. */
 const uuidCache = new Map<string, string>();
 
-/** A UUID that is derived from `parts`, so that it is the same at every start. */
-export function uuidOf(...parts: readonly (string | number)[]): string {
-  const name = parts.join('\0');
+/** A UUID that is derived from `seeds`, so that it is the same at every start. */
+export function uuidOf(...seeds: readonly (string | number)[]): string {
+  const name = seeds.join('\0');
   const uuid = uuidCache.get(name) ?? formatUuid(createHash('sha256').update(name).digest());
   uuidCache.set(name, uuid);
   return uuid;

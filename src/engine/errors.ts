@@ -58,13 +58,13 @@ export function codeOf(error: unknown): ErrorCode {
 
 /** Joins the messages of an error and its causes in one line of limited length without control characters. */
 export function describeError(error: unknown, maxLength = MAX_TEXT_LENGTH): string {
-  const parts: string[] = [];
+  const messages: string[] = [];
   for (let e: unknown = error, depth = 0; e !== undefined && e !== null && depth < 4; depth++) {
     const message = plainText(messageOf(e), maxLength);
-    if (!parts.some((part) => part.includes(message))) parts.push(message);
+    if (!messages.some((earlier) => earlier.includes(message))) messages.push(message);
     e = e instanceof Error ? e.cause : undefined;
   }
-  return plainText(parts.join(': '), maxLength);
+  return plainText(messages.join(': '), maxLength);
 }
 
 /** Never throws, even if the `toString` method of the thrown value does. */

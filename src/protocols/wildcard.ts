@@ -5,10 +5,10 @@ export function matchesWildcard(pattern: string, text: string): boolean {
   const tail = rest.pop() as string;
   if (text.length < head.length + tail.length || !text.startsWith(head) || !text.endsWith(tail)) return false;
   let position = head.length;
-  for (const part of rest) {
-    const index = text.indexOf(part, position);
+  for (const literal of rest) {
+    const index = text.indexOf(literal, position);
     if (index < 0) return false;
-    position = index + part.length;
+    position = index + literal.length;
   }
   return position <= text.length - tail.length;
 }

@@ -15,19 +15,19 @@ const MAX_CONCURRENT = 64;
 const retryPolicy: RetryPolicy = { attempts: 2, firstMs: 700, growth: 1 };
 
 const toNumber = (address: string): number =>
-  address.split('.').reduce((number, part) => number * 256 + Number(part), 0);
+  address.split('.').reduce((number, octet) => number * 256 + Number(octet), 0);
 const toAddress = (number: number): string => [24, 16, 8, 0].map((shift) => (number >>> shift) & 255).join('.');
 
 /** Expands a list such as `192.0.2.11,192.0.2.20-23,192.0.2.64/27`. */
 export function expandAddressRange(range: string): readonly string[] {
-  const addresses = range.split(',').flatMap((part) => {
-    const [, first = '', lastOctet, prefixLength] = /^([\d.]+)(?:-(\d+)|\/(\d+))?$/.exec(part.trim()) ?? [];
+  const addresses = range.split(',').flatMap((item) => {
+    const [, first = '', lastOctet, prefixLength] = /^([\d.]+)(?:-(\d+)|\/(\d+))?$/.exec(item.trim()) ?? [];
     const start = toNumber(first);
     const size = 2 ** (32 - Number(prefixLength ?? 32));
     const end = lastOctet === undefined ? start + size - 1 : start - (start % 256) + Number(lastOctet);
     if (!isIPv4(first) || Number(prefixLength ?? 0) > 32 || Number(lastOctet ?? 0) > 255 || end < start)
-      throw new Error(`invalid address range: ${part}: use 192.0.2.11-13 or 192.0.2.0/27`);
-    if (end - start >= MAX_ADDRESSES) throw new Error(`${part} has more than ${MAX_ADDRESSES} addresses`);
+      throw new Error(`invalid address range: ${item}: use 192.0.2.11-13 or 192.0.2.0/27`);
+    if (end - start >= MAX_ADDRESSES) throw new Error(`${item} has more than ${MAX_ADDRESSES} addresses`);
     const rangeStart = prefixLength === undefined ? start : start - (start % size);
     return Array.from({ length: end - start + 1 }, (_, index) => toAddress(rangeStart + index));
   });

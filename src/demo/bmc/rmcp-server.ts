@@ -214,8 +214,8 @@ export class RmcpServer {
 
 const hashOf = ({ algorithm }: ServerSession) => hashes[algorithm] as { name: string; codeBytes: number };
 
-function digest(session: ServerSession, key: Buffer, ...parts: Buffer[]): Buffer {
-  return createHmac(hashOf(session).name, key).update(Buffer.concat(parts)).digest();
+function digest(session: ServerSession, key: Buffer, ...chunks: Buffer[]): Buffer {
+  return createHmac(hashOf(session).name, key).update(Buffer.concat(chunks)).digest();
 }
 
 const cipherSuiteRecord = (algorithm: number): number[] =>

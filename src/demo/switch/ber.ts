@@ -17,8 +17,8 @@ export const tags = {
   getBulk: 0xa5,
 } as const;
 
-export function encode(tag: number, ...parts: readonly Uint8Array[]): Buffer {
-  const content = Buffer.concat(parts);
+export function encode(tag: number, ...chunks: readonly Uint8Array[]): Buffer {
+  const content = Buffer.concat(chunks);
   const { length } = content;
   const header = length < 0x80 ? [tag, length] : [tag, 0x82, length >> 8, length & 0xff];
   return Buffer.concat([Buffer.from(header), content]);

@@ -16,13 +16,13 @@ const lineFeed = Buffer.from('\n');
  * Groups a target's own metrics (Prometheus or OpenMetrics text) by family, adds labels, and drops duplicates,
  * timestamps and exemplars. Real servers violate the format, so the parser accepts families in any order or in several
  * places, repeated or missing HELP and TYPE lines, and unescaped label values. It skips and counts invalid lines.
- * @param parts the text, split only at line ends
+ * @param chunks the text, split only at line ends
  * @throws SourceError `protocol` if there are more invalid lines than samples, as with HTML, JSON or binary data
  */
-export async function regroupText(parts: Iterable<Buffer>, options: RegroupOptions): Promise<RegroupResult> {
+export async function regroupText(chunks: Iterable<Buffer>, options: RegroupOptions): Promise<RegroupResult> {
   const grouper = new LineGrouper(options);
-  for (const part of parts) {
-    for (const lines of lineBatches(part)) {
+  for (const chunk of chunks) {
+    for (const lines of lineBatches(chunk)) {
       grouper.read(lines);
       await yieldIfNeeded();
     }

@@ -2,7 +2,7 @@ import type { MemberLoss, OsdLoss, Redundancy } from './next-failure.ts';
 
 export function describeRedundancy(row: Redundancy): string {
   const { component, current, expected, faults_tolerated: tolerated, member, minimum, name } = row;
-  const subject = [component, member, row.title ?? name].filter((part) => part !== null).join(' ');
+  const subject = [component, member, row.title ?? name].filter((word) => word !== null).join(' ');
   const impact = tolerated < 0 ? 'this is an outage' : 'the next failure is an outage';
   return `${subject}: ${current} of ${expected} working, ${minimum} needed: ${impact}`;
 }
@@ -27,7 +27,7 @@ const lossTexts: Readonly<Record<string, string>> = {
 };
 
 export function describeOsdLoss({ device_class, margin_bytes, member, osd }: OsdLoss): string {
-  const origin = [device_class, member === null ? null : `on ${member}`].filter((part) => part !== null).join(' ');
+  const origin = [device_class, member === null ? null : `on ${member}`].filter((word) => word !== null).join(' ');
   return `without osd.${osd}${origin === '' ? '' : ` (${origin})`}: its data cannot be recovered elsewhere${describeMargin(margin_bytes, null)}`;
 }
 

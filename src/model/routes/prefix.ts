@@ -95,7 +95,7 @@ function formatAddress(family: Prefix['family'], number: bigint): string {
   if (family === 'ipv4') return toGroups(number, 4, 8).join('.');
   const groups = toGroups(number, 8, 16);
   const [start, count] = longestZeroRun(groups);
-  const hex = (part: readonly number[]) => part.map((group) => group.toString(16)).join(':');
+  const hex = (run: readonly number[]) => run.map((group) => group.toString(16)).join(':');
   return count < 2 ? hex(groups) : `${hex(groups.slice(0, start))}::${hex(groups.slice(start + count))}`;
 }
 

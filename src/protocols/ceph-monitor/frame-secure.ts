@@ -69,14 +69,14 @@ export function createSealer(key: Buffer, firstNonce: Buffer): (frame: Frame) =>
     const head = Buffer.alloc(PREAMBLE_BYTES + INLINE_BYTES);
     encodePreamble(frame.tag, segments).copy(head);
     first.copy(head, PREAMBLE_BYTES);
-    const parts = [seal(head)];
-    if (first.length > INLINE_BYTES) parts.push(seal(pad([first.subarray(INLINE_BYTES)])));
+    const chunks = [seal(head)];
+    if (first.length > INLINE_BYTES) chunks.push(seal(pad([first.subarray(INLINE_BYTES)])));
     if (others.length > 0) {
       const epilogue = Buffer.alloc(EPILOGUE_BYTES);
       epilogue[0] = FRAME_COMPLETE;
-      parts.push(seal(pad([...others, epilogue])));
+      chunks.push(seal(pad([...others, epilogue])));
     }
-    return Buffer.concat(parts);
+    return Buffer.concat(chunks);
   };
 }
 

@@ -122,15 +122,15 @@ const CRC_EPILOGUE_BYTES = 13;
 export function encodeCrcFrame(frame: Frame): Buffer {
   const segments = segmentsToSend(frame);
   const [first, ...others] = segments as [Buffer, ...Buffer[]];
-  const parts = [encodePreamble(frame.tag, segments), first];
-  if (first.length > 0) parts.push(u32(crc32c(first, CRC_SEED)));
+  const chunks = [encodePreamble(frame.tag, segments), first];
+  if (first.length > 0) chunks.push(u32(crc32c(first, CRC_SEED)));
   if (others.length > 0) {
     const epilogue = Buffer.alloc(CRC_EPILOGUE_BYTES);
     epilogue[0] = FRAME_COMPLETE;
     for (const [i, segment] of others.entries()) epilogue.writeUInt32LE(crc32c(segment, CRC_SEED), 1 + CRC_BYTES * i);
-    parts.push(...others, epilogue);
+    chunks.push(...others, epilogue);
   }
-  return Buffer.concat(parts);
+  return Buffer.concat(chunks);
 }
 
 export const crcParser: FrameParser = {

@@ -32,8 +32,8 @@ const integrityAlgorithms: Readonly<Record<number, HashAlgorithm>> = { 1: sha1, 
 export const isSupported = ({ authentication, integrity, confidentiality }: CipherSuite): boolean =>
   authentication in authenticationAlgorithms && integrity in integrityAlgorithms && confidentiality === 1;
 
-export const authenticationHmac = ({ authentication }: CipherSuite, key: Uint8Array, ...parts: Uint8Array[]): Buffer =>
-  hmac(authenticationAlgorithms[authentication] as HashAlgorithm, key, parts);
+export const authenticationHmac = ({ authentication }: CipherSuite, key: Uint8Array, ...chunks: Uint8Array[]): Buffer =>
+  hmac(authenticationAlgorithms[authentication] as HashAlgorithm, key, chunks);
 
 export const rakp4Length = ({ authentication }: CipherSuite): number =>
   (authenticationAlgorithms[authentication] as HashAlgorithm).authCodeBytes;
@@ -44,9 +44,9 @@ export const authCodeLength = ({ integrity }: CipherSuite): number =>
 export const authCode = (suite: CipherSuite, key: Uint8Array, bytes: Uint8Array): Buffer =>
   hmac(integrityAlgorithms[suite.integrity] as HashAlgorithm, key, [bytes]).subarray(0, authCodeLength(suite));
 
-function hmac({ name }: HashAlgorithm, key: Uint8Array, parts: readonly Uint8Array[]): Buffer {
+function hmac({ name }: HashAlgorithm, key: Uint8Array, chunks: readonly Uint8Array[]): Buffer {
   const digest = createHmac(name, key);
-  for (const part of parts) digest.update(part);
+  for (const chunk of chunks) digest.update(chunk);
   return digest.digest();
 }
 

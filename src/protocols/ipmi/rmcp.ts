@@ -10,7 +10,7 @@ const RMCP_PLUS_PAYLOAD_OFFSET = 4 + RMCP_PLUS_HEADER_BYTES;
 /** Payload types of RMCP+ (IPMI 2.0 §13.27.3). A handshake response has the type of its request plus one. */
 export const payloadTypes = { ipmi: 0x00, openSession: 0x10, rakp1: 0x12, rakp3: 0x14 } as const;
 
-export const encodeRmcp = (...parts: readonly Uint8Array[]): Buffer => Buffer.concat([RMCP_HEADER, ...parts]);
+export const encodeRmcp = (...chunks: readonly Uint8Array[]): Buffer => Buffer.concat([RMCP_HEADER, ...chunks]);
 
 /** Whether a datagram is RMCP with an IPMI message. Ignores the reserved byte and the sequence number. */
 const isIpmi = (datagram: Buffer): boolean => datagram.length > 4 && datagram[0] === 0x06 && datagram[3] === 0x07;

@@ -28,11 +28,11 @@ export function parseBytes(text: string | undefined, total?: number): number | u
 export function parseCpus(text: string | undefined): number | undefined {
   const cpus = text?.trim() ?? '';
   if (/^\d+$/.test(cpus)) return Number(cpus);
-  const topology = cpus.split(',').map((part) => /^\s*(?:sockets|cores|threads)\s*=\s*(\d+)\s*$/.exec(part)?.[1]);
+  const topology = cpus.split(',').map((item) => /^\s*(?:sockets|cores|threads)\s*=\s*(\d+)\s*$/.exec(item)?.[1]);
   if (!topology.includes(undefined)) return topology.reduce((product, count) => product * Number(count), 1);
   const pinned = new Set<number>();
-  for (const part of cpus.split(',')) {
-    const match = /^\s*(\d+)(?:-(\d+))?\s*$/.exec(part);
+  for (const item of cpus.split(',')) {
+    const match = /^\s*(\d+)(?:-(\d+))?\s*$/.exec(item);
     if (!match) return undefined;
     const first = Number(match[1]);
     const last = Number(match[2] ?? match[1]);

@@ -47,9 +47,9 @@ export function snapshotDeadline(config: Config, times: readonly (number | undef
 
 /** Converts `snapshots.expiry`, such as "1w 2d", to seconds. Infinite if it is not set. */
 function parseExpiry(expiry = ''): number {
-  const parts = [...expiry.matchAll(/(\d+)([SMHdwmy])/g)];
-  if (parts.length === 0) return Number.POSITIVE_INFINITY;
-  return parts.reduce((sum, [, count, unit = '']) => sum + Number(count) * (expiryUnits[unit] ?? 0), 0);
+  const terms = [...expiry.matchAll(/(\d+)([SMHdwmy])/g)];
+  if (terms.length === 0) return Number.POSITIVE_INFINITY;
+  return terms.reduce((sum, [, count, unit = '']) => sum + Number(count) * (expiryUnits[unit] ?? 0), 0);
 }
 
 /** Time of the newest snapshot or backup in seconds since the epoch. */
@@ -148,19 +148,19 @@ const longestGap = (values: readonly number[]): number =>
  * @param names names of the values, starting with the lowest
  */
 function parseField(field: string, lowest: number, highest: number, names: readonly string[] = []): number[] {
-  const parts = field.split(',').map((part) => parseFieldPart(part, lowest, highest, names));
-  if (parts.some((values) => values.length === 0)) return [];
-  return [...new Set(parts.flat())].sort((a, b) => a - b);
+  const terms = field.split(',').map((term) => parseTerm(term, lowest, highest, names));
+  if (terms.some((values) => values.length === 0)) return [];
+  return [...new Set(terms.flat())].sort((a, b) => a - b);
 }
 
 /** Parses `*`, `5`, `1-5`, `mon-fri`, with an optional step: `10/20` continues to the end of the range. */
-function parseFieldPart(part: string, lowest: number, highest: number, names: readonly string[]): number[] {
-  const [, from = '', to, step = '1'] = /^(\*|\?|\w+)(?:-(\w+))?(?:\/(\d+))?$/.exec(part) ?? [];
+function parseTerm(term: string, lowest: number, highest: number, names: readonly string[]): number[] {
+  const [, from = '', to, step = '1'] = /^(\*|\?|\w+)(?:-(\w+))?(?:\/(\d+))?$/.exec(term) ?? [];
   if (from === '' || Number(step) === 0) return [];
   const parseValue = (text: string) => (names.includes(text) ? names.indexOf(text) + lowest : Number(text));
   const isWildcard = from === '*' || from === '?';
   const first = isWildcard ? lowest : parseValue(from);
-  const last = isWildcard || (to === undefined && part.includes('/')) ? highest : parseValue(to ?? from);
+  const last = isWildcard || (to === undefined && term.includes('/')) ? highest : parseValue(to ?? from);
   const values = [];
   if (first >= lowest && last <= highest)
     for (let value = first; value <= last; value += Number(step)) values.push(value);

@@ -28,30 +28,30 @@ export async function listSharedVolumes(
     return await cluster.getCached(path, signal, maxAge.state, poolErrorTtlMs);
   } catch (error) {
     if (!isQuotaMissing(error)) throw error;
-    const partsOf = ({ config }: StorageVolume) => ['snapshots', 'backups', ...(config?.['size'] ? ['state'] : [])];
-    return listWithParts(cluster, pool, partsOf, signal);
+    const fieldsOf = ({ config }: StorageVolume) => ['snapshots', 'backups', ...(config?.['size'] ? ['state'] : [])];
+    return listWithFields(cluster, pool, fieldsOf, signal);
   }
 }
 
 const listPlain = (cluster: LxdCluster, pool: string, signal: AbortSignal): Promise<readonly StorageVolume[]> =>
   cluster.getCached(`${pathOf(pool)}?recursion=1&all-projects=true`, signal);
 
-/** Reads parts of the full list, such as `snapshots`, with one request per volume and part. */
-async function listWithParts(
+/** Reads fields of the full list, such as `snapshots`, with one request per volume and field. */
+async function listWithFields(
   cluster: LxdCluster,
   pool: string,
-  partsOf: (volume: StorageVolume) => readonly string[],
+  fieldsOf: (volume: StorageVolume) => readonly string[],
   signal: AbortSignal,
 ): Promise<readonly FullStorageVolume[]> {
-  const readPart = async ({ name, project = 'default' }: StorageVolume, part: string) => {
-    const path = `${pathOf(pool)}/${encodeURIComponent(name)}/${part}?recursion=1&project=${encodeURIComponent(project)}`;
-    return [part, await cluster.getCached(path, signal, maxAge.state)] as const;
+  const readField = async ({ name, project = 'default' }: StorageVolume, field: string) => {
+    const path = `${pathOf(pool)}/${encodeURIComponent(name)}/${field}?recursion=1&project=${encodeURIComponent(project)}`;
+    return [field, await cluster.getCached(path, signal, maxAge.state)] as const;
   };
   const results = await Promise.all(
     (await listPlain(cluster, pool, signal)).map(async (volume) => {
       try {
-        const parts = await Promise.all(partsOf(volume).map((part) => readPart(volume, part)));
-        return [{ ...volume, ...Object.fromEntries(parts) }];
+        const fields = await Promise.all(fieldsOf(volume).map((field) => readField(volume, field)));
+        return [{ ...volume, ...Object.fromEntries(fields) }];
       } catch (error) {
         // The volume was deleted after the list was read.
         if (codeOf(error) === 'not_found') return [];
@@ -105,7 +105,7 @@ export async function listVolumesWithSnapshots(
   if (member) return listMemberVolumes(member, pool.name, signal);
   if (!cluster.hasExtension(fullVolumeExtension)) return joinSnapshots(await listPlain(cluster, pool.name, signal));
   // Avoids the full list for Ceph: to report the usage, the server would count all objects of unmounted volumes.
-  if (pool.driver === 'ceph') return listWithParts(cluster, pool.name, () => ['snapshots'], signal);
+  if (pool.driver === 'ceph') return listWithFields(cluster, pool.name, () => ['snapshots'], signal);
   return listSharedVolumes(cluster, pool.name, signal);
 }
 

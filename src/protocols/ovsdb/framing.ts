@@ -52,7 +52,7 @@ export class JsonFramer {
     // Copies the rest, because the caller reuses the chunk's memory.
     if (start < chunk.length && (this.#depth > 0 || this.#bufferedBytes > 0))
       this.#append(Buffer.from(chunk.subarray(start)));
-    if (this.#bufferedBytes > SPLIT_THRESHOLD_BYTES && this.#splitter.canSplit) values.push(...this.#takePart());
+    if (this.#bufferedBytes > SPLIT_THRESHOLD_BYTES && this.#splitter.canSplit) values.push(...this.#takeFragment());
     return values;
   }
 
@@ -88,13 +88,13 @@ export class JsonFramer {
     return parse(bytes.toString('utf8'));
   }
 
-  #takePart(): unknown[] {
+  #takeFragment(): unknown[] {
     const buffered = Buffer.concat(this.#chunks);
-    const { part, rest = buffered } = this.#splitter.split(buffered) ?? {};
+    const { fragment, rest = buffered } = this.#splitter.split(buffered) ?? {};
     this.#chunks = [rest];
     this.#returnedBytes += buffered.length - rest.length;
     this.#bufferedBytes = rest.length;
-    return part === undefined ? [] : [parse(part)];
+    return fragment === undefined ? [] : [parse(fragment)];
   }
 }
 
@@ -138,7 +138,7 @@ class RowSplitter {
    * Splits after the last complete row. `part` is a complete message with `more: true`, and `rest` is the beginning of
    * a message with the same header. Returns undefined if the header contains neither the id nor the method.
    */
-  split(message: Buffer): { readonly part: string; readonly rest: Buffer } | undefined {
+  split(message: Buffer): { readonly fragment: string; readonly rest: Buffer } | undefined {
     const comma = this.#lastRowComma;
     const header = message.subarray(0, this.#tablesStart);
     // The keys of a JSON object can be in any order, so the id or method may follow the rows.
@@ -149,7 +149,7 @@ class RowSplitter {
     this.#rowsStart = this.#tablesStart + tableName.length;
     this.#lastRowComma = undefined;
     return {
-      part: `${message.toString('utf8', 0, comma)}}}],"more":true}`,
+      fragment: `${message.toString('utf8', 0, comma)}}}],"more":true}`,
       rest: Buffer.concat([header, tableName, message.subarray(comma + 1)]),
     };
   }

@@ -13,12 +13,12 @@ export interface LxdVolume {
  */
 export function parseLxdVolume(image: string): LxdVolume | undefined {
   const [, kind, rest = ''] = /^(container|virtual-machine|custom)_(.+?)(?:\.block|\.iso)?$/.exec(image) ?? [];
-  const parts = rest.split('_');
+  const words = rest.split('_');
   if (kind === 'custom') {
-    const [project = '', ...name] = parts;
+    const [project = '', ...name] = words;
     return name.length === 0 ? undefined : { kind, project, name: name.join('_') };
   }
-  if ((kind !== 'container' && kind !== 'virtual-machine') || parts.length > 2) return undefined;
-  const [project, name] = parts.length === 1 ? ['default', parts[0]] : parts;
+  if ((kind !== 'container' && kind !== 'virtual-machine') || words.length > 2) return undefined;
+  const [project, name] = words.length === 1 ? ['default', words[0]] : words;
   return project && name ? { kind, project, name } : undefined;
 }

@@ -25,7 +25,7 @@ export const withoutState = (name: string): string => iosNamePrefix.exec(name)?.
  * follows the port name (`Ethernet49/1`) or the word "lane". A plain number never counts as a port name.
  */
 export function findPort(name: string, ports: ReadonlySet<string>): { ifName: string; lane: string } | undefined {
-  for (const word of name.split(/[ ()]/).filter((part) => /\D/.test(part))) {
+  for (const word of name.split(/[ ()]/).filter((token) => /\D/.test(token))) {
     if (ports.has(word)) return { ifName: word, lane: /\blane (\d+)/i.exec(name)?.[1] ?? '' };
     const [, port = '', lane = ''] = /^(.+)\/(\d+)$/.exec(word) ?? [];
     if (ports.has(port)) return { ifName: port, lane };

@@ -7,9 +7,9 @@ import { type Emit, gauge } from '../../engine/metric.ts';
 import { isDeleted } from '../../model/inventories/deleted-things.ts';
 import { listers as allListers } from '../../model/inventories/index.ts';
 import type { KnownThing, Lister } from '../../model/inventories/things.ts';
-import { AbsenceTimer } from './absence-timer.ts';
 import { Learner, type Observation } from './learner.ts';
 import { matches, type ThingMemory } from './memory.ts';
+import { MissingTimer } from './missing-timer.ts';
 import { takeAcceptances } from './state-file.ts';
 import { type StateContent, StateStore } from './state-store.ts';
 
@@ -59,7 +59,7 @@ export class Expectations {
   readonly #listers: readonly Lister[];
   readonly #clock: Pick<Clock, 'monotonic'> | undefined;
   readonly #store: StateStore;
-  #absenceTimer = new AbsenceTimer();
+  #missingTimer = new MissingTimer();
   #config: ExpectationsConfig;
 
   constructor({ clock, config, writesStateFile, listers = allListers, log }: ExpectationsOptions) {
@@ -105,7 +105,7 @@ export class Expectations {
     const { facts, nowMs } = observation;
     this.#learner.learn(observation, this.#config.expected);
     const monotonicMs = this.#clock?.monotonic() ?? nowMs;
-    this.#absenceTimer.update(this.#learner.memory.all(), monotonicMs);
+    this.#missingTimer.update(this.#learner.memory.all(), monotonicMs);
     this.#forgetObsolete(facts);
     this.#store.saveIfDue(this.#config.state_file, this.#stateContent(), monotonicMs);
   }
@@ -129,14 +129,14 @@ export class Expectations {
   }
 
   #stateContent(): StateContent {
-    return { memory: this.#learner.memory, sources: this.#learner.sourceDigests, absenceTimer: this.#absenceTimer };
+    return { memory: this.#learner.memory, sources: this.#learner.sourceDigests, missingTimer: this.#missingTimer };
   }
 
   #load(): void {
-    const { absences, state } = this.#store.load(this.#config.state_file);
+    const { periods, state } = this.#store.load(this.#config.state_file);
     for (const thing of state.things) this.#learner.memory.put(thing);
     this.#learner.sourceDigests = state.sources;
-    this.#absenceTimer = new AbsenceTimer(absences);
+    this.#missingTimer = new MissingTimer(periods);
     this.#store.markSaved(this.#learner.memory);
   }
 
@@ -156,7 +156,7 @@ export class Expectations {
       this.#learner,
       (thing) =>
         isDeleted(thing, facts) ||
-        this.#absenceTimer.observedMsOf(thing) >= forget_after ||
+        this.#missingTimer.observedMsOf(thing) >= forget_after ||
         acceptances.some((pattern) => matches(pattern, thing)),
     );
   }

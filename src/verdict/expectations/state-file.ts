@@ -5,8 +5,8 @@ import { z } from 'zod';
 import { describeError } from '../../engine/errors.ts';
 import type { KnownThing } from '../../model/inventories/things.ts';
 import { appendLines, parseJson, parseLines } from '../line-file.ts';
-import type { Absence } from './absence-timer.ts';
 import type { Pattern } from './memory.ts';
+import type { MissingPeriod } from './missing-timer.ts';
 
 const thingKey = z.strictObject({ source: z.string(), target: z.string(), kind: z.string(), name: z.string() });
 
@@ -73,22 +73,22 @@ export function renameUnreadable(file: string): string {
   return newName;
 }
 
-const absencesSchema = z.object({
+const periodsSchema = z.object({
   version: z.literal(1),
   missed: z.array(thingKey.extend({ missingSinceMs: z.number(), observedMs: z.number() })),
 });
 
 /** A separate file, because earlier releases reject a state file with additional fields. */
-const absenceFile = (file: string): string => `${file}.missed`;
+const periodFile = (file: string): string => `${file}.missed`;
 
-export async function writeAbsences(file: string, missed: readonly Absence[]): Promise<void> {
-  if (missed.length > 0 || existsSync(absenceFile(file))) await replaceFile(absenceFile(file), { version: 1, missed });
+export async function writeMissingPeriods(file: string, missed: readonly MissingPeriod[]): Promise<void> {
+  if (missed.length > 0 || existsSync(periodFile(file))) await replaceFile(periodFile(file), { version: 1, missed });
 }
 
 /** If the file is missing or invalid, the durations restart at 0, so things are reported as missing for longer. */
-export function readAbsences(file: string): readonly Absence[] {
-  if (!existsSync(absenceFile(file))) return [];
-  return absencesSchema.safeParse(parseJson(readFileSync(absenceFile(file), 'utf8'))).data?.missed ?? [];
+export function readMissingPeriods(file: string): readonly MissingPeriod[] {
+  if (!existsSync(periodFile(file))) return [];
+  return periodsSchema.safeParse(parseJson(readFileSync(periodFile(file), 'utf8'))).data?.missed ?? [];
 }
 
 /** Separate state file for a process that reads only some sources, because two processes must not share a file. */

@@ -1,8 +1,15 @@
 import type { Logger } from 'pino';
 import { describeError } from '../../engine/errors.ts';
-import type { Absence, AbsenceTimer } from './absence-timer.ts';
 import type { ThingMemory } from './memory.ts';
-import { readAbsences, readState, renameUnreadable, type State, writeAbsences, writeState } from './state-file.ts';
+import type { MissingPeriod, MissingTimer } from './missing-timer.ts';
+import {
+  readMissingPeriods,
+  readState,
+  renameUnreadable,
+  type State,
+  writeMissingPeriods,
+  writeState,
+} from './state-file.ts';
 
 /** Maximum delay before changes are written. There is no delay if the number of missing things changes. */
 const MAX_SAVE_DELAY_MS = 30_000;
@@ -13,7 +20,7 @@ const DURATION_SAVE_INTERVAL_MS = 10 * 60_000;
 export interface StateContent {
   readonly memory: ThingMemory;
   readonly sources: State['sources'];
-  readonly absenceTimer: AbsenceTimer;
+  readonly missingTimer: MissingTimer;
 }
 
 /** Reads the state file, and writes it when something has changed. */
@@ -37,12 +44,12 @@ export class StateStore {
   }
 
   /** Returns an empty state if the file is unreadable. The writer keeps such a file under a new name. */
-  load(file: string | undefined): { readonly state: State; readonly absences: readonly Absence[] } {
+  load(file: string | undefined): { readonly state: State; readonly periods: readonly MissingPeriod[] } {
     this.#file = file;
     this.#savedFile = file;
     if (file === undefined) return emptyContent;
     try {
-      return { state: readState(file), absences: readAbsences(file) };
+      return { state: readState(file), periods: readMissingPeriods(file) };
     } catch (error) {
       const kept = this.#isWriter ? this.#renameUnreadable(file) : undefined;
       this.#log.warn({ reason: describeError(error), kept }, 'state_file cannot be read: relearning expectations');
@@ -60,7 +67,7 @@ export class StateStore {
     if (!this.#isWriter || file === undefined || this.#pendingSave) return;
     const isChanged = file !== this.#savedFile || content.memory.changeCount !== this.#savedChangeCount;
     const isUrgent = isChanged && content.memory.missing().length !== this.#savedMissingCount;
-    if (!isChanged && content.absenceTimer.list().length === 0) return;
+    if (!isChanged && content.missingTimer.list().length === 0) return;
     if (!isUrgent && monotonicMs - this.#savedAtMs < (isChanged ? MAX_SAVE_DELAY_MS : DURATION_SAVE_INTERVAL_MS))
       return;
     this.#savedAtMs = monotonicMs;
@@ -74,11 +81,11 @@ export class StateStore {
     if (this.#isWriter && this.#file !== undefined) await this.#save(this.#file, content);
   }
 
-  async #save(file: string, { memory, absenceTimer, sources }: StateContent): Promise<void> {
+  async #save(file: string, { memory, missingTimer, sources }: StateContent): Promise<void> {
     const { changeCount } = memory;
     const missingCount = memory.missing().length;
     try {
-      await writeAbsences(file, absenceTimer.list());
+      await writeMissingPeriods(file, missingTimer.list());
       if (file !== this.#savedFile || changeCount !== this.#savedChangeCount)
         await writeState(file, { sources, things: [...memory.all()] });
       this.#savedFile = file;
@@ -102,4 +109,4 @@ export class StateStore {
   }
 }
 
-const emptyContent = { state: { sources: {}, things: [] }, absences: [] } as const;
+const emptyContent = { state: { sources: {}, things: [] }, periods: [] } as const;

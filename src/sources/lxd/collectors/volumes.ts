@@ -34,10 +34,10 @@ export const volumes: ClusterCollector = {
       signal,
       timeoutMs: itemTimeoutMs(config),
       hasAnswered: true,
-      read: async (poolPart, itemSignal) =>
-        (await listVolumesWithSnapshots(client, poolPart, itemSignal)).map((volume) => ({
+      read: async (poolScope, itemSignal) =>
+        (await listVolumesWithSnapshots(client, poolScope, itemSignal)).map((volume) => ({
           volume,
-          volumeLabels: labelsOf(poolPart.pool.name, volume),
+          volumeLabels: labelsOf(poolScope.pool.name, volume),
         })),
       onFailure({ member, pool }, error) {
         // The member's own target already reports that the member does not answer.

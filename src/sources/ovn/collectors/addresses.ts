@@ -72,7 +72,7 @@ function parsePool(subnet: string, excludeIps: string): AddressPool | undefined 
 const parseRanges = (text: string): readonly AddressRange[] =>
   text
     .split(/[\s,]+/)
-    .map((part) => part.split('..'))
+    .map((entry) => entry.split('..'))
     .filter((ends) => ends.every(isIPv4))
     .map(([first = '', last = first]): AddressRange => [toNumber(first), toNumber(last)])
     .sort((a, b) => a[0] - b[0]);
@@ -80,10 +80,10 @@ const parseRanges = (text: string): readonly AddressRange[] =>
 const lengthOf = ([first, last]: AddressRange): number => last - first + 1;
 
 const sizeOf = ({ excluded, range }: AddressPool): number =>
-  excluded.reduce((size, part) => size - lengthOf(part), lengthOf(range));
+  excluded.reduce((size, gap) => size - lengthOf(gap), lengthOf(range));
 
 const isAssignable = ({ excluded, range }: AddressPool, address: number): boolean =>
-  isWithin(range, address) && !excluded.some((part) => isWithin(part, address));
+  isWithin(range, address) && !excluded.some((gap) => isWithin(gap, address));
 const isWithin = ([first, last]: AddressRange, address: number): boolean => first <= address && address <= last;
 
 const readCached = createRevisionCache<readonly AddressPoolFacts[]>();

@@ -2,8 +2,8 @@ import type { KnownThing } from '../../model/inventories/things.ts';
 
 type ThingKey = Pick<KnownThing, 'source' | 'target' | 'kind' | 'name'>;
 
-/** How long rackwatch has observed a thing to be missing. A new `missingSinceMs` starts a new absence. */
-export interface Absence extends ThingKey {
+/** How long rackwatch has observed a thing to be missing. A new `missingSinceMs` starts a new period. */
+export interface MissingPeriod extends ThingKey {
   readonly missingSinceMs: number;
   readonly observedMs: number;
 }
@@ -12,35 +12,35 @@ export interface Absence extends ThingKey {
  * Measures how long each thing has been missing while rackwatch was running. The wall clock is unsuitable, because it
  * may have been wrong until NTP corrected it, and nothing was observed while the host was off.
  */
-export class AbsenceTimer {
-  #absences: ReadonlyMap<string, Absence>;
+export class MissingTimer {
+  #periods: ReadonlyMap<string, MissingPeriod>;
   #lastUpdateMs: number | undefined;
 
-  constructor(absences: readonly Absence[] = []) {
-    this.#absences = new Map(absences.map((absence) => [keyOf(absence), absence]));
+  constructor(periods: readonly MissingPeriod[] = []) {
+    this.#periods = new Map(periods.map((period) => [keyOf(period), period]));
   }
 
   /** Adds the time since the last call to all things that are still missing. */
   update(things: Iterable<KnownThing>, monotonicMs: number): void {
     const elapsedMs = Math.max(0, monotonicMs - (this.#lastUpdateMs ?? monotonicMs));
     this.#lastUpdateMs = monotonicMs;
-    const absences = new Map<string, Absence>();
+    const periods = new Map<string, MissingPeriod>();
     for (const { kind, missingSinceMs, name, source, target } of things) {
       if (missingSinceMs === undefined) continue;
       const id = { source, target, kind, name };
-      const previous = this.#absences.get(keyOf(id));
+      const previous = this.#periods.get(keyOf(id));
       const observedMs = previous?.missingSinceMs === missingSinceMs ? previous.observedMs + elapsedMs : 0;
-      absences.set(keyOf(id), { ...id, missingSinceMs, observedMs });
+      periods.set(keyOf(id), { ...id, missingSinceMs, observedMs });
     }
-    this.#absences = absences;
+    this.#periods = periods;
   }
 
   observedMsOf(thing: KnownThing): number {
-    return this.#absences.get(keyOf(thing))?.observedMs ?? 0;
+    return this.#periods.get(keyOf(thing))?.observedMs ?? 0;
   }
 
-  list(): readonly Absence[] {
-    return [...this.#absences.values()];
+  list(): readonly MissingPeriod[] {
+    return [...this.#periods.values()];
   }
 }
 
