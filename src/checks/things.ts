@@ -25,7 +25,10 @@ const nouns = {
   temperature: ['temperature', 'temperatures'],
   /** An OVN chassis, or a chassis fault that a BMC reports. */
   chassis: ['chassis', 'chassis'],
-  sensors: ['set of sensors', 'sets of sensors'],
+  /** A sensor of a BMC that has a reading, except for fans. */
+  sensor: ['sensor', 'sensors'],
+  /** A discrete sensor or the event log of a BMC. */
+  sensors: ['report of a BMC', 'reports of BMCs'],
   /** Any other hardware component that a BMC reports, such as a drive. Unrelated to `ClusterPart`. */
   part: ['part', 'parts'],
   /** A Ceph cluster, or one of its flags and health checks. */

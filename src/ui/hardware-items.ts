@@ -1,4 +1,5 @@
-import { componentId } from '../checks/hardware/servers.ts';
+import { describeReading } from '../checks/hardware/sensor-reading.ts';
+import { componentId, fanId, isFan, sensorId } from '../checks/hardware/servers.ts';
 import { supplyStateText } from '../checks/hardware/supplies.ts';
 import { thingId } from '../checks/things.ts';
 import type { FactsView } from '../engine/insight.ts';
@@ -10,7 +11,12 @@ export function hardwareItems(facts: FactsView): ReadonlyMap<string, readonly St
   for (const { facts: bmc, target } of facts.of(bmcFacts)) {
     const member = bmc.member || target;
     const owner = { member, target: thingId('target', 'bmc', target) };
-    byMember.set(member, [...supplyItems(bmc, owner), ...fanItems(bmc, owner), ...unhealthyItems(bmc, owner)]);
+    byMember.set(member, [
+      ...supplyItems(bmc, owner),
+      ...fanItems(bmc, owner),
+      ...sensorItems(bmc, owner),
+      ...unhealthyItems(bmc, owner),
+    ]);
   }
   return byMember;
 }
@@ -40,13 +46,30 @@ const supplyItems = ({ powerSupplies = [] }: Partial<BmcFacts>, { member, target
 const fanItems = ({ fans = [], powerOn }: Partial<BmcFacts>, { member, target }: Owner): StatelessItem[] =>
   fans
     .filter(({ health }) => health !== 'absent')
-    .map(({ health, name, hasSpeed }) => ({
-      id: thingId('fan', member, name),
+    .map(({ health, name, number, hasSpeed }) => ({
+      id: fanId({ bmc: { fans }, owner: member }, { name, number }),
       kind: 'fan',
       label: name,
       name: `fan ${name} of ${member}`,
       target,
       status: powerOn === false ? 'off' : (health ?? (hasSpeed ? 'ok' : 'unknown')),
+    }));
+
+/** Sensors other than fans are only drawn while they are beyond a limit. */
+const sensorItems = (bmc: Partial<BmcFacts>, { member, target }: Owner): StatelessItem[] =>
+  (bmc.faultySensors ?? [])
+    .filter((sensor) => bmc.powerOn !== false && !isFan(bmc, sensor))
+    .map((sensor) => ({
+      id: sensorId(member, sensor),
+      kind: 'component',
+      label: sensor.name,
+      name: `sensor ${sensor.name} of ${member}`,
+      status: sensor.health,
+      details: [
+        ['Number', sensor.number],
+        ['Reading', describeReading(sensor)],
+      ],
+      target,
     }));
 
 /** Only unhealthy components are drawn, because a server has too many drives and memory modules to draw all. */

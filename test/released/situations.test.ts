@@ -35,11 +35,19 @@ function thingsIn(file: string): Record<string, Pick<Thing, 'sinceMs'>> {
   return Object.fromEntries(entries);
 }
 
+/** Findings of the recordings that have another id today. */
+const renamed: Readonly<Record<string, string>> = {
+  'BmcSensorCritical sensors.orilla': 'BmcSensorCritical sensor.orilla.CPU1 Temp.1',
+};
+
 /** The fields of each finding that come from stored files. */
 function storedFieldsIn(verdict: unknown): Record<string, object> {
   const findings = (verdict as Verdict).parts.flatMap((part) => part.findings);
   return Object.fromEntries(
-    findings.map(({ acceptedUntilMs, check, sinceMs, thing }) => [`${check} ${thing}`, { sinceMs, acceptedUntilMs }]),
+    findings.map(({ acceptedUntilMs, check, sinceMs, thing }) => [
+      renamed[`${check} ${thing}`] ?? `${check} ${thing}`,
+      { sinceMs, acceptedUntilMs },
+    ]),
   );
 }
 

@@ -311,16 +311,18 @@ test('a critical sensor explains the new entry in the event log, as long as this
     member: 'a',
     reachable: true,
     powerOn: true,
-    worstSensorState: 'critical',
+    faultySensors: [{ name: 'Temp', number: '1', health: 'critical', thresholds: {} }],
     hasNewCriticalEvent: true,
   };
   const observed = { bmc: [{ target: 'a', facts }] };
-  expect(causesOf(observed)).toEqual(['BmcSensorCritical sensors.a']);
+  expect(causesOf(observed)).toEqual(['BmcSensorCritical sensor.a.Temp.1']);
   const before = { bmc: [{ target: 'a', facts: { ...facts, hasNewCriticalEvent: false } }] };
   const HOUR_MS = 3_600_000;
   const first = verdictOf(observed, { nowMs: HOUR_MS / 4, previous: verdictOf(before) });
   const last = verdictOf(observed, { nowMs: 1.2 * HOUR_MS, previous: first });
-  expect(last.sentence).toBe('Broken: a sensor of a is critical.');
+  expect(last.sentence).toBe(
+    'Broken: sensor Temp of a is critical (no reading). This explains 1 finding: 1 report of a BMC.',
+  );
 });
 
 test('members in maintenance explain that there are several', () => {

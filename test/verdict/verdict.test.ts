@@ -122,7 +122,13 @@ test('data of other sources counts for a part without its own source', () => {
 test('a server without power is reported once: as a member, or as hardware if no cluster lists it', () => {
   const spare = bmc('spare', false);
   // Voltages out of range are expected without power.
-  const off = [bmc('a', false), { ...spare, facts: { ...spare.facts, worstSensorState: 'critical' } }];
+  const off = [
+    bmc('a', false),
+    {
+      ...spare,
+      facts: { ...spare.facts, faultySensors: [{ name: '12V', number: '1', health: 'critical', thresholds: {} }] },
+    },
+  ];
   const verdict = verdictOf({ ...healthy, bmc: off });
   expect(verdict.parts.find(({ part }) => part === 'hardware')?.findings.map(({ text }) => text)).toEqual([
     'spare is powered off',

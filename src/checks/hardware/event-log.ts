@@ -6,7 +6,7 @@ import { held, heldAs } from '../recordings.ts';
 import { cluster, promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
 import { HOUR_MS } from '../units.ts';
-import { componentId, fanIds, findUnhealthyComponents, forEachServer, supplyIds } from './servers.ts';
+import { componentId, fanIds, findUnhealthyComponents, forEachServer, sensorId, supplyIds } from './servers.ts';
 
 /**
  * Reports a new event log entry for one hour. A hardware fault explains the entry, unless the fault began more than an
@@ -28,7 +28,8 @@ const findLogEntries = (hasEntry: (bmc: Partial<BmcFacts>) => boolean | undefine
     const componentIds = (bmc.components ?? [])
       .filter(({ kind }) => !isIpmi || kind === 'memory' || kind === 'processor')
       .map((component) => componentId(owner, component));
-    const redfishCauses = isIpmi ? [] : [...supplyIds(server), ...fanIds(server), thing];
+    const sensorIds = (bmc.faultySensors ?? []).map((sensor) => sensorId(owner, sensor));
+    const redfishCauses = isIpmi ? [] : [...supplyIds(server), ...fanIds(server), ...sensorIds, thing];
     const possibleCauses = [...redfishCauses, ...componentIds].filter((id) => !olderFaults.has(id));
     return [{ state: 'degraded', thing, name: owner, text, possibleCauses }];
   });

@@ -1,18 +1,74 @@
+import type { FaultySensor } from '../../sources/bmc/facts.ts';
+import type { Find } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
+import { enumerate, type Fault } from '../finding.ts';
 import { held, heldAs } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
+import { describeReading } from './sensor-reading.ts';
 import { isFaultState } from './sensor-states.ts';
-import { fanOrSupplyIds, forEachServer, needsBmc, type Server } from './servers.ts';
+import { fanId, fanOrSupplyIds, forEachServer, isFan, needsBmc, type Server, sensorId } from './servers.ts';
 
 export const discreteState = heldAs('bmc_state', 'bmc_discrete_state');
+
+/** Ignores servers that are off, because their fans and voltages are out of range. */
+const findSensors = (healths: readonly FaultySensor['health'][]): Find =>
+  forEachServer((server, { check }) => {
+    const { faultySensors = [], powerOn } = server.bmc;
+    if (powerOn === false) return [];
+    return faultySensors
+      .filter(({ health }) => healths.includes(health))
+      .map((sensor) => ({ ...identify(sensor, server, check), ...describeSensor(sensor, server) }));
+  });
+
+/** Earlier releases had one finding for fans of the same name, and one for all other sensors of a server. */
+function identify(sensor: FaultySensor, server: Server, check: string): Pick<Fault, 'thing' | 'formerId'> {
+  const { bmc, owner } = server;
+  const [thing, formerThing] = isFan(bmc, sensor)
+    ? [fanId(server, sensor), thingId('fan', owner, sensor.name)]
+    : [sensorId(owner, sensor), thingId('sensors', owner)];
+  return { thing, ...(thing !== formerThing && { formerId: { check, thing: formerThing } }) };
+}
+
+function describeSensor(sensor: FaultySensor, { bmc, owner }: Server): Omit<Fault, 'thing'> {
+  const name = `${sensor.name}${sensor.isNameShared ? ` (${sensor.number})` : ''} of ${owner}`;
+  const subject = `${isFan(bmc, sensor) ? 'fan' : 'sensor'} ${name}`;
+  const reading = describeReading(sensor);
+  if (sensor.health === 'noncritical')
+    return {
+      state: 'degraded',
+      name,
+      text: `${subject} is out of its range (${reading})`,
+      worseCheck: 'BmcSensorCritical',
+    };
+  // Both states are `broken`, but a fan that was accepted as slow must not stop unnoticed.
+  const items = sensor.health === 'critical' ? ['critical'] : ['critical', 'nonrecoverable'];
+  return { state: 'broken', name, text: `${subject} is critical (${reading})`, items };
+}
+
+const findFaultStates: Find = forEachServer((server, { check }) => {
+  const { bmc, owner } = server;
+  return (bmc.sensorStates ?? []).flatMap(({ isNumberShared, number, reportsPresence, sensor, states }) => {
+    const items = states.filter((state) => isFaultState(state, reportsPresence));
+    if (items.length === 0) return [];
+    const name = `${sensor} of ${owner}`;
+    const text = `${name} reports ${enumerate(items).replaceAll('_', ' ')}`;
+    const thing = thingId('sensors', owner, number);
+    const id = isNumberShared ? { thing: `${thing}.${sensor}`, formerId: { check, thing } } : { thing };
+    // A redundancy sensor can also monitor memory. Fans and power supplies are not possible causes in that case.
+    const { kind = '' } = bmc.redundancies?.find((redundancy) => redundancy.sensor === sensor) ?? {};
+    const isCooling = kind === 'fan' || kind === 'cooling_device';
+    const possibleCauses = isCooling || kind.startsWith('power_') ? fanOrSupplyIds(server, isCooling) : [];
+    return [{ ...id, state: 'degraded', name, text, items, possibleCauses }];
+  });
+});
 
 const bmcSensorCritical = defineFault({
   name: 'BmcSensorCritical',
   check: {
     part: 'hardware',
     needs: needsBmc('sensors'),
-    find: forEachServer((server) => findSensorFaults(server, 'broken')),
+    find: findSensors(['critical', 'nonrecoverable']),
   },
   alert: {
     file: 'bmc',
@@ -39,35 +95,11 @@ const bmcSensorCritical = defineFault({
   },
 });
 
-/**
- * Reports each fan that has the given state. If no fan has it but the worst sensor does, reports one fault for the
- * server. Ignores servers that are off, because their fans and voltages are out of range.
- */
-function findSensorFaults(
-  { bmc: { fans = [], powerOn, worstSensorState }, owner }: Server,
-  state: 'broken' | 'degraded',
-) {
-  if (powerOn === false) return [];
-  const severityOf = (health: string | undefined) =>
-    health === 'critical' || health === 'nonrecoverable' ? 'broken' : health === 'noncritical' ? 'degraded' : undefined;
-  const stateText = state === 'broken' ? 'is critical' : 'is out of its range';
-  const faultyFans = fans.filter(({ health }) => severityOf(health) === state);
-  if (faultyFans.length > 0)
-    return faultyFans.map(({ name }) => ({
-      state,
-      thing: thingId('fan', owner, name),
-      name: `${name} of ${owner}`,
-      text: `fan ${name} of ${owner} ${stateText}`,
-    }));
-  if (severityOf(worstSensorState) !== state) return [];
-  return [{ state, thing: thingId('sensors', owner), name: owner, text: `a sensor of ${owner} ${stateText}` }];
-}
-
 const bmcSensorWarning = defineFault({
   name: 'BmcSensorWarning',
   check: {
     part: 'hardware',
-    find: forEachServer((server) => findSensorFaults(server, 'degraded')),
+    find: findSensors(['noncritical']),
   },
   alert: {
     file: 'bmc',
@@ -92,20 +124,7 @@ const bmcSensorFault = defineFault({
   name: 'BmcSensorFault',
   check: {
     part: 'hardware',
-    find: forEachServer((server) => {
-      const { bmc, owner } = server;
-      return (bmc.sensorStates ?? []).flatMap(({ reportsPresence, number, sensor, states }) => {
-        const faultState = states.find((state) => isFaultState(state, reportsPresence));
-        if (faultState === undefined) return [];
-        const name = `${sensor} of ${owner}`;
-        const text = `${name} reports ${faultState.replaceAll('_', ' ')}`;
-        // A redundancy sensor can also monitor memory. Fans and power supplies are not possible causes in that case.
-        const { kind = '' } = bmc.redundancies?.find((redundancy) => redundancy.sensor === sensor) ?? {};
-        const isCooling = kind === 'fan' || kind === 'cooling_device';
-        const possibleCauses = isCooling || kind.startsWith('power_') ? fanOrSupplyIds(server, isCooling) : [];
-        return [{ state: 'degraded', thing: thingId('sensors', owner, number), name, text, possibleCauses }];
-      });
-    }),
+    find: findFaultStates,
   },
   alert: {
     file: 'bmc',

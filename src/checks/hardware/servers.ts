@@ -1,5 +1,5 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { type BmcFacts, bmcFacts } from '../../sources/bmc/facts.ts';
+import { type BmcFacts, bmcFacts, type FaultySensor } from '../../sources/bmc/facts.ts';
 import type { CheckContext, Find, RequiredCollectors } from '../check.ts';
 import type { Fault } from '../finding.ts';
 import { thingId } from '../things.ts';
@@ -24,8 +24,21 @@ const serversOf = (facts: FactsView): readonly Server[] =>
 export const supplyIds = ({ bmc: { powerSupplies = [] }, owner }: Server): readonly string[] =>
   powerSupplies.map(({ id }) => thingId('supply', owner, id));
 
-export const fanIds = ({ bmc: { fans = [] }, owner }: Server): readonly string[] =>
-  fans.map(({ name }) => thingId('fan', owner, name));
+type Sensor = Pick<FaultySensor, 'name' | 'number'>;
+
+/** The id only has the number if several fans have the name. */
+export const fanId = ({ bmc: { fans = [] }, owner }: Omit<Server, 'target'>, { name, number }: Sensor): string =>
+  fans.filter((fan) => fan.name === name).length > 1
+    ? thingId('fan', owner, name, number)
+    : thingId('fan', owner, name);
+
+export const fanIds = (server: Server): readonly string[] => (server.bmc.fans ?? []).map((fan) => fanId(server, fan));
+
+export const isFan = ({ fans = [] }: Partial<BmcFacts>, { name, number }: Sensor): boolean =>
+  fans.some((fan) => fan.name === name && fan.number === number);
+
+/** For sensors other than fans. Redfish numbers each kind of sensor separately, so the id needs the name as well. */
+export const sensorId = (owner: string, { name, number }: Sensor): string => thingId('sensor', owner, name, number);
 
 /** Ids of the fans or power supplies, as possible causes of a cooling or power fault. */
 export const fanOrSupplyIds = (server: Server, isCooling: boolean): readonly string[] =>
