@@ -290,6 +290,7 @@ export class App {
     const evaluation = includesSelf ? this.#updates.run(() => this.#assessment.update(allViews, nowMs)) : undefined;
     const conclusions = evaluation && {
       verdict: evaluation.verdict,
+      acceptedAlerts: this.#assessment.acceptedAlerts.series,
       rebootReadiness: await this.#assessment.rebootReadiness(evaluation),
       emitExpectations: (emit: Emit) => this.#assessment.emitExpectations(emit),
     };

@@ -14,6 +14,9 @@ groups:
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(bmc:rackwatch_scrapes:down[4m]))
       - record: rackwatch_scrapes:bmc_chassis_power_on
         expr: max without (instance, replica, job) (bmc_chassis_power_on) or rackwatch_scrapes:bmc_chassis_power_on and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_chassis_power_on[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
+      - record: rackwatch_scrapes:bmc_accepted
+        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:bmc_accepted and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_accepted[5m]) and on (cluster) bmc:rackwatch_scrapes:down
       - record: rackwatch_scrapes:bmc_psu_failed
         expr: max without (instance, replica, job) ({__name__=~"bmc_psu_(failed|configuration_error)"}) or rackwatch_scrapes:bmc_psu_failed and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_psu_failed[5m]) and on (cluster) bmc:rackwatch_scrapes:down
       - record: rackwatch_scrapes:bmc_psu_input_lost
@@ -52,7 +55,9 @@ groups:
         expr: max without (instance, replica, job) (bmc_sel_free_bytes) or rackwatch_scrapes:bmc_sel_free_bytes and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_sel_free_bytes[5m]) and on (cluster) bmc:rackwatch_scrapes:down
 
       - alert: BmcPoweredOff
-        expr: rackwatch_scrapes:bmc_chassis_power_on == 0
+        expr: >-
+          (rackwatch_scrapes:bmc_chassis_power_on == 0)
+          unless on (cluster, member) rackwatch_scrapes:bmc_accepted{alert="BmcPoweredOff"}
         for: 5m # a power cycle takes a minute
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware, absent: "{{ $labels.member }}", scope: member }
@@ -76,7 +81,9 @@ groups:
             {{- end }}
 
       - alert: BmcPsuFailed
-        expr: rackwatch_scrapes:bmc_psu_failed == 1
+        expr: >-
+          (rackwatch_scrapes:bmc_psu_failed == 1)
+          unless on (cluster, member, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuFailed"}
         for: 2m # two readings of the BMC
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -91,7 +98,9 @@ groups:
           verdict: *verdict
 
       - alert: BmcPsuInputLost
-        expr: rackwatch_scrapes:bmc_psu_input_lost == 1
+        expr: >-
+          (rackwatch_scrapes:bmc_psu_input_lost == 1)
+          unless on (cluster, member, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuInputLost"}
         for: 2m # ignores the switchover of a transfer switch, and short voltage drops
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -106,7 +115,9 @@ groups:
           verdict: *verdict
 
       - alert: BmcPsuFailurePredicted
-        expr: rackwatch_scrapes:bmc_psu_failure_predicted == 1
+        expr: >-
+          (rackwatch_scrapes:bmc_psu_failure_predicted == 1)
+          unless on (cluster, member, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuFailurePredicted"}
         for: 15m # the cause may be a single reading of a fan or a temperature
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -122,8 +133,10 @@ groups:
       # because a query over the whole absence would read weeks of samples at each evaluation.
       - alert: BmcPsuRemoved
         expr: >-
-          rackwatch_scrapes:bmc_psu_present == 0
-          and on (cluster, member, psu, id) (max_over_time(bmc_psu_present[6h]) == 1 or last_over_time(ALERTS{alertname="BmcPsuRemoved"}[6h]))
+          (rackwatch_scrapes:bmc_psu_present == 0
+          and on (cluster, member, psu, id) (max_over_time(bmc_psu_present[6h]) == 1 or last_over_time(ALERTS{alertname="BmcPsuRemoved"}[6h])
+          or last_over_time(rackwatch_alert_accepted_info{alert="BmcPsuRemoved"}[6h])))
+          unless on (cluster, member, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuRemoved"}
         for: 15m # time to exchange a power supply
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -141,8 +154,9 @@ groups:
       # Aggregated over the two states that are not healthy.
       - alert: BmcDriveUnhealthy
         expr: >-
-          max without (state) (rackwatch_scrapes:bmc_drive_health{state=~"warning|critical"}) == 1
-          or rackwatch_scrapes:bmc_drive_life_left_ratio < 0.1
+          (max without (state) (rackwatch_scrapes:bmc_drive_health{state=~"warning|critical"}) == 1
+          or rackwatch_scrapes:bmc_drive_life_left_ratio < 0.1)
+          unless on (cluster, member, id) rackwatch_scrapes:bmc_accepted{alert="BmcDriveUnhealthy"}
         for: 5m # two readings of a slow BMC
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -158,7 +172,9 @@ groups:
 
       # Aggregated over the two states that are not healthy.
       - alert: BmcPartUnhealthy
-        expr: max without (state) (rackwatch_scrapes:bmc_part_unhealthy) == 1
+        expr: >-
+          (max without (state) (rackwatch_scrapes:bmc_part_unhealthy) == 1)
+          unless on (cluster, member, id, module, processor, controller, volume, battery, manager, device, adapter, nic, redundancy) rackwatch_scrapes:bmc_accepted{alert="BmcPartUnhealthy"}
         for: 5m # two readings of a slow BMC
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -176,7 +192,9 @@ groups:
       # The overall health that the BMC reports, which includes parts that rackwatch cannot read. Aggregated over
       # the two states.
       - alert: BmcSystemUnhealthy
-        expr: max without (state) (rackwatch_scrapes:bmc_system_unhealthy) == 1
+        expr: >-
+          (max without (state) (rackwatch_scrapes:bmc_system_unhealthy) == 1)
+          unless on (cluster, member) rackwatch_scrapes:bmc_accepted{alert="BmcSystemUnhealthy"}
         for: 15m # the alert about the part fires first
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -193,9 +211,10 @@ groups:
       # If a sensor reports that the chassis is open, BmcSensorFault fires instead.
       - alert: BmcChassisFault
         expr: >-
-          rackwatch_scrapes:bmc_chassis_fault == 1
+          (rackwatch_scrapes:bmc_chassis_fault == 1
           or label_replace(rackwatch_scrapes:bmc_intrusion == 1, "fault", "intrusion", "", "")
-          unless on (cluster, member) rackwatch_scrapes:bmc_state{state="general_chassis_intrusion"}
+          unless on (cluster, member) rackwatch_scrapes:bmc_state{state="general_chassis_intrusion"})
+          unless on (cluster, member, fault) rackwatch_scrapes:bmc_accepted{alert="BmcChassisFault"}
         for: 5m # some boards report a fault while they start
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -298,9 +317,10 @@ groups:
       # sample of a series, and thus old events. After a reset of the counter, all its events are new.
       - alert: BmcLogCritical
         expr: >-
-          max by (cluster, member) (rackwatch_scrapes:bmc_log_entries{severity="critical"} - max without (instance, replica, job) (min_over_time(bmc_log_entries{severity="critical"}[1h]))
+          (max by (cluster, member) (rackwatch_scrapes:bmc_log_entries{severity="critical"} - max without (instance, replica, job) (min_over_time(bmc_log_entries{severity="critical"}[1h]))
           or last_over_time(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) - min_over_time(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) * (resets(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) == bool 0)
-          and on (cluster, member) rackwatch_scrapes:bmc_sel_events) > 0
+          and on (cluster, member) rackwatch_scrapes:bmc_sel_events) > 0)
+          unless on (cluster, member) rackwatch_scrapes:bmc_accepted{alert="BmcLogCritical"}
         for: 1m # the range of the query already delays the alert
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -319,10 +339,11 @@ groups:
       # kinds, to compare with the oldest series.
       - alert: BmcMemoryErrors
         expr: >-
-          max without (instance, replica, job, kind) (last_over_time(bmc_sel_events_total{kind="memory"}[1h])
+          (max without (instance, replica, job, kind) (last_over_time(bmc_sel_events_total{kind="memory"}[1h])
           and ignoring (kind) (resets(bmc_sel_events_total{kind="memory"}[1h]) > 0 or count_over_time(bmc_sel_events_total{kind="memory"}[1h]) < ignoring (kind) max without (kind) (count_over_time(bmc_sel_events_total[1h])))
           or last_over_time(bmc_sel_events_total{kind="memory"}[1h]) - min_over_time(bmc_sel_events_total{kind="memory"}[1h])) > 0
-          and on (cluster, member) rackwatch_scrapes:bmc_sel_events
+          and on (cluster, member) rackwatch_scrapes:bmc_sel_events)
+          unless on (cluster, member) rackwatch_scrapes:bmc_accepted{alert="BmcMemoryErrors"}
         for: 2m # the range of the query already delays the alert
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }

@@ -34,6 +34,9 @@ groups:
       # The offset excludes targets that are too new to have five samples.
       - record: ceph:rackwatch_scrapes:slow
         expr: min by (cluster) (count_over_time(up[5m30s]) and up offset 5m and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
+      # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
+      - record: rackwatch_scrapes:ceph_accepted
+        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:ceph_accepted and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_accepted[5m]) and on (cluster) ceph:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ceph_mon_in_quorum
         expr: max without (instance, replica, job) (rackwatch_ceph_mon_in_quorum) or rackwatch_scrapes:ceph_mon_in_quorum and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_mon_in_quorum[5m]) and on (cluster) ceph:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ceph_mon_reachable
@@ -107,7 +110,9 @@ groups:
         expr: max without (instance, replica, job) (rackwatch_ceph_pool_used_ratio) or rackwatch_scrapes:ceph_pool_used_ratio and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_pool_used_ratio[5m]) and on (cluster) ceph:rackwatch_scrapes:down
 
       - alert: CephQuorumLost
-        expr: rackwatch_scrapes:ceph_quorum_lost unless on (cluster) ceph:rackwatch_scrapes:slow or rackwatch_scrapes:ceph_quorum_lost and rackwatch_scrapes:ceph_quorum_lost offset 1m
+        expr: >-
+          (rackwatch_scrapes:ceph_quorum_lost unless on (cluster) ceph:rackwatch_scrapes:slow or rackwatch_scrapes:ceph_quorum_lost and rackwatch_scrapes:ceph_quorum_lost offset 1m)
+          unless on (cluster) rackwatch_scrapes:ceph_accepted{alert="CephQuorumLost"}
         for: 1m # monitors elect a new quorum within seconds
         keep_firing_for: 12m # the warnings that it mutes end later, because managers return after the monitors
         labels: { severity: critical, component: ceph }
@@ -132,7 +137,9 @@ groups:
             {{- end }}
 
       - alert: CephDataStale
-        expr: rackwatch_scrapes:ceph_data_fresh == 0
+        expr: >-
+          (rackwatch_scrapes:ceph_data_fresh == 0)
+          unless on (cluster) rackwatch_scrapes:ceph_accepted{alert="CephDataStale"}
         for: 5m # a failover of the manager takes half a minute to a minute
         keep_firing_for: 5m
         labels: { severity: warning, component: ceph }
@@ -150,7 +157,9 @@ groups:
       # The cluster's own list decides: it also has monitors that are not configured, and those that answer but
       # cannot join the quorum. Whether rackwatch reaches a monitor only counts while the quorum is unknown.
       - alert: CephMonitorDown
-        expr: rackwatch_scrapes:ceph_mon_in_quorum == 0 or rackwatch_scrapes:ceph_mon_reachable == 0 unless on (cluster) rackwatch_scrapes:ceph_mon_in_quorum
+        expr: >-
+          (rackwatch_scrapes:ceph_mon_in_quorum == 0 or rackwatch_scrapes:ceph_mon_reachable == 0 unless on (cluster) rackwatch_scrapes:ceph_mon_in_quorum)
+          unless on (cluster, mon) rackwatch_scrapes:ceph_accepted{alert="CephMonitorDown"}
         for: 5m # a monitor that restarts is back within seconds
         keep_firing_for: 5m
         labels: { severity: warning, component: ceph, absent: "{{ $labels.member }}", scope: member }
@@ -165,7 +174,9 @@ groups:
           verdict: *verdict
 
       - alert: CephFilesystemDown
-        expr: rackwatch_scrapes:ceph_filesystem_ranks == 0
+        expr: >-
+          (rackwatch_scrapes:ceph_filesystem_ranks == 0)
+          unless on (cluster, filesystem) rackwatch_scrapes:ceph_accepted{alert="CephFilesystemDown"}
         for: 3m # a standby takes over after 15 seconds and replays its journal
         keep_firing_for: 7m # longer than CephHealthError, which it mutes
         labels: { severity: critical, component: ceph }
@@ -199,8 +210,9 @@ groups:
       # which has only one value here.
       - alert: CephHealthError
         expr: >-
-          max without (level) (rackwatch_scrapes:ceph_health_check_active{level="error", check!~"AUTH_(EMERGENCY|INSECURE)_.*"}) == 1
-          or label_replace(max without (state) (rackwatch_scrapes:ceph_health_state{state="error"}) unless on (cluster) rackwatch_scrapes:ceph_health_check_active{level="error"}, "check", "HEALTH_ERR", "", "") == 1
+          (max without (level) (rackwatch_scrapes:ceph_health_check_active{level="error", check!~"AUTH_(EMERGENCY|INSECURE)_.*"}) == 1
+          or label_replace(max without (state) (rackwatch_scrapes:ceph_health_state{state="error"}) unless on (cluster) rackwatch_scrapes:ceph_health_check_active{level="error"}, "check", "HEALTH_ERR", "", "") == 1)
+          unless on (cluster, check) rackwatch_scrapes:ceph_accepted{alert="CephHealthError"}
         for: 5m # health checks appear and disappear while daemons start
         keep_firing_for: 5m
         labels: { severity: critical, component: ceph }
@@ -217,7 +229,9 @@ groups:
       # The table in the runbook describes each check, and shows whether the absence of a member explains it.
       # Managers before 16.2.8 only report that there is a warning, without its name.
       - alert: CephHealthWarning
-        expr: label_replace(rackwatch_scrapes:ceph_health_warning or rackwatch_scrapes:ceph_health_warning_before, "maintenance", "expected", "check", "MON_(DOWN|NETSPLIT)|MGR_DOWN|OSD_([A-Z_]+_)?DOWN|OSD(MAP)?_FLAGS|OSD_SLOW_PING_TIME_.*|PG_(AVAILABILITY|DEGRADED)|OBJECT_MISPLACED|TOO_FEW_OSDS|FS_(DEGRADED|WITH_FAILED_MDS)|MDS_(INSUFFICIENT_STANDBY|UP_LESS_THAN_MAX)|HOST_IN_MAINTENANCE|(CEPHADM|UPGRADE)_.*|NVMEOF_GATEWAY_DOWN|(DEGRADED|RECOVERING)_STRETCH_MODE|HEALTH_WARN") == 1
+        expr: >-
+          (label_replace(rackwatch_scrapes:ceph_health_warning or rackwatch_scrapes:ceph_health_warning_before, "maintenance", "expected", "check", "MON_(DOWN|NETSPLIT)|MGR_DOWN|OSD_([A-Z_]+_)?DOWN|OSD(MAP)?_FLAGS|OSD_SLOW_PING_TIME_.*|PG_(AVAILABILITY|DEGRADED)|OBJECT_MISPLACED|TOO_FEW_OSDS|FS_(DEGRADED|WITH_FAILED_MDS)|MDS_(INSUFFICIENT_STANDBY|UP_LESS_THAN_MAX)|HOST_IN_MAINTENANCE|(CEPHADM|UPGRADE)_.*|NVMEOF_GATEWAY_DOWN|(DEGRADED|RECOVERING)_STRETCH_MODE|HEALTH_WARN") == 1)
+          unless on (cluster, check) rackwatch_scrapes:ceph_accepted{alert="CephHealthWarning"}
         for: 15m # many checks end by themselves, such as a late scrub, and a daemon restarts in less time
         keep_firing_for: 1m # shorter than CephOsdDown and CephMonitorDown, which mute it
         labels: { severity: warning, component: ceph }
@@ -294,7 +308,9 @@ groups:
           verdict: *verdict
 
       - alert: CephWritesRefused
-        expr: rackwatch_scrapes:ceph_writes_refused unless on (cluster) ceph:rackwatch_scrapes:slow or rackwatch_scrapes:ceph_writes_refused and rackwatch_scrapes:ceph_writes_refused offset 1m
+        expr: >-
+          (rackwatch_scrapes:ceph_writes_refused unless on (cluster) ceph:rackwatch_scrapes:slow or rackwatch_scrapes:ceph_writes_refused and rackwatch_scrapes:ceph_writes_refused offset 1m)
+          unless on (cluster, check) rackwatch_scrapes:ceph_accepted{alert="CephWritesRefused"}
         for: 1m # none of these faults ends by itself
         keep_firing_for: 7m # longer than CephHealthError, which it mutes
         labels: { severity: critical, component: ceph }
@@ -320,7 +336,9 @@ groups:
       # such as nosnaptrim, which stop no client. Aggregated over the flags, because a pause sets two, and over the
       # pools.
       - alert: CephPaused
-        expr: (max by (cluster) (rackwatch_scrapes:ceph_flag_set{flag=~"pauserd|pausewr|full"}) == 1 or max by (cluster) (rackwatch_scrapes:ceph_health_check_active{check="OSDMAP_FLAGS"}) == 1 unless on (cluster) (rackwatch_scrapes:ceph_flag_set == 1 or rackwatch_scrapes:ceph_flag_set{flag="pauserd"}) and on (cluster) rackwatch_scrapes:ceph_operations == 0 and on (cluster) quantile_over_time(0.5, sum by (cluster) (rate(rackwatch_ceph_pool_operations_total[5m]))[1d:5m]) > 0)
+        expr: >-
+          ((max by (cluster) (rackwatch_scrapes:ceph_flag_set{flag=~"pauserd|pausewr|full"}) == 1 or max by (cluster) (rackwatch_scrapes:ceph_health_check_active{check="OSDMAP_FLAGS"}) == 1 unless on (cluster) (rackwatch_scrapes:ceph_flag_set == 1 or rackwatch_scrapes:ceph_flag_set{flag="pauserd"}) and on (cluster) rackwatch_scrapes:ceph_operations == 0 and on (cluster) quantile_over_time(0.5, sum by (cluster) (rate(rackwatch_ceph_pool_operations_total[5m]))[1d:5m]) > 0))
+          unless on (cluster) rackwatch_scrapes:ceph_accepted{alert="CephPaused"}
         for: 2m # time to correct a mistake
         keep_firing_for: 5m
         labels: { severity: critical, component: ceph }
@@ -337,7 +355,9 @@ groups:
       # CephScrubDisabled and CephPaused cover the flags that disable scrubs or pause the cluster. nosnaptrim,
       # notieragent and noautoscale do not prevent recovery; CephHealthWarning reports them.
       - alert: CephFlagLeftSet
-        expr: rackwatch_scrapes:ceph_flag_set{flag!~"noscrub|nodeep_scrub|nosnaptrim|notieragent|noautoscale|full|pause|pauserd|pausewr"} == 1
+        expr: >-
+          (rackwatch_scrapes:ceph_flag_set{flag!~"noscrub|nodeep_scrub|nosnaptrim|notieragent|noautoscale|full|pause|pauserd|pausewr"} == 1)
+          unless on (cluster, flag) rackwatch_scrapes:ceph_accepted{alert="CephFlagLeftSet"}
         for: 1h # work on an OSD takes less time
         keep_firing_for: 5m
         labels: { severity: warning, component: ceph, maintenance: expected }
@@ -368,7 +388,9 @@ groups:
 
       # An OSD that was destroyed or has never started has no member and device class.
       - alert: CephOsdDown
-        expr: rackwatch_scrapes:ceph_osd_up == 0
+        expr: >-
+          (rackwatch_scrapes:ceph_osd_up == 0)
+          unless on (cluster, osd) rackwatch_scrapes:ceph_accepted{alert="CephOsdDown"}
         for: 5m # an OSD restarts within one or two minutes
         keep_firing_for: 5m
         labels: { severity: warning, component: ceph, absent: "{{ $labels.member }}", scope: member }
@@ -386,7 +408,9 @@ groups:
       # A reboot or an upgrade stops an OSD once, not twice in half an hour. Each time that the OSD stops, Ceph
       # starts to move its data.
       - alert: CephOsdFlapping
-        expr: rackwatch_scrapes:ceph_osd_up_changes30m >= 4
+        expr: >-
+          (rackwatch_scrapes:ceph_osd_up_changes30m >= 4)
+          unless on (cluster, osd) rackwatch_scrapes:ceph_accepted{alert="CephOsdFlapping"}
         for: 1m # the range of the query already delays the alert
         keep_firing_for: 15m # an OSD that has been up for a while may still be unstable
         labels: { severity: warning, component: ceph }
@@ -405,8 +429,9 @@ groups:
       # Aggregated like in CephOsdNearlyFull.
       - alert: CephOsdFull
         expr: >-
-          rackwatch_scrapes:ceph_osd_used_ratio > 0.9
-          or rackwatch_scrapes:ceph_osd_used_ratio > on (cluster) group_left () (max by (cluster) (rackwatch_scrapes:ceph_full_ratio{threshold="full"}) - 0.05)
+          (rackwatch_scrapes:ceph_osd_used_ratio > 0.9
+          or rackwatch_scrapes:ceph_osd_used_ratio > on (cluster) group_left () (max by (cluster) (rackwatch_scrapes:ceph_full_ratio{threshold="full"}) - 0.05))
+          unless on (cluster, osd) rackwatch_scrapes:ceph_accepted{alert="CephOsdFull"}
         for: 5m # short, because the remaining space can run out within minutes
         keep_firing_for: 7m # longer than CephOsdNearlyFull, which it mutes
         labels: { severity: critical, component: ceph }
@@ -426,8 +451,9 @@ groups:
       # ratios, because they apply to the whole cluster, and two rackwatch replicas may label them differently.
       - alert: CephOsdNearlyFull
         expr: >-
-          rackwatch_scrapes:ceph_osd_used_ratio > 0.8
-          or rackwatch_scrapes:ceph_osd_used_ratio > on (cluster) group_left () max by (cluster) (rackwatch_scrapes:ceph_full_ratio{threshold="nearfull"})
+          (rackwatch_scrapes:ceph_osd_used_ratio > 0.8
+          or rackwatch_scrapes:ceph_osd_used_ratio > on (cluster) group_left () max by (cluster) (rackwatch_scrapes:ceph_full_ratio{threshold="nearfull"}))
+          unless on (cluster, osd) rackwatch_scrapes:ceph_accepted{alert="CephOsdNearlyFull"}
         for: 15m # recovery temporarily fills OSDs
         keep_firing_for: 5m
         labels: { severity: warning, component: ceph }
@@ -444,7 +470,9 @@ groups:
 
       # A daemon reports an operation as slow after 30 s. With a failing disk, slow operations persist.
       - alert: CephSlowOps
-        expr: rackwatch_scrapes:ceph_daemon_slow_ops > 0
+        expr: >-
+          (rackwatch_scrapes:ceph_daemon_slow_ops > 0)
+          unless on (cluster, daemon) rackwatch_scrapes:ceph_accepted{alert="CephSlowOps"}
         for: 5m # peering after a reboot slows some operations down for a minute
         keep_firing_for: 5m
         labels: { severity: warning, component: ceph }
@@ -485,7 +513,9 @@ groups:
           verdict: *verdict
 
       - alert: CephObjectsUnfound
-        expr: rackwatch_scrapes:ceph_objects_unfound > 0
+        expr: >-
+          (rackwatch_scrapes:ceph_objects_unfound > 0)
+          unless on (cluster) rackwatch_scrapes:ceph_accepted{alert="CephObjectsUnfound"}
         for: 5m # Ceph searches for copies while an OSD starts
         keep_firing_for: 7m # longer than CephHealthError, which it mutes
         labels: { severity: critical, component: ceph }
@@ -506,11 +536,12 @@ groups:
       # placement group without any remaining OSD keeps its last state and is stale.
       - alert: CephPgsInactive
         expr: >-
-          max without (check, member, thing, name) (label_replace(rackwatch_scrapes:ceph_finding{check="CephPgsInactive"}, "pool", "$1", "thing", "cephpool[.](.+)"))
+          (max without (check, member, thing, name) (label_replace(rackwatch_scrapes:ceph_finding{check="CephPgsInactive"}, "pool", "$1", "thing", "cephpool[.](.+)"))
           or rackwatch_scrapes:ceph_pool_pgs - max without (state) (rackwatch_scrapes:ceph_pool_pgs_state{state="active"}) > 0
           or max without (state) (rackwatch_scrapes:ceph_pool_pgs_state{state="stale"}) > 0
           or on (cluster, pool) rackwatch_scrapes:ceph_pgs_inactive_before
-          or on (cluster) rackwatch_scrapes:ceph_pgs_inactive > 0
+          or on (cluster) rackwatch_scrapes:ceph_pgs_inactive > 0)
+          unless on (cluster, pool) rackwatch_scrapes:ceph_accepted{alert="CephPgsInactive"}
         for: 5m # placement groups peer for seconds when an OSD stops or starts; a new pool takes a minute
         keep_firing_for: 7m # longer than CephHealthError, which it mutes
         labels: { severity: critical, component: ceph }
@@ -529,7 +560,9 @@ groups:
           verdict: *verdict
 
       - alert: CephPgsInconsistent
-        expr: max without (state) (rackwatch_scrapes:ceph_pool_pgs_state{state="inconsistent"}) > 0
+        expr: >-
+          (max without (state) (rackwatch_scrapes:ceph_pool_pgs_state{state="inconsistent"}) > 0)
+          unless on (cluster, pool) rackwatch_scrapes:ceph_accepted{alert="CephPgsInconsistent"}
         for: 15m # a repair may already be running
         keep_firing_for: 5m
         labels: { severity: warning, component: ceph }
@@ -546,7 +579,9 @@ groups:
       # Ceph does not warn before a quota is reached, because mon_pool_quota_warn_threshold is 0. At the quota,
       # clients that write hang.
       - alert: CephPoolNearQuota
-        expr: rackwatch_scrapes:ceph_pool_quota_bytes_used >= 0.9 or rackwatch_scrapes:ceph_pool_quota_objects_used >= 0.9
+        expr: >-
+          (rackwatch_scrapes:ceph_pool_quota_bytes_used >= 0.9 or rackwatch_scrapes:ceph_pool_quota_objects_used >= 0.9)
+          unless on (cluster, pool) rackwatch_scrapes:ceph_accepted{alert="CephPoolNearQuota"}
         for: 5m # ignores a large file that is soon deleted
         keep_firing_for: 5m
         labels: { severity: warning, component: ceph }

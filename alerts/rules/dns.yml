@@ -22,6 +22,9 @@ groups:
       # The offset excludes targets that are too new to have five samples.
       - record: dns:rackwatch_scrapes:slow
         expr: min by (cluster) (count_over_time(up[5m30s]) and up offset 5m and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
+      # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
+      - record: rackwatch_scrapes:dns_accepted
+        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:dns_accepted and on (cluster) dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_accepted[5m]) and on (cluster) dns:rackwatch_scrapes:down
       - record: rackwatch_scrapes:dns_anycast_server_known_min10m
         expr: max without (instance, replica, job) (min_over_time(dns_anycast_server_known[10m])) or rackwatch_scrapes:dns_anycast_server_known_min10m and on (cluster) dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_anycast_server_known_min10m[5m]) and on (cluster) dns:rackwatch_scrapes:down
       - record: rackwatch_scrapes:dns_finding
@@ -57,7 +60,9 @@ groups:
             {{- end }}
 
       - alert: DnsOriginDown
-        expr: rackwatch_scrapes:dns_up{role!="anycast"} == 0
+        expr: >-
+          (rackwatch_scrapes:dns_up{role!="anycast"} == 0)
+          unless on (cluster, role, project, name) rackwatch_scrapes:dns_accepted{alert="DnsOriginDown"}
         for: 2m # longer than a restart, or the start of a container that was moved
         keep_firing_for: 7m # NsdDown and UnboundDown, which it mutes, end later: their data is read once a minute
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
@@ -74,7 +79,9 @@ groups:
 
       # Queries to the anycast address reach different servers, so an unknown server answers only some of them.
       - alert: DnsOriginMismatch
-        expr: rackwatch_scrapes:dns_anycast_server_known_min10m == 0
+        expr: >-
+          (rackwatch_scrapes:dns_anycast_server_known_min10m == 0)
+          unless on (cluster, name) rackwatch_scrapes:dns_accepted{alert="DnsOriginMismatch"}
         for: 15m # a new server is unknown for a minute after its route appears, and the 10m minimum stays 0 for ten more
         keep_firing_for: 5m
         labels: { severity: warning, component: services }
@@ -119,7 +126,9 @@ groups:
           verdict: *verdict
 
       - alert: DnsAnswerWrong
-        expr: rackwatch_scrapes:dns_answer_correct{role!="anycast"} == 0 and on (cluster, project, name, role) rackwatch_scrapes:dns_up == 1
+        expr: >-
+          (rackwatch_scrapes:dns_answer_correct{role!="anycast"} == 0 and on (cluster, project, name, role) rackwatch_scrapes:dns_up == 1)
+          unless on (cluster, role, project, name) rackwatch_scrapes:dns_accepted{alert="DnsAnswerWrong"}
         for: 5m # ignores a resolver whose default route has just changed, and a zone that is loading
         keep_firing_for: 5m
         labels: { severity: warning, component: services }
@@ -139,7 +148,9 @@ groups:
       # never have the same serial on all servers: LXD and Incus use the current time as the serial of a network
       # zone.
       - alert: DnsSerialLag
-        expr: rackwatch_scrapes:dns_zone_serial_lag > 0 unless resets(rackwatch_scrapes:dns_zone_serial_lag[10m]) > 0
+        expr: >-
+          (rackwatch_scrapes:dns_zone_serial_lag > 0 unless resets(rackwatch_scrapes:dns_zone_serial_lag[10m]) > 0)
+          unless on (cluster, project, name, zone) rackwatch_scrapes:dns_accepted{alert="DnsSerialLag"}
         for: 15m # a server that missed the notification checks for changes after the refresh time of the zone
         keep_firing_for: 5m
         labels: { severity: warning, component: services }

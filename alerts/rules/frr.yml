@@ -18,6 +18,9 @@ groups:
         expr: max without (instance, replica, job) (frr_daemon_up) or rackwatch_scrapes:frr_daemon_up and on (cluster) frr:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:frr_daemon_up[5m]) and on (cluster) frr:rackwatch_scrapes:down
       - record: rackwatch_scrapes:frr_daemon_restarts30m
         expr: max without (instance, replica, job, proto, vrid, interface, subinterface) (resets(frr_daemon_up{daemon!="bgpd"}[30m]) and frr_daemon_up or label_replace(resets(frr_vrrp_advertisements_sent_total[30m]) and frr_vrrp_advertisements_sent_total, "daemon", "vrrpd", "", "")) or rackwatch_scrapes:frr_daemon_restarts30m and on (cluster) frr:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:frr_daemon_restarts30m[5m]) and on (cluster) frr:rackwatch_scrapes:down
+      # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
+      - record: rackwatch_scrapes:frr_accepted
+        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:frr_accepted and on (cluster) frr:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:frr_accepted[5m]) and on (cluster) frr:rackwatch_scrapes:down
       - record: rackwatch_scrapes:bgpd_restarts30m
         expr: max by (cluster, router) (changes(frr_bgp_start_time_seconds[30m]) and frr_bgp_start_time_seconds or quantile without (vrf, afi, safi, local_as, peer, peer_as) (0.5, resets(frr_bgp_peer_message_received_total[30m]) and frr_bgp_peer_message_received_total)) or rackwatch_scrapes:bgpd_restarts30m and on (cluster) frr:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bgpd_restarts30m[5m]) and on (cluster) frr:rackwatch_scrapes:down
       - record: rackwatch_scrapes:frr_rpki_cache_state
@@ -64,7 +67,9 @@ groups:
       # watchfrr restarts a daemon that crashes repeatedly, so only some scrapes find it down. BgpdCrashing covers
       # bgpd.
       - alert: FrrDaemonDown
-        expr: rackwatch_scrapes:frr_daemon_up == 0 or rackwatch_scrapes:frr_daemon_restarts30m >= 3
+        expr: >-
+          (rackwatch_scrapes:frr_daemon_up == 0 or rackwatch_scrapes:frr_daemon_restarts30m >= 3)
+          unless on (cluster, router, daemon) rackwatch_scrapes:frr_accepted{alert="FrrDaemonDown"}
         for: 2m # watchfrr restarts a stopped daemon within a minute
         keep_firing_for: 5m
         labels: { severity: warning, component: frr }
@@ -125,7 +130,9 @@ groups:
           verdict: *verdict
 
       - alert: BgpTransitLost
-        expr: rackwatch_scrapes:frr_transit_lost unless on (cluster) frr:rackwatch_scrapes:slow or rackwatch_scrapes:frr_transit_lost and rackwatch_scrapes:frr_transit_lost offset 1m
+        expr: >-
+          (rackwatch_scrapes:frr_transit_lost unless on (cluster) frr:rackwatch_scrapes:slow or rackwatch_scrapes:frr_transit_lost and rackwatch_scrapes:frr_transit_lost offset 1m)
+          unless on (cluster) rackwatch_scrapes:frr_accepted{alert="BgpTransitLost"}
         for: 1m # longer than a reset of a session
         keep_firing_for: 11m # longer than BgpTransitPeerDown, which it mutes
         labels: { severity: critical, component: frr }
@@ -164,7 +171,9 @@ groups:
 
       # Aggregated over our routers, because one session is sufficient.
       - alert: BgpTransitPeerDown
-        expr: max by (cluster, vrf, afi, peer, peer_as) (rackwatch_scrapes:frr_transit_up) == 0
+        expr: >-
+          (max by (cluster, vrf, afi, peer, peer_as) (rackwatch_scrapes:frr_transit_up) == 0)
+          unless on (cluster, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpTransitPeerDown"}
         for: 3m # ignores a reset, and a restart of the only router with a session
         keep_firing_for: 9m # longer than BgpTransitSessionDown, which it mutes
         labels: { severity: warning, component: frr }
@@ -180,7 +189,9 @@ groups:
           verdict: *verdict
 
       - alert: BgpTransitSessionDown
-        expr: max without (safi) (rackwatch_scrapes:frr_bgp_peer_state{safi="unicast"} and on (cluster, router, vrf, local_as, peer, peer_as) rackwatch_scrapes:frr_bgp_peer_info{role="transit"}) == 0
+        expr: >-
+          (max without (safi) (rackwatch_scrapes:frr_bgp_peer_state{safi="unicast"} and on (cluster, router, vrf, local_as, peer, peer_as) rackwatch_scrapes:frr_bgp_peer_info{role="transit"}) == 0)
+          unless on (cluster, router, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpTransitSessionDown"}
         for: 3m # a router opens its sessions within a minute after its start
         keep_firing_for: 7m # longer than BfdSessionDown, which it mutes
         labels: { severity: warning, component: frr }
@@ -199,9 +210,10 @@ groups:
       # peers with their first session, which starts a new series. The last `unless` ignores the old series.
       - alert: BgpSessionDown
         expr: >-
-          ((rackwatch_scrapes:frr_bgp_peer_state == 0) * on (cluster, router, vrf, peer) group_left (absent, member) rackwatch_scrapes:frr_absent or ignoring (absent, member) rackwatch_scrapes:frr_bgp_peer_state == 0)
+          (((rackwatch_scrapes:frr_bgp_peer_state == 0) * on (cluster, router, vrf, peer) group_left (absent, member) rackwatch_scrapes:frr_absent or ignoring (absent, member) rackwatch_scrapes:frr_bgp_peer_state == 0)
           unless on (cluster, router, vrf, local_as, peer, peer_as) rackwatch_scrapes:frr_bgp_peer_info{role="transit"}
-          unless on (cluster, router, vrf, afi, safi, peer) rackwatch_scrapes:frr_bgp_peer_state == 1
+          unless on (cluster, router, vrf, afi, safi, peer) rackwatch_scrapes:frr_bgp_peer_state == 1)
+          unless on (cluster, router, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpSessionDown"}
         for: 10m # ignores a host that reboots without an evacuation
         keep_firing_for: 5m
         labels: { severity: warning, component: frr, maintenance: expected }
@@ -218,7 +230,9 @@ groups:
 
       # Maintenance of either side drops the session fewer than three times in half an hour.
       - alert: BgpSessionFlapping
-        expr: rackwatch_scrapes:frr_bgp_peer_dropped_increase30m >= 3
+        expr: >-
+          (rackwatch_scrapes:frr_bgp_peer_dropped_increase30m >= 3)
+          unless on (cluster, router, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpSessionFlapping"}
         for: 1m # the range of the query already delays the alert
         keep_firing_for: 5m
         labels: { severity: warning, component: frr }
@@ -249,7 +263,9 @@ groups:
           verdict: *verdict
 
       - alert: BgpPrefixLimitHit
-        expr: rackwatch_scrapes:frr_bgp_peer_prefix_limit_hit == 1
+        expr: >-
+          (rackwatch_scrapes:frr_bgp_peer_prefix_limit_hit == 1)
+          unless on (cluster, router, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpPrefixLimitHit"}
         for: 2m # the session stays down unless a restart timer is configured
         keep_firing_for: 5m
         labels: { severity: warning, component: frr }
@@ -281,8 +297,9 @@ groups:
 
       - alert: BfdSessionDown
         expr: >-
-          ((rackwatch_scrapes:frr_bfd_peer_state == 0) * on (cluster, router, vrf, peer) group_left (absent, member) rackwatch_scrapes:frr_absent or ignoring (absent, member) rackwatch_scrapes:frr_bfd_peer_state == 0)
-          unless ignoring (absent, member) rackwatch_scrapes:frr_bfd_peer_admin_down == 1
+          (((rackwatch_scrapes:frr_bfd_peer_state == 0) * on (cluster, router, vrf, peer) group_left (absent, member) rackwatch_scrapes:frr_absent or ignoring (absent, member) rackwatch_scrapes:frr_bfd_peer_state == 0)
+          unless ignoring (absent, member) rackwatch_scrapes:frr_bfd_peer_admin_down == 1)
+          unless on (cluster, router, vrf, peer, interface) rackwatch_scrapes:frr_accepted{alert="BfdSessionDown"}
         for: 5m # longer than the restart of a router
         keep_firing_for: 5m
         labels: { severity: warning, component: frr, maintenance: expected }
@@ -298,7 +315,9 @@ groups:
 
       # Maintenance of either side drops the session fewer than three times in half an hour.
       - alert: BfdSessionFlapping
-        expr: rackwatch_scrapes:frr_bfd_peer_session_down_increase30m >= 3
+        expr: >-
+          (rackwatch_scrapes:frr_bfd_peer_session_down_increase30m >= 3)
+          unless on (cluster, router, vrf, peer, interface) rackwatch_scrapes:frr_accepted{alert="BfdSessionFlapping"}
         for: 1m # the range of the query already delays the alert
         keep_firing_for: 5m
         labels: { severity: warning, component: frr }
@@ -314,7 +333,9 @@ groups:
           verdict: *verdict
 
       - alert: VrrpMasterCount
-        expr: rackwatch_scrapes:frr_vrrp_masters_wrong unless on (cluster) frr:rackwatch_scrapes:slow or rackwatch_scrapes:frr_vrrp_masters_wrong and rackwatch_scrapes:frr_vrrp_masters_wrong offset 1m
+        expr: >-
+          (rackwatch_scrapes:frr_vrrp_masters_wrong unless on (cluster) frr:rackwatch_scrapes:slow or rackwatch_scrapes:frr_vrrp_masters_wrong and rackwatch_scrapes:frr_vrrp_masters_wrong offset 1m)
+          unless on (cluster, vrid, address) rackwatch_scrapes:frr_accepted{alert="VrrpMasterCount"}
         for: 1m # an election takes three to four advertisement intervals, which are seconds
         keep_firing_for: 6m # includes the minute for a second reading after an outage of rackwatch
         labels: { severity: critical, component: frr }

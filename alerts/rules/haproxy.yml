@@ -14,6 +14,9 @@ groups:
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(haproxy:rackwatch_scrapes:down[4m]))
       - record: rackwatch_scrapes:haproxy_up
         expr: max without (instance, replica, job) (haproxy_up) or rackwatch_scrapes:haproxy_up and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_up[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
+      # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
+      - record: rackwatch_scrapes:haproxy_accepted
+        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:haproxy_accepted and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_accepted[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
       - record: rackwatch_scrapes:haproxy_finding
         expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:haproxy_finding and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_finding[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
       - record: rackwatch_scrapes:haproxy_frontend_current_sessions
@@ -40,7 +43,9 @@ groups:
         expr: max without (instance, replica, job) (haproxy_backend_current_queue) or rackwatch_scrapes:haproxy_backend_current_queue and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:haproxy_backend_current_queue[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
 
       - alert: HaproxyDown
-        expr: rackwatch_scrapes:haproxy_up == 0
+        expr: >-
+          (rackwatch_scrapes:haproxy_up == 0)
+          unless on (cluster, project, name) rackwatch_scrapes:haproxy_accepted{alert="HaproxyDown"}
         for: 2m # longer than a restart, or the start of a container that was moved
         keep_firing_for: 5m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }
@@ -81,8 +86,9 @@ groups:
 
       - alert: HaproxySessionsNearLimit
         expr: >-
-          rackwatch_scrapes:haproxy_frontend_current_sessions / (rackwatch_scrapes:haproxy_frontend_limit_sessions > 0) > 0.9
-          or rackwatch_scrapes:haproxy_process_current_connections / (rackwatch_scrapes:haproxy_process_max_connections > 0) > 0.9
+          (rackwatch_scrapes:haproxy_frontend_current_sessions / (rackwatch_scrapes:haproxy_frontend_limit_sessions > 0) > 0.9
+          or rackwatch_scrapes:haproxy_process_current_connections / (rackwatch_scrapes:haproxy_process_max_connections > 0) > 0.9)
+          unless on (cluster, project, name, proxy) rackwatch_scrapes:haproxy_accepted{alert="HaproxySessionsNearLimit"}
         for: 5m # ignores a short peak of requests
         keep_firing_for: 5m
         labels: { severity: warning, component: services }
@@ -97,7 +103,9 @@ groups:
           verdict: *verdict
 
       - alert: HaproxyReloadFailed
-        expr: rackwatch_scrapes:haproxy_failed_reloads > 0
+        expr: >-
+          (rackwatch_scrapes:haproxy_failed_reloads > 0)
+          unless on (cluster, project, name) rackwatch_scrapes:haproxy_accepted{alert="HaproxyReloadFailed"}
         for: 2m # ignores a mistake that is corrected immediately
         keep_firing_for: 5m
         labels: { severity: warning, component: services }
@@ -131,8 +139,9 @@ groups:
       # server. Only rackwatch can determine this, so the rule also uses its finding.
       - alert: HaproxyNoServers
         expr: >-
-          min without (name, member, state) (rackwatch_scrapes:haproxy_backend_status{state="DOWN"}) == 1
-          or max without (check, member, thing, name) (label_replace(label_replace(rackwatch_scrapes:haproxy_backend_lost, "proxy", "$1", "name", "(?:.+/)?([^ /]+)(?: of .+)?"), "project", "$1", "name", "(.+)/.+")) == 1
+          (min without (name, member, state) (rackwatch_scrapes:haproxy_backend_status{state="DOWN"}) == 1
+          or max without (check, member, thing, name) (label_replace(label_replace(rackwatch_scrapes:haproxy_backend_lost, "proxy", "$1", "name", "(?:.+/)?([^ /]+)(?: of .+)?"), "project", "$1", "name", "(.+)/.+")) == 1)
+          unless on (cluster, project, proxy) rackwatch_scrapes:haproxy_accepted{alert="HaproxyNoServers"}
         for: 2m # ignores a restart of the only server, or its move to another member
         keep_firing_for: 12m # longer than the alerts that it mutes, which would otherwise be sent after the repair
         labels: { severity: critical, component: services }
@@ -151,9 +160,10 @@ groups:
       # insights are disabled. Aggregated over load balancers: the one that reports the most servers as down counts.
       - alert: HaproxyServerDown
         expr: >-
-          label_replace(rackwatch_scrapes:backend_servers_down > 0, "absent", "$1", "member", "(.*)")
+          (label_replace(rackwatch_scrapes:backend_servers_down > 0, "absent", "$1", "member", "(.*)")
           or max without (name, member, state) (rackwatch_scrapes:haproxy_backend_agg_server_status{state="DOWN"}) > 0
-          unless on (cluster, project, proxy) rackwatch_scrapes:backend_servers_down
+          unless on (cluster, project, proxy) rackwatch_scrapes:backend_servers_down)
+          unless on (cluster, project, proxy) rackwatch_scrapes:haproxy_accepted{alert="HaproxyServerDown"}
         for: 5m # ignores a restart, and an instance that moves
         keep_firing_for: 5m
         labels: { severity: warning, component: services, maintenance: expected }
@@ -186,7 +196,9 @@ groups:
       # Aggregated over load balancers and response codes, for the ratio. Requires more than 0.2 requests per
       # second, because with less traffic a single error gives a high ratio.
       - alert: HaproxyErrors
-        expr: sum without (name, member, code) (rackwatch_scrapes:haproxy_frontend_http_responses_rate5m{code="5xx"}) / (sum without (name, member, code) (rackwatch_scrapes:haproxy_frontend_http_responses_rate5m) > 0.2) > 0.05
+        expr: >-
+          (sum without (name, member, code) (rackwatch_scrapes:haproxy_frontend_http_responses_rate5m{code="5xx"}) / (sum without (name, member, code) (rackwatch_scrapes:haproxy_frontend_http_responses_rate5m) > 0.2) > 0.05)
+          unless on (cluster, project, proxy) rackwatch_scrapes:haproxy_accepted{alert="HaproxyErrors"}
         for: 5m # ignores the deployment of a new version
         keep_firing_for: 5m
         labels: { severity: warning, component: services }

@@ -16,6 +16,9 @@ groups:
         expr: max without (instance, replica, job) (rackwatch_join_coverage_ratio) or rackwatch_scrapes:join_coverage_ratio and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:join_coverage_ratio[5m]) and on (cluster) insights:rackwatch_scrapes:down
       - record: rackwatch_scrapes:route_missing
         expr: max without (instance, replica, job) (rackwatch_route_missing) or rackwatch_scrapes:route_missing and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:route_missing[5m]) and on (cluster) insights:rackwatch_scrapes:down
+      # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
+      - record: rackwatch_scrapes:insights_accepted
+        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:insights_accepted and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:insights_accepted[5m]) and on (cluster) insights:rackwatch_scrapes:down
       - record: rackwatch_scrapes:route_received
         expr: max without (instance, replica, job) (rackwatch_route_received) or rackwatch_scrapes:route_received and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:route_received[5m]) and on (cluster) insights:rackwatch_scrapes:down
       - record: rackwatch_scrapes:route_unexpected
@@ -56,7 +59,9 @@ groups:
 
       # Aggregated over routers, because a route that all of them lack is one fault, at the peer that announces it.
       - alert: RouteMissing
-        expr: max without (router) (rackwatch_scrapes:route_missing) == 1
+        expr: >-
+          (max without (router) (rackwatch_scrapes:route_missing) == 1)
+          unless on (cluster, prefix) rackwatch_scrapes:insights_accepted{alert="RouteMissing"}
         for: 5m # a router learns its routes within a minute after its start
         keep_firing_for: 5m
         labels: { severity: warning, component: routes }
@@ -74,7 +79,9 @@ groups:
 
       # Aggregated over routers and next hops, because one route is sufficient.
       - alert: PrefixUnreachable
-        expr: max without (router, nexthop) (rackwatch_scrapes:route_received) == 0
+        expr: >-
+          (max without (router, nexthop) (rackwatch_scrapes:route_received) == 0)
+          unless on (cluster, prefix) rackwatch_scrapes:insights_accepted{alert="PrefixUnreachable"}
         for: 3m # after a failure, graceful restart keeps routes for two minutes
         keep_firing_for: 7m # longer than RouteMissing, which it mutes
         labels: { severity: critical, component: routes }
@@ -91,7 +98,9 @@ groups:
 
       # Aggregated over routers, because a route that all of them have is one fault, at the peer that announces it.
       - alert: RouteUnexpected
-        expr: max without (router) (rackwatch_scrapes:route_unexpected) == 1
+        expr: >-
+          (max without (router) (rackwatch_scrapes:route_unexpected) == 1)
+          unless on (cluster, prefix, nexthop) rackwatch_scrapes:insights_accepted{alert="RouteUnexpected"}
         for: 15m # both members may announce a moved instance until graceful restart ends
         keep_firing_for: 5m
         labels: { severity: warning, component: routes }
@@ -149,7 +158,9 @@ groups:
       # Quorums, gateways, VRRP and providers have their own alerts, which describe the effect on users. The label
       # `component` of the metric is renamed to `part`, because alerts have their own label `component`.
       - alert: RedundancyBelowMinimum
-        expr: rackwatch_scrapes:redundancy_faults_tolerated{part=~"ceph_mgr|ceph_mds|ceph_osd_host|ovn_northd|lxd_voter|anycast_origin"} < 0
+        expr: >-
+          (rackwatch_scrapes:redundancy_faults_tolerated{part=~"ceph_mgr|ceph_mds|ceph_osd_host|ovn_northd|lxd_voter|anycast_origin"} < 0)
+          unless on (cluster, part, member, name) rackwatch_scrapes:insights_accepted{alert="RedundancyBelowMinimum"}
         for: 3m # failovers take at most a minute
         keep_firing_for: 5m
         labels: { severity: critical, component: redundancy }
@@ -168,7 +179,9 @@ groups:
       # `component` of the metric is renamed to `part`, because alerts have their own label `component`. The name of
       # a gateway is that of its network in OVN. The texts look up the name in LXD or Incus.
       - alert: RedundancyExhausted
-        expr: rackwatch_scrapes:redundancy_faults_tolerated{part!~"psu|fan|bond_leg|mesh_link"} == 0 and rackwatch_scrapes:redundancy_designed > 0
+        expr: >-
+          (rackwatch_scrapes:redundancy_faults_tolerated{part!~"psu|fan|bond_leg|mesh_link"} == 0 and rackwatch_scrapes:redundancy_designed > 0)
+          unless on (cluster, part, member, name) rackwatch_scrapes:insights_accepted{alert="RedundancyExhausted"}
         for: 10m # longer than a restart
         keep_firing_for: 5m
         labels: { severity: warning, component: redundancy, maintenance: expected }

@@ -25,6 +25,9 @@ groups:
       # The offset excludes targets that are too new to have five samples.
       - record: lxd:rackwatch_scrapes:slow
         expr: min by (cluster) (count_over_time(up[5m30s]) and up offset 5m and on (cluster, job, instance) {__name__=~"rackwatch_(build_info|target_up)"}) < 5
+      # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
+      - record: rackwatch_scrapes:lxd_accepted
+        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:lxd_accepted and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:lxd_accepted[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:member_healed_while_powered
         expr: max without (instance, replica, job) (rackwatch_member_healed_while_powered) or rackwatch_scrapes:member_healed_while_powered and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:member_healed_while_powered[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:member_healed
@@ -107,7 +110,9 @@ groups:
         expr: max without (instance, replica, job) (member_device:link_utilization:ratio5m and on (cluster, member, device) {__name__=~"(lxd|incus)_link_speed_bytes_per_second"}) or rackwatch_scrapes:link_utilization and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:link_utilization[5m]) and on (cluster) lxd:rackwatch_scrapes:down
 
       - alert: MemberOffline
-        expr: rackwatch_scrapes:member_offline unless on (cluster) lxd:rackwatch_scrapes:slow or rackwatch_scrapes:member_offline and rackwatch_scrapes:member_offline offset 1m
+        expr: >-
+          (rackwatch_scrapes:member_offline unless on (cluster) lxd:rackwatch_scrapes:slow or rackwatch_scrapes:member_offline and rackwatch_scrapes:member_offline offset 1m)
+          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="MemberOffline"}
         for: 1m # LXD itself waits for 20 s (cluster.offline_threshold)
         keep_firing_for: 12m # the alerts that it mutes end later, and would otherwise be sent after the recovery
         labels: { severity: critical, component: lxd, absent: "{{ $labels.member }}" }
@@ -134,7 +139,9 @@ groups:
 
       # Immediate, because two writers on one RBD image destroy it.
       - alert: HealedMemberStillPowered
-        expr: rackwatch_scrapes:member_healed_while_powered == 1
+        expr: >-
+          (rackwatch_scrapes:member_healed_while_powered == 1)
+          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="HealedMemberStillPowered"}
         keep_firing_for: 14m # longer than MemberHealedAway, which it mutes
         labels: { severity: critical, component: lxd }
         annotations:
@@ -151,7 +158,9 @@ groups:
       # MemberOffline ends after healing, because LXD then reports the member as evacuated. The cluster still lacks
       # a member. Immediate, because LXD has already waited for cluster.healing_threshold.
       - alert: MemberHealedAway
-        expr: rackwatch_scrapes:member_healed == 1
+        expr: >-
+          (rackwatch_scrapes:member_healed == 1)
+          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="MemberHealedAway"}
         keep_firing_for: 12m # like MemberOffline
         labels: { severity: critical, component: lxd, absent: "{{ $labels.member }}" }
         annotations:
@@ -167,7 +176,9 @@ groups:
           verdict: *verdict
 
       - alert: MemberBlocked
-        expr: max without (status) (rackwatch_scrapes:member_status{status="blocked"}) == 1
+        expr: >-
+          (max without (status) (rackwatch_scrapes:member_status{status="blocked"}) == 1)
+          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="MemberBlocked"}
         for: 30m # during an upgrade, members wait for each other for minutes
         keep_firing_for: 5m
         labels: { severity: warning, component: lxd }
@@ -185,7 +196,9 @@ groups:
       # LXD still reports an evacuated member that has failed as "evacuated", so this uses rackwatch's own
       # connection.
       - alert: EvacuatedMemberUnreachable
-        expr: rackwatch_scrapes:member_maintenance == 1 and on (cluster, member) rackwatch_scrapes:member_reachable == 0
+        expr: >-
+          (rackwatch_scrapes:member_maintenance == 1 and on (cluster, member) rackwatch_scrapes:member_reachable == 0)
+          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="EvacuatedMemberUnreachable"}
         for: 30m # a reboot with memory test and firmware updates takes up to 20 minutes
         keep_firing_for: 7m # longer than MaintenanceOverrun, which it mutes
         labels: { severity: critical, component: lxd }
@@ -202,8 +215,12 @@ groups:
       # Sends no notification, but mutes the expected alerts of a reboot. The state in LXD is not sufficient: it is
       # "online" as soon as a restore starts, and remains "evacuated" if the member does not return. Immediate, so
       # that it starts before them.
+      # It also fires for a failed member whose fault is accepted, so that the effects remain muted.
       - alert: MemberInMaintenance
-        expr: rackwatch_scrapes:member_maintenance == 1
+        expr: >-
+          rackwatch_scrapes:member_maintenance == 1
+          or (rackwatch_scrapes:member_offline or rackwatch_scrapes:member_healed == 1)
+          and on (cluster, member) rackwatch_scrapes:lxd_accepted{alert=~"MemberOffline|MemberHealedAway"}
         keep_firing_for: 12m # muted faults may last five minutes after the restore, and their alerts five minutes longer
         labels: { severity: none, component: lxd, absent: "{{ $labels.member }}" }
         annotations:
@@ -217,7 +234,9 @@ groups:
           verdict: *verdict
 
       - alert: MaintenanceOverrun
-        expr: rackwatch_scrapes:member_maintenance == 1
+        expr: >-
+          (rackwatch_scrapes:member_maintenance == 1)
+          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="MaintenanceOverrun"}
         for: 2h # four times the duration of evacuation, reboot and restore with 20 instances
         keep_firing_for: 5m
         labels: { severity: warning, component: lxd }
@@ -237,8 +256,9 @@ groups:
       # over members, to count them.
       - alert: SeveralMembersInMaintenance
         expr: >-
-          count by (cluster) (rackwatch_scrapes:member_maintenance == 1) > 1
-          and on (cluster) (count by (cluster) (rackwatch_scrapes:member_maintenance == 1) >= 0.5 * count by (cluster) (rackwatch_scrapes:member_maintenance) or rackwatch_scrapes:spare_needed)
+          (count by (cluster) (rackwatch_scrapes:member_maintenance == 1) > 1
+          and on (cluster) (count by (cluster) (rackwatch_scrapes:member_maintenance == 1) >= 0.5 * count by (cluster) (rackwatch_scrapes:member_maintenance) or rackwatch_scrapes:spare_needed))
+          unless on (cluster) rackwatch_scrapes:lxd_accepted{alert="SeveralMembersInMaintenance"}
         for: 2m # a restore may end after the next evacuation has started
         keep_firing_for: 5m
         labels: { severity: critical, component: lxd }
@@ -254,7 +274,9 @@ groups:
           verdict: *verdict
 
       - alert: StoragePoolUnavailable
-        expr: rackwatch_scrapes:storage_pool_up == 0
+        expr: >-
+          (rackwatch_scrapes:storage_pool_up == 0)
+          unless on (cluster, member, pool) rackwatch_scrapes:lxd_accepted{alert="StoragePoolUnavailable"}
         for: 5m # Ceph does not respond during an election, and a host imports its pools one after the other when it starts
         keep_firing_for: 5m
         labels: { severity: critical, component: lxd }
@@ -271,7 +293,9 @@ groups:
       # 0.85 leaves time to react. Pools on Ceph have their own alerts, which use Ceph's values and account for
       # replication.
       - alert: StoragePoolNearlyFull
-        expr: rackwatch_scrapes:local_pool_used_ratio > 0.85 or rackwatch_scrapes:local_pool_inodes_used_ratio > 0.85
+        expr: >-
+          (rackwatch_scrapes:local_pool_used_ratio > 0.85 or rackwatch_scrapes:local_pool_inodes_used_ratio > 0.85)
+          unless on (cluster, member, pool) rackwatch_scrapes:lxd_accepted{alert="StoragePoolNearlyFull"}
         for: 30m # a backup temporarily needs space
         keep_firing_for: 5m
         labels: { severity: warning, component: lxd }
@@ -288,7 +312,9 @@ groups:
 
       # 0.97, because file systems such as btrfs and ZFS reject writes before they are completely full.
       - alert: StoragePoolFull
-        expr: rackwatch_scrapes:local_pool_used_ratio > 0.97 or rackwatch_scrapes:local_pool_inodes_used_ratio > 0.97
+        expr: >-
+          (rackwatch_scrapes:local_pool_used_ratio > 0.97 or rackwatch_scrapes:local_pool_inodes_used_ratio > 0.97)
+          unless on (cluster, member, pool) rackwatch_scrapes:lxd_accepted{alert="StoragePoolFull"}
         for: 2m # short, because the remaining space can run out within minutes
         keep_firing_for: 7m # longer than StoragePoolNearlyFull, which it mutes
         labels: { severity: critical, component: lxd }
@@ -304,7 +330,9 @@ groups:
           verdict: *verdict
 
       - alert: InstanceDown
-        expr: rackwatch_scrapes:instance_down == 1
+        expr: >-
+          (rackwatch_scrapes:instance_down == 1)
+          unless on (cluster, project, name) rackwatch_scrapes:lxd_accepted{alert="InstanceDown"}
         for: 5m # moving a container stops it for a minute or two
         keep_firing_for: 5m
         labels: { severity: warning, component: instances, absent: "{{ $labels.member }}", scope: member }
@@ -319,7 +347,9 @@ groups:
           verdict: *verdict
 
       - alert: InstanceDisplaced
-        expr: rackwatch_scrapes:instance_displaced == 1
+        expr: >-
+          (rackwatch_scrapes:instance_displaced == 1)
+          unless on (cluster, project, name) rackwatch_scrapes:lxd_accepted{alert="InstanceDisplaced"}
         for: 2h # time to move the instance back manually
         keep_firing_for: 5m
         labels: { severity: info, component: instances, absent: "{{ $labels.origin }}", maintenance: expected }
@@ -351,7 +381,9 @@ groups:
 
       # If an instance is expected to run, InstanceDown fires instead.
       - alert: InstanceEndedByItself
-        expr: rackwatch_scrapes:instance_ended_by_itself == 1
+        expr: >-
+          (rackwatch_scrapes:instance_ended_by_itself == 1)
+          unless on (cluster, project, name) rackwatch_scrapes:lxd_accepted{alert="InstanceEndedByItself"}
         for: 5m # an instance that restarts itself stops first
         keep_firing_for: 5m
         labels: { severity: warning, component: instances, absent: "{{ $labels.member }}", scope: member }
@@ -388,7 +420,9 @@ groups:
 
       # The ratio excludes caches. At 0.95, the kernel has already freed them and is about to kill processes.
       - alert: MemberMemoryFull
-        expr: rackwatch_scrapes:member_memory_used_ratio > 0.95
+        expr: >-
+          (rackwatch_scrapes:member_memory_used_ratio > 0.95)
+          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="MemberMemoryFull"}
         for: 10m # an evacuation causes a peak
         keep_firing_for: 5m
         labels: { severity: warning, component: lxd }
@@ -406,7 +440,9 @@ groups:
       # is 3 s, because other members treat a member with a difference of 5 s as offline. Aggregated over members,
       # for their median.
       - alert: MemberClockOff
-        expr: abs(rackwatch_scrapes:member_clock_offset_seconds - on (cluster) group_left quantile by (cluster) (0.5, rackwatch_scrapes:member_clock_offset_seconds)) > 3
+        expr: >-
+          (abs(rackwatch_scrapes:member_clock_offset_seconds - on (cluster) group_left quantile by (cluster) (0.5, rackwatch_scrapes:member_clock_offset_seconds)) > 3)
+          unless on (cluster, member) rackwatch_scrapes:lxd_accepted{alert="MemberClockOff"}
         for: 5m # a host contacts its time servers after a boot
         keep_firing_for: 5m
         labels: { severity: warning, component: lxd, absent: "{{ $labels.member }}", scope: member }
@@ -448,8 +484,9 @@ groups:
       # before they expire. If they have less than 14 days left, the renewal has failed.
       - alert: CertificateExpiring
         expr: >-
-          rackwatch_scrapes:certificate_expiry_timestamp_seconds{kind!="pinned"} - time() < 30 * 86400
-          unless rackwatch_scrapes:certificate_expiry_timestamp_seconds{kind="cluster", name="acme"} > time() + 14 * 86400
+          (rackwatch_scrapes:certificate_expiry_timestamp_seconds{kind!="pinned"} - time() < 30 * 86400
+          unless rackwatch_scrapes:certificate_expiry_timestamp_seconds{kind="cluster", name="acme"} > time() + 14 * 86400)
+          unless on (cluster, kind, name, fingerprint) rackwatch_scrapes:lxd_accepted{alert="CertificateExpiring"}
         for: 1h # not urgent after years of validity
         keep_firing_for: 5m
         labels: { severity: warning, component: lxd }
@@ -464,7 +501,9 @@ groups:
           verdict: *verdict
 
       - alert: CertificateExpiresSoon
-        expr: rackwatch_scrapes:member_certificate_expiry_timestamp_seconds{kind=~"cluster|own|server|ovn"} - time() < 7 * 86400
+        expr: >-
+          (rackwatch_scrapes:member_certificate_expiry_timestamp_seconds{kind=~"cluster|own|server|ovn"} - time() < 7 * 86400)
+          unless on (cluster, kind, name, fingerprint) rackwatch_scrapes:lxd_accepted{alert="CertificateExpiresSoon"}
         for: 10m # time to correct a wrong clock on the host of Prometheus
         keep_firing_for: 5m
         labels: { severity: critical, component: lxd }
@@ -482,7 +521,9 @@ groups:
       # Even copying a large volume takes less than 6 h. Commands and consoles are ignored: they last as long as
       # they are used.
       - alert: OperationHangs
-        expr: time() - rackwatch_scrapes:operations_oldest_start_timestamp_seconds{description!~"Executing command|Showing console"} > 6 * 3600
+        expr: >-
+          (time() - rackwatch_scrapes:operations_oldest_start_timestamp_seconds{description!~"Executing command|Showing console"} > 6 * 3600)
+          unless on (cluster, member, description) rackwatch_scrapes:lxd_accepted{alert="OperationHangs"}
         keep_firing_for: 5m
         labels: { severity: warning, component: lxd }
         annotations:
@@ -501,7 +542,9 @@ groups:
       # are ignored, and an offline member has its own alert. Aggregated over projects, to count all warnings of a
       # member.
       - alert: ServerWarningActive
-        expr: sum without (project, severity_level) (rackwatch_scrapes:warnings{warning!~".*CGroup.*|.*AppArmor.*|SELinux.*|.*netfilter.*|Missing virtiofsd|IPv6 networks.*|Instance type not operational|Offline cluster member"}) > 0
+        expr: >-
+          (sum without (project, severity_level) (rackwatch_scrapes:warnings{warning!~".*CGroup.*|.*AppArmor.*|SELinux.*|.*netfilter.*|Missing virtiofsd|IPv6 networks.*|Instance type not operational|Offline cluster member"}) > 0)
+          unless on (cluster, member, warning) rackwatch_scrapes:lxd_accepted{alert="ServerWarningActive"}
         for: 15m # LXD resolves many of its warnings itself
         keep_firing_for: 5m
         labels: { severity: warning, component: lxd, maintenance: expected }
@@ -518,7 +561,9 @@ groups:
       # Image servers have a new version every day, or at least every two or three weeks, so 45 days without one
       # indicate a fault.
       - alert: ImagesNotUpdated
-        expr: time() - rackwatch_scrapes:project_images_auto_updated_timestamp_seconds > 45 * 86400
+        expr: >-
+          (time() - rackwatch_scrapes:project_images_auto_updated_timestamp_seconds > 45 * 86400)
+          unless on (cluster, project) rackwatch_scrapes:lxd_accepted{alert="ImagesNotUpdated"}
         keep_firing_for: 5m
         labels: { severity: info, component: lxd }
         annotations:
@@ -534,7 +579,9 @@ groups:
 
       # Above 0.9, LXD may reject the next instance or volume.
       - alert: ProjectQuotaNear
-        expr: rackwatch_scrapes:project_used_ratio > 0.9
+        expr: >-
+          (rackwatch_scrapes:project_used_ratio > 0.9)
+          unless on (cluster, project, resource) rackwatch_scrapes:lxd_accepted{alert="ProjectQuotaNear"}
         for: 30m # builds and migrations temporarily need space
         keep_firing_for: 5m
         labels: { severity: info, component: instances }
@@ -551,7 +598,9 @@ groups:
       # The deadline is two intervals of the schedule after the last snapshot, so a single failed snapshot is not
       # reported.
       - alert: SnapshotOverdue
-        expr: time() - rackwatch_scrapes:snapshot_deadline_timestamp_seconds > 0
+        expr: >-
+          (time() - rackwatch_scrapes:snapshot_deadline_timestamp_seconds > 0)
+          unless on (cluster, project, name, pool, volume) rackwatch_scrapes:lxd_accepted{alert="SnapshotOverdue"}
         for: 1h # the server creates its snapshots one after the other
         keep_firing_for: 5m
         labels: { severity: warning, component: instances }
@@ -574,9 +623,10 @@ groups:
       # instance has series on two members.
       - alert: InstanceDiskNearlyFull
         expr: >-
-          rackwatch_scrapes:filesystem_used_ratio{device!=""} > 0.9
+          (rackwatch_scrapes:filesystem_used_ratio{device!=""} > 0.9
           or rackwatch_scrapes:instance_disk_used_ratio > 0.9
-          unless on (cluster, project, name) (rackwatch_scrapes:filesystem_used_ratio{mountpoint="/", device!=""} or rackwatch_scrapes:instance_info{kind="virtual-machine"})
+          unless on (cluster, project, name) (rackwatch_scrapes:filesystem_used_ratio{mountpoint="/", device!=""} or rackwatch_scrapes:instance_info{kind="virtual-machine"}))
+          unless on (cluster, project, name) rackwatch_scrapes:lxd_accepted{alert="InstanceDiskNearlyFull"}
         for: 30m # a build or a database dump temporarily needs space
         keep_firing_for: 5m
         labels: { severity: warning, component: instances }
@@ -609,7 +659,9 @@ groups:
           verdict: *verdict
 
       - alert: NetworkUnavailable
-        expr: rackwatch_scrapes:network_up == 0
+        expr: >-
+          (rackwatch_scrapes:network_up == 0)
+          unless on (cluster, project, network, member) rackwatch_scrapes:lxd_accepted{alert="NetworkUnavailable"}
         for: 10m # the server tries again every minute, and OVN may need to elect a leader first
         keep_firing_for: 5m
         labels: { severity: warning, component: network, maintenance: expected }
@@ -628,7 +680,9 @@ groups:
       # Networks with at most eight addresses are ignored, because they are usually created for a fixed number of
       # instances.
       - alert: NetworkAddressesFew
-        expr: rackwatch_scrapes:network_addresses_free_ratio < 0.05
+        expr: >-
+          (rackwatch_scrapes:network_addresses_free_ratio < 0.05)
+          unless on (cluster, project, network, member) rackwatch_scrapes:lxd_accepted{alert="NetworkAddressesFew"}
         for: 15m # CI jobs temporarily create many instances
         keep_firing_for: 5m
         labels: { severity: warning, component: network }
@@ -644,7 +698,9 @@ groups:
           verdict: *verdict
 
       - alert: NetworkPeerDown
-        expr: rackwatch_scrapes:network_peer_state{state=~"pending|errored"} == 1
+        expr: >-
+          (rackwatch_scrapes:network_peer_state{state=~"pending|errored"} == 1)
+          unless on (cluster, project, network, peer) rackwatch_scrapes:lxd_accepted{alert="NetworkPeerDown"}
         for: 1h # both peers are created manually, possibly by different people
         keep_firing_for: 5m
         labels: { severity: warning, component: network }
@@ -662,7 +718,9 @@ groups:
 
       # Excludes mesh links, which are down while the member at the other end reboots. MeshLinkDown covers them.
       - alert: LinkDown
-        expr: rackwatch_scrapes:link_up{role!="mesh"} == 0
+        expr: >-
+          (rackwatch_scrapes:link_up{role!="mesh"} == 0)
+          unless on (cluster, member, device) rackwatch_scrapes:lxd_accepted{alert="LinkDown"}
         for: 2m # spanning tree and LACP take up to a minute
         keep_firing_for: 7m # longer than BondLegLost, which it mutes
         labels: { severity: warning, component: network, absent: "{{ $labels.member }}", scope: member }
@@ -678,8 +736,9 @@ groups:
 
       - alert: MeshLinkDown
         expr: >-
-          (rackwatch_scrapes:link_up{role="mesh"} == 0) * on (cluster, member, device) group_left (absent) rackwatch_scrapes:lxd_absent
-          or ignoring (absent) rackwatch_scrapes:link_up{role="mesh"} == 0
+          ((rackwatch_scrapes:link_up{role="mesh"} == 0) * on (cluster, member, device) group_left (absent) rackwatch_scrapes:lxd_absent
+          or ignoring (absent) rackwatch_scrapes:link_up{role="mesh"} == 0)
+          unless on (cluster, member, device) rackwatch_scrapes:lxd_accepted{alert="MeshLinkDown"}
         for: 2m # LACP takes up to a minute
         keep_firing_for: 7m # longer than MeshBondLegLost, which it mutes
         labels: { severity: warning, component: network, maintenance: expected }
@@ -694,7 +753,9 @@ groups:
           verdict: *verdict
 
       - alert: BondLegLost
-        expr: rackwatch_scrapes:link_bond_legs_lost{role!="mesh"} > 0
+        expr: >-
+          (rackwatch_scrapes:link_bond_legs_lost{role!="mesh"} > 0)
+          unless on (cluster, member, device) rackwatch_scrapes:lxd_accepted{alert="BondLegLost"}
         for: 2m # LACP takes up to a minute
         keep_firing_for: 5m
         labels: { severity: warning, component: network, absent: "{{ $labels.member }}", scope: member }
@@ -710,8 +771,9 @@ groups:
 
       - alert: MeshBondLegLost
         expr: >-
-          (rackwatch_scrapes:link_bond_legs_lost{role="mesh"} > 0) * on (cluster, member, device) group_left (absent) rackwatch_scrapes:lxd_absent
-          or ignoring (absent) rackwatch_scrapes:link_bond_legs_lost{role="mesh"} > 0
+          ((rackwatch_scrapes:link_bond_legs_lost{role="mesh"} > 0) * on (cluster, member, device) group_left (absent) rackwatch_scrapes:lxd_absent
+          or ignoring (absent) rackwatch_scrapes:link_bond_legs_lost{role="mesh"} > 0)
+          unless on (cluster, member, device) rackwatch_scrapes:lxd_accepted{alert="MeshBondLegLost"}
         for: 2m # LACP takes up to a minute
         keep_firing_for: 5m
         labels: { severity: warning, component: network, maintenance: expected }

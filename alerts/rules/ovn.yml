@@ -13,6 +13,9 @@ groups:
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(ovn:rackwatch_scrapes:down[4m]))
       - record: rackwatch_scrapes:ovn_gateway_unbound
         expr: max without (instance, replica, job) (ovn_gateway_unbound) or rackwatch_scrapes:ovn_gateway_unbound and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_gateway_unbound[5m]) and on (cluster) ovn:rackwatch_scrapes:down
+      # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
+      - record: rackwatch_scrapes:ovn_accepted
+        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:ovn_accepted and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_accepted[5m]) and on (cluster) ovn:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ovn_gateway_on_preferred_chassis
         expr: max without (instance, replica, job) (ovn_gateway_on_preferred_chassis) or rackwatch_scrapes:ovn_gateway_on_preferred_chassis and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_gateway_on_preferred_chassis[5m]) and on (cluster) ovn:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ovn_absent_gateway
@@ -99,7 +102,9 @@ groups:
 
       # The label `network` is the name in OVN. Texts look up the name in LXD or Incus.
       - alert: OvnGatewayUnbound
-        expr: rackwatch_scrapes:ovn_gateway_unbound == 1
+        expr: >-
+          (rackwatch_scrapes:ovn_gateway_unbound == 1)
+          unless on (cluster, network) rackwatch_scrapes:ovn_accepted{alert="OvnGatewayUnbound"}
         for: 2m # a failover takes seconds with BFD, or up to a minute without
         keep_firing_for: 5m
         labels: { severity: critical, component: ovn }
@@ -186,7 +191,9 @@ groups:
           verdict: *verdict
 
       - alert: OvnPortMisplaced
-        expr: rackwatch_scrapes:ovn_port_location_mismatch == 1
+        expr: >-
+          (rackwatch_scrapes:ovn_port_location_mismatch == 1)
+          unless on (cluster, project, name, device) rackwatch_scrapes:ovn_accepted{alert="OvnPortMisplaced"}
         for: 5m # a live migration temporarily binds the port on both members
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn }
@@ -202,7 +209,9 @@ groups:
           verdict: *verdict
 
       - alert: OvnPortDown
-        expr: rackwatch_scrapes:ovn_port_up == 0 and on (cluster, project, name) rackwatch_scrapes:ovn_running_instance == 1
+        expr: >-
+          (rackwatch_scrapes:ovn_port_up == 0 and on (cluster, project, name) rackwatch_scrapes:ovn_running_instance == 1)
+          unless on (cluster, project, name, device) rackwatch_scrapes:ovn_accepted{alert="OvnPortDown"}
         for: 5m # a port is up within seconds after an instance has started or moved
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
@@ -218,8 +227,9 @@ groups:
 
       - alert: OvnDatabaseServerDown
         expr: >-
-          (rackwatch_scrapes:ovn_db_up == 0) * on (cluster, server) group_left (absent) rackwatch_scrapes:ovn_absent_server
-          or ignoring (absent) rackwatch_scrapes:ovn_db_up == 0
+          ((rackwatch_scrapes:ovn_db_up == 0) * on (cluster, server) group_left (absent) rackwatch_scrapes:ovn_absent_server
+          or ignoring (absent) rackwatch_scrapes:ovn_db_up == 0)
+          unless on (cluster, db, server) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseServerDown"}
         for: 5m # a server reads its log for some seconds after a restart
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, maintenance: expected }
@@ -235,8 +245,9 @@ groups:
 
       - alert: OvnDatabaseServerCutOff
         expr: >-
-          ((rackwatch_scrapes:ovn_db_connected == 0) * on (cluster, server) group_left (absent) rackwatch_scrapes:ovn_absent_server or ignoring (absent) rackwatch_scrapes:ovn_db_connected == 0)
-          and on (cluster, db, server) rackwatch_scrapes:ovn_db_up == 1
+          (((rackwatch_scrapes:ovn_db_connected == 0) * on (cluster, server) group_left (absent) rackwatch_scrapes:ovn_absent_server or ignoring (absent) rackwatch_scrapes:ovn_db_connected == 0)
+          and on (cluster, db, server) rackwatch_scrapes:ovn_db_up == 1)
+          unless on (cluster, db, server) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseServerCutOff"}
         for: 5m # a server that joins again first needs to catch up
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, maintenance: expected }
@@ -267,7 +278,9 @@ groups:
           verdict: *verdict
 
       - alert: OvnDatabaseNoQuorum
-        expr: rackwatch_scrapes:ovn_db_no_quorum unless on (cluster) ovn:rackwatch_scrapes:slow or rackwatch_scrapes:ovn_db_no_quorum and rackwatch_scrapes:ovn_db_no_quorum offset 1m
+        expr: >-
+          (rackwatch_scrapes:ovn_db_no_quorum unless on (cluster) ovn:rackwatch_scrapes:slow or rackwatch_scrapes:ovn_db_no_quorum and rackwatch_scrapes:ovn_db_no_quorum offset 1m)
+          unless on (cluster, db) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseNoQuorum"}
         for: 1m # an election takes one to two election timers, which are seconds
         keep_firing_for: 12m # mutes warnings until servers and daemons have reconnected
         labels: { severity: critical, component: ovn }
@@ -283,7 +296,9 @@ groups:
           verdict: *verdict
 
       - alert: OvnDatabaseNoLeader
-        expr: rackwatch_scrapes:ovn_db_no_leader unless on (cluster) ovn:rackwatch_scrapes:slow or rackwatch_scrapes:ovn_db_no_leader and rackwatch_scrapes:ovn_db_no_leader offset 1m
+        expr: >-
+          (rackwatch_scrapes:ovn_db_no_leader unless on (cluster) ovn:rackwatch_scrapes:slow or rackwatch_scrapes:ovn_db_no_leader and rackwatch_scrapes:ovn_db_no_leader offset 1m)
+          unless on (cluster, db) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseNoLeader"}
         for: 1m # an election takes one to two election timers, which are seconds
         keep_firing_for: 6m # includes the minute for a second reading after an outage of rackwatch
         labels: { severity: critical, component: ovn }
@@ -299,7 +314,9 @@ groups:
 
       # Aggregated over servers, to count the different cluster ids of a database.
       - alert: OvnDatabaseSplit
-        expr: count by (cluster, db) (count by (cluster, db, cid) (rackwatch_scrapes:ovn_db_info{cid!=""})) > 1
+        expr: >-
+          (count by (cluster, db) (count by (cluster, db, cid) (rackwatch_scrapes:ovn_db_info{cid!=""})) > 1)
+          unless on (cluster, db) rackwatch_scrapes:ovn_accepted{alert="OvnDatabaseSplit"}
         for: 5m # a server that is being recreated temporarily has its own cluster
         keep_firing_for: 5m
         labels: { severity: critical, component: ovn }
@@ -318,8 +335,9 @@ groups:
       # progress. Incus never increments nb_cfg, so rackwatch also compares the contents of the two databases.
       - alert: OvnNorthdStuck
         expr: >-
-          rackwatch_scrapes:ovn_nb_cfg - rackwatch_scrapes:ovn_sb_cfg > 0 unless rackwatch_scrapes:ovn_sb_cfg_changes5m > 0
-          or rackwatch_scrapes:ovn_northd_overdue_changes > 0
+          (rackwatch_scrapes:ovn_nb_cfg - rackwatch_scrapes:ovn_sb_cfg > 0 unless rackwatch_scrapes:ovn_sb_cfg_changes5m > 0
+          or rackwatch_scrapes:ovn_northd_overdue_changes > 0)
+          unless on (cluster) rackwatch_scrapes:ovn_accepted{alert="OvnNorthdStuck"}
         for: 5m # northd takes seconds, even for a large change
         keep_firing_for: 5m
         labels: { severity: critical, component: ovn }
@@ -368,7 +386,9 @@ groups:
 
       # Muted while the member at either end is offline or in maintenance.
       - alert: OvnTunnelDown
-        expr: rackwatch_scrapes:ovn_tunnel_up == 0
+        expr: >-
+          (rackwatch_scrapes:ovn_tunnel_up == 0)
+          unless on (cluster, member, peer) rackwatch_scrapes:ovn_accepted{alert="OvnTunnelDown"}
         for: 2m # BFD takes seconds, and the failure of a member is detected by then
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.peer }}", maintenance: expected }
@@ -385,7 +405,9 @@ groups:
 
       # BFD counts both the loss and the return, so a reboot counts as two.
       - alert: OvnTunnelFlapping
-        expr: rackwatch_scrapes:ovn_tunnel_flaps_increase30m > 6
+        expr: >-
+          (rackwatch_scrapes:ovn_tunnel_flaps_increase30m > 6)
+          unless on (cluster, member, peer) rackwatch_scrapes:ovn_accepted{alert="OvnTunnelFlapping"}
         for: 1m # the range of the query already delays the alert
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn }
@@ -407,10 +429,11 @@ groups:
       # of starting instances.
       - alert: OvnChassisBehind
         expr: >-
-          rackwatch_scrapes:ovn_chassis_nb_cfg_lag > 0
+          (rackwatch_scrapes:ovn_chassis_nb_cfg_lag > 0
           unless rackwatch_scrapes:ovn_chassis_nb_cfg_lag_delta5m < on (cluster) group_left () 0.5 * max by (cluster) (delta(ovn_sb_cfg[5m]))
           unless (rackwatch_scrapes:ovn_chassis_nb_cfg_timestamp_seconds_changes5m > 0 unless on (cluster) rackwatch_scrapes:ovn_sb_cfg)
-          or rackwatch_scrapes:ovn_controller_overdue_ports > 0
+          or rackwatch_scrapes:ovn_controller_overdue_ports > 0)
+          unless on (cluster, member) rackwatch_scrapes:ovn_accepted{alert="OvnChassisBehind"}
         for: 5m # a large change takes seconds
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
@@ -507,7 +530,9 @@ groups:
       # node_exporter reports the kernel's connection tracking table, if prometheus.yml scrapes it. Open vSwitch
       # reports the table of a userspace datapath.
       - alert: ConnectionsNearlyFull
-        expr: rackwatch_scrapes:ovn_vswitch_connections_ratio > 0.9 or host:node_nf_conntrack_entries:ratio > 0.9
+        expr: >-
+          (rackwatch_scrapes:ovn_vswitch_connections_ratio > 0.9 or host:node_nf_conntrack_entries:ratio > 0.9)
+          unless on (cluster, member) rackwatch_scrapes:ovn_accepted{alert="ConnectionsNearlyFull"}
         for: 5m # closed connections remain in the table for up to two minutes
         keep_firing_for: 5m
         labels: { severity: warning, component: network }
@@ -562,9 +587,10 @@ groups:
       # Without access to OVN, this uses the states that LXD or Incus report.
       - alert: OvnLoadBalancerDown
         expr: >-
-          rackwatch_scrapes:ovn_load_balancer_backends_online == 0
+          (rackwatch_scrapes:ovn_load_balancer_backends_online == 0
           or rackwatch_scrapes:load_balancer_backends_online == 0
-          unless on (cluster) rackwatch_scrapes:ovn_load_balancer_backends_online
+          unless on (cluster) rackwatch_scrapes:ovn_load_balancer_backends_online)
+          unless on (cluster, vip, protocol) rackwatch_scrapes:ovn_accepted{alert="OvnLoadBalancerDown"}
         for: 3m # backends that are moved one after the other may all be down for a minute or two
         keep_firing_for: 5m
         labels: { severity: critical, component: ovn }
@@ -582,10 +608,11 @@ groups:
       # Without access to OVN, this uses the states that LXD or Incus report.
       - alert: OvnBackendDown
         expr: >-
-          (rackwatch_scrapes:ovn_service_monitor_state{state=~"offline|error"} == 1) * on (cluster, network, backend) group_left (absent) rackwatch_scrapes:ovn_absent_backend
+          ((rackwatch_scrapes:ovn_service_monitor_state{state=~"offline|error"} == 1) * on (cluster, network, backend) group_left (absent) rackwatch_scrapes:ovn_absent_backend
           or ignoring (absent) rackwatch_scrapes:ovn_service_monitor_state{state=~"offline|error"} == 1
           or rackwatch_scrapes:load_balancer_backend_state{state=~"offline|error"} == 1
-          unless on (cluster) rackwatch_scrapes:ovn_service_monitor_state
+          unless on (cluster) rackwatch_scrapes:ovn_service_monitor_state)
+          unless on (cluster, network, backend, protocol) rackwatch_scrapes:ovn_accepted{alert="OvnBackendDown"}
         for: 5m # ignores the restart of a backend
         keep_firing_for: 5m
         labels: { severity: warning, component: ovn, maintenance: expected }

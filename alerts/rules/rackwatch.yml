@@ -16,6 +16,9 @@ groups:
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(rackwatch:rackwatch_scrapes:down[4m]))
       - record: rackwatch_scrapes:target_up
         expr: max without (instance, replica, job) (rackwatch_target_up) or rackwatch_scrapes:target_up and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:target_up[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
+      # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
+      - record: rackwatch_scrapes:rackwatch_accepted
+        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:rackwatch_accepted and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:rackwatch_accepted[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
       - record: rackwatch_scrapes:monitors_reachable
         expr: max without (instance, replica, job) (rackwatch_ceph_mons_reachable) or rackwatch_scrapes:monitors_reachable and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:monitors_reachable[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
       - record: rackwatch_scrapes:target_absent
@@ -65,8 +68,9 @@ groups:
       # one cause.
       - alert: AllSourcesSilent
         expr: >-
-          max by (cluster) (rackwatch_scrapes:target_up{source=~"lxd|incus|ceph|ovn|frr"}) == 0
-          and count by (cluster) (count by (cluster, source) (rackwatch_scrapes:target_up{source=~"lxd|incus|ceph|ovn|frr"})) > 1
+          (max by (cluster) (rackwatch_scrapes:target_up{source=~"lxd|incus|ceph|ovn|frr"}) == 0
+          and count by (cluster) (count by (cluster, source) (rackwatch_scrapes:target_up{source=~"lxd|incus|ceph|ovn|frr"})) > 1)
+          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="AllSourcesSilent"}
         for: 2m # same as FrrAllRoutersSilent, the fastest alert about a single source
         keep_firing_for: 14m # longer than the alerts of single sources, which it mutes
         labels: { severity: critical, component: rackwatch }
@@ -93,8 +97,9 @@ groups:
       # Targets of all sources that none of the following alerts covers.
       - alert: TargetSilent
         expr: >-
-          rackwatch_scrapes:target_up{source!~"lxd|incus|ceph|ovn|frr|bmc"} == 0
-          or rackwatch_scrapes:target_up{source=~"lxd|incus", target="instances"} == 0
+          (rackwatch_scrapes:target_up{source!~"lxd|incus|ceph|ovn|frr|bmc"} == 0
+          or rackwatch_scrapes:target_up{source=~"lxd|incus", target="instances"} == 0)
+          unless on (cluster, source, target) rackwatch_scrapes:rackwatch_accepted{alert="TargetSilent"}
         for: 5m # longer than a restart
         keep_firing_for: 5m
         labels: { severity: warning, component: rackwatch }
@@ -110,7 +115,9 @@ groups:
           verdict: *verdict
 
       - alert: ClusterSilent
-        expr: max without (target) (rackwatch_scrapes:target_up{source=~"lxd|incus", target="cluster"}) == 0
+        expr: >-
+          (max without (target) (rackwatch_scrapes:target_up{source=~"lxd|incus", target="cluster"}) == 0)
+          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="ClusterSilent"}
         for: 3m # rackwatch uses any member; three minutes are longer than an election of the leader
         keep_firing_for: 7m # longer than TargetSilent, which it mutes
         labels: { severity: critical, component: lxd }
@@ -126,7 +133,9 @@ groups:
 
       # Aggregated over source and target, because the label `member` has the name of the target.
       - alert: MemberSilent
-        expr: max without (source, target) (label_replace(rackwatch_scrapes:target_up{source=~"lxd|incus", target!~"cluster|instances"}, "member", "$1", "target", "(.*)")) == 0
+        expr: >-
+          (max without (source, target) (label_replace(rackwatch_scrapes:target_up{source=~"lxd|incus", target!~"cluster|instances"}, "member", "$1", "target", "(.*)")) == 0)
+          unless on (cluster, member) rackwatch_scrapes:rackwatch_accepted{alert="MemberSilent"}
         for: 5m # an upgrade stops the LXD daemon for one or two minutes
         keep_firing_for: 5m
         labels: { severity: warning, component: lxd, absent: "{{ $labels.member }}", scope: member }
@@ -143,7 +152,9 @@ groups:
       # If managers do not respond but a monitor does, CephDataStale fires instead. Aggregated over the Ceph
       # clusters of one configuration.
       - alert: CephSilent
-        expr: max without (target) (rackwatch_scrapes:target_up{source="ceph"}) == 0 unless on (cluster) rackwatch_scrapes:monitors_reachable > 0
+        expr: >-
+          (max without (target) (rackwatch_scrapes:target_up{source="ceph"}) == 0 unless on (cluster) rackwatch_scrapes:monitors_reachable > 0)
+          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="CephSilent"}
         for: 3m # a failover of the manager takes half a minute, and the monitors respond meanwhile
         keep_firing_for: 12m # the warnings that it mutes end later, because managers return after the monitors
         labels: { severity: critical, component: ceph }
@@ -160,7 +171,9 @@ groups:
 
       # Aggregated over target, because there is only one.
       - alert: OvnSilent
-        expr: max without (target) (rackwatch_scrapes:target_up{source="ovn"}) == 0
+        expr: >-
+          (max without (target) (rackwatch_scrapes:target_up{source="ovn"}) == 0)
+          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="OvnSilent"}
         for: 3m # an election of the databases takes seconds
         keep_firing_for: 12m # mutes warnings until servers and daemons have reconnected
         labels: { severity: critical, component: ovn }
@@ -177,7 +190,9 @@ groups:
 
       # Aggregated over the routers, because the alert fires only if all of them are silent.
       - alert: FrrAllRoutersSilent
-        expr: max without (target) (rackwatch_scrapes:target_up{source="frr"}) == 0
+        expr: >-
+          (max without (target) (rackwatch_scrapes:target_up{source="frr"}) == 0)
+          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="FrrAllRoutersSilent"}
         for: 2m # routers restart one after the other, never all together
         keep_firing_for: 10m # the routers do not return together
         labels: { severity: critical, component: frr }
@@ -193,8 +208,9 @@ groups:
 
       - alert: FrrRouterSilent
         expr: >-
-          (max without (source) (rackwatch_scrapes:target_up{source="frr"}) == 0) * on (cluster, target) group_left (absent) rackwatch_scrapes:target_absent
-          or ignoring (absent) max without (source) (rackwatch_scrapes:target_up{source="frr"}) == 0
+          ((max without (source) (rackwatch_scrapes:target_up{source="frr"}) == 0) * on (cluster, target) group_left (absent) rackwatch_scrapes:target_absent
+          or ignoring (absent) max without (source) (rackwatch_scrapes:target_up{source="frr"}) == 0)
+          unless on (cluster, target) rackwatch_scrapes:rackwatch_accepted{alert="FrrRouterSilent"}
         for: 5m # time for the instance to restart and for its daemons to load their routes
         keep_firing_for: 5m
         labels: { severity: warning, component: frr, maintenance: expected }
@@ -211,7 +227,9 @@ groups:
       # A BMC has standby power, so a reboot of its server does not explain this alert. Aggregated over the
       # protocols with which rackwatch reads the BMC.
       - alert: BmcSilent
-        expr: max without (protocol) (rackwatch_scrapes:bmc_up) == 0
+        expr: >-
+          (max without (protocol) (rackwatch_scrapes:bmc_up) == 0)
+          unless on (cluster, member) rackwatch_scrapes:rackwatch_accepted{alert="BmcSilent"}
         for: 15m # BMCs sometimes hang and recover, and take minutes to restart
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -227,7 +245,9 @@ groups:
           verdict: *verdict
 
       - alert: RackwatchCollectorFailing
-        expr: rackwatch_scrapes:collector_success == 0 and on (cluster, source, target) rackwatch_scrapes:target_up == 1
+        expr: >-
+          (rackwatch_scrapes:collector_success == 0 and on (cluster, source, target) rackwatch_scrapes:target_up == 1)
+          unless on (cluster, source, target, collector) rackwatch_scrapes:rackwatch_accepted{alert="RackwatchCollectorFailing"}
         for: 10m # LXD and Ceph are "busy" for minutes while a member leaves or returns
         keep_firing_for: 5m
         labels: { severity: warning, component: rackwatch, maintenance: expected }
@@ -305,7 +325,9 @@ groups:
       # Things that depend on a missing thing get no alert of their own. Discovered targets, such as DNS servers,
       # are missing while an evacuation has stopped their instances, so they get the label `maintenance: expected`.
       - alert: ExpectedMissing
-        expr: label_replace(rackwatch_scrapes:expected_missing, "maintenance", "expected", "kind", "target") == 1
+        expr: >-
+          (label_replace(rackwatch_scrapes:expected_missing, "maintenance", "expected", "kind", "target") == 1)
+          unless on (cluster, source, target, kind, name) rackwatch_scrapes:rackwatch_accepted{alert="ExpectedMissing"}
         for: 15m # longer than any restart
         keep_firing_for: 5m
         labels: { severity: warning, component: rackwatch, absent: "{{ $labels.member }}", scope: member }

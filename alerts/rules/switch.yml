@@ -14,6 +14,9 @@ groups:
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(switch:rackwatch_scrapes:down[4m]))
       - record: rackwatch_scrapes:switch_up
         expr: max without (instance, replica, job) (switch_up) or rackwatch_scrapes:switch_up and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_up[5m]) and on (cluster) switch:rackwatch_scrapes:down
+      # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
+      - record: rackwatch_scrapes:switch_accepted
+        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:switch_accepted and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_accepted[5m]) and on (cluster) switch:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ciscoEnvMonSupplyState
         expr: max without (instance, replica, job) (ciscoEnvMonSupplyState) or rackwatch_scrapes:ciscoEnvMonSupplyState and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ciscoEnvMonSupplyState[5m]) and on (cluster) switch:rackwatch_scrapes:down
       - record: rackwatch_scrapes:switch_part_healthy
@@ -50,7 +53,9 @@ groups:
         expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:switch_finding and on (cluster) switch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:switch_finding[5m]) and on (cluster) switch:rackwatch_scrapes:down
 
       - alert: SwitchDown
-        expr: rackwatch_scrapes:switch_up == 0
+        expr: >-
+          (rackwatch_scrapes:switch_up == 0)
+          unless on (cluster, switch) rackwatch_scrapes:switch_accepted{alert="SwitchDown"}
         for: 2m # a busy switch gives SNMP the lowest priority
         keep_firing_for: 5m
         labels: { severity: critical, component: switch }
@@ -78,9 +83,10 @@ groups:
       # Switches without CISCO-ENVMON-MIB only have switch_part_healthy.
       - alert: SwitchSupplyFailed
         expr: >-
-          rackwatch_scrapes:ciscoEnvMonSupplyState > 1 != 5
+          (rackwatch_scrapes:ciscoEnvMonSupplyState > 1 != 5
           or rackwatch_scrapes:switch_part_healthy{kind="supply"} == 0
-          unless on (cluster, switch) rackwatch_scrapes:ciscoEnvMonSupplyState > 1 != 5
+          unless on (cluster, switch) rackwatch_scrapes:ciscoEnvMonSupplyState > 1 != 5)
+          unless on (cluster, switch, part, ciscoEnvMonSupplyStatusDescr) rackwatch_scrapes:switch_accepted{alert="SwitchSupplyFailed"}
         for: 2m # two readings of the switch
         keep_firing_for: 5m
         labels: { severity: warning, component: switch }
@@ -96,9 +102,10 @@ groups:
 
       - alert: SwitchFanFailed
         expr: >-
-          rackwatch_scrapes:ciscoEnvMonFanState > 1 != 5
+          (rackwatch_scrapes:ciscoEnvMonFanState > 1 != 5
           or rackwatch_scrapes:switch_part_healthy{kind="fan"} == 0
-          unless on (cluster, switch) rackwatch_scrapes:ciscoEnvMonFanState > 1 != 5
+          unless on (cluster, switch) rackwatch_scrapes:ciscoEnvMonFanState > 1 != 5)
+          unless on (cluster, switch, part, ciscoEnvMonFanStatusDescr) rackwatch_scrapes:switch_accepted{alert="SwitchFanFailed"}
         for: 2m # two readings of the switch
         keep_firing_for: 5m
         labels: { severity: warning, component: switch }
@@ -114,9 +121,10 @@ groups:
 
       - alert: SwitchTooWarm
         expr: >-
-          rackwatch_scrapes:ciscoEnvMonTemperatureState > 1 != 5
+          (rackwatch_scrapes:ciscoEnvMonTemperatureState > 1 != 5
           or rackwatch_scrapes:switch_part_healthy{kind="temperature"} == 0
-          unless on (cluster, switch) rackwatch_scrapes:ciscoEnvMonTemperatureState > 1 != 5
+          unless on (cluster, switch) rackwatch_scrapes:ciscoEnvMonTemperatureState > 1 != 5)
+          unless on (cluster, switch, part, ciscoEnvMonTemperatureStatusDescr) rackwatch_scrapes:switch_accepted{alert="SwitchTooWarm"}
         for: 5m # a person may block the air inlet briefly
         keep_firing_for: 5m
         labels: { severity: warning, component: switch }
@@ -133,7 +141,9 @@ groups:
 
       # Only stacks of two or more switches have this series.
       - alert: SwitchStackRingOpen
-        expr: rackwatch_scrapes:cswRingRedundant == 2
+        expr: >-
+          (rackwatch_scrapes:cswRingRedundant == 2)
+          unless on (cluster, switch) rackwatch_scrapes:switch_accepted{alert="SwitchStackRingOpen"}
         for: 5m # ignores the restart of a switch in the stack
         keep_firing_for: 5m
         labels: { severity: warning, component: switch }
@@ -149,7 +159,9 @@ groups:
 
       # A port that never had a link during the last week counts as unused, and is ignored.
       - alert: SwitchPortDown
-        expr: (rackwatch_scrapes:ifOperStatus != 1 and on (cluster, switch, ifName) rackwatch_scrapes:ifAdminStatus == 1 and on (cluster, switch, ifName) min_over_time(ifOperStatus[7d]) == 1) * on (cluster, switch, ifName) group_left (role) rackwatch_scrapes:switch_port_info
+        expr: >-
+          ((rackwatch_scrapes:ifOperStatus != 1 and on (cluster, switch, ifName) rackwatch_scrapes:ifAdminStatus == 1 and on (cluster, switch, ifName) min_over_time(ifOperStatus[7d]) == 1) * on (cluster, switch, ifName) group_left (role) rackwatch_scrapes:switch_port_info)
+          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchPortDown"}
         for: 2m # ignores a port reset by the device at the other end
         keep_firing_for: 5m
         labels: { severity: warning, component: switch }
@@ -164,7 +176,9 @@ groups:
           verdict: *verdict
 
       - alert: SwitchHalfDuplex
-        expr: rackwatch_scrapes:dot3StatsDuplexStatus == 2 and on (cluster, switch, ifName) rackwatch_scrapes:ifOperStatus == 1
+        expr: >-
+          (rackwatch_scrapes:dot3StatsDuplexStatus == 2 and on (cluster, switch, ifName) rackwatch_scrapes:ifOperStatus == 1)
+          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchHalfDuplex"}
         for: 15m # a BMC may change the duplex mode while its server starts
         keep_firing_for: 5m
         labels: { severity: warning, component: switch }
@@ -180,7 +194,9 @@ groups:
 
       # The series exists while the port is disabled.
       - alert: SwitchPortErrDisabled
-        expr: rackwatch_scrapes:cErrDisableIfStatusCause > 0
+        expr: >-
+          (rackwatch_scrapes:cErrDisableIfStatusCause > 0)
+          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchPortErrDisabled"}
         for: 2m # two readings of the switch
         keep_firing_for: 5m
         labels: { severity: warning, component: switch }
@@ -198,8 +214,9 @@ groups:
       # has a link but is not in the bundle.
       - alert: SwitchLagLegMissing
         expr: >-
-          ((rackwatch_scrapes:switch_lag_member_in_sync == 0) * on (cluster, switch, ifName) group_left (absent) rackwatch_scrapes:switch_absent or ignoring (absent) rackwatch_scrapes:switch_lag_member_in_sync == 0)
-          and on (cluster, switch, ifName) rackwatch_scrapes:ifOperStatus == 1
+          (((rackwatch_scrapes:switch_lag_member_in_sync == 0) * on (cluster, switch, ifName) group_left (absent) rackwatch_scrapes:switch_absent or ignoring (absent) rackwatch_scrapes:switch_lag_member_in_sync == 0)
+          and on (cluster, switch, ifName) rackwatch_scrapes:ifOperStatus == 1)
+          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchLagLegMissing"}
         for: 15m # longer than the start of a server
         keep_firing_for: 5m
         labels: { severity: warning, component: switch, maintenance: expected }
@@ -246,7 +263,9 @@ groups:
 
       # The switch is read once a minute and the member at each scrape, so they can disagree briefly after a change.
       - alert: SwitchCableWrong
-        expr: rackwatch_scrapes:cable_fault == 1
+        expr: >-
+          (rackwatch_scrapes:cable_fault == 1)
+          unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchCableWrong"}
         for: 5m # someone may be moving cables
         keep_firing_for: 5m
         labels: { severity: warning, component: switch }

@@ -13,6 +13,9 @@ groups:
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(unbound:rackwatch_scrapes:down[4m]))
       - record: rackwatch_scrapes:unbound_up
         expr: max without (instance, replica, job) (unbound_up) or rackwatch_scrapes:unbound_up and on (cluster) unbound:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:unbound_up[5m]) and on (cluster) unbound:rackwatch_scrapes:down
+      # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
+      - record: rackwatch_scrapes:unbound_accepted
+        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:unbound_accepted and on (cluster) unbound:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:unbound_accepted[5m]) and on (cluster) unbound:rackwatch_scrapes:down
       - record: unbound:queries_dropped:rate5m
         expr: >-
           rate(unbound_request_list_exceeded_total[5m]) > 0
@@ -28,7 +31,9 @@ groups:
         expr: max without (instance, replica, job) (rate(unbound_answer_rcodes_total[10m]) and unbound_answer_rcodes_total) or rackwatch_scrapes:unbound_answers and on (cluster) unbound:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:unbound_answers[5m]) and on (cluster) unbound:rackwatch_scrapes:down
 
       - alert: UnboundDown
-        expr: rackwatch_scrapes:unbound_up == 0
+        expr: >-
+          (rackwatch_scrapes:unbound_up == 0)
+          unless on (cluster, project, name) rackwatch_scrapes:unbound_accepted{alert="UnboundDown"}
         for: 2m # longer than a restart, or the start of a container that was moved
         keep_firing_for: 5m
         labels: { severity: warning, component: services, absent: "{{ $labels.member }}", scope: member }

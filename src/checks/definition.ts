@@ -1,4 +1,5 @@
-import type { Check } from './check.ts';
+import type { Check, CheckInput } from './check.ts';
+import type { DatedFinding } from './finding.ts';
 import type { Limit } from './template.ts';
 import { type Comment, cluster, type Text, template } from './template.ts';
 
@@ -51,6 +52,13 @@ export interface AlertDefinition {
   readonly keepFiringFor?: Duration | false;
   /** See "Muted during maintenance" in alerts/README.md. */
   readonly labels?: { readonly absent?: string; readonly scope?: 'member'; readonly maintenance?: 'expected' };
+  /**
+   * The labels of `expr` that identify the faulty thing; none for a fault of the whole cluster. A series does not fire
+   * while all findings with the same values of these labels are accepted. Not needed with `fromFindings`.
+   */
+  readonly thingLabels?: readonly string[];
+  /** Selects findings of other checks that this alert reports as well, so that their acceptance covers it. */
+  readonly reports?: SelectFindings;
   readonly summary: Text;
   /** The effect on users, and the first step of the repair. */
   readonly description: Text;
@@ -59,6 +67,13 @@ export interface AlertDefinition {
   /** UID of a dashboard, and the title of its panel that shows the fault. A renamed panel also needs its id. */
   readonly dashboard: readonly [uid: string, panel?: string, id?: number];
 }
+
+export type SelectFindings = (findings: readonly DatedFinding[], input: CheckInput) => readonly DatedFinding[];
+
+export const findingsOfChecks =
+  (...checks: readonly string[]): SelectFindings =>
+  (findings) =>
+    findings.filter(({ check }) => checks.includes(check));
 
 export const defineFault = (definition: FaultDefinition): FaultDefinition => definition;
 

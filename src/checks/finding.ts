@@ -15,6 +15,8 @@ export interface AffectedThing {
   readonly name: string;
 }
 
+export type Labels = Readonly<Record<string, string | undefined>>;
+
 /** One fault of one thing, as a check reports it. */
 export interface Fault {
   readonly state: FindingState;
@@ -28,6 +30,11 @@ export interface Fault {
   readonly plural?: string;
   /** The cluster member that the thing belongs to. */
   readonly member?: string;
+  /**
+   * Labels of the series in which alerts report this fault (see `thingLabels` in definition.ts), or of several series.
+   * `member` defaults to the field above.
+   */
+  readonly labels?: Labels | readonly Labels[];
   /** Messages of the monitored system, one line each. */
   readonly details?: readonly string[];
   /** The faults that this finding bundles, such as full file systems. An acceptance covers no later ones. */
@@ -76,6 +83,9 @@ export interface DatedFinding extends Finding {
   /** Set while a fault that has begun during ordinary work is only `info` (work-in-progress.ts). */
   readonly isUnconfirmed?: true;
 }
+
+export const labelSetsOf = ({ labels = {} }: Fault): readonly Labels[] =>
+  Array.isArray(labels) ? labels : [labels as Labels];
 
 export const findingKey = ({ check, thing }: FindingId): string => `${check} ${thing}`;
 

@@ -94,3 +94,10 @@ export const heldFindings = perFile((file) =>
 export const fromFindings: Template = {
   render: (context) => `${heldFindings.render(context)}{check="${context.alert}"} == 1`,
 };
+
+/** The series of alerts whose findings are all accepted, with the label `alert` and its `thingLabels`. */
+export const heldAcceptances = perFile((file) =>
+  heldAs(`${file}_accepted`, 'rackwatch_alert_accepted_info', [
+    'Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.',
+  ]),
+);

@@ -1,6 +1,7 @@
 import type { FaultDefinition } from '../checks/definition.ts';
 import { faults } from '../checks/index.ts';
 import { defaultLimits } from '../checks/limits.ts';
+import { heldAcceptances } from '../checks/recordings.ts';
 import type { Limits } from '../checks/template.ts';
 import { type Recording, type RenderContext, render } from '../checks/template.ts';
 import { type Links, renderAnnotations } from './annotations.ts';
@@ -77,11 +78,19 @@ function renderAlert(fault: FaultDefinition, settings: RuleSettings, fileContext
     notes: { for: alert.for?.[1], keep_firing_for: keepFiringReason, dashboard_panel: alert.dashboard[1] },
     rule: {
       alert: name,
-      expr: render(alert.expr, context),
+      expr: renderExpression(fault, context),
       ...(delay && { for: delay }),
       ...(keepFiring && { keep_firing_for: keepFiring }),
       labels: { severity, component, ...labels },
       annotations: renderAnnotations(fault, settings, mutedKinds, context),
     },
   };
+}
+
+/** Excludes accepted faults. An alert that fires for findings needs no such clause: it ignores accepted ones. */
+function renderExpression({ alert: { expr, thingLabels }, name }: FaultDefinition, context: RenderContext): string {
+  const fault = render(expr, context);
+  if (!thingLabels) return fault;
+  const labels = [context.clusterLabel, ...thingLabels].join(', ');
+  return `(${fault})\nunless on (${labels}) ${heldAcceptances.render(context)}{alert="${name}"}`;
 }

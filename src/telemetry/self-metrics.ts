@@ -1,3 +1,4 @@
+import { thingLabelNames } from '../checks/alert-series.ts';
 import { verdictStates } from '../checks/finding.ts';
 import { counter, type Emit, emitState, gauge, info, type Metric } from '../engine/metric.ts';
 import { countSeries } from '../engine/snapshot.ts';
@@ -5,6 +6,7 @@ import type { TargetView } from '../engine/target.ts';
 import type { Families } from '../engine/text/family-text.ts';
 import { SampleBuffer } from '../engine/text/sample-buffer.ts';
 import type { InsightResult } from '../insights/run-insight.ts';
+import type { AcceptedSeries } from '../verdict/accepted-alerts.ts';
 import type { Preflight } from '../verdict/preflight/preflight.ts';
 import type { Verdict } from '../verdict/verdict.ts';
 import { revision, version } from '../version.ts';
@@ -89,6 +91,10 @@ const metrics = {
     help: 'Pools, instances and volumes that a finding may affect, at most 50 per finding.',
     labels: ['check', 'thing', 'affected', 'name'],
   }),
+  alertAccepted: info('rackwatch_alert_accepted_info', {
+    help: 'A series of an alert whose findings are accepted. It only has the labels that identify the thing in that alert.',
+    labels: ['alert', ...thingLabelNames],
+  }),
   preflightReady: gauge('rackwatch_preflight_ready', {
     help: '1 if the member can be rebooted now.',
     labels: ['member'],
@@ -110,6 +116,7 @@ interface SelfMetricsInput {
 
 interface Conclusions {
   readonly verdict: Verdict;
+  readonly acceptedAlerts: readonly AcceptedSeries[];
   /** Whether each member can be rebooted now. */
   readonly rebootReadiness: ReadonlyMap<string, Preflight['answer']>;
   readonly emitExpectations: (emit: Emit) => void;
@@ -148,8 +155,10 @@ export function renderSelfMetrics(input: SelfMetricsInput): Families {
   return buffer.seal();
 }
 
-function emitCluster(emit: Emit, { emitExpectations, rebootReadiness, verdict }: Conclusions): void {
+function emitCluster(emit: Emit, { acceptedAlerts, emitExpectations, rebootReadiness, verdict }: Conclusions): void {
   emitVerdict(emit, verdict);
+  for (const { alert, labels } of acceptedAlerts)
+    emit({ ...metrics.alertAccepted, labels: ['alert', ...Object.keys(labels)] }, { alert, ...labels }, 1);
   emitExpectations(emit);
   for (const [member, answer] of rebootReadiness)
     if (answer !== 'unknown') emit(metrics.preflightReady, { member }, answer === 'yes' ? 1 : 0);

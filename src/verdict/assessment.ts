@@ -25,6 +25,7 @@ import { listLosses } from '../model/survival.ts';
 import { SeenFaults } from './acceptances/seen-faults.ts';
 import { settle } from './acceptances/settle.ts';
 import { AcceptanceStore } from './acceptances/store.ts';
+import { AcceptedAlerts } from './accepted-alerts.ts';
 import { Expectations, type ExpectationsOptions, type KnownThings } from './expectations/expectations.ts';
 import type { Observation } from './expectations/learner.ts';
 import { VerdictHistory } from './history.ts';
@@ -68,6 +69,7 @@ const MAX_READINESS_AGE_MS = 60_000;
 export class Assessment {
   /** The state changes of the last 24 hours. */
   readonly history = new VerdictHistory();
+  readonly acceptedAlerts = new AcceptedAlerts();
   readonly #expectations: Expectations;
   readonly #acceptances: AcceptanceStore;
   readonly #seenFaults: SeenFaults;
@@ -120,6 +122,7 @@ export class Assessment {
       );
       if (!isRestarting) this.#verdictFile.write(state_file, verdict, nowMs);
     }
+    this.acceptedAlerts.update(findingsOf(verdict), input);
     this.history.add(verdict, nowMs);
     return { input, verdict };
   }

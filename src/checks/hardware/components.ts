@@ -1,5 +1,5 @@
 import { allOf } from '../check.ts';
-import { defineFault, type FaultDefinition } from '../definition.ts';
+import { defineFault, type FaultDefinition, findingsOfChecks } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { amountLimit, ratioLimit } from '../limit.ts';
 import { held, heldAs, recorded } from '../recordings.ts';
@@ -8,6 +8,7 @@ import { thingId } from '../things.ts';
 import { discreteState } from './sensors.ts';
 import {
   componentId,
+  componentLabels,
   fanOrSupplyIds,
   findUnhealthyComponents,
   forEachServer,
@@ -28,7 +29,7 @@ const findWornDrives = ({ bmc: { components = [] }, owner }: Server): readonly O
     .map((drive) => {
       const name = `${drive.name} of ${owner}`;
       const text = `drive ${name} has ${Math.round(100 * (drive.lifeLeftRatio ?? 0))} % of its rated writes left`;
-      return { state: 'degraded', thing: componentId(owner, drive), name, text };
+      return { state: 'degraded', thing: componentId(owner, drive), labels: componentLabels(drive), name, text };
     });
 
 const bmcDriveUnhealthy = defineFault({
@@ -52,6 +53,7 @@ const bmcDriveUnhealthy = defineFault({
       or ${held('bmc_drive_life_left_ratio')} < ${minLifeLeft}
     `,
     for: ['5m', 'two readings of a slow BMC'],
+    thingLabels: ['member', 'id'],
     summary: 'Drive {{ $labels.drive }} of {{ $labels.member }} is not healthy',
     description: template`
       The BMC of {{ $labels.member }} reports drive {{ $labels.drive }} as worn or failing. Find its OSD with ceph
@@ -81,6 +83,21 @@ const bmcPartUnhealthy = defineFault({
     comment: ['Aggregated over the two states that are not healthy.'],
     expr: promql`max without (state) (${partUnhealthy}) == 1`,
     for: ['5m', 'two readings of a slow BMC'],
+    thingLabels: [
+      'member',
+      'id',
+      'module',
+      'processor',
+      'controller',
+      'volume',
+      'battery',
+      'manager',
+      'device',
+      'adapter',
+      'nic',
+      'redundancy',
+    ],
+    reports: findingsOfChecks('BmcMemoryErrors'),
     summary:
       '{{ or $labels.module $labels.processor $labels.controller $labels.volume $labels.battery $labels.manager $labels.device $labels.adapter $labels.nic $labels.redundancy }} of {{ $labels.member }} is not healthy',
     description: template`
@@ -113,6 +130,8 @@ const bmcSystemUnhealthy = defineFault({
     ],
     expr: promql`max without (state) (${systemUnhealthy}) == 1`,
     for: ['15m', 'the alert about the part fires first'],
+    thingLabels: ['member'],
+    reports: (findings) => findings.filter(({ thing }) => thing.startsWith('part.')),
     summary: '{{ or $labels.system $labels.chassis }} of {{ $labels.member }} is not healthy',
     description: template`
       The BMC of {{ $labels.member }} reports that the server as a whole is not healthy. Another alert of this server
@@ -131,6 +150,7 @@ const bmcChassisFault = defineFault({
         (server.bmc.chassisFaults ?? []).map((fault) => ({
           state: 'degraded',
           thing: thingId('chassis', server.owner, fault),
+          labels: { fault },
           name: server.owner,
           text: `${server.owner} reports a ${fault.replaceAll('_', ' ')} fault`,
           possibleCauses: /^(power|cooling)$/.test(fault) ? fanOrSupplyIds(server, fault === 'cooling') : [],
@@ -140,7 +160,15 @@ const bmcChassisFault = defineFault({
         const text = `the chassis of ${owner} is or was open`;
         // If the BMC has an intrusion sensor, BmcSensorFault reports it.
         return isIntruded && !hasIntrusionSensor
-          ? [{ state: 'degraded', thing: thingId('chassis', owner, 'intrusion'), name: owner, text }]
+          ? [
+              {
+                state: 'degraded',
+                thing: thingId('chassis', owner, 'intrusion'),
+                labels: { fault: 'intrusion' },
+                name: owner,
+                text,
+              },
+            ]
           : [];
       }),
     ),
@@ -156,6 +184,7 @@ const bmcChassisFault = defineFault({
       unless on (${cluster}, member) ${discreteState}{state="general_chassis_intrusion"}
     `,
     for: ['5m', 'some boards report a fault while they start'],
+    thingLabels: ['member', 'fault'],
     summary: '{{ $labels.member }} reports a fault of {{ $labels.fault }}',
     description: template`
       The chassis of {{ $labels.member }} reports a fault of {{ $labels.fault }}. ipmitool chassis status shows it, and

@@ -58,6 +58,7 @@ const bmcLogCritical = defineFault({
       and on (${cluster}, member) ${selEvents}) > 0
     `,
     for: ['1m', 'the range of the query already delays the alert'],
+    thingLabels: ['member'],
     summary: 'The BMC of {{ $labels.member }} logged a critical event',
     description: template`
       An event log of {{ $labels.member }} has {{ $value | printf "%.0f" }} new critical entries within an hour. The
@@ -93,6 +94,7 @@ const bmcMemoryErrors = defineFault({
       and on (${cluster}, member) ${selEvents}
     `,
     for: ['2m', 'the range of the query already delays the alert'],
+    thingLabels: ['member'],
     summary: '{{ $labels.member }} logged memory errors',
     description: template`
       The event log of {{ $labels.member }} has {{ $value | printf "%.0f" }} new memory events within an hour. Corrected

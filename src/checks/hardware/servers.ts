@@ -1,7 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { type BmcFacts, bmcFacts, type FaultySensor } from '../../sources/bmc/facts.ts';
 import type { CheckContext, Find, RequiredCollectors } from '../check.ts';
-import type { Fault } from '../finding.ts';
+import type { Fault, Labels } from '../finding.ts';
 import { thingId } from '../things.ts';
 
 type Component = BmcFacts['components'][number];
@@ -66,6 +66,7 @@ export const findUnhealthyComponents = (
         return {
           state: isCritical ? 'broken' : 'degraded',
           thing: componentId(owner, component),
+          labels: componentLabels(component),
           name,
           text,
           possibleCauses: listCausesOf(component, server),
@@ -93,3 +94,12 @@ export const forEachServer =
       const { member } = server.bmc;
       return find(server, input).map((fault) => (member ? { ...fault, member } : fault));
     });
+
+/** The label that has the name of a component in the metric of its health, if it is not called like its kind. */
+const nameLabels: Readonly<Record<string, string>> = {
+  memory: 'module',
+  pcie_device: 'device',
+  network_adapter: 'adapter',
+};
+
+export const componentLabels = ({ id, kind, name }: Component): Labels => ({ id, [nameLabels[kind] ?? kind]: name });

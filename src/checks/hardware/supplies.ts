@@ -1,7 +1,7 @@
 import { isInstalled, removedSupplies, reportsHealth } from '../../model/redundancy/hardware.ts';
 import type { BmcFacts } from '../../sources/bmc/facts.ts';
 import type { Find } from '../check.ts';
-import { defineFault, type FaultDefinition } from '../definition.ts';
+import { defineFault, type FaultDefinition, findingsOfChecks } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { held, heldAs } from '../recordings.ts';
 import { cluster, promql, template } from '../template.ts';
@@ -14,6 +14,7 @@ const describeSupply = ({ id, name }: Supply, owner: string, state: Fault['state
   state,
   thing: thingId('supply', owner, id),
   name: `${name} of ${owner}`,
+  labels: { member: owner, id },
   text: `power supply ${name} of ${owner} ${stateText}`,
 });
 
@@ -48,6 +49,7 @@ const bmcPsuFailed = defineFault({
     severity: 'warning',
     expr: promql`${psuFailed} == 1`,
     for: ['2m', 'two readings of the BMC'],
+    thingLabels: ['member', 'id'],
     summary: 'Power supply {{ $labels.psu }} of {{ $labels.member }} has failed',
     description: template`
       {{ $labels.member }} only has its other power supply. ipmitool sdr type 'Power Supply' shows the states. Replace
@@ -86,6 +88,8 @@ const bmcPsuInputLost = defineFault({
     severity: 'warning',
     expr: promql`${psuInputLost} == 1`,
     for: ['2m', 'ignores the switchover of a transfer switch, and short voltage drops'],
+    thingLabels: ['member', 'id'],
+    reports: findingsOfChecks('BmcPsuFailed'),
     summary: 'Power supply {{ $labels.psu }} of {{ $labels.member }} has no input power',
     description: template`
       The input voltage of {{ $labels.psu }} of {{ $labels.member }} is missing or out of range. If other servers report
@@ -107,6 +111,8 @@ const bmcPsuFailurePredicted = defineFault({
     severity: 'warning',
     expr: promql`${held('bmc_psu_failure_predicted')} == 1`,
     for: ['15m', 'the cause may be a single reading of a fan or a temperature'],
+    thingLabels: ['member', 'id'],
+    reports: findingsOfChecks('BmcPsuFailed', 'BmcPsuInputLost'),
     summary: 'Power supply {{ $labels.psu }} of {{ $labels.member }} predicts its failure',
     description:
       '{{ $labels.psu }} of {{ $labels.member }} predicts its failure, or works with a warning. Order a spare one now.',
@@ -132,9 +138,11 @@ const bmcPsuRemoved = defineFault({
     ],
     expr: promql`
       ${held('bmc_psu_present')} == 0
-      and on (${cluster}, member, psu, id) (max_over_time(bmc_psu_present[6h]) == 1 or last_over_time(ALERTS{alertname="BmcPsuRemoved"}[6h]))
+      and on (${cluster}, member, psu, id) (max_over_time(bmc_psu_present[6h]) == 1 or last_over_time(ALERTS{alertname="BmcPsuRemoved"}[6h])
+      or last_over_time(rackwatch_alert_accepted_info{alert="BmcPsuRemoved"}[6h]))
     `,
     for: ['15m', 'time to exchange a power supply'],
+    thingLabels: ['member', 'id'],
     summary: 'Power supply {{ $labels.psu }} of {{ $labels.member }} is missing',
     description: template`
       {{ $labels.psu }} of {{ $labels.member }} was there, and is now missing: it was removed, or is so defective that

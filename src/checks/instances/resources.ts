@@ -1,3 +1,4 @@
+import { groupBy } from '../../engine/list-at.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
 import { currentList } from '../../model/known-list.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
@@ -26,6 +27,7 @@ const imagesNotUpdated = defineFault({
           state: 'info',
           thing: thingId('project', project, 'images'),
           name: project,
+          labels: { project },
           text: `images of project ${project} have not been updated for ${Math.floor(days)} days`,
         })),
     ),
@@ -39,6 +41,7 @@ const imagesNotUpdated = defineFault({
       'indicate a fault.',
     ],
     expr: promql`time() - ${heldLxd('project_images_auto_updated_timestamp_seconds')} > ${maxImageDays} * 86400`,
+    thingLabels: ['project'],
     summary: 'Images of project {{ $labels.project }} have not been updated for {{ $value | humanizeDuration }}',
     description: template`
       The server searches for new images every few hours, but has stored none for {{ $value | humanizeDuration }}. New
@@ -68,6 +71,7 @@ const projectQuotaNear = defineFault({
           state: 'info',
           thing: thingId('project', project, resource),
           name: `${resource} of ${project}`,
+          labels: { project, resource },
           text: `project ${project} uses ${percent(usedRatio)} of its limit of ${resource}`,
         })),
     ),
@@ -79,6 +83,7 @@ const projectQuotaNear = defineFault({
     comment: ['Above 0.9, LXD may reject the next instance or volume.'],
     expr: promql`${projectUsedRatio} > ${maxQuotaUsed}`,
     for: ['30m', 'builds and migrations temporarily need space'],
+    thingLabels: ['project', 'resource'],
     summary: 'Project {{ $labels.project }} uses {{ $value | humanizePercentage }} of its {{ $labels.resource }}',
     description: template`
       Project {{ $labels.project }} uses {{ $value | humanizePercentage }} of its limit for {{ $labels.resource }}. The
@@ -105,6 +110,7 @@ const snapshotOverdue = defineFault({
             pool === undefined ? instanceId({ name, project }) : thingId('volume', member ?? '', pool, project, name),
           state: 'degraded',
           name: `${project}/${name}`,
+          labels: pool === undefined ? { project, name } : { project, pool, volume: name },
           plural: 'snapshots are overdue',
           ...ofMember(member),
           text: `the snapshots of ${project}/${name} are overdue`,
@@ -122,6 +128,7 @@ const snapshotOverdue = defineFault({
     ],
     expr: promql`time() - ${snapshotDeadline} > 0`,
     for: ['1h', 'the server creates its snapshots one after the other'],
+    thingLabels: ['project', 'name', 'pool', 'volume'],
     summary: 'Snapshots of {{ $labels.name }}{{ $labels.volume }} ({{ $labels.project }}) are overdue',
     description: template`
       According to the schedule, {{ with $labels.name }}instance {{ . }}{{ end }}{{ with $labels.volume }}volume
@@ -169,6 +176,7 @@ const instanceDiskNearlyFull = defineFault({
       unless on (${cluster}, project, name) (${filesystemUsedRatio}{mountpoint="/", device!=""} or ${heldLxd('instance_info')}{kind="virtual-machine"})
     `,
     for: ['30m', 'a build or a database dump temporarily needs space'],
+    thingLabels: ['project', 'name'],
     summary: '{{ $labels.name }} ({{ $labels.project }}) uses {{ $value | humanizePercentage }} of a disk',
     description: template`
       {{ with $labels.mountpoint }}{{ . }}{{ else }}Disk {{ $labels.device }}{{ end }} of {{ $labels.name }} in project
@@ -192,9 +200,12 @@ function findFullDisks({ facts, limits }: CheckInput): readonly Fault[] {
   const fullest = new Map(
     fullDisks.toSorted((a, b) => a.usedRatio - b.usedRatio).map((disk) => [instanceName(disk), disk]),
   );
+  const disksByInstance = groupBy(fullDisks, instanceName);
   return [...fullest].map(([name, disk]) => ({
     state: 'degraded',
     thing: instanceId(disk),
+    labels: { project: disk.project, name: disk.name },
+    items: (disksByInstance.get(name) ?? []).map(({ mountOrDevice }) => mountOrDevice),
     name,
     plural: 'instances have a nearly full disk',
     text: `${disk.mountOrDevice} of ${name} is ${percent(disk.usedRatio)} full`,

@@ -26,6 +26,7 @@ const instanceDown = defineFault({
     expr: promql`${held('rackwatch_instance_down')} == 1`,
     for: ['5m', 'moving a container stops it for a minute or two'],
     labels: mutedWithMember,
+    thingLabels: ['project', 'name'],
     summary: '{{ $labels.name }} ({{ $labels.project }}) is down',
     description: template`
       {{ $labels.name }} of project {{ $labels.project }} on {{ $labels.member }} should run, but has been down for
@@ -38,6 +39,7 @@ const instanceDown = defineFault({
 const instanceFields = (instance: InstanceFacts) => ({
   thing: instanceId(instance),
   name: instanceName(instance),
+  labels: { project: instance.project, name: instance.name },
   member: instance.member,
   dependsOn: [
     thingId('server', instance.member),
@@ -86,6 +88,7 @@ const instanceDisplaced = defineFault({
     expr: promql`${held('rackwatch_instance_displaced')} == 1`,
     for: ['2h', 'time to move the instance back manually'],
     labels: { absent: '{{ $labels.origin }}', maintenance: 'expected' },
+    thingLabels: ['project', 'name'],
     summary: '{{ $labels.name }} ({{ $labels.project }}) has not returned to its member',
     description: template`
       {{ $labels.name }} is still on {{ $labels.member }}, although {{ $labels.origin }}, from which it was evacuated,
@@ -135,6 +138,7 @@ const instanceEndedByItself = defineFault({
         state: 'degraded',
         thing: instanceId(instance),
         name: instanceName(instance),
+        labels: { project: instance.project, name: instance.name },
         text: `${instanceName(instance)} has stopped by itself`,
         ...ofMember(instance.member),
       })),
@@ -147,6 +151,7 @@ const instanceEndedByItself = defineFault({
     expr: promql`${held('rackwatch_instance_ended_by_itself')} == 1`,
     for: ['5m', 'an instance that restarts itself stops first'],
     labels: mutedWithMember,
+    thingLabels: ['project', 'name'],
     summary: '{{ $labels.name }} ({{ $labels.project }}) has stopped by itself',
     description: template`
       {{ $labels.name }} of project {{ $labels.project }} on {{ $labels.member }} has stopped without a request: it was

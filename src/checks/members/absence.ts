@@ -1,7 +1,7 @@
 import { viewCluster } from '../../model/cluster-view.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { allOf } from '../check.ts';
-import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
+import { defineFault, type FaultDefinition, findingsOfChecks, mutedWithMember } from '../definition.ts';
 import { forEachServer, needsBmc } from '../hardware/servers.ts';
 import { held, heldAs, lxdOrIncus, readTwice, recorded } from '../recordings.ts';
 import { delay, promql, template } from '../template.ts';
@@ -10,7 +10,7 @@ import { findMemberFaults } from './worst-fault.ts';
 
 const memberStatus = heldAs('member_status', lxdOrIncus('cluster_member_status'));
 
-const offlineMembers = recorded(
+export const offlineMembers = recorded(
   'rackwatch_scrapes:member_offline',
   promql`max without (status) (${memberStatus}{status="offline"}) == 1`,
 );
@@ -30,6 +30,8 @@ const memberOffline = defineFault({
     for: ['1m', 'LXD itself waits for 20 s (cluster.offline_threshold)'],
     keepFiringFor: ['12m', 'the alerts that it mutes end later, and would otherwise be sent after the recovery'],
     labels: { absent: '{{ $labels.member }}' },
+    thingLabels: ['member'],
+    reports: findingsOfChecks('BmcPoweredOff'),
     summary: 'Member {{ $labels.member }} is offline',
     description: template`
       {{ $labels.member }} has not responded to the other members for over ${delay}, and was not evacuated. Its
@@ -65,6 +67,8 @@ const bmcPoweredOff = defineFault({
     expr: promql`${held('bmc_chassis_power_on')} == 0`,
     for: ['5m', 'a power cycle takes a minute'],
     labels: mutedWithMember,
+    thingLabels: ['member'],
+    reports: findingsOfChecks('MemberHealedAway'),
     summary: '{{ $labels.member }} is switched off',
     description: template`
       According to its BMC, {{ $labels.member }} has been switched off for ${delay}, and it is not in maintenance. Read
@@ -87,6 +91,7 @@ const healedMemberStillPowered = defineFault({
     comment: ['Immediate, because two writers on one RBD image destroy it.'],
     expr: promql`${held('rackwatch_member_healed_while_powered')} == 1`,
     keepFiringFor: ['14m', 'longer than MemberHealedAway, which it mutes'],
+    thingLabels: ['member'],
     summary: '{{ $labels.member }} was replaced by healing, and is still powered on',
     description: template`
       The cluster has started the instances of {{ $labels.member }} on other members, but according to its BMC the
@@ -114,6 +119,8 @@ const memberHealedAway = defineFault({
     expr: promql`${held('rackwatch_member_healed')} == 1`,
     keepFiringFor: ['12m', 'like MemberOffline'],
     labels: { absent: '{{ $labels.member }}' },
+    thingLabels: ['member'],
+    reports: findingsOfChecks('HealedMemberStillPowered'),
     summary: '{{ $labels.member }} has failed, and its instances were started on other members',
     description: template`
       The cluster has started the instances of {{ $labels.member }} on other members. Until this member is repaired and
@@ -136,6 +143,7 @@ const memberBlocked = defineFault({
     severity: 'warning',
     expr: promql`max without (status) (${memberStatus}{status="blocked"}) == 1`,
     for: ['30m', 'during an upgrade, members wait for each other for minutes'],
+    thingLabels: ['member'],
     summary: '{{ $labels.member }} is blocked',
     description: template`
       {{ $labels.member }} has had a different version than other members for ${delay}. Upgraded members wait for the

@@ -33,6 +33,7 @@ const describeCertificates = ({ certificates = [] }: Partial<LxdFacts>, { limits
       state: isUrgent ? 'broken' : 'degraded',
       thing: thingId('certificate', kind, name, fingerprint),
       name: title,
+      labels: { kind, name, fingerprint },
       text: `the certificate ${title} ${expiry}`,
     };
     return { daysLeft, isAutoRenewed, isUrgent, fault };
@@ -69,6 +70,7 @@ const certificateExpiring = defineFault({
       unless ${certificateExpiry}{kind="cluster", name="acme"} > time() + ${minAcmeDaysLeft} * 86400
     `,
     for: ['1h', 'not urgent after years of validity'],
+    thingLabels: ['kind', 'name', 'fingerprint'],
     summary:
       'Certificate {{ $labels.kind }} {{ with $labels.name }}{{ . }} {{ end }}({{ $labels.fingerprint }}) expires in {{ $value | humanizeDuration }}',
     description: template`
@@ -99,6 +101,7 @@ const certificateExpiresSoon = defineFault({
     severity: 'critical',
     expr: promql`${memberCertificateExpiry}{kind=~"cluster|own|server|ovn"} - time() < ${urgentDaysLeft} * 86400`,
     for: ['10m', 'time to correct a wrong clock on the host of Prometheus'],
+    thingLabels: ['kind', 'name', 'fingerprint'],
     summary: 'Certificate {{ $labels.kind }} ({{ $labels.fingerprint }}) expires in {{ $value | humanizeDuration }}',
     description: template`
       The certificate expires within a week, or has expired. When a certificate of the kind cluster or server expires,

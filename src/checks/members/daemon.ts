@@ -32,6 +32,7 @@ const operationHangs = defineFault({
             state: 'degraded',
             thing: thingId('operation', member, description),
             name: description,
+            labels: { description },
             ...ofMember(member),
             sinceMs: startedAt * 1000,
             text: `the operation "${description}"${memberSuffix(member)} has run for ${Math.floor(hours)} hours`,
@@ -49,6 +50,7 @@ const operationHangs = defineFault({
       'they are used.',
     ],
     expr: promql`time() - ${heldLxd('operations_oldest_start_timestamp_seconds')}{description!~"Executing command|Showing console"} > ${maxOperationHours} * 3600`,
+    thingLabels: ['member', 'description'],
     summary: 'An operation on {{ $labels.member }} has not ended: {{ $labels.description }}',
     description: template`
       The operation "{{ $labels.description }}" on {{ $labels.member }} has been running for
@@ -77,6 +79,7 @@ const serverWarningActive = defineFault({
           state: 'degraded',
           thing: thingId('warning', member, type),
           name: type,
+          labels: { warning: type },
           ...ofMember(member),
           text: `the server reports a warning${memberSuffix(member)}: ${type}`,
           possibleCauses: findWarningCauses(type, member, input),
@@ -96,6 +99,7 @@ const serverWarningActive = defineFault({
     expr: promql`sum without (project, severity_level) (${heldLxd('warnings')}{warning!~".*CGroup.*|.*AppArmor.*|SELinux.*|.*netfilter.*|Missing virtiofsd|IPv6 networks.*|Instance type not operational|Offline cluster member"}) > 0`,
     for: ['15m', 'LXD resolves many of its warnings itself'],
     labels: mutedInMaintenance,
+    thingLabels: ['member', 'warning'],
     summary: 'The server warns on {{ $labels.member }}: {{ $labels.warning }}',
     description: template`
       The server has had the warning "{{ $labels.warning }}" about {{ $value }} entities for ${delay}. lxc (or incus)

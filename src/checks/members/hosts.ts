@@ -36,6 +36,7 @@ const memberMemoryFull = defineFault({
     comment: ['The ratio excludes caches. At 0.95, the kernel has already freed them and is about to kill processes.'],
     expr: promql`${memberMemoryUsedRatio} > ${maxMemoryUsed}`,
     for: ['10m', 'an evacuation causes a peak'],
+    thingLabels: ['member'],
     summary: '{{ $labels.member }} has {{ $value | humanizePercentage }} of its memory in use',
     description: template`
       At {{ $value | humanizePercentage }}, the kernel of {{ $labels.member }} will soon kill processes, including OSDs.
@@ -75,6 +76,7 @@ const memberClockOff = defineFault({
     expr: promql`abs(${memberClockOffsetSeconds} - on (${cluster}) group_left quantile by (${cluster}) (0.5, ${memberClockOffsetSeconds})) > ${maxClockOffset}`,
     for: ['5m', 'a host contacts its time servers after a boot'],
     labels: mutedWithMember,
+    thingLabels: ['member'],
     summary: 'The clock of {{ $labels.member }} is wrong by {{ $value | humanizeDuration }}',
     description: template`
       The clock of {{ $labels.member }} differs from the median of all members by {{ $value | humanizeDuration }}. At an

@@ -3,12 +3,13 @@ import { isHealed } from '../../model/healing.ts';
 import { reportedPhase } from '../../model/maintenance.ts';
 import { type Component, toleratedFailures } from '../../model/redundancy/row.ts';
 import type { CheckInput } from '../check.ts';
-import { defineFault, type FaultDefinition } from '../definition.ts';
+import { defineFault, type FaultDefinition, findingsOfChecks } from '../definition.ts';
 import { enumerate, type Fault } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
-import { held, heldAs } from '../recordings.ts';
+import { held, heldAcceptances, heldAs } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
+import { offlineMembers } from './absence.ts';
 import { findMemberFaults } from './worst-fault.ts';
 
 const evacuatedMemberUnreachable = defineFault({
@@ -28,6 +29,8 @@ const evacuatedMemberUnreachable = defineFault({
     expr: promql`${held('rackwatch_member_maintenance')} == 1 and on (${cluster}, member) ${held('rackwatch_member_reachable')} == 0`,
     for: ['30m', 'a reboot with memory test and firmware updates takes up to 20 minutes'],
     keepFiringFor: ['7m', 'longer than MaintenanceOverrun, which it mutes'],
+    thingLabels: ['member'],
+    reports: findingsOfChecks('BmcPoweredOff'),
     summary: '{{ $labels.member }} has not returned from maintenance',
     description: template`
       {{ $labels.member }} was evacuated and has not responded for ${delay}. The cluster still shows it as evacuated.
@@ -51,8 +54,13 @@ const memberInMaintenance = defineFault({
       'Sends no notification, but mutes the expected alerts of a reboot. The state in LXD is not sufficient: it is',
       '"online" as soon as a restore starts, and remains "evacuated" if the member does not return. Immediate, so',
       'that it starts before them.',
+      'It also fires for a failed member whose fault is accepted, so that the effects remain muted.',
     ],
-    expr: promql`${held('rackwatch_member_maintenance')} == 1`,
+    expr: promql`
+      ${held('rackwatch_member_maintenance')} == 1
+      or (${offlineMembers} or ${held('rackwatch_member_healed')} == 1)
+      and on (${cluster}, member) ${heldAcceptances}{alert=~"MemberOffline|MemberHealedAway"}
+    `,
     keepFiringFor: [
       '12m',
       'muted faults may last five minutes after the restore, and their alerts five minutes longer',
@@ -75,6 +83,8 @@ const maintenanceOverrun = defineFault({
     severity: 'warning',
     expr: promql`${held('rackwatch_member_maintenance')} == 1`,
     for: ['2h', 'four times the duration of evacuation, reboot and restore with 20 instances'],
+    thingLabels: ['member'],
+    reports: findingsOfChecks('MemberInMaintenance', 'EvacuatedMemberUnreachable', 'BmcPoweredOff'),
     summary: template`{{ $labels.member }} has been in maintenance for over ${delay}`,
     description: template`
       The evacuation of {{ $labels.member }} started more than ${delay} ago, and its restore has not ended. Until then,
@@ -113,6 +123,7 @@ const severalMembersInMaintenance = defineFault({
       and on (${cluster}) (count by (${cluster}) (${held('rackwatch_member_maintenance')} == 1) >= ${tooManyInMaintenance} * count by (${cluster}) (${held('rackwatch_member_maintenance')}) or ${spareNeeded})
     `,
     for: ['2m', 'a restore may end after the next evacuation has started'],
+    thingLabels: [],
     summary: '{{ $value }} members are in maintenance at the same time, and redundancy is exhausted',
     description: template`
       With {{ $value }} evacuated members, a quorum, a pool or a gateway is lost, or would be after the next failure.
@@ -147,6 +158,7 @@ function findSeveralInMaintenance({ facts, rows }: CheckInput): readonly Fault[]
       state: 'degraded',
       thing: thingId('redundancy', 'members'),
       name: 'members in maintenance',
+      items: names,
       text,
       possibleCauses,
     },

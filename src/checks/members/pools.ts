@@ -14,6 +14,7 @@ import { percent } from '../units.ts';
 export const poolFields = ({ member, name }: { readonly name: string; readonly member?: string }) => ({
   thing: thingId('pool', ...(member === undefined ? [] : [member]), name),
   name: member === undefined ? name : `${name} of ${member}`,
+  labels: { pool: name },
   ...ofMember(member),
 });
 
@@ -53,6 +54,7 @@ const storagePoolUnavailable = defineFault({
       '5m',
       'Ceph does not respond during an election, and a host imports its pools one after the other when it starts',
     ],
+    thingLabels: ['member', 'pool'],
     summary: 'Storage pool {{ $labels.pool }}{{ with $labels.member }} on {{ . }}{{ end }} cannot be used',
     description: template`
       The server has not been able to read pool {{ $labels.pool }} ({{ $labels.driver }}) for ${delay}. Instances on it
@@ -91,6 +93,7 @@ const storagePoolNearlyFull = defineFault({
     ],
     expr: promql`${localPoolUsedRatio} > ${nearlyFull} or ${localPoolInodesUsedRatio} > ${nearlyFull}`,
     for: ['30m', 'a backup temporarily needs space'],
+    thingLabels: ['member', 'pool'],
     summary: 'Storage pool {{ $labels.pool }} on {{ $labels.member }} is {{ $value | humanizePercentage }} full',
     description: template`
       Pool {{ $labels.pool }} ({{ $labels.driver }}) on {{ $labels.member }} uses {{ $value | humanizePercentage }} of
@@ -137,6 +140,7 @@ const storagePoolFull = defineFault({
     expr: promql`${localPoolUsedRatio} > ${full} or ${localPoolInodesUsedRatio} > ${full}`,
     for: ['2m', 'short, because the remaining space can run out within minutes'],
     keepFiringFor: ['7m', 'longer than StoragePoolNearlyFull, which it mutes'],
+    thingLabels: ['member', 'pool'],
     summary: 'Storage pool {{ $labels.pool }} on {{ $labels.member }} is full ({{ $value | humanizePercentage }})',
     description: template`
       Pool {{ $labels.pool }} ({{ $labels.driver }}) on {{ $labels.member }} uses {{ $value | humanizePercentage }} of

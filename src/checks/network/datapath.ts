@@ -77,6 +77,7 @@ const connectionsNearlyFull = defineFault({
     ],
     expr: promql`${vswitchConnectionsRatio} > ${maxConnections} or ${nfConntrackEntriesRatio} > ${maxConnections}`,
     for: ['5m', 'closed connections remain in the table for up to two minutes'],
+    thingLabels: ['member'],
     summary:
       '{{ or $labels.member $labels.instance }} uses {{ $value | humanizePercentage }} of its connection tracking table',
     description: template`

@@ -7,7 +7,13 @@ import { meshLinks } from '../../model/mesh-links.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
 import { type LinkFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import { type Find, forEachTarget } from '../check.ts';
-import { defineFault, type FaultDefinition, mutedInMaintenance, mutedWithMember } from '../definition.ts';
+import {
+  defineFault,
+  type FaultDefinition,
+  findingsOfChecks,
+  mutedInMaintenance,
+  mutedWithMember,
+} from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { linkId } from '../ids.ts';
 import { ratioLimit } from '../limit.ts';
@@ -50,7 +56,15 @@ const findLinks = (
           peers.some(({ peerMember }) => peerMember === other.member),
       );
       const possibleCauses = [...listFailedLegs(link), ...listDisabledPorts(facts, link), ...farEnds.map(linkId)];
-      return { thing, name: `${device} of ${member}`, member, dependsOn, possibleCauses, ...describe(link) };
+      return {
+        thing,
+        name: `${device} of ${member}`,
+        labels: { device },
+        member,
+        dependsOn,
+        possibleCauses,
+        ...describe(link),
+      };
     });
   });
 
@@ -81,6 +95,7 @@ const linkDown = defineFault({
     for: ['2m', 'spanning tree and LACP take up to a minute'],
     keepFiringFor: ['7m', 'longer than BondLegLost, which it mutes'],
     labels: mutedWithMember,
+    thingLabels: ['member', 'device'],
     summary: '{{ $labels.device }} ({{ $labels.role }}) on {{ $labels.member }} is down',
     description: template`
       The {{ $labels.role }} link {{ $labels.device }} of {{ $labels.member }} has had no carrier for ${delay}. Run ip
@@ -140,6 +155,7 @@ const meshLinkDown = defineFault({
     for: ['2m', 'LACP takes up to a minute'],
     keepFiringFor: ['7m', 'longer than MeshBondLegLost, which it mutes'],
     labels: mutedInMaintenance,
+    thingLabels: ['member', 'device'],
     summary: 'Mesh link {{ $labels.device }} on {{ $labels.member }} is down',
     description: template`
       The mesh bond {{ $labels.device }} of {{ $labels.member }} has had no carrier for ${delay}. Traffic of Ceph and
@@ -175,6 +191,8 @@ const bondLegLost = defineFault({
     expr: promql`${linkBondLegsLost}{role!="mesh"} > 0`,
     for: ['2m', 'LACP takes up to a minute'],
     labels: mutedWithMember,
+    thingLabels: ['member', 'device'],
+    reports: findingsOfChecks('LinkDown'),
     summary: '{{ $labels.device }} on {{ $labels.member }} has lost {{ $value }} of its legs',
     description: template`
       The bond {{ $labels.device }} ({{ $labels.role }}) of {{ $labels.member }} lacks {{ $value }} of its legs, and may
@@ -200,6 +218,8 @@ const meshBondLegLost = defineFault({
     `,
     for: ['2m', 'LACP takes up to a minute'],
     labels: mutedInMaintenance,
+    thingLabels: ['member', 'device'],
+    reports: findingsOfChecks('MeshLinkDown'),
     summary: 'Mesh bond {{ $labels.device }} on {{ $labels.member }} has lost {{ $value }} of its legs',
     description: template`
       The mesh bond {{ $labels.device }} of {{ $labels.member }} lacks {{ $value }} of its legs, which reduces Ceph's

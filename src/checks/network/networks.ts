@@ -25,6 +25,7 @@ const networkUnavailable = defineFault({
             // No instance can use a network before it is created.
             state: isIncomplete ? 'info' : 'degraded',
             thing: thingId('network', project, name),
+            labels: { project, network: name },
             name: `${project}/${name}`,
             text: `the network ${project}/${name} is ${isIncomplete ? 'not created on all members' : 'not started'}`,
             plural: 'networks are not started',
@@ -33,6 +34,7 @@ const networkUnavailable = defineFault({
         failedNetworks.map(({ member, name, project }) => ({
           state: 'degraded',
           thing: thingId('network', project, name, member),
+          labels: { project, network: name },
           name: `${project}/${name} on ${member}`,
           text: `the network ${project}/${name} is not started on ${member}`,
           plural: 'networks are not started',
@@ -48,6 +50,7 @@ const networkUnavailable = defineFault({
     expr: promql`${networkUp} == 0`,
     for: ['10m', 'the server tries again every minute, and OVN may need to elect a leader first'],
     labels: mutedInMaintenance,
+    thingLabels: ['project', 'network', 'member'],
     summary:
       'Network {{ $labels.network }} ({{ $labels.project }}) is not started{{ with $labels.member }} on {{ . }}{{ end }}',
     description: template`
@@ -84,6 +87,7 @@ const networkAddressesFew = defineFault({
     ],
     expr: promql`${networkAddressesFreeRatio} < ${minAddressesFree}`,
     for: ['15m', 'CI jobs temporarily create many instances'],
+    thingLabels: ['project', 'network', 'member'],
     summary: template`${networkName}{{ with $labels.member }} on {{ . }}{{ end }} has {{ $value | humanizePercentage }} of its addresses left`,
     description: template`
       {{ $value | humanizePercentage }} of the IPv4 addresses of network ${networkName} are free. When none is left, new
@@ -102,12 +106,13 @@ function findNearlyExhaustedPools({ facts }: CheckInput): readonly Fault[] {
   const ovnPools = currentList(facts, ovnFacts, 'addressPools').map((pool) => ({
     pool,
     thing: thingId('network', pool.network),
+    labels: { network: pool.network },
     name: networkTitle(facts, pool.network),
   }));
   const bridgePools = listBridgePools(facts).map((pool) => {
     const { member, network, project } = pool;
     const thing = thingId('network', project, network, member);
-    return { pool, thing, name: `${project}/${network} on ${member}`, member };
+    return { pool, thing, name: `${project}/${network} on ${member}`, labels: { project, network }, member };
   });
   return [...ovnPools, ...bridgePools]
     .filter(({ pool }) => isNearlyExhausted(pool))
@@ -129,6 +134,7 @@ const networkPeerDown = defineFault({
         .map(({ name, network, project }) => ({
           state: 'degraded',
           thing: thingId('network', project, network, name),
+          labels: { project, network, peer: name },
           name: `${project}/${network} ${name}`,
           text: `the peer ${name} of network ${project}/${network} is not connected to another network`,
         })),
@@ -140,6 +146,7 @@ const networkPeerDown = defineFault({
     severity: 'warning',
     expr: promql`${heldLxd('network_peer_state')}{state=~"pending|errored"} == 1`,
     for: ['1h', 'both peers are created manually, possibly by different people'],
+    thingLabels: ['project', 'network', 'peer'],
     summary: 'Peer {{ $labels.peer }} of network {{ $labels.network }} ({{ $labels.project }}) is not connected',
     description: template`
       The peer {{ $labels.peer }} of network {{ $labels.network }} in project {{ $labels.project }} has been

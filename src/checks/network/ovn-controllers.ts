@@ -61,6 +61,7 @@ const ovnChassisBehind = defineFault({
     `,
     for: ['5m', 'a large change takes seconds'],
     labels: mutedWithMember,
+    thingLabels: ['member'],
     summary: 'ovn-controller on {{ $labels.member }} is {{ $value }} changes behind',
     description: template`
       The ovn-controller on {{ $labels.member }} has not confirmed the newest configuration for ${delay}. Running

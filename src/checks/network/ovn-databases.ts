@@ -36,6 +36,7 @@ const ovnDatabaseServerDown = defineFault({
     `,
     for: ['5m', 'a server reads its log for some seconds after a restart'],
     labels: mutedInMaintenance,
+    thingLabels: ['db', 'server'],
     summary: "OVN's {{ $labels.db }} server {{ $labels.server }} does not answer",
     description: template`
       The server {{ $labels.server }} of OVN's {{ $labels.db }} database has not responded for ${delay}. The others
@@ -65,6 +66,7 @@ function findServerFaults(
       state: 'degraded',
       thing: thingId(db, server),
       name: `${server} (${db})`,
+      labels: { db, server },
       plural: rule.pluralText,
       isOutOfService: true,
       ...ofMember(memberOf(server)),
@@ -107,6 +109,7 @@ const ovnDatabaseServerCutOff = defineFault({
     `,
     for: ['5m', 'a server that joins again first needs to catch up'],
     labels: mutedInMaintenance,
+    thingLabels: ['db', 'server'],
     summary: "OVN's {{ $labels.db }} server {{ $labels.server }} is disconnected from the others",
     description: template`
       {{ $labels.server }} returns old data, because it has not been connected to a majority of OVN's {{ $labels.db }}

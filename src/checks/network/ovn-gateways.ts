@@ -21,6 +21,7 @@ const ovnGatewayUnbound = defineFault({
         .map(({ network }) => ({
           state: 'broken',
           thing: thingId('gateway', network),
+          labels: { network },
           name: networkTitle(facts, network),
           text: `${networkTitle(facts, network)} has no gateway`,
           plural: 'networks have no gateway',
@@ -34,6 +35,7 @@ const ovnGatewayUnbound = defineFault({
     comment: ['The label `network` is the name in OVN. Texts look up the name in LXD or Incus.'],
     expr: promql`${held('ovn_gateway_unbound')} == 1`,
     for: ['2m', 'a failover takes seconds with BFD, or up to a minute without'],
+    thingLabels: ['network'],
     summary: template`Network ${networkName} has no gateway`,
     description: template`
       The gateway of ${networkName} has had no chassis for ${delay}. Its instances have no external connection in either

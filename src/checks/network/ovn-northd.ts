@@ -29,6 +29,7 @@ const ovnNorthdStuck = defineFault({
       or ${held('ovn_northd_overdue_changes')} > 0
     `,
     for: ['5m', 'northd takes seconds, even for a large change'],
+    thingLabels: [],
     summary: 'ovn-northd does not process changes',
     description: template`
       ovn-northd has been {{ $value }} changes behind the northbound database for ${delay}. New instances have no

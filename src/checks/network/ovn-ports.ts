@@ -27,6 +27,7 @@ const ovnPortMisplaced = defineFault({
     severity: 'warning',
     expr: promql`${held('ovn_port_location_mismatch')} == 1`,
     for: ['5m', 'a live migration temporarily binds the port on both members'],
+    thingLabels: ['project', 'name', 'device'],
     summary: 'The port of {{ $labels.name }} ({{ $labels.project }}) is bound on the wrong member',
     description: template`
       OVN has bound {{ $labels.device }} of {{ $labels.name }} on {{ $labels.member }}, but the instance runs on another
@@ -52,6 +53,7 @@ function describePorts(
       {
         state: 'degraded',
         thing: thingId('nic', instance.project, instance.name, device),
+        labels: { project: instance.project, name: instance.name, device },
         name,
         member,
         plural: wording.pluralText,
@@ -93,6 +95,7 @@ const ovnPortDown = defineFault({
     expr: promql`${held('ovn_port_up')} == 0 and on (${cluster}, project, name) ${runningInstance} == 1`,
     for: ['5m', 'a port is up within seconds after an instance has started or moved'],
     labels: mutedWithMember,
+    thingLabels: ['project', 'name', 'device'],
     summary: '{{ $labels.name }} ({{ $labels.project }}) has no network on {{ $labels.device }}',
     description: template`
       {{ $labels.name }} runs, but its port {{ $labels.device }} on network {{ $labels.network }} has been down for

@@ -1,9 +1,10 @@
 import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
-import { enumerate } from '../finding.ts';
+import { enumerate, type Labels } from '../finding.ts';
 import { releasedConstant } from '../limit.ts';
 import { held, readTwice, recorded } from '../recordings.ts';
+import { belowMinimum } from '../redundancy/missing-units.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
 
@@ -16,6 +17,13 @@ const dbNoQuorum = recorded(
   ],
 );
 
+const databaseNames: Labels = { ovn_nb: 'northbound', ovn_sb: 'southbound' };
+
+/** The check of redundancy reports a lost quorum. */
+const databasesWithoutQuorum = belowMinimum(({ part = '' }) =>
+  databaseNames[part] ? { db: databaseNames[part] } : undefined,
+);
+
 const ovnDatabaseNoQuorum = defineFault({
   name: 'OvnDatabaseNoQuorum',
   alert: {
@@ -25,6 +33,8 @@ const ovnDatabaseNoQuorum = defineFault({
     expr: readTwice(dbNoQuorum),
     for: ['1m', 'an election takes one to two election timers, which are seconds'],
     keepFiringFor: ['12m', 'mutes warnings until servers and daemons have reconnected'],
+    thingLabels: ['db'],
+    reports: databasesWithoutQuorum,
     summary: "OVN's {{ $labels.db }} database has no quorum",
     description: template`
       No server of OVN's {{ $labels.db }} database is connected to a majority. Existing traffic continues, but no change
@@ -56,6 +66,8 @@ const ovnDatabaseNoLeader = defineFault({
     expr: readTwice(dbNoLeader),
     for: ['1m', 'an election takes one to two election timers, which are seconds'],
     keepFiringFor: ['6m', 'includes the minute for a second reading after an outage of rackwatch'],
+    thingLabels: ['db'],
+    reports: databasesWithoutQuorum,
     summary: "OVN's {{ $labels.db }} database has no leader",
     description: template`
       OVN's {{ $labels.db }} database has had no leader for ${delay}, so nothing can be written. ovs-appctl
@@ -80,7 +92,7 @@ const ovnDatabaseSplit = defineFault({
         );
         if (leaders.length < 2) return [];
         const text = `the ${db} database has two leaders: ${enumerate(leaders.map(({ server }) => server))}`;
-        return [{ state: 'broken', thing: thingId('database', db), name: `${db} database`, text }];
+        return [{ state: 'broken', thing: thingId('database', db), name: `${db} database`, labels: { db }, text }];
       }),
     ),
   },
@@ -91,6 +103,7 @@ const ovnDatabaseSplit = defineFault({
     comment: ['Aggregated over servers, to count the different cluster ids of a database.'],
     expr: promql`count by (${cluster}, db) (count by (${cluster}, db, cid) (${held('ovn_db_info')}{cid!=""})) > ${oneCluster}`,
     for: ['5m', 'a server that is being recreated temporarily has its own cluster'],
+    thingLabels: ['db'],
     summary: "The servers of OVN's {{ $labels.db }} database belong to {{ $value }} clusters",
     description: template`
       The servers of the {{ $labels.db }} database have {{ $value }} different cluster ids, because one was created as a

@@ -1,7 +1,7 @@
 import { meshLinks } from '../../model/mesh-links.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { type CheckInput, forEachTarget } from '../check.ts';
-import { defineFault, type FaultDefinition } from '../definition.ts';
+import { defineFault, type FaultDefinition, findingsOfChecks } from '../definition.ts';
 import { linkId } from '../ids.ts';
 import { amountLimit } from '../limit.ts';
 import { held, heldAs } from '../recordings.ts';
@@ -23,6 +23,7 @@ const ovnTunnelDown = defineFault({
           state: 'degraded',
           thing: thingId('tunnel', member, peer),
           name: `${member} to ${peer}`,
+          labels: { peer },
           member,
           text: `${member} does not reach ${peer} through their tunnel`,
           plural: 'tunnels are down',
@@ -40,6 +41,7 @@ const ovnTunnelDown = defineFault({
     expr: promql`${held('ovn_tunnel_up')} == 0`,
     for: ['2m', 'BFD takes seconds, and the failure of a member is detected by then'],
     labels: { absent: '{{ $labels.peer }}', maintenance: 'expected' },
+    thingLabels: ['member', 'peer'],
     summary: 'The tunnel from {{ $labels.member }} to {{ $labels.peer }} is down',
     description: template`
       Open vSwitch on {{ $labels.member }} has not reached {{ $labels.peer }} through the tunnel for ${delay}. Instances
@@ -67,6 +69,8 @@ const ovnTunnelFlapping = defineFault({
     comment: ['BFD counts both the loss and the return, so a reboot counts as two.'],
     expr: promql`${tunnelFlapsIncrease30m} > ${maxFlaps}`,
     for: ['1m', 'the range of the query already delays the alert'],
+    thingLabels: ['member', 'peer'],
+    reports: findingsOfChecks('OvnTunnelDown'),
     summary: 'The tunnel from {{ $labels.member }} to {{ $labels.peer }} flaps',
     description: template`
       BFD on the tunnel from {{ $labels.member }} to {{ $labels.peer }} has changed its state more than six times within

@@ -20,6 +20,7 @@ const switchCableWrong = defineFault({
     ],
     expr: promql`${held('rackwatch_cable_fault')} == 1`,
     for: ['5m', 'someone may be moving cables'],
+    thingLabels: ['switch', 'ifName'],
     summary: '{{ $labels.ifName }} of {{ $labels.switch }} and {{ $labels.member }} disagree about their cable',
     description: template`
       {{ if eq $labels.fault "wrong_port" }}The port leads to {{ $labels.device }} of {{ $labels.member }}, and its

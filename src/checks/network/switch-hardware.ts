@@ -11,6 +11,13 @@ import { thingId } from '../things.ts';
 
 const normalSupply = releasedConstant(1);
 
+/** CISCO-ENVMON-MIB has its own label for the name of each kind of component. Other MIBs use `part`. */
+const descriptionLabels = {
+  supply: 'ciscoEnvMonSupplyStatusDescr',
+  fan: 'ciscoEnvMonFanStatusDescr',
+  temperature: 'ciscoEnvMonTemperatureStatusDescr',
+} as const;
+
 const findUnhealthyComponents = (kind: SwitchComponentFacts['kind']): Find =>
   forEachTarget(switchFacts, ({ components = [] }, { target }) =>
     components
@@ -19,6 +26,7 @@ const findUnhealthyComponents = (kind: SwitchComponentFacts['kind']): Find =>
         describeHealth(component, target).map((fault) => ({
           thing: switchComponentId(target, component),
           name: `${component.name} of ${target}`,
+          labels: ['part', descriptionLabels[kind]].map((label) => ({ switch: target, [label]: component.name })),
           ...fault,
         })),
       ),
@@ -53,6 +61,7 @@ const switchSupplyFailed = defineFault({
       unless on (${cluster}, switch) ${held('ciscoEnvMonSupplyState')} > ${normalSupply} != 5
     `,
     for: ['2m', 'two readings of the switch'],
+    thingLabels: ['switch', 'part', descriptionLabels.supply],
     summary:
       'Power supply {{ or $labels.ciscoEnvMonSupplyStatusDescr $labels.part }} of {{ $labels.switch }} has failed',
     description: template`
@@ -92,6 +101,7 @@ const switchFanFailed = defineFault({
       unless on (${cluster}, switch) ${held('ciscoEnvMonFanState')} > ${normalFan} != 5
     `,
     for: ['2m', 'two readings of the switch'],
+    thingLabels: ['switch', 'part', descriptionLabels.fan],
     summary: 'Fan {{ or $labels.ciscoEnvMonFanStatusDescr $labels.part }} of {{ $labels.switch }} has failed',
     description: template`
       The other fans still cool {{ $labels.switch }}. Watch its temperature, and replace the fan module; the switch can
@@ -120,6 +130,7 @@ const switchTooWarm = defineFault({
       unless on (${cluster}, switch) ${held('ciscoEnvMonTemperatureState')} > ${normalTemperature} != 5
     `,
     for: ['5m', 'a person may block the air inlet briefly'],
+    thingLabels: ['switch', 'part', descriptionLabels.temperature],
     summary: '{{ $labels.switch }} is too warm',
     description: template`
       {{ or $labels.ciscoEnvMonTemperatureStatusDescr $labels.part }} has exceeded its limit. If the temperature
@@ -136,7 +147,9 @@ const switchStackRingOpen = defineFault({
     part: 'network',
     find: forEachTarget(switchFacts, ({ isRingOpen }, { target }) => {
       const text = `the ring of the stack ${target} is open`;
-      return isRingOpen ? [{ state: 'degraded', thing: thingId('switch', target), name: target, text }] : [];
+      return isRingOpen
+        ? [{ state: 'degraded', labels: { switch: target }, thing: thingId('switch', target), name: target, text }]
+        : [];
     }),
   },
   alert: {
@@ -146,6 +159,7 @@ const switchStackRingOpen = defineFault({
     comment: ['Only stacks of two or more switches have this series.'],
     expr: promql`${held('cswRingRedundant')} == 2`,
     for: ['5m', 'ignores the restart of a switch in the stack'],
+    thingLabels: ['switch'],
     summary: 'The ring of the stack {{ $labels.switch }} is open',
     description: template`
       The switches of the stack are connected in one direction only. The next failure of a cable or switch splits the

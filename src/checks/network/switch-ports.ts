@@ -15,6 +15,7 @@ import { thingId } from '../things.ts';
 export const identifyPort = (target: string, ifName: string) => ({
   thing: portId(target, ifName),
   name: `${ifName} of ${target}`,
+  labels: { switch: target, ifName },
 });
 
 const portInfo = heldAs('switch_port_info', promql`topk by (${cluster}, switch, ifName) (1, switch_port_info)`);
@@ -42,6 +43,7 @@ const switchPortDown = defineFault({
     comment: ['A port that never had a link during the last week counts as unused, and is ignored.'],
     expr: promql`(${held('ifOperStatus')} != 1 and on (${cluster}, switch, ifName) ${held('ifAdminStatus')} == 1 and on (${cluster}, switch, ifName) min_over_time(ifOperStatus[7d]) == 1) * on (${cluster}, switch, ifName) group_left (role) ${portInfo}`,
     for: ['2m', 'ignores a port reset by the device at the other end'],
+    thingLabels: ['switch', 'ifName'],
     summary: 'Port {{ $labels.ifName }} of {{ $labels.switch }} ({{ $labels.ifAlias }}) has no link',
     description: template`
       The role of this port is {{ $labels.role }}. Check first whether the device at the other end is switched on, then
@@ -93,6 +95,7 @@ const switchHalfDuplex = defineFault({
     severity: 'warning',
     expr: promql`${held('dot3StatsDuplexStatus')} == 2 and on (${cluster}, switch, ifName) ${held('ifOperStatus')} == 1`,
     for: ['15m', 'a BMC may change the duplex mode while its server starts'],
+    thingLabels: ['switch', 'ifName'],
     summary: '{{ $labels.ifName }} of {{ $labels.switch }} uses half duplex',
     description: template`
       Only one end of the link to {{ or $labels.ifAlias "this port" }} uses autonegotiation, so frames collide under
@@ -123,6 +126,7 @@ const switchPortErrDisabled = defineFault({
     comment: ['The series exists while the port is disabled.'],
     expr: promql`${held('cErrDisableIfStatusCause')} > 0`,
     for: ['2m', 'two readings of the switch'],
+    thingLabels: ['switch', 'ifName'],
     summary: '{{ $labels.switch }} has disabled {{ $labels.ifName }}',
     description: template`
       The switch has detected a problem at {{ or $labels.ifAlias "this port" }}, such as a loop or a flapping link, and
@@ -167,6 +171,7 @@ const switchLagLegMissing = defineFault({
     `,
     for: ['15m', 'longer than the start of a server'],
     labels: mutedInMaintenance,
+    thingLabels: ['switch', 'ifName'],
     summary: 'Port {{ $labels.ifName }} of {{ $labels.switch }} is not active in its bundle',
     description: template`
       The port has a link, but the two ends do not agree that it belongs to {{ or $labels.lag "a bundle" }}. The bundle

@@ -1,7 +1,8 @@
 import type { ClusterPart } from '../../engine/cluster-part.ts';
 import { type Component, type RedundancyRow, toleratedFailures } from '../../model/redundancy/row.ts';
 import type { Find } from '../check.ts';
-import { enumerate, type Finding, findingKey, memberSuffix } from '../finding.ts';
+import type { SelectFindings } from '../definition.ts';
+import { enumerate, type Finding, findingKey, type Labels, labelSetsOf, memberSuffix } from '../finding.ts';
 import { thingId } from '../things.ts';
 
 interface ComponentProfile {
@@ -94,10 +95,7 @@ export function redundancyFindings(rows: readonly RedundancyRow[], findings: rea
   for (const row of rows) {
     const isBelowMinimum = toleratedFailures(row) < 0;
     if (row.current >= row.expected && !isBelowMinimum) continue;
-    const prefixes = [profiles[row.component].causePrefixes(row)].flat();
-    const unitFindings = findings.filter(
-      (finding) => canExplainMissingUnit(finding) && prefixes.some((prefix) => matchesPrefix(finding.thing, prefix)),
-    );
+    const unitFindings = findingsOfUnits(row, findings);
     if (!isBelowMinimum && unitFindings.length > 0) continue;
     const causeIds = unitFindings.filter(({ state }) => state !== 'unknown').map(({ thing }) => thing);
     // The result is unknown if the units in an unknown state would be enough to reach the minimum.
@@ -116,6 +114,33 @@ export function redundancyFindings(rows: readonly RedundancyRow[], findings: rea
     return isDuplicateKey ? { ...finding, thing: `${finding.thing}.${namesOf(group).toSorted()[0]}` } : finding;
   });
 }
+
+/** The findings that can explain a missing unit of the component. */
+function findingsOfUnits<F extends Finding>(row: RedundancyRow, findings: readonly F[]): readonly F[] {
+  const prefixes = [profiles[row.component].causePrefixes(row)].flat();
+  return findings.filter(
+    (finding) => canExplainMissingUnit(finding) && prefixes.some((prefix) => matchesPrefix(finding.thing, prefix)),
+  );
+}
+
+const labelsOfRow = ({ component, member, name }: RedundancyRow): Labels => ({ part: component, member, name });
+
+/** Selects the faults of single units, which leave no finding about the redundancy of their component. */
+export const faultsOfUnits: SelectFindings = (findings, { rows }) =>
+  rows
+    .filter(({ current, expected }) => current < expected)
+    .flatMap((row) => findingsOfUnits(row, findings).map((finding) => ({ ...finding, labels: labelsOfRow(row) })));
+
+/** Selects findings of RedundancyBelowMinimum. `relabel` returns the labels in the other alert, if it reports them. */
+export const belowMinimum =
+  (relabel: (labels: Labels) => Labels | undefined): SelectFindings =>
+  (findings) =>
+    findings
+      .filter(({ check }) => check === 'RedundancyBelowMinimum')
+      .map((finding) => ({
+        ...finding,
+        labels: labelSetsOf(finding).flatMap((labels) => relabel(labels) ?? []),
+      }));
 
 /** A server, instance or OSD with a known fault still counts as working unless its finding has `isOutOfService`. */
 const canExplainMissingUnit = ({ isOutOfService, state, thing }: Finding): boolean =>
@@ -151,6 +176,8 @@ function describeGroup(group: Group): Finding {
     name: [component, member, titles.length === 1 ? titles[0] : undefined]
       .filter((segment) => segment !== undefined)
       .join(' '),
+    labels: rows.map(labelsOfRow),
+    items: names,
     text: describeRow(first, titles),
     possibleCauses: causeIds,
     ...(member === undefined ? {} : { member }),

@@ -1,7 +1,7 @@
 import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
 import { heldAs } from '../recordings.ts';
 import { cluster, promql, template } from '../template.ts';
-import { findMissingUnits } from './missing-units.ts';
+import { faultsOfUnits, findMissingUnits } from './missing-units.ts';
 
 const redundancyFaultsTolerated = heldAs(
   'redundancy_faults_tolerated',
@@ -25,6 +25,7 @@ const redundancyBelowMinimum = defineFault({
     ],
     expr: promql`${redundancyFaultsTolerated}{part=~"ceph_mgr|ceph_mds|ceph_osd_host|ovn_northd|lxd_voter|anycast_origin"} < 0`,
     for: ['3m', 'failovers take at most a minute'],
+    thingLabels: ['part', 'member', 'name'],
     summary: 'There are fewer {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} than the cluster needs',
     description: template`
       The component {{ $labels.part }}{{ with $labels.name }} {{ . }}{{ end }} has fewer working units than the cluster
@@ -59,6 +60,8 @@ const redundancyExhausted = defineFault({
     expr: promql`${redundancyFaultsTolerated}{part!~"psu|fan|bond_leg|mesh_link"} == 0 and ${redundancyDesigned} > 0`,
     for: ['10m', 'longer than a restart'],
     labels: mutedInMaintenance,
+    thingLabels: ['part', 'member', 'name'],
+    reports: faultsOfUnits,
     summary: template`The next failure of {{ $labels.part }}{{ with $labels.name }} {{ range printf "topk(1, ovn_network_info{${cluster}=%q, network=%q, project!=''})" $labels.${cluster} . | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ . }}{{ end }}{{ end }} is an outage`,
     description: template`
       The component {{ $labels.part }}{{ with $labels.name }}

@@ -2,7 +2,7 @@ import { createMemberLookup } from '../../model/survival/server-members.ts';
 import { isLinkLocal } from '../../model/vrrp.ts';
 import { type FrrBfdSession, frrFacts } from '../../sources/frr/facts.ts';
 import { forEachTarget } from '../check.ts';
-import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
+import { defineFault, type FaultDefinition, findingsOfChecks, mutedInMaintenance } from '../definition.ts';
 import { type Fault, ofMember } from '../finding.ts';
 import { amountLimit } from '../limit.ts';
 import { held, heldAs } from '../recordings.ts';
@@ -31,6 +31,7 @@ const bfdSessionDown = defineFault({
     `,
     for: ['5m', 'longer than the restart of a router'],
     labels: mutedInMaintenance,
+    thingLabels: ['router', 'vrf', 'peer', 'interface'],
     summary: 'BFD between {{ $labels.router }} and {{ $labels.peer }} is down',
     description: template`
       The BFD session of {{ $labels.router }} with {{ $labels.peer }} has been down for ${delay}, so a failed link is
@@ -50,6 +51,7 @@ function describeBfdSession(
     state: 'degraded',
     thing: thingId('bfd', router, vrf, peerName),
     name: `${router} with ${peerName}`,
+    labels: { router, vrf, peer, interface: device },
     text: `the BFD session of ${router} with ${peerName} is down`,
     plural: 'BFD sessions are down',
     // The BGP session with the same peer fails at the same time, so its fault explains this one.
@@ -75,6 +77,8 @@ const bfdSessionFlapping = defineFault({
     comment: ['Maintenance of either side drops the session fewer than three times in half an hour.'],
     expr: promql`${bfdPeerSessionDownIncrease30m} >= ${flappingDrops}`,
     for: ['1m', 'the range of the query already delays the alert'],
+    thingLabels: ['router', 'vrf', 'peer', 'interface'],
+    reports: findingsOfChecks('BfdSessionDown'),
     summary: 'BFD between {{ $labels.router }} and {{ $labels.peer }} flaps',
     description: template`
       The BFD session of {{ $labels.router }} with {{ $labels.peer }} has gone down at least three times within half an

@@ -1,6 +1,12 @@
 import { frrFacts } from '../../sources/frr/facts.ts';
 import { forEachTarget } from '../check.ts';
-import { defineFault, type FaultDefinition, mutedInMaintenance, mutedWithMember } from '../definition.ts';
+import {
+  defineFault,
+  type FaultDefinition,
+  findingsOfChecks,
+  mutedInMaintenance,
+  mutedWithMember,
+} from '../definition.ts';
 import { amountLimit } from '../limit.ts';
 import { fromFindings, held, heldAs } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
@@ -27,6 +33,7 @@ const bgpSessionDown = defineFault({
     `,
     for: ['10m', 'ignores a host that reboots without an evacuation'],
     labels: mutedInMaintenance,
+    thingLabels: ['router', 'vrf', 'peer'],
     summary: '{{ $labels.router }} has no session with {{ $labels.peer }} ({{ $labels.afi }})',
     description: template`
       {{ $labels.router }} has had no {{ $labels.afi }} session with {{ $labels.peer }} (AS {{ $labels.peer_as }}) for
@@ -54,6 +61,8 @@ const bgpSessionFlapping = defineFault({
     comment: ['Maintenance of either side drops the session fewer than three times in half an hour.'],
     expr: promql`${bgpPeerDroppedIncrease30m} >= ${flappingDrops}`,
     for: ['1m', 'the range of the query already delays the alert'],
+    thingLabels: ['router', 'vrf', 'peer'],
+    reports: findingsOfChecks('BgpSessionDown', 'BgpTransitSessionDown'),
     summary: 'The session of {{ $labels.router }} with {{ $labels.peer }} flaps',
     description: template`
       {{ $labels.router }} has lost its session with {{ $labels.peer }} (AS {{ $labels.peer_as }})
@@ -116,6 +125,7 @@ const bgpPrefixLimitHit = defineFault({
     severity: 'warning',
     expr: promql`${held('frr_bgp_peer_prefix_limit_hit')} == 1`,
     for: ['2m', 'the session stays down unless a restart timer is configured'],
+    thingLabels: ['router', 'vrf', 'peer'],
     summary: '{{ $labels.router }} closed the session with {{ $labels.peer }} because of too many prefixes',
     description: template`
       {{ $labels.router }} closed the session with {{ $labels.peer }} (AS {{ $labels.peer_as }}), which sent more

@@ -29,6 +29,7 @@ const frrDaemonDown = defineFault({
           state: 'degraded',
           thing: thingId('daemon', router, name),
           name: `${name} of ${router}`,
+          labels: { router, daemon: name },
           text: `${name} of ${router} is down`,
           isOutOfService: true,
         })),
@@ -44,6 +45,7 @@ const frrDaemonDown = defineFault({
     ],
     expr: promql`${held('frr_daemon_up')} == 0 or ${daemonRestarts30m} >= ${daemonCrashes}`,
     for: ['2m', 'watchfrr restarts a stopped daemon within a minute'],
+    thingLabels: ['router', 'daemon'],
     summary: '{{ $labels.daemon }} on {{ $labels.router }} {{ if $value }}crashes repeatedly{{ else }}is down{{ end }}',
     description: template`
       watchfrr on {{ $labels.router }} has found {{ $labels.daemon }} down or hanging {{ if $value }}at least

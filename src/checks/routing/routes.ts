@@ -17,6 +17,7 @@ const routeMissing = defineFault({
         state: 'degraded',
         thing: thingId('route', router, prefix),
         name: `${prefix} of ${router}`,
+        labels: { prefix },
         text: `${router} lacks the route ${prefix}`,
         plural: 'routes are missing',
         dependsOn: [thingId('daemon', router, 'bgpd'), thingId('prefix', prefix)],
@@ -31,6 +32,7 @@ const routeMissing = defineFault({
     ],
     expr: promql`max without (router) (${held('rackwatch_route_missing')}) == 1`,
     for: ['5m', 'a router learns its routes within a minute after its start'],
+    thingLabels: ['prefix'],
     summary: 'The route to {{ $labels.prefix }} via {{ $labels.nexthop }} is missing',
     description: template`
       {{ $labels.prefix }} via {{ $labels.nexthop }} should be announced, but a router lacks it. Other next hops may
@@ -51,6 +53,7 @@ const prefixUnreachable = defineFault({
         state: 'broken',
         thing: thingId('prefix', prefix),
         name: prefix,
+        labels: { prefix },
         isOutOfService: true,
         text: `no router has a route to ${prefix}`,
         plural: 'prefixes have no route on any router',
@@ -65,6 +68,7 @@ const prefixUnreachable = defineFault({
     expr: promql`max without (router, nexthop) (${held('rackwatch_route_received')}) == 0`,
     for: ['3m', 'after a failure, graceful restart keeps routes for two minutes'],
     keepFiringFor: ['7m', 'longer than RouteMissing, which it mutes'],
+    thingLabels: ['prefix'],
     summary: 'No router has a route to {{ $labels.prefix }}',
     description: template`
       {{ $labels.prefix }} should be announced, but no responding router has a route to it. Its service is not reachable
@@ -98,6 +102,7 @@ const routeUnexpected = defineFault({
         state: 'degraded',
         thing: thingId('prefix', prefix, nexthop),
         name: `${prefix} via ${nexthop}`,
+        labels: { prefix, nexthop },
         text: `${prefix} is announced via ${nexthop}, but no network or instance there uses it`,
         plural: 'routes are unexpected',
       })),
@@ -111,6 +116,7 @@ const routeUnexpected = defineFault({
     ],
     expr: promql`max without (router) (${held('rackwatch_route_unexpected')}) == 1`,
     for: ['15m', 'both members may announce a moved instance until graceful restart ends'],
+    thingLabels: ['prefix', 'nexthop'],
     summary: '{{ $labels.prefix }} is unexpectedly announced via {{ $labels.nexthop }}',
     description: template`
       A router has a route to {{ $labels.prefix }} via {{ $labels.nexthop }} that is not in the configuration of the

@@ -56,6 +56,7 @@ export const titleOf = ({ description, name }: FrrPeer): string => description ?
 export const identifySession = (peer: FrrPeer, router: string) => ({
   thing: sessionId(router, peer),
   name: `${router} with ${titleOf(peer)}`,
+  labels: { router, vrf: peer.vrf, peer: peer.name },
 });
 
 function describeSession(peer: FrrPeer, router: string, member?: string): Fault {

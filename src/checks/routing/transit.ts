@@ -1,6 +1,7 @@
 import { frrFacts } from '../../sources/frr/facts.ts';
-import { defineFault, type FaultDefinition } from '../definition.ts';
+import { defineFault, type FaultDefinition, findingsOfChecks } from '../definition.ts';
 import { held, heldAs, readTwice, recorded } from '../recordings.ts';
+import { belowMinimum } from '../redundancy/missing-units.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { findFailedSessions } from './sessions.ts';
 
@@ -29,6 +30,8 @@ const bgpTransitLost = defineFault({
     expr: readTwice(transitLost),
     for: ['1m', 'longer than a reset of a session'],
     keepFiringFor: ['11m', 'longer than BgpTransitPeerDown, which it mutes'],
+    thingLabels: [],
+    reports: belowMinimum(({ part }) => (part === 'bgp_transit' ? {} : undefined)),
     summary: 'No session with any provider ({{ $labels.afi }})',
     description: template`
       No router has an established session with any provider for {{ $labels.afi }}. The cluster has no internet access
@@ -76,6 +79,8 @@ const bgpTransitPeerDown = defineFault({
     expr: promql`max by (${cluster}, vrf, afi, peer, peer_as) (${transitUp}) == 0`,
     for: ['3m', 'ignores a reset, and a restart of the only router with a session'],
     keepFiringFor: ['9m', 'longer than BgpTransitSessionDown, which it mutes'],
+    thingLabels: ['vrf', 'peer'],
+    reports: findingsOfChecks('BgpTransitSessionDown'),
     summary: "No router has a session with the provider's router {{ $labels.peer }} ({{ $labels.afi }})",
     description: template`
       None of our routers has a session with {{ $labels.peer }} (AS {{ $labels.peer_as }}) for {{ $labels.afi }}. The
@@ -101,6 +106,7 @@ const bgpTransitSessionDown = defineFault({
     expr: promql`max without (safi) (${held('frr_bgp_peer_state')}{safi="unicast"} and on (${cluster}, router, vrf, local_as, peer, peer_as) ${held('frr_bgp_peer_info')}{role="transit"}) == 0`,
     for: ['3m', 'a router opens its sessions within a minute after its start'],
     keepFiringFor: ['7m', 'longer than BfdSessionDown, which it mutes'],
+    thingLabels: ['router', 'vrf', 'peer'],
     summary: '{{ $labels.router }} has no session with provider {{ $labels.peer }} ({{ $labels.afi }})',
     description: template`
       {{ $labels.router }} has had no {{ $labels.afi }} session with {{ $labels.peer }} (AS {{ $labels.peer_as }}) for

@@ -24,6 +24,7 @@ const vrrpMasterCount = defineFault({
           state: 'broken',
           thing: thingId('vrrp', String(vrid), address),
           name: `${vrid} (${address})`,
+          labels: { vrid: String(vrid), address },
           text: `virtual router ${vrid} (${address}) has ${count === 0 ? 'no master' : `${count} masters`}`,
         })),
   },
@@ -34,6 +35,7 @@ const vrrpMasterCount = defineFault({
     expr: readTwice(vrrpMastersWrong),
     for: ['1m', 'an election takes three to four advertisement intervals, which are seconds'],
     keepFiringFor: ['6m', 'includes the minute for a second reading after an outage of rackwatch'],
+    thingLabels: ['vrid', 'address'],
     summary: 'Virtual router {{ $labels.vrid }} at {{ $labels.address }} has {{ $value }} masters',
     description: template`
       Virtual router {{ $labels.vrid }} with the address {{ $labels.address }} has {{ $value }} masters instead of one.

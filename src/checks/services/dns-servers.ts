@@ -64,6 +64,7 @@ export const dnsId = ({ name, project, role }: Server): string => thingId('dns',
 export const serverFields = (server: Server) => ({
   thing: dnsId(server),
   name: server.name,
+  labels: { role: server.role, project: server.project, name: server.name },
   ...memberAndDependenciesOf(server),
 });
 
@@ -114,6 +115,7 @@ const dnsOriginDown = defineFault({
     for: ['2m', 'longer than a restart, or the start of a container that was moved'],
     keepFiringFor: ['7m', 'NsdDown and UnboundDown, which it mutes, end later: their data is read once a minute'],
     labels: mutedWithMember,
+    thingLabels: ['role', 'project', 'name'],
     summary: 'DNS server {{ $labels.name }} does not answer ({{ $labels.role }})',
     description: template`
       {{ $labels.name }}{{ with $labels.member }} on {{ . }} runs, but{{ end }} does not respond at its own address.
@@ -140,6 +142,7 @@ const dnsOriginMismatch = defineFault({
           state: 'degraded',
           thing: dnsId(server),
           name: server.name,
+          labels: { name: server.name },
           text: `the unknown server ${server.nsid} answers at the anycast address ${server.name}`,
         })),
   },
@@ -155,6 +158,7 @@ const dnsOriginMismatch = defineFault({
       '15m',
       'a new server is unknown for a minute after its route appears, and the 10m minimum stays 0 for ten more',
     ],
+    thingLabels: ['name'],
     summary: 'An unknown server answers at the anycast address {{ $labels.name }}',
     description: template`
       The server that responds at {{ $labels.name }} is none of the known servers. A forgotten or foreign server

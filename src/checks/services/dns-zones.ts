@@ -27,6 +27,7 @@ const dnsAnswerWrong = defineFault({
     severity: 'warning',
     expr: promql`${held('dns_answer_correct')}{role!="anycast"} == 0 and on (${cluster}, project, name, role) ${held('dns_up')} == 1`,
     for: ['5m', 'ignores a resolver whose default route has just changed, and a zone that is loading'],
+    thingLabels: ['role', 'project', 'name'],
     summary: '{{ $labels.name }} answers {{ $labels.zone }}{{ $labels.domain }} incorrectly',
     description: template`
       {{ $labels.name }} responds, but the response for {{ $labels.zone }}{{ $labels.domain }} is wrong. rackwatch
@@ -57,12 +58,13 @@ function findWrongAnswers(
     ...(server.resolvesUncached === false ? [dnsId(server)] : []),
   ];
   const text = `${server.name} answers ${enumerate(wrongDomains)} incorrectly`;
-  return [{ ...serverFields(server), state, possibleCauses, text }];
+  return [{ ...serverFields(server), state, items: wrongDomains, possibleCauses, text }];
 }
 
 const zoneFields = ({ server, zone }: ServedSerial) => ({
   thing: `${dnsId(server)}.${zone}`,
   name: `${zone} on ${server.name}`,
+  labels: { project: server.project, name: server.name, zone },
   ...memberAndDependenciesOf(server),
 });
 
@@ -91,6 +93,7 @@ const dnsSerialLag = defineFault({
     ],
     expr: promql`${held('dns_zone_serial_lag')} > 0 unless resets(${held('dns_zone_serial_lag')}[10m]) > 0`,
     for: ['15m', 'a server that missed the notification checks for changes after the refresh time of the zone'],
+    thingLabels: ['project', 'name', 'zone'],
     summary: '{{ $labels.name }} has an old version of {{ $labels.zone }}',
     description: template`
       {{ $labels.name }} has returned an old version of {{ $labels.zone }} for ${delay}, so clients get different data

@@ -1,5 +1,11 @@
 import { type Backend, backendsOf } from '../../model/backends.ts';
-import { defineFault, type FaultDefinition, mutedInMaintenance, mutedWithMember } from '../definition.ts';
+import {
+  defineFault,
+  type FaultDefinition,
+  findingsOfChecks,
+  mutedInMaintenance,
+  mutedWithMember,
+} from '../definition.ts';
 import { enumerate, type Fault } from '../finding.ts';
 import { countLimit, ratioLimit } from '../limit.ts';
 import { fromFindings, held, heldAs } from '../recordings.ts';
@@ -40,6 +46,7 @@ const haproxyNoServers = defineFault({
     `,
     for: ['2m', 'ignores a restart of the only server, or its move to another member'],
     keepFiringFor: ['12m', 'longer than the alerts that it mutes, which would otherwise be sent after the repair'],
+    thingLabels: ['project', 'proxy'],
     summary: 'No server of {{ $labels.proxy }} is available{{ with $labels.project }} ({{ . }}){{ end }}',
     description: template`
       No load balancer reaches any server of the backend {{ $labels.proxy }}, so its users get errors. Check the servers
@@ -55,7 +62,7 @@ const hasServerUp = ({ servers }: Backend): boolean => servers.some(({ isUp }) =
 /** Reports a backend without a usable server. Clients get errors even if the servers are only in maintenance. */
 function findBackendOutage(backend: Backend): readonly Fault[] {
   if (hasServerUp(backend)) return [];
-  const { name, servers } = backend;
+  const { name, project, proxy, servers } = backend;
   const subject = servers.length === 1 ? 'the only server' : 'all servers';
   const state = servers.every(({ isAdminDown }) => isAdminDown) ? 'in maintenance or drained' : 'down';
   // Host failures explain the outage only if every server is on a host that is down, or is in maintenance.
@@ -64,6 +71,7 @@ function findBackendOutage(backend: Backend): readonly Fault[] {
     {
       state: 'broken',
       thing: thingId('backend', name),
+      labels: { project, proxy },
       name,
       isOutOfService: true,
       text: `${subject} of the backend ${name} ${servers.length === 1 ? 'is' : 'are'} ${state}`,
@@ -93,7 +101,7 @@ const haproxyServerDown = defineFault({
     find: ({ facts }) =>
       backendsOf(facts)
         .filter(hasServerUp)
-        .flatMap(({ name: backend, servers }) =>
+        .flatMap(({ name: backend, project, proxy, servers }) =>
           servers
             // Servers that are in maintenance or drained (`isAdminDown`) are not faulty.
             .filter(({ isAdminDown, isUp }) => !isUp && !isAdminDown)
@@ -101,6 +109,7 @@ const haproxyServerDown = defineFault({
               state: 'degraded',
               thing: thingId('backend', backend, name),
               name: `${name} of ${backend}`,
+              labels: { project, proxy },
               text: `the server ${name} of the backend ${backend} is down`,
               plural: 'servers of backends are down',
               ...(instance && memberAndDependenciesOf(instance)),
@@ -122,6 +131,8 @@ const haproxyServerDown = defineFault({
     `,
     for: ['5m', 'ignores a restart, and an instance that moves'],
     labels: mutedInMaintenance,
+    thingLabels: ['project', 'proxy'],
+    reports: findingsOfChecks('HaproxyNoServers'),
     summary:
       '{{ $value }} of the servers of {{ $labels.proxy }} down{{ with $labels.member }} on {{ . }}{{ end }}{{ with $labels.project }} ({{ . }}){{ end }}',
     description: template`
@@ -143,7 +154,7 @@ const haproxyAgentSilent = defineFault({
         .map(({ backend, name }) => `${backend}/${name}`);
       const agents = silent.length === 1 ? 'agent of the server' : 'agents of the servers';
       const text = `HAProxy on ${service.name} does not reach the ${agents} ${enumerate(silent)}`;
-      return silent.length > 0 ? [createFault(service, 'agents', { text })] : [];
+      return silent.length > 0 ? [createFault(service, 'agents', { text, items: silent })] : [];
     }),
   },
   alert: {
@@ -185,6 +196,8 @@ const haproxyErrors = defineFault({
     ],
     expr: promql`sum without (name, member, code) (${frontendHttpResponsesRate5m}{code="5xx"}) / (sum without (name, member, code) (${frontendHttpResponsesRate5m}) > ${minRequests}) > ${maxErrors}`,
     for: ['5m', 'ignores the deployment of a new version'],
+    thingLabels: ['project', 'proxy'],
+    reports: findingsOfChecks('HaproxyNoServers'),
     summary:
       '{{ $value | humanizePercentage }} of the responses of {{ $labels.proxy }} are errors{{ with $labels.project }} ({{ . }}){{ end }}',
     description: template`

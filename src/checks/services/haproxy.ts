@@ -17,6 +17,7 @@ const haproxyDown = defineFault({
     expr: promql`${held('haproxy_up')} == 0`,
     for: ['2m', 'longer than a restart, or the start of a container that was moved'],
     labels: mutedWithMember,
+    thingLabels: ['project', 'name'],
     summary: 'HAProxy in {{ $labels.name }} does not answer',
     description: template`
       {{ $labels.name }}{{ with $labels.member }} on {{ . }}{{ end }} runs, but HAProxy in it does not respond at its
@@ -71,6 +72,7 @@ export const createFault = (
   state: 'degraded' as const,
   name: subject === '' ? service.name : `${subject} on ${service.name}`,
   thing: [programId('HAProxy', service), ...(subject === '' ? [] : [subject])].join('.'),
+  labels: { project: service.project, name: service.name, proxy: subject },
   ...memberAndDependenciesOf(service),
   ...fault,
 });
@@ -124,6 +126,7 @@ const haproxySessionsNearLimit = defineFault({
       or ${held('haproxy_process_current_connections')} / (${held('haproxy_process_max_connections')} > 0) > ${maxSessionsUsed}
     `,
     for: ['5m', 'ignores a short peak of requests'],
+    thingLabels: ['project', 'name', 'proxy'],
     summary:
       '{{ with $labels.proxy }}{{ . }}{{ else }}HAProxy{{ end }}{{ with $labels.name }} in {{ . }}{{ end }} uses {{ $value | humanizePercentage }} of its allowed sessions',
     description: template`
@@ -149,6 +152,7 @@ const haproxyReloadFailed = defineFault({
     severity: 'warning',
     expr: promql`${held('haproxy_failed_reloads')} > 0`,
     for: ['2m', 'ignores a mistake that is corrected immediately'],
+    thingLabels: ['project', 'name'],
     summary: 'HAProxy in {{ $labels.name }} rejects its new configuration',
     description: template`
       The last reload of HAProxy in {{ $labels.name }} has failed. It keeps its previous configuration, and would not

@@ -1,7 +1,7 @@
 import type { Service } from '../../config/services.ts';
 import { nsdFacts } from '../../sources/nsd/facts.ts';
 import { forEachTarget } from '../check.ts';
-import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
+import { defineFault, type FaultDefinition, findingsOfChecks, mutedWithMember } from '../definition.ts';
 import { fromFindings, held } from '../recordings.ts';
 import { delay, promql, template } from '../template.ts';
 import { dnsIdsOf } from './dns-servers.ts';
@@ -17,6 +17,7 @@ const nsdDown = defineFault({
     expr: promql`${held('nsd_up')} == 0`,
     for: ['2m', 'longer than a restart, or the start of a container that was moved'],
     labels: mutedWithMember,
+    thingLabels: ['project', 'name'],
     summary: 'NSD in {{ $labels.name }} does not answer its control channel',
     description: template`
       {{ $labels.name }}{{ with $labels.member }} on {{ . }}{{ end }} runs, but NSD in it has stopped, or its process
@@ -35,6 +36,7 @@ export const nsdZoneId = (service: Service, zone: string): string => `${programI
 const nsdZoneFields = (service: Service, zone: string) => ({
   thing: nsdZoneId(service, zone),
   name: `${zone} on ${service.name}`,
+  labels: { project: service.project, name: service.name, zone },
   ...memberAndDependenciesOf(service),
 });
 
@@ -86,6 +88,7 @@ const nsdZoneExpired = defineFault({
     expr: promql`${held('nsd_zone_state')}{state="expired"} == 1`,
     for: ['2m', 'short, because NSD has already failed to refresh the zone for days'],
     keepFiringFor: ['7m', 'longer than DnsAnswerWrong, which it mutes'],
+    thingLabels: ['project', 'name', 'zone'],
     summary: 'Zone {{ $labels.zone }} has expired in {{ $labels.name }}',
     description: template`
       NSD in {{ $labels.name }} answers {{ $labels.zone }} with SERVFAIL, because it has not reached the primary server
@@ -104,6 +107,8 @@ const nsdZoneNotRefreshed = defineFault({
     severity: 'warning',
     expr: promql`${held('nsd_zone_state')}{state="refreshing"} == 1`,
     for: ['1h', 'longer than a reboot of the primary server and some attempts after it'],
+    thingLabels: ['project', 'name', 'zone'],
+    reports: findingsOfChecks('NsdZoneExpired'),
     summary: 'NSD in {{ $labels.name }} cannot refresh {{ $labels.zone }}',
     description: template`
       The primary server of {{ $labels.zone }} has not responded to NSD in {{ $labels.name }} for ${delay}. NSD still

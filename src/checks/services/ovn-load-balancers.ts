@@ -29,6 +29,7 @@ const ovnLoadBalancerDown = defineFault({
           state: 'broken',
           thing: virtualServiceId(virtualService),
           name: `${vip}/${protocol}`,
+          labels: { vip, protocol },
           text: `no backend of ${vip}/${protocol} answers its health check`,
           // Stopped instances explain the outage only if the instances of all backends are stopped.
           dependsOn: stopped.length < backends.length ? [] : stopped.flatMap(dependenciesOf),
@@ -47,6 +48,7 @@ const ovnLoadBalancerDown = defineFault({
       unless on (${cluster}) ${held('ovn_load_balancer_backends_online')}
     `,
     for: ['3m', 'backends that are moved one after the other may all be down for a minute or two'],
+    thingLabels: ['vip', 'protocol'],
     summary: 'No backend of {{ $labels.vip }} responds',
     description: template`
       The health checks of all backends of the load balancer at {{ $labels.vip }}/{{ $labels.protocol }} on
@@ -84,6 +86,7 @@ const ovnBackendDown = defineFault({
           state: 'degraded',
           thing: thingId('backend', network, backend, protocol),
           name: backend,
+          labels: { network, backend, protocol },
           text: `the backend ${backend} on ${networkTitle(facts, network)} is ${state}`,
           plural: 'backends of load balancers are down',
           dependsOn: dependenciesOf(instance),
@@ -108,6 +111,7 @@ const ovnBackendDown = defineFault({
     `,
     for: ['5m', 'ignores the restart of a backend'],
     labels: mutedInMaintenance,
+    thingLabels: ['network', 'backend', 'protocol'],
     summary: template`Backend {{ $labels.backend }} on ${networkName} is {{ $labels.state }}`,
     description: template`
       The health check of the load balancer has reported {{ $labels.backend }}/{{ $labels.protocol }} on ${networkName}

@@ -56,7 +56,16 @@ export function checkControlChannel(
     const title = `${program} in ${service.name}`;
     const text = `${title} does not answer its control channel`;
     const location = dependingOn(memberAndDependenciesOf(service), listServed(service));
-    return [{ state: 'degraded', thing: programId(program, service), name: title, text, ...location }];
+    return [
+      {
+        state: 'degraded',
+        thing: programId(program, service),
+        name: title,
+        labels: { project: service.project, name: service.name },
+        text,
+        ...location,
+      },
+    ];
   });
   return { part: 'services', needs, find: allOf(findUnreachableTargets, find) };
 }

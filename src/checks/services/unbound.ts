@@ -16,6 +16,7 @@ const unboundDown = defineFault({
     expr: promql`${held('unbound_up')} == 0`,
     for: ['2m', 'longer than a restart, or the start of a container that was moved'],
     labels: mutedWithMember,
+    thingLabels: ['project', 'name'],
     summary: 'unbound in {{ $labels.name }} does not answer its control channel',
     description: template`
       {{ $labels.name }}{{ with $labels.member }} on {{ . }}{{ end }} runs, but unbound in it has stopped or hangs. If

@@ -40,6 +40,7 @@ const cephQuorumLost = defineFault({
     expr: readTwice(quorumLost),
     for: ['1m', 'monitors elect a new quorum within seconds'],
     keepFiringFor: ['12m', 'the warnings that it mutes end later, because managers return after the monitors'],
+    thingLabels: [],
     summary: 'Ceph has no quorum',
     description: template`
       No majority of the monitors responds, or they do not agree. Clients hang as soon as they need a monitor, and with
@@ -73,6 +74,7 @@ const cephDataStale = defineFault({
     severity: 'warning',
     expr: promql`${held('rackwatch_ceph_data_fresh')} == 0`,
     for: ['5m', 'a failover of the manager takes half a minute to a minute'],
+    thingLabels: [],
     summary: 'The managers of Ceph report no current state',
     description: template`
       The data about Ceph has been out of date for ${delay}, so other alerts about Ceph may be missing. Inactive
@@ -117,6 +119,7 @@ const cephMonitorDown = defineFault({
     expr: promql`${held('rackwatch_ceph_mon_in_quorum')} == 0 or ${held('rackwatch_ceph_mon_reachable')} == 0 unless on (${cluster}) ${held('rackwatch_ceph_mon_in_quorum')}`,
     for: ['5m', 'a monitor that restarts is back within seconds'],
     labels: mutedWithMember,
+    thingLabels: ['mon'],
     summary: 'Monitor {{ $labels.mon }} is down',
     description: template`
       The monitor {{ $labels.mon }} has been out of the quorum or unreachable for ${delay}. With three monitors, the
@@ -134,6 +137,7 @@ function findDownMonitors(ceph: Partial<CephFacts>, { target }: TargetInput): re
       ...dependingOn(ofMember(member), [thingId('ceph', target)]),
       state: 'degraded',
       thing: thingId('mon', name),
+      labels: { mon: name },
       name,
       isOutOfService: true,
       plural: 'monitors are down',
@@ -155,6 +159,7 @@ const cephFilesystemDown = defineFault({
     expr: promql`${held('rackwatch_ceph_filesystem_ranks')} == 0`,
     for: ['3m', 'a standby takes over after 15 seconds and replays its journal'],
     keepFiringFor: ['7m', 'longer than CephHealthError, which it mutes'],
+    thingLabels: ['filesystem'],
     summary: 'No MDS serves the file system {{ $labels.filesystem }}',
     description: template`
       No MDS has a rank of {{ $labels.filesystem }}, and all its clients hang. ceph fs status shows the state of each
@@ -167,7 +172,13 @@ const cephFilesystemDown = defineFault({
 function findUnservedFilesystems({ filesystems = [], mdss = [] }: Partial<CephFacts>): readonly Fault[] {
   return filesystems
     .filter((name) => !mdss.some(({ filesystem, rank }) => filesystem === name && rank !== undefined))
-    .map((name) => ({ state: 'broken', thing: thingId('filesystem', name), name, text: `no MDS serves ${name}` }));
+    .map((name) => ({
+      state: 'broken',
+      thing: thingId('filesystem', name),
+      labels: { filesystem: name },
+      name,
+      text: `no MDS serves ${name}`,
+    }));
 }
 
 const conflictTexts: Readonly<Record<string, string>> = {

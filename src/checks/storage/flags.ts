@@ -45,6 +45,7 @@ const cephPaused = defineFault({
     ],
     expr: promql`(max by (${cluster}) (${held('rackwatch_ceph_flag_set')}{flag=~"pauserd|pausewr|full"}) == 1 or max by (${cluster}) (${held('rackwatch_ceph_health_check_active')}{check="OSDMAP_FLAGS"}) == 1 unless on (${cluster}) (${held('rackwatch_ceph_flag_set')} == 1 or ${held('rackwatch_ceph_flag_set')}{flag="pauserd"}) and on (${cluster}) ${cephOperations} == 0 and on (${cluster}) quantile_over_time(0.5, sum by (${cluster}) (rate(rackwatch_ceph_pool_operations_total[5m]))[1d:5m]) > 0)`,
     for: ['2m', 'time to correct a mistake'],
+    thingLabels: [],
     summary: 'Ceph is paused',
     description: template`
       Reads, writes or both have been paused for ${delay}, so every instance on Ceph hangs. Unless the cluster is being
@@ -64,6 +65,7 @@ const findOtherFlags = ({ health }: Partial<CephFacts>, { target }: TargetInput)
       state: 'degraded',
       thing: thingId('ceph', target, flag),
       name: flag,
+      labels: { flag },
       text: `the flag ${flag} is set in Ceph`,
       plural: 'flags are set in Ceph',
     }));
@@ -85,6 +87,7 @@ const cephFlagLeftSet = defineFault({
     expr: promql`${held('rackwatch_ceph_flag_set')}{flag!~"noscrub|nodeep_scrub|nosnaptrim|notieragent|noautoscale|full|pause|pauserd|pausewr"} == 1`,
     for: ['1h', 'work on an OSD takes less time'],
     labels: mutedInMaintenance,
+    thingLabels: ['flag'],
     summary: 'The flag {{ $labels.flag }} is set in Ceph',
     description: template`
       {{ $labels.flag }} has been set for ${delay}, and no member is in maintenance. Ceph does not recover after the

@@ -71,6 +71,7 @@ const alertsByStatus = { ok: undefined, warn: 'CephHealthWarning', error: 'CephH
 const describeHealthFault = (alert: HealthAlert, name: string) => ({
   state: alert === 'CephHealthWarning' ? ('degraded' as const) : ('broken' as const),
   name,
+  labels: { check: name },
   ...(alert === 'CephWritesRefused'
     ? { text: `Ceph refuses writes: ${name}` }
     : { text: `Ceph reports ${name}`, plural: 'Ceph health checks are failing' }),

@@ -27,6 +27,7 @@ const cephHealthError = defineFault({
       or label_replace(max without (state) (${held('rackwatch_ceph_health_state')}{state="error"}) unless on (${cluster}) ${held('rackwatch_ceph_health_check_active')}{level="error"}, "check", "HEALTH_ERR", "", "") == 1
     `,
     for: ['5m', 'health checks appear and disappear while daemons start'],
+    thingLabels: ['check'],
     summary: 'Ceph reports the error {{ $labels.check }}',
     description: template`
       Ceph has reported the error {{ $labels.check }} for ${delay}. ceph health detail names the daemons, pools or
@@ -67,6 +68,7 @@ const cephHealthWarning = defineFault({
     expr: promql`label_replace(${healthWarning} or ${healthWarningBefore}, "maintenance", "expected", "check", "MON_(DOWN|NETSPLIT)|MGR_DOWN|OSD_([A-Z_]+_)?DOWN|OSD(MAP)?_FLAGS|OSD_SLOW_PING_TIME_.*|PG_(AVAILABILITY|DEGRADED)|OBJECT_MISPLACED|TOO_FEW_OSDS|FS_(DEGRADED|WITH_FAILED_MDS)|MDS_(INSUFFICIENT_STANDBY|UP_LESS_THAN_MAX)|HOST_IN_MAINTENANCE|(CEPHADM|UPGRADE)_.*|NVMEOF_GATEWAY_DOWN|(DEGRADED|RECOVERING)_STRETCH_MODE|HEALTH_WARN") == 1`,
     for: ['15m', 'many checks end by themselves, such as a late scrub, and a daemon restarts in less time'],
     keepFiringFor: ['1m', 'shorter than CephOsdDown and CephMonitorDown, which mute it'],
+    thingLabels: ['check'],
     summary: template`
       Ceph:
       {{- if eq $labels.check "MON_DOWN" }} a monitor is not in the quorum
@@ -166,6 +168,7 @@ const cephWritesRefused = defineFault({
     expr: readTwice(writesRefused),
     for: ['1m', 'none of these faults ends by itself'],
     keepFiringFor: ['7m', 'longer than CephHealthError, which it mutes'],
+    thingLabels: ['check'],
     summary: template`
       Ceph refuses writes:
       {{ if eq $labels.check "OSD_FULL" }}an OSD is full

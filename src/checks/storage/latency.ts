@@ -24,6 +24,7 @@ const cephSlowOps = defineFault({
     comment: ['A daemon reports an operation as slow after 30 s. With a failing disk, slow operations persist.'],
     expr: promql`${held('rackwatch_ceph_daemon_slow_ops')} > 0`,
     for: ['5m', 'peering after a reboot slows some operations down for a minute'],
+    thingLabels: ['daemon'],
     summary: '{{ $labels.daemon }} on {{ $labels.member }} has {{ $value }} slow operations',
     description: template`
       {{ $labels.daemon }} has reported slow operations for ${delay} ({{ $value }} now), which take over 30 s. Disks of
@@ -45,6 +46,7 @@ function findSlowOps({ health, osds = [], pools = [] }: Partial<CephFacts>, { fa
       const identity = osd ? identifyOsd(osd) : { thing: daemon, name: daemon };
       return {
         ...identity,
+        labels: { daemon },
         state: 'degraded',
         plural: 'Ceph daemons have slow operations',
         text: `${identity.name} has ${plural(count, 'slow operation')}`,

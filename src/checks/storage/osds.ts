@@ -1,6 +1,6 @@
 import { type CephFacts, type CephOsdFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import type { Find } from '../check.ts';
-import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
+import { defineFault, type FaultDefinition, findingsOfChecks, mutedWithMember } from '../definition.ts';
 import { type Fault, ofMember } from '../finding.ts';
 import { amountLimit, ratioLimit } from '../limit.ts';
 import { held, heldAs } from '../recordings.ts';
@@ -13,6 +13,7 @@ type OsdFault = Pick<Fault, 'state' | 'text' | 'plural' | 'isOutOfService' | 'po
 
 export const identifyOsd = ({ id, member }: CephOsdFacts) => ({
   thing: thingId('osd', id),
+  labels: { osd: id },
   name: member === '' ? `osd.${id}` : `osd.${id} of ${member}`,
   ...ofMember(member),
 });
@@ -42,6 +43,7 @@ const cephOsdDown = defineFault({
     expr: promql`${held('rackwatch_ceph_osd_up')} == 0`,
     for: ['5m', 'an OSD restarts within one or two minutes'],
     labels: mutedWithMember,
+    thingLabels: ['osd'],
     summary:
       'OSD {{ $labels.osd }}{{ with $labels.device_class }} ({{ . }}){{ end }}{{ with $labels.member }} on {{ . }}{{ end }} is down',
     description: template`
@@ -79,6 +81,8 @@ const cephOsdFlapping = defineFault({
     expr: promql`${osdUpChanges30m} >= ${flappingChanges}`,
     for: ['1m', 'the range of the query already delays the alert'],
     keepFiringFor: ['15m', 'an OSD that has been up for a while may still be unstable'],
+    thingLabels: ['osd'],
+    reports: findingsOfChecks('CephOsdDown'),
     summary: 'OSD {{ $labels.osd }} on {{ $labels.member }} repeatedly goes down and returns',
     description: template`
       OSD {{ $labels.osd }} ({{ $labels.device_class }}) on {{ $labels.member }} has gone down or returned {{ $value }}
@@ -119,6 +123,7 @@ const cephOsdFull = defineFault({
     `,
     for: ['5m', 'short, because the remaining space can run out within minutes'],
     keepFiringFor: ['7m', 'longer than CephOsdNearlyFull, which it mutes'],
+    thingLabels: ['osd'],
     summary: 'OSD {{ $labels.osd }} on {{ $labels.member }} is {{ $value | humanizePercentage }} full',
     description: template`
       OSD {{ $labels.osd }} ({{ $labels.device_class }}) on {{ $labels.member }} is {{ $value | humanizePercentage }}
@@ -169,6 +174,7 @@ const cephOsdNearlyFull = defineFault({
       or ${held('rackwatch_ceph_osd_used_ratio')} > on (${cluster}) group_left () max by (${cluster}) (${held('rackwatch_ceph_full_ratio')}{threshold="nearfull"})
     `,
     for: ['15m', 'recovery temporarily fills OSDs'],
+    thingLabels: ['osd'],
     summary: 'OSD {{ $labels.osd }} on {{ $labels.member }} is {{ $value | humanizePercentage }} full',
     description: template`
       OSD {{ $labels.osd }} ({{ $labels.device_class }}) on {{ $labels.member }} is {{ $value | humanizePercentage }}

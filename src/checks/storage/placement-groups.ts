@@ -35,6 +35,7 @@ const cephObjectsUnfound = defineFault({
     expr: promql`${held('rackwatch_ceph_objects_unfound')} > 0`,
     for: ['5m', 'Ceph searches for copies while an OSD starts'],
     keepFiringFor: ['7m', 'longer than CephHealthError, which it mutes'],
+    thingLabels: [],
     summary: 'Ceph cannot find {{ $value }} objects',
     description: template`
       No running OSD has a valid copy of {{ $value }} objects, and clients that read them hang. An OSD that is down may
@@ -85,6 +86,7 @@ const cephPgsInactive = defineFault({
     `,
     for: ['5m', 'placement groups peer for seconds when an OSD stops or starts; a new pool takes a minute'],
     keepFiringFor: ['7m', 'longer than CephHealthError, which it mutes'],
+    thingLabels: ['pool'],
     summary:
       '{{ if $labels.pool }}Pool {{ $labels.pool }}{{ else }}Ceph{{ end }} has placement groups that serve no data',
     description: template`
@@ -119,6 +121,7 @@ function findInactivePgs(
       ({ name }): Fault => ({
         state: 'broken',
         thing: thingId('cephpool', name),
+        labels: { pool: name },
         name,
         text: `${name} does not serve all data`,
         plural: 'pools do not serve all data',
@@ -161,6 +164,7 @@ const cephPgsInconsistent = defineFault({
     severity: 'warning',
     expr: promql`max without (state) (${held('rackwatch_ceph_pool_pgs_state')}{state="inconsistent"}) > 0`,
     for: ['15m', 'a repair may already be running'],
+    thingLabels: ['pool'],
     summary: 'Pool {{ $labels.pool }}: copies differ in {{ $value }} placement groups',
     description: template`
       A scrub found different copies in {{ $value }} placement groups of {{ $labels.pool }}. rados list-inconsistent-obj

@@ -16,7 +16,9 @@ export const forEachPool = (findFault: (pool: CephPoolFacts, target: string) => 
   ifFresh(({ pools = [] }, { target }) =>
     pools.flatMap((pool) => {
       const fault = findFault(pool, target);
-      return fault ? [{ ...fault, thing: thingId('cephpool', pool.name), name: pool.name }] : [];
+      return fault
+        ? [{ ...fault, thing: thingId('cephpool', pool.name), name: pool.name, labels: { pool: pool.name } }]
+        : [];
     }),
   );
 
@@ -59,6 +61,7 @@ const cephPoolNearQuota = defineFault({
     ],
     expr: promql`${poolQuotaBytesUsed} >= ${nearQuota} or ${poolQuotaObjectsUsed} >= ${nearQuota}`,
     for: ['5m', 'ignores a large file that is soon deleted'],
+    thingLabels: ['pool'],
     summary: 'Pool {{ $labels.pool }} has used {{ $value | humanizePercentage }} of its quota',
     description: template`
       Pool {{ $labels.pool }} has used {{ $value | humanizePercentage }} of its quota for bytes or objects. At 100 %,

@@ -13,6 +13,7 @@ const describeFailedCollectors = ({ failed, partial, profile, source, target }: 
     isOutOfService: true,
     thing: thingId('collector', source, target, collector),
     name: `${source} ${target} ${collector}`,
+    labels: { source, target, collector },
     text: `${profile.title} ${target}: the collector "${collector}" failed`,
   }));
 
@@ -29,6 +30,7 @@ const rackwatchCollectorFailing = defineFault({
     expr: promql`${held('rackwatch_collector_success')} == 0 and on (${cluster}, source, target) ${held('rackwatch_target_up')} == 1`,
     for: ['10m', 'LXD and Ceph are "busy" for minutes while a member leaves or returns'],
     labels: mutedInMaintenance,
+    thingLabels: ['source', 'target', 'collector'],
     summary: 'Collector {{ $labels.source }}/{{ $labels.collector }} fails on {{ $labels.target }}',
     description: template`
       The target responds, but this collector has failed for ${delay}. Its metrics are missing, and alerts that use them

@@ -37,6 +37,7 @@ const expectedMissing = defineFault({
     expr: promql`label_replace(${held('rackwatch_expected_missing')}, "maintenance", "expected", "kind", "target") == 1`,
     for: ['15m', 'longer than any restart'],
     labels: mutedWithMember,
+    thingLabels: ['source', 'target', 'kind', 'name'],
     summary:
       '{{ $labels.source }}{{ with $labels.target }} {{ . }}{{ end }}: the {{ $labels.kind }} {{ $labels.name }} is missing',
     description: template`
@@ -61,6 +62,7 @@ function describeMissing(missing: KnownThing, part: ClusterPart | undefined): Fa
   return {
     state: 'degraded',
     thing: missingThingId(missing),
+    labels: { source: missing.source, target, kind, name },
     name: fullName,
     text: `the ${noun} ${network ? 'of ' : ''}${fullName} is gone`,
     plural: `${pluralOf(noun)} are gone`,

@@ -1,5 +1,11 @@
 import { allOf } from '../check.ts';
-import { defineFault, type FaultDefinition, mutedInMaintenance, mutedWithMember } from '../definition.ts';
+import {
+  defineFault,
+  type FaultDefinition,
+  findingsOfChecks,
+  mutedInMaintenance,
+  mutedWithMember,
+} from '../definition.ts';
 import { releasedConstant } from '../limit.ts';
 import { findMemberFaults } from '../members/worst-fault.ts';
 import { held, heldAs } from '../recordings.ts';
@@ -27,6 +33,8 @@ const allSourcesSilent = defineFault({
     `,
     for: ['2m', 'same as FrrAllRoutersSilent, the fastest alert about a single source'],
     keepFiringFor: ['14m', 'longer than the alerts of single sources, which it mutes'],
+    thingLabels: [],
+    reports: findingsOfChecks('ClusterSilent', 'CephSilent', 'OvnSilent', 'FrrRouterSilent'),
     summary: 'Nothing in the cluster responds',
     description: template`
       No source has responded to rackwatch for ${delay}. The cluster is down, or rackwatch has no connection to it. Try
@@ -52,6 +60,7 @@ const targetSilent = defineFault({
       or ${held('rackwatch_target_up')}{source=~"lxd|incus", target="instances"} == 0
     `,
     for: ['5m', 'longer than a restart'],
+    thingLabels: ['source', 'target'],
     summary: '{{ $labels.target }} ({{ $labels.source }}) does not respond',
     description: template`
       {{ $labels.target }} of the source {{ $labels.source }} has not responded to rackwatch for ${delay}. Its metrics
@@ -75,6 +84,7 @@ const clusterSilent = defineFault({
     expr: promql`max without (target) (${held('rackwatch_target_up')}{source=~"lxd|incus", target="cluster"}) == 0`,
     for: ['3m', 'rackwatch uses any member; three minutes are longer than an election of the leader'],
     keepFiringFor: ['7m', 'longer than TargetSilent, which it mutes'],
+    thingLabels: [],
     summary: 'The API of LXD or Incus responds on no member',
     description: template`
       No member has responded for ${delay}. Instances may still run, but cannot be managed. It is unknown whether
@@ -98,6 +108,14 @@ const memberSilent = defineFault({
     expr: promql`max without (source, target) (label_replace(${held('rackwatch_target_up')}{source=~"lxd|incus", target!~"cluster|instances"}, "member", "$1", "target", "(.*)")) == 0`,
     for: ['5m', 'an upgrade stops the LXD daemon for one or two minutes'],
     labels: mutedWithMember,
+    thingLabels: ['member'],
+    reports: findingsOfChecks(
+      'MemberOffline',
+      'BmcPoweredOff',
+      'MemberHealedAway',
+      'HealedMemberStillPowered',
+      'EvacuatedMemberUnreachable',
+    ),
     summary: 'LXD or Incus on {{ $labels.member }} does not respond',
     description: template`
       LXD or Incus on {{ $labels.member }} has not responded to rackwatch for ${delay}. Metrics of its links, local
@@ -126,6 +144,7 @@ const cephSilent = defineFault({
     expr: promql`max without (target) (${held('rackwatch_target_up')}{source="ceph"}) == 0 unless on (${cluster}) ${reachableMonitors} > 0`,
     for: ['3m', 'a failover of the manager takes half a minute, and the monitors respond meanwhile'],
     keepFiringFor: ['12m', 'the warnings that it mutes end later, because managers return after the monitors'],
+    thingLabels: [],
     summary: 'Ceph does not respond',
     description: template`
       No manager and no monitor has responded for ${delay}. The storage is down, or rackwatch has no connection to it.
@@ -149,6 +168,7 @@ const ovnSilent = defineFault({
     expr: promql`max without (target) (${held('rackwatch_target_up')}{source="ovn"}) == 0`,
     for: ['3m', 'an election of the databases takes seconds'],
     keepFiringFor: ['12m', 'mutes warnings until servers and daemons have reconnected'],
+    thingLabels: [],
     summary: 'No OVN database responds',
     description: template`
       No server of the OVN databases has responded for ${delay}. Existing traffic continues, but no change of a network
@@ -168,6 +188,8 @@ const frrAllRoutersSilent = defineFault({
     expr: promql`max without (target) (${held('rackwatch_target_up')}{source="frr"}) == 0`,
     for: ['2m', 'routers restart one after the other, never all together'],
     keepFiringFor: ['10m', 'the routers do not return together'],
+    thingLabels: [],
+    reports: findingsOfChecks('FrrRouterSilent'),
     summary: 'No router responds',
     description: template`
       None of the FRR routers has responded for ${delay}. If they are down, the cluster has no internet access. Run lxc
@@ -198,6 +220,7 @@ const frrRouterSilent = defineFault({
     `,
     for: ['5m', 'time for the instance to restart and for its daemons to load their routes'],
     labels: mutedInMaintenance,
+    thingLabels: ['target'],
     summary: 'Router {{ $labels.target }} does not respond',
     description: template`
       {{ $labels.target }} has not responded to rackwatch for ${delay}. The other routers carry its traffic. Run lxc (or
@@ -223,6 +246,7 @@ const bmcSilent = defineFault({
     ],
     expr: promql`max without (protocol) (${held('bmc_up')}) == 0`,
     for: ['15m', 'BMCs sometimes hang and recover, and take minutes to restart'],
+    thingLabels: ['member'],
     summary: 'The BMC of {{ $labels.member }} does not respond',
     description: template`
       The state of power supplies, fans and temperatures of {{ $labels.member }} is unknown, and the server cannot be
@@ -245,6 +269,7 @@ const switchDown = defineFault({
     severity: 'critical',
     expr: promql`${held('switch_up')} == 0`,
     for: ['2m', 'a busy switch gives SNMP the lowest priority'],
+    thingLabels: ['switch'],
     summary: 'Switch {{ $labels.switch }} does not respond',
     description: template`
       {{ $labels.switch }} has not responded for ${delay}. If members do not respond either, the switch has failed.

@@ -30,7 +30,9 @@ function describeUnreachable(watched: WatchedTarget, { dependsOn, possibleCauses
   const { isOutdated, isPending, profile, source, target } = watched;
   const name = target === 'cluster' || target === source ? profile.title : `${profile.title} ${target}`;
   const text = isPending ? `${name} has not been read ${isOutdated ? 'recently' : 'yet'}` : `${name} does not answer`;
-  const common = { name, text, isPending, possibleCauses };
+  // A member, a BMC and a switch have the name of their target.
+  const labels = { source, target, member: target, switch: target };
+  const common = { name, text, isPending, possibleCauses, labels };
   const thing = thingId('target', source, target);
   // If the LXD target `cluster` is unreachable, it counts as the cause for the other unreachable LXD targets.
   const clusterTargetId = thingId('target', source, 'cluster');

@@ -1,0 +1,51 @@
+import type { CheckInput } from './check.ts';
+import type { FaultDefinition } from './definition.ts';
+import type { DatedFinding } from './finding.ts';
+import { type Labels, labelSetsOf } from './finding.ts';
+import { faults } from './index.ts';
+
+/** One thing for which an alert can fire, and the findings that it reports. */
+export interface AlertSeries {
+  readonly alert: string;
+  /** A value for each of the alert's `thingLabels`. Empty if the series lacks the label. */
+  readonly labels: Readonly<Record<string, string>>;
+  readonly findings: readonly DatedFinding[];
+}
+
+/** All labels that identify a thing in any alert. */
+export const thingLabelNames: readonly string[] = [
+  ...new Set(faults.flatMap(({ alert }) => alert.thingLabels ?? [])),
+].toSorted();
+
+/** Maps findings to the series of the alerts that report them, by a key that is the same in each verdict. */
+export function seriesOfFindings(
+  findings: readonly DatedFinding[],
+  input: CheckInput,
+): ReadonlyMap<string, AlertSeries> {
+  const known = findings.filter((finding) => !lacksCollector(finding));
+  const series = new Map<string, AlertSeries & { readonly findings: DatedFinding[] }>();
+  for (const fault of faults)
+    for (const finding of reportedFindings(fault, known, input))
+      for (const labels of labelsOf(finding, fault.alert.thingLabels ?? [])) {
+        const key = JSON.stringify([fault.name, labels]);
+        const entry = series.get(key) ?? { alert: fault.name, labels, findings: [] };
+        entry.findings.push(finding);
+        series.set(key, entry);
+      }
+  return series;
+}
+
+/** Such a finding only means that the check could not run. RackwatchCollectorFailing reports the reason. */
+const lacksCollector = ({ state, thing }: DatedFinding): boolean =>
+  state === 'unknown' && thing.startsWith('collector.');
+
+const reportedFindings = ({ alert, name }: FaultDefinition, findings: readonly DatedFinding[], input: CheckInput) =>
+  alert.thingLabels
+    ? [...findings.filter(({ check }) => check === name), ...(alert.reports?.(findings, input) ?? [])]
+    : [];
+
+const labelsOf = (finding: DatedFinding, names: readonly string[]) =>
+  labelSetsOf(finding).map((labels) => {
+    const values: Labels = { member: finding.member, ...labels };
+    return Object.fromEntries(names.map((name) => [name, values[name] ?? '']));
+  });

@@ -1,0 +1,30 @@
+import { type AlertSeries, seriesOfFindings } from '../checks/alert-series.ts';
+import type { CheckInput } from '../checks/check.ts';
+import type { DatedFinding } from '../checks/finding.ts';
+
+export type AcceptedSeries = Pick<AlertSeries, 'alert' | 'labels'>;
+
+/** An alert can outlast its finding: a silent target keeps its samples for minutes, and counts cover up to an hour. */
+const HOLD_MS = 3_600_000;
+
+/** Tracks the series of alerts that must not fire, because all findings that they report are accepted. */
+export class AcceptedAlerts {
+  readonly #series = new Map<string, AcceptedSeries & { readonly untilMs: number }>();
+
+  get series(): readonly AcceptedSeries[] {
+    return [...this.#series.values()];
+  }
+
+  update(findings: readonly DatedFinding[], input: CheckInput): void {
+    if (this.#series.size === 0 && findings.every(({ acceptedUntilMs }) => acceptedUntilMs === undefined)) return;
+    const { nowMs } = input;
+    for (const [key, { alert, findings: reported, labels }] of seriesOfFindings(findings, input)) {
+      const untilMs = reported.reduce(
+        (until, { acceptedUntilMs = 0 }) => Math.min(until, acceptedUntilMs),
+        nowMs + HOLD_MS,
+      );
+      this.#series.set(key, { alert, labels, untilMs });
+    }
+    for (const [key, { untilMs }] of this.#series) if (untilMs <= nowMs) this.#series.delete(key);
+  }
+}
