@@ -50,7 +50,7 @@ groups:
       - record: rackwatch_scrapes:ceph_health_state
         expr: max without (instance, replica, job) (rackwatch_ceph_health_state) or rackwatch_scrapes:ceph_health_state and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_health_state[5m]) and on (cluster) ceph:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ceph_health_warning
-        expr: max without (level) (rackwatch_scrapes:ceph_health_check_active{level="warn", check!~"POOL_FULL|OSD_FULL|MDS_READ_ONLY"}) or max without (level) (rackwatch_scrapes:ceph_health_check_active{level="error", check=~"AUTH_(EMERGENCY|INSECURE)_.*"}) or label_replace(max without (state) (rackwatch_scrapes:ceph_health_state{state="warn"}) unless on (cluster) rackwatch_scrapes:ceph_health_check_active, "check", "HEALTH_WARN", "", "")
+        expr: max without (level) (rackwatch_scrapes:ceph_health_check_active{level="warn", check!~"POOL_FULL|OSD_FULL|MDS_READ_ONLY"}) or max without (level) (rackwatch_scrapes:ceph_health_check_active{level="error", check=~"AUTH_EMERGENCY_CIPHERS.*|AUTH_INSECURE_.*(KEY|TICKETS).*"}) or label_replace(max without (state) (rackwatch_scrapes:ceph_health_state{state="warn"}) unless on (cluster) rackwatch_scrapes:ceph_health_check_active, "check", "HEALTH_WARN", "", "")
       # Keeps CephHealthWarning firing until the next successful scrape, because its `keep_firing_for` is too short to
       # bridge an outage of rackwatch.
       - record: rackwatch_scrapes:ceph_health_warning_before
@@ -210,7 +210,7 @@ groups:
       # which has only one value here.
       - alert: CephHealthError
         expr: >-
-          (max without (level) (rackwatch_scrapes:ceph_health_check_active{level="error", check!~"AUTH_(EMERGENCY|INSECURE)_.*"}) == 1
+          (max without (level) (rackwatch_scrapes:ceph_health_check_active{level="error", check!~"AUTH_EMERGENCY_CIPHERS.*|AUTH_INSECURE_.*(KEY|TICKETS).*"}) == 1
           or label_replace(max without (state) (rackwatch_scrapes:ceph_health_state{state="error"}) unless on (cluster) rackwatch_scrapes:ceph_health_check_active{level="error"}, "check", "HEALTH_ERR", "", "") == 1)
           unless on (cluster, check) rackwatch_scrapes:ceph_accepted{alert="CephHealthError"}
         for: 5m # health checks appear and disappear while daemons start
@@ -230,7 +230,7 @@ groups:
       # Managers before 16.2.8 only report that there is a warning, without its name.
       - alert: CephHealthWarning
         expr: >-
-          (label_replace(rackwatch_scrapes:ceph_health_warning or rackwatch_scrapes:ceph_health_warning_before, "maintenance", "expected", "check", "MON_(DOWN|NETSPLIT)|MGR_DOWN|OSD_([A-Z_]+_)?DOWN|OSD(MAP)?_FLAGS|OSD_SLOW_PING_TIME_.*|PG_(AVAILABILITY|DEGRADED)|OBJECT_MISPLACED|TOO_FEW_OSDS|FS_(DEGRADED|WITH_FAILED_MDS)|MDS_(INSUFFICIENT_STANDBY|UP_LESS_THAN_MAX)|HOST_IN_MAINTENANCE|(CEPHADM|UPGRADE)_.*|NVMEOF_GATEWAY_DOWN|(DEGRADED|RECOVERING)_STRETCH_MODE|HEALTH_WARN") == 1)
+          (label_replace(rackwatch_scrapes:ceph_health_warning or rackwatch_scrapes:ceph_health_warning_before, "maintenance", "expected", "check", "MON_(DOWN|NETSPLIT)|MGR_DOWN|OSD_([A-Z_]+_)?DOWN|OSD_SLOW_PING_TIME_.*|PG_(AVAILABILITY|DEGRADED)|OBJECT_MISPLACED|TOO_FEW_OSDS|FS_(DEGRADED|WITH_FAILED_MDS)|MDS_(INSUFFICIENT_STANDBY|UP_LESS_THAN_MAX)|HOST_IN_MAINTENANCE|CEPHADM_.*|NVMEOF_GATEWAY_DOWN|(DEGRADED|RECOVERING)_STRETCH_MODE|OSD(MAP)?_FLAGS|UPGRADE_.*|HEALTH_WARN") == 1)
           unless on (cluster, check) rackwatch_scrapes:ceph_accepted{alert="CephHealthWarning"}
         for: 15m # many checks end by themselves, such as a late scrub, and a daemon restarts in less time
         keep_firing_for: 1m # shorter than CephOsdDown and CephMonitorDown, which mute it
@@ -337,7 +337,11 @@ groups:
       # pools.
       - alert: CephPaused
         expr: >-
-          ((max by (cluster) (rackwatch_scrapes:ceph_flag_set{flag=~"pauserd|pausewr|full"}) == 1 or max by (cluster) (rackwatch_scrapes:ceph_health_check_active{check="OSDMAP_FLAGS"}) == 1 unless on (cluster) (rackwatch_scrapes:ceph_flag_set == 1 or rackwatch_scrapes:ceph_flag_set{flag="pauserd"}) and on (cluster) rackwatch_scrapes:ceph_operations == 0 and on (cluster) quantile_over_time(0.5, sum by (cluster) (rate(rackwatch_ceph_pool_operations_total[5m]))[1d:5m]) > 0))
+          (max by (cluster) (rackwatch_scrapes:ceph_flag_set{flag=~"pause|pauserd|pausewr|full"}) == 1
+          or max by (cluster) (rackwatch_scrapes:ceph_health_check_active{check="OSDMAP_FLAGS"}) == 1
+          unless on (cluster) (rackwatch_scrapes:ceph_flag_set == 1 or rackwatch_scrapes:ceph_flag_set{flag="pauserd"})
+          and on (cluster) rackwatch_scrapes:ceph_operations == 0
+          and on (cluster) quantile_over_time(0.5, sum by (cluster) (rate(rackwatch_ceph_pool_operations_total[5m]))[1d:5m]) > 0)
           unless on (cluster) rackwatch_scrapes:ceph_accepted{alert="CephPaused"}
         for: 2m # time to correct a mistake
         keep_firing_for: 5m
@@ -356,7 +360,7 @@ groups:
       # notieragent and noautoscale do not prevent recovery; CephHealthWarning reports them.
       - alert: CephFlagLeftSet
         expr: >-
-          (rackwatch_scrapes:ceph_flag_set{flag!~"noscrub|nodeep_scrub|nosnaptrim|notieragent|noautoscale|full|pause|pauserd|pausewr"} == 1)
+          (rackwatch_scrapes:ceph_flag_set{flag!~"noscrub|nodeep_scrub|nosnaptrim|notieragent|noautoscale|pause|pauserd|pausewr|full"} == 1)
           unless on (cluster, flag) rackwatch_scrapes:ceph_accepted{alert="CephFlagLeftSet"}
         for: 1h # work on an OSD takes less time
         keep_firing_for: 5m
@@ -609,7 +613,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: info, component: ceph }
         annotations:
-          summary: Pool {{ $labels.pool }} will be full within two weeks
+          summary: Pool {{ $labels.pool }} will be full within 14 days
           description: >-
             Pool {{ $labels.pool }} is {{ $value | humanizePercentage }} full. With the growth of the last three days, it will
             exceed 85 % within 14 days. Find the growing images on the dashboard, or order disks.

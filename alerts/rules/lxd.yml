@@ -510,7 +510,7 @@ groups:
         annotations:
           summary: Certificate {{ $labels.kind }} ({{ $labels.fingerprint }}) expires in {{ $value | humanizeDuration }}
           description: >-
-            The certificate expires within a week, or has expired. When a certificate of the kind cluster or server expires,
+            The certificate expires within seven days, or has expired. When a certificate of the kind cluster or server expires,
             the cluster stops working at once. With the kind own, rackwatch loses its access. Renew it today; the runbook has
             the commands.
           runbook_url: /runbooks/CertificateExpiresSoon.md

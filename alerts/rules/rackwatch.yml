@@ -353,7 +353,7 @@ groups:
         annotations:
           summary: No scrape of rackwatch succeeds
           description: >-
-            For every rackwatch process, less than a quarter of the scrapes in the last three minutes have succeeded (at most
+            For every rackwatch process, less than 25 % of the scrapes in the last three minutes have succeeded (at most
             {{ $value | humanizePercentage }}). Other alerts of this cluster may neither fire nor end. Start with systemctl
             status rackwatch, and the page of targets in Prometheus.
           runbook_url: /runbooks/RackwatchDown.md
@@ -499,7 +499,7 @@ groups:
         annotations:
           summary: Notifications by {{ $labels.integration }} fail
           description: >-
-            More than half of Alertmanager's notifications through {{ $labels.integration }}{{ with $labels.receiver_name }}
+            More than 50 % of Alertmanager's notifications through {{ $labels.integration }}{{ with $labels.receiver_name }}
             ({{ . }}){{ end }} in the last 15 minutes have failed. Read the log of Alertmanager, then test the receiver
             yourself.
           runbook_url: /runbooks/AlertmanagerNotificationsFailing.md

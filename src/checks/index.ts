@@ -127,9 +127,10 @@ export const checkNames: readonly string[] = faults.flatMap(({ check, name }) =>
 /** Runs all checks. */
 export function findFaults(input: CheckInput): readonly Finding[] {
   const findings: Finding[] = [];
-  for (const { check, name } of faults) {
+  for (const { check, name, supersededBy } of faults) {
     if (!check) continue;
-    for (const finding of runCheck(check, { ...input, check: name, findings })) findings.push(finding);
+    for (const finding of runCheck(check, { ...input, check: name, findings }))
+      findings.push(supersededBy ? { ...finding, worseCheck: supersededBy } : finding);
   }
   return findings;
 }

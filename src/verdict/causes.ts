@@ -15,7 +15,8 @@ export function findCauses<F extends Finding>(
   const directCauses = new Map<F, F>();
   for (const finding of findings) {
     const outages = findingsOf(finding.dependsOn).filter(({ isOutOfService }) => isOutOfService);
-    const [cause] = [...outages, ...findingsOf(finding.possibleCauses)]
+    const worse = findingsOf([finding.thing]).filter(({ check }) => check === finding.worseCheck);
+    const [cause] = [...worse, ...outages, ...findingsOf(finding.possibleCauses)]
       .filter((candidate) => canExplain(candidate, finding))
       .toSorted((a, b) => Number(isAccepted(a)) - Number(isAccepted(b)) || rankOf(a.state) - rankOf(b.state));
     if (cause) directCauses.set(finding, cause);

@@ -1,4 +1,4 @@
-import { allOf } from '../check.ts';
+import { allOf, type CheckInput } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { amountLimit, ratioLimit } from '../limit.ts';
@@ -19,13 +19,13 @@ import {
 
 const minLifeLeft = ratioLimit(0.1, 'Minimum remaining write endurance of a drive, as a ratio.');
 
-/** Remaining fraction of a drive's rated write endurance. Same threshold as BmcDriveUnhealthy. */
-const MIN_LIFE_LEFT_RATIO = 0.1;
-
 /** Reports drives that are worn, but have no other fault. */
-const findWornDrives = ({ bmc: { components = [] }, owner }: Server): readonly Omit<Fault, 'member'>[] =>
+const findWornDrives = (
+  { bmc: { components = [] }, owner }: Server,
+  { limits }: CheckInput,
+): readonly Omit<Fault, 'member'>[] =>
   components
-    .filter(({ health, lifeLeftRatio = 1 }) => lifeLeftRatio < MIN_LIFE_LEFT_RATIO && (health ?? 'ok') === 'ok')
+    .filter(({ health, lifeLeftRatio = 1 }) => lifeLeftRatio < limits.of(minLifeLeft) && (health ?? 'ok') === 'ok')
     .map((drive) => {
       const name = `${drive.name} of ${owner}`;
       const text = `drive ${name} has ${Math.round(100 * (drive.lifeLeftRatio ?? 0))} % of its rated writes left`;

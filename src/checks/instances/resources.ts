@@ -37,7 +37,7 @@ const imagesNotUpdated = defineFault({
     component: 'lxd',
     severity: 'info',
     comment: [
-      'Image servers have a new version every day, or at least every two or three weeks, so 45 days without one',
+      template`Image servers have a new version every day, or at least every two or three weeks, so ${maxImageDays} days without one`,
       'indicate a fault.',
     ],
     expr: promql`time() - ${heldLxd('project_images_auto_updated_timestamp_seconds')} > ${maxImageDays} * 86400`,
@@ -80,7 +80,7 @@ const projectQuotaNear = defineFault({
     file: 'lxd',
     component: 'instances',
     severity: 'info',
-    comment: ['Above 0.9, LXD may reject the next instance or volume.'],
+    comment: [template`Above ${maxQuotaUsed}, LXD may reject the next instance or volume.`],
     expr: promql`${projectUsedRatio} > ${maxQuotaUsed}`,
     for: ['30m', 'builds and migrations temporarily need space'],
     thingLabels: ['project', 'resource'],
@@ -163,7 +163,7 @@ const instanceDiskNearlyFull = defineFault({
     component: 'instances',
     severity: 'warning',
     comment: [
-      '0.9 leaves time to react. Uses the file systems that the kernel of the instance reports. If the root disk',
+      template`${maxDiskUsed} leaves time to react. Uses the file systems that the kernel of the instance reports. If the root disk`,
       'has no file system of its own, the rule uses the disk devices and their quotas. This applies to containers',
       'on dir and btrfs: Incus reports no file system for them, and LXD reports the whole pool with an empty label',
       '`device`. StoragePoolNearlyFull covers the pool. The disk usage of a virtual machine is ignored, because',

@@ -1,8 +1,15 @@
+import type { ClusterPart } from '../../engine/cluster-part.ts';
+import type { FactsOf } from '../../engine/insight.ts';
+import { currentList } from '../../model/known-list.ts';
+import { bmcFacts } from '../../sources/bmc/facts.ts';
+import { cephFacts } from '../../sources/ceph/facts.ts';
 import { type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
-import { type CheckInput, forEachTarget } from '../check.ts';
+import { ovnFacts } from '../../sources/ovn/facts.ts';
+import type { CheckInput } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { type Fault, plural } from '../finding.ts';
-import { amountLimit } from '../limit.ts';
+import { amountLimit, inWords } from '../limit.ts';
+import { oneOf } from '../pattern.ts';
 import { heldAs } from '../recordings.ts';
 import { promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
@@ -15,29 +22,40 @@ const minAcmeDaysLeft = amountLimit(
   'Remaining validity at which the automatic renewal of an ACME certificate has failed, in days.',
 );
 
-/** Without these certificates, members cannot connect to each other, or rackwatch cannot connect to them. */
-const criticalCertificateKinds: readonly string[] = ['cluster', 'own', 'server'];
+/** Without these certificates, members cannot connect to each other or to OVN, or rackwatch cannot connect to them. */
+const criticalKinds = oneOf('cluster', 'own', 'server', 'ovn');
 
 const urgentDaysLeft = amountLimit(7, 'Minimum remaining validity of a certificate that the cluster needs, in days.');
 
-/** Prepares a fault for every certificate. The callers select the certificates that expire soon. */
-const describeCertificates = ({ certificates = [] }: Partial<LxdFacts>, { limits, nowMs }: CheckInput) =>
-  certificates.map(({ expiresAt, fingerprint, kind, name }) => {
-    const daysLeft = (expiresAt * 1000 - nowMs) / DAY_MS;
-    const isUrgent = criticalCertificateKinds.includes(kind) && daysLeft < limits.of(urgentDaysLeft);
-    // The server renews ACME certificates at least 18 days before they expire, so at 14 days the renewal has failed.
-    const isAutoRenewed = kind === 'cluster' && name === 'acme' && daysLeft > 14;
-    const title = name ? `${kind} ${name}` : kind;
-    const expiry = daysLeft < 0 ? 'has expired' : `expires in ${plural(Math.floor(daysLeft), 'day')}`;
-    const fault: Fault = {
-      state: isUrgent ? 'broken' : 'degraded',
-      thing: thingId('certificate', kind, name, fingerprint),
-      name: title,
-      labels: { kind, name, fingerprint },
-      text: `the certificate ${title} ${expiry}`,
-    };
-    return { daysLeft, isAutoRenewed, isUrgent, fault };
-  });
+const sourcesWithCertificates: readonly (readonly [FactsOf<Pick<LxdFacts, 'certificates'>>, ClusterPart])[] = [
+  [lxdFacts, 'members'],
+  [ovnFacts, 'network'],
+  [cephFacts, 'storage'],
+  [bmcFacts, 'hardware'],
+];
+
+/** Prepares a fault for every certificate. The expiry of a pinned one has no effect. */
+const describeCertificates = ({ facts, limits, nowMs }: CheckInput) =>
+  sourcesWithCertificates.flatMap(([source, part]) =>
+    currentList(facts, source, 'certificates')
+      .filter(({ kind }) => kind !== 'pinned')
+      .map(({ expiresAt, fingerprint, kind, name }) => {
+        const daysLeft = (expiresAt * 1000 - nowMs) / DAY_MS;
+        const isUrgent = criticalKinds.matches(kind) && daysLeft < limits.of(urgentDaysLeft);
+        const isAutoRenewed = kind === 'cluster' && name === 'acme' && daysLeft > limits.of(minAcmeDaysLeft);
+        const title = name ? `${kind} ${name}` : kind;
+        const expiry = daysLeft < 0 ? 'has expired' : `expires in ${plural(Math.floor(daysLeft), 'day')}`;
+        const fault: Fault = {
+          part,
+          state: isUrgent ? 'broken' : 'degraded',
+          thing: thingId('certificate', kind, name, fingerprint),
+          name: title,
+          labels: { kind, name, fingerprint },
+          text: `the certificate ${title} ${expiry}`,
+        };
+        return { daysLeft, isAutoRenewed, isUrgent, fault };
+      }),
+  );
 
 const certificateExpiry = heldAs(
   'certificate_expiry_timestamp_seconds',
@@ -46,16 +64,15 @@ const certificateExpiry = heldAs(
 
 const certificateExpiring = defineFault({
   name: 'CertificateExpiring',
+  supersededBy: 'CertificateExpiresSoon',
   limit: minDaysLeft,
   otherLimits: { acme: minAcmeDaysLeft },
   check: {
     part: 'members',
-    find: forEachTarget(lxdFacts, (lxd, input) =>
-      describeCertificates(lxd, input)
+    find: (input) =>
+      describeCertificates(input)
         .filter(({ daysLeft, isAutoRenewed }) => daysLeft < input.limits.of(minDaysLeft) && !isAutoRenewed)
-        // CertificateExpiresSoon also reports urgent certificates. Make that finding the cause of this one.
-        .map(({ fault, isUrgent }) => (isUrgent ? { ...fault, possibleCauses: [fault.thing] } : fault)),
-    ),
+        .map(({ fault }) => fault),
   },
   alert: {
     file: 'lxd',
@@ -63,7 +80,7 @@ const certificateExpiring = defineFault({
     severity: 'warning',
     comment: [
       'An expired certificate can stop the whole cluster. LXD and Incus renew ACME certificates 18 to 30 days',
-      'before they expire. If they have less than 14 days left, the renewal has failed.',
+      template`before they expire. If they have less than ${minAcmeDaysLeft} days left, the renewal has failed.`,
     ],
     expr: promql`
       ${certificateExpiry}{kind!="pinned"} - time() < ${minDaysLeft} * 86400
@@ -91,20 +108,18 @@ const certificateExpiresSoon = defineFault({
   limit: urgentDaysLeft,
   check: {
     part: 'members',
-    find: forEachTarget(lxdFacts, (lxd, input) =>
-      describeCertificates(lxd, input).flatMap(({ fault, isUrgent }) => (isUrgent ? [fault] : [])),
-    ),
+    find: (input) => describeCertificates(input).flatMap(({ fault, isUrgent }) => (isUrgent ? [fault] : [])),
   },
   alert: {
     file: 'lxd',
     component: 'lxd',
     severity: 'critical',
-    expr: promql`${memberCertificateExpiry}{kind=~"cluster|own|server|ovn"} - time() < ${urgentDaysLeft} * 86400`,
+    expr: promql`${memberCertificateExpiry}{kind=~"${criticalKinds}"} - time() < ${urgentDaysLeft} * 86400`,
     for: ['10m', 'time to correct a wrong clock on the host of Prometheus'],
     thingLabels: ['kind', 'name', 'fingerprint'],
     summary: 'Certificate {{ $labels.kind }} ({{ $labels.fingerprint }}) expires in {{ $value | humanizeDuration }}',
     description: template`
-      The certificate expires within a week, or has expired. When a certificate of the kind cluster or server expires,
+      The certificate expires within ${inWords(urgentDaysLeft, 'day')}, or has expired. When a certificate of the kind cluster or server expires,
       the cluster stops working at once. With the kind own, rackwatch loses its access. Renew it today; the runbook has
       the commands.
     `,

@@ -6,6 +6,7 @@ import { defineFault, type FaultDefinition, mutedInMaintenance } from '../defini
 import { memberSuffix, ofMember } from '../finding.ts';
 import { instanceId } from '../ids.ts';
 import { amountLimit } from '../limit.ts';
+import { oneOf } from '../pattern.ts';
 import { heldLxd } from '../recordings.ts';
 import { delay, promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
@@ -16,7 +17,7 @@ import { poolFields } from './pools.ts';
 const maxOperationHours = amountLimit(6, 'Maximum duration of an LXD or Incus operation, in hours.');
 
 /** Commands and consoles run for as long as a user keeps them open. */
-const isInteractive = (description: string): boolean => ['Executing command', 'Showing console'].includes(description);
+const interactiveOperations = oneOf('Executing command', 'Showing console');
 
 const operationHangs = defineFault({
   name: 'OperationHangs',
@@ -26,7 +27,7 @@ const operationHangs = defineFault({
     find: forEachTarget(lxdFacts, ({ operations = [] }, { limits, nowMs }) =>
       operations.flatMap(({ description, member, startedAt }) => {
         const hours = (nowMs - startedAt * 1000) / HOUR_MS;
-        if (isInteractive(description) || hours <= limits.of(maxOperationHours)) return [];
+        if (interactiveOperations.matches(description) || hours <= limits.of(maxOperationHours)) return [];
         return [
           {
             state: 'degraded',
@@ -46,10 +47,10 @@ const operationHangs = defineFault({
     component: 'lxd',
     severity: 'warning',
     comment: [
-      'Even copying a large volume takes less than 6 h. Commands and consoles are ignored: they last as long as',
+      template`Even copying a large volume takes less than ${maxOperationHours} h. Commands and consoles are ignored: they last as long as`,
       'they are used.',
     ],
-    expr: promql`time() - ${heldLxd('operations_oldest_start_timestamp_seconds')}{description!~"Executing command|Showing console"} > ${maxOperationHours} * 3600`,
+    expr: promql`time() - ${heldLxd('operations_oldest_start_timestamp_seconds')}{description!~"${interactiveOperations}"} > ${maxOperationHours} * 3600`,
     thingLabels: ['member', 'description'],
     summary: 'An operation on {{ $labels.member }} has not ended: {{ $labels.description }}',
     description: template`
@@ -65,8 +66,10 @@ const operationHangs = defineFault({
  * Warnings about missing features of the kernel, the host or dnsmasq. Offline members are also ignored here, because
  * MemberOffline reports them.
  */
-const ignoredWarnings =
-  /CGroup|AppArmor|^SELinux|netfilter|^Missing virtiofsd$|^IPv6 networks|^Instance type not operational$|^Offline cluster member$/;
+const ignoredWarnings = oneOf(
+  ...['.*CGroup.*', '.*AppArmor.*', 'SELinux.*', '.*netfilter.*', 'Missing virtiofsd', 'IPv6 networks.*'],
+  ...['Instance type not operational', 'Offline cluster member'],
+);
 
 const serverWarningActive = defineFault({
   name: 'ServerWarningActive',
@@ -74,7 +77,7 @@ const serverWarningActive = defineFault({
     part: 'members',
     find: forEachTarget(lxdFacts, ({ warnings = [] }, input) =>
       warnings
-        .filter(({ type }) => !ignoredWarnings.test(type))
+        .filter(({ type }) => !ignoredWarnings.matches(type))
         .map(({ member, type }) => ({
           state: 'degraded',
           thing: thingId('warning', member, type),
@@ -96,7 +99,7 @@ const serverWarningActive = defineFault({
       'are ignored, and an offline member has its own alert. Aggregated over projects, to count all warnings of a',
       'member.',
     ],
-    expr: promql`sum without (project, severity_level) (${heldLxd('warnings')}{warning!~".*CGroup.*|.*AppArmor.*|SELinux.*|.*netfilter.*|Missing virtiofsd|IPv6 networks.*|Instance type not operational|Offline cluster member"}) > 0`,
+    expr: promql`sum without (project, severity_level) (${heldLxd('warnings')}{warning!~"${ignoredWarnings}"}) > 0`,
     for: ['15m', 'LXD resolves many of its warnings itself'],
     labels: mutedInMaintenance,
     thingLabels: ['member', 'warning'],

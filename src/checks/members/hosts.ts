@@ -33,7 +33,9 @@ const memberMemoryFull = defineFault({
     file: 'lxd',
     component: 'lxd',
     severity: 'warning',
-    comment: ['The ratio excludes caches. At 0.95, the kernel has already freed them and is about to kill processes.'],
+    comment: [
+      template`The ratio excludes caches. At ${maxMemoryUsed}, the kernel has already freed them and is about to kill processes.`,
+    ],
     expr: promql`${memberMemoryUsedRatio} > ${maxMemoryUsed}`,
     for: ['10m', 'an evacuation causes a peak'],
     thingLabels: ['member'],
@@ -70,7 +72,7 @@ const memberClockOff = defineFault({
     severity: 'warning',
     comment: [
       "Compared with the median of all members, because the clock of rackwatch's host may be wrong too. The limit",
-      'is 3 s, because other members treat a member with a difference of 5 s as offline. Aggregated over members,',
+      template`is ${maxClockOffset} s, because other members treat a member with a difference of 5 s as offline. Aggregated over members,`,
       'for their median.',
     ],
     expr: promql`abs(${memberClockOffsetSeconds} - on (${cluster}) group_left quantile by (${cluster}) (0.5, ${memberClockOffsetSeconds})) > ${maxClockOffset}`,

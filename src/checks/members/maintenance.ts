@@ -1,12 +1,13 @@
 import { viewCluster } from '../../model/cluster-view.ts';
 import { isHealed } from '../../model/healing.ts';
 import { reportedPhase } from '../../model/maintenance.ts';
-import { type Component, toleratedFailures } from '../../model/redundancy/row.ts';
+import { toleratedFailures } from '../../model/redundancy/row.ts';
 import type { CheckInput } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks } from '../definition.ts';
 import { enumerate, type Fault } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
 import { held, heldAcceptances, heldAs } from '../recordings.ts';
+import { perServerComponents } from '../redundancy/missing-units.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
 import { offlineMembers } from './absence.ts';
@@ -99,7 +100,7 @@ const tooManyInMaintenance = ratioLimit(0.5, 'Members in maintenance that are to
 
 const spareNeeded = heldAs(
   'spare_needed',
-  'rackwatch_redundancy_expected{component!~"psu|fan|bond_leg|mesh_link"} - rackwatch_redundancy_current > 1 and rackwatch_redundancy_faults_tolerated < 1',
+  promql`rackwatch_redundancy_expected{component!~"${perServerComponents}"} - rackwatch_redundancy_current > 1 and rackwatch_redundancy_faults_tolerated < 1`,
 );
 
 const severalMembersInMaintenance = defineFault({
@@ -134,13 +135,11 @@ const severalMembersInMaintenance = defineFault({
   },
 });
 
-const perServerComponents: readonly Component[] = ['psu', 'fan', 'bond_leg', 'mesh_link'];
-
 /**
- * Reports two or more members in maintenance if they are at least half of the cluster, or if a cluster-wide component
+ * Reports two or more members in maintenance if they are too large a part of the cluster, or if a cluster-wide component
  * is missing more than one unit and has no redundancy left.
  */
-function findSeveralInMaintenance({ facts, rows }: CheckInput): readonly Fault[] {
+function findSeveralInMaintenance({ facts, limits, rows }: CheckInput): readonly Fault[] {
   const view = viewCluster(facts);
   const { members = [] } = view;
   const names = members
@@ -148,9 +147,10 @@ function findSeveralInMaintenance({ facts, rows }: CheckInput): readonly Fault[]
     .map(({ name }) => name);
   const isRedundancyLost = rows.some(
     (row) =>
-      !perServerComponents.includes(row.component) && row.expected - row.current > 1 && toleratedFailures(row) < 1,
+      !perServerComponents.matches(row.component) && row.expected - row.current > 1 && toleratedFailures(row) < 1,
   );
-  if (names.length < 2 || (names.length < members.length / 2 && !isRedundancyLost)) return [];
+  if (names.length < 2 || (names.length < members.length * limits.of(tooManyInMaintenance) && !isRedundancyLost))
+    return [];
   const text = `${names.length} members are in maintenance at once: ${enumerate(names)}`;
   const possibleCauses = names.map((name) => thingId('server', name));
   return [

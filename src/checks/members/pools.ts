@@ -78,6 +78,7 @@ const localPoolInodesUsedRatio = heldAs(
 
 const storagePoolNearlyFull = defineFault({
   name: 'StoragePoolNearlyFull',
+  supersededBy: 'StoragePoolFull',
   limit: nearlyFull,
   check: {
     part: 'members',
@@ -88,7 +89,7 @@ const storagePoolNearlyFull = defineFault({
     component: 'lxd',
     severity: 'warning',
     comment: [
-      "0.85 leaves time to react. Pools on Ceph have their own alerts, which use Ceph's values and account for",
+      template`${nearlyFull} leaves time to react. Pools on Ceph have their own alerts, which use Ceph's values and account for`,
       'replication.',
     ],
     expr: promql`${localPoolUsedRatio} > ${nearlyFull} or ${localPoolInodesUsedRatio} > ${nearlyFull}`,
@@ -114,13 +115,10 @@ function findFullPools(limit: Limit, state: Fault['state']): FindOnTarget<LxdFac
       .map((pool) => {
         // Drops `dependsOn`, because a member that is down or in maintenance is not the cause of a full pool.
         const { dependsOn: _, ...fields } = poolFields(pool);
-        // If StoragePoolFull reports the same pool, make that finding the cause of this one.
-        const isAlsoFull = limit === nearlyFull && pool.usedRatio > limits.of(full);
         return {
           ...fields,
           state,
           text: `the storage pool ${fields.name} is ${percent(pool.usedRatio)} full`,
-          ...(isAlsoFull ? { possibleCauses: [fields.thing] } : {}),
         };
       });
 }
@@ -136,7 +134,9 @@ const storagePoolFull = defineFault({
     file: 'lxd',
     component: 'lxd',
     severity: 'critical',
-    comment: ['0.97, because file systems such as btrfs and ZFS reject writes before they are completely full.'],
+    comment: [
+      template`${full}, because file systems such as btrfs and ZFS reject writes before they are completely full.`,
+    ],
     expr: promql`${localPoolUsedRatio} > ${full} or ${localPoolInodesUsedRatio} > ${full}`,
     for: ['2m', 'short, because the remaining space can run out within minutes'],
     keepFiringFor: ['7m', 'longer than StoragePoolNearlyFull, which it mutes'],

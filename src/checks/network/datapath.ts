@@ -43,9 +43,6 @@ const ovnVswitchPortFailed = defineFault({
 
 const maxConnections = ratioLimit(0.9, 'Used part of the connection tracking table, as a ratio.');
 
-/** Same threshold as ConnectionsNearlyFull. A full connection tracking table drops new connections. */
-const MAX_CONNECTIONS_RATIO = 0.9;
-
 const vswitchConnectionsRatio = heldAs(
   'ovn_vswitch_connections_ratio',
   'ovn_vswitch_connections / (ovn_vswitch_connections_limit > 0)',
@@ -61,8 +58,8 @@ const connectionsNearlyFull = defineFault({
   limit: maxConnections,
   check: {
     part: 'network',
-    find: forEachTarget(ovnFacts, ({ vswitch: { connectionsRatio = 0, member } = noVswitch }) => {
-      if (connectionsRatio <= MAX_CONNECTIONS_RATIO) return [];
+    find: forEachTarget(ovnFacts, ({ vswitch: { connectionsRatio = 0, member } = noVswitch }, { limits }) => {
+      if (connectionsRatio <= limits.of(maxConnections)) return [];
       const text = `the connection tracking table of ${member} is ${Math.round(connectionsRatio * 100)} % full`;
       return [{ state: 'degraded', thing: thingId('connections', member), name: member, text, ...ofMember(member) }];
     }),

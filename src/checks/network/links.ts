@@ -255,7 +255,9 @@ const linkBusy = defineFault({
     file: 'lxd',
     component: 'network',
     severity: 'warning',
-    comment: ['Above 0.8, queues and latency grow, and the average hides peaks that are already too high.'],
+    comment: [
+      template`Above ${maxUtilization}, queues and latency grow, and the average hides peaks that are already too high.`,
+    ],
     expr: promql`${linkUtilization} > ${maxUtilization}`,
     for: ['15m', 'a backup or recovery of Ceph may fill a link for some minutes'],
     labels: mutedInMaintenance,

@@ -63,11 +63,14 @@ const networkUnavailable = defineFault({
   },
 });
 
+/** Networks with at most this many addresses are meant to be full. */
+const MAX_FIXED_SIZE = 8;
+
 const minAddressesFree = ratioLimit(0.05, 'Minimum of free IPv4 addresses of a network, as a ratio.');
 
 const networkAddressesFreeRatio = heldAs(
   'network_addresses_free_ratio',
-  'ovn_network_addresses_free / (ovn_network_addresses > 8) or rackwatch_bridge_addresses_free / (rackwatch_bridge_addresses > 8)',
+  promql`ovn_network_addresses_free / (ovn_network_addresses > ${MAX_FIXED_SIZE}) or rackwatch_bridge_addresses_free / (rackwatch_bridge_addresses > ${MAX_FIXED_SIZE})`,
 );
 
 const networkAddressesFew = defineFault({
@@ -98,11 +101,7 @@ const networkAddressesFew = defineFault({
   },
 });
 
-/** Same thresholds as the alert NetworkAddressesFew. Networks with at most eight addresses are meant to be full. */
-const isNearlyExhausted = ({ free, size }: { readonly size: number; readonly free: number }): boolean =>
-  size > 8 && free / size < 0.05;
-
-function findNearlyExhaustedPools({ facts }: CheckInput): readonly Fault[] {
+function findNearlyExhaustedPools({ facts, limits }: CheckInput): readonly Fault[] {
   const ovnPools = currentList(facts, ovnFacts, 'addressPools').map((pool) => ({
     pool,
     thing: thingId('network', pool.network),
@@ -115,7 +114,7 @@ function findNearlyExhaustedPools({ facts }: CheckInput): readonly Fault[] {
     return { pool, thing, name: `${project}/${network} on ${member}`, labels: { project, network }, member };
   });
   return [...ovnPools, ...bridgePools]
-    .filter(({ pool }) => isNearlyExhausted(pool))
+    .filter(({ pool }) => pool.size > MAX_FIXED_SIZE && pool.free / pool.size < limits.of(minAddressesFree))
     .map(({ pool: { free, size }, ...identity }) => ({
       ...identity,
       state: 'degraded',

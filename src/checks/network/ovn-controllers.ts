@@ -7,7 +7,7 @@ import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import { enumerate, type Fault, ofMember } from '../finding.ts';
-import { amountLimit } from '../limit.ts';
+import { amountLimit, inWords } from '../limit.ts';
 import { fromFindings, held, heldAs } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
@@ -26,6 +26,7 @@ const confirmations5m = heldAs(
 
 const ovnChassisBehind = defineFault({
   name: 'OvnChassisBehind',
+  supersededBy: 'OvnControllerCutOff',
   check: {
     part: 'network',
     needs: { source: ovnFacts, collectors: ['chassis'], subject: 'the state of the chassis' },
@@ -76,8 +77,7 @@ function describeBehind(member: string, problem: string, chassis = ''): Fault {
   const name = member || chassis;
   const thing = thingId('controller', name);
   const text = `ovn-controller of ${name} ${problem}`;
-  // If OvnControllerCutOff reports the same ovn-controller, that finding is the cause.
-  return { state: 'degraded', thing, name, text, possibleCauses: [thing], ...ofMember(member) };
+  return { state: 'degraded', thing, name, text, ...ofMember(member) };
 }
 
 const ovnChassisStale = defineFault({
@@ -221,7 +221,7 @@ const ovnControllerRecomputing = defineFault({
     for: ['10m', 'many starting instances cause some full computations'],
     summary: 'ovn-controller on {{ $labels.member }} repeatedly computes all flows',
     description: template`
-      ovn-controller on {{ $labels.member }} has computed all flows more than once a second for ${delay}. Changes of
+      ovn-controller on {{ $labels.member }} has computed all flows more than ${inWords(maxComputations, 'time')} a second for ${delay}. Changes of
       networks are late there. Two hosts may have the same system-id: compare ovs-vsctl get Open_vSwitch .
       external_ids:system-id on all members.
     `,

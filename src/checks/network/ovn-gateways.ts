@@ -5,7 +5,7 @@ import { networkOfExternalPort, ovnFacts } from '../../sources/ovn/facts.ts';
 import { forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedInMaintenance, mutedWithMember, networkName } from '../definition.ts';
 import { enumerate, type Fault } from '../finding.ts';
-import { amountLimit } from '../limit.ts';
+import { amountLimit, inWords } from '../limit.ts';
 import { fromFindings, held, heldAs } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
@@ -90,7 +90,7 @@ const ovnGatewayMoving = defineFault({
     for: ['1m', 'the range of the query already delays the alert'],
     summary: template`The gateway of ${networkName} moves repeatedly`,
     description: template`
-      The gateway of ${networkName} has moved to another chassis more than six times within half an hour. Each time,
+      The gateway of ${networkName} has moved to another chassis more than ${inWords(maxMoves, 'time')} within half an hour. Each time,
       external connections are interrupted. Possible causes are two hosts with the same system-id, or flapping tunnels.
     `,
     dashboard: ['rackwatch-network', 'Gateway moves'],

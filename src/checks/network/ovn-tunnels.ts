@@ -3,7 +3,7 @@ import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { type CheckInput, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks } from '../definition.ts';
 import { linkId } from '../ids.ts';
-import { amountLimit } from '../limit.ts';
+import { amountLimit, inWords } from '../limit.ts';
 import { held, heldAs } from '../recordings.ts';
 import { delay, promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
@@ -73,7 +73,7 @@ const ovnTunnelFlapping = defineFault({
     reports: findingsOfChecks('OvnTunnelDown'),
     summary: 'The tunnel from {{ $labels.member }} to {{ $labels.peer }} flaps',
     description: template`
-      BFD on the tunnel from {{ $labels.member }} to {{ $labels.peer }} has changed its state more than six times within
+      BFD on the tunnel from {{ $labels.member }} to {{ $labels.peer }} has changed its state more than ${inWords(maxFlaps, 'time')} within
       half an hour. Each time, gateways move and connections are interrupted. Check for packet loss between the two
       members.
     `,

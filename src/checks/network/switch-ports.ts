@@ -7,7 +7,7 @@ import { forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { linkId, portId } from '../ids.ts';
-import { countLimit } from '../limit.ts';
+import { countLimit, inWords } from '../limit.ts';
 import { held, heldAs } from '../recordings.ts';
 import { cluster, promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
@@ -200,7 +200,7 @@ const switchFcsErrors = defineFault({
     for: ['15m', 'plugging in a cable damages some frames'],
     summary: 'Port {{ $labels.ifName }} of {{ $labels.switch }} receives damaged frames',
     description: template`
-      More than one frame a minute from {{ or $labels.ifAlias "the other end" }} has a wrong checksum and must be sent
+      More than ${inWords(maxDamagedFrames, 'frame')} a minute from {{ or $labels.ifAlias "the other end" }} has a wrong checksum and must be sent
       again. The cause is the cable, a connector or a transceiver. Replace the cable first.
     `,
     dashboard: ['rackwatch-switch', 'Lost frames'],

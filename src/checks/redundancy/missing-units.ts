@@ -3,7 +3,11 @@ import { type Component, type RedundancyRow, toleratedFailures } from '../../mod
 import type { Find } from '../check.ts';
 import type { SelectFindings } from '../definition.ts';
 import { enumerate, type Finding, findingKey, type Labels, labelSetsOf, memberSuffix } from '../finding.ts';
+import { oneOf } from '../pattern.ts';
 import { thingId } from '../things.ts';
+
+/** Components that each server has for itself. */
+export const perServerComponents = oneOf('psu', 'fan', 'bond_leg', 'mesh_link');
 
 interface ComponentProfile {
   readonly part: ClusterPart;
@@ -139,7 +143,7 @@ export const belowMinimum =
       .filter(({ check }) => check === 'RedundancyBelowMinimum')
       .map((finding) => ({
         ...finding,
-        labels: labelSetsOf(finding).flatMap((labels) => relabel(labels) ?? []),
+        labels: labelSetsOf(finding).flatMap<Labels>((labels) => relabel(labels) ?? []),
       }));
 
 /** A server, instance or OSD with a known fault still counts as working unless its finding has `isOutOfService`. */

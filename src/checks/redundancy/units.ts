@@ -1,7 +1,7 @@
 import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
 import { heldAs } from '../recordings.ts';
 import { cluster, promql, template } from '../template.ts';
-import { faultsOfUnits, findMissingUnits } from './missing-units.ts';
+import { faultsOfUnits, findMissingUnits, perServerComponents } from './missing-units.ts';
 
 const redundancyFaultsTolerated = heldAs(
   'redundancy_faults_tolerated',
@@ -57,7 +57,7 @@ const redundancyExhausted = defineFault({
       '`component` of the metric is renamed to `part`, because alerts have their own label `component`. The name of',
       'a gateway is that of its network in OVN. The texts look up the name in LXD or Incus.',
     ],
-    expr: promql`${redundancyFaultsTolerated}{part!~"psu|fan|bond_leg|mesh_link"} == 0 and ${redundancyDesigned} > 0`,
+    expr: promql`${redundancyFaultsTolerated}{part!~"${perServerComponents}"} == 0 and ${redundancyDesigned} > 0`,
     for: ['10m', 'longer than a restart'],
     labels: mutedInMaintenance,
     thingLabels: ['part', 'member', 'name'],

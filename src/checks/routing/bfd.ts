@@ -4,7 +4,7 @@ import { type FrrBfdSession, frrFacts } from '../../sources/frr/facts.ts';
 import { forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks, mutedInMaintenance } from '../definition.ts';
 import { type Fault, ofMember } from '../finding.ts';
-import { amountLimit } from '../limit.ts';
+import { amountLimit, inWords } from '../limit.ts';
 import { held, heldAs } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
@@ -81,7 +81,7 @@ const bfdSessionFlapping = defineFault({
     reports: findingsOfChecks('BfdSessionDown'),
     summary: 'BFD between {{ $labels.router }} and {{ $labels.peer }} flaps',
     description: template`
-      The BFD session of {{ $labels.router }} with {{ $labels.peer }} has gone down at least three times within half an
+      The BFD session of {{ $labels.router }} with {{ $labels.peer }} has gone down at least ${inWords(flappingDrops, 'time')} within half an
       hour, and with it BGP. Packets are lost, or the timers are too short for the link. Run vtysh -c 'show bfd peer
       {{ $labels.peer }} counters' there.
     `,

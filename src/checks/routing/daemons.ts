@@ -1,7 +1,7 @@
 import { frrFacts } from '../../sources/frr/facts.ts';
 import { forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
-import { amountLimit } from '../limit.ts';
+import { amountLimit, inWords } from '../limit.ts';
 import { held, heldMerged } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
@@ -80,7 +80,7 @@ const bgpdCrashing = defineFault({
     for: ['1m', 'the range of the query already delays the alert'],
     summary: 'bgpd on {{ $labels.router }} restarts repeatedly',
     description: template`
-      bgpd on {{ $labels.router }} has started at least three times within half an hour. Each time, all its sessions
+      bgpd on {{ $labels.router }} has started at least ${inWords(bgpdStarts, 'time')} within half an hour. Each time, all its sessions
       end. journalctl -u frr there shows the reason. If an update of a peer causes the crash, it happens again with each
       session of this peer.
     `,

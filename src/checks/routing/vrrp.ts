@@ -1,7 +1,7 @@
 import { countMasters } from '../../model/vrrp.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
-import { amountLimit } from '../limit.ts';
+import { amountLimit, inWords } from '../limit.ts';
 import { held, heldAs, readTwice, recorded } from '../recordings.ts';
 import { promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
@@ -68,7 +68,7 @@ const vrrpFlapping = defineFault({
     summary: 'Virtual router {{ $labels.vrid }} moves repeatedly between routers',
     description: template`
       Virtual router {{ $labels.vrid }} on {{ $labels.interface }} of {{ $labels.router }} has changed its state more
-      than six times within half an hour. Each time, connections through its address are interrupted. Advertisements are
+      than ${inWords(maxTransitions, 'time')} within half an hour. Each time, connections through its address are interrupted. Advertisements are
       lost: check the switch and the load of the routers.
     `,
     dashboard: ['rackwatch-routing', 'Flaps and restarts', 56961],

@@ -1,10 +1,10 @@
 import type { Service } from '../../config/services.ts';
 import { anycastAnswers, type DnsServerFacts, dnsServers } from '../../model/dns.ts';
 import { dnsFacts } from '../../sources/dns/facts.ts';
-import { type CheckInput, forEachTarget } from '../check.ts';
-import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
+import { allOf, type CheckContext, forEachTarget } from '../check.ts';
+import { defineFault, type FaultDefinition, findingsOfChecks, mutedWithMember } from '../definition.ts';
 import { dependingOn, type Fault, rankOf } from '../finding.ts';
-import { fromFindings, held, heldAs, readTwice, recorded } from '../recordings.ts';
+import { fromFindings, held, heldAs, heldFindings, readTwice, recorded } from '../recordings.ts';
 import { cluster, promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
 import { findUnmatchedRules, memberAndDependenciesOf } from './programs.ts';
@@ -14,8 +14,11 @@ const serviceDown = recorded(
   promql`
     max by (${cluster}, role, name) (${held('dns_up')}{role="anycast"}) == 0
     or max by (${cluster}, role) (${held('dns_up')}{role!="anycast"}) == 0
+    or max by (${cluster}, role) (label_replace(${heldFindings}{check="DnsServiceDown", thing=~"dns[.](authoritative|resolver)[.].+"}, "role", "$1", "thing", "dns[.]([a-z]+)[.].+")) - 1
   `,
-  ['Aggregated over servers, because one working server is sufficient. Each anycast address counts separately.'],
+  [
+    'Aggregated over servers, because one working server is sufficient. Each anycast address counts separately. Only the findings know the groups of servers, if there are several.',
+  ],
 );
 
 const dnsServiceDown = defineFault({
@@ -32,6 +35,7 @@ const dnsServiceDown = defineFault({
     expr: readTwice(serviceDown),
     for: ['1m', 'a route moves to the next server within seconds'],
     keepFiringFor: ['7m', 'the alerts that it mutes end later, because their data is read once a minute'],
+    thingLabels: ['role', 'name'],
     summary: 'No DNS server answers ({{ $labels.role }}{{ with $labels.name }} {{ . }}{{ end }})',
     description: template`
       No server with the role {{ $labels.role }} responds to any query{{ with $labels.name }} at the address
@@ -42,8 +46,11 @@ const dnsServiceDown = defineFault({
   },
 });
 
-/** A hung instance has a finding for both roles, authoritative and resolver. The worse one explains the other. */
-function findUnresponsiveServers({ facts }: CheckInput): readonly Fault[] {
+/**
+ * An outage belongs to DnsServiceDown, and a server that others replace to DnsOriginDown. A hung instance has a finding
+ * for both roles, authoritative and resolver. The worse one explains the other.
+ */
+function findUnresponsiveServers({ check, facts }: CheckContext): readonly Fault[] {
   const all = dnsServers(facts);
   const down = all.flatMap(({ server }) =>
     server.hasAnswered ? [] : [{ server, fault: describeUnresponsive(server, all) }],
@@ -51,10 +58,13 @@ function findUnresponsiveServers({ facts }: CheckInput): readonly Fault[] {
   const worstFirst = down
     .map(({ fault }) => fault)
     .toSorted((a, b) => rankOf(a.state) - rankOf(b.state) || (a.thing < b.thing ? -1 : 1));
-  return down.map(({ fault, server }) => {
-    const cause = worstFirst.find(({ thing }) => dnsIdsOf(server).includes(thing));
-    return dependingOn(fault, cause ? [cause.thing] : []);
-  });
+  const state = check === 'DnsServiceDown' ? 'broken' : 'degraded';
+  return down
+    .filter(({ fault }) => fault.state === state)
+    .map(({ fault, server }) => {
+      const cause = worstFirst.find(({ thing }) => dnsIdsOf(server).includes(thing));
+      return dependingOn(fault, cause ? [cause.thing] : []);
+    });
 }
 
 type Server = DnsServerFacts['server'];
@@ -86,9 +96,11 @@ function describeUnresponsive(server: Server, all: readonly DnsServerFacts[]): F
     const text = `the anycast address ${name} does not answer`;
     return { ...dependingOn(fields, causes), state: 'broken', text, plural: 'anycast addresses do not answer' };
   }
-  const state = isGroupDown(server, all, ({ hasAnswered }) => hasAnswered) ? 'broken' : 'degraded';
   const text = `the ${role} DNS server ${name} does not answer`;
-  return { ...fields, state, text, plural: `${role} DNS servers do not answer` };
+  const fault = { ...fields, text, plural: `${role} DNS servers do not answer` };
+  return isGroupDown(server, all, ({ hasAnswered }) => hasAnswered)
+    ? { ...fault, state: 'broken', labels: [fields.labels, { role }] }
+    : { ...fault, state: 'degraded', formerId: { check: 'DnsServiceDown', thing: fields.thing } };
 }
 
 /** Ids of the DNS servers in an instance. */
@@ -101,10 +113,14 @@ const roleOf = (group: string): string => group.replace('resolvers', 'resolver')
 
 const dnsOriginDown = defineFault({
   name: 'DnsOriginDown',
+  supersededBy: 'DnsServiceDown',
   check: {
     part: 'services',
-    find: forEachTarget(dnsFacts, ({ instanceCounts = new Map<string, number>() }) =>
-      [...instanceCounts].flatMap(([group, count]) => findUnmatchedRules(`${roleOf(group)} DNS servers`, count)),
+    find: allOf(
+      findUnresponsiveServers,
+      forEachTarget(dnsFacts, ({ instanceCounts = new Map<string, number>() }) =>
+        [...instanceCounts].flatMap(([group, count]) => findUnmatchedRules(`${roleOf(group)} DNS servers`, count)),
+      ),
     ),
   },
   alert: {
@@ -116,6 +132,7 @@ const dnsOriginDown = defineFault({
     keepFiringFor: ['7m', 'NsdDown and UnboundDown, which it mutes, end later: their data is read once a minute'],
     labels: mutedWithMember,
     thingLabels: ['role', 'project', 'name'],
+    reports: findingsOfChecks('DnsServiceDown'),
     summary: 'DNS server {{ $labels.name }} does not answer ({{ $labels.role }})',
     description: template`
       {{ $labels.name }}{{ with $labels.member }} on {{ . }} runs, but{{ end }} does not respond at its own address.

@@ -40,8 +40,8 @@ const dnsSignatureExpiring = defineFault({
 const DAY_SECONDS = 86_400;
 
 /** Signers renew a signature days before it expires, or halfway through its validity period if that is short. */
-const isExpiring = ({ from, until }: Signature, nowSeconds: number): boolean =>
-  until - nowSeconds < Math.min(2 * DAY_SECONDS, (until - from) / 4);
+const isExpiring = ({ from, until }: Signature, nowSeconds: number, minDays: number): boolean =>
+  until - nowSeconds < Math.min(minDays * DAY_SECONDS, (until - from) / 4);
 
 /** Resolvers tolerate a small clock skew. */
 const MAX_CLOCK_SKEW_SECONDS = 300;
@@ -52,7 +52,7 @@ const isValid = (signature: Signature, nowSeconds: number): boolean =>
   signature.until >= nowSeconds && !isNotYetValid(signature, nowSeconds);
 
 /** One finding for each zone: the servers have the same signatures, unless one has an old version. */
-function findExpiringSignatures({ facts, nowMs }: CheckInput): readonly Fault[] {
+function findExpiringSignatures({ facts, limits, nowMs }: CheckInput): readonly Fault[] {
   const nowSeconds = nowMs / 1000;
   const byZone = new Map<string, (Signature & { readonly group: string })[]>();
   for (const { server, signatures = new Map<string, Signature>() } of dnsServers(facts))
@@ -60,7 +60,10 @@ function findExpiringSignatures({ facts, nowMs }: CheckInput): readonly Fault[] 
       for (const [zone, signature] of signatures) listAt(byZone, zone).push({ ...signature, group: server.group });
   return [...byZone].flatMap(([zone, signatures]) => {
     const [earliest] = signatures
-      .filter((signature) => isExpiring(signature, nowSeconds) || isNotYetValid(signature, nowSeconds))
+      .filter(
+        (signature) =>
+          isExpiring(signature, nowSeconds, limits.of(minSignatureDays)) || isNotYetValid(signature, nowSeconds),
+      )
       .toSorted((a, b) => a.until - b.until);
     if (!earliest) return [];
     // One server with valid signatures is enough for a group, because resolvers try each of its servers.

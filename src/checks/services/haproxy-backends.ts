@@ -7,7 +7,7 @@ import {
   mutedWithMember,
 } from '../definition.ts';
 import { enumerate, type Fault } from '../finding.ts';
-import { countLimit, ratioLimit } from '../limit.ts';
+import { countLimit, inPercent, ratioLimit } from '../limit.ts';
 import { fromFindings, held, heldAs } from '../recordings.ts';
 import { cluster, promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
@@ -191,7 +191,7 @@ const haproxyErrors = defineFault({
     component: 'services',
     severity: 'warning',
     comment: [
-      'Aggregated over load balancers and response codes, for the ratio. Requires more than 0.2 requests per',
+      template`Aggregated over load balancers and response codes, for the ratio. Requires more than ${minRequests} requests per`,
       'second, because with less traffic a single error gives a high ratio.',
     ],
     expr: promql`sum without (name, member, code) (${frontendHttpResponsesRate5m}{code="5xx"}) / (sum without (name, member, code) (${frontendHttpResponsesRate5m}) > ${minRequests}) > ${maxErrors}`,
@@ -201,7 +201,7 @@ const haproxyErrors = defineFault({
     summary:
       '{{ $value | humanizePercentage }} of the responses of {{ $labels.proxy }} are errors{{ with $labels.project }} ({{ . }}){{ end }}',
     description: template`
-      More than 5 % of the responses of the frontend {{ $labels.proxy }} have a 5xx status. HAProxy itself returns 503
+      More than ${inPercent(maxErrors)} of the responses of the frontend {{ $labels.proxy }} have a 5xx status. HAProxy itself returns 503
       if no server is available, and 504 after a timeout. Other errors come from the servers; see their logs.
     `,
     dashboard: ['rackwatch-haproxy', '5xx rate', 88411],

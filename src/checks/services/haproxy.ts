@@ -4,7 +4,7 @@ import { defineFault, type FaultDefinition, mutedWithMember } from '../definitio
 import { type Fault, plural } from '../finding.ts';
 import { countLimit, ratioLimit } from '../limit.ts';
 import { fromFindings, held } from '../recordings.ts';
-import { promql, template } from '../template.ts';
+import { type Limits, promql, template } from '../template.ts';
 import { checkControlChannel, memberAndDependenciesOf, programId } from './programs.ts';
 
 const haproxyDown = defineFault({
@@ -97,24 +97,23 @@ function findStoppedFrontends({ frontends = [], service }: Balancer, all: readon
 
 const maxSessionsUsed = ratioLimit(0.9, 'Sessions of a frontend or of HAProxy, as a ratio of their limit.');
 
-/** Same threshold as HaproxySessionsNearLimit. */
-const MAX_SESSION_RATIO = 0.9;
-
-const isNearlyFull = ({ limit, sessions = 0 }: Frontend): boolean =>
-  limit !== undefined && sessions / limit > MAX_SESSION_RATIO;
+const isNearlyFull = ({ limit, sessions = 0 }: Frontend, limits: Limits): boolean =>
+  limit !== undefined && sessions / limit > limits.of(maxSessionsUsed);
 
 const haproxySessionsNearLimit = defineFault({
   name: 'HaproxySessionsNearLimit',
   limit: maxSessionsUsed,
   check: {
     part: 'services',
-    find: forEachBalancer(({ frontends = [], service }) =>
-      frontends.filter(isNearlyFull).map(({ limit = 0, name, sessions = 0 }) => {
-        const subject = name === '' ? 'HAProxy' : `the frontend ${name}`;
-        return createFault(service, name, {
-          text: `${subject} on ${service.name} has ${sessions} of ${limit} connections`,
-        });
-      }),
+    find: forEachBalancer(({ frontends = [], service }, _, { limits }) =>
+      frontends
+        .filter((frontend) => isNearlyFull(frontend, limits))
+        .map(({ limit = 0, name, sessions = 0 }) => {
+          const subject = name === '' ? 'HAProxy' : `the frontend ${name}`;
+          return createFault(service, name, {
+            text: `${subject} on ${service.name} has ${sessions} of ${limit} connections`,
+          });
+        }),
     ),
   },
   alert: {
@@ -162,19 +161,17 @@ const haproxyReloadFailed = defineFault({
   },
 });
 
-const maxOldWorkers = countLimit(5, 'Maximum number of HAProxy workers that still run after reloads.');
-
 /** A few old workers remain while clients keep their connections, such as WebSockets. */
-const MAX_OLD_WORKERS = 5;
+const maxOldWorkers = countLimit(5, 'Maximum number of HAProxy workers that still run after reloads.');
 
 const haproxyOldWorkers = defineFault({
   name: 'HaproxyOldWorkers',
   limit: maxOldWorkers,
   check: {
     part: 'services',
-    find: forEachBalancer(({ oldWorkers = 0, service }) => {
+    find: forEachBalancer(({ oldWorkers = 0, service }, _, { limits }) => {
       const text = `${plural(oldWorkers, 'old worker')} of HAProxy on ${service.name} still run after reloads`;
-      return oldWorkers > MAX_OLD_WORKERS ? [createFault(service, 'workers', { state: 'info', text })] : [];
+      return oldWorkers > limits.of(maxOldWorkers) ? [createFault(service, 'workers', { state: 'info', text })] : [];
     }),
   },
   alert: {

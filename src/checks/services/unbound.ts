@@ -75,7 +75,7 @@ const unboundServfail = defineFault({
     component: 'services',
     severity: 'warning',
     comment: [
-      'Aggregated over response codes, for the ratio. Requires 0.2 queries per second, because with fewer, a single',
+      template`Aggregated over response codes, for the ratio. Requires ${minQueries} queries per second, because with fewer, a single`,
       'failure gives a high ratio.',
     ],
     expr: promql`sum without (rcode) (${answerRates}{rcode="SERVFAIL"}) / (sum without (rcode) (${answerRates}) > ${minQueries}) > ${maxFailures}`,

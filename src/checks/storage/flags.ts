@@ -2,16 +2,17 @@ import type { CephFacts } from '../../sources/ceph/facts.ts';
 import type { TargetInput } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
 import type { Fault } from '../finding.ts';
+import { oneOf } from '../pattern.ts';
 import { held, recorded } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
 import { ifFresh } from './freshness.ts';
 
-const pausingFlags: readonly string[] = ['pauserd', 'pausewr', 'full'];
+const pausingFlags = oneOf('pause', 'pauserd', 'pausewr', 'full');
 
 const findPausingFlags = ({ health }: Partial<CephFacts>, { target }: TargetInput): readonly Fault[] =>
   (health?.flags ?? [])
-    .filter((flag) => pausingFlags.includes(flag))
+    .filter((flag) => pausingFlags.matches(flag))
     .map((flag) => ({
       state: 'broken',
       thing: thingId('ceph', target, flag),
@@ -43,7 +44,13 @@ const cephPaused = defineFault({
       'such as nosnaptrim, which stop no client. Aggregated over the flags, because a pause sets two, and over the',
       'pools.',
     ],
-    expr: promql`(max by (${cluster}) (${held('rackwatch_ceph_flag_set')}{flag=~"pauserd|pausewr|full"}) == 1 or max by (${cluster}) (${held('rackwatch_ceph_health_check_active')}{check="OSDMAP_FLAGS"}) == 1 unless on (${cluster}) (${held('rackwatch_ceph_flag_set')} == 1 or ${held('rackwatch_ceph_flag_set')}{flag="pauserd"}) and on (${cluster}) ${cephOperations} == 0 and on (${cluster}) quantile_over_time(0.5, sum by (${cluster}) (rate(rackwatch_ceph_pool_operations_total[5m]))[1d:5m]) > 0)`,
+    expr: promql`
+      max by (${cluster}) (${held('rackwatch_ceph_flag_set')}{flag=~"${pausingFlags}"}) == 1
+      or max by (${cluster}) (${held('rackwatch_ceph_health_check_active')}{check="OSDMAP_FLAGS"}) == 1
+      unless on (${cluster}) (${held('rackwatch_ceph_flag_set')} == 1 or ${held('rackwatch_ceph_flag_set')}{flag="pauserd"})
+      and on (${cluster}) ${cephOperations} == 0
+      and on (${cluster}) quantile_over_time(0.5, sum by (${cluster}) (rate(rackwatch_ceph_pool_operations_total[5m]))[1d:5m]) > 0
+    `,
     for: ['2m', 'time to correct a mistake'],
     thingLabels: [],
     summary: 'Ceph is paused',
@@ -56,11 +63,11 @@ const cephPaused = defineFault({
 });
 
 /** These flags do not stop recovery. CephHealthWarning reports them instead of CephFlagLeftSet. */
-const harmlessFlags: readonly string[] = ['noscrub', 'nodeep_scrub', 'nosnaptrim', 'notieragent', 'noautoscale'];
+const harmlessFlags = oneOf('noscrub', 'nodeep_scrub', 'nosnaptrim', 'notieragent', 'noautoscale');
 
 const findOtherFlags = ({ health }: Partial<CephFacts>, { target }: TargetInput): readonly Fault[] =>
   (health?.flags ?? [])
-    .filter((flag) => !pausingFlags.includes(flag) && !harmlessFlags.includes(flag))
+    .filter((flag) => !pausingFlags.matches(flag) && !harmlessFlags.matches(flag))
     .map((flag) => ({
       state: 'degraded',
       thing: thingId('ceph', target, flag),
@@ -84,7 +91,7 @@ const cephFlagLeftSet = defineFault({
       'CephScrubDisabled and CephPaused cover the flags that disable scrubs or pause the cluster. nosnaptrim,',
       'notieragent and noautoscale do not prevent recovery; CephHealthWarning reports them.',
     ],
-    expr: promql`${held('rackwatch_ceph_flag_set')}{flag!~"noscrub|nodeep_scrub|nosnaptrim|notieragent|noautoscale|full|pause|pauserd|pausewr"} == 1`,
+    expr: promql`${held('rackwatch_ceph_flag_set')}{flag!~"${harmlessFlags}|${pausingFlags}"} == 1`,
     for: ['1h', 'work on an OSD takes less time'],
     labels: mutedInMaintenance,
     thingLabels: ['flag'],

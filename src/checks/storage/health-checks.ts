@@ -4,6 +4,7 @@ import type { TargetInput } from '../check.ts';
 import { enumerate, type Fault } from '../finding.ts';
 import { missingThingId } from '../ids.ts';
 import { findWrongClocks } from '../members/hosts.ts';
+import { oneOf } from '../pattern.ts';
 import { thingId } from '../things.ts';
 import { osdLimits, usedRatio } from './osds.ts';
 
@@ -15,9 +16,12 @@ type HealthAlert = 'CephHealthError' | 'CephHealthWarning' | 'CephWritesRefused'
  * Since 19.2.6 and 20.2.4, Ceph reports keys of old, insecure types as an error. rackwatch only warns, because they do
  * not endanger data and may be needed for weeks.
  */
-const oldKeyChecks = /^AUTH_(EMERGENCY_CIPHERS|INSECURE_.*(KEY|TICKETS))/;
+export const oldKeyChecks = oneOf('AUTH_EMERGENCY_CIPHERS.*', 'AUTH_INSECURE_.*(KEY|TICKETS).*');
 
-const refusedWriteChecks = /^(POOL_FULL|OSD_FULL|MDS_READ_ONLY)$/;
+/** A full OSD also raises POOL_FULL, so that check does not always mean a further fault. */
+export const alwaysRefusingChecks = oneOf('OSD_FULL', 'MDS_READ_ONLY');
+
+const refusesWrites = (name: string): boolean => name === 'POOL_FULL' || alwaysRefusingChecks.matches(name);
 
 /** Returns one finding for each Ceph health check that the given alert covers. */
 export const findHealthFaults =
@@ -34,25 +38,19 @@ export const findHealthFaults =
     if (checks.length === 0 && alert === alertsByStatus[status]) {
       if (status === 'error') return [{ ...describeHealthFault(alert, 'HEALTH_ERR'), thing }];
       // Any known fault or flag can be the reason for the warning.
-      const possibleCauses = relatedThings.flatMap(([, listThings]) => listThings(ceph, target));
+      const possibleCauses = relatedThings.flatMap(([, listThings]) => listThings(ceph, input));
       return [{ ...describeHealthFault(alert, 'HEALTH_WARN'), thing, possibleCauses }];
     }
     return checks
       .filter((check) => alertsOf(check, ceph).includes(alert))
       .map((check) => {
-        const checkThing = thingId('ceph', target, check.name);
         return {
           ...describeHealthFault(alert, check.name),
-          thing: checkThing,
-          ...(oldKeyChecks.test(check.name) ? { text: describeOldKeys(check) } : {}),
+          thing: thingId('ceph', target, check.name),
+          ...(oldKeyChecks.matches(check.name) ? { text: describeOldKeys(check) } : {}),
           ...(check.name === 'POOL_FULL' ? describeQuotas(ceph) : {}),
-          // If CephWritesRefused reports the same health check, it becomes the cause of the CephHealthError finding.
-          possibleCauses: [
-            ...listRelatedThings(check, ceph, target),
-            ...listIndependentCauses(check, input),
-            ...(alert === 'CephHealthError' ? [checkThing] : []),
-          ],
-          dependsOn: isCausedByAbsence(check) ? hostsOf(ceph) : [],
+          possibleCauses: [...listRelatedThings(check, ceph, input), ...listIndependentCauses(check, input)],
+          dependsOn: causedByAbsence.matches(check.name) ? hostsOf(ceph) : [],
           ...(check.summary === undefined ? {} : { details: describeCheck(check) }),
         };
       });
@@ -78,15 +76,15 @@ const describeHealthFault = (alert: HealthAlert, name: string) => ({
 });
 
 function alertsOf({ level, name }: CephCheckFacts, { health, pools = [] }: Ceph): readonly HealthAlert[] {
-  if (oldKeyChecks.test(name)) return ['CephHealthWarning'];
+  if (oldKeyChecks.matches(name)) return ['CephHealthWarning'];
   // A full OSD also raises POOL_FULL, which then only duplicates OSD_FULL unless a quota is reached.
   const isQuotaReached = pools.some(({ usedQuota = 0 }) => usedQuota >= 1);
   const hasFullOsd = health?.checks.some((check) => check.name === 'OSD_FULL');
-  const isRefused = refusedWriteChecks.test(name) && (name !== 'POOL_FULL' || isQuotaReached || !hasFullOsd);
+  const isRefused = refusesWrites(name) && (name !== 'POOL_FULL' || isQuotaReached || !hasFullOsd);
   return [
     ...(isRefused ? ['CephWritesRefused' as const] : []),
     ...(level === 'error' ? ['CephHealthError' as const] : []),
-    ...(level === 'warn' && !refusedWriteChecks.test(name) ? ['CephHealthWarning' as const] : []),
+    ...(level === 'warn' && !refusesWrites(name) ? ['CephHealthWarning' as const] : []),
   ];
 }
 
@@ -104,11 +102,17 @@ function describeQuotas({ pools = [] }: Ceph): { readonly text?: string } {
   return names.length > 0 ? { text: `Ceph refuses writes: the quota of ${enumerate(names)} is reached` } : {};
 }
 
-/** Whether an absent member can cause the health check. The alert CephHealthWarning makes the same distinction. */
-const isCausedByAbsence = ({ name }: CephCheckFacts): boolean =>
-  /^(MON_DOWN|MON_NETSPLIT|MGR_DOWN|OSD_([A-Z_]+_)?DOWN|OSD_SLOW_PING_TIME_.*|PG_AVAILABILITY|PG_DEGRADED|OBJECT_MISPLACED|TOO_FEW_OSDS|FS_DEGRADED|FS_WITH_FAILED_MDS|MDS_INSUFFICIENT_STANDBY|MDS_UP_LESS_THAN_MAX|HOST_IN_MAINTENANCE|CEPHADM_.*|(DEGRADED|RECOVERING)_STRETCH_MODE)$/.test(
-    name,
-  );
+/** The health checks that an absent member can raise. */
+export const causedByAbsence = oneOf(
+  ...['MON_(DOWN|NETSPLIT)', 'MGR_DOWN', 'OSD_([A-Z_]+_)?DOWN', 'OSD_SLOW_PING_TIME_.*', 'PG_(AVAILABILITY|DEGRADED)'],
+  ...[
+    'OBJECT_MISPLACED',
+    'TOO_FEW_OSDS',
+    'FS_(DEGRADED|WITH_FAILED_MDS)',
+    'MDS_(INSUFFICIENT_STANDBY|UP_LESS_THAN_MAX)',
+  ],
+  ...['HOST_IN_MAINTENANCE', 'CEPHADM_.*', 'NVMEOF_GATEWAY_DOWN', '(DEGRADED|RECOVERING)_STRETCH_MODE'],
+);
 
 const hostsOf = ({ mdss = [], mgrs = [], mons, osds = [] }: Ceph): readonly string[] =>
   [...new Set([...osds, ...(mons?.mons ?? []), ...mgrs, ...mdss].map(({ member }) => member))]
@@ -118,7 +122,7 @@ const hostsOf = ({ mdss = [], mgrs = [], mons, osds = [] }: Ceph): readonly stri
 /** For each health check, the things whose own findings report the same fault. */
 const relatedThings: readonly (readonly [
   check: RegExp,
-  listThings: (ceph: Ceph, target: string) => readonly string[],
+  listThings: (ceph: Ceph, input: TargetInput) => readonly string[],
 ])[] = [
   [
     /^(OSD_([A-Z_]+_)?DOWN|PG_AVAILABILITY|PG_DEGRADED|OBJECT_MISPLACED|TOO_FEW_OSDS|OBJECT_UNFOUND)$/,
@@ -133,21 +137,21 @@ const relatedThings: readonly (readonly [
   [/^(FS|MDS)_/, ({ filesystems = [] }) => filesystems.map((name) => thingId('filesystem', name))],
   // Ceph keeps counting the slow operations of an OSD that has died.
   [/^SLOW_OPS$/, (ceph) => [...(ceph.health?.slowOps?.keys() ?? []), ...listDownOsds(ceph)]],
-  [/^(OBJECT_UNFOUND|PG_DAMAGED)$/, (_, target) => [thingId('ceph', target, 'unfound')]],
-  [/^OSDMAP_FLAGS$/, ({ health }, target) => (health?.flags ?? []).map((flag) => thingId('ceph', target, flag))],
+  [/^(OBJECT_UNFOUND|PG_DAMAGED)$/, (_, { target }) => [thingId('ceph', target, 'unfound')]],
+  [/^OSDMAP_FLAGS$/, ({ health }, { target }) => (health?.flags ?? []).map((flag) => thingId('ceph', target, flag))],
   [
     /^(OSD_FULL|(OSD|POOL)_(NEARFULL|BACKFILLFULL)|PG_(BACKFILL|RECOVERY)_FULL)$/,
-    (ceph) => listOsdsAbove(ceph, osdLimits(ceph).nearlyFull),
+    (ceph, { limits }) => listOsdsAbove(ceph, osdLimits(ceph, limits).nearlyFull),
   ],
   [
     /^POOL_NEAR_FULL$/,
     ({ pools = [] }) => pools.filter(({ usedQuota }) => usedQuota).map(({ name }) => thingId('cephpool', name)),
   ],
-  [/^POOL_FULL$/, (ceph) => listOsdsAbove(ceph, osdLimits(ceph).full)],
+  [/^POOL_FULL$/, (ceph, { limits }) => listOsdsAbove(ceph, osdLimits(ceph, limits).full)],
   // Fallback if the OSD usage is unknown: Ceph's OSD_*FULL health checks are the cause.
   [
     /^(POOL_(NEARFULL|BACKFILLFULL)|PG_(BACKFILL|RECOVERY)_FULL)$/,
-    (_, target) =>
+    (_, { target }) =>
       ['OSD_NEARFULL', 'OSD_BACKFILLFULL', 'OSD_FULL'].map((osdCheck) => thingId('ceph', target, osdCheck)),
   ],
 ];
@@ -158,5 +162,5 @@ const listDownOsds = ({ osds = [] }: Ceph): readonly string[] =>
 const listOsdsAbove = ({ osds = [] }: Ceph, limit: number): readonly string[] =>
   osds.filter((osd) => usedRatio(osd) > limit).map(({ id }) => thingId('osd', id));
 
-const listRelatedThings = ({ name }: CephCheckFacts, ceph: Ceph, target: string): readonly string[] =>
-  relatedThings.flatMap(([check, listThings]) => (check.test(name) ? listThings(ceph, target) : []));
+const listRelatedThings = ({ name }: CephCheckFacts, ceph: Ceph, input: TargetInput): readonly string[] =>
+  relatedThings.flatMap(([check, listThings]) => (check.test(name) ? listThings(ceph, input) : []));

@@ -1,13 +1,15 @@
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
+import { oneOf } from '../pattern.ts';
 import { held, rackwatchScrapes, readTwice, recorded, scrapedSeries } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { ifFresh } from './freshness.ts';
-import { findHealthFaults } from './health-checks.ts';
+import { alwaysRefusingChecks, causedByAbsence, findHealthFaults, oldKeyChecks } from './health-checks.ts';
 import { poolQuotaBytesUsed, poolQuotaObjectsUsed } from './pools.ts';
 
 const cephHealthError = defineFault({
   name: 'CephHealthError',
+  supersededBy: 'CephWritesRefused',
   check: {
     part: 'storage',
     needs: { source: cephFacts, collectors: ['health'], subject: 'the health of Ceph' },
@@ -23,7 +25,7 @@ const cephHealthError = defineFault({
       'which has only one value here.',
     ],
     expr: promql`
-      max without (level) (${held('rackwatch_ceph_health_check_active')}{level="error", check!~"AUTH_(EMERGENCY|INSECURE)_.*"}) == 1
+      max without (level) (${held('rackwatch_ceph_health_check_active')}{level="error", check!~"${oldKeyChecks}"}) == 1
       or label_replace(max without (state) (${held('rackwatch_ceph_health_state')}{state="error"}) unless on (${cluster}) ${held('rackwatch_ceph_health_check_active')}{level="error"}, "check", "HEALTH_ERR", "", "") == 1
     `,
     for: ['5m', 'health checks appear and disappear while daemons start'],
@@ -39,7 +41,7 @@ const cephHealthError = defineFault({
 
 const healthWarning = recorded(
   'rackwatch_scrapes:ceph_health_warning',
-  promql`max without (level) (${held('rackwatch_ceph_health_check_active')}{level="warn", check!~"POOL_FULL|OSD_FULL|MDS_READ_ONLY"}) or max without (level) (${held('rackwatch_ceph_health_check_active')}{level="error", check=~"AUTH_(EMERGENCY|INSECURE)_.*"}) or label_replace(max without (state) (${held('rackwatch_ceph_health_state')}{state="warn"}) unless on (${cluster}) ${held('rackwatch_ceph_health_check_active')}, "check", "HEALTH_WARN", "", "")`,
+  promql`max without (level) (${held('rackwatch_ceph_health_check_active')}{level="warn", check!~"POOL_FULL|${alwaysRefusingChecks}"}) or max without (level) (${held('rackwatch_ceph_health_check_active')}{level="error", check=~"${oldKeyChecks}"}) or label_replace(max without (state) (${held('rackwatch_ceph_health_state')}{state="warn"}) unless on (${cluster}) ${held('rackwatch_ceph_health_check_active')}, "check", "HEALTH_WARN", "", "")`,
 );
 
 const healthWarningBefore = recorded(
@@ -50,6 +52,9 @@ const healthWarningBefore = recorded(
     'bridge an outage of rackwatch.',
   ],
 );
+
+/** An operator raises these during a maintenance. Old managers report each warning as HEALTH_WARN. */
+const causedByWork = oneOf('OSD(MAP)?_FLAGS', 'UPGRADE_.*', 'HEALTH_WARN');
 
 const cephHealthWarning = defineFault({
   name: 'CephHealthWarning',
@@ -65,7 +70,7 @@ const cephHealthWarning = defineFault({
       'The table in the runbook describes each check, and shows whether the absence of a member explains it.',
       'Managers before 16.2.8 only report that there is a warning, without its name.',
     ],
-    expr: promql`label_replace(${healthWarning} or ${healthWarningBefore}, "maintenance", "expected", "check", "MON_(DOWN|NETSPLIT)|MGR_DOWN|OSD_([A-Z_]+_)?DOWN|OSD(MAP)?_FLAGS|OSD_SLOW_PING_TIME_.*|PG_(AVAILABILITY|DEGRADED)|OBJECT_MISPLACED|TOO_FEW_OSDS|FS_(DEGRADED|WITH_FAILED_MDS)|MDS_(INSUFFICIENT_STANDBY|UP_LESS_THAN_MAX)|HOST_IN_MAINTENANCE|(CEPHADM|UPGRADE)_.*|NVMEOF_GATEWAY_DOWN|(DEGRADED|RECOVERING)_STRETCH_MODE|HEALTH_WARN") == 1`,
+    expr: promql`label_replace(${healthWarning} or ${healthWarningBefore}, "maintenance", "expected", "check", "${causedByAbsence}|${causedByWork}") == 1`,
     for: ['15m', 'many checks end by themselves, such as a late scrub, and a daemon restarts in less time'],
     keepFiringFor: ['1m', 'shorter than CephOsdDown and CephMonitorDown, which mute it'],
     thingLabels: ['check'],
@@ -144,7 +149,7 @@ const cephHealthWarning = defineFault({
 const writesRefused = recorded(
   'rackwatch_scrapes:ceph_writes_refused',
   promql`
-    max without (level) (${held('rackwatch_ceph_health_check_active')}{check=~"OSD_FULL|MDS_READ_ONLY"}) == 1
+    max without (level) (${held('rackwatch_ceph_health_check_active')}{check=~"${alwaysRefusingChecks}"}) == 1
     or max without (level) (${held('rackwatch_ceph_health_check_active')}{check="POOL_FULL"}) == 1
     unless on (${cluster}) (${held('rackwatch_ceph_health_check_active')}{check="OSD_FULL"} unless on (${cluster}) (${poolQuotaBytesUsed} >= 1 or ${poolQuotaObjectsUsed} >= 1))
   `,

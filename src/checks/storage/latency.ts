@@ -3,7 +3,7 @@ import type { CephFacts } from '../../sources/ceph/facts.ts';
 import type { CheckInput } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { type Fault, plural } from '../finding.ts';
-import { amountLimit } from '../limit.ts';
+import { amountLimit, inWords } from '../limit.ts';
 import { held, heldAs, recorded } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { listAffectedPools } from './affected-clients.ts';
@@ -102,7 +102,7 @@ const cephOsdSlow = defineFault({
     summary: 'OSD {{ $labels.osd }} on {{ $labels.member }} is slow: {{ $value | humanizeDuration }} per operation',
     description: template`
       OSD {{ $labels.osd }} ({{ $labels.device_class }}) on {{ $labels.member }} takes {{ $value | humanizeDuration }}
-      for an operation, over five times the median of its class.
+      for an operation, over ${inWords(slowFactor, 'time')} the median of its class.
       {{- with printf "count by (pool) (last_over_time(rackwatch_ceph_pool_pgs{${cluster}=%q}[5m]) unless on (pool) last_over_time(rackwatch_ceph_pool_layout_info{${cluster}=%q, device_class!~%q}[5m]))" $labels.${cluster} $labels.${cluster} (printf "|%s" $labels.device_class) | query | sortByLabel "pool" }}
       Possibly affected pools:{{ range $index, $pool := . }}{{ if $index }},{{ end }}
       {{ .Labels.pool }}{{ end }}.{{ end }}

@@ -4,7 +4,7 @@ import { defineFault, type FaultDefinition, findingsOfChecks, mutedWithMember } 
 import { type Fault, ofMember } from '../finding.ts';
 import { amountLimit, ratioLimit } from '../limit.ts';
 import { held, heldAs } from '../recordings.ts';
-import { cluster, delay, promql, template } from '../template.ts';
+import { cluster, delay, type Limits, promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
 import { ifFresh } from './freshness.ts';
 
@@ -18,10 +18,12 @@ export const identifyOsd = ({ id, member }: CephOsdFacts) => ({
   ...ofMember(member),
 });
 
-const forEachOsd = (findFault: (osd: CephOsdFacts, ceph: Partial<CephFacts>) => OsdFault | undefined): Find =>
-  ifFresh((ceph) =>
+const forEachOsd = (
+  findFault: (osd: CephOsdFacts, ceph: Partial<CephFacts>, limits: Limits) => OsdFault | undefined,
+): Find =>
+  ifFresh((ceph, { limits }) =>
     (ceph.osds ?? []).flatMap((osd) => {
-      const fault = findFault(osd, ceph);
+      const fault = findFault(osd, ceph, limits);
       if (!fault) return [];
       const identity = identifyOsd(osd);
       return [{ ...identity, ...fault, text: `${identity.name} ${fault.text}` }];
@@ -94,15 +96,23 @@ const cephOsdFlapping = defineFault({
   },
 });
 
+const osdNearlyFull = ratioLimit(
+  0.8,
+  "Used space of an OSD, as a ratio. Ceph's own nearfull ratio applies if it is lower.",
+);
+
+/** CephOsdFull fires at least this far below the ratio at which Ceph stops writes. */
+const FULL_MARGIN = 0.05;
+
 const osdFull = ratioLimit(
   0.9,
-  "Used space of an OSD that is about to stop writes, as a ratio. At most Ceph's own full ratio minus 0.05 applies.",
+  `Used space of an OSD that is about to stop writes, as a ratio. At most Ceph's own full ratio minus ${FULL_MARGIN} applies.`,
 );
 
 /** The thresholds are lower if Ceph's own ratios are low. */
-export const osdLimits = ({ fullRatios: { full = 1, nearfull = 1 } = {} }: Partial<CephFacts>) => ({
-  nearlyFull: Math.min(0.8, nearfull),
-  full: Math.min(0.9, full - 0.05),
+export const osdLimits = ({ fullRatios: { full = 1, nearfull = 1 } = {} }: Partial<CephFacts>, limits: Limits) => ({
+  nearlyFull: Math.min(limits.of(osdNearlyFull), nearfull),
+  full: Math.min(limits.of(osdFull), full - FULL_MARGIN),
 });
 
 const cephOsdFull = defineFault({
@@ -110,7 +120,7 @@ const cephOsdFull = defineFault({
   limit: osdFull,
   check: {
     part: 'storage',
-    find: forEachOsd((osd, ceph) => describeOsdUsage(osd, osdLimits(ceph).full, 'broken')),
+    find: forEachOsd((osd, ceph, limits) => describeOsdUsage(osd, osdLimits(ceph, limits).full, 'broken')),
   },
   alert: {
     file: 'ceph',
@@ -119,7 +129,7 @@ const cephOsdFull = defineFault({
     comment: ['Aggregated like in CephOsdNearlyFull.'],
     expr: promql`
       ${held('rackwatch_ceph_osd_used_ratio')} > ${osdFull}
-      or ${held('rackwatch_ceph_osd_used_ratio')} > on (${cluster}) group_left () (max by (${cluster}) (${held('rackwatch_ceph_full_ratio')}{threshold="full"}) - 0.05)
+      or ${held('rackwatch_ceph_osd_used_ratio')} > on (${cluster}) group_left () (max by (${cluster}) (${held('rackwatch_ceph_full_ratio')}{threshold="full"}) - ${FULL_MARGIN})
     `,
     for: ['5m', 'short, because the remaining space can run out within minutes'],
     keepFiringFor: ['7m', 'longer than CephOsdNearlyFull, which it mutes'],
@@ -142,23 +152,16 @@ function describeOsdUsage(osd: CephOsdFacts, limit: number, state: 'broken' | 'd
   const ratio = usedRatio(osd);
   if (ratio <= limit) return undefined;
   const text = `is ${Math.floor(ratio * 100)} % full`;
-  // A full OSD has both findings. Listing the OSD itself makes CephOsdFull the cause of CephOsdNearlyFull.
-  return state === 'broken'
-    ? { state, text, plural: 'OSDs are full' }
-    : { state, text, plural: 'OSDs are nearly full', possibleCauses: [thingId('osd', osd.id)] };
+  return { state, text, plural: state === 'broken' ? 'OSDs are full' : 'OSDs are nearly full' };
 }
-
-const osdNearlyFull = ratioLimit(
-  0.8,
-  "Used space of an OSD, as a ratio. Ceph's own nearfull ratio applies if it is lower.",
-);
 
 const cephOsdNearlyFull = defineFault({
   name: 'CephOsdNearlyFull',
+  supersededBy: 'CephOsdFull',
   limit: osdNearlyFull,
   check: {
     part: 'storage',
-    find: forEachOsd((osd, ceph) => describeOsdUsage(osd, osdLimits(ceph).nearlyFull, 'degraded')),
+    find: forEachOsd((osd, ceph, limits) => describeOsdUsage(osd, osdLimits(ceph, limits).nearlyFull, 'degraded')),
   },
   alert: {
     file: 'ceph',

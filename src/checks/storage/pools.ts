@@ -1,8 +1,8 @@
 import type { CephPoolFacts } from '../../sources/ceph/facts.ts';
-import type { Find } from '../check.ts';
+import type { Find, TargetInput } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import type { Fault } from '../finding.ts';
-import { amountLimit, ratioLimit } from '../limit.ts';
+import { amountLimit, inPercent, inWords, ratioLimit } from '../limit.ts';
 import { held, heldAs } from '../recordings.ts';
 import { promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
@@ -12,18 +12,15 @@ const nearQuota = ratioLimit(0.9, 'Used part of the quota of a Ceph pool, as a r
 
 type PoolFault = Omit<Fault, 'thing' | 'name'>;
 
-export const forEachPool = (findFault: (pool: CephPoolFacts, target: string) => PoolFault | undefined): Find =>
-  ifFresh(({ pools = [] }, { target }) =>
+export const forEachPool = (findFault: (pool: CephPoolFacts, input: TargetInput) => PoolFault | undefined): Find =>
+  ifFresh(({ pools = [] }, input) =>
     pools.flatMap((pool) => {
-      const fault = findFault(pool, target);
+      const fault = findFault(pool, input);
       return fault
         ? [{ ...fault, thing: thingId('cephpool', pool.name), name: pool.name, labels: { pool: pool.name } }]
         : [];
     }),
   );
-
-/** Same threshold as the alert CephPoolNearQuota. Ceph does not warn before a quota is reached. */
-const MAX_QUOTA_RATIO = 0.9;
 
 export const poolQuotaBytesUsed = heldAs(
   'ceph_pool_quota_bytes_used',
@@ -40,8 +37,8 @@ const cephPoolNearQuota = defineFault({
   limit: nearQuota,
   check: {
     part: 'storage',
-    find: forEachPool(({ name, usedQuota = 0 }, target) =>
-      usedQuota >= MAX_QUOTA_RATIO
+    find: forEachPool(({ name, usedQuota = 0 }, { limits, target }) =>
+      usedQuota >= limits.of(nearQuota)
         ? {
             state: 'degraded',
             plural: 'pools are close to their quotas',
@@ -98,10 +95,10 @@ const cephPoolFillingUp = defineFault({
       and ${held('rackwatch_ceph_pool_used_ratio')} + ${predictedDays} * (${held('rackwatch_ceph_pool_used_ratio')} - min without (instance, replica, job) (min_over_time(rackwatch_ceph_pool_used_ratio[26h]))) > ${maxPredicted}
     `,
     for: ['2d', 'a single import meets the condition while it runs and for 26 more hours'],
-    summary: 'Pool {{ $labels.pool }} will be full within two weeks',
+    summary: template`Pool {{ $labels.pool }} will be full within ${inWords(predictedDays, 'day')}`,
     description: template`
       Pool {{ $labels.pool }} is {{ $value | humanizePercentage }} full. With the growth of the last three days, it will
-      exceed 85 % within 14 days. Find the growing images on the dashboard, or order disks.
+      exceed ${inPercent(maxPredicted)} within ${inWords(predictedDays, 'day')}. Find the growing images on the dashboard, or order disks.
     `,
     dashboard: ['rackwatch-storage', 'Pools'],
   },

@@ -1,5 +1,5 @@
 import { defineFault, type FaultDefinition } from '../definition.ts';
-import { countLimit, ratioLimit } from '../limit.ts';
+import { countLimit, inPercent, ratioLimit } from '../limit.ts';
 import { heldPerInstance } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 
@@ -76,7 +76,7 @@ const alertmanagerNotificationsFailing = defineFault({
     keepFiringFor: ['15m', 'there may be no notifications to send for a while'],
     summary: 'Notifications by {{ $labels.integration }} fail',
     description: template`
-      More than half of Alertmanager's notifications through {{ $labels.integration }}{{ with $labels.receiver_name }}
+      More than ${inPercent(maxFailedRatio)} of Alertmanager's notifications through {{ $labels.integration }}{{ with $labels.receiver_name }}
       ({{ . }}){{ end }} in the last 15 minutes have failed. Read the log of Alertmanager, then test the receiver
       yourself.
     `,

@@ -1,5 +1,5 @@
 import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
-import { ratioLimit } from '../limit.ts';
+import { inPercent, ratioLimit } from '../limit.ts';
 import { recorded } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 
@@ -31,14 +31,14 @@ const rackwatchDown = defineFault({
     component: 'rackwatch',
     severity: 'critical',
     comment: [
-      'Aggregated over replicas, because one that responds is sufficient. The threshold is 25 %: an occasional',
+      template`Aggregated over replicas, because one that responds is sufficient. The threshold is ${inPercent(minSuccess)}: an occasional`,
       'successful scrape is not enough to monitor the cluster, and a restart fails only two to four scrapes.',
     ],
     expr: promql`max by (${cluster}) (${successRatio2m}) < ${minSuccess}`,
     for: ['1m', 'with the three minutes of the average, this is over twice the duration of a restart'],
     summary: 'No scrape of rackwatch succeeds',
     description: template`
-      For every rackwatch process, less than a quarter of the scrapes in the last three minutes have succeeded (at most
+      For every rackwatch process, less than ${inPercent(minSuccess)} of the scrapes in the last three minutes have succeeded (at most
       {{ $value | humanizePercentage }}). Other alerts of this cluster may neither fire nor end. Start with systemctl
       status rackwatch, and the page of targets in Prometheus.
     `,

@@ -1,8 +1,10 @@
 import { defineFacts } from '../../engine/insight.ts';
+import type { CertificateFacts } from '../../protocols/tls/certificate-facts.ts';
 import type { Component, HealthState, PowerSupply, SensorReport } from './hardware/hardware.ts';
 
 /** Facts of one BMC. Missing fields are unknown. */
 export interface BmcFacts {
+  readonly certificates: readonly CertificateFacts[];
   /** Name of the server in the cluster. */
   readonly member: string;
   /** Configured address. */

@@ -5,12 +5,14 @@ import type { RbdImage } from '../../protocols/ceph/manager/images.ts';
 import type { ManagerAnswer } from '../../protocols/ceph/manager/managers.ts';
 import type { Osd } from '../../protocols/ceph/manager/osds.ts';
 import type { Pool } from '../../protocols/ceph/manager/pools.ts';
+import type { CertificateFacts } from '../../protocols/tls/certificate-facts.ts';
 import type { Conflict, Evaluation, StaleReason } from './evaluate.ts';
 import type { LxdVolume } from './lxd-volume.ts';
 import type { PoolLayout } from './pool-layout.ts';
 
 /** Facts of a Ceph cluster. `undefined` and missing fields are unknown. */
 export interface CephFacts {
+  readonly certificates: readonly CertificateFacts[];
   /** Why the other facts are outdated; they are dropped after `stale_after`. Always present, and empty if current. */
   readonly staleReasons: readonly StaleReason[];
   /** Whether the monitors have a quorum. Always present, like `conflicts`. */

@@ -1,3 +1,4 @@
+import type { CertificateFacts } from '../../protocols/tls/certificate-facts.ts';
 /** Values that checks compare with a threshold. Times are in seconds since the epoch. */
 export interface LimitFacts {
   /** Only pools that report their size. */
@@ -34,14 +35,6 @@ export interface ProjectUseFacts {
   readonly resource: string;
   /** Usage of the resource divided by the project's limit. */
   readonly usedRatio: number;
-}
-
-export interface CertificateFacts {
-  /** `cluster`, `own` (the client certificate of rackwatch), `client`, `metrics`, `server` or `identity`. */
-  readonly kind: string;
-  readonly name: string;
-  readonly fingerprint: string;
-  readonly expiresAt: number;
 }
 
 export interface SnapshotDeadlineFacts {

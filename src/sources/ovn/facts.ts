@@ -1,4 +1,5 @@
 import { defineFacts } from '../../engine/insight.ts';
+import type { CertificateFacts } from '../../protocols/tls/certificate-facts.ts';
 
 /**
  * Facts of OVN. Networks have their OVN names, such as `lxd-net5`, where 5 is an id that LXD does not expose. To find
@@ -6,6 +7,7 @@ import { defineFacts } from '../../engine/insight.ts';
  * addresses of its router.
  */
 export interface OvnFacts {
+  readonly certificates: readonly CertificateFacts[];
   readonly databases: readonly DatabaseFacts[];
   /** Local database servers with a configured control socket. */
   readonly raftServers: readonly RaftServerFacts[];

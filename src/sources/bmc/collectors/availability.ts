@@ -48,16 +48,22 @@ export const availability: BmcCollector = {
     }
     emit(up, { member, protocol }, reachable ? 1 : 0);
     const certificate = reachable ? bmc.certificate?.() : undefined;
-    if (certificate) {
-      const kind = certificate.isPinned ? 'pinned' : 'bmc';
-      const fingerprint = shortFingerprint(certificate);
-      emit(certificateExpiry, { member, kind, name: address, fingerprint }, certificate.expiresAt);
-    }
+    const certificates = certificate
+      ? [
+          {
+            kind: certificate.isPinned ? 'pinned' : 'bmc',
+            name: address,
+            fingerprint: shortFingerprint(certificate),
+            expiresAt: certificate.expiresAt,
+          },
+        ]
+      : [];
+    for (const { expiresAt, ...labels } of certificates) emit(certificateExpiry, { member, ...labels }, expiresAt);
     const traffic = bmc.traffic();
     emit(requests, { member }, traffic.requests);
     emit(retries, { member }, traffic.retries);
     emit(sessions, { member }, traffic.sessions);
     for (const [reason, count] of Object.entries(traffic.dropped)) emit(dropped, { member, reason }, count);
-    return { member, address, reachable };
+    return { member, address, reachable, certificates };
   },
 };

@@ -1,4 +1,5 @@
 import { type Emit, emitKnown, emitState, gauge, type Metric } from '../../../engine/metric.ts';
+import type { CertificateFacts } from '../../../protocols/tls/certificate-facts.ts';
 import { shortFingerprint } from '../../../protocols/tls/fingerprint.ts';
 import type { CephClient, Reading } from '../client.ts';
 import { type CephSettings, memberOf } from '../config.ts';
@@ -60,8 +61,10 @@ export const freshness: CephCollector = {
     emitState(emit, quorumState, {}, 'state', ['yes', 'no', 'unknown'], quorum);
     emitStates(emit, conflictState, Object.keys(conflictDescriptions), foundConflicts);
     emitEndpoints(emit, reading);
-    emitCertificates(emit, client);
+    const certificates = certificatesOf(client);
+    for (const { expiresAt, ...labels } of certificates) emit(certificateExpiry, labels, expiresAt);
     return {
+      certificates,
       staleReasons: isCurrent ? [] : [...reasons],
       quorum,
       conflicts: [...foundConflicts],
@@ -84,13 +87,13 @@ function emitEndpoints(emit: Emit, { exporters, managers }: Reading): void {
   }
 }
 
-function emitCertificates(emit: Emit, { http: { certificates, isPinned } }: CephClient): void {
-  const kind = isPinned ? 'pinned' : 'ceph';
-  for (const [origin, certificate] of certificates) {
-    const labels = { kind, name: addressOf(origin), fingerprint: shortFingerprint(certificate) };
-    emit(certificateExpiry, labels, certificate.expiresAt);
-  }
-}
+const certificatesOf = ({ http: { certificates, isPinned } }: CephClient): readonly CertificateFacts[] =>
+  [...certificates].map(([origin, certificate]) => ({
+    kind: isPinned ? 'pinned' : 'ceph',
+    name: addressOf(origin),
+    fingerprint: shortFingerprint(certificate),
+    expiresAt: certificate.expiresAt,
+  }));
 
 function exporterFacts(reading: Reading, config: CephSettings): Partial<CephFacts> {
   if (reading.exporters.size === 0) return {};

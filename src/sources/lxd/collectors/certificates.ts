@@ -2,9 +2,9 @@ import { X509Certificate } from 'node:crypto';
 import { codeOf } from '../../../engine/errors.ts';
 import { gauge } from '../../../engine/metric.ts';
 import type { AuthIdentity, TrustedCertificate } from '../../../protocols/lxd/api.ts';
+import type { CertificateFacts } from '../../../protocols/tls/certificate-facts.ts';
 import { normalizeFingerprint, shortFingerprint } from '../../../protocols/tls/fingerprint.ts';
 import { withTimeout } from '../../../protocols/with-timeout.ts';
-import type { CertificateFacts } from '../limit-facts.ts';
 import { type ClusterCollector, itemTimeoutMs } from './collector.ts';
 
 const expiry = gauge('lxd_certificate_expiry_timestamp_seconds', {

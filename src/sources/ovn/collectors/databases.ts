@@ -1,6 +1,7 @@
 import { counter, type Emit, emitKnown, emitValues, gauge, info } from '../../../engine/metric.ts';
 import type { Database, ServerView } from '../../../protocols/ovsdb/database.ts';
 import type { TableSpecs } from '../../../protocols/ovsdb/tables.ts';
+import type { CertificateFacts } from '../../../protocols/tls/certificate-facts.ts';
 import { shortFingerprint } from '../../../protocols/tls/fingerprint.ts';
 import { type DatabaseName, type OvnClient, type OvnCollector, RELAY } from '../client.ts';
 import type { DatabaseServerFacts } from '../facts.ts';
@@ -74,22 +75,24 @@ export const databases: OvnCollector = {
     };
     // Waits for both databases first, so that the order of the samples does not depend on which answers first.
     const views = await Promise.all(client.databases.map(([, database]) => database.queryServers(signal)));
+    const certificates = views.flat().flatMap(certificateOf);
+    for (const { expiresAt, ...labels } of certificates) emit(certificateExpiry, labels, expiresAt);
     return {
+      certificates,
       databases: client.databases.map(([db, database], index) => collectDatabase(db, database, views[index] ?? [])),
     };
   },
 };
 
+const certificateOf = ({ certificate, server }: ServerView): readonly CertificateFacts[] =>
+  certificate
+    ? [{ kind: 'ovn', name: server, fingerprint: shortFingerprint(certificate), expiresAt: certificate.expiresAt }]
+    : [];
+
 function emitServer(emit: Emit, db: DatabaseName, view: ServerView): void {
-  const { answer, certificate, schemaVersion = '', server } = view;
+  const { answer, schemaVersion = '', server } = view;
   const labels = { db, server };
   emit(up, labels, answer ? 1 : 0);
-  if (certificate)
-    emit(
-      certificateExpiry,
-      { kind: 'ovn', name: server, fingerprint: shortFingerprint(certificate) },
-      certificate.expiresAt,
-    );
   emit(upstream, labels, view.feeding ? 1 : 0);
   if (!answer) return;
   const { cid = '', model } = answer.state;
