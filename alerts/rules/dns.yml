@@ -15,7 +15,8 @@ groups:
         expr: max without (instance, replica, job) (dns_up) or rackwatch_scrapes:dns_up and on (cluster) dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_up[5m]) and on (cluster) dns:rackwatch_scrapes:down
       - record: rackwatch_scrapes:dns_finding
         expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:dns_finding and on (cluster) dns:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:dns_finding[5m]) and on (cluster) dns:rackwatch_scrapes:down
-      # Aggregated over servers, because one working server is sufficient. Each anycast address counts separately. Only the findings know the groups of servers, if there are several.
+      # Aggregated over servers, because one working server is sufficient. Each anycast address counts separately.
+      # Only the findings know the groups of servers, if there are several.
       - record: rackwatch_scrapes:dns_service_down
         expr: >-
           max by (cluster, role, name) (rackwatch_scrapes:dns_up{role="anycast"}) == 0

@@ -53,7 +53,7 @@ export const countsEvents = (expr: string): boolean =>
 
 /** Whether the expression itself waits for a second reading if scrapes are more than a minute apart. */
 const waitsIfSlow = (expr: string): boolean =>
-  /^(\S+) unless on \(cluster\) \w+:rackwatch_scrapes:slow or \1 and \1 offset 1m$/.test(expr);
+  /^\(?(\S+) unless on \(cluster\) \w+:rackwatch_scrapes:slow or \1 and \1 offset 1m($|\) unless )/.test(expr);
 
 const guardSecondsOf = (expr: string): number => (waitsIfSlow(expr) ? 60 : 0);
 
@@ -66,7 +66,7 @@ export const startSecondsOf = (alert: Timed): number => secondsOf(alert.for ?? '
 /** The shortest `for` with which a single reading fires no alert. */
 export function minForSeconds(expr: string): number {
   // A comparison with time() has its own delay.
-  if (countsEvents(expr) || expr.startsWith('time() - ')) return 0;
+  if (countsEvents(expr) || /^\(?time\(\) - /.test(expr)) return 0;
   return Math.max(MAX_SCRAPE_SECONDS - guardSecondsOf(expr), windowSecondsOf(expr));
 }
 

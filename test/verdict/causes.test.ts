@@ -136,7 +136,7 @@ const program = (name: string, answers: boolean, more: object = {}) => [
 test('a DNS server that hangs is one fault', () => {
   const programs = { unbound: program('dns1', false), nsd: program('dns1', false) };
   const servers = ['resolver', 'authoritative'].flatMap((role) => [dns(role, 'dns1', false), dns(role, 'dns2', true)]);
-  expect(causesOf({ dns: servers, ...programs })).toEqual(['DnsServiceDown dns.authoritative.p.dns1']);
+  expect(causesOf({ dns: servers, ...programs })).toEqual(['DnsOriginDown dns.authoritative.p.dns1']);
   // The loss of the only resolver is worse.
   expect(causesOf({ dns: servers.filter(({ target }) => target !== 'resolver dns2'), ...programs })).toEqual([
     'DnsServiceDown dns.resolver.p.dns1',
@@ -153,7 +153,7 @@ test('an anycast address is silent because all its servers are', () => {
   expect(causesOf({ dns: silent })).toEqual(['DnsServiceDown dns.authoritative.p.dns1']);
   expect(causesOf({ dns: [...silent, dns('authoritative', 'dns2', true)] })).toEqual([
     'DnsServiceDown dns.anycast..192.0.2.53',
-    'DnsServiceDown dns.authoritative.p.dns1',
+    'DnsOriginDown dns.authoritative.p.dns1',
   ]);
 });
 

@@ -17,7 +17,8 @@ const serviceDown = recorded(
     or max by (${cluster}, role) (label_replace(${heldFindings}{check="DnsServiceDown", thing=~"dns[.](authoritative|resolver)[.].+"}, "role", "$1", "thing", "dns[.]([a-z]+)[.].+")) - 1
   `,
   [
-    'Aggregated over servers, because one working server is sufficient. Each anycast address counts separately. Only the findings know the groups of servers, if there are several.',
+    'Aggregated over servers, because one working server is sufficient. Each anycast address counts separately.',
+    'Only the findings know the groups of servers, if there are several.',
   ],
 );
 

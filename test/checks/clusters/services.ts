@@ -148,7 +148,7 @@ const stop =
   };
 
 export const serviceFaults: Faults<Services> = {
-  'an authoritative DNS server does not answer': stop('DnsServiceDown', 'dns.authoritative', ({ dns }) =>
+  'an authoritative DNS server does not answer': stop('DnsOriginDown', 'dns.authoritative', ({ dns }) =>
     dns.filter(({ role }) => role === 'authoritative'),
   ),
   'an anycast address does not answer': stop('DnsServiceDown', 'dns.anycast', ({ dns }) =>
