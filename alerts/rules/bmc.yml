@@ -255,9 +255,10 @@ groups:
       # be "critical" as well, so such servers are excluded. Aggregated over the two critical states.
       - alert: BmcSensorCritical
         expr: >-
-          max without (state) (rackwatch_scrapes:bmc_sensor_state{state=~"critical|nonrecoverable"}) == 1
+          (max without (state) (rackwatch_scrapes:bmc_sensor_state{state=~"critical|nonrecoverable"}) == 1
           unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_state
-          unless on (cluster, member) rackwatch_scrapes:bmc_chassis_power_on == 0
+          unless on (cluster, member) rackwatch_scrapes:bmc_chassis_power_on == 0)
+          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_accepted{alert="BmcSensorCritical"}
         for: 2m # two readings; a single one may be noise on the bus
         keep_firing_for: 5m
         labels: { severity: critical, component: hardware }
@@ -273,9 +274,10 @@ groups:
 
       - alert: BmcSensorWarning
         expr: >-
-          max without (state) (rackwatch_scrapes:bmc_sensor_state{state="noncritical"}) == 1
+          (max without (state) (rackwatch_scrapes:bmc_sensor_state{state="noncritical"}) == 1
           unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_state
-          unless on (cluster, member) rackwatch_scrapes:bmc_chassis_power_on == 0
+          unless on (cluster, member) rackwatch_scrapes:bmc_chassis_power_on == 0)
+          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_accepted{alert="BmcSensorWarning"}
         for: 15m # fans pass this range when they change their speed
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -295,9 +297,10 @@ groups:
       # their state presence_detected.
       - alert: BmcSensorFault
         expr: >-
-          rackwatch_scrapes:bmc_state{state=~"ierr|parity|redundancy_lost|ac_lost|(sensor|fru)_failure|.*uncorr.*|.*limit_(reached|exceeded)|.*_nmi|.*_intrusion|(therm|frb|scrub|critical|insuf|pci|bus_(f|t)|eisa|undet|fault|run_time|soft_p|nonrecov|battery_(f|l)|controller_(off|unav)|post_(e|h)).*"} == 1
+          (rackwatch_scrapes:bmc_state{state=~"ierr|parity|redundancy_lost|ac_lost|(sensor|fru)_failure|.*uncorr.*|.*limit_(reached|exceeded)|.*_nmi|.*_intrusion|(therm|frb|scrub|critical|insuf|pci|bus_(f|t)|eisa|undet|fault|run_time|soft_p|nonrecov|battery_(f|l)|controller_(off|unav)|post_(e|h)).*"} == 1
           or rackwatch_scrapes:bmc_state{state=~"failure_detected|configuration_error"} == 1
-          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_state{state="presence_detected"}
+          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_state{state="presence_detected"})
+          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_accepted{alert="BmcSensorFault"}
         for: 2m # two readings of the BMC
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }

@@ -66,6 +66,11 @@ test('a discrete sensor lists its fault states as items, and is not merged with 
   const cpu = { sensor: 'CPU1', number: '7', states, reportsPresence: true, isNumberShared: true };
   expect(found({ sensorStates: [cpu, { ...cpu, sensor: 'CPU2', states: ['ierr'] }] })).toMatchObject([
     { thing: 'sensors.a.7.CPU1', items: ['ierr', 'thermal_trip'], text: 'CPU1 of a reports ierr and thermal trip' },
-    { thing: 'sensors.a.7.CPU2', items: ['ierr'], formerId: { check: 'BmcSensorFault', thing: 'sensors.a.7' } },
+    {
+      thing: 'sensors.a.7.CPU2',
+      labels: { member: 'a', sensor: 'CPU2', number: '7' },
+      items: ['ierr'],
+      formerId: { check: 'BmcSensorFault', thing: 'sensors.a.7' },
+    },
   ]);
 });

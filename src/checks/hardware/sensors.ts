@@ -11,6 +11,8 @@ import { fanId, fanOrSupplyIds, forEachServer, isFan, needsBmc, type Server, sen
 
 export const discreteState = heldAs('bmc_state', 'bmc_discrete_state');
 
+const thingLabels = ['member', 'sensor', 'number'];
+
 /** Ignores servers that are off, because their fans and voltages are out of range. */
 const findSensors = (healths: readonly FaultySensor['health'][]): Find =>
   forEachServer((server, { check }) => {
@@ -22,12 +24,13 @@ const findSensors = (healths: readonly FaultySensor['health'][]): Find =>
   });
 
 /** Earlier releases had one finding for fans of the same name, and one for all other sensors of a server. */
-function identify(sensor: FaultySensor, server: Server, check: string): Pick<Fault, 'thing' | 'formerId'> {
+function identify(sensor: FaultySensor, server: Server, check: string): Pick<Fault, 'thing' | 'labels' | 'formerId'> {
   const { bmc, owner } = server;
   const [thing, formerThing] = isFan(bmc, sensor)
     ? [fanId(server, sensor), thingId('fan', owner, sensor.name)]
     : [sensorId(owner, sensor), thingId('sensors', owner)];
-  return { thing, ...(thing !== formerThing && { formerId: { check, thing: formerThing } }) };
+  const labels = { member: owner, sensor: sensor.name, number: sensor.number };
+  return { thing, labels, ...(thing !== formerThing && { formerId: { check, thing: formerThing } }) };
 }
 
 function describeSensor(sensor: FaultySensor, { bmc, owner }: Server): Omit<Fault, 'thing'> {
@@ -59,7 +62,8 @@ const findFaultStates: Find = forEachServer((server, { check }) => {
     const { kind = '' } = bmc.redundancies?.find((redundancy) => redundancy.sensor === sensor) ?? {};
     const isCooling = kind === 'fan' || kind === 'cooling_device';
     const possibleCauses = isCooling || kind.startsWith('power_') ? fanOrSupplyIds(server, isCooling) : [];
-    return [{ ...id, state: 'degraded', name, text, items, possibleCauses }];
+    const labels = { member: owner, sensor, number };
+    return [{ ...id, state: 'degraded', name, text, labels, items, possibleCauses }];
   });
 });
 
@@ -86,6 +90,7 @@ const bmcSensorCritical = defineFault({
       unless on (${cluster}, member) ${held('bmc_chassis_power_on')} == 0
     `,
     for: ['2m', 'two readings; a single one may be noise on the bus'],
+    thingLabels,
     summary: '{{ $labels.sensor }} of {{ $labels.member }} is critical',
     description: template`
       The BMC of {{ $labels.member }} reports {{ $labels.sensor }} as critical. A server that overheats switches itself
@@ -111,6 +116,7 @@ const bmcSensorWarning = defineFault({
       unless on (${cluster}, member) ${held('bmc_chassis_power_on')} == 0
     `,
     for: ['15m', 'fans pass this range when they change their speed'],
+    thingLabels,
     summary: '{{ $labels.sensor }} of {{ $labels.member }} is out of its range',
     description: template`
       {{ $labels.sensor }} of {{ $labels.member }} has exceeded its first threshold for ${delay}. ipmitool sensor get
@@ -142,6 +148,7 @@ const bmcSensorFault = defineFault({
       unless on (${cluster}, member, sensor, number) ${discreteState}{state="presence_detected"}
     `,
     for: ['2m', 'two readings of the BMC'],
+    thingLabels,
     summary: '{{ $labels.sensor }} of {{ $labels.member }} reports {{ $labels.state }}',
     description: template`
       {{ $labels.sensor }} of {{ $labels.member }} has been in the state {{ $labels.state }} for ${delay}. ipmitool sel

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { checkNames } from '../../checks/index.ts';
+import { checkNames, faults as definitions } from '../../checks/index.ts';
 import { suggest } from '../../config/messages.ts';
 import { sources } from '../../sources/index.ts';
 import type { Acceptance } from '../../verdict/acceptances/acceptance.ts';
@@ -7,7 +7,6 @@ import { shellWord } from '../../verdict/acceptances/command.ts';
 import { appendAcceptances } from '../../verdict/acceptances/files.ts';
 import type { SeenFault } from '../../verdict/acceptances/seen-faults.ts';
 import { equalsIgnoringCase, type FaultQuery, findByQuery } from '../../verdict/acceptances/select.ts';
-import { readShippedAlerts } from '../alerts/shipped-alerts.ts';
 import { formatId, listCommands, print, refuse } from './list.ts';
 import { type Installation, type RecentFaults, readNamedAcceptances, readRecentFaults } from './recent-faults.ts';
 
@@ -80,8 +79,13 @@ function requireCheck({ check, word }: FaultQuery, { known }: RecentFaults): str
   const name = check ?? word;
   const valid = findCheck(name) ?? known.find(({ formerId }) => formerId?.check === name)?.formerId?.check;
   if (valid !== undefined) return valid;
-  const alert = readShippedAlerts().find((candidate) => equalsIgnoringCase(candidate.name, name));
-  if (alert) throw new Error(`the alert ${alert.name} has no check to accept; it needs a silence in Alertmanager`);
+  const definition = definitions.find((candidate) => equalsIgnoringCase(candidate.name, name));
+  if (definition) {
+    const exception = definition.alert.reports ? ', unless you accept the fault that causes it' : '';
+    throw new Error(
+      `the alert ${definition.name} has no check to accept; it needs a silence in Alertmanager${exception}`,
+    );
+  }
   if (check !== undefined) throw new Error(`there is no check ${check}${suggest(check, validChecks)}`);
   return undefined;
 }

@@ -38,6 +38,12 @@ test.each(['abydos', 'orilla'])('a hot CPU is reported behind an accepted fan of
   const cpu = `^sensor CPU1 Temp of ${member} is critical \\(95 °C, upper limit \\d+ °C\\)`;
   await read({ [`${member}/FAN3`]: 400, [`${member}/CPU1 Temp`]: 95 }, [`^accepted: ${fan}`, cpu]);
   expect(app.verdict().state).toBe('broken');
+  const metrics = Buffer.concat(await app.scrape(app.deadline())).toString();
+  const sensorsOf = (series: RegExp) =>
+    (metrics.match(series) ?? []).map((line) => line.match(/\b(member|sensor|number)="[^"]*"/g)?.toSorted());
+  const criticalFans = sensorsOf(/^bmc_sensor_state\{.*"FAN3".*state="critical"\} 1$/gm);
+  expect(criticalFans).toHaveLength(1);
+  expect(sensorsOf(/^rackwatch_alert_accepted_info\{.*"BmcSensorCritical".*$/gm)).toEqual(criticalFans);
   const marked = allItems(buildRack(app.facts(), app.verdict(), {})).filter(({ state }) => state !== 'ok');
   expect(marked.map(({ name }) => name)).toEqual([`sensor CPU1 Temp of ${member}`]);
 });
