@@ -50,6 +50,9 @@ function describeType(value: unknown): string {
 
 /** Returns the most similar known word, for "did you mean", or undefined if none is similar. */
 export function closestMatch(word: string, known: readonly string[]): string | undefined {
+  // Such as `CephOsdDown.for` for `CephOsdDown`.
+  const withSuffix = known.find((entry) => entry.startsWith(`${word}.`));
+  if (withSuffix !== undefined && !known.includes(word)) return withSuffix;
   const maxDistance = Math.max(1, Math.floor((word.length + 1) / 3));
   const entries = known.map((entry) => ({ entry, distance: levenshtein(word.toLowerCase(), entry.toLowerCase()) }));
   const similar = entries.filter(({ distance }) => distance <= maxDistance);

@@ -93,7 +93,7 @@ test.each(alerts.filter(({ alert }) => alert !== 'Watchdog'))(
       .map(({ id, title }) => `dashboard_panel: "${id}" # ${title}`);
     const [, rule = ''] = readShipped(`rules/${file}`).split(`- alert: ${alert}\n`);
     const [line] = /dashboard_panel: .*/.exec(rule.split('\n\n', 1)[0] ?? '') ?? [];
-    expect(suitableLines, `use one of these lines:\n${suitableLines.join('\n')}\n`).toContain(line);
+    expect(suitableLines, `the rule needs one of these lines:\n${suitableLines.join('\n')}\n`).toContain(line);
   },
 );
 
