@@ -83,7 +83,7 @@ groups:
       - alert: BmcPsuFailed
         expr: >-
           (rackwatch_scrapes:bmc_psu_failed == 1)
-          unless on (cluster, member, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuFailed"}
+          unless on (cluster, member, psu, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuFailed"}
         for: 2m # two readings of the BMC
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -100,7 +100,7 @@ groups:
       - alert: BmcPsuInputLost
         expr: >-
           (rackwatch_scrapes:bmc_psu_input_lost == 1)
-          unless on (cluster, member, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuInputLost"}
+          unless on (cluster, member, psu, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuInputLost"}
         for: 2m # ignores the switchover of a transfer switch, and short voltage drops
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -117,7 +117,7 @@ groups:
       - alert: BmcPsuFailurePredicted
         expr: >-
           (rackwatch_scrapes:bmc_psu_failure_predicted == 1)
-          unless on (cluster, member, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuFailurePredicted"}
+          unless on (cluster, member, psu, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuFailurePredicted"}
         for: 15m # the cause may be a single reading of a fan or a temperature
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }
@@ -136,7 +136,7 @@ groups:
           (rackwatch_scrapes:bmc_psu_present == 0
           and on (cluster, member, psu, id) (max_over_time(bmc_psu_present[6h]) == 1 or last_over_time(ALERTS{alertname="BmcPsuRemoved"}[6h])
           or last_over_time(rackwatch_alert_accepted_info{alert="BmcPsuRemoved"}[6h])))
-          unless on (cluster, member, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuRemoved"}
+          unless on (cluster, member, psu, id) rackwatch_scrapes:bmc_accepted{alert="BmcPsuRemoved"}
         for: 15m # time to exchange a power supply
         keep_firing_for: 5m
         labels: { severity: warning, component: hardware }

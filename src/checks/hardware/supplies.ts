@@ -14,7 +14,7 @@ const describeSupply = ({ id, name }: Supply, owner: string, state: Fault['state
   state,
   thing: thingId('supply', owner, id),
   name: `${name} of ${owner}`,
-  labels: { member: owner, id },
+  labels: { member: owner, psu: name, id },
   text: `power supply ${name} of ${owner} ${stateText}`,
 });
 
@@ -49,7 +49,7 @@ const bmcPsuFailed = defineFault({
     severity: 'warning',
     expr: promql`${psuFailed} == 1`,
     for: ['2m', 'two readings of the BMC'],
-    thingLabels: ['member', 'id'],
+    thingLabels: ['member', 'psu', 'id'],
     summary: 'Power supply {{ $labels.psu }} of {{ $labels.member }} has failed',
     description: template`
       {{ $labels.member }} only has its other power supply. ipmitool sdr type 'Power Supply' shows the states. Replace
@@ -88,7 +88,7 @@ const bmcPsuInputLost = defineFault({
     severity: 'warning',
     expr: promql`${psuInputLost} == 1`,
     for: ['2m', 'ignores the switchover of a transfer switch, and short voltage drops'],
-    thingLabels: ['member', 'id'],
+    thingLabels: ['member', 'psu', 'id'],
     reports: findingsOfChecks('BmcPsuFailed'),
     summary: 'Power supply {{ $labels.psu }} of {{ $labels.member }} has no input power',
     description: template`
@@ -111,7 +111,7 @@ const bmcPsuFailurePredicted = defineFault({
     severity: 'warning',
     expr: promql`${held('bmc_psu_failure_predicted')} == 1`,
     for: ['15m', 'the cause may be a single reading of a fan or a temperature'],
-    thingLabels: ['member', 'id'],
+    thingLabels: ['member', 'psu', 'id'],
     reports: findingsOfChecks('BmcPsuFailed', 'BmcPsuInputLost'),
     summary: 'Power supply {{ $labels.psu }} of {{ $labels.member }} predicts its failure',
     description:
@@ -142,7 +142,7 @@ const bmcPsuRemoved = defineFault({
       or last_over_time(rackwatch_alert_accepted_info{alert="BmcPsuRemoved"}[6h]))
     `,
     for: ['15m', 'time to exchange a power supply'],
-    thingLabels: ['member', 'id'],
+    thingLabels: ['member', 'psu', 'id'],
     summary: 'Power supply {{ $labels.psu }} of {{ $labels.member }} is missing',
     description: template`
       {{ $labels.psu }} of {{ $labels.member }} was there, and is now missing: it was removed, or is so defective that

@@ -60,7 +60,7 @@ describeLab('promtool', () => {
       'id',
       {
         'bmc_psu_present{member="a",psu="PS2",id="2"}': '1x5 0x600',
-        'rackwatch_alert_accepted_info{alert="BmcPsuRemoved",member="a",id="2"}': '_x30 1x500 stale',
+        'rackwatch_alert_accepted_info{alert="BmcPsuRemoved",member="a",psu="PS2",id="2"}': '_x30 1x500 stale',
       },
       [
         [500, 'BmcPsuRemoved', []],
