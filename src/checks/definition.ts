@@ -11,7 +11,7 @@ export interface FaultDefinition {
   readonly limit?: Limit;
   /** Further thresholds, which `limits:` sets as `NAME.KEY`. */
   readonly otherLimits?: Readonly<Record<string, Limit>>;
-  /** A worse fault. If a thing has both findings, the worse one is the cause of this one. */
+  /** A worse fault of the same thing. Its finding is the cause of this one, and its acceptance covers this one. */
   readonly supersededBy?: string;
   /** Alerts on rates, trends and the monitoring itself have no check. */
   readonly check?: Check;

@@ -41,8 +41,6 @@ export interface Fault {
   readonly items?: readonly string[];
   /** The id of this finding in an earlier release. Its stored acceptance and start time are carried over. */
   readonly formerId?: FindingId;
-  /** The check that replaces this finding when the same thing gets worse. Its acceptance covers this finding too. */
-  readonly worseCheck?: string;
   /** Things that the fault may affect, such as the instances on a pool. */
   readonly affects?: readonly AffectedThing[];
   /** Ids of things that explain this fault if they are out of service (see `isOutOfService`). */
@@ -64,6 +62,8 @@ export interface Finding extends Fault {
   /** Name of the check, and of the alert that reports the same fault: `BmcPsuFailed`. */
   readonly check: string;
   readonly part: ClusterPart;
+  /** From the definition of the fault. */
+  readonly supersededBy?: string;
 }
 
 export interface FindingId {

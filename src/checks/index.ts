@@ -130,7 +130,7 @@ export function findFaults(input: CheckInput): readonly Finding[] {
   for (const { check, name, supersededBy } of faults) {
     if (!check) continue;
     for (const finding of runCheck(check, { ...input, check: name, findings }))
-      findings.push(supersededBy ? { ...finding, worseCheck: supersededBy } : finding);
+      findings.push(supersededBy ? { ...finding, supersededBy } : finding);
   }
   return findings;
 }

@@ -3,7 +3,8 @@ import { groupBy } from '../engine/list-at.ts';
 
 /**
  * Finds the root cause of each finding that another one explains. A finding is explained if a thing in `dependsOn` is
- * out of service, or if a thing in `possibleCauses` has a fault. The explaining finding can have a cause itself.
+ * out of service, or if a thing in `possibleCauses` has a fault, or if it is superseded. The explaining finding can
+ * have a cause itself.
  * @param isAccepted an accepted finding is only chosen as the cause if no other finding explains the fault
  */
 export function findCauses<F extends Finding>(
@@ -15,7 +16,7 @@ export function findCauses<F extends Finding>(
   const directCauses = new Map<F, F>();
   for (const finding of findings) {
     const outages = findingsOf(finding.dependsOn).filter(({ isOutOfService }) => isOutOfService);
-    const worse = findingsOf([finding.thing]).filter(({ check }) => check === finding.worseCheck);
+    const worse = findingsOf([finding.thing]).filter(({ check }) => check === finding.supersededBy);
     const [cause] = [...worse, ...outages, ...findingsOf(finding.possibleCauses)]
       .filter((candidate) => canExplain(candidate, finding))
       .toSorted((a, b) => Number(isAccepted(a)) - Number(isAccepted(b)) || rankOf(a.state) - rankOf(b.state));

@@ -116,7 +116,7 @@ function addCausesAndAcceptances(
     const acceptance = check === undefined ? undefined : acceptances.get(findingKey({ check, thing: finding.thing }));
     return acceptance && covers(acceptance, finding, nowMs) ? acceptance.untilMs : undefined;
   };
-  const ownUntil = (finding: DatedFinding) => until(finding, finding.check) ?? until(finding, finding.worseCheck);
+  const ownUntil = (finding: DatedFinding) => until(finding, finding.check) ?? until(finding, finding.supersededBy);
   const acceptedUntil = (finding: DatedFinding, cause: DatedFinding | undefined) =>
     ownUntil(finding) ?? (cause && !isWorseThanCause(finding, cause) ? ownUntil(cause) : undefined);
   let causes = findCauses(findings);

@@ -42,7 +42,6 @@ function describeSensor(sensor: FaultySensor, { bmc, owner }: Server): Omit<Faul
       state: 'degraded',
       name,
       text: `${subject} is out of its range (${reading})`,
-      worseCheck: 'BmcSensorCritical',
     };
   // Both states are `broken`, but a fan that was accepted as slow must not stop unnoticed.
   const items = sensor.health === 'critical' ? ['critical'] : ['critical', 'nonrecoverable'];
@@ -102,6 +101,7 @@ const bmcSensorCritical = defineFault({
 
 const bmcSensorWarning = defineFault({
   name: 'BmcSensorWarning',
+  supersededBy: 'BmcSensorCritical',
   check: {
     part: 'hardware',
     find: findSensors(['noncritical']),
