@@ -14,7 +14,8 @@ export async function listen(server: Server, address: number | string = 0): Prom
   // Also tracks connections that are still in the TLS handshake, which an HTTP server does not track.
   const connections = new Set<Socket>();
   server.on('connection', (connection: Socket) => {
-    connections.add(connection);
+    // Like the real daemons. Otherwise a second message waits for the acknowledgement of the first.
+    connections.add(connection.setNoDelay());
     connection.once('close', () => connections.delete(connection));
   });
   server.listen(typeof address === 'string' ? { path: address } : { host: '127.0.0.1', port: address });

@@ -64,8 +64,8 @@ function rawErrorResponse(status: number, message: string): string {
 
 async function respond(options: MemberOptions, request: IncomingMessage, response: ServerResponse): Promise<void> {
   const { addresses, identity, state } = options;
-  const clockOffsetMs = state.faults.clockOffsets.get(options.member);
-  if (clockOffsetMs !== undefined) response.setHeader('Date', new Date(Date.now() + clockOffsetMs).toUTCString());
+  const clockOffsetMs = state.faults.clockOffsets.get(options.member) ?? 0;
+  response.setHeader('Date', new Date(Date.now() + clockOffsetMs).toUTCString());
   const url = new URL(request.url ?? '/', 'https://lxd');
   if (!isTrusted(request, options.trusted)) {
     if (url.pathname === '/1.0') return sendSuccess(response, untrustedInfo());

@@ -1,11 +1,60 @@
-import { expect, test } from 'vitest';
-import { scenarioGroups, scenarios } from '../../../src/demo/scenarios/index.ts';
-import { classifiedScenarios, groupsByFile } from './demo-scenarios.ts';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { scenarios } from '../../../src/demo/scenarios/index.ts';
+import { allItems } from '../../../src/ui/item.ts';
+import { buildRack } from '../../../src/ui/model.ts';
+import { runLast } from '../../support/labs/priority.ts';
+import { expectations, type PartStates } from '../../support/scenarios/expectations.ts';
+import { passTimeTo } from '../../support/scenarios/simulated-time.ts';
+import { type WatchedDemo, watchDemo } from '../../support/scenarios/watched-demo.ts';
 
-test('every scenario has an expectation or is marked as no fault', () => {
-  expect(classifiedScenarios.toSorted()).toEqual(scenarios.map(({ name }) => name).toSorted());
+runLast();
+
+/** Minutes before each attempt. Some values are read every five minutes, and some checks wait or remember for longer. */
+const pausesForFault = [2, 6, 6];
+const pausesForRepair = [2, 6, 61];
+
+let demo: WatchedDemo;
+
+beforeAll(async () => {
+  demo = await watchDemo();
+  await demo.scrape();
 });
 
-test('every group of scenarios is in one file', () => {
-  expect(Object.values(groupsByFile).flat().toSorted()).toEqual(scenarioGroups.map(({ title }) => title).toSorted());
+afterAll(() => demo?.close());
+
+/** Reads the cluster after each pause until the parts have these states, and returns those that are not ok. */
+async function readUntil(expected: PartStates, pauses: readonly number[]): Promise<PartStates> {
+  let states: PartStates = {};
+  for (const minutes of pauses) {
+    await passTimeTo(Date.now() + minutes * 60_000);
+    await demo.scrape();
+    const { parts, state } = demo.app.verdict();
+    const faulty = parts.filter((part) => part.state !== 'ok');
+    expect(state === 'ok').toBe(faulty.length === 0);
+    states = Object.fromEntries(faulty.map((part) => [part.part, part.state]));
+    const wanted = Object.entries(expected);
+    const isReached = wanted.every((pair) => faulty.some((part) => part.part === pair[0] && part.state === pair[1]));
+    if (wanted.length === 0 ? faulty.length === 0 : isReached) break;
+  }
+  return states;
+}
+
+/** Number of things in the picture of the rack that are not ok. */
+function countMarks({ app }: WatchedDemo): number {
+  const rack = buildRack(app.facts(), app.verdict(), app.serverMembers);
+  return [...rack.servers, ...allItems(rack)].filter(({ state }) => state !== 'ok').length;
+}
+
+test('every scenario has an expectation', () => {
+  expect(Object.keys(expectations)).toEqual(scenarios.map(({ name }) => name));
+});
+
+test.each(scenarios.map(({ name, steps }) => [name, steps] as const))('%s', async (name, [firstStep]) => {
+  demo.state.resetAll();
+  if (demo.app.verdict().state !== 'ok') expect(await readUntil({}, pausesForRepair)).toEqual({});
+  firstStep?.act(demo.state);
+  const [, expected] = expectations[name] ?? [];
+  if (!expected) return expect(await readUntil({}, [2])).toEqual({});
+  expect(await readUntil(expected, pausesForFault)).toMatchObject(expected);
+  if (Object.values(expected).includes('broken')) expect(countMarks(demo)).toBeGreaterThan(0);
 });

@@ -2,8 +2,6 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { play, type ScenarioRun } from '../../../../src/demo/scenario.ts';
 import { findScenario, scenarios } from '../../../../src/demo/scenarios/index.ts';
 import { isMonitoringFault, type MonitoringFault, type Proof, proofs } from '../../../../tools/proof/faults.ts';
-import { alerts } from '../../../alerts/shipped.ts';
-import { reportedAs, slowChecks, withoutCheck } from '../../../checks/agreement.ts';
 import { describeLab, until } from '../../../support/labs/lab.ts';
 import { slowdown } from '../../../support/labs/slowdown.ts';
 import { startWatchedStack, type WatchedStack } from './watched-stack.ts';
@@ -61,16 +59,6 @@ const countersOfEvents = [
   'lxd_memory_OOM_kills_total{name="runner1"}',
 ];
 
-/** Alerts that must agree with a check. */
-const urgent = new Set(
-  alerts.filter(({ labels }) => ['critical', 'warning'].includes(labels['severity'] ?? '')).map(({ alert }) => alert),
-);
-
-const mustAgree = (alert: string): boolean =>
-  urgent.has(alert) && !(alert in withoutCheck) && !slowChecks.includes(alert);
-
-const MAX_AGREEMENT_MS = 30_000;
-
 interface Firing {
   readonly labels: Readonly<Record<string, string>>;
 }
@@ -100,12 +88,6 @@ describeLab('alertmanager', () => {
   const firing = async (): Promise<readonly Firing[]> => {
     const results = await stack.prometheus.query('ALERTS{alertstate="firing"}');
     return results.map(({ metric }) => ({ labels: metric }));
-  };
-
-  /** Checks with a finding since the faults of the scene started. */
-  const findingChecks = async (): Promise<ReadonlySet<string>> => {
-    const results = await stack.prometheus.query('group by (check) (max_over_time(rackwatch_finding[1m]))');
-    return new Set(results.map(({ metric }) => metric['check'] ?? ''));
   };
 
   const causeFault: Readonly<Record<MonitoringFault, () => Promise<void> | void>> = {
@@ -184,15 +166,6 @@ describeLab('alertmanager', () => {
       expect(firingBefore.filter((alert) => alert !== 'Watchdog')).toEqual([]);
       // An alert can end before the last fault has started.
       const [firedAfter, plays] = await Promise.all([follow(expected), begin(scene)]);
-      // Some checks wait for a few seconds until other checks confirm the fault.
-      const disagreeing = async () => {
-        const checks = await findingChecks();
-        const isAgreed = (alert: string) => [alert, ...(reportedAs[alert] ?? [])].some((name) => checks.has(name));
-        return expected.map(({ alert }) => alert).filter((alert) => mustAgree(alert) && !isAgreed(alert));
-      };
-      const areAgreed = async () => (await disagreeing()).length === 0;
-      await until(areAgreed, { what: '', timeoutMs: MAX_AGREEMENT_MS, everyMs: 500 }).catch(() => undefined);
-      const disagreed = await disagreeing();
       for (const scenario of plays) scenario.stop();
       stack.rack.state.resetAll();
       const missing = expected.filter(({ alert }) => !firedAfter.has(alert));
@@ -200,7 +173,6 @@ describeLab('alertmanager', () => {
         process.stdout.write(`${alert}: by ${fault} after ${firedAfter.get(alert)?.toFixed(1) ?? '-'} s\n`);
       }
       expect(missing.map(({ alert, fault }) => `${alert} by ${fault}`)).toEqual([]);
-      expect(disagreed).toEqual([]);
     });
   });
 });

@@ -1,3 +1,0 @@
-import { groupsByFile, testScenarios } from './demo-scenarios.ts';
-
-testScenarios(groupsByFile.services);

@@ -1,0 +1,85 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { vi } from 'vitest';
+
+const WEEK_MS = 7 * 86_400_000;
+const FIRST_STEP_MS = 50;
+const MAX_WAIT_MS = 300_000;
+/** Shorter than the silence after which rackwatch drops the event stream of LXD. */
+const MAX_STEP_MS = 20_000;
+/** Time in which rackwatch restores the connections that it drops after a longer step. */
+const RECONNECT_MS = 60_000;
+
+/** Turns of the event loop without I/O after which nothing is in transit. Loopback delivers data when it is sent. */
+const QUIET_TURNS = 8;
+
+/** Taken before `performance` is replaced. */
+const { nodeTiming } = performance;
+
+/** Whether a callback is queued, a connection is being opened, or the thread pool works on a file or a name. */
+const hasPendingWork = (): boolean =>
+  process.getActiveResourcesInfo().some((type) => /Immediate|Req|Connect/.test(type));
+
+/** Resolves when all clients and servers of this process wait for a timer. */
+async function untilIdle(): Promise<void> {
+  for (let quietTurns = 0; quietTurns < QUIET_TURNS; ) {
+    const { events } = nodeTiming.uvMetricsInfo;
+    await nextTurn();
+    quietTurns = nodeTiming.uvMetricsInfo.events > events || hasPendingWork() ? 0 : quietTurns + 1;
+  }
+}
+
+/** Moves the clock, and runs each timer that is due once. Vitest does not expose this function of its fake timers. */
+async function jump(ms: number): Promise<void> {
+  (setTimeout as unknown as { clock: { jump(ms: number): void } }).clock.jump(ms);
+  await untilIdle();
+}
+
+/**
+ * Replaces the clocks and timers of this process. Time then stands still while the process works, so the results do
+ * not depend on the speed of the machine. All clients and servers must be in this process.
+ */
+export function startSimulatedTime(): void {
+  // OpenSSL checks certificates with the real clock. The load of the demo is the same at the start of each week.
+  const now = Math.floor(Date.now() / WEEK_MS) * WEEK_MS;
+  vi.useFakeTimers({
+    now,
+    toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'Date', 'performance'],
+  });
+  vi.spyOn(AbortSignal, 'timeout').mockImplementation((ms) => {
+    const controller = new AbortController();
+    setTimeout(() => controller.abort(new DOMException('timed out', 'TimeoutError')), ms);
+    return controller.signal;
+  });
+}
+
+export function stopSimulatedTime(): void {
+  vi.restoreAllMocks();
+  vi.useRealTimers();
+}
+
+/** Lets time pass until the condition holds. The steps start short, so that timers expire in their real order. */
+export async function passTimeUntil(condition: () => boolean): Promise<void> {
+  const startMs = Date.now();
+  await untilIdle();
+  while (!condition()) {
+    const passedMs = Date.now() - startMs;
+    if (passedMs > MAX_WAIT_MS) throw new Error(`still waiting after ${passedMs} ms of simulated time`);
+    await jump(FIRST_STEP_MS + Math.floor(passedMs / 4));
+  }
+}
+
+/** Lets time pass until the work is done. */
+export async function finish<T>(work: Promise<T>): Promise<T> {
+  let isDone = false;
+  void Promise.allSettled([work]).then(() => {
+    isDone = true;
+  });
+  await passTimeUntil(() => isDone);
+  return work;
+}
+
+/** Lets time pass until this moment, in milliseconds since the epoch. Most of a long pause is a single step. */
+export async function passTimeTo(atMs: number): Promise<void> {
+  if (atMs - Date.now() > 2 * RECONNECT_MS) await jump(atMs - Date.now() - RECONNECT_MS);
+  while (Date.now() < atMs) await jump(Math.min(MAX_STEP_MS, atMs - Date.now()));
+}

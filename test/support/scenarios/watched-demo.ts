@@ -1,0 +1,54 @@
+import { App } from '../../../src/app.ts';
+import { parseConfig } from '../../../src/config/problems.ts';
+import { configSchema } from '../../../src/config/schema.ts';
+import { startDemoRack } from '../../../src/demo/index.ts';
+import type { RackState } from '../../../src/demo/state.ts';
+import { insights } from '../../../src/insights/index.ts';
+import { sources } from '../../../src/sources/index.ts';
+import { createLogger } from '../../../src/telemetry/logger.ts';
+import { temporaryFile } from '../temporary.ts';
+import { finish, passTimeUntil, startSimulatedTime, stopSimulatedTime } from './simulated-time.ts';
+
+/** The demo and a rackwatch that monitors it, both in simulated time. */
+export interface WatchedDemo {
+  readonly app: App;
+  readonly state: RackState;
+  /** Reads every target, waits for the slow and silent ones too, and returns `/metrics`. Keep two minutes between calls. */
+  scrape(): Promise<string>;
+  close(): Promise<void>;
+}
+
+/** Longer than the slowest read, so that the scrape after it does not start another one. */
+const MIN_AGE = '100s';
+
+export async function watchDemo(): Promise<WatchedDemo> {
+  startSimulatedTime();
+  const rack = await startDemoRack();
+  const text = JSON.stringify({
+    sources: Object.fromEntries(
+      Object.entries(rack.sources).map(([name, keys]) => [name, { ...keys, min_age: MIN_AGE }]),
+    ),
+    insights: rack.insights,
+    expectations: { state_file: temporaryFile('state') },
+  });
+  const config = parseConfig(configSchema(sources, insights), text, 'demo');
+  const app = new App({ config, sources, insights, log: createLogger('silent') });
+  return {
+    app,
+    state: rack.state,
+    scrape: async () => {
+      const startedAt = performance.now();
+      await finish(app.read(app.deadline()));
+      await passTimeUntil(() => app.views().every(({ lastCycle }) => lastCycle && lastCycle.takenAt >= startedAt));
+      return Buffer.concat(await finish(app.scrape(app.deadline()))).toString('utf8');
+    },
+    close: async () => {
+      try {
+        await finish(app.close());
+        await finish(rack.close());
+      } finally {
+        stopSimulatedTime();
+      }
+    },
+  };
+}

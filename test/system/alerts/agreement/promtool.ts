@@ -1,0 +1,49 @@
+import { spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import type { LabelSet } from '../../../alerts/shipped.ts';
+import { Page, seriesOf } from '../../../support/labs/page.ts';
+import { temporaryFolder } from '../../../support/temporary.ts';
+import { INTERVAL_SECONDS } from './recording.ts';
+import { inputsOf, type Rule } from './rule-inputs.ts';
+import type { Series } from './series.ts';
+
+/** A pending alert counts as firing if its condition has held for this many evaluations, because `for` can be days. */
+const STEADY_EVALUATIONS = 3;
+
+const steadyWindow = `${STEADY_EVALUATIONS * INTERVAL_SECONDS - 1}s`;
+const FIRING = `group without (alertstate) (ALERTS{alertstate="firing"} or count_over_time(ALERTS[${steadyWindow}]) == ${STEADY_EVALUATIONS})`;
+
+const toInput = ({ labels, name, values }: Series) => ({
+  series: seriesOf({ labels, name, value: 0 }),
+  values: values.map((value) => value ?? 'stale').join(' '),
+});
+
+/** promtool cannot print a result, so this test expects none and the result is in the message of its failure. */
+function writeTest(rules: readonly Rule[], series: readonly Series[]): string {
+  const folder = temporaryFolder();
+  const withoutTexts = rules.map(({ annotations: _, file: __, ...rule }) => rule);
+  writeFileSync(`${folder}/rules.yml`, JSON.stringify({ groups: [{ name: 'shipped', rules: withoutTexts }] }));
+  const interval = `${INTERVAL_SECONDS}s`;
+  const end = `${((series[0]?.values.length ?? 1) - 1) * INTERVAL_SECONDS}s`;
+  const test = {
+    interval,
+    input_series: inputsOf(rules, series).map(toInput),
+    promql_expr_test: [{ expr: FIRING, eval_time: end, exp_samples: [] }],
+  };
+  const file = `${folder}/test.yml`;
+  writeFileSync(file, JSON.stringify({ rule_files: ['rules.yml'], evaluation_interval: interval, tests: [test] }));
+  return file;
+}
+
+/** Returns the labels of the alerts that fire at the end of the series. */
+export function evaluate(rules: readonly Rule[], series: readonly Series[]): readonly LabelSet[] {
+  const env = { ...process.env, GOGC: '800', GOMAXPROCS: '1' };
+  const args = ['test', 'rules', writeTest(rules, series)];
+  const { error, status, stderr, stdout } = spawnSync('promtool', args, { encoding: 'utf8', env });
+  if (status === 0) return [];
+  const [, result] = /^ +got: (\{.*)$/m.exec(`${stdout}${stderr}`) ?? [];
+  if (result === undefined) throw new Error(`promtool failed: ${stdout}${stderr}`, { cause: error });
+  const lines = result.split(/ 1E\+00(?:, |$)/).filter(Boolean);
+  const { samples } = new Page(lines.map((labels) => `alert${labels.replaceAll(/", (?=\w+=")/g, '",')} 1\n`).join(''));
+  return samples.map(({ labels }) => labels);
+}

@@ -1,0 +1,56 @@
+import type { Scenario, Step } from '../../../../src/demo/scenario.ts';
+import { passTimeTo } from '../../../support/scenarios/simulated-time.ts';
+import type { WatchedDemo } from '../../../support/scenarios/watched-demo.ts';
+
+/** The longest interval of scrapes that the rules support. */
+export const INTERVAL_SECONDS = 120;
+
+/** Time for which a fault lasts after its first scrape. The slowest checks need ten minutes. */
+const HOLD_SECONDS = 6 * INTERVAL_SECONDS;
+
+/** Leaves the cluster healthy for a while, because some alerts compare with earlier rates. */
+const LEAD_SECONDS = 30;
+
+export interface Scrape {
+  /** Time since the first scrape, a multiple of the interval. */
+  readonly seconds: number;
+  readonly text: string;
+}
+
+export interface Recording {
+  /** Time of the first scrape, which shows the healthy cluster. */
+  readonly startMs: number;
+  readonly scrapes: readonly Scrape[];
+}
+
+/** The steps that cause the fault: all before the longest pause, which ends with the repair. */
+function stepsOfFault(steps: Scenario['steps']): readonly Step[] {
+  const pauses = steps.map(({ afterSeconds }) => afterSeconds);
+  return steps.slice(0, pauses.indexOf(Math.max(...pauses)));
+}
+
+/**
+ * Plays the steps of a scenario up to its fault, and lets the fault last. Reads are expensive, so it only scrapes until
+ * the last step is visible, and once at the end.
+ */
+export async function record(demo: WatchedDemo, steps: Scenario['steps']): Promise<Recording> {
+  const startMs = Date.now();
+  const scrapes: Scrape[] = [];
+  const scrapeAt = async (seconds: number) => {
+    await passTimeTo(startMs + 1000 * seconds);
+    scrapes.push({ seconds, text: await demo.scrape() });
+  };
+  const nextScrape = () => scrapes.length * INTERVAL_SECONDS;
+  await scrapeAt(0);
+  let stepSeconds = LEAD_SECONDS;
+  for (const { act, afterSeconds } of stepsOfFault(steps)) {
+    stepSeconds += afterSeconds;
+    while (nextScrape() <= stepSeconds) await scrapeAt(nextScrape());
+    await passTimeTo(startMs + 1000 * stepSeconds);
+    act(demo.state);
+  }
+  const firstWithFault = nextScrape();
+  await scrapeAt(firstWithFault);
+  await scrapeAt(firstWithFault + HOLD_SECONDS);
+  return { startMs, scrapes };
+}
