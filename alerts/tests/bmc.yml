@@ -14,39 +14,19 @@ tests:
         values: '0x43'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x30 1x12'
-    alert_rule_test:
-      # silent
-      - eval_time: 11m
-        alertname: BmcPsuFailed
-        exp_alerts: []
-      # fires
-      - eval_time: 13m
-        alertname: BmcPsuFailed
-        exp_alerts:
-          - exp_labels:
-              component: 'hardware'
-              id: '10.1'
-              member: 'abydos'
-              psu: 'PS1'
-              severity: 'warning'
-            exp_annotations:
-              summary: 'Power supply PS1 of abydos has failed'
-              description: abydos only has its other power supply. ipmitool sdr type 'Power Supply' shows the states. Replace PS1; the server can keep running.
-              runbook_url: '/runbooks/BmcPsuFailed.md'
-              dashboard_url: '/d/rackwatch-hardware'
-              dashboard_panel: '82999'
-              verdict: ''
-      # recovers
-      - eval_time: 25m
-        alertname: BmcPsuFailed
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="BmcPsuFailed", alertstate="firing"}'
-        eval_time: 34m
-        exp_samples:
-          - labels: 'ALERTS{alertname="BmcPsuFailed", alertstate="firing", component="hardware", id="10.1", member="abydos", psu="PS1", severity="warning"}'
-            value: 1
+      - expr: &BmcPsuFailed sum without (alertname, alertstate) (ALERTS{alertname="BmcPsuFailed", alertstate="firing"})
+        eval_time: 11m # silent
+        exp_samples: []
+      - expr: *BmcPsuFailed
+        eval_time: 13m # fires
+        exp_samples: [{ value: 1, labels: '{component="hardware", id="10.1", member="abydos", psu="PS1", severity="warning"}' }]
+      - expr: *BmcPsuFailed
+        eval_time: 25m # recovers
+        exp_samples: []
+      - expr: *BmcPsuFailed
+        eval_time: 34m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="hardware", id="10.1", member="abydos", psu="PS1", severity="warning"}' }]
 
   - name: BmcPsuInputLost
     interval: 1m
@@ -57,39 +37,19 @@ tests:
         values: '0x43'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x30 1x12'
-    alert_rule_test:
-      # silent
-      - eval_time: 11m
-        alertname: BmcPsuInputLost
-        exp_alerts: []
-      # fires
-      - eval_time: 13m
-        alertname: BmcPsuInputLost
-        exp_alerts:
-          - exp_labels:
-              component: 'hardware'
-              id: '10.1'
-              member: 'abydos'
-              psu: 'PS1'
-              severity: 'warning'
-            exp_annotations:
-              summary: Power supply PS1 of abydos has no input power
-              description: The input voltage of PS1 of abydos is missing or out of range. If other servers report the same, the cause is a PDU, a fuse or the UPS. Check the PDU first, then the cable.
-              runbook_url: '/runbooks/BmcPsuInputLost.md'
-              dashboard_url: '/d/rackwatch-hardware'
-              dashboard_panel: '82999'
-              verdict: ''
-      # recovers
-      - eval_time: 25m
-        alertname: BmcPsuInputLost
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="BmcPsuInputLost", alertstate="firing"}'
-        eval_time: 34m
-        exp_samples:
-          - labels: 'ALERTS{alertname="BmcPsuInputLost", alertstate="firing", component="hardware", id="10.1", member="abydos", psu="PS1", severity="warning"}'
-            value: 1
+      - expr: &BmcPsuInputLost sum without (alertname, alertstate) (ALERTS{alertname="BmcPsuInputLost", alertstate="firing"})
+        eval_time: 11m # silent
+        exp_samples: []
+      - expr: *BmcPsuInputLost
+        eval_time: 13m # fires
+        exp_samples: [{ value: 1, labels: '{component="hardware", id="10.1", member="abydos", psu="PS1", severity="warning"}' }]
+      - expr: *BmcPsuInputLost
+        eval_time: 25m # recovers
+        exp_samples: []
+      - expr: *BmcPsuInputLost
+        eval_time: 34m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="hardware", id="10.1", member="abydos", psu="PS1", severity="warning"}' }]
 
   - name: BmcPsuRemoved
     interval: 1m
@@ -101,39 +61,19 @@ tests:
         values: '0x600'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x530 1x60'
-    alert_rule_test:
-      # silent
-      - eval_time: 9m
-        alertname: BmcPsuRemoved
-        exp_alerts: []
-      # fires
-      - eval_time: 500m
-        alertname: BmcPsuRemoved
-        exp_alerts:
-          - exp_labels:
-              component: 'hardware'
-              id: '0x8'
-              member: 'abydos'
-              psu: 'PS2'
-              severity: 'warning'
-            exp_annotations:
-              summary: 'Power supply PS2 of abydos is missing'
-              description: "PS2 of abydos was there, and is now missing: it was removed, or is so defective that the BMC does not detect it. abydos only has its other power supply. Insert one, or silence the alert if the bay is to stay empty."
-              runbook_url: '/runbooks/BmcPsuRemoved.md'
-              dashboard_url: '/d/rackwatch-hardware'
-              dashboard_panel: '82999'
-              verdict: ''
-      # recovers
-      - eval_time: 530m
-        alertname: BmcPsuRemoved
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="BmcPsuRemoved", alertstate="firing"}'
-        eval_time: 580m
-        exp_samples:
-          - labels: 'ALERTS{alertname="BmcPsuRemoved", alertstate="firing", component="hardware", id="0x8", member="abydos", psu="PS2", severity="warning"}'
-            value: 1
+      - expr: &BmcPsuRemoved sum without (alertname, alertstate) (ALERTS{alertname="BmcPsuRemoved", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *BmcPsuRemoved
+        eval_time: 500m # fires
+        exp_samples: [{ value: 1, labels: '{component="hardware", id="0x8", member="abydos", psu="PS2", severity="warning"}' }]
+      - expr: *BmcPsuRemoved
+        eval_time: 530m # recovers
+        exp_samples: []
+      - expr: *BmcPsuRemoved
+        eval_time: 580m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="hardware", id="0x8", member="abydos", psu="PS2", severity="warning"}' }]
 
   - name: BmcPsuFailurePredicted
     interval: 1m
@@ -142,39 +82,19 @@ tests:
         values: '0x9 1x20 0x12 1x20 0x4'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x43 1x25'
-    alert_rule_test:
-      # silent
-      - eval_time: 24m
-        alertname: BmcPsuFailurePredicted
-        exp_alerts: []
-      # fires
-      - eval_time: 26m
-        alertname: BmcPsuFailurePredicted
-        exp_alerts:
-          - exp_labels:
-              component: 'hardware'
-              id: '10.1'
-              member: 'abydos'
-              psu: 'PS1'
-              severity: 'warning'
-            exp_annotations:
-              summary: Power supply PS1 of abydos predicts its failure
-              description: PS1 of abydos predicts its failure, or works with a warning. Order a spare one now.
-              runbook_url: '/runbooks/BmcPsuFailurePredicted.md'
-              dashboard_url: '/d/rackwatch-hardware'
-              dashboard_panel: '82999'
-              verdict: ''
-      # recovers
-      - eval_time: 38m
-        alertname: BmcPsuFailurePredicted
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="BmcPsuFailurePredicted", alertstate="firing"}'
-        eval_time: 60m
-        exp_samples:
-          - labels: 'ALERTS{alertname="BmcPsuFailurePredicted", alertstate="firing", component="hardware", id="10.1", member="abydos", psu="PS1", severity="warning"}'
-            value: 1
+      - expr: &BmcPsuFailurePredicted sum without (alertname, alertstate) (ALERTS{alertname="BmcPsuFailurePredicted", alertstate="firing"})
+        eval_time: 24m # silent
+        exp_samples: []
+      - expr: *BmcPsuFailurePredicted
+        eval_time: 26m # fires
+        exp_samples: [{ value: 1, labels: '{component="hardware", id="10.1", member="abydos", psu="PS1", severity="warning"}' }]
+      - expr: *BmcPsuFailurePredicted
+        eval_time: 38m # recovers
+        exp_samples: []
+      - expr: *BmcPsuFailurePredicted
+        eval_time: 60m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="hardware", id="10.1", member="abydos", psu="PS1", severity="warning"}' }]
 
   - name: BmcSensorCritical
     interval: 1m
@@ -193,39 +113,19 @@ tests:
         values: '0x43'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x30 1x12'
-    alert_rule_test:
-      # silent
-      - eval_time: 11m
-        alertname: BmcSensorCritical
-        exp_alerts: []
-      # fires
-      - eval_time: 13m
-        alertname: BmcSensorCritical
-        exp_alerts:
-          - exp_labels:
-              component: 'hardware'
-              member: 'abydos'
-              number: '1'
-              sensor: 'CPU1 Temp'
-              severity: 'critical'
-            exp_annotations:
-              summary: 'CPU1 Temp of abydos is critical'
-              description: The BMC of abydos reports CPU1 Temp as critical. A server that overheats switches itself off. ipmitool sensor get 'CPU1 Temp' shows the reading and its thresholds.
-              runbook_url: '/runbooks/BmcSensorCritical.md'
-              dashboard_url: '/d/rackwatch-hardware'
-              dashboard_panel: '97201'
-              verdict: ''
-      # recovers
-      - eval_time: 25m
-        alertname: BmcSensorCritical
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="BmcSensorCritical", alertstate="firing"}'
-        eval_time: 34m
-        exp_samples:
-          - labels: 'ALERTS{alertname="BmcSensorCritical", alertstate="firing", component="hardware", member="abydos", number="1", sensor="CPU1 Temp", severity="critical"}'
-            value: 1
+      - expr: &BmcSensorCritical sum without (alertname, alertstate) (ALERTS{alertname="BmcSensorCritical", alertstate="firing"})
+        eval_time: 11m # silent
+        exp_samples: []
+      - expr: *BmcSensorCritical
+        eval_time: 13m # fires
+        exp_samples: [{ value: 1, labels: '{component="hardware", member="abydos", number="1", sensor="CPU1 Temp", severity="critical"}' }]
+      - expr: *BmcSensorCritical
+        eval_time: 25m # recovers
+        exp_samples: []
+      - expr: *BmcSensorCritical
+        eval_time: 34m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="hardware", member="abydos", number="1", sensor="CPU1 Temp", severity="critical"}' }]
 
   - name: BmcSensorWarning
     interval: 1m
@@ -240,39 +140,19 @@ tests:
         values: '0x69'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x43 1x25'
-    alert_rule_test:
-      # silent
-      - eval_time: 24m
-        alertname: BmcSensorWarning
-        exp_alerts: []
-      # fires
-      - eval_time: 26m
-        alertname: BmcSensorWarning
-        exp_alerts:
-          - exp_labels:
-              component: 'hardware'
-              member: 'abydos'
-              number: '65'
-              sensor: 'FAN1'
-              severity: 'warning'
-            exp_annotations:
-              summary: 'FAN1 of abydos is out of its range'
-              description: FAN1 of abydos has exceeded its first threshold for 15 minutes. ipmitool sensor get 'FAN1' shows the reading and its thresholds. Compare it with the other servers.
-              runbook_url: '/runbooks/BmcSensorWarning.md'
-              dashboard_url: '/d/rackwatch-hardware'
-              dashboard_panel: '97201'
-              verdict: ''
-      # recovers
-      - eval_time: 38m
-        alertname: BmcSensorWarning
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="BmcSensorWarning", alertstate="firing"}'
-        eval_time: 60m
-        exp_samples:
-          - labels: 'ALERTS{alertname="BmcSensorWarning", alertstate="firing", component="hardware", member="abydos", number="65", sensor="FAN1", severity="warning"}'
-            value: 1
+      - expr: &BmcSensorWarning sum without (alertname, alertstate) (ALERTS{alertname="BmcSensorWarning", alertstate="firing"})
+        eval_time: 24m # silent
+        exp_samples: []
+      - expr: *BmcSensorWarning
+        eval_time: 26m # fires
+        exp_samples: [{ value: 1, labels: '{component="hardware", member="abydos", number="65", sensor="FAN1", severity="warning"}' }]
+      - expr: *BmcSensorWarning
+        eval_time: 38m # recovers
+        exp_samples: []
+      - expr: *BmcSensorWarning
+        eval_time: 60m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="hardware", member="abydos", number="65", sensor="FAN1", severity="warning"}' }]
 
   - name: BmcChassisFault
     interval: 1m
@@ -288,50 +168,21 @@ tests:
         values: '1x49'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x33 1x15'
-    alert_rule_test:
-      # silent
-      - eval_time: 14m
-        alertname: BmcChassisFault
-        exp_alerts: []
-      # fires
-      - eval_time: 16m
-        alertname: BmcChassisFault
-        exp_alerts:
-          - exp_labels:
-              component: 'hardware'
-              fault: 'cooling'
-              member: 'abydos'
-              severity: 'warning'
-            exp_annotations:
-              summary: 'abydos reports a fault of cooling'
-              description: The chassis of abydos reports a fault of cooling. ipmitool chassis status shows it, and ipmitool sel elist its time and details.
-              runbook_url: '/runbooks/BmcChassisFault.md'
-              dashboard_url: '/d/rackwatch-hardware'
-              dashboard_panel: '54513'
-              verdict: ''
-          - exp_labels:
-              component: 'hardware'
-              fault: 'intrusion'
-              member: 'orilla'
-              severity: 'warning'
-            exp_annotations:
-              summary: 'orilla reports a fault of intrusion'
-              description: The chassis of orilla reports a fault of intrusion. ipmitool chassis status shows it, and ipmitool sel elist its time and details.
-              runbook_url: '/runbooks/BmcChassisFault.md'
-              dashboard_url: '/d/rackwatch-hardware'
-              dashboard_panel: '54513'
-              verdict: ''
-      # recovers
-      - eval_time: 28m
-        alertname: BmcChassisFault
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="BmcChassisFault", alertstate="firing"}'
-        eval_time: 40m
+      - expr: &BmcChassisFault sum without (alertname, alertstate) (ALERTS{alertname="BmcChassisFault", alertstate="firing"})
+        eval_time: 14m # silent
+        exp_samples: []
+      - expr: *BmcChassisFault
+        eval_time: 16m # fires
         exp_samples:
-          - labels: 'ALERTS{alertname="BmcChassisFault", alertstate="firing", component="hardware", fault="cooling", member="abydos", severity="warning"}'
-            value: 1
+          - { value: 1, labels: '{component="hardware", fault="cooling", member="abydos", severity="warning"}' }
+          - { value: 1, labels: '{component="hardware", fault="intrusion", member="orilla", severity="warning"}' }
+      - expr: *BmcChassisFault
+        eval_time: 28m # recovers
+        exp_samples: []
+      - expr: *BmcChassisFault
+        eval_time: 40m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="hardware", fault="cooling", member="abydos", severity="warning"}' }]
 
   - name: BmcPoweredOff
     interval: 1m
@@ -340,39 +191,19 @@ tests:
         values: '1x9 0x10 1x12 0x10 1x4'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x33 1x15'
-    alert_rule_test:
-      # silent
-      - eval_time: 14m
-        alertname: BmcPoweredOff
-        exp_alerts: []
-      # fires
-      - eval_time: 16m
-        alertname: BmcPoweredOff
-        exp_alerts:
-          - exp_labels:
-              absent: 'abydos'
-              component: 'hardware'
-              member: 'abydos'
-              scope: 'member'
-              severity: 'warning'
-            exp_annotations:
-              summary: 'abydos is switched off'
-              description: According to its BMC, abydos has been switched off for five minutes, and it is not in maintenance. Read ipmitool sel elist before you switch it on with ipmitool chassis power on.
-              runbook_url: '/runbooks/BmcPoweredOff.md'
-              dashboard_url: '/d/rackwatch-hardware'
-              dashboard_panel: '49860'
-              verdict: ''
-      # recovers
-      - eval_time: 28m
-        alertname: BmcPoweredOff
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="BmcPoweredOff", alertstate="firing"}'
-        eval_time: 40m
-        exp_samples:
-          - labels: 'ALERTS{alertname="BmcPoweredOff", alertstate="firing", absent="abydos", component="hardware", member="abydos", scope="member", severity="warning"}'
-            value: 1
+      - expr: &BmcPoweredOff sum without (alertname, alertstate) (ALERTS{alertname="BmcPoweredOff", alertstate="firing"})
+        eval_time: 14m # silent
+        exp_samples: []
+      - expr: *BmcPoweredOff
+        eval_time: 16m # fires
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="hardware", member="abydos", scope="member", severity="warning"}' }]
+      - expr: *BmcPoweredOff
+        eval_time: 28m # recovers
+        exp_samples: []
+      - expr: *BmcPoweredOff
+        eval_time: 40m # in maintenance
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="hardware", member="abydos", scope="member", severity="warning"}' }]
 
   - name: BmcDriveUnhealthy
     interval: 1m
@@ -386,52 +217,21 @@ tests:
         values: '0.5x9 0.03x10 0.5x29'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x33 1x15'
-    alert_rule_test:
-      # silent
-      - eval_time: 14m
-        alertname: BmcDriveUnhealthy
-        exp_alerts: []
-      # fires
-      - eval_time: 16m
-        alertname: BmcDriveUnhealthy
-        exp_alerts:
-          - exp_labels:
-              component: 'hardware'
-              drive: 'Disk 3'
-              id: '1.3'
-              member: 'abydos'
-              severity: 'warning'
-            exp_annotations:
-              summary: 'Drive Disk 3 of abydos is not healthy'
-              description: The BMC of abydos reports drive Disk 3 as worn or failing. Find its OSD with ceph device ls-by-host abydos, and remove it from the cluster before it fails.
-              runbook_url: '/runbooks/BmcDriveUnhealthy.md'
-              dashboard_url: '/d/rackwatch-hardware'
-              dashboard_panel: '63641'
-              verdict: ''
-          - exp_labels:
-              component: 'hardware'
-              drive: 'Disk 5'
-              id: '1.5'
-              member: 'abydos'
-              severity: 'warning'
-            exp_annotations:
-              summary: 'Drive Disk 5 of abydos is not healthy'
-              description: The BMC of abydos reports drive Disk 5 as worn or failing. Find its OSD with ceph device ls-by-host abydos, and remove it from the cluster before it fails.
-              runbook_url: '/runbooks/BmcDriveUnhealthy.md'
-              dashboard_url: '/d/rackwatch-hardware'
-              dashboard_panel: '63641'
-              verdict: ''
-      # recovers
-      - eval_time: 28m
-        alertname: BmcDriveUnhealthy
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="BmcDriveUnhealthy", alertstate="firing"}'
-        eval_time: 40m
+      - expr: &BmcDriveUnhealthy sum without (alertname, alertstate) (ALERTS{alertname="BmcDriveUnhealthy", alertstate="firing"})
+        eval_time: 14m # silent
+        exp_samples: []
+      - expr: *BmcDriveUnhealthy
+        eval_time: 16m # fires
         exp_samples:
-          - labels: 'ALERTS{alertname="BmcDriveUnhealthy", alertstate="firing", component="hardware", drive="Disk 3", id="1.3", member="abydos", severity="warning"}'
-            value: 1
+          - { value: 1, labels: '{component="hardware", drive="Disk 3", id="1.3", member="abydos", severity="warning"}' }
+          - { value: 1, labels: '{component="hardware", drive="Disk 5", id="1.5", member="abydos", severity="warning"}' }
+      - expr: *BmcDriveUnhealthy
+        eval_time: 28m # recovers
+        exp_samples: []
+      - expr: *BmcDriveUnhealthy
+        eval_time: 40m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="hardware", drive="Disk 3", id="1.3", member="abydos", severity="warning"}' }]
 
   - name: BmcMemoryErrors
     interval: 1m
@@ -442,37 +242,19 @@ tests:
         values: '0+1x96'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x84 1x11'
-    alert_rule_test:
-      # silent
-      - eval_time: 9m
-        alertname: BmcMemoryErrors
-        exp_alerts: []
-      # fires
-      - eval_time: 12m
-        alertname: BmcMemoryErrors
-        exp_alerts:
-          - exp_labels:
-              component: 'hardware'
-              member: 'abydos'
-              severity: 'warning'
-            exp_annotations:
-              summary: 'abydos logged memory errors'
-              description: The event log of abydos has 2 new memory events within an hour. Corrected errors are often followed by uncorrected ones. ipmitool sel elist names the module. Evacuate the member and replace the module.
-              runbook_url: '/runbooks/BmcMemoryErrors.md'
-              dashboard_url: '/d/rackwatch-hardware'
-              dashboard_panel: '45680'
-              verdict: ''
-      # recovers
-      - eval_time: 1h23m
-        alertname: BmcMemoryErrors
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="BmcMemoryErrors", alertstate="firing"}'
-        eval_time: 1h27m
-        exp_samples:
-          - labels: 'ALERTS{alertname="BmcMemoryErrors", alertstate="firing", component="hardware", member="abydos", severity="warning"}'
-            value: 1
+      - expr: &BmcMemoryErrors sum without (alertname, alertstate) (ALERTS{alertname="BmcMemoryErrors", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *BmcMemoryErrors
+        eval_time: 12m # fires
+        exp_samples: [{ value: 1, labels: '{component="hardware", member="abydos", severity="warning"}' }]
+      - expr: *BmcMemoryErrors
+        eval_time: 1h23m # recovers
+        exp_samples: []
+      - expr: *BmcMemoryErrors
+        eval_time: 1h27m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="hardware", member="abydos", severity="warning"}' }]
 
   - name: BmcEventLogNearlyFull
     interval: 1m
@@ -481,37 +263,19 @@ tests:
         values: '8144x9 512x65 8144x12 512x65 8144x4'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x88 1x70'
-    alert_rule_test:
-      # silent
-      - eval_time: 1h9m
-        alertname: BmcEventLogNearlyFull
-        exp_alerts: []
-      # fires
-      - eval_time: 1h11m
-        alertname: BmcEventLogNearlyFull
-        exp_alerts:
-          - exp_labels:
-              component: 'hardware'
-              member: 'abydos'
-              severity: 'info'
-            exp_annotations:
-              summary: 'The event log of abydos is nearly full'
-              description: The event log of abydos has 512B left. Save it with ipmitool sel save FILE, then clear it with ipmitool sel clear.
-              runbook_url: '/runbooks/BmcEventLogNearlyFull.md'
-              dashboard_url: '/d/rackwatch-hardware'
-              dashboard_panel: '26147'
-              verdict: ''
-      # recovers
-      - eval_time: 83m
-        alertname: BmcEventLogNearlyFull
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="BmcEventLogNearlyFull", alertstate="firing"}'
-        eval_time: 150m
-        exp_samples:
-          - labels: 'ALERTS{alertname="BmcEventLogNearlyFull", alertstate="firing", component="hardware", member="abydos", severity="info"}'
-            value: 1
+      - expr: &BmcEventLogNearlyFull sum without (alertname, alertstate) (ALERTS{alertname="BmcEventLogNearlyFull", alertstate="firing"})
+        eval_time: 1h9m # silent
+        exp_samples: []
+      - expr: *BmcEventLogNearlyFull
+        eval_time: 1h11m # fires
+        exp_samples: [{ value: 1, labels: '{component="hardware", member="abydos", severity="info"}' }]
+      - expr: *BmcEventLogNearlyFull
+        eval_time: 83m # recovers
+        exp_samples: []
+      - expr: *BmcEventLogNearlyFull
+        eval_time: 150m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="hardware", member="abydos", severity="info"}' }]
 
   - name: BmcPartUnhealthy
     interval: 1m
@@ -524,39 +288,19 @@ tests:
         values: '1x60'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x33 1x15'
-    alert_rule_test:
-      # silent
-      - eval_time: 14m
-        alertname: BmcPartUnhealthy
-        exp_alerts: []
-      # fires
-      - eval_time: 16m
-        alertname: BmcPartUnhealthy
-        exp_alerts:
-          - exp_labels:
-              component: 'hardware'
-              id: '1.1'
-              member: 'abydos'
-              module: 'DIMM A1'
-              severity: 'warning'
-            exp_annotations:
-              summary: 'DIMM A1 of abydos is not healthy'
-              description: The BMC of abydos reports this part as worn or failed. If several parts have the same name, the label id identifies it. The BMC's web page and ipmitool sel elist show the reason and the time. Evacuate the member before you open it.
-              runbook_url: '/runbooks/BmcPartUnhealthy.md'
-              dashboard_url: '/d/rackwatch-hardware'
-              dashboard_panel: '69712'
-              verdict: ''
-      # recovers
-      - eval_time: 30m
-        alertname: BmcPartUnhealthy
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="BmcPartUnhealthy", alertstate="firing"}'
-        eval_time: 40m
-        exp_samples:
-          - labels: 'ALERTS{alertname="BmcPartUnhealthy", alertstate="firing", component="hardware", id="1.1", member="abydos", module="DIMM A1", severity="warning"}'
-            value: 1
+      - expr: &BmcPartUnhealthy sum without (alertname, alertstate) (ALERTS{alertname="BmcPartUnhealthy", alertstate="firing"})
+        eval_time: 14m # silent
+        exp_samples: []
+      - expr: *BmcPartUnhealthy
+        eval_time: 16m # fires
+        exp_samples: [{ value: 1, labels: '{component="hardware", id="1.1", member="abydos", module="DIMM A1", severity="warning"}' }]
+      - expr: *BmcPartUnhealthy
+        eval_time: 30m # recovers
+        exp_samples: []
+      - expr: *BmcPartUnhealthy
+        eval_time: 40m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="hardware", id="1.1", member="abydos", module="DIMM A1", severity="warning"}' }]
 
   - name: BmcSystemUnhealthy
     interval: 1m
@@ -567,39 +311,19 @@ tests:
         values: '1x80'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x43 1x25'
-    alert_rule_test:
-      # silent
-      - eval_time: 24m
-        alertname: BmcSystemUnhealthy
-        exp_alerts: []
-      # fires
-      - eval_time: 26m
-        alertname: BmcSystemUnhealthy
-        exp_alerts:
-          - exp_labels:
-              component: 'hardware'
-              id: '1'
-              member: 'abydos'
-              severity: 'warning'
-              system: 'System'
-            exp_annotations:
-              summary: 'System of abydos is not healthy'
-              description: The BMC of abydos reports that the server as a whole is not healthy. Another alert of this server names the part. If there is none, see the BMC's web page and its log.
-              runbook_url: '/runbooks/BmcSystemUnhealthy.md'
-              dashboard_url: '/d/rackwatch-hardware'
-              dashboard_panel: '69712'
-              verdict: ''
-      # recovers
-      - eval_time: 40m
-        alertname: BmcSystemUnhealthy
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="BmcSystemUnhealthy", alertstate="firing"}'
-        eval_time: 60m
-        exp_samples:
-          - labels: 'ALERTS{alertname="BmcSystemUnhealthy", alertstate="firing", component="hardware", id="1", member="abydos", severity="warning", system="System"}'
-            value: 1
+      - expr: &BmcSystemUnhealthy sum without (alertname, alertstate) (ALERTS{alertname="BmcSystemUnhealthy", alertstate="firing"})
+        eval_time: 24m # silent
+        exp_samples: []
+      - expr: *BmcSystemUnhealthy
+        eval_time: 26m # fires
+        exp_samples: [{ value: 1, labels: '{component="hardware", id="1", member="abydos", severity="warning", system="System"}' }]
+      - expr: *BmcSystemUnhealthy
+        eval_time: 40m # recovers
+        exp_samples: []
+      - expr: *BmcSystemUnhealthy
+        eval_time: 60m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="hardware", id="1", member="abydos", severity="warning", system="System"}' }]
 
   - name: BmcSensorFault
     interval: 1m
@@ -616,54 +340,21 @@ tests:
         values: '0x9 1x7 0x44'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x30 1x12'
-    alert_rule_test:
-      # silent
-      - eval_time: 11m
-        alertname: BmcSensorFault
-        exp_alerts: []
-      # fires
-      - eval_time: 13m
-        alertname: BmcSensorFault
-        exp_alerts:
-          - exp_labels:
-              component: 'hardware'
-              member: 'abydos'
-              number: '16'
-              sensor: 'CPU1 Status'
-              severity: 'warning'
-              state: 'ierr'
-            exp_annotations:
-              summary: CPU1 Status of abydos reports ierr
-              description: CPU1 Status of abydos has been in the state ierr for two minutes. ipmitool sel elist shows the time of the change, and other events at that time.
-              runbook_url: '/runbooks/BmcSensorFault.md'
-              dashboard_url: '/d/rackwatch-server'
-              dashboard_panel: '53656'
-              verdict: ''
-          - exp_labels:
-              component: 'hardware'
-              member: 'abydos'
-              number: '1'
-              sensor: 'Pwr Unit Status'
-              severity: 'warning'
-              state: 'failure_detected'
-            exp_annotations:
-              summary: Pwr Unit Status of abydos reports failure_detected
-              description: Pwr Unit Status of abydos has been in the state failure_detected for two minutes. ipmitool sel elist shows the time of the change, and other events at that time.
-              runbook_url: '/runbooks/BmcSensorFault.md'
-              dashboard_url: '/d/rackwatch-server'
-              dashboard_panel: '53656'
-              verdict: ''
-      # recovers
-      - eval_time: 27m
-        alertname: BmcSensorFault
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="BmcSensorFault", alertstate="firing"}'
-        eval_time: 34m
+      - expr: &BmcSensorFault sum without (alertname, alertstate) (ALERTS{alertname="BmcSensorFault", alertstate="firing"})
+        eval_time: 11m # silent
+        exp_samples: []
+      - expr: *BmcSensorFault
+        eval_time: 13m # fires
         exp_samples:
-          - labels: 'ALERTS{alertname="BmcSensorFault", alertstate="firing", component="hardware", member="abydos", number="16", sensor="CPU1 Status", severity="warning", state="ierr"}'
-            value: 1
+          - { value: 1, labels: '{component="hardware", member="abydos", number="16", sensor="CPU1 Status", severity="warning", state="ierr"}' }
+          - { value: 1, labels: '{component="hardware", member="abydos", number="1", sensor="Pwr Unit Status", severity="warning", state="failure_detected"}' }
+      - expr: *BmcSensorFault
+        eval_time: 27m # recovers
+        exp_samples: []
+      - expr: *BmcSensorFault
+        eval_time: 34m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="hardware", member="abydos", number="16", sensor="CPU1 Status", severity="warning", state="ierr"}' }]
 
   - name: BmcLogCritical
     interval: 1m
@@ -681,45 +372,18 @@ tests:
         values: '0+1x270'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x205 1x65'
-    alert_rule_test:
-      # silent
-      - eval_time: 9m
-        alertname: BmcLogCritical
-        exp_alerts: []
-      # fires
-      - eval_time: 12m
-        alertname: BmcLogCritical
-        exp_alerts:
-          - exp_labels:
-              component: 'hardware'
-              member: 'abydos'
-              severity: 'warning'
-            exp_annotations:
-              summary: 'The BMC of abydos logged a critical event'
-              description: An event log of abydos has 1 new critical entries within an hour. The BMC's web page, or ipmitool sel elist, shows their text.
-              runbook_url: '/runbooks/BmcLogCritical.md'
-              dashboard_url: '/d/rackwatch-hardware'
-              dashboard_panel: '64913'
-              verdict: ''
-          - exp_labels:
-              component: 'hardware'
-              member: 'langara'
-              severity: 'warning'
-            exp_annotations:
-              summary: 'The BMC of langara logged a critical event'
-              description: An event log of langara has 1 new critical entries within an hour. The BMC's web page, or ipmitool sel elist, shows their text.
-              runbook_url: '/runbooks/BmcLogCritical.md'
-              dashboard_url: '/d/rackwatch-hardware'
-              dashboard_panel: '64913'
-              verdict: ''
-      # recovers
-      - eval_time: 80m
-        alertname: BmcLogCritical
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="BmcLogCritical", alertstate="firing"}'
-        eval_time: 215m
+      - expr: &BmcLogCritical sum without (alertname, alertstate) (ALERTS{alertname="BmcLogCritical", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *BmcLogCritical
+        eval_time: 12m # fires
         exp_samples:
-          - labels: 'ALERTS{alertname="BmcLogCritical", alertstate="firing", component="hardware", member="abydos", severity="warning"}'
-            value: 1
+          - { value: 1, labels: '{component="hardware", member="abydos", severity="warning"}' }
+          - { value: 1, labels: '{component="hardware", member="langara", severity="warning"}' }
+      - expr: *BmcLogCritical
+        eval_time: 80m # recovers
+        exp_samples: []
+      - expr: *BmcLogCritical
+        eval_time: 215m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="hardware", member="abydos", severity="warning"}' }]

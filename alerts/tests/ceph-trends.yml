@@ -12,37 +12,19 @@ tests:
         values: '1x611'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x312 1x298'
-    alert_rule_test:
-      # silent
-      - eval_time: 1d45m
-        alertname: CephScrubDisabled
-        exp_alerts: []
-      # fires
-      - eval_time: 1d55m
-        alertname: CephScrubDisabled
-        exp_alerts:
-          - exp_labels:
-              component: 'ceph'
-              flag: 'nodeep_scrub'
-              severity: 'info'
-            exp_annotations:
-              summary: Scrubs of Ceph have been disabled for a day (nodeep_scrub)
-              description: nodeep_scrub has been set for a day. Only scrubs detect damaged copies. Run ceph osd unset nodeep_scrub; in commands, nodeep_scrub is written nodeep-scrub.
-              runbook_url: '/runbooks/CephScrubDisabled.md'
-              dashboard_url: '/d/rackwatch-storage'
-              dashboard_panel: '61038'
-              verdict: ''
-      # recovers
-      - eval_time: 1535m
-        alertname: CephScrubDisabled
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="CephScrubDisabled", alertstate="firing"}'
-        eval_time: 3010m
-        exp_samples:
-          - labels: 'ALERTS{alertname="CephScrubDisabled", alertstate="firing", component="ceph", flag="nodeep_scrub", severity="info"}'
-            value: 1
+      - expr: &CephScrubDisabled sum without (alertname, alertstate) (ALERTS{alertname="CephScrubDisabled", alertstate="firing"})
+        eval_time: 1d45m # silent
+        exp_samples: []
+      - expr: *CephScrubDisabled
+        eval_time: 1d55m # fires
+        exp_samples: [{ value: 1, labels: '{component="ceph", flag="nodeep_scrub", severity="info"}' }]
+      - expr: *CephScrubDisabled
+        eval_time: 1535m # recovers
+        exp_samples: []
+      - expr: *CephScrubDisabled
+        eval_time: 3010m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="ceph", flag="nodeep_scrub", severity="info"}' }]
 
   - name: CephPoolFillingUp
     interval: 5m
@@ -51,34 +33,16 @@ tests:
         values: '0.6x10 0.6004+0.0004x659 0.6x9'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x654 1x25'
-    alert_rule_test:
-      # silent
-      - eval_time: 45m
-        alertname: CephPoolFillingUp
-        exp_alerts: []
-      # fires
-      - eval_time: 54h10m
-        alertname: CephPoolFillingUp
-        exp_alerts:
-          - exp_labels:
-              component: 'ceph'
-              pool: 'hdd'
-              severity: 'info'
-            exp_annotations:
-              summary: Pool hdd will be full within two weeks
-              description: Pool hdd is 85.6% full. With the growth of the last three days, it will exceed 85 % within 14 days. Find the growing images on the dashboard, or order disks.
-              runbook_url: '/runbooks/CephPoolFillingUp.md'
-              dashboard_url: '/d/rackwatch-storage'
-              dashboard_panel: '29635'
-              verdict: ''
-      # recovers
-      - eval_time: 3390m
-        alertname: CephPoolFillingUp
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="CephPoolFillingUp", alertstate="firing"}'
-        eval_time: 3320m
-        exp_samples:
-          - labels: 'ALERTS{alertname="CephPoolFillingUp", alertstate="firing", component="ceph", pool="hdd", severity="info"}'
-            value: 1
+      - expr: &CephPoolFillingUp sum without (alertname, alertstate) (ALERTS{alertname="CephPoolFillingUp", alertstate="firing"})
+        eval_time: 45m # silent
+        exp_samples: []
+      - expr: *CephPoolFillingUp
+        eval_time: 54h10m # fires
+        exp_samples: [{ value: 1, labels: '{component="ceph", pool="hdd", severity="info"}' }]
+      - expr: *CephPoolFillingUp
+        eval_time: 3390m # recovers
+        exp_samples: []
+      - expr: *CephPoolFillingUp
+        eval_time: 3320m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="ceph", pool="hdd", severity="info"}' }]

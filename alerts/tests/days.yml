@@ -24,36 +24,19 @@ tests:
         values: '1x660'
       - series: 'rackwatch_member_maintenance{member="orilla"}'
         values: '0x605 1x55'
-    alert_rule_test:
-      # silent
-      - eval_time: 47h
-        alertname: MemberVersionsDiffer
-        exp_alerts: []
-      # fires
-      - eval_time: 50h
-        alertname: MemberVersionsDiffer
-        exp_alerts:
-          - exp_labels:
-              component: 'lxd'
-              severity: 'info'
-            exp_annotations:
-              summary: The members have 2 different sets of versions
-              description: Members have had different versions of the server, the kernel or the operating system for two days. One of them was not upgraded, or not rebooted afterwards. The table of versions on the dashboard about maintenance shows which.
-              runbook_url: '/runbooks/MemberVersionsDiffer.md'
-              dashboard_url: '/d/rackwatch-maintenance'
-              dashboard_panel: '89763'
-              verdict: ''
-      # recovers
-      - eval_time: 53h
-        alertname: MemberVersionsDiffer
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="MemberVersionsDiffer", alertstate="firing"}'
-        eval_time: 51h
-        exp_samples:
-          - labels: 'ALERTS{alertname="MemberVersionsDiffer", alertstate="firing", component="lxd", severity="info"}'
-            value: 1
+      - expr: &MemberVersionsDiffer sum without (alertname, alertstate) (ALERTS{alertname="MemberVersionsDiffer", alertstate="firing"})
+        eval_time: 47h # silent
+        exp_samples: []
+      - expr: *MemberVersionsDiffer
+        eval_time: 50h # fires
+        exp_samples: [{ value: 1, labels: '{component="lxd", severity="info"}' }]
+      - expr: *MemberVersionsDiffer
+        eval_time: 53h # recovers
+        exp_samples: []
+      - expr: *MemberVersionsDiffer
+        eval_time: 51h # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="lxd", severity="info"}' }]
 
   - name: BmcFirmwareDiffers
     interval: 5m
@@ -80,51 +63,21 @@ tests:
         values: '1x340'
       - series: 'rackwatch_member_maintenance{member="orilla"}'
         values: '0x303 1x37'
-    alert_rule_test:
-      # silent
-      - eval_time: 24h
-        alertname: BmcFirmwareDiffers
-        exp_alerts: []
-      # fires
-      - eval_time: 25h
-        alertname: BmcFirmwareDiffers
-        exp_alerts:
-          - exp_labels:
-              component: 'hardware'
-              manufacturer: 'Supermicro'
-              part: 'BIOS'
-              product: 'X12'
-              severity: 'info'
-            exp_annotations:
-              summary: "BIOS of X12: 2 firmware versions"
-              description: Servers of Supermicro X12 have had 2 different firmware versions for a day. bmc_info shows the versions of the BMCs, and bmc_firmware_info those of other parts. Update the older ones.
-              runbook_url: '/runbooks/BmcFirmwareDiffers.md'
-              dashboard_url: '/d/rackwatch-hardware'
-              dashboard_panel: '86530'
-              verdict: ''
-          - exp_labels:
-              component: 'hardware'
-              manufacturer: 'Supermicro'
-              product: 'SYS'
-              severity: 'info'
-            exp_annotations:
-              summary: "BMC of SYS: 2 firmware versions"
-              description: Servers of Supermicro SYS have had 2 different firmware versions for a day. bmc_info shows the versions of the BMCs, and bmc_firmware_info those of other parts. Update the older ones.
-              runbook_url: '/runbooks/BmcFirmwareDiffers.md'
-              dashboard_url: '/d/rackwatch-hardware'
-              dashboard_panel: '86530'
-              verdict: ''
-      # recovers
-      - eval_time: 1640m
-        alertname: BmcFirmwareDiffers
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="BmcFirmwareDiffers", alertstate="firing"}'
-        eval_time: 1540m
+      - expr: &BmcFirmwareDiffers sum without (alertname, alertstate) (ALERTS{alertname="BmcFirmwareDiffers", alertstate="firing"})
+        eval_time: 24h # silent
+        exp_samples: []
+      - expr: *BmcFirmwareDiffers
+        eval_time: 25h # fires
         exp_samples:
-          - labels: 'ALERTS{alertname="BmcFirmwareDiffers", alertstate="firing", component="hardware", manufacturer="Supermicro", product="SYS", severity="info"}'
-            value: 1
+          - { value: 1, labels: '{component="hardware", manufacturer="Supermicro", part="BIOS", product="X12", severity="info"}' }
+          - { value: 1, labels: '{component="hardware", manufacturer="Supermicro", product="SYS", severity="info"}' }
+      - expr: *BmcFirmwareDiffers
+        eval_time: 1640m # recovers
+        exp_samples: []
+      - expr: *BmcFirmwareDiffers
+        eval_time: 1540m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="hardware", manufacturer="Supermicro", product="SYS", severity="info"}' }]
 
   - name: BgpShutDownForgotten
     interval: 5m
@@ -133,38 +86,16 @@ tests:
         values: '0x9 1x303 0x20'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x303 1x30'
-    alert_rule_test:
-      # silent
-      - eval_time: 1d40m
-        alertname: BgpShutDownForgotten
-        exp_alerts: []
-      # fires
-      - eval_time: 1d1h
-        alertname: BgpShutDownForgotten
-        exp_alerts:
-          - exp_labels:
-              component: 'frr'
-              local_as: '64512'
-              peer: '192.0.2.1'
-              peer_as: '64500'
-              router: 'frr1'
-              severity: 'info'
-              vrf: 'default'
-            exp_annotations:
-              summary: 'The session of frr1 with 192.0.2.1 is shut down'
-              description: The session of frr1 with 192.0.2.1 (AS 64500) has been shut down for at least a day. If the maintenance is over, enable it with no neighbor 192.0.2.1 shutdown.
-              runbook_url: '/runbooks/BgpShutDownForgotten.md'
-              dashboard_url: '/d/rackwatch-routing'
-              dashboard_panel: '10667'
-              verdict: ''
-      # recovers
-      - eval_time: 1600m
-        alertname: BgpShutDownForgotten
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="BgpShutDownForgotten", alertstate="firing"}'
-        eval_time: 1540m
-        exp_samples:
-          - labels: 'ALERTS{alertname="BgpShutDownForgotten", alertstate="firing", component="frr", local_as="64512", peer="192.0.2.1", peer_as="64500", router="frr1", severity="info", vrf="default"}'
-            value: 1
+      - expr: &BgpShutDownForgotten sum without (alertname, alertstate) (ALERTS{alertname="BgpShutDownForgotten", alertstate="firing"})
+        eval_time: 1d40m # silent
+        exp_samples: []
+      - expr: *BgpShutDownForgotten
+        eval_time: 1d1h # fires
+        exp_samples: [{ value: 1, labels: '{component="frr", local_as="64512", peer="192.0.2.1", peer_as="64500", router="frr1", severity="info", vrf="default"}' }]
+      - expr: *BgpShutDownForgotten
+        eval_time: 1600m # recovers
+        exp_samples: []
+      - expr: *BgpShutDownForgotten
+        eval_time: 1540m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="frr", local_as="64512", peer="192.0.2.1", peer_as="64500", router="frr1", severity="info", vrf="default"}' }]

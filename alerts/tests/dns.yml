@@ -16,37 +16,19 @@ tests:
         values: '1x30'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x24 1x5'
-    alert_rule_test:
-      # silent
-      - eval_time: 9m
-        alertname: DnsServiceDown
-        exp_alerts: []
-      # fires
-      - eval_time: 12m
-        alertname: DnsServiceDown
-        exp_alerts:
-          - exp_labels:
-              component: 'services'
-              role: 'resolver'
-              severity: 'critical'
-            exp_annotations:
-              summary: 'No DNS server answers (resolver)'
-              description: No server with the role resolver responds to any query. Everything that needs names fails. Run dig @ADDRESS with the unicast address of each server, then check whether the anycast route is announced.
-              runbook_url: '/runbooks/DnsServiceDown.md'
-              dashboard_url: '/d/rackwatch-dns'
-              dashboard_panel: '60459'
-              verdict: ''
-      # recovers
-      - eval_time: 24m
-        alertname: DnsServiceDown
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="DnsServiceDown", alertstate="firing"}'
-        eval_time: 27m
-        exp_samples:
-          - labels: 'ALERTS{alertname="DnsServiceDown", alertstate="firing", component="services", role="resolver", severity="critical"}'
-            value: 1
+      - expr: &DnsServiceDown sum without (alertname, alertstate) (ALERTS{alertname="DnsServiceDown", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *DnsServiceDown
+        eval_time: 12m # fires
+        exp_samples: [{ value: 1, labels: '{component="services", role="resolver", severity="critical"}' }]
+      - expr: *DnsServiceDown
+        eval_time: 24m # recovers
+        exp_samples: []
+      - expr: *DnsServiceDown
+        eval_time: 27m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="services", role="resolver", severity="critical"}' }]
 
   - name: DnsOriginDown
     interval: 1m
@@ -62,55 +44,22 @@ tests:
         values: '1x9 0x6 1x18'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x27 1x7'
-    alert_rule_test:
-      # silent
-      - eval_time: 9m
-        alertname: DnsOriginDown
-        exp_alerts: []
-      # fires
-      - eval_time: 14m
-        alertname: DnsOriginDown
-        exp_alerts:
-          - exp_labels:
-              absent: 'abydos'
-              component: 'services'
-              member: 'abydos'
-              name: 'dns1'
-              project: 'infra'
-              role: 'authoritative'
-              scope: 'member'
-              severity: 'warning'
-            exp_annotations:
-              summary: 'DNS server dns1 does not answer (authoritative)'
-              description: dns1 on abydos runs, but does not respond at its own address. Clients whose anycast route leads to it have no DNS. Read the log of the server in the instance, and withdraw its route until it responds.
-              runbook_url: '/runbooks/DnsOriginDown.md'
-              dashboard_url: '/d/rackwatch-dns'
-              dashboard_panel: '60459'
-              verdict: ''
-          - exp_labels:
-              component: 'services'
-              name: 'ns.example.net'
-              role: 'authoritative'
-              scope: 'member'
-              severity: 'warning'
-            exp_annotations:
-              summary: 'DNS server ns.example.net does not answer (authoritative)'
-              description: ns.example.net does not respond at its own address. Clients whose anycast route leads to it have no DNS. Read the log of the server in the instance, and withdraw its route until it responds.
-              runbook_url: '/runbooks/DnsOriginDown.md'
-              dashboard_url: '/d/rackwatch-dns'
-              dashboard_panel: '60459'
-              verdict: ''
-      # recovers
-      - eval_time: 27m
-        alertname: DnsOriginDown
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="DnsOriginDown", alertstate="firing"}'
-        eval_time: 32m
+      # If a label of the rule is empty in an alert, ALERTS has its template instead. Alertmanager gets no such label.
+      - expr: &DnsOriginDown sum without (alertname, alertstate) (label_replace(ALERTS{alertname="DnsOriginDown", alertstate="firing"}, "absent", "", "absent", "[{].*"))
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *DnsOriginDown
+        eval_time: 14m # fires
         exp_samples:
-          - labels: 'ALERTS{absent="abydos", alertname="DnsOriginDown", alertstate="firing", component="services", member="abydos", name="dns1", project="infra", role="authoritative", scope="member", severity="warning"}'
-            value: 1
+          - { value: 1, labels: '{absent="abydos", component="services", member="abydos", name="dns1", project="infra", role="authoritative", scope="member", severity="warning"}' }
+          - { value: 1, labels: '{component="services", name="ns.example.net", role="authoritative", scope="member", severity="warning"}' }
+      - expr: *DnsOriginDown
+        eval_time: 27m # recovers
+        exp_samples: []
+      - expr: *DnsOriginDown
+        eval_time: 32m # in maintenance
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="services", member="abydos", name="dns1", project="infra", role="authoritative", scope="member", severity="warning"}' }]
 
   - name: DnsAnswerWrong
     interval: 1m
@@ -125,41 +74,19 @@ tests:
         values: '0x41'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x30 1x10'
-    alert_rule_test:
-      # silent
-      - eval_time: 9m
-        alertname: DnsAnswerWrong
-        exp_alerts: []
-      # fires
-      - eval_time: 17m
-        alertname: DnsAnswerWrong
-        exp_alerts:
-          - exp_labels:
-              component: 'services'
-              zone: 'example.net'
-              member: 'abydos'
-              name: 'dns1'
-              project: 'infra'
-              role: 'authoritative'
-              severity: 'warning'
-            exp_annotations:
-              summary: dns1 answers example.net incorrectly
-              description: dns1 responds, but the response for example.net is wrong. rackwatch expects an authoritative SOA record for a zone, a record for a name, and SERVFAIL for a name with an invalid signature. An expired zone returns SERVFAIL. dig @ADDRESS example.net shows the response.
-              runbook_url: '/runbooks/DnsAnswerWrong.md'
-              dashboard_url: '/d/rackwatch-dns'
-              dashboard_panel: '57435'
-              verdict: ''
-      # recovers
-      - eval_time: 30m
-        alertname: DnsAnswerWrong
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="DnsAnswerWrong", alertstate="firing"}'
-        eval_time: 38m
-        exp_samples:
-          - labels: 'ALERTS{alertname="DnsAnswerWrong", alertstate="firing", component="services", zone="example.net", member="abydos", name="dns1", project="infra", role="authoritative", severity="warning"}'
-            value: 1
+      - expr: &DnsAnswerWrong sum without (alertname, alertstate) (ALERTS{alertname="DnsAnswerWrong", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *DnsAnswerWrong
+        eval_time: 17m # fires
+        exp_samples: [{ value: 1, labels: '{component="services", zone="example.net", member="abydos", name="dns1", project="infra", role="authoritative", severity="warning"}' }]
+      - expr: *DnsAnswerWrong
+        eval_time: 30m # recovers
+        exp_samples: []
+      - expr: *DnsAnswerWrong
+        eval_time: 38m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="services", zone="example.net", member="abydos", name="dns1", project="infra", role="authoritative", severity="warning"}' }]
 
   - name: DnsSerialLag
     interval: 1m
@@ -173,41 +100,19 @@ tests:
         values: '0 100 20 100 20 100 20 100 20 100 20 100 20 100 20 100 20 100 20 100 20 100 20 100 20 100 20 100 0x33'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x40 1x20'
-    alert_rule_test:
-      # silent
-      - eval_time: 9m
-        alertname: DnsSerialLag
-        exp_alerts: []
-      # fires
-      - eval_time: 27m
-        alertname: DnsSerialLag
-        exp_alerts:
-          - exp_labels:
-              component: 'services'
-              zone: 'example.net'
-              member: 'abydos'
-              name: 'dns1'
-              project: 'infra'
-              role: 'authoritative'
-              severity: 'warning'
-            exp_annotations:
-              summary: 'dns1 has an old version of example.net'
-              description: dns1 has returned an old version of example.net for 15 minutes, so clients get different data depending on the server. Search for the transfer in the log of the server.
-              runbook_url: '/runbooks/DnsSerialLag.md'
-              dashboard_url: '/d/rackwatch-dns'
-              dashboard_panel: '57435'
-              verdict: ''
-      # recovers
-      - eval_time: 40m
-        alertname: DnsSerialLag
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="DnsSerialLag", alertstate="firing"}'
-        eval_time: 58m
-        exp_samples:
-          - labels: 'ALERTS{alertname="DnsSerialLag", alertstate="firing", component="services", zone="example.net", member="abydos", name="dns1", project="infra", role="authoritative", severity="warning"}'
-            value: 1
+      - expr: &DnsSerialLag sum without (alertname, alertstate) (ALERTS{alertname="DnsSerialLag", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *DnsSerialLag
+        eval_time: 27m # fires
+        exp_samples: [{ value: 1, labels: '{component="services", zone="example.net", member="abydos", name="dns1", project="infra", role="authoritative", severity="warning"}' }]
+      - expr: *DnsSerialLag
+        eval_time: 40m # recovers
+        exp_samples: []
+      - expr: *DnsSerialLag
+        eval_time: 58m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="services", zone="example.net", member="abydos", name="dns1", project="infra", role="authoritative", severity="warning"}' }]
 
   - name: DnsOriginMismatch
     interval: 1m
@@ -216,34 +121,16 @@ tests:
         values: '1x9 0x28 1x19 0x29'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x58 1x29'
-    alert_rule_test:
-      # silent
-      - eval_time: 9m
-        alertname: DnsOriginMismatch
-        exp_alerts: []
-      # fires
-      - eval_time: 36m
-        alertname: DnsOriginMismatch
-        exp_alerts:
-          - exp_labels:
-              component: 'services'
-              name: '203.0.113.53'
-              severity: 'warning'
-            exp_annotations:
-              summary: 'An unknown server answers at the anycast address 203.0.113.53'
-              description: The server that responds at 203.0.113.53 is none of the known servers. A forgotten or foreign server announces the route. dig +nsid @203.0.113.53 shows its name, and the route tables show its location.
-              runbook_url: '/runbooks/DnsOriginMismatch.md'
-              dashboard_url: '/d/rackwatch-dns'
-              dashboard_panel: '93072'
-              verdict: ''
-      # recovers
-      - eval_time: 58m
-        alertname: DnsOriginMismatch
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="DnsOriginMismatch", alertstate="firing"}'
-        eval_time: 85m
-        exp_samples:
-          - labels: 'ALERTS{alertname="DnsOriginMismatch", alertstate="firing", component="services", name="203.0.113.53", severity="warning"}'
-            value: 1
+      - expr: &DnsOriginMismatch sum without (alertname, alertstate) (ALERTS{alertname="DnsOriginMismatch", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *DnsOriginMismatch
+        eval_time: 36m # fires
+        exp_samples: [{ value: 1, labels: '{component="services", name="203.0.113.53", severity="warning"}' }]
+      - expr: *DnsOriginMismatch
+        eval_time: 58m # recovers
+        exp_samples: []
+      - expr: *DnsOriginMismatch
+        eval_time: 85m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="services", name="203.0.113.53", severity="warning"}' }]

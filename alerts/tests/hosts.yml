@@ -16,40 +16,19 @@ tests:
         values: '100x90'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x59 1x31'
-    alert_rule_test:
-      # silent
-      - eval_time: 9m
-        alertname: HostDiskNearlyFull
-        exp_alerts: []
-      # fires
-      - eval_time: 17m
-        alertname: HostDiskNearlyFull
-        exp_alerts:
-          - exp_labels:
-              component: 'lxd'
-              device: '/dev/sda2'
-              fstype: 'ext4'
-              member: 'abydos'
-              mountpoint: '/'
-              severity: 'warning'
-            exp_annotations:
-              summary: '/ of abydos is 95% full'
-              description: / on abydos is 95% full. When it is full, the log, the database of LXD and upgrades stop. Ceph's monitor stops at 95 %. du -xh -d2 / shows the large directories.
-              runbook_url: '/runbooks/HostDiskNearlyFull.md'
-              dashboard_url: '/d/rackwatch-server'
-              dashboard_panel: '66429'
-              verdict: ''
-      # recovers
-      - eval_time: 58m
-        alertname: HostDiskNearlyFull
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="HostDiskNearlyFull", alertstate="firing"}'
-        eval_time: 85m
-        exp_samples:
-          - labels: 'ALERTS{alertname="HostDiskNearlyFull", alertstate="firing", component="lxd", device="/dev/sda2", fstype="ext4", member="abydos", mountpoint="/", severity="warning"}'
-            value: 1
+      - expr: &HostDiskNearlyFull sum without (alertname, alertstate) (ALERTS{alertname="HostDiskNearlyFull", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *HostDiskNearlyFull
+        eval_time: 17m # fires
+        exp_samples: [{ value: 1, labels: '{component="lxd", device="/dev/sda2", fstype="ext4", member="abydos", mountpoint="/", severity="warning"}' }]
+      - expr: *HostDiskNearlyFull
+        eval_time: 58m # recovers
+        exp_samples: []
+      - expr: *HostDiskNearlyFull
+        eval_time: 85m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="lxd", device="/dev/sda2", fstype="ext4", member="abydos", mountpoint="/", severity="warning"}' }]
 
   - name: HostClockFree
     interval: 1m
@@ -60,37 +39,19 @@ tests:
         values: '1x90'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x59 1x31'
-    alert_rule_test:
-      # silent
-      - eval_time: 9m
-        alertname: HostClockFree
-        exp_alerts: []
-      # fires
-      - eval_time: 27m
-        alertname: HostClockFree
-        exp_alerts:
-          - exp_labels:
-              component: 'lxd'
-              member: 'abydos'
-              severity: 'warning'
-            exp_annotations:
-              summary: The clock of abydos is not synchronised
-              description: The kernel of abydos has reported for 15 minutes that its clock is not synchronised. It drifts by up to some seconds a day, and Ceph's monitors tolerate 0.05 s. chronyc sources on the member shows which time servers respond.
-              runbook_url: '/runbooks/HostClockFree.md'
-              dashboard_url: '/d/rackwatch-server'
-              dashboard_panel: '92003'
-              verdict: ''
-      # recovers
-      - eval_time: 58m
-        alertname: HostClockFree
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="HostClockFree", alertstate="firing"}'
-        eval_time: 85m
-        exp_samples:
-          - labels: 'ALERTS{alertname="HostClockFree", alertstate="firing", component="lxd", member="abydos", severity="warning"}'
-            value: 1
+      - expr: &HostClockFree sum without (alertname, alertstate) (ALERTS{alertname="HostClockFree", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *HostClockFree
+        eval_time: 27m # fires
+        exp_samples: [{ value: 1, labels: '{component="lxd", member="abydos", severity="warning"}' }]
+      - expr: *HostClockFree
+        eval_time: 58m # recovers
+        exp_samples: []
+      - expr: *HostClockFree
+        eval_time: 85m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="lxd", member="abydos", severity="warning"}' }]
 
   - name: HostArrayDegraded
     interval: 1m
@@ -107,35 +68,16 @@ tests:
         values: '2x90'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x59 1x31'
-    alert_rule_test:
-      # silent
-      - eval_time: 9m
-        alertname: HostArrayDegraded
-        exp_alerts: []
-      # fires
-      - eval_time: 17m
-        alertname: HostArrayDegraded
-        exp_alerts:
-          - exp_labels:
-              component: 'hardware'
-              device: 'md0'
-              member: 'abydos'
-              severity: 'warning'
-            exp_annotations:
-              summary: md0 of abydos lacks 1 of its disks
-              description: The array md0 on abydos lacks 1 of its disks, and may not survive the loss of another one. /proc/mdstat shows the missing disk, and whether the array is being rebuilt.
-              runbook_url: '/runbooks/HostArrayDegraded.md'
-              dashboard_url: '/d/rackwatch-server'
-              dashboard_panel: '58320'
-              verdict: ''
-      # recovers
-      - eval_time: 58m
-        alertname: HostArrayDegraded
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="HostArrayDegraded", alertstate="firing"}'
-        eval_time: 85m
-        exp_samples:
-          - labels: 'ALERTS{alertname="HostArrayDegraded", alertstate="firing", component="hardware", device="md0", member="abydos", severity="warning"}'
-            value: 1
+      - expr: &HostArrayDegraded sum without (alertname, alertstate) (ALERTS{alertname="HostArrayDegraded", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *HostArrayDegraded
+        eval_time: 17m # fires
+        exp_samples: [{ value: 1, labels: '{component="hardware", device="md0", member="abydos", severity="warning"}' }]
+      - expr: *HostArrayDegraded
+        eval_time: 58m # recovers
+        exp_samples: []
+      - expr: *HostArrayDegraded
+        eval_time: 85m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="hardware", device="md0", member="abydos", severity="warning"}' }]

@@ -12,37 +12,19 @@ tests:
         values: '0x47'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x33 1x13'
-    alert_rule_test:
-      # silent
-      - eval_time: 12m
-        alertname: PrefixUnreachable
-        exp_alerts: []
-      # fires
-      - eval_time: 14m
-        alertname: PrefixUnreachable
-        exp_alerts:
-          - exp_labels:
-              component: 'routes'
-              prefix: '203.0.113.53/32'
-              severity: 'critical'
-            exp_annotations:
-              summary: 'No router has a route to 203.0.113.53/32'
-              description: 203.0.113.53/32 should be announced, but no responding router has a route to it. Its service is not reachable from the internet. Run vtysh -c 'show bgp ipv4 unicast 203.0.113.53/32' on a router, then check the instance or network of this prefix.
-              runbook_url: '/runbooks/PrefixUnreachable.md'
-              dashboard_url: '/d/rackwatch-routing'
-              dashboard_panel: '44667'
-              verdict: ''
-      # recovers
-      - eval_time: 28m
-        alertname: PrefixUnreachable
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="PrefixUnreachable", alertstate="firing"}'
-        eval_time: 38m
-        exp_samples:
-          - labels: 'ALERTS{alertname="PrefixUnreachable", alertstate="firing", component="routes", prefix="203.0.113.53/32", severity="critical"}'
-            value: 1
+      - expr: &PrefixUnreachable sum without (alertname, alertstate) (ALERTS{alertname="PrefixUnreachable", alertstate="firing"})
+        eval_time: 12m # silent
+        exp_samples: []
+      - expr: *PrefixUnreachable
+        eval_time: 14m # fires
+        exp_samples: [{ value: 1, labels: '{component="routes", prefix="203.0.113.53/32", severity="critical"}' }]
+      - expr: *PrefixUnreachable
+        eval_time: 28m # recovers
+        exp_samples: []
+      - expr: *PrefixUnreachable
+        eval_time: 38m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="routes", prefix="203.0.113.53/32", severity="critical"}' }]
 
   - name: RouteMissing
     interval: 1m
@@ -53,38 +35,19 @@ tests:
         values: '0x49'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x33 1x15'
-    alert_rule_test:
-      # silent
-      - eval_time: 14m
-        alertname: RouteMissing
-        exp_alerts: []
-      # fires
-      - eval_time: 16m
-        alertname: RouteMissing
-        exp_alerts:
-          - exp_labels:
-              component: 'routes'
-              nexthop: '172.17.0.40'
-              prefix: '203.0.113.53/32'
-              severity: 'warning'
-            exp_annotations:
-              summary: 'The route to 203.0.113.53/32 via 172.17.0.40 is missing'
-              description: 203.0.113.53/32 via 172.17.0.40 should be announced, but a router lacks it. Other next hops may carry the traffic. rackwatch_route_missing names the router. Compare lxc (or incus) network get NETWORK bgp.ipv4.nexthop with vtysh -c 'show bgp ipv4 unicast 203.0.113.53/32'.
-              runbook_url: '/runbooks/RouteMissing.md'
-              dashboard_url: '/d/rackwatch-routing'
-              dashboard_panel: '24079'
-              verdict: ''
-      # recovers
-      - eval_time: 28m
-        alertname: RouteMissing
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="RouteMissing", alertstate="firing"}'
-        eval_time: 40m
-        exp_samples:
-          - labels: 'ALERTS{alertname="RouteMissing", alertstate="firing", component="routes", nexthop="172.17.0.40", prefix="203.0.113.53/32", severity="warning"}'
-            value: 1
+      - expr: &RouteMissing sum without (alertname, alertstate) (ALERTS{alertname="RouteMissing", alertstate="firing"})
+        eval_time: 14m # silent
+        exp_samples: []
+      - expr: *RouteMissing
+        eval_time: 16m # fires
+        exp_samples: [{ value: 1, labels: '{component="routes", nexthop="172.17.0.40", prefix="203.0.113.53/32", severity="warning"}' }]
+      - expr: *RouteMissing
+        eval_time: 28m # recovers
+        exp_samples: []
+      - expr: *RouteMissing
+        eval_time: 40m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="routes", nexthop="172.17.0.40", prefix="203.0.113.53/32", severity="warning"}' }]
 
   - name: RouteUnexpected
     interval: 1m
@@ -93,38 +56,19 @@ tests:
         values: 'stale _x9 1x20 stale _x17 1x20 stale _x4'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x48 1x25'
-    alert_rule_test:
-      # silent
-      - eval_time: 24m
-        alertname: RouteUnexpected
-        exp_alerts: []
-      # fires
-      - eval_time: 26m
-        alertname: RouteUnexpected
-        exp_alerts:
-          - exp_labels:
-              component: 'routes'
-              nexthop: 'fd00::40'
-              prefix: '2001:db8:9::/48'
-              severity: 'warning'
-            exp_annotations:
-              summary: 2001:db8:9::/48 is unexpectedly announced via fd00::40
-              description: A router has a route to 2001:db8:9::/48 via fd00::40 that is not in the configuration of the cluster. It may lead traffic to a wrong destination. vtysh -c 'show bgp ipv6 unicast 2001:db8:9::/48' shows which peer announces it.
-              runbook_url: '/runbooks/RouteUnexpected.md'
-              dashboard_url: '/d/rackwatch-routing'
-              dashboard_panel: '63086'
-              verdict: ''
-      # recovers
-      - eval_time: 43m
-        alertname: RouteUnexpected
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="RouteUnexpected", alertstate="firing"}'
-        eval_time: 1h5m
-        exp_samples:
-          - labels: 'ALERTS{alertname="RouteUnexpected", alertstate="firing", component="routes", nexthop="fd00::40", prefix="2001:db8:9::/48", severity="warning"}'
-            value: 1
+      - expr: &RouteUnexpected sum without (alertname, alertstate) (ALERTS{alertname="RouteUnexpected", alertstate="firing"})
+        eval_time: 24m # silent
+        exp_samples: []
+      - expr: *RouteUnexpected
+        eval_time: 26m # fires
+        exp_samples: [{ value: 1, labels: '{component="routes", nexthop="fd00::40", prefix="2001:db8:9::/48", severity="warning"}' }]
+      - expr: *RouteUnexpected
+        eval_time: 43m # recovers
+        exp_samples: []
+      - expr: *RouteUnexpected
+        eval_time: 1h5m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="routes", nexthop="fd00::40", prefix="2001:db8:9::/48", severity="warning"}' }]
 
   - name: RedundancyExhausted
     interval: 1m
@@ -149,38 +93,19 @@ tests:
         values: '1x59'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x38 1x20'
-    alert_rule_test:
-      # silent
-      - eval_time: 19m
-        alertname: RedundancyExhausted
-        exp_alerts: []
-      # fires
-      - eval_time: 21m
-        alertname: RedundancyExhausted
-        exp_alerts:
-          - exp_labels:
-              component: 'redundancy'
-              maintenance: 'expected'
-              part: 'ceph_mon'
-              severity: 'warning'
-            exp_annotations:
-              summary: 'The next failure of ceph_mon is an outage'
-              description: The component ceph_mon has only the minimum number of working units left. Users notice nothing yet. The dashboard about redundancy shows the missing ones. Repair them before any maintenance.
-              runbook_url: '/runbooks/RedundancyExhausted.md'
-              dashboard_url: '/d/rackwatch-cluster'
-              dashboard_panel: '30050'
-              verdict: ''
-      # recovers
-      - eval_time: 33m
-        alertname: RedundancyExhausted
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="RedundancyExhausted", alertstate="firing"}'
-        eval_time: 50m
-        exp_samples:
-          - labels: 'ALERTS{alertname="RedundancyExhausted", alertstate="firing", component="redundancy", maintenance="expected", part="ceph_mon", severity="warning"}'
-            value: 1
+      - expr: &RedundancyExhausted sum without (alertname, alertstate) (ALERTS{alertname="RedundancyExhausted", alertstate="firing"})
+        eval_time: 19m # silent
+        exp_samples: []
+      - expr: *RedundancyExhausted
+        eval_time: 21m # fires
+        exp_samples: [{ value: 1, labels: '{component="redundancy", maintenance="expected", part="ceph_mon", severity="warning"}' }]
+      - expr: *RedundancyExhausted
+        eval_time: 33m # recovers
+        exp_samples: []
+      - expr: *RedundancyExhausted
+        eval_time: 50m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="redundancy", maintenance="expected", part="ceph_mon", severity="warning"}' }]
 
   - name: RedundancyBelowMinimum
     interval: 1m
@@ -191,38 +116,19 @@ tests:
         values: '-1x45'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x31 1x13'
-    alert_rule_test:
-      # silent
-      - eval_time: 12m
-        alertname: RedundancyBelowMinimum
-        exp_alerts: []
-      # fires
-      - eval_time: 14m
-        alertname: RedundancyBelowMinimum
-        exp_alerts:
-          - exp_labels:
-              component: 'redundancy'
-              name: 'hdd'
-              part: 'ceph_osd_host'
-              severity: 'critical'
-            exp_annotations:
-              summary: There are fewer ceph_osd_host hdd than the cluster needs
-              description: The component ceph_osd_host hdd has fewer working units than the cluster needs. Something does not work for users, or cannot be changed. The dashboard about redundancy shows the missing ones.
-              runbook_url: '/runbooks/RedundancyBelowMinimum.md'
-              dashboard_url: '/d/rackwatch-cluster'
-              dashboard_panel: '30050'
-              verdict: ''
-      # recovers
-      - eval_time: 26m
-        alertname: RedundancyBelowMinimum
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="RedundancyBelowMinimum", alertstate="firing"}'
-        eval_time: 36m
-        exp_samples:
-          - labels: 'ALERTS{alertname="RedundancyBelowMinimum", alertstate="firing", component="redundancy", name="hdd", part="ceph_osd_host", severity="critical"}'
-            value: 1
+      - expr: &RedundancyBelowMinimum sum without (alertname, alertstate) (ALERTS{alertname="RedundancyBelowMinimum", alertstate="firing"})
+        eval_time: 12m # silent
+        exp_samples: []
+      - expr: *RedundancyBelowMinimum
+        eval_time: 14m # fires
+        exp_samples: [{ value: 1, labels: '{component="redundancy", name="hdd", part="ceph_osd_host", severity="critical"}' }]
+      - expr: *RedundancyBelowMinimum
+        eval_time: 26m # recovers
+        exp_samples: []
+      - expr: *RedundancyBelowMinimum
+        eval_time: 36m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="redundancy", name="hdd", part="ceph_osd_host", severity="critical"}' }]
 
   - name: MemberLossNotSurvivable
     interval: 1m
@@ -246,39 +152,19 @@ tests:
         values: '_x10 1x90'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x58 1x40'
-    alert_rule_test:
-      # silent
-      - eval_time: 39m
-        alertname: MemberLossNotSurvivable
-        exp_alerts: []
-      # fires
-      - eval_time: 41m
-        alertname: MemberLossNotSurvivable
-        exp_alerts:
-          - exp_labels:
-              component: 'survival'
-              maintenance: 'expected'
-              member: 'langara'
-              resource: 'memory'
-              severity: 'warning'
-            exp_annotations:
-              summary: "The cluster would not survive the loss of langara: memory"
-              description: "If langara failed now, the other members could not replace it: memory would not be sufficient. rackwatch_member_loss_margin_bytes and _ratio show how much is missing. Free or add capacity, or accept the risk."
-              runbook_url: '/runbooks/MemberLossNotSurvivable.md'
-              dashboard_url: '/d/rackwatch-cluster'
-              dashboard_panel: '33827'
-              verdict: ''
-      # recovers
-      - eval_time: 53m
-        alertname: MemberLossNotSurvivable
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="MemberLossNotSurvivable", alertstate="firing"}'
-        eval_time: 90m
-        exp_samples:
-          - labels: 'ALERTS{alertname="MemberLossNotSurvivable", alertstate="firing", component="survival", maintenance="expected", member="langara", resource="memory", severity="warning"}'
-            value: 1
+      - expr: &MemberLossNotSurvivable sum without (alertname, alertstate) (ALERTS{alertname="MemberLossNotSurvivable", alertstate="firing"})
+        eval_time: 39m # silent
+        exp_samples: []
+      - expr: *MemberLossNotSurvivable
+        eval_time: 41m # fires
+        exp_samples: [{ value: 1, labels: '{component="survival", maintenance="expected", member="langara", resource="memory", severity="warning"}' }]
+      - expr: *MemberLossNotSurvivable
+        eval_time: 53m # recovers
+        exp_samples: []
+      - expr: *MemberLossNotSurvivable
+        eval_time: 90m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="survival", maintenance="expected", member="langara", resource="memory", severity="warning"}' }]
 
   - name: OsdLossNotSurvivable
     interval: 1m
@@ -289,39 +175,19 @@ tests:
         values: '1x159'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x88 1x70'
-    alert_rule_test:
-      # silent
-      - eval_time: 1h9m
-        alertname: OsdLossNotSurvivable
-        exp_alerts: []
-      # fires
-      - eval_time: 1h11m
-        alertname: OsdLossNotSurvivable
-        exp_alerts:
-          - exp_labels:
-              component: 'survival'
-              device_class: 'hdd'
-              maintenance: 'expected'
-              member: 'langara'
-              severity: 'warning'
-            exp_annotations:
-              summary: langara cannot replace one of its 1 hdd OSDs
-              description: If one of 1 hdd OSDs of langara failed now, the other OSDs of this class on the host could not take its data without becoming full. Free space in this class, or add an OSD to the host.
-              runbook_url: '/runbooks/OsdLossNotSurvivable.md'
-              dashboard_url: '/d/rackwatch-storage'
-              dashboard_panel: '54717'
-              verdict: ''
-      # recovers
-      - eval_time: 83m
-        alertname: OsdLossNotSurvivable
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="OsdLossNotSurvivable", alertstate="firing"}'
-        eval_time: 150m
-        exp_samples:
-          - labels: 'ALERTS{alertname="OsdLossNotSurvivable", alertstate="firing", component="survival", device_class="hdd", maintenance="expected", member="langara", severity="warning"}'
-            value: 1
+      - expr: &OsdLossNotSurvivable sum without (alertname, alertstate) (ALERTS{alertname="OsdLossNotSurvivable", alertstate="firing"})
+        eval_time: 1h9m # silent
+        exp_samples: []
+      - expr: *OsdLossNotSurvivable
+        eval_time: 1h11m # fires
+        exp_samples: [{ value: 1, labels: '{component="survival", device_class="hdd", maintenance="expected", member="langara", severity="warning"}' }]
+      - expr: *OsdLossNotSurvivable
+        eval_time: 83m # recovers
+        exp_samples: []
+      - expr: *OsdLossNotSurvivable
+        eval_time: 150m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="survival", device_class="hdd", maintenance="expected", member="langara", severity="warning"}' }]
 
   - name: JoinIncomplete
     interval: 1m
@@ -330,35 +196,16 @@ tests:
         values: '1x9 0.98x65 1x12 0.98x65 1x4'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x88 1x70'
-    alert_rule_test:
-      # silent
-      - eval_time: 1h9m
-        alertname: JoinIncomplete
-        exp_alerts: []
-      # fires
-      - eval_time: 1h11m
-        alertname: JoinIncomplete
-        exp_alerts:
-          - exp_labels:
-              component: 'rackwatch'
-              join: 'instance_port'
-              maintenance: 'expected'
-              severity: 'info'
-            exp_annotations:
-              summary: rackwatch cannot match all names for instance_port (98%)
-              description: Only 98% of instance_port can be matched, because LXD or Incus, Ceph, OVN and the BMCs use different names. Add the names under members in the configuration of rackwatch.
-              runbook_url: '/runbooks/JoinIncomplete.md'
-              dashboard_url: '/d/rackwatch-self'
-              dashboard_panel: '61108'
-              verdict: ''
-      # recovers
-      - eval_time: 83m
-        alertname: JoinIncomplete
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="JoinIncomplete", alertstate="firing"}'
-        eval_time: 150m
-        exp_samples:
-          - labels: 'ALERTS{alertname="JoinIncomplete", alertstate="firing", component="rackwatch", join="instance_port", maintenance="expected", severity="info"}'
-            value: 1
+      - expr: &JoinIncomplete sum without (alertname, alertstate) (ALERTS{alertname="JoinIncomplete", alertstate="firing"})
+        eval_time: 1h9m # silent
+        exp_samples: []
+      - expr: *JoinIncomplete
+        eval_time: 1h11m # fires
+        exp_samples: [{ value: 1, labels: '{component="rackwatch", join="instance_port", maintenance="expected", severity="info"}' }]
+      - expr: *JoinIncomplete
+        eval_time: 83m # recovers
+        exp_samples: []
+      - expr: *JoinIncomplete
+        eval_time: 150m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="rackwatch", join="instance_port", maintenance="expected", severity="info"}' }]

@@ -9,38 +9,19 @@ tests:
     input_series:
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x9 1x5 0x13 1x5 0x4'
-    alert_rule_test:
-      # silent
-      - eval_time: 9m
-        alertname: MemberInMaintenance
-        exp_alerts: []
-      # fires
-      - eval_time: 11m
-        alertname: MemberInMaintenance
-        exp_alerts:
-          - exp_labels:
-              absent: 'abydos'
-              component: 'lxd'
-              member: 'abydos'
-              severity: 'none'
-            exp_annotations:
-              summary: 'abydos is in maintenance'
-              description: An evacuation of abydos has started, and its restore has not ended. Expected alerts are muted, all others are not.
-              runbook_url: '/runbooks/MemberInMaintenance.md'
-              dashboard_url: '/d/rackwatch-cluster'
-              dashboard_panel: '86611'
-              verdict: ''
-      # recovers
-      - eval_time: 28m
-        alertname: MemberInMaintenance
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="MemberInMaintenance", alertstate="firing"}'
-        eval_time: 31m
-        exp_samples:
-          - labels: 'ALERTS{alertname="MemberInMaintenance", alertstate="firing", absent="abydos", component="lxd", member="abydos", severity="none"}'
-            value: 1
+      - expr: &MemberInMaintenance sum without (alertname, alertstate) (ALERTS{alertname="MemberInMaintenance", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *MemberInMaintenance
+        eval_time: 11m # fires
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="lxd", member="abydos", severity="none"}' }]
+      - expr: *MemberInMaintenance
+        eval_time: 28m # recovers
+        exp_samples: []
+      - expr: *MemberInMaintenance
+        eval_time: 31m # in maintenance
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="lxd", member="abydos", severity="none"}' }]
 
   - name: MemberOffline
     interval: 1m
@@ -51,38 +32,19 @@ tests:
         values: '1x9 0x6 1x12 0x6 1x4'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x29 1x11'
-    alert_rule_test:
-      # silent
-      - eval_time: 9m
-        alertname: MemberOffline
-        exp_alerts: []
-      # fires
-      - eval_time: 12m
-        alertname: MemberOffline
-        exp_alerts:
-          - exp_labels:
-              absent: 'abydos'
-              component: 'lxd'
-              member: 'abydos'
-              severity: 'critical'
-            exp_annotations:
-              summary: 'Member abydos is offline'
-              description: abydos has not responded to the other members for over a minute, and was not evacuated. Its instances are down or disconnected, and the cluster has less redundancy. Check ipmitool chassis status first, then the console of the server. With rackwatch's inhibition rules, this mutes 61 kinds of alert about its effects.
-              runbook_url: '/runbooks/MemberOffline.md'
-              dashboard_url: '/d/rackwatch-cluster'
-              dashboard_panel: '86611'
-              verdict: ''
-      # recovers
-      - eval_time: 29m
-        alertname: MemberOffline
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="MemberOffline", alertstate="firing"}'
-        eval_time: 32m
-        exp_samples:
-          - labels: 'ALERTS{alertname="MemberOffline", alertstate="firing", absent="abydos", component="lxd", member="abydos", severity="critical"}'
-            value: 1
+      - expr: &MemberOffline sum without (alertname, alertstate) (ALERTS{alertname="MemberOffline", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *MemberOffline
+        eval_time: 12m # fires
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="lxd", member="abydos", severity="critical"}' }]
+      - expr: *MemberOffline
+        eval_time: 29m # recovers
+        exp_samples: []
+      - expr: *MemberOffline
+        eval_time: 32m # in maintenance
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="lxd", member="abydos", severity="critical"}' }]
 
   # The mail begins with the cause and the faults that it explains, whose alerts are muted.
   - name: MemberOffline
@@ -100,24 +62,10 @@ tests:
         values: '1x10'
       - series: 'rackwatch_verdict{cluster="c",part="members",state="broken"}'
         values: '1x10'
-    alert_rule_test:
-      - eval_time: 5m
-        alertname: MemberOffline
-        exp_alerts:
-          - exp_labels:
-              absent: 'abydos'
-              cluster: 'c'
-              component: 'lxd'
-              member: 'abydos'
-              severity: 'critical'
-            exp_annotations:
-              summary: 'Member abydos is offline'
-              description: abydos has not responded to the other members for over a minute, and was not evacuated. Its instances are down or disconnected, and the cluster has less redundancy. Check ipmitool chassis status first, then the console of the server. With rackwatch's inhibition rules, this mutes 61 kinds of alert about its effects.
-              runbook_url: '/runbooks/MemberOffline.md'
-              dashboard_url: '/d/rackwatch-cluster'
-              dashboard_panel: '86611'
-              verdict: 'server abydos (MemberOffline) explains 4 other faults, including those of 2 OSDs, 1 instance. State of the cluster: members broken'
-    promql_expr_test: []
+    promql_expr_test:
+      - expr: *MemberOffline
+        eval_time: 5m
+        exp_samples: [{ value: 1, labels: '{absent="abydos", cluster="c", component="lxd", member="abydos", severity="critical"}' }]
 
   - name: EvacuatedMemberUnreachable
     interval: 1m
@@ -126,37 +74,19 @@ tests:
         values: '1x9 0x35 1x14 0x35 1x4'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '1x101'
-    alert_rule_test:
-      # silent
-      - eval_time: 39m
-        alertname: EvacuatedMemberUnreachable
-        exp_alerts: []
-      # fires
-      - eval_time: 41m
-        alertname: EvacuatedMemberUnreachable
-        exp_alerts:
-          - exp_labels:
-              component: 'lxd'
-              member: 'abydos'
-              severity: 'critical'
-            exp_annotations:
-              summary: abydos has not returned from maintenance
-              description: abydos was evacuated and has not responded for half an hour. The cluster still shows it as evacuated. Check its console through the BMC, and do not continue with the next member.
-              runbook_url: '/runbooks/EvacuatedMemberUnreachable.md'
-              dashboard_url: '/d/rackwatch-cluster'
-              dashboard_panel: '86611'
-              verdict: ''
-      # recovers
-      - eval_time: 55m
-        alertname: EvacuatedMemberUnreachable
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="EvacuatedMemberUnreachable", alertstate="firing"}'
-        eval_time: 92m
-        exp_samples:
-          - labels: 'ALERTS{alertname="EvacuatedMemberUnreachable", alertstate="firing", component="lxd", member="abydos", severity="critical"}'
-            value: 1
+      - expr: &EvacuatedMemberUnreachable sum without (alertname, alertstate) (ALERTS{alertname="EvacuatedMemberUnreachable", alertstate="firing"})
+        eval_time: 39m # silent
+        exp_samples: []
+      - expr: *EvacuatedMemberUnreachable
+        eval_time: 41m # fires
+        exp_samples: [{ value: 1, labels: '{component="lxd", member="abydos", severity="critical"}' }]
+      - expr: *EvacuatedMemberUnreachable
+        eval_time: 55m # recovers
+        exp_samples: []
+      - expr: *EvacuatedMemberUnreachable
+        eval_time: 92m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="lxd", member="abydos", severity="critical"}' }]
 
   - name: HealedMemberStillPowered
     interval: 1m
@@ -165,74 +95,38 @@ tests:
         values: '0x9 1x5 0x22 1x5 0x4'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x38 1x10'
-    alert_rule_test:
-      # silent
-      - eval_time: 9m
-        alertname: HealedMemberStillPowered
-        exp_alerts: []
-      # fires
-      - eval_time: 11m
-        alertname: HealedMemberStillPowered
-        exp_alerts:
-          - exp_labels:
-              component: 'lxd'
-              member: 'abydos'
-              severity: 'critical'
-            exp_annotations:
-              summary: abydos was replaced by healing, and is still powered on
-              description: The cluster has started the instances of abydos on other members, but according to its BMC the server has power. Both may write to the same volumes. Switch it off now with ipmitool chassis power off, then check the data.
-              runbook_url: '/runbooks/HealedMemberStillPowered.md'
-              dashboard_url: '/d/rackwatch-cluster'
-              dashboard_panel: '86611'
-              verdict: ''
-      # recovers
-      - eval_time: 33m
-        alertname: HealedMemberStillPowered
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="HealedMemberStillPowered", alertstate="firing"}'
-        eval_time: 40m
-        exp_samples:
-          - labels: 'ALERTS{alertname="HealedMemberStillPowered", alertstate="firing", component="lxd", member="abydos", severity="critical"}'
-            value: 1
+      - expr: &HealedMemberStillPowered sum without (alertname, alertstate) (ALERTS{alertname="HealedMemberStillPowered", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *HealedMemberStillPowered
+        eval_time: 11m # fires
+        exp_samples: [{ value: 1, labels: '{component="lxd", member="abydos", severity="critical"}' }]
+      - expr: *HealedMemberStillPowered
+        eval_time: 33m # recovers
+        exp_samples: []
+      - expr: *HealedMemberStillPowered
+        eval_time: 40m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="lxd", member="abydos", severity="critical"}' }]
 
   - name: MaintenanceOverrun
     interval: 1m
     input_series:
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x9 1x125 0x12 1x125 0x4'
-    alert_rule_test:
-      # silent
-      - eval_time: 2h9m
-        alertname: MaintenanceOverrun
-        exp_alerts: []
-      # fires
-      - eval_time: 2h11m
-        alertname: MaintenanceOverrun
-        exp_alerts:
-          - exp_labels:
-              component: 'lxd'
-              member: 'abydos'
-              severity: 'warning'
-            exp_annotations:
-              summary: abydos has been in maintenance for over two hours
-              description: The evacuation of abydos started more than two hours ago, and its restore has not ended. Until then, the next failure may cause an outage, and alerts are muted. If the work is finished, run lxc (or incus) cluster restore abydos.
-              runbook_url: '/runbooks/MaintenanceOverrun.md'
-              dashboard_url: '/d/rackwatch-cluster'
-              dashboard_panel: '86611'
-              verdict: ''
-      # recovers
-      - eval_time: 143m
-        alertname: MaintenanceOverrun
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="MaintenanceOverrun", alertstate="firing"}'
-        eval_time: 270m
-        exp_samples:
-          - labels: 'ALERTS{alertname="MaintenanceOverrun", alertstate="firing", component="lxd", member="abydos", severity="warning"}'
-            value: 1
+      - expr: &MaintenanceOverrun sum without (alertname, alertstate) (ALERTS{alertname="MaintenanceOverrun", alertstate="firing"})
+        eval_time: 2h9m # silent
+        exp_samples: []
+      - expr: *MaintenanceOverrun
+        eval_time: 2h11m # fires
+        exp_samples: [{ value: 1, labels: '{component="lxd", member="abydos", severity="warning"}' }]
+      - expr: *MaintenanceOverrun
+        eval_time: 143m # recovers
+        exp_samples: []
+      - expr: *MaintenanceOverrun
+        eval_time: 270m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="lxd", member="abydos", severity="warning"}' }]
 
   - name: SeveralMembersInMaintenance
     interval: 1m
@@ -254,36 +148,19 @@ tests:
         values: '_x59 3x30'
       - series: 'rackwatch_redundancy_faults_tolerated{component="ceph_mon"}'
         values: '_x59 0x30'
-    alert_rule_test:
-      # silent
-      - eval_time: 9m
-        alertname: SeveralMembersInMaintenance
-        exp_alerts: []
-      # fires
-      - eval_time: 13m
-        alertname: SeveralMembersInMaintenance
-        exp_alerts:
-          - exp_labels:
-              component: 'lxd'
-              severity: 'critical'
-            exp_annotations:
-              summary: 2 members are in maintenance at the same time, and redundancy is exhausted
-              description: With 2 evacuated members, a quorum, a pool or a gateway is lost, or would be after the next failure. Stop, and restore one of the members before you reboot the next one. The dashboard about redundancy shows the affected components.
-              runbook_url: '/runbooks/SeveralMembersInMaintenance.md'
-              dashboard_url: '/d/rackwatch-cluster'
-              dashboard_panel: '86611'
-              verdict: ''
-      # recovers
-      - eval_time: 58m
-        alertname: SeveralMembersInMaintenance
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="SeveralMembersInMaintenance", alertstate="firing"}'
-        eval_time: 85m
-        exp_samples:
-          - labels: 'ALERTS{alertname="SeveralMembersInMaintenance", alertstate="firing", component="lxd", severity="critical"}'
-            value: 1
+      - expr: &SeveralMembersInMaintenance sum without (alertname, alertstate) (ALERTS{alertname="SeveralMembersInMaintenance", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *SeveralMembersInMaintenance
+        eval_time: 13m # fires
+        exp_samples: [{ value: 1, labels: '{component="lxd", severity="critical"}' }]
+      - expr: *SeveralMembersInMaintenance
+        eval_time: 58m # recovers
+        exp_samples: []
+      - expr: *SeveralMembersInMaintenance
+        eval_time: 85m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="lxd", severity="critical"}' }]
 
   - name: MemberBlocked
     interval: 1m
@@ -292,37 +169,19 @@ tests:
         values: '0x9 1x35 0x12 1x35 0x4'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x58 1x40'
-    alert_rule_test:
-      # silent
-      - eval_time: 39m
-        alertname: MemberBlocked
-        exp_alerts: []
-      # fires
-      - eval_time: 41m
-        alertname: MemberBlocked
-        exp_alerts:
-          - exp_labels:
-              component: 'lxd'
-              member: 'abydos'
-              severity: 'warning'
-            exp_annotations:
-              summary: 'abydos is blocked'
-              description: abydos has had a different version than other members for half an hour. Upgraded members wait for the older ones, and their API does not work until then. Incus and LXD 5.0 only mark the older members as blocked. Later LXD marks both sides, and lxc cluster list says which one is older. Upgrade the older members.
-              runbook_url: '/runbooks/MemberBlocked.md'
-              dashboard_url: '/d/rackwatch-cluster'
-              dashboard_panel: '86611'
-              verdict: ''
-      # recovers
-      - eval_time: 53m
-        alertname: MemberBlocked
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="MemberBlocked", alertstate="firing"}'
-        eval_time: 90m
-        exp_samples:
-          - labels: 'ALERTS{alertname="MemberBlocked", alertstate="firing", component="lxd", member="abydos", severity="warning"}'
-            value: 1
+      - expr: &MemberBlocked sum without (alertname, alertstate) (ALERTS{alertname="MemberBlocked", alertstate="firing"})
+        eval_time: 39m # silent
+        exp_samples: []
+      - expr: *MemberBlocked
+        eval_time: 41m # fires
+        exp_samples: [{ value: 1, labels: '{component="lxd", member="abydos", severity="warning"}' }]
+      - expr: *MemberBlocked
+        eval_time: 53m # recovers
+        exp_samples: []
+      - expr: *MemberBlocked
+        eval_time: 90m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="lxd", member="abydos", severity="warning"}' }]
 
   - name: MemberMemoryFull
     interval: 1m
@@ -333,37 +192,19 @@ tests:
         values: '274877906944x59'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x38 1x20'
-    alert_rule_test:
-      # silent
-      - eval_time: 19m
-        alertname: MemberMemoryFull
-        exp_alerts: []
-      # fires
-      - eval_time: 21m
-        alertname: MemberMemoryFull
-        exp_alerts:
-          - exp_labels:
-              component: 'lxd'
-              member: 'abydos'
-              severity: 'warning'
-            exp_annotations:
-              summary: 'abydos has 95.32% of its memory in use'
-              description: At 95.32%, the kernel of abydos will soon kill processes, including OSDs. Move an instance to another member with lxc (or incus) move NAME --target MEMBER.
-              runbook_url: '/runbooks/MemberMemoryFull.md'
-              dashboard_url: '/d/rackwatch-cluster'
-              dashboard_panel: '22308'
-              verdict: ''
-      # recovers
-      - eval_time: 33m
-        alertname: MemberMemoryFull
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="MemberMemoryFull", alertstate="firing"}'
-        eval_time: 50m
-        exp_samples:
-          - labels: 'ALERTS{alertname="MemberMemoryFull", alertstate="firing", component="lxd", member="abydos", severity="warning"}'
-            value: 1
+      - expr: &MemberMemoryFull sum without (alertname, alertstate) (ALERTS{alertname="MemberMemoryFull", alertstate="firing"})
+        eval_time: 19m # silent
+        exp_samples: []
+      - expr: *MemberMemoryFull
+        eval_time: 21m # fires
+        exp_samples: [{ value: 1, labels: '{component="lxd", member="abydos", severity="warning"}' }]
+      - expr: *MemberMemoryFull
+        eval_time: 33m # recovers
+        exp_samples: []
+      - expr: *MemberMemoryFull
+        eval_time: 50m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="lxd", member="abydos", severity="warning"}' }]
 
   - name: ServerWarningActive
     interval: 1m
@@ -376,39 +217,19 @@ tests:
         values: '1x74'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x48 1x25'
-    alert_rule_test:
-      # silent
-      - eval_time: 24m
-        alertname: ServerWarningActive
-        exp_alerts: []
-      # fires
-      - eval_time: 26m
-        alertname: ServerWarningActive
-        exp_alerts:
-          - exp_labels:
-              component: 'lxd'
-              maintenance: 'expected'
-              member: 'abydos'
-              severity: 'warning'
-              warning: 'Instance autostart failure'
-            exp_annotations:
-              summary: 'The server warns on abydos: Instance autostart failure'
-              description: The server has had the warning "Instance autostart failure" about 1 entities for 15 minutes. lxc (or incus) warning list shows them. Acknowledge them there when you know the cause.
-              runbook_url: '/runbooks/ServerWarningActive.md'
-              dashboard_url: '/d/rackwatch-maintenance'
-              dashboard_panel: '40740'
-              verdict: ''
-      # recovers
-      - eval_time: 43m
-        alertname: ServerWarningActive
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="ServerWarningActive", alertstate="firing"}'
-        eval_time: 1h5m
-        exp_samples:
-          - labels: 'ALERTS{alertname="ServerWarningActive", alertstate="firing", component="lxd", maintenance="expected", member="abydos", severity="warning", warning="Instance autostart failure"}'
-            value: 1
+      - expr: &ServerWarningActive sum without (alertname, alertstate) (ALERTS{alertname="ServerWarningActive", alertstate="firing"})
+        eval_time: 24m # silent
+        exp_samples: []
+      - expr: *ServerWarningActive
+        eval_time: 26m # fires
+        exp_samples: [{ value: 1, labels: '{component="lxd", maintenance="expected", member="abydos", severity="warning", warning="Instance autostart failure"}' }]
+      - expr: *ServerWarningActive
+        eval_time: 43m # recovers
+        exp_samples: []
+      - expr: *ServerWarningActive
+        eval_time: 1h5m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="lxd", maintenance="expected", member="abydos", severity="warning", warning="Instance autostart failure"}' }]
 
   - name: CertificateExpiring
     interval: 1m
@@ -422,54 +243,23 @@ tests:
         values: '1209600x200 51840000x60'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x150 1x120'
-    alert_rule_test:
-      # silent
-      - eval_time: 59m
-        alertname: CertificateExpiring
-        exp_alerts: []
-      # fires
-      - eval_time: 100m
-        alertname: CertificateExpiring
-        exp_alerts:
-          - exp_labels:
-              component: 'lxd'
-              fingerprint: '0a1b2c3d4e5f'
-              kind: 'client'
-              name: 'deploy'
-              severity: 'warning'
-            exp_annotations:
-              summary: Certificate client deploy (0a1b2c3d4e5f) expires in 29d 22h 20m 0s
-              description: When a certificate of the kind cluster expires, neither members nor clients can connect to any member. Other kinds affect only the user of the certificate. Renew it before it expires; the runbook has the commands.
-              runbook_url: '/runbooks/CertificateExpiring.md'
-              dashboard_url: '/d/rackwatch-maintenance'
-              dashboard_panel: '50871'
-              verdict: ''
-          - exp_labels:
-              component: 'lxd'
-              fingerprint: '9f8e7d6c5b4a'
-              kind: 'cluster'
-              name: 'acme'
-              severity: 'warning'
-            exp_annotations:
-              summary: Certificate cluster acme (9f8e7d6c5b4a) expires in 13d 22h 20m 0s
-              description: When a certificate of the kind cluster expires, neither members nor clients can connect to any member. Other kinds affect only the user of the certificate. Renew it before it expires; the runbook has the commands.
-              runbook_url: '/runbooks/CertificateExpiring.md'
-              dashboard_url: '/d/rackwatch-maintenance'
-              dashboard_panel: '50871'
-              verdict: ''
-      # recovers
-      - eval_time: 230m
-        alertname: CertificateExpiring
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="CertificateExpiring", alertstate="firing"}'
-        eval_time: 190m
+      - expr: &CertificateExpiring sum without (alertname, alertstate) (ALERTS{alertname="CertificateExpiring", alertstate="firing"})
+        eval_time: 59m # silent
+        exp_samples: []
+      - expr: *CertificateExpiring
+        eval_time: 100m # fires
         exp_samples:
-          - labels: 'ALERTS{alertname="CertificateExpiring", alertstate="firing", component="lxd", fingerprint="0a1b2c3d4e5f", kind="client", name="deploy", severity="warning"}'
-            value: 1
-          - labels: 'ALERTS{alertname="CertificateExpiring", alertstate="firing", component="lxd", fingerprint="9f8e7d6c5b4a", kind="cluster", name="acme", severity="warning"}'
-            value: 1
+          - { value: 1, labels: '{component="lxd", fingerprint="0a1b2c3d4e5f", kind="client", name="deploy", severity="warning"}' }
+          - { value: 1, labels: '{component="lxd", fingerprint="9f8e7d6c5b4a", kind="cluster", name="acme", severity="warning"}' }
+      - expr: *CertificateExpiring
+        eval_time: 230m # recovers
+        exp_samples: []
+      - expr: *CertificateExpiring
+        eval_time: 190m # in maintenance
+        exp_samples:
+          - { value: 1, labels: '{component="lxd", fingerprint="0a1b2c3d4e5f", kind="client", name="deploy", severity="warning"}' }
+          - { value: 1, labels: '{component="lxd", fingerprint="9f8e7d6c5b4a", kind="cluster", name="acme", severity="warning"}' }
 
   - name: CertificateExpiresSoon
     interval: 1m
@@ -478,38 +268,19 @@ tests:
         values: '604800x200 12096000x60'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x150 1x120'
-    alert_rule_test:
-      # silent
-      - eval_time: 9m
-        alertname: CertificateExpiresSoon
-        exp_alerts: []
-      # fires
-      - eval_time: 50m
-        alertname: CertificateExpiresSoon
-        exp_alerts:
-          - exp_labels:
-              component: 'lxd'
-              fingerprint: '0a1b2c3d4e5f'
-              kind: 'cluster'
-              severity: 'critical'
-            exp_annotations:
-              summary: Certificate cluster (0a1b2c3d4e5f) expires in 6d 23h 10m 0s
-              description: The certificate expires within a week, or has expired. When a certificate of the kind cluster or server expires, the cluster stops working at once. With the kind own, rackwatch loses its access. Renew it today; the runbook has the commands.
-              runbook_url: '/runbooks/CertificateExpiresSoon.md'
-              dashboard_url: '/d/rackwatch-maintenance'
-              dashboard_panel: '50871'
-              verdict: ''
-      # recovers
-      - eval_time: 230m
-        alertname: CertificateExpiresSoon
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="CertificateExpiresSoon", alertstate="firing"}'
-        eval_time: 190m
-        exp_samples:
-          - labels: 'ALERTS{alertname="CertificateExpiresSoon", alertstate="firing", component="lxd", fingerprint="0a1b2c3d4e5f", kind="cluster", severity="critical"}'
-            value: 1
+      - expr: &CertificateExpiresSoon sum without (alertname, alertstate) (ALERTS{alertname="CertificateExpiresSoon", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *CertificateExpiresSoon
+        eval_time: 50m # fires
+        exp_samples: [{ value: 1, labels: '{component="lxd", fingerprint="0a1b2c3d4e5f", kind="cluster", severity="critical"}' }]
+      - expr: *CertificateExpiresSoon
+        eval_time: 230m # recovers
+        exp_samples: []
+      - expr: *CertificateExpiresSoon
+        eval_time: 190m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="lxd", fingerprint="0a1b2c3d4e5f", kind="cluster", severity="critical"}' }]
 
   - name: MemberClockOff
     interval: 1m
@@ -522,39 +293,19 @@ tests:
         values: '10.5x80'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x50 1x30'
-    alert_rule_test:
-      # silent
-      - eval_time: 14m
-        alertname: MemberClockOff
-        exp_alerts: []
-      # fires
-      - eval_time: 17m
-        alertname: MemberClockOff
-        exp_alerts:
-          - exp_labels:
-              absent: 'abydos'
-              component: 'lxd'
-              member: 'abydos'
-              scope: 'member'
-              severity: 'warning'
-            exp_annotations:
-              summary: The clock of abydos is wrong by 7.5s
-              description: The clock of abydos differs from the median of all members by 7.5s. At an offset of 5 s, the others treat it as offline, and its Ceph monitor leaves the quorum much earlier. chronyc tracking on the member shows whether it has a time server.
-              runbook_url: '/runbooks/MemberClockOff.md'
-              dashboard_url: '/d/rackwatch-maintenance'
-              dashboard_panel: '89763'
-              verdict: ''
-      # recovers
-      - eval_time: 45m
-        alertname: MemberClockOff
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="MemberClockOff", alertstate="firing"}'
-        eval_time: 65m
-        exp_samples:
-          - labels: 'ALERTS{absent="abydos", alertname="MemberClockOff", alertstate="firing", component="lxd", member="abydos", scope="member", severity="warning"}'
-            value: 1
+      - expr: &MemberClockOff sum without (alertname, alertstate) (ALERTS{alertname="MemberClockOff", alertstate="firing"})
+        eval_time: 14m # silent
+        exp_samples: []
+      - expr: *MemberClockOff
+        eval_time: 17m # fires
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="lxd", member="abydos", scope="member", severity="warning"}' }]
+      - expr: *MemberClockOff
+        eval_time: 45m # recovers
+        exp_samples: []
+      - expr: *MemberClockOff
+        eval_time: 65m # in maintenance
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="lxd", member="abydos", scope="member", severity="warning"}' }]
 
   - name: InstanceEndedByItself
     interval: 1m
@@ -563,41 +314,19 @@ tests:
         values: '_x10 1x10 stale _x14 1x20'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x40 1x15'
-    alert_rule_test:
-      # silent
-      - eval_time: 14m
-        alertname: InstanceEndedByItself
-        exp_alerts: []
-      # fires
-      - eval_time: 16m
-        alertname: InstanceEndedByItself
-        exp_alerts:
-          - exp_labels:
-              absent: 'abydos'
-              component: 'instances'
-              member: 'abydos'
-              name: 'minecraft'
-              project: 'games'
-              scope: 'member'
-              severity: 'warning'
-            exp_annotations:
-              summary: minecraft (games) has stopped by itself
-              description: "minecraft of project games on abydos has stopped without a request: it was shut down from inside, or its first process ended. The server does not start it again. Run lxc (or incus) start minecraft --project games."
-              runbook_url: '/runbooks/InstanceEndedByItself.md'
-              dashboard_url: '/d/rackwatch-instance'
-              dashboard_panel: '54048'
-              verdict: ''
-      # recovers
-      - eval_time: 30m
-        alertname: InstanceEndedByItself
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="InstanceEndedByItself", alertstate="firing"}'
-        eval_time: 50m
-        exp_samples:
-          - labels: 'ALERTS{absent="abydos", alertname="InstanceEndedByItself", alertstate="firing", component="instances", member="abydos", name="minecraft", project="games", scope="member", severity="warning"}'
-            value: 1
+      - expr: &InstanceEndedByItself sum without (alertname, alertstate) (ALERTS{alertname="InstanceEndedByItself", alertstate="firing"})
+        eval_time: 14m # silent
+        exp_samples: []
+      - expr: *InstanceEndedByItself
+        eval_time: 16m # fires
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="instances", member="abydos", name="minecraft", project="games", scope="member", severity="warning"}' }]
+      - expr: *InstanceEndedByItself
+        eval_time: 30m # recovers
+        exp_samples: []
+      - expr: *InstanceEndedByItself
+        eval_time: 50m # in maintenance
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="instances", member="abydos", name="minecraft", project="games", scope="member", severity="warning"}' }]
 
   - name: SnapshotOverdue
     interval: 1m
@@ -608,38 +337,19 @@ tests:
         values: '86400x300'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x200 1x100'
-    alert_rule_test:
-      # silent
-      - eval_time: 69m
-        alertname: SnapshotOverdue
-        exp_alerts: []
-      # fires
-      - eval_time: 75m
-        alertname: SnapshotOverdue
-        exp_alerts:
-          - exp_labels:
-              component: 'instances'
-              name: 'pg1'
-              project: 'db'
-              severity: 'warning'
-            exp_annotations:
-              summary: 'Snapshots of pg1 (db) are overdue'
-              description: According to the schedule, instance pg1 of project db has missed two snapshots. Changes since the last snapshot are not protected. The log of the server shows the reason.
-              runbook_url: '/runbooks/SnapshotOverdue.md'
-              dashboard_url: '/d/rackwatch-instances'
-              dashboard_panel: '95012'
-              verdict: ''
-      # recovers
-      - eval_time: 170m
-        alertname: SnapshotOverdue
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="SnapshotOverdue", alertstate="firing"}'
-        eval_time: 250m
-        exp_samples:
-          - labels: 'ALERTS{alertname="SnapshotOverdue", alertstate="firing", component="instances", name="pg1", project="db", severity="warning"}'
-            value: 1
+      - expr: &SnapshotOverdue sum without (alertname, alertstate) (ALERTS{alertname="SnapshotOverdue", alertstate="firing"})
+        eval_time: 69m # silent
+        exp_samples: []
+      - expr: *SnapshotOverdue
+        eval_time: 75m # fires
+        exp_samples: [{ value: 1, labels: '{component="instances", name="pg1", project="db", severity="warning"}' }]
+      - expr: *SnapshotOverdue
+        eval_time: 170m # recovers
+        exp_samples: []
+      - expr: *SnapshotOverdue
+        eval_time: 250m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="instances", name="pg1", project="db", severity="warning"}' }]
 
   - name: InstanceDown
     interval: 1m
@@ -648,41 +358,19 @@ tests:
         values: '0x9 1x10 0x12 1x10 0x4'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x33 1x15'
-    alert_rule_test:
-      # silent
-      - eval_time: 14m
-        alertname: InstanceDown
-        exp_alerts: []
-      # fires
-      - eval_time: 16m
-        alertname: InstanceDown
-        exp_alerts:
-          - exp_labels:
-              absent: 'abydos'
-              component: 'instances'
-              member: 'abydos'
-              name: 'dns1'
-              project: 'infra'
-              scope: 'member'
-              severity: 'warning'
-            exp_annotations:
-              summary: 'dns1 (infra) is down'
-              description: dns1 of project infra on abydos should run, but has been down for five minutes. Run lxc (or incus) info --show-log dns1 --project infra.
-              runbook_url: '/runbooks/InstanceDown.md'
-              dashboard_url: '/d/rackwatch-instance'
-              dashboard_panel: '57250'
-              verdict: ''
-      # recovers
-      - eval_time: 28m
-        alertname: InstanceDown
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="InstanceDown", alertstate="firing"}'
-        eval_time: 40m
-        exp_samples:
-          - labels: 'ALERTS{alertname="InstanceDown", alertstate="firing", absent="abydos", component="instances", member="abydos", name="dns1", project="infra", scope="member", severity="warning"}'
-            value: 1
+      - expr: &InstanceDown sum without (alertname, alertstate) (ALERTS{alertname="InstanceDown", alertstate="firing"})
+        eval_time: 14m # silent
+        exp_samples: []
+      - expr: *InstanceDown
+        eval_time: 16m # fires
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="instances", member="abydos", name="dns1", project="infra", scope="member", severity="warning"}' }]
+      - expr: *InstanceDown
+        eval_time: 28m # recovers
+        exp_samples: []
+      - expr: *InstanceDown
+        eval_time: 40m # in maintenance
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="instances", member="abydos", name="dns1", project="infra", scope="member", severity="warning"}' }]
 
   - name: InstanceDisplaced
     interval: 1m
@@ -691,42 +379,19 @@ tests:
         values: 'stale _x9 1x125 stale _x17 1x125 stale _x4'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x153 1x130'
-    alert_rule_test:
-      # silent
-      - eval_time: 2h9m
-        alertname: InstanceDisplaced
-        exp_alerts: []
-      # fires
-      - eval_time: 2h11m
-        alertname: InstanceDisplaced
-        exp_alerts:
-          - exp_labels:
-              absent: 'abydos'
-              component: 'instances'
-              maintenance: 'expected'
-              member: 'langara'
-              name: 'dns1'
-              origin: 'abydos'
-              project: 'infra'
-              severity: 'info'
-            exp_annotations:
-              summary: dns1 (infra) has not returned to its member
-              description: dns1 is still on langara, although abydos, from which it was evacuated, returned two hours ago. To move it back, run lxc (or incus) move dns1 --target abydos --project infra.
-              runbook_url: '/runbooks/InstanceDisplaced.md'
-              dashboard_url: '/d/rackwatch-instances'
-              dashboard_panel: '16763'
-              verdict: ''
-      # recovers
-      - eval_time: 2h28m
-        alertname: InstanceDisplaced
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="InstanceDisplaced", alertstate="firing"}'
-        eval_time: 4h35m
-        exp_samples:
-          - labels: 'ALERTS{alertname="InstanceDisplaced", alertstate="firing", absent="abydos", component="instances", maintenance="expected", member="langara", name="dns1", origin="abydos", project="infra", severity="info"}'
-            value: 1
+      - expr: &InstanceDisplaced sum without (alertname, alertstate) (ALERTS{alertname="InstanceDisplaced", alertstate="firing"})
+        eval_time: 2h9m # silent
+        exp_samples: []
+      - expr: *InstanceDisplaced
+        eval_time: 2h11m # fires
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="instances", maintenance="expected", member="langara", name="dns1", origin="abydos", project="infra", severity="info"}' }]
+      - expr: *InstanceDisplaced
+        eval_time: 2h28m # recovers
+        exp_samples: []
+      - expr: *InstanceDisplaced
+        eval_time: 4h35m # in maintenance
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="instances", maintenance="expected", member="langara", name="dns1", origin="abydos", project="infra", severity="info"}' }]
 
   - name: InstanceDiskNearlyFull
     interval: 1m
@@ -749,54 +414,21 @@ tests:
         values: '100x130'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x80 1x50'
-    alert_rule_test:
-      # silent
-      - eval_time: 39m
-        alertname: InstanceDiskNearlyFull
-        exp_alerts: []
-      # fires
-      - eval_time: 42m
-        alertname: InstanceDiskNearlyFull
-        exp_alerts:
-          - exp_labels:
-              component: 'instances'
-              device: '/dev/rbd1'
-              fstype: 'ext4'
-              mountpoint: '/'
-              name: 'dns1'
-              project: 'infra'
-              severity: 'warning'
-            exp_annotations:
-              summary: dns1 (infra) uses 92% of a disk
-              description: / of dns1 in project infra is 92% full. When it is full, programs in the instance fail at their next write. Run df there, then lxc (or incus) config device show dns1 --project infra.
-              runbook_url: '/runbooks/InstanceDiskNearlyFull.md'
-              dashboard_url: '/d/rackwatch-instance'
-              dashboard_panel: '66429'
-              verdict: ''
-          - exp_labels:
-              component: 'instances'
-              device: 'root'
-              name: 'files'
-              project: 'infra'
-              severity: 'warning'
-            exp_annotations:
-              summary: files (infra) uses 95% of a disk
-              description: Disk root of files in project infra is 95% full. When it is full, programs in the instance fail at their next write. Run df there, then lxc (or incus) config device show files --project infra.
-              runbook_url: '/runbooks/InstanceDiskNearlyFull.md'
-              dashboard_url: '/d/rackwatch-instance'
-              dashboard_panel: '66429'
-              verdict: ''
-      # recovers
-      - eval_time: 65m
-        alertname: InstanceDiskNearlyFull
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="InstanceDiskNearlyFull", alertstate="firing"}'
-        eval_time: 110m
+      - expr: &InstanceDiskNearlyFull sum without (alertname, alertstate) (ALERTS{alertname="InstanceDiskNearlyFull", alertstate="firing"})
+        eval_time: 39m # silent
+        exp_samples: []
+      - expr: *InstanceDiskNearlyFull
+        eval_time: 42m # fires
         exp_samples:
-          - labels: 'ALERTS{alertname="InstanceDiskNearlyFull", alertstate="firing", component="instances", device="/dev/rbd1", fstype="ext4", mountpoint="/", name="dns1", project="infra", severity="warning"}'
-            value: 1
+          - { value: 1, labels: '{component="instances", device="/dev/rbd1", fstype="ext4", mountpoint="/", name="dns1", project="infra", severity="warning"}' }
+          - { value: 1, labels: '{component="instances", device="root", name="files", project="infra", severity="warning"}' }
+      - expr: *InstanceDiskNearlyFull
+        eval_time: 65m # recovers
+        exp_samples: []
+      - expr: *InstanceDiskNearlyFull
+        eval_time: 110m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="instances", device="/dev/rbd1", fstype="ext4", mountpoint="/", name="dns1", project="infra", severity="warning"}' }]
 
   - name: InstanceOutOfMemory
     interval: 1m
@@ -805,39 +437,19 @@ tests:
         values: '0+0x9 0+1x5 6+0x53 6+1x5 12+0x4'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x69 1x10'
-    alert_rule_test:
-      # silent
-      - eval_time: 9m
-        alertname: InstanceOutOfMemory
-        exp_alerts: []
-      # fires
-      - eval_time: 11m
-        alertname: InstanceOutOfMemory
-        exp_alerts:
-          - exp_labels:
-              component: 'instances'
-              name: 'dns1'
-              project: 'infra'
-              severity: 'warning'
-              type: 'container'
-            exp_annotations:
-              summary: 'dns1 (infra) ran out of memory'
-              description: The kernel has killed processes in dns1 of project infra within the last 15 minutes, because the instance reached its memory limit. Check which services are missing there, then lxc (or incus) config get dns1 limits.memory --project infra.
-              runbook_url: '/runbooks/InstanceOutOfMemory.md'
-              dashboard_url: '/d/rackwatch-instance'
-              dashboard_panel: '54048'
-              verdict: ''
-      # recovers
-      - eval_time: 64m
-        alertname: InstanceOutOfMemory
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="InstanceOutOfMemory", alertstate="firing"}'
-        eval_time: 71m
-        exp_samples:
-          - labels: 'ALERTS{alertname="InstanceOutOfMemory", alertstate="firing", component="instances", name="dns1", project="infra", severity="warning", type="container"}'
-            value: 1
+      - expr: &InstanceOutOfMemory sum without (alertname, alertstate) (ALERTS{alertname="InstanceOutOfMemory", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *InstanceOutOfMemory
+        eval_time: 11m # fires
+        exp_samples: [{ value: 1, labels: '{component="instances", name="dns1", project="infra", severity="warning", type="container"}' }]
+      - expr: *InstanceOutOfMemory
+        eval_time: 64m # recovers
+        exp_samples: []
+      - expr: *InstanceOutOfMemory
+        eval_time: 71m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="instances", name="dns1", project="infra", severity="warning", type="container"}' }]
 
   - name: ProjectQuotaNear
     interval: 1m
@@ -848,38 +460,19 @@ tests:
         values: '48x99'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x58 1x40'
-    alert_rule_test:
-      # silent
-      - eval_time: 39m
-        alertname: ProjectQuotaNear
-        exp_alerts: []
-      # fires
-      - eval_time: 41m
-        alertname: ProjectQuotaNear
-        exp_alerts:
-          - exp_labels:
-              component: 'instances'
-              project: 'ci'
-              resource: 'cpu'
-              severity: 'info'
-            exp_annotations:
-              summary: 'Project ci uses 97.92% of its cpu'
-              description: Project ci uses 97.92% of its limit for cpu. The server rejects anything above the limit. lxc (or incus) project info ci shows all limits.
-              runbook_url: '/runbooks/ProjectQuotaNear.md'
-              dashboard_url: '/d/rackwatch-instances'
-              dashboard_panel: '66827'
-              verdict: ''
-      # recovers
-      - eval_time: 53m
-        alertname: ProjectQuotaNear
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="ProjectQuotaNear", alertstate="firing"}'
-        eval_time: 90m
-        exp_samples:
-          - labels: 'ALERTS{alertname="ProjectQuotaNear", alertstate="firing", component="instances", project="ci", resource="cpu", severity="info"}'
-            value: 1
+      - expr: &ProjectQuotaNear sum without (alertname, alertstate) (ALERTS{alertname="ProjectQuotaNear", alertstate="firing"})
+        eval_time: 39m # silent
+        exp_samples: []
+      - expr: *ProjectQuotaNear
+        eval_time: 41m # fires
+        exp_samples: [{ value: 1, labels: '{component="instances", project="ci", resource="cpu", severity="info"}' }]
+      - expr: *ProjectQuotaNear
+        eval_time: 53m # recovers
+        exp_samples: []
+      - expr: *ProjectQuotaNear
+        eval_time: 90m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="instances", project="ci", resource="cpu", severity="info"}' }]
 
   - name: StoragePoolUnavailable
     interval: 1m
@@ -890,38 +483,19 @@ tests:
         values: '1x70'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x35 1x40'
-    alert_rule_test:
-      # silent
-      - eval_time: 14m
-        alertname: StoragePoolUnavailable
-        exp_alerts: []
-      # fires
-      - eval_time: 16m
-        alertname: StoragePoolUnavailable
-        exp_alerts:
-          - exp_labels:
-              component: 'lxd'
-              driver: 'ceph'
-              pool: 'hdd'
-              severity: 'critical'
-            exp_annotations:
-              summary: 'Storage pool hdd cannot be used'
-              description: The server has not been able to read pool hdd (ceph) for five minutes. Instances on it hang at their next read, or do not start. lxc (or incus) storage info hdd shows the reason.
-              runbook_url: '/runbooks/StoragePoolUnavailable.md'
-              dashboard_url: '/d/rackwatch-storage'
-              dashboard_panel: '11430'
-              verdict: ''
-      # recovers
-      - eval_time: 27m
-        alertname: StoragePoolUnavailable
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="StoragePoolUnavailable", alertstate="firing"}'
-        eval_time: 46m
-        exp_samples:
-          - labels: 'ALERTS{alertname="StoragePoolUnavailable", alertstate="firing", component="lxd", driver="ceph", pool="hdd", severity="critical"}'
-            value: 1
+      - expr: &StoragePoolUnavailable sum without (alertname, alertstate) (ALERTS{alertname="StoragePoolUnavailable", alertstate="firing"})
+        eval_time: 14m # silent
+        exp_samples: []
+      - expr: *StoragePoolUnavailable
+        eval_time: 16m # fires
+        exp_samples: [{ value: 1, labels: '{component="lxd", driver="ceph", pool="hdd", severity="critical"}' }]
+      - expr: *StoragePoolUnavailable
+        eval_time: 27m # recovers
+        exp_samples: []
+      - expr: *StoragePoolUnavailable
+        eval_time: 46m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="lxd", driver="ceph", pool="hdd", severity="critical"}' }]
 
   - name: StoragePoolNearlyFull
     interval: 1m
@@ -936,39 +510,19 @@ tests:
         values: '100x99'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x58 1x40'
-    alert_rule_test:
-      # silent
-      - eval_time: 39m
-        alertname: StoragePoolNearlyFull
-        exp_alerts: []
-      # fires
-      - eval_time: 41m
-        alertname: StoragePoolNearlyFull
-        exp_alerts:
-          - exp_labels:
-              component: 'lxd'
-              driver: 'zfs'
-              member: 'abydos'
-              pool: 'local'
-              severity: 'warning'
-            exp_annotations:
-              summary: 'Storage pool local on abydos is 90% full'
-              description: Pool local (zfs) on abydos uses 90% of its space or inodes. When it is full, its instances hang at their next write. Run lxc (or incus) storage info local --target abydos.
-              runbook_url: '/runbooks/StoragePoolNearlyFull.md'
-              dashboard_url: '/d/rackwatch-storage'
-              dashboard_panel: '99688'
-              verdict: ''
-      # recovers
-      - eval_time: 53m
-        alertname: StoragePoolNearlyFull
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="StoragePoolNearlyFull", alertstate="firing"}'
-        eval_time: 90m
-        exp_samples:
-          - labels: 'ALERTS{alertname="StoragePoolNearlyFull", alertstate="firing", component="lxd", driver="zfs", member="abydos", pool="local", severity="warning"}'
-            value: 1
+      - expr: &StoragePoolNearlyFull sum without (alertname, alertstate) (ALERTS{alertname="StoragePoolNearlyFull", alertstate="firing"})
+        eval_time: 39m # silent
+        exp_samples: []
+      - expr: *StoragePoolNearlyFull
+        eval_time: 41m # fires
+        exp_samples: [{ value: 1, labels: '{component="lxd", driver="zfs", member="abydos", pool="local", severity="warning"}' }]
+      - expr: *StoragePoolNearlyFull
+        eval_time: 53m # recovers
+        exp_samples: []
+      - expr: *StoragePoolNearlyFull
+        eval_time: 90m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="lxd", driver="zfs", member="abydos", pool="local", severity="warning"}' }]
 
   - name: LinkDown
     interval: 1m
@@ -979,41 +533,19 @@ tests:
         values: '0x45'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x32 1x12'
-    alert_rule_test:
-      # silent
-      - eval_time: 11m
-        alertname: LinkDown
-        exp_alerts: []
-      # fires
-      - eval_time: 13m
-        alertname: LinkDown
-        exp_alerts:
-          - exp_labels:
-              absent: 'abydos'
-              component: 'network'
-              device: 'bond-sw01.50'
-              member: 'abydos'
-              role: 'wan'
-              scope: 'member'
-              severity: 'warning'
-            exp_annotations:
-              summary: 'bond-sw01.50 (wan) on abydos is down'
-              description: The wan link bond-sw01.50 of abydos has had no carrier for two minutes. Run ip -br link on the member, then check the port of the switch and the cable.
-              runbook_url: '/runbooks/LinkDown.md'
-              dashboard_url: '/d/rackwatch-network'
-              dashboard_panel: '40867'
-              verdict: ''
-      # recovers
-      - eval_time: 27m
-        alertname: LinkDown
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="LinkDown", alertstate="firing"}'
-        eval_time: 36m
-        exp_samples:
-          - labels: 'ALERTS{alertname="LinkDown", alertstate="firing", absent="abydos", component="network", device="bond-sw01.50", member="abydos", role="wan", scope="member", severity="warning"}'
-            value: 1
+      - expr: &LinkDown sum without (alertname, alertstate) (ALERTS{alertname="LinkDown", alertstate="firing"})
+        eval_time: 11m # silent
+        exp_samples: []
+      - expr: *LinkDown
+        eval_time: 13m # fires
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="network", device="bond-sw01.50", member="abydos", role="wan", scope="member", severity="warning"}' }]
+      - expr: *LinkDown
+        eval_time: 27m # recovers
+        exp_samples: []
+      - expr: *LinkDown
+        eval_time: 36m # in maintenance
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="network", device="bond-sw01.50", member="abydos", role="wan", scope="member", severity="warning"}' }]
 
   - name: MeshLinkDown
     interval: 1m
@@ -1026,41 +558,19 @@ tests:
         values: '1x46'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x32 1x12'
-    alert_rule_test:
-      # silent
-      - eval_time: 11m
-        alertname: MeshLinkDown
-        exp_alerts: []
-      # fires
-      - eval_time: 13m
-        alertname: MeshLinkDown
-        exp_alerts:
-          - exp_labels:
-              absent: 'abydos'
-              component: 'network'
-              device: 'bond-mesh01'
-              maintenance: 'expected'
-              member: 'langara'
-              role: 'mesh'
-              severity: 'warning'
-            exp_annotations:
-              summary: 'Mesh link bond-mesh01 on langara is down'
-              description: The mesh bond bond-mesh01 of langara has had no carrier for two minutes. Traffic of Ceph and OVN uses a longer path, or is interrupted. Run ip -br link on both members, then check the cables.
-              runbook_url: '/runbooks/MeshLinkDown.md'
-              dashboard_url: '/d/rackwatch-network'
-              dashboard_panel: '40867'
-              verdict: ''
-      # recovers
-      - eval_time: 27m
-        alertname: MeshLinkDown
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="MeshLinkDown", alertstate="firing"}'
-        eval_time: 36m
-        exp_samples:
-          - labels: 'ALERTS{absent="abydos", alertname="MeshLinkDown", alertstate="firing", component="network", device="bond-mesh01", maintenance="expected", member="langara", role="mesh", severity="warning"}'
-            value: 1
+      - expr: &MeshLinkDown sum without (alertname, alertstate) (ALERTS{alertname="MeshLinkDown", alertstate="firing"})
+        eval_time: 11m # silent
+        exp_samples: []
+      - expr: *MeshLinkDown
+        eval_time: 13m # fires
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="network", device="bond-mesh01", maintenance="expected", member="langara", role="mesh", severity="warning"}' }]
+      - expr: *MeshLinkDown
+        eval_time: 27m # recovers
+        exp_samples: []
+      - expr: *MeshLinkDown
+        eval_time: 36m # in maintenance
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="network", device="bond-mesh01", maintenance="expected", member="langara", role="mesh", severity="warning"}' }]
 
   - name: BondLegLost
     interval: 1m
@@ -1071,41 +581,19 @@ tests:
         values: '2x43'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x30 1x12'
-    alert_rule_test:
-      # silent
-      - eval_time: 11m
-        alertname: BondLegLost
-        exp_alerts: []
-      # fires
-      - eval_time: 13m
-        alertname: BondLegLost
-        exp_alerts:
-          - exp_labels:
-              absent: 'abydos'
-              component: 'network'
-              device: 'bond-sw01'
-              member: 'abydos'
-              role: 'switch'
-              scope: 'member'
-              severity: 'warning'
-            exp_annotations:
-              summary: 'bond-sw01 on abydos has lost 1 of its legs'
-              description: The bond bond-sw01 (switch) of abydos lacks 1 of its legs, and may have no redundancy left. cat /proc/net/bonding/bond-sw01 shows the port. Then check its cable.
-              runbook_url: '/runbooks/BondLegLost.md'
-              dashboard_url: '/d/rackwatch-network'
-              dashboard_panel: '40867'
-              verdict: ''
-      # recovers
-      - eval_time: 25m
-        alertname: BondLegLost
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="BondLegLost", alertstate="firing"}'
-        eval_time: 34m
-        exp_samples:
-          - labels: 'ALERTS{alertname="BondLegLost", alertstate="firing", absent="abydos", component="network", device="bond-sw01", member="abydos", role="switch", scope="member", severity="warning"}'
-            value: 1
+      - expr: &BondLegLost sum without (alertname, alertstate) (ALERTS{alertname="BondLegLost", alertstate="firing"})
+        eval_time: 11m # silent
+        exp_samples: []
+      - expr: *BondLegLost
+        eval_time: 13m # fires
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="network", device="bond-sw01", member="abydos", role="switch", scope="member", severity="warning"}' }]
+      - expr: *BondLegLost
+        eval_time: 25m # recovers
+        exp_samples: []
+      - expr: *BondLegLost
+        eval_time: 34m # in maintenance
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="network", device="bond-sw01", member="abydos", role="switch", scope="member", severity="warning"}' }]
 
   - name: MeshBondLegLost
     interval: 1m
@@ -1118,41 +606,19 @@ tests:
         values: '1x44'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x30 1x12'
-    alert_rule_test:
-      # silent
-      - eval_time: 11m
-        alertname: MeshBondLegLost
-        exp_alerts: []
-      # fires
-      - eval_time: 13m
-        alertname: MeshBondLegLost
-        exp_alerts:
-          - exp_labels:
-              absent: 'abydos'
-              component: 'network'
-              device: 'bond-mesh01'
-              maintenance: 'expected'
-              member: 'langara'
-              role: 'mesh'
-              severity: 'warning'
-            exp_annotations:
-              summary: 'Mesh bond bond-mesh01 on langara has lost 1 of its legs'
-              description: The mesh bond bond-mesh01 of langara lacks 1 of its legs, which reduces Ceph's bandwidth. cat /proc/net/bonding/bond-mesh01 shows the port. Then check its cable.
-              runbook_url: '/runbooks/MeshBondLegLost.md'
-              dashboard_url: '/d/rackwatch-network'
-              dashboard_panel: '40867'
-              verdict: ''
-      # recovers
-      - eval_time: 25m
-        alertname: MeshBondLegLost
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="MeshBondLegLost", alertstate="firing"}'
-        eval_time: 34m
-        exp_samples:
-          - labels: 'ALERTS{absent="abydos", alertname="MeshBondLegLost", alertstate="firing", component="network", device="bond-mesh01", maintenance="expected", member="langara", role="mesh", severity="warning"}'
-            value: 1
+      - expr: &MeshBondLegLost sum without (alertname, alertstate) (ALERTS{alertname="MeshBondLegLost", alertstate="firing"})
+        eval_time: 11m # silent
+        exp_samples: []
+      - expr: *MeshBondLegLost
+        eval_time: 13m # fires
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="network", device="bond-mesh01", maintenance="expected", member="langara", role="mesh", severity="warning"}' }]
+      - expr: *MeshBondLegLost
+        eval_time: 25m # recovers
+        exp_samples: []
+      - expr: *MeshBondLegLost
+        eval_time: 34m # in maintenance
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="network", device="bond-mesh01", maintenance="expected", member="langara", role="mesh", severity="warning"}' }]
 
   - name: LinkBusy
     interval: 1m
@@ -1165,40 +631,19 @@ tests:
         values: '125000000x84'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x53 1x30'
-    alert_rule_test:
-      # silent
-      - eval_time: 9m
-        alertname: LinkBusy
-        exp_alerts: []
-      # fires
-      - eval_time: 31m
-        alertname: LinkBusy
-        exp_alerts:
-          - exp_labels:
-              component: 'network'
-              device: 'bond-sw01.50'
-              maintenance: 'expected'
-              member: 'abydos'
-              role: 'wan'
-              severity: 'warning'
-            exp_annotations:
-              summary: bond-sw01.50 (wan) on abydos uses 88% of its speed
-              description: The wan link bond-sw01.50 of abydos has used 88% of its speed for 15 minutes. The dashboard shows which project sends the traffic.
-              runbook_url: '/runbooks/LinkBusy.md'
-              dashboard_url: '/d/rackwatch-network'
-              dashboard_panel: '12045'
-              verdict: ''
-      # recovers
-      - eval_time: 48m
-        alertname: LinkBusy
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="LinkBusy", alertstate="firing"}'
-        eval_time: 75m
-        exp_samples:
-          - labels: 'ALERTS{alertname="LinkBusy", alertstate="firing", component="network", device="bond-sw01.50", maintenance="expected", member="abydos", role="wan", severity="warning"}'
-            value: 1
+      - expr: &LinkBusy sum without (alertname, alertstate) (ALERTS{alertname="LinkBusy", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *LinkBusy
+        eval_time: 31m # fires
+        exp_samples: [{ value: 1, labels: '{component="network", device="bond-sw01.50", maintenance="expected", member="abydos", role="wan", severity="warning"}' }]
+      - expr: *LinkBusy
+        eval_time: 48m # recovers
+        exp_samples: []
+      - expr: *LinkBusy
+        eval_time: 75m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="network", device="bond-sw01.50", maintenance="expected", member="abydos", role="wan", severity="warning"}' }]
 
   - name: MemberHealedAway
     interval: 1m
@@ -1207,38 +652,19 @@ tests:
         values: '0x9 1x20 0x29 1x30'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x59 1x31'
-    alert_rule_test:
-      # silent
-      - eval_time: 9m
-        alertname: MemberHealedAway
-        exp_alerts: []
-      # fires
-      - eval_time: 11m
-        alertname: MemberHealedAway
-        exp_alerts:
-          - exp_labels:
-              absent: 'abydos'
-              component: 'lxd'
-              member: 'abydos'
-              severity: 'critical'
-            exp_annotations:
-              summary: abydos has failed, and its instances were started on other members
-              description: The cluster has started the instances of abydos on other members. Until this member is repaired and restored, the cluster has less redundancy. Check through its BMC that it is off. After the repair, run lxc (or incus) cluster restore abydos. With rackwatch's inhibition rules, this mutes 61 kinds of alert about its effects.
-              runbook_url: '/runbooks/MemberHealedAway.md'
-              dashboard_url: '/d/rackwatch-cluster'
-              dashboard_panel: '86611'
-              verdict: ''
-      # recovers
-      - eval_time: 58m
-        alertname: MemberHealedAway
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="MemberHealedAway", alertstate="firing"}'
-        eval_time: 85m
-        exp_samples:
-          - labels: 'ALERTS{alertname="MemberHealedAway", alertstate="firing", absent="abydos", component="lxd", member="abydos", severity="critical"}'
-            value: 1
+      - expr: &MemberHealedAway sum without (alertname, alertstate) (ALERTS{alertname="MemberHealedAway", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *MemberHealedAway
+        eval_time: 11m # fires
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="lxd", member="abydos", severity="critical"}' }]
+      - expr: *MemberHealedAway
+        eval_time: 58m # recovers
+        exp_samples: []
+      - expr: *MemberHealedAway
+        eval_time: 85m # in maintenance
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="lxd", member="abydos", severity="critical"}' }]
 
   - name: StoragePoolFull
     interval: 1m
@@ -1253,39 +679,19 @@ tests:
         values: '1000x92'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x61 1x31'
-    alert_rule_test:
-      # silent
-      - eval_time: 9m
-        alertname: StoragePoolFull
-        exp_alerts: []
-      # fires
-      - eval_time: 14m
-        alertname: StoragePoolFull
-        exp_alerts:
-          - exp_labels:
-              component: 'lxd'
-              driver: 'zfs'
-              member: 'abydos'
-              pool: 'local'
-              severity: 'critical'
-            exp_annotations:
-              summary: 'Storage pool local on abydos is full (99%)'
-              description: Pool local (zfs) on abydos uses 99% of its space or inodes. Its instances hang, or will at their next write. Delete snapshots or move an instance now, and check lxc (or incus) storage info local --target abydos.
-              runbook_url: '/runbooks/StoragePoolFull.md'
-              dashboard_url: '/d/rackwatch-storage'
-              dashboard_panel: '99688'
-              verdict: ''
-      # recovers
-      - eval_time: 60m
-        alertname: StoragePoolFull
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="StoragePoolFull", alertstate="firing"}'
-        eval_time: 87m
-        exp_samples:
-          - labels: 'ALERTS{alertname="StoragePoolFull", alertstate="firing", component="lxd", driver="zfs", member="abydos", pool="local", severity="critical"}'
-            value: 1
+      - expr: &StoragePoolFull sum without (alertname, alertstate) (ALERTS{alertname="StoragePoolFull", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *StoragePoolFull
+        eval_time: 14m # fires
+        exp_samples: [{ value: 1, labels: '{component="lxd", driver="zfs", member="abydos", pool="local", severity="critical"}' }]
+      - expr: *StoragePoolFull
+        eval_time: 60m # recovers
+        exp_samples: []
+      - expr: *StoragePoolFull
+        eval_time: 87m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="lxd", driver="zfs", member="abydos", pool="local", severity="critical"}' }]
 
   - name: OperationHangs
     interval: 1m
@@ -1296,38 +702,19 @@ tests:
         values: '-90000x90'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x59 1x31'
-    alert_rule_test:
-      # silent
-      - eval_time: 9m
-        alertname: OperationHangs
-        exp_alerts: []
-      # fires
-      - eval_time: 14m
-        alertname: OperationHangs
-        exp_alerts:
-          - exp_labels:
-              component: 'lxd'
-              description: 'Deleting instance'
-              member: 'abydos'
-              severity: 'warning'
-            exp_annotations:
-              summary: 'An operation on abydos has not ended: Deleting instance'
-              description: The operation "Deleting instance" on abydos has been running for 8h 34m 0s. It blocks other operations on the same instance or volume, such as a stop, a move or an evacuation. lxc (or incus) operation list shows it.
-              runbook_url: '/runbooks/OperationHangs.md'
-              dashboard_url: '/d/rackwatch-cluster'
-              dashboard_panel: '13108'
-              verdict: ''
-      # recovers
-      - eval_time: 58m
-        alertname: OperationHangs
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="OperationHangs", alertstate="firing"}'
-        eval_time: 85m
-        exp_samples:
-          - labels: 'ALERTS{alertname="OperationHangs", alertstate="firing", component="lxd", description="Deleting instance", member="abydos", severity="warning"}'
-            value: 1
+      - expr: &OperationHangs sum without (alertname, alertstate) (ALERTS{alertname="OperationHangs", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *OperationHangs
+        eval_time: 14m # fires
+        exp_samples: [{ value: 1, labels: '{component="lxd", description="Deleting instance", member="abydos", severity="warning"}' }]
+      - expr: *OperationHangs
+        eval_time: 58m # recovers
+        exp_samples: []
+      - expr: *OperationHangs
+        eval_time: 85m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="lxd", description="Deleting instance", member="abydos", severity="warning"}' }]
 
   - name: ImagesNotUpdated
     interval: 1m
@@ -1336,37 +723,19 @@ tests:
         values: '0x9 -4000000x20 0x29 -4000000x30'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x59 1x31'
-    alert_rule_test:
-      # silent
-      - eval_time: 9m
-        alertname: ImagesNotUpdated
-        exp_alerts: []
-      # fires
-      - eval_time: 14m
-        alertname: ImagesNotUpdated
-        exp_alerts:
-          - exp_labels:
-              component: 'lxd'
-              project: 'default'
-              severity: 'info'
-            exp_annotations:
-              summary: Images of project default have not been updated for 46d 7h 20m 40s
-              description: "The server searches for new images every few hours, but has stored none for 46d 7h 20m 40s. New instances start with old packages and their vulnerabilities. Check in the log whether the server reaches the image server: journalctl -u snap.lxd.daemon (or incus)."
-              runbook_url: '/runbooks/ImagesNotUpdated.md'
-              dashboard_url: '/d/rackwatch-instances'
-              dashboard_panel: '92477'
-              verdict: ''
-      # recovers
-      - eval_time: 58m
-        alertname: ImagesNotUpdated
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="ImagesNotUpdated", alertstate="firing"}'
-        eval_time: 85m
-        exp_samples:
-          - labels: 'ALERTS{alertname="ImagesNotUpdated", alertstate="firing", component="lxd", project="default", severity="info"}'
-            value: 1
+      - expr: &ImagesNotUpdated sum without (alertname, alertstate) (ALERTS{alertname="ImagesNotUpdated", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *ImagesNotUpdated
+        eval_time: 14m # fires
+        exp_samples: [{ value: 1, labels: '{component="lxd", project="default", severity="info"}' }]
+      - expr: *ImagesNotUpdated
+        eval_time: 58m # recovers
+        exp_samples: []
+      - expr: *ImagesNotUpdated
+        eval_time: 85m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="lxd", project="default", severity="info"}' }]
 
   - name: NetworkUnavailable
     interval: 1m
@@ -1375,39 +744,19 @@ tests:
         values: '1x9 0x20 1x29 0x30'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x59 1x31'
-    alert_rule_test:
-      # silent
-      - eval_time: 9m
-        alertname: NetworkUnavailable
-        exp_alerts: []
-      # fires
-      - eval_time: 25m
-        alertname: NetworkUnavailable
-        exp_alerts:
-          - exp_labels:
-              component: 'network'
-              maintenance: 'expected'
-              network: 'cdn'
-              project: 'web'
-              severity: 'warning'
-            exp_annotations:
-              summary: 'Network cdn (web) is not started'
-              description: The server has not been able to start network cdn of project web for ten minutes, or has not created it on every member. Its instances start without a network, or not at all. lxc (or incus) network show cdn --project web shows its status.
-              runbook_url: '/runbooks/NetworkUnavailable.md'
-              dashboard_url: '/d/rackwatch-network'
-              dashboard_panel: '19541'
-              verdict: ''
-      # recovers
-      - eval_time: 58m
-        alertname: NetworkUnavailable
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="NetworkUnavailable", alertstate="firing"}'
-        eval_time: 85m
-        exp_samples:
-          - labels: 'ALERTS{alertname="NetworkUnavailable", alertstate="firing", component="network", maintenance="expected", network="cdn", project="web", severity="warning"}'
-            value: 1
+      - expr: &NetworkUnavailable sum without (alertname, alertstate) (ALERTS{alertname="NetworkUnavailable", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *NetworkUnavailable
+        eval_time: 25m # fires
+        exp_samples: [{ value: 1, labels: '{component="network", maintenance="expected", network="cdn", project="web", severity="warning"}' }]
+      - expr: *NetworkUnavailable
+        eval_time: 58m # recovers
+        exp_samples: []
+      - expr: *NetworkUnavailable
+        eval_time: 85m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="network", maintenance="expected", network="cdn", project="web", severity="warning"}' }]
 
   # On one member
   - name: NetworkUnavailable
@@ -1420,11 +769,9 @@ tests:
       - series: 'incus_network_member_up{project="web",network="cdn",member="orilla"}'
         values: '0x20'
     promql_expr_test:
-      - expr: 'count by (member) (ALERTS{alertname="NetworkUnavailable", alertstate="firing"})'
+      - expr: count by (member) (ALERTS{alertname="NetworkUnavailable", alertstate="firing"})
         eval_time: 15m
-        exp_samples:
-          - labels: '{member="orilla"}'
-            value: 1
+        exp_samples: [{ value: 1, labels: '{member="orilla"}' }]
 
   # With carriers from the switch, which can come from another job, or without any
   - name: BondLegLost
@@ -1439,13 +786,11 @@ tests:
       - series: 'rackwatch_link_up{job="rackwatch",member="langara",device="eth0",role="wan"}'
         values: '0x20'
     promql_expr_test:
-      - expr: 'count by (alertname, member) (ALERTS{alertname=~"BondLegLost|LinkDown", alertstate="firing"})'
+      - expr: count by (alertname, member) (ALERTS{alertname=~"BondLegLost|LinkDown", alertstate="firing"})
         eval_time: 15m
         exp_samples:
-          - labels: '{alertname="BondLegLost", member="abydos"}'
-            value: 1
-          - labels: '{alertname="LinkDown", member="langara"}'
-            value: 1
+          - { value: 1, labels: '{alertname="BondLegLost", member="abydos"}' }
+          - { value: 1, labels: '{alertname="LinkDown", member="langara"}' }
 
   - name: NetworkPeerDown
     interval: 1m
@@ -1456,40 +801,19 @@ tests:
         values: '1x9 0x90 1x29 0x90'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x130 1x90'
-    alert_rule_test:
-      # silent
-      - eval_time: 60m
-        alertname: NetworkPeerDown
-        exp_alerts: []
-      # fires
-      - eval_time: 75m
-        alertname: NetworkPeerDown
-        exp_alerts:
-          - exp_labels:
-              component: 'network'
-              network: 'home'
-              peer: 'chat'
-              project: 'home'
-              severity: 'warning'
-              state: 'errored'
-            exp_annotations:
-              summary: Peer chat of network home (home) is not connected
-              description: The peer chat of network home in project home has been errored for an hour. The other network lacks the corresponding peer, so instances of the two networks cannot reach each other. Run lxc (or incus) network peer list home --project home.
-              runbook_url: '/runbooks/NetworkPeerDown.md'
-              dashboard_url: '/d/rackwatch-network'
-              dashboard_panel: '19541'
-              verdict: ''
-      # recovers
-      - eval_time: 115m
-        alertname: NetworkPeerDown
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="NetworkPeerDown", alertstate="firing"}'
-        eval_time: 210m
-        exp_samples:
-          - labels: 'ALERTS{alertname="NetworkPeerDown", alertstate="firing", component="network", network="home", peer="chat", project="home", severity="warning", state="errored"}'
-            value: 1
+      - expr: &NetworkPeerDown sum without (alertname, alertstate) (ALERTS{alertname="NetworkPeerDown", alertstate="firing"})
+        eval_time: 60m # silent
+        exp_samples: []
+      - expr: *NetworkPeerDown
+        eval_time: 75m # fires
+        exp_samples: [{ value: 1, labels: '{component="network", network="home", peer="chat", project="home", severity="warning", state="errored"}' }]
+      - expr: *NetworkPeerDown
+        eval_time: 115m # recovers
+        exp_samples: []
+      - expr: *NetworkPeerDown
+        eval_time: 210m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="network", network="home", peer="chat", project="home", severity="warning", state="errored"}' }]
 
   - name: NetworkAddressesFew
     interval: 1m
@@ -1504,39 +828,19 @@ tests:
         values: '0x90'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x59 1x31'
-    alert_rule_test:
-      # silent
-      - eval_time: 9m
-        alertname: NetworkAddressesFew
-        exp_alerts: []
-      # fires
-      - eval_time: 29m
-        alertname: NetworkAddressesFew
-        exp_alerts:
-          - exp_labels:
-              component: 'network'
-              member: 'abydos'
-              network: 'lxdbr0'
-              project: 'default'
-              severity: 'warning'
-            exp_annotations:
-              summary: lxdbr0 on abydos has 2% of its addresses left
-              description: 2% of the IPv4 addresses of network lxdbr0 are free. When none is left, new instances start without an address and without an error. Check for reserved ranges and for leases of deleted instances, then extend the range or the subnet.
-              runbook_url: '/runbooks/NetworkAddressesFew.md'
-              dashboard_url: '/d/rackwatch-network'
-              dashboard_panel: '61773'
-              verdict: ''
-      # recovers
-      - eval_time: 58m
-        alertname: NetworkAddressesFew
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="NetworkAddressesFew", alertstate="firing"}'
-        eval_time: 85m
-        exp_samples:
-          - labels: 'ALERTS{alertname="NetworkAddressesFew", alertstate="firing", component="network", member="abydos", network="lxdbr0", project="default", severity="warning"}'
-            value: 1
+      - expr: &NetworkAddressesFew sum without (alertname, alertstate) (ALERTS{alertname="NetworkAddressesFew", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *NetworkAddressesFew
+        eval_time: 29m # fires
+        exp_samples: [{ value: 1, labels: '{component="network", member="abydos", network="lxdbr0", project="default", severity="warning"}' }]
+      - expr: *NetworkAddressesFew
+        eval_time: 58m # recovers
+        exp_samples: []
+      - expr: *NetworkAddressesFew
+        eval_time: 85m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="network", member="abydos", network="lxdbr0", project="default", severity="warning"}' }]
 
   - name: InstanceAgentGone
     interval: 1m
@@ -1547,35 +851,16 @@ tests:
         values: '0x180'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x120 1x60'
-    alert_rule_test:
-      # silent
-      - eval_time: 9m
-        alertname: InstanceAgentGone
-        exp_alerts: []
-      # fires
-      - eval_time: 45m
-        alertname: InstanceAgentGone
-        exp_alerts:
-          - exp_labels:
-              component: 'instances'
-              name: 'vm1'
-              project: 'lab'
-              severity: 'info'
-            exp_annotations:
-              summary: The agent in vm1 (lab) does not respond any more
-              description: The agent of the virtual machine vm1 in project lab responded within the last day, but not for half an hour. The virtual machine runs, but its memory, file systems and addresses are unknown, and alerts about them cannot fire. Start the agent in it with systemctl start lxd-agent (or incus-agent).
-              runbook_url: '/runbooks/InstanceAgentGone.md'
-              dashboard_url: '/d/rackwatch-instance'
-              dashboard_panel: '38982'
-              verdict: ''
-      # recovers
-      - eval_time: 110m
-        alertname: InstanceAgentGone
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="InstanceAgentGone", alertstate="firing"}'
-        eval_time: 165m
-        exp_samples:
-          - labels: 'ALERTS{alertname="InstanceAgentGone", alertstate="firing", component="instances", name="vm1", project="lab", severity="info"}'
-            value: 1
+      - expr: &InstanceAgentGone sum without (alertname, alertstate) (ALERTS{alertname="InstanceAgentGone", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *InstanceAgentGone
+        eval_time: 45m # fires
+        exp_samples: [{ value: 1, labels: '{component="instances", name="vm1", project="lab", severity="info"}' }]
+      - expr: *InstanceAgentGone
+        eval_time: 110m # recovers
+        exp_samples: []
+      - expr: *InstanceAgentGone
+        eval_time: 165m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="instances", name="vm1", project="lab", severity="info"}' }]

@@ -12,37 +12,19 @@ tests:
         values: '1x173'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x131 1x41'
-    alert_rule_test:
-      # silent
-      - eval_time: 30m
-        alertname: SwitchDown
-        exp_alerts: []
-      # fires
-      - eval_time: 36m
-        alertname: SwitchDown
-        exp_alerts:
-          - exp_labels:
-              component: 'switch'
-              severity: 'critical'
-              switch: 'sw01'
-            exp_annotations:
-              summary: Switch sw01 does not respond
-              description: sw01 has not responded for two minutes. If members do not respond either, the switch has failed. Otherwise the cause is its management port, its SNMP agent or the login. Check its lights, then run rackwatch doctor.
-              runbook_url: '/runbooks/SwitchDown.md'
-              dashboard_url: '/d/rackwatch-switch'
-              dashboard_panel: '35084'
-              verdict: ''
-      # recovers
-      - eval_time: 70m
-        alertname: SwitchDown
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="SwitchDown", alertstate="firing"}'
-        eval_time: 143m
-        exp_samples:
-          - labels: 'ALERTS{alertname="SwitchDown", alertstate="firing", component="switch", severity="critical", switch="sw01"}'
-            value: 1
+      - expr: &SwitchDown sum without (alertname, alertstate) (ALERTS{alertname="SwitchDown", alertstate="firing"})
+        eval_time: 30m # silent
+        exp_samples: []
+      - expr: *SwitchDown
+        eval_time: 36m # fires
+        exp_samples: [{ value: 1, labels: '{component="switch", severity="critical", switch="sw01"}' }]
+      - expr: *SwitchDown
+        eval_time: 70m # recovers
+        exp_samples: []
+      - expr: *SwitchDown
+        eval_time: 143m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="switch", severity="critical", switch="sw01"}' }]
 
   - name: SwitchPortDown
     interval: 1m
@@ -61,40 +43,19 @@ tests:
         values: '1x173'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x131 1x41'
-    alert_rule_test:
-      # silent
-      - eval_time: 30m
-        alertname: SwitchPortDown
-        exp_alerts: []
-      # fires
-      - eval_time: 36m
-        alertname: SwitchPortDown
-        exp_alerts:
-          - exp_labels:
-              component: 'switch'
-              ifAlias: 'abydos eno1'
-              ifName: 'Gi1/0/1'
-              role: 'wan'
-              severity: 'warning'
-              switch: 'sw01'
-            exp_annotations:
-              summary: 'Port Gi1/0/1 of sw01 (abydos eno1) has no link'
-              description: The role of this port is wan. Check first whether the device at the other end is switched on, then the cable. Run show interfaces Gi1/0/1 status on the switch.
-              runbook_url: '/runbooks/SwitchPortDown.md'
-              dashboard_url: '/d/rackwatch-switch'
-              dashboard_panel: '25936'
-              verdict: ''
-      # recovers
-      - eval_time: 70m
-        alertname: SwitchPortDown
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="SwitchPortDown", alertstate="firing"}'
-        eval_time: 143m
-        exp_samples:
-          - labels: 'ALERTS{alertname="SwitchPortDown", alertstate="firing", component="switch", ifAlias="abydos eno1", ifName="Gi1/0/1", role="wan", severity="warning", switch="sw01"}'
-            value: 1
+      - expr: &SwitchPortDown sum without (alertname, alertstate) (ALERTS{alertname="SwitchPortDown", alertstate="firing"})
+        eval_time: 30m # silent
+        exp_samples: []
+      - expr: *SwitchPortDown
+        eval_time: 36m # fires
+        exp_samples: [{ value: 1, labels: '{component="switch", ifAlias="abydos eno1", ifName="Gi1/0/1", role="wan", severity="warning", switch="sw01"}' }]
+      - expr: *SwitchPortDown
+        eval_time: 70m # recovers
+        exp_samples: []
+      - expr: *SwitchPortDown
+        eval_time: 143m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="switch", ifAlias="abydos eno1", ifName="Gi1/0/1", role="wan", severity="warning", switch="sw01"}' }]
 
   - name: SwitchLagLegMissing
     interval: 1m
@@ -111,41 +72,19 @@ tests:
         values: '1x200'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x144 1x54'
-    alert_rule_test:
-      # silent
-      - eval_time: 43m
-        alertname: SwitchLagLegMissing
-        exp_alerts: []
-      # fires
-      - eval_time: 49m
-        alertname: SwitchLagLegMissing
-        exp_alerts:
-          - exp_labels:
-              absent: 'abydos'
-              component: 'switch'
-              ifName: 'Gi1/0/1'
-              lag: 'Po1'
-              maintenance: 'expected'
-              severity: 'warning'
-              switch: 'sw01'
-            exp_annotations:
-              summary: Port Gi1/0/1 of sw01 is not active in its bundle
-              description: The port has a link, but the two ends do not agree that it belongs to Po1. The bundle has less bandwidth and no redundancy, which the server may not detect. Compare show lacp neighbor with /proc/net/bonding on the server.
-              runbook_url: '/runbooks/SwitchLagLegMissing.md'
-              dashboard_url: '/d/rackwatch-switch'
-              dashboard_panel: '84829'
-              verdict: ''
-      # recovers
-      - eval_time: 83m
-        alertname: SwitchLagLegMissing
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="SwitchLagLegMissing", alertstate="firing"}'
-        eval_time: 169m
-        exp_samples:
-          - labels: 'ALERTS{absent="abydos", alertname="SwitchLagLegMissing", alertstate="firing", component="switch", ifName="Gi1/0/1", lag="Po1", maintenance="expected", severity="warning", switch="sw01"}'
-            value: 1
+      - expr: &SwitchLagLegMissing sum without (alertname, alertstate) (ALERTS{alertname="SwitchLagLegMissing", alertstate="firing"})
+        eval_time: 43m # silent
+        exp_samples: []
+      - expr: *SwitchLagLegMissing
+        eval_time: 49m # fires
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="switch", ifName="Gi1/0/1", lag="Po1", maintenance="expected", severity="warning", switch="sw01"}' }]
+      - expr: *SwitchLagLegMissing
+        eval_time: 83m # recovers
+        exp_samples: []
+      - expr: *SwitchLagLegMissing
+        eval_time: 169m # in maintenance
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="switch", ifName="Gi1/0/1", lag="Po1", maintenance="expected", severity="warning", switch="sw01"}' }]
 
   - name: SwitchFcsErrors
     interval: 1m
@@ -156,39 +95,19 @@ tests:
         values: '4711x199'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x144 1x54'
-    alert_rule_test:
-      # silent
-      - eval_time: 43m
-        alertname: SwitchFcsErrors
-        exp_alerts: []
-      # fires
-      - eval_time: 49m
-        alertname: SwitchFcsErrors
-        exp_alerts:
-          - exp_labels:
-              component: 'switch'
-              ifAlias: 'abydos eno1'
-              ifName: 'Gi1/0/1'
-              severity: 'warning'
-              switch: 'sw01'
-            exp_annotations:
-              summary: Port Gi1/0/1 of sw01 receives damaged frames
-              description: More than one frame a minute from abydos eno1 has a wrong checksum and must be sent again. The cause is the cable, a connector or a transceiver. Replace the cable first.
-              runbook_url: '/runbooks/SwitchFcsErrors.md'
-              dashboard_url: '/d/rackwatch-switch'
-              dashboard_panel: '25334'
-              verdict: ''
-      # recovers
-      - eval_time: 98m
-        alertname: SwitchFcsErrors
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="SwitchFcsErrors", alertstate="firing"}'
-        eval_time: 169m
-        exp_samples:
-          - labels: 'ALERTS{alertname="SwitchFcsErrors", alertstate="firing", component="switch", ifAlias="abydos eno1", ifName="Gi1/0/1", severity="warning", switch="sw01"}'
-            value: 1
+      - expr: &SwitchFcsErrors sum without (alertname, alertstate) (ALERTS{alertname="SwitchFcsErrors", alertstate="firing"})
+        eval_time: 43m # silent
+        exp_samples: []
+      - expr: *SwitchFcsErrors
+        eval_time: 49m # fires
+        exp_samples: [{ value: 1, labels: '{component="switch", ifAlias="abydos eno1", ifName="Gi1/0/1", severity="warning", switch="sw01"}' }]
+      - expr: *SwitchFcsErrors
+        eval_time: 98m # recovers
+        exp_samples: []
+      - expr: *SwitchFcsErrors
+        eval_time: 169m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="switch", ifAlias="abydos eno1", ifName="Gi1/0/1", severity="warning", switch="sw01"}' }]
 
   - name: SwitchDiscards
     interval: 1m
@@ -199,39 +118,19 @@ tests:
         values: '4711x199'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x144 1x54'
-    alert_rule_test:
-      # silent
-      - eval_time: 43m
-        alertname: SwitchDiscards
-        exp_alerts: []
-      # fires
-      - eval_time: 49m
-        alertname: SwitchDiscards
-        exp_alerts:
-          - exp_labels:
-              component: 'switch'
-              ifAlias: 'abydos eno1'
-              ifName: 'Gi1/0/1'
-              severity: 'warning'
-              switch: 'sw01'
-            exp_annotations:
-              summary: sw01 drops frames for Gi1/0/1
-              description: More than ten frames a second for abydos eno1 are dropped. The port is busy, or many ports send to it at the same time. Check its traffic and the senders.
-              runbook_url: '/runbooks/SwitchDiscards.md'
-              dashboard_url: '/d/rackwatch-switch'
-              dashboard_panel: '25334'
-              verdict: ''
-      # recovers
-      - eval_time: 98m
-        alertname: SwitchDiscards
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="SwitchDiscards", alertstate="firing"}'
-        eval_time: 169m
-        exp_samples:
-          - labels: 'ALERTS{alertname="SwitchDiscards", alertstate="firing", component="switch", ifAlias="abydos eno1", ifName="Gi1/0/1", severity="warning", switch="sw01"}'
-            value: 1
+      - expr: &SwitchDiscards sum without (alertname, alertstate) (ALERTS{alertname="SwitchDiscards", alertstate="firing"})
+        eval_time: 43m # silent
+        exp_samples: []
+      - expr: *SwitchDiscards
+        eval_time: 49m # fires
+        exp_samples: [{ value: 1, labels: '{component="switch", ifAlias="abydos eno1", ifName="Gi1/0/1", severity="warning", switch="sw01"}' }]
+      - expr: *SwitchDiscards
+        eval_time: 98m # recovers
+        exp_samples: []
+      - expr: *SwitchDiscards
+        eval_time: 169m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="switch", ifAlias="abydos eno1", ifName="Gi1/0/1", severity="warning", switch="sw01"}' }]
 
   - name: SwitchPortErrDisabled
     interval: 1m
@@ -240,40 +139,19 @@ tests:
         values: '_x29 2x25 _x79 2x25 _x9'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x130 1x40'
-    alert_rule_test:
-      # silent
-      - eval_time: 29m
-        alertname: SwitchPortErrDisabled
-        exp_alerts: []
-      # fires
-      - eval_time: 35m
-        alertname: SwitchPortErrDisabled
-        exp_alerts:
-          - exp_labels:
-              cErrDisableIfStatusVlanIndex: '0'
-              component: 'switch'
-              ifAlias: 'abydos eno1'
-              ifName: 'Gi1/0/1'
-              severity: 'warning'
-              switch: 'sw01'
-            exp_annotations:
-              summary: sw01 has disabled Gi1/0/1
-              description: The switch has detected a problem at abydos eno1, such as a loop or a flapping link, and has disabled the port until someone enables it. show interfaces status err-disabled shows the reason.
-              runbook_url: '/runbooks/SwitchPortErrDisabled.md'
-              dashboard_url: '/d/rackwatch-switch'
-              dashboard_panel: '82737'
-              verdict: ''
-      # recovers
-      - eval_time: 69m
-        alertname: SwitchPortErrDisabled
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="SwitchPortErrDisabled", alertstate="firing"}'
-        eval_time: 141m
-        exp_samples:
-          - labels: 'ALERTS{alertname="SwitchPortErrDisabled", alertstate="firing", cErrDisableIfStatusVlanIndex="0", component="switch", ifAlias="abydos eno1", ifName="Gi1/0/1", severity="warning", switch="sw01"}'
-            value: 1
+      - expr: &SwitchPortErrDisabled sum without (alertname, alertstate) (ALERTS{alertname="SwitchPortErrDisabled", alertstate="firing"})
+        eval_time: 29m # silent
+        exp_samples: []
+      - expr: *SwitchPortErrDisabled
+        eval_time: 35m # fires
+        exp_samples: [{ value: 1, labels: '{cErrDisableIfStatusVlanIndex="0", component="switch", ifAlias="abydos eno1", ifName="Gi1/0/1", severity="warning", switch="sw01"}' }]
+      - expr: *SwitchPortErrDisabled
+        eval_time: 69m # recovers
+        exp_samples: []
+      - expr: *SwitchPortErrDisabled
+        eval_time: 141m # in maintenance
+        exp_samples: [{ value: 1, labels: '{cErrDisableIfStatusVlanIndex="0", component="switch", ifAlias="abydos eno1", ifName="Gi1/0/1", severity="warning", switch="sw01"}' }]
 
   - name: SwitchHalfDuplex
     interval: 1m
@@ -288,39 +166,19 @@ tests:
         values: '2x199'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x144 1x54'
-    alert_rule_test:
-      # silent
-      - eval_time: 43m
-        alertname: SwitchHalfDuplex
-        exp_alerts: []
-      # fires
-      - eval_time: 49m
-        alertname: SwitchHalfDuplex
-        exp_alerts:
-          - exp_labels:
-              component: 'switch'
-              ifAlias: 'abydos eno1'
-              ifName: 'Gi1/0/1'
-              severity: 'warning'
-              switch: 'sw01'
-            exp_annotations:
-              summary: Gi1/0/1 of sw01 uses half duplex
-              description: Only one end of the link to abydos eno1 uses autonegotiation, so frames collide under load. Enable it at both ends.
-              runbook_url: '/runbooks/SwitchHalfDuplex.md'
-              dashboard_url: '/d/rackwatch-switch'
-              dashboard_panel: '25936'
-              verdict: ''
-      # recovers
-      - eval_time: 83m
-        alertname: SwitchHalfDuplex
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="SwitchHalfDuplex", alertstate="firing"}'
-        eval_time: 169m
-        exp_samples:
-          - labels: 'ALERTS{alertname="SwitchHalfDuplex", alertstate="firing", component="switch", ifAlias="abydos eno1", ifName="Gi1/0/1", severity="warning", switch="sw01"}'
-            value: 1
+      - expr: &SwitchHalfDuplex sum without (alertname, alertstate) (ALERTS{alertname="SwitchHalfDuplex", alertstate="firing"})
+        eval_time: 43m # silent
+        exp_samples: []
+      - expr: *SwitchHalfDuplex
+        eval_time: 49m # fires
+        exp_samples: [{ value: 1, labels: '{component="switch", ifAlias="abydos eno1", ifName="Gi1/0/1", severity="warning", switch="sw01"}' }]
+      - expr: *SwitchHalfDuplex
+        eval_time: 83m # recovers
+        exp_samples: []
+      - expr: *SwitchHalfDuplex
+        eval_time: 169m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="switch", ifAlias="abydos eno1", ifName="Gi1/0/1", severity="warning", switch="sw01"}' }]
 
   - name: SwitchSupplyFailed
     interval: 1m
@@ -331,38 +189,19 @@ tests:
         values: '5x171'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x130 1x40'
-    alert_rule_test:
-      # silent
-      - eval_time: 29m
-        alertname: SwitchSupplyFailed
-        exp_alerts: []
-      # fires
-      - eval_time: 35m
-        alertname: SwitchSupplyFailed
-        exp_alerts:
-          - exp_labels:
-              ciscoEnvMonSupplyStatusDescr: 'Sw1, PS1'
-              component: 'switch'
-              severity: 'warning'
-              switch: 'sw01'
-            exp_annotations:
-              summary: 'Power supply Sw1, PS1 of sw01 has failed'
-              description: sw01 only has its other power supply, if there is one. Check the input power first, then replace the power supply; the switch can keep running. show env power shows both.
-              runbook_url: '/runbooks/SwitchSupplyFailed.md'
-              dashboard_url: '/d/rackwatch-switch'
-              dashboard_panel: '81498'
-              verdict: ''
-      # recovers
-      - eval_time: 69m
-        alertname: SwitchSupplyFailed
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="SwitchSupplyFailed", alertstate="firing"}'
-        eval_time: 141m
-        exp_samples:
-          - labels: 'ALERTS{alertname="SwitchSupplyFailed", alertstate="firing", ciscoEnvMonSupplyStatusDescr="Sw1, PS1", component="switch", severity="warning", switch="sw01"}'
-            value: 1
+      - expr: &SwitchSupplyFailed sum without (alertname, alertstate) (ALERTS{alertname="SwitchSupplyFailed", alertstate="firing"})
+        eval_time: 29m # silent
+        exp_samples: []
+      - expr: *SwitchSupplyFailed
+        eval_time: 35m # fires
+        exp_samples: [{ value: 1, labels: '{ciscoEnvMonSupplyStatusDescr="Sw1, PS1", component="switch", severity="warning", switch="sw01"}' }]
+      - expr: *SwitchSupplyFailed
+        eval_time: 69m # recovers
+        exp_samples: []
+      - expr: *SwitchSupplyFailed
+        eval_time: 141m # in maintenance
+        exp_samples: [{ value: 1, labels: '{ciscoEnvMonSupplyStatusDescr="Sw1, PS1", component="switch", severity="warning", switch="sw01"}' }]
 
   # a switch without CISCO-ENVMON-MIB
   - name: SwitchSupplyFailed
@@ -376,13 +215,11 @@ tests:
         values: '1x29 0x10'
     promql_expr_test:
       # each failed supply once
-      - expr: 'ALERTS{alertname="SwitchSupplyFailed", alertstate="firing"}'
+      - expr: *SwitchSupplyFailed
         eval_time: 35m
         exp_samples:
-          - labels: 'ALERTS{alertname="SwitchSupplyFailed", alertstate="firing", ciscoEnvMonSupplyStatusDescr="Sw1, PS1", component="switch", severity="warning", switch="sw01"}'
-            value: 1
-          - labels: 'ALERTS{alertname="SwitchSupplyFailed", alertstate="firing", component="switch", kind="supply", part="PowerSupply-2", severity="warning", switch="sw02"}'
-            value: 1
+          - { value: 1, labels: '{ciscoEnvMonSupplyStatusDescr="Sw1, PS1", component="switch", severity="warning", switch="sw01"}' }
+          - { value: 1, labels: '{component="switch", kind="supply", part="PowerSupply-2", severity="warning", switch="sw02"}' }
 
   - name: SwitchFanFailed
     interval: 1m
@@ -393,38 +230,19 @@ tests:
         values: '1x171'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x130 1x40'
-    alert_rule_test:
-      # silent
-      - eval_time: 29m
-        alertname: SwitchFanFailed
-        exp_alerts: []
-      # fires
-      - eval_time: 35m
-        alertname: SwitchFanFailed
-        exp_alerts:
-          - exp_labels:
-              ciscoEnvMonFanStatusDescr: 'Switch#1, Fan#1'
-              component: 'switch'
-              severity: 'warning'
-              switch: 'sw01'
-            exp_annotations:
-              summary: 'Fan Switch#1, Fan#1 of sw01 has failed'
-              description: The other fans still cool sw01. Watch its temperature, and replace the fan module; the switch can keep running. show env fan shows all fans.
-              runbook_url: '/runbooks/SwitchFanFailed.md'
-              dashboard_url: '/d/rackwatch-switch'
-              dashboard_panel: '81498'
-              verdict: ''
-      # recovers
-      - eval_time: 69m
-        alertname: SwitchFanFailed
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="SwitchFanFailed", alertstate="firing"}'
-        eval_time: 141m
-        exp_samples:
-          - labels: 'ALERTS{alertname="SwitchFanFailed", alertstate="firing", ciscoEnvMonFanStatusDescr="Switch#1, Fan#1", component="switch", severity="warning", switch="sw01"}'
-            value: 1
+      - expr: &SwitchFanFailed sum without (alertname, alertstate) (ALERTS{alertname="SwitchFanFailed", alertstate="firing"})
+        eval_time: 29m # silent
+        exp_samples: []
+      - expr: *SwitchFanFailed
+        eval_time: 35m # fires
+        exp_samples: [{ value: 1, labels: '{ciscoEnvMonFanStatusDescr="Switch#1, Fan#1", component="switch", severity="warning", switch="sw01"}' }]
+      - expr: *SwitchFanFailed
+        eval_time: 69m # recovers
+        exp_samples: []
+      - expr: *SwitchFanFailed
+        eval_time: 141m # in maintenance
+        exp_samples: [{ value: 1, labels: '{ciscoEnvMonFanStatusDescr="Switch#1, Fan#1", component="switch", severity="warning", switch="sw01"}' }]
 
   - name: SwitchTooWarm
     interval: 1m
@@ -433,38 +251,19 @@ tests:
         values: '1x29 2x29 1x79 2x29 1x9'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x134 1x44'
-    alert_rule_test:
-      # silent
-      - eval_time: 33m
-        alertname: SwitchTooWarm
-        exp_alerts: []
-      # fires
-      - eval_time: 39m
-        alertname: SwitchTooWarm
-        exp_alerts:
-          - exp_labels:
-              ciscoEnvMonTemperatureStatusDescr: 'SW#1, Sensor#1'
-              component: 'switch'
-              severity: 'warning'
-              switch: 'sw01'
-            exp_annotations:
-              summary: 'sw01 is too warm'
-              description: "SW#1, Sensor#1 has exceeded its limit. If the temperature increases further, the switch switches itself off and disconnects the cluster. Check the inlet temperatures of the servers: if they are high as well, the room is too warm."
-              runbook_url: '/runbooks/SwitchTooWarm.md'
-              dashboard_url: '/d/rackwatch-switch'
-              dashboard_panel: '81498'
-              verdict: ''
-      # recovers
-      - eval_time: 73m
-        alertname: SwitchTooWarm
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="SwitchTooWarm", alertstate="firing"}'
-        eval_time: 149m
-        exp_samples:
-          - labels: 'ALERTS{alertname="SwitchTooWarm", alertstate="firing", ciscoEnvMonTemperatureStatusDescr="SW#1, Sensor#1", component="switch", severity="warning", switch="sw01"}'
-            value: 1
+      - expr: &SwitchTooWarm sum without (alertname, alertstate) (ALERTS{alertname="SwitchTooWarm", alertstate="firing"})
+        eval_time: 33m # silent
+        exp_samples: []
+      - expr: *SwitchTooWarm
+        eval_time: 39m # fires
+        exp_samples: [{ value: 1, labels: '{ciscoEnvMonTemperatureStatusDescr="SW#1, Sensor#1", component="switch", severity="warning", switch="sw01"}' }]
+      - expr: *SwitchTooWarm
+        eval_time: 73m # recovers
+        exp_samples: []
+      - expr: *SwitchTooWarm
+        eval_time: 149m # in maintenance
+        exp_samples: [{ value: 1, labels: '{ciscoEnvMonTemperatureStatusDescr="SW#1, Sensor#1", component="switch", severity="warning", switch="sw01"}' }]
 
   - name: SwitchNeighborChanged
     interval: 1m
@@ -477,41 +276,19 @@ tests:
         values: '1x29 stale _x28 1x79 stale _x28 1x9'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x134 1x44'
-    alert_rule_test:
-      # silent
-      - eval_time: 33m
-        alertname: SwitchNeighborChanged
-        exp_alerts: []
-      # fires
-      - eval_time: 39m
-        alertname: SwitchNeighborChanged
-        exp_alerts:
-          - exp_labels:
-              component: 'switch'
-              ifName: 'Gi1/0/1'
-              neighbor: 'abydos'
-              neighbor_port: 'eno1'
-              protocol: 'lldp'
-              severity: 'info'
-              switch: 'sw01'
-            exp_annotations:
-              summary: Gi1/0/1 of sw01 no longer leads to abydos
-              description: Another device is connected instead of eno1 of abydos. Check whether the cable was moved intentionally. show lldp neighbors names the new device.
-              runbook_url: '/runbooks/SwitchNeighborChanged.md'
-              dashboard_url: '/d/rackwatch-switch'
-              dashboard_panel: '50899'
-              verdict: ''
-      # recovers
-      - eval_time: 135m
-        alertname: SwitchNeighborChanged
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="SwitchNeighborChanged", alertstate="firing"}'
-        eval_time: 149m
-        exp_samples:
-          - labels: 'ALERTS{alertname="SwitchNeighborChanged", alertstate="firing", component="switch", ifName="Gi1/0/1", neighbor="abydos", neighbor_port="eno1", protocol="lldp", severity="info", switch="sw01"}'
-            value: 1
+      - expr: &SwitchNeighborChanged sum without (alertname, alertstate) (ALERTS{alertname="SwitchNeighborChanged", alertstate="firing"})
+        eval_time: 33m # silent
+        exp_samples: []
+      - expr: *SwitchNeighborChanged
+        eval_time: 39m # fires
+        exp_samples: [{ value: 1, labels: '{component="switch", ifName="Gi1/0/1", neighbor="abydos", neighbor_port="eno1", protocol="lldp", severity="info", switch="sw01"}' }]
+      - expr: *SwitchNeighborChanged
+        eval_time: 135m # recovers
+        exp_samples: []
+      - expr: *SwitchNeighborChanged
+        eval_time: 149m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="switch", ifName="Gi1/0/1", neighbor="abydos", neighbor_port="eno1", protocol="lldp", severity="info", switch="sw01"}' }]
 
   - name: SwitchCableWrong
     interval: 1m
@@ -522,41 +299,19 @@ tests:
         values: '0x179'
       - series: 'rackwatch_member_maintenance{member="orilla"}'
         values: '0x134 1x44'
-    alert_rule_test:
-      # silent
-      - eval_time: 33m
-        alertname: SwitchCableWrong
-        exp_alerts: []
-      # fires
-      - eval_time: 39m
-        alertname: SwitchCableWrong
-        exp_alerts:
-          - exp_labels:
-              component: 'switch'
-              device: 'eno2'
-              fault: 'wrong_port'
-              ifName: 'Gi1/0/4'
-              member: 'orilla'
-              severity: 'warning'
-              switch: 'sw01'
-            exp_annotations:
-              summary: Gi1/0/4 of sw01 and orilla disagree about their cable
-              description: 'The port leads to eno2 of orilla, and its description names another destination. Correct the cable or the description.'
-              runbook_url: '/runbooks/SwitchCableWrong.md'
-              dashboard_url: '/d/rackwatch-switch'
-              dashboard_panel: '47011'
-              verdict: ''
-      # recovers
-      - eval_time: 73m
-        alertname: SwitchCableWrong
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="SwitchCableWrong", alertstate="firing"}'
-        eval_time: 149m
-        exp_samples:
-          - labels: 'ALERTS{alertname="SwitchCableWrong", alertstate="firing", component="switch", device="eno2", fault="wrong_port", ifName="Gi1/0/4", member="orilla", severity="warning", switch="sw01"}'
-            value: 1
+      - expr: &SwitchCableWrong sum without (alertname, alertstate) (ALERTS{alertname="SwitchCableWrong", alertstate="firing"})
+        eval_time: 33m # silent
+        exp_samples: []
+      - expr: *SwitchCableWrong
+        eval_time: 39m # fires
+        exp_samples: [{ value: 1, labels: '{component="switch", device="eno2", fault="wrong_port", ifName="Gi1/0/4", member="orilla", severity="warning", switch="sw01"}' }]
+      - expr: *SwitchCableWrong
+        eval_time: 73m # recovers
+        exp_samples: []
+      - expr: *SwitchCableWrong
+        eval_time: 149m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="switch", device="eno2", fault="wrong_port", ifName="Gi1/0/4", member="orilla", severity="warning", switch="sw01"}' }]
 
   - name: SwitchStackRingOpen
     interval: 1m
@@ -565,34 +320,16 @@ tests:
         values: '1x29 2x29 1x79 2x29 1x9'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x134 1x44'
-    alert_rule_test:
-      # silent
-      - eval_time: 33m
-        alertname: SwitchStackRingOpen
-        exp_alerts: []
-      # fires
-      - eval_time: 39m
-        alertname: SwitchStackRingOpen
-        exp_alerts:
-          - exp_labels:
-              component: 'switch'
-              severity: 'warning'
-              switch: 'sw01'
-            exp_annotations:
-              summary: 'The ring of the stack sw01 is open'
-              description: The switches of the stack are connected in one direction only. The next failure of a cable or switch splits the stack, and both parts use the same address. show switch stack-ports shows the cable.
-              runbook_url: '/runbooks/SwitchStackRingOpen.md'
-              dashboard_url: '/d/rackwatch-switch'
-              dashboard_panel: '81498'
-              verdict: ''
-      # recovers
-      - eval_time: 73m
-        alertname: SwitchStackRingOpen
-        exp_alerts: []
     promql_expr_test:
-      # in maintenance
-      - expr: 'ALERTS{alertname="SwitchStackRingOpen", alertstate="firing"}'
-        eval_time: 149m
-        exp_samples:
-          - labels: 'ALERTS{alertname="SwitchStackRingOpen", alertstate="firing", component="switch", severity="warning", switch="sw01"}'
-            value: 1
+      - expr: &SwitchStackRingOpen sum without (alertname, alertstate) (ALERTS{alertname="SwitchStackRingOpen", alertstate="firing"})
+        eval_time: 33m # silent
+        exp_samples: []
+      - expr: *SwitchStackRingOpen
+        eval_time: 39m # fires
+        exp_samples: [{ value: 1, labels: '{component="switch", severity="warning", switch="sw01"}' }]
+      - expr: *SwitchStackRingOpen
+        eval_time: 73m # recovers
+        exp_samples: []
+      - expr: *SwitchStackRingOpen
+        eval_time: 149m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="switch", severity="warning", switch="sw01"}' }]

@@ -7,6 +7,7 @@ import {
   type Alert,
   alerts,
   alertsFolder,
+  casesOf,
   inhibitRules,
   listShipped,
   matches,
@@ -14,7 +15,6 @@ import {
   readShipped,
   ruleTests,
   secondsOf,
-  valueAt,
 } from './shipped.ts';
 
 const catalogue = buildCatalogue();
@@ -91,32 +91,21 @@ describe.each(alerts)('$alert', (alert) => {
 
   if (alert.alert !== WATCHDOG) {
     test('has tests for no fault, firing, resolved and in maintenance', () => {
-      expect(casesOf(alert)).toEqual({ silent: true, fires: true, recovers: true, inMaintenance: true });
+      expect(coverageOf(alert)).toEqual({ silent: true, fires: true, recovers: true, inMaintenance: true });
     });
   }
 });
 
 /** Cases that `alerts/tests` covers for an alert, of these four. */
-function casesOf({ alert }: Alert) {
+function coverageOf({ alert }: Alert) {
   const suite = ruleTests.find(({ name }) => name === alert);
-  if (!suite) return {};
-  const points = suite.alert_rule_test
-    .filter(({ alertname }) => alertname === alert)
-    .map(({ eval_time, exp_alerts }) => ({ at: secondsOf(eval_time), fires: exp_alerts.length > 0 }))
-    .sort((a, b) => a.at - b.at);
-  const firstFiring = points.findIndex(({ fires }) => fires);
-  const maintenanceSeries = suite.input_series.filter(({ series }) =>
-    series.startsWith('rackwatch_member_maintenance{'),
-  );
-  const isInMaintenance = (time: string) =>
-    maintenanceSeries.some(({ values }) => valueAt(values, secondsOf(time) / secondsOf(suite.interval)) === 1);
+  const cases = suite ? casesOf(suite).toSorted((a, b) => a.seconds - b.seconds) : [];
+  const firstFiring = cases.findIndex(({ firing }) => firing.length > 0);
   return {
     silent: firstFiring > 0,
     fires: firstFiring >= 0,
-    recovers: firstFiring >= 0 && points.slice(firstFiring).some(({ fires }) => !fires),
-    inMaintenance: suite.promql_expr_test.some(
-      ({ eval_time, expr }) => expr.includes(`alertname="${alert}"`) && isInMaintenance(eval_time),
-    ),
+    recovers: firstFiring >= 0 && cases.slice(firstFiring).some(({ firing }) => firing.length === 0),
+    inMaintenance: cases.some(({ isInMaintenance }) => isInMaintenance),
   };
 }
 
@@ -125,6 +114,10 @@ test('every runbook and every test belongs to an alert', () => {
   const runbooks = listShipped('runbooks', '.md').map((file) => file.replace('.md', ''));
   expect(runbooks.filter((name) => !names.has(name))).toEqual(['README']);
   expect(ruleTests.map(({ name }) => name).filter((name) => !names.has(name))).toEqual([]);
+});
+
+test('the tests do not copy the texts of alerts', () => {
+  expect(ruleTests.filter(({ alert_rule_test }) => alert_rule_test).map(({ name }) => name)).toEqual([]);
 });
 
 test('the tests use existing series and labels', () => {

@@ -51,30 +51,68 @@ export interface RuleTest {
   readonly name: string;
   readonly interval: string;
   readonly input_series: readonly { readonly series: string; readonly values: string }[];
-  readonly alert_rule_test: readonly {
-    readonly eval_time: string;
-    readonly alertname: string;
-    readonly exp_alerts: readonly { readonly exp_labels: Readonly<Record<string, string>> }[];
-  }[];
   readonly promql_expr_test: readonly {
     readonly expr: string;
     readonly eval_time: string;
     readonly exp_samples: readonly { readonly labels: string }[];
   }[];
+  /** Only set by `withTexts`. The shipped tests do without, because it requires a copy of all annotations. */
+  readonly alert_rule_test?: readonly {
+    readonly eval_time: string;
+    readonly alertname: string;
+    readonly exp_alerts: readonly { readonly exp_labels: LabelSet; readonly exp_annotations: LabelSet }[];
+  }[];
 }
 
-export const ruleTests: readonly RuleTest[] = listShipped('tests', '.yml').flatMap(
-  (file) => (parse(readShipped(`tests/${file}`)) as { tests: RuleTest[] }).tests,
-);
+export interface TestFile {
+  readonly rule_files: readonly string[];
+  readonly tests: readonly RuleTest[];
+}
 
-/** First expectation of a test in which its alert fires, and the input of that cluster without the label `cluster`. */
-export function firstFiringOf({ alert_rule_test = [], input_series }: RuleTest) {
-  const fires = alert_rule_test.find(({ exp_alerts }) => exp_alerts.length > 0);
-  const cluster = fires?.exp_alerts[0]?.exp_labels['cluster'];
-  const inputs = input_series
+/** A file of `alerts/tests`, with absolute paths of its rule files. */
+export function readTestFile(file: string): TestFile {
+  const content = parse(readShipped(`tests/${file}`)) as TestFile;
+  return { ...content, rule_files: content.rule_files.map((path) => path.replace('../', alertsFolder)) };
+}
+
+export const ruleTests: readonly RuleTest[] = listShipped('tests', '.yml').flatMap((file) => readTestFile(file).tests);
+
+/** An expectation that lists all firing alerts of the name of its test, with all their labels. */
+interface RuleCase {
+  readonly evalTime: string;
+  readonly seconds: number;
+  readonly firing: readonly LabelSet[];
+  readonly isInMaintenance: boolean;
+}
+
+/** The cases of a test, in the order of the file. Expectations for other expressions are left out. */
+export function casesOf({ input_series, interval, name, promql_expr_test }: RuleTest): readonly RuleCase[] {
+  const selector = `ALERTS{alertname="${name}", alertstate="firing"}`;
+  // If the label `absent` of a rule is empty in an alert, ALERTS has its template instead.
+  const withoutTemplate = `label_replace(${selector}, "absent", "", "absent", "[{].*")`;
+  const allFiring = [selector, withoutTemplate].map((series) => `sum without (alertname, alertstate) (${series})`);
+  const maintenance = input_series.filter(({ series }) => series.startsWith('rackwatch_member_maintenance{'));
+  return promql_expr_test
+    .filter(({ expr }) => allFiring.includes(expr))
+    .map(({ eval_time, exp_samples }) => {
+      const seconds = secondsOf(eval_time);
+      return {
+        evalTime: eval_time,
+        seconds,
+        firing: exp_samples.map(({ labels }) => readLabels(labels)),
+        isInMaintenance: maintenance.some(({ values }) => valueAt(values, seconds / secondsOf(interval)) === 1),
+      };
+    });
+}
+
+/** First case of a test in which its alert fires, and the input of that cluster without the label `cluster`. */
+export function firstFiringOf(test: RuleTest) {
+  const fires = casesOf(test).find(({ firing }) => firing.length > 0);
+  const cluster = fires?.firing[0]?.['cluster'];
+  const inputs = test.input_series
     .filter(({ series }) => /\bcluster="([^"]*)"/.exec(series)?.[1] === cluster)
     .map(({ series, values }) => ({ series: series.replace(/,cluster="[^"]*"|\bcluster="[^"]*",?/, ''), values }));
-  return fires && { seconds: secondsOf(fires.eval_time), inputs };
+  return fires && { seconds: fires.seconds, inputs };
 }
 
 /** Uncomments settings: `#key` and `#    key`. Comments in words have a single space after `#`, and remain. */
@@ -119,14 +157,17 @@ export const { inhibit_rules: inhibitRules } = parse(
 
 export type LabelSet = Readonly<Record<string, string>>;
 
-/** Labels of alerts that fire while a member is in maintenance. Rule tests have this case in `promql_expr_test`. */
-export const alertsInMaintenance: readonly LabelSet[] = ruleTests.flatMap(({ promql_expr_test }) =>
-  promql_expr_test.flatMap(({ exp_samples }) => exp_samples.map(({ labels }) => readLabels(labels))),
+/** Labels of the alerts that fire in the rule tests while a member is in maintenance. */
+export const alertsInMaintenance: readonly LabelSet[] = ruleTests.flatMap((test) =>
+  casesOf(test)
+    .filter(({ isInMaintenance }) => isInMaintenance)
+    .flatMap(({ firing }) => firing.map((labels) => ({ alertname: test.name, ...labels }))),
 );
 
-function readLabels(series: string): LabelSet {
-  const pairs = [...series.matchAll(/(\w+)="((?:[^"\\]|\\.)*)"/g)];
-  return Object.fromEntries(pairs.map(([, name, value]) => [name, value]));
+/** Parses `{name="value", …}`. */
+export function readLabels(series: string): LabelSet {
+  const pairs = [...series.matchAll(/(\w+)=("(?:[^"\\]|\\.)*")/g)];
+  return Object.fromEntries(pairs.map(([, name, quoted = '']) => [name, JSON.parse(quoted)]));
 }
 
 /** Whether a firing source inhibits a target, as in Alertmanager: a missing label equals an empty one. */

@@ -13,10 +13,10 @@ async function expectFileToPass(path: string, lab?: AlertLab): Promise<void> {
 }
 
 /** Runs the text of a test file for promtool. */
-export async function expectCasesToPass(text: string): Promise<void> {
+export async function expectCasesToPass(text: string, lab?: AlertLab): Promise<void> {
   const path = temporaryFile('cases.yml');
   writeFileSync(path, text);
-  await expectFileToPass(path);
+  await expectFileToPass(path, lab);
 }
 
 /** Tests the shipped configuration of Prometheus and its rules with promtool of this release. */

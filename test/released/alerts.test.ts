@@ -7,7 +7,7 @@ import type { RuleGroup } from '../../src/rules/rule.ts';
 import { selfMetrics } from '../../src/telemetry/self-metrics.ts';
 import { expectationMetrics } from '../../src/verdict/expectations/expectations.ts';
 import { readShippedRules } from '../alerts/rule-files.ts';
-import { alerts, type RuleTest, resolveRecordings, ruleTests } from '../alerts/shipped.ts';
+import { alerts, firstFiringOf, type RuleTest, resolveRecordings, ruleTests } from '../alerts/shipped.ts';
 import { runCommand } from '../cli/run-command.ts';
 import { linesOf, pathOf, releases } from './releases.ts';
 
@@ -43,13 +43,11 @@ test('released alerts that read findings through recording rules are detected', 
 
 // ../labs/alerts/rules.test.ts runs the cases with promtool.
 test.each(alertsOnFindings)('$alert has a case that fires without the full /metrics', ({ alert, metrics }) => {
-  const fires = ({ alert_rule_test: checks = [] }: RuleTest) =>
-    checks.some(({ alertname, exp_alerts }) => alertname === alert && exp_alerts.length > 0);
   // Series that the expression does not read only affect annotations and other alerts.
   const unavailable = clusterMetrics.filter((name) => metrics.has(name));
   const needsFullScrape = ({ input_series: inputs }: RuleTest) =>
     inputs.some(({ series }) => unavailable.includes(series.replace(/\{.*/s, '')));
-  const cases = ruleTests.filter((ruleTest) => ruleTest.name === alert && fires(ruleTest));
+  const cases = ruleTests.filter((ruleTest) => ruleTest.name === alert && firstFiringOf(ruleTest));
   expect(cases.map(needsFullScrape)).toContain(false);
 });
 

@@ -1,8 +1,6 @@
-import { stringify } from 'yaml';
 import type { FaultDefinition } from '../../src/checks/definition.ts';
 import { faultsWithoutPromql } from '../../src/checks/index.ts';
 import { groupBy } from '../../src/engine/list-at.ts';
-import { renderRules } from '../../src/rules/render.ts';
 
 /** Tests for promtool of the alerts that only repeat the findings of their check. */
 export const generateFindingTests = (): readonly (readonly [file: string, text: string])[] =>
@@ -11,74 +9,44 @@ export const generateFindingTests = (): readonly (readonly [file: string, text: 
     testsOf(file, definitions),
   ]);
 
-const rules = renderRules();
-
-/** Values of labels in the tests. */
-const testLabels = { name: 'THING', member: 'abydos' };
-const fillTemplate = (text: string): string =>
-  text.replaceAll(/\{\{ \$labels\.(name|member) \}\}/g, (_, label: 'name' | 'member') => testLabels[label]);
-
 /** An alert must resolve within this many minutes after its fault ends. */
 const RESOLVE_MINUTES = 10;
 
-/** Each test expects that the alert fires, resolves, and fires again while the member is in maintenance. */
-function testsOf(file: string, definitions: readonly FaultDefinition[]): string {
-  const tests = definitions.map(({ alert, check, name }) => {
-    const waitMinutes = Number.parseInt(alert.for?.[0] ?? '0', 10);
-    const faultEnd = 10 + waitMinutes + 2;
-    const secondFault = faultEnd + RESOLVE_MINUTES + 5;
-    const series = `rackwatch_finding{check="${name}",part="${check?.part}",member="abydos",thing="t.1",name="THING",state="degraded"}`;
-    const alertLabels = {
-      check: name,
-      member: 'abydos',
-      thing: 't.1',
-      name: 'THING',
-      severity: alert.severity,
-      component: alert.component,
-      absent: 'abydos',
-      scope: 'member',
-    };
-    const expectAt = (minute: number, exp_alerts: readonly object[] = []) => ({
-      eval_time: `${minute}m`,
-      alertname: name,
-      exp_alerts,
-    });
-    const { annotations = {} } = rules.find((rule) => rule.alert === name) ?? {};
-    const exp_annotations = {
-      summary: fillTemplate(annotations['summary'] ?? ''),
-      description: fillTemplate(annotations['description'] ?? ''),
-      verdict: '',
-      runbook_url: `/runbooks/${name}.md`,
-      dashboard_url: annotations['dashboard_url'],
-      dashboard_panel: annotations['dashboard_panel'],
-    };
-    const alertSeries = Object.entries({ alertname: name, alertstate: 'firing', ...alertLabels })
-      .map(([label, value]) => `${label}="${value}"`)
-      .join(', ');
-    return {
-      name,
-      interval: '1m',
-      input_series: [
-        { series, values: `_x10 1x${waitMinutes + 1} _x${RESOLVE_MINUTES + 5} 1x${waitMinutes + 5}` },
-        {
-          series: 'rackwatch_member_maintenance{member="abydos"}',
-          values: `0x${secondFault - 1} 1x${waitMinutes + 5}`,
-        },
-      ],
-      alert_rule_test: [
-        expectAt(9),
-        expectAt(10 + waitMinutes + 1, [{ exp_labels: alertLabels, exp_annotations }]),
-        expectAt(faultEnd + RESOLVE_MINUTES + 2),
-      ],
-      promql_expr_test: [
-        {
-          expr: `ALERTS{alertname="${name}", alertstate="firing"}`,
-          eval_time: `${secondFault + waitMinutes + 2}m`,
-          exp_samples: [{ labels: `ALERTS{${alertSeries}}`, value: 1 }],
-        },
-      ],
-    };
-  });
-  const text = stringify({ rule_files: [`../rules/${file}.yml`], evaluation_interval: '1m', tests }, { lineWidth: 0 });
-  return `# Generated from src/checks by \`npm run rules\`.\n${text}`;
+const testsOf = (file: string, definitions: readonly FaultDefinition[]): string =>
+  `# Generated from src/checks by \`npm run rules\`.
+rule_files:
+  - ../rules/${file}.yml
+evaluation_interval: 1m
+tests:
+${definitions.map(testOf).join('\n')}`;
+
+/** Expects that the alert fires, resolves, and fires again while the member is in maintenance. */
+function testOf({ alert, check, name }: FaultDefinition): string {
+  const waitMinutes = Number.parseInt(alert.for?.[0] ?? '0', 10);
+  const faultEnd = 10 + waitMinutes + 2;
+  const secondFault = faultEnd + RESOLVE_MINUTES + 5;
+  const finding = `check="${name}", member="abydos", thing="t.1", name="THING"`;
+  const labels = `${finding}, severity="${alert.severity}", component="${alert.component}", absent="abydos", scope="member"`;
+  const firing = `[{ value: 1, labels: '{${labels}}' }]`;
+  return `  - name: ${name}
+    interval: 1m
+    input_series:
+      - series: 'rackwatch_finding{check="${name}",part="${check?.part}",member="abydos",thing="t.1",name="THING",state="degraded"}'
+        values: '_x10 1x${waitMinutes + 1} _x${RESOLVE_MINUTES + 5} 1x${waitMinutes + 5}'
+      - series: 'rackwatch_member_maintenance{member="abydos"}'
+        values: '0x${secondFault - 1} 1x${waitMinutes + 5}'
+    promql_expr_test:
+      - expr: &${name} sum without (alertname, alertstate) (ALERTS{alertname="${name}", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *${name}
+        eval_time: ${10 + waitMinutes + 1}m # fires
+        exp_samples: ${firing}
+      - expr: *${name}
+        eval_time: ${faultEnd + RESOLVE_MINUTES + 2}m # recovers
+        exp_samples: []
+      - expr: *${name}
+        eval_time: ${secondFault + waitMinutes + 2}m # in maintenance
+        exp_samples: ${firing}
+`;
 }

@@ -17,7 +17,7 @@ const inBothVariants = ruleFiles.flatMap((file) => [[file, false] as const, [fil
 describeLab('promtool', () => {
   test.each(testFiles)(
     '%s pass with several clusters, lost scrapes, a restart, and things that differ in one label',
-    (file) => expectCasesToPass(replay(file)),
+    async (file) => expectCasesToPass(await replay(file)),
   );
 
   test.each(testFiles.map((file) => [file, atAllIntervals(file)] as const).filter(([, text]) => text))(

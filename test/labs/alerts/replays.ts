@@ -1,9 +1,11 @@
-import { parse, stringify } from 'yaml';
+import { stringify } from 'yaml';
+import { withTexts } from '../../alerts/alert-texts.ts';
 import {
   alerts,
-  alertsFolder,
+  casesOf,
+  firstFiringOf,
   type RuleTest,
-  readShipped,
+  readTestFile,
   resolveRecordings,
   secondsOf,
   valueAt,
@@ -11,14 +13,10 @@ import {
 
 type Series = RuleTest['input_series'][number];
 
-/** A file of `alerts/tests` with additional clusters in all its tests. */
-export function replay(file: string): string {
-  const { rule_files, tests, ...rest } = parse(readShipped(`tests/${file}`)) as {
-    rule_files: string[];
-    tests: RuleTest[];
-  };
-  const rules = rule_files.map((path) => path.replace('../', alertsFolder));
-  return stringify({ ...rest, rule_files: rules, tests: tests.map(withUnrelatedSeries) });
+/** A file of `alerts/tests` with additional clusters in all its tests. Their alerts must have the same texts. */
+export async function replay(file: string): Promise<string> {
+  const { tests, ...settings } = await withTexts(readTestFile(file));
+  return stringify({ ...settings, tests: tests.map(withUnrelatedSeries) });
 }
 
 /** Alerts that fire once per Prometheus, independent of the number of clusters. */
@@ -45,8 +43,8 @@ const faultyClusters: Readonly<Record<string, (series: Series, test: RuleTest) =
 function withUnrelatedSeries(test: RuleTest): RuleTest {
   const hasClusters = test.input_series.some(({ series }) => series.includes('cluster="'));
   // Some tests cover only one case: they test an expression, or start with the fault.
-  const [first] = test.alert_rule_test ?? [];
-  const isEpisode = first !== undefined && first.exp_alerts.length === 0;
+  const [first] = casesOf(test);
+  const isEpisode = first !== undefined && first.firing.length === 0;
   if (hasClusters || test.name === OF_PROMETHEUS || !isEpisode) return test;
   const clusters = Object.entries(faultyClusters);
   return {
@@ -69,7 +67,7 @@ function withUnrelatedSeries(test: RuleTest): RuleTest {
         }),
       ),
     ],
-    alert_rule_test: test.alert_rule_test.map((expectation) => ({
+    alert_rule_test: (test.alert_rule_test ?? []).map((expectation) => ({
       ...expectation,
       exp_alerts: expectation.exp_alerts.flatMap((alert) => [
         alert,
@@ -112,8 +110,9 @@ const describing: Readonly<Record<string, readonly string[]>> = {
 /**
  * Returns copies of all series of the thing in their initial state, with another value of one identifying label each.
  */
-function twins({ alert_rule_test, input_series, name }: RuleTest): readonly Series[] {
-  const expectedLabels = alert_rule_test.flatMap(({ exp_alerts }) => exp_alerts.map(({ exp_labels }) => exp_labels));
+function twins(test: RuleTest): readonly Series[] {
+  const { input_series, name } = test;
+  const expectedLabels = casesOf(test).flatMap(({ firing }) => firing);
   const pairs = expectedLabels
     .flatMap((labels) => Object.entries(labels))
     .filter(([label]) => input_series[0]?.series.includes(`${label}="`) && !describing[name]?.includes(label));
@@ -145,9 +144,9 @@ const withLostScrapes = (values: string): string =>
   );
 
 /** A scrape fails just before the alert fires, and rackwatch's own counters restart. */
-function withRestart({ series, values }: Series, { alert_rule_test, interval, name }: RuleTest): string {
-  const fires = alert_rule_test.find(({ exp_alerts }) => exp_alerts.length > 0)?.eval_time ?? '0s';
-  const at = Math.floor(secondsOf(fires) / secondsOf(interval)) - 1;
+function withRestart({ series, values }: Series, test: RuleTest): string {
+  const { interval, name } = test;
+  const at = Math.floor((firstFiringOf(test)?.seconds ?? 0) / secondsOf(interval)) - 1;
   const before = /^rackwatch_\w+_total\b/.test(series) ? (valueAt(values, at) ?? 0) : 0;
   return Array.from({ length: countOf(values) }, (_, i) => {
     const value = valueAt(values, i);

@@ -1,6 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { alertsFolder, isMuted, readShipped } from '../../alerts/shipped.ts';
+import { stringify } from 'yaml';
+import { withTexts } from '../../alerts/alert-texts.ts';
+import { isMuted, readTestFile } from '../../alerts/shipped.ts';
 import { expectCasesToPass, testPrometheusFiles } from '../../alerts/with-promtool.ts';
 import { rackwatch } from '../../cli/program.ts';
 import { describeLab } from '../../support/labs/lab.ts';
@@ -17,10 +19,8 @@ describeLab('promtool', () => {
   testPrometheusFiles('alertmanager');
 
   test.each(['lxd.yml', 'ovn.yml', 'days.yml'])('the tests for LXD also pass for Incus: %s', async (file) => {
-    const text = readShipped(`tests/${file}`)
-      .replaceAll("'lxd_", "'incus_")
-      .replaceAll('../rules/', `${alertsFolder}rules/`);
-    expect(text).toContain("- series: 'incus_");
+    const text = stringify(await withTexts(readTestFile(file))).replaceAll('series: lxd_', 'series: incus_');
+    expect(text).toContain('- series: incus_');
     await expectCasesToPass(text);
   });
 

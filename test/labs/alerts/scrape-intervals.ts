@@ -1,5 +1,5 @@
-import { parse, stringify } from 'yaml';
-import { alerts, alertsFolder, type RuleTest, readShipped, secondsOf, valueAt } from '../../alerts/shipped.ts';
+import { stringify } from 'yaml';
+import { alerts, firstFiringOf, type RuleTest, readTestFile, secondsOf, valueAt } from '../../alerts/shipped.ts';
 
 /** Scrape interval, and time from the fault to the first scrape. */
 const scrapes = [
@@ -28,23 +28,24 @@ const critical = new Set(alerts.filter(({ labels }) => labels['severity'] === 'c
 
 /** Tests of the critical alerts in a file of `alerts/tests` at each interval; undefined if there are none. */
 export function atAllIntervals(file: string): string | undefined {
-  const { rule_files, tests } = parse(readShipped(`tests/${file}`)) as { rule_files: string[]; tests: RuleTest[] };
+  const { rule_files, tests } = readTestFile(file);
   const resampled = tests.filter(({ name }) => critical.has(name)).flatMap(resample);
   if (resampled.length === 0) return undefined;
   return stringify({
-    rule_files: rule_files.map((path) => path.replace('../', alertsFolder)),
+    rule_files,
     evaluation_interval: '1m',
     tests: resampled,
   });
 }
 
 /** The same fault at another scrape interval. The alert must fire until the fault ends. */
-function resample({ alert_rule_test, input_series, interval, name }: RuleTest): readonly object[] {
-  const fires = alert_rule_test?.find(({ exp_alerts }) => exp_alerts.length > 0);
+function resample(test: RuleTest): readonly object[] {
+  const { input_series, interval, name } = test;
+  const fires = firstFiringOf(test);
   if (fires === undefined) return [];
   // Duration of one value of the shipped test.
   const valueSeconds = secondsOf(interval) * DURATION_FACTOR;
-  const endSeconds = secondsOf(fires.eval_time) * DURATION_FACTOR;
+  const endSeconds = fires.seconds * DURATION_FACTOR;
   return scrapes.map(({ everySeconds, offsetSeconds }) => ({
     name: `${name}, scraped every ${everySeconds} s, ${offsetSeconds} s after the minute`,
     interval: `${STEP_SECONDS}s`,

@@ -13,11 +13,15 @@ const LESS_GARBAGE_COLLECTION = { GOGC: '800' };
 /** Only for a promtool that hangs. Tests of rules have a low priority, and wait while labs use the cores. */
 const PROMTOOL_TIMEOUT_MS = 15 * 60_000;
 
-/** Runs promtool and returns its output. A second thread would only add CPU time. */
-export const runPromtool = (args: readonly string[], lab: AlertLab = 'alertmanager'): Promise<string> =>
+/**
+ * Runs promtool and returns its output. A second thread would only add CPU time.
+ * @param log a file that keeps the output
+ */
+export const runPromtool = (args: readonly string[], lab: AlertLab = 'alertmanager', log?: string): Promise<string> =>
   run(programOf(lab, 'promtool'), args, {
     env: { ...LESS_GARBAGE_COLLECTION, GOMAXPROCS: '1' },
     timeoutMs: PROMTOOL_TIMEOUT_MS,
+    ...(log !== undefined && { log }),
   });
 
 /** A series in the response to an instant query. */

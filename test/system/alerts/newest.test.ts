@@ -1,5 +1,9 @@
+import { test } from 'vitest';
+import { stringify } from 'yaml';
+import { withTexts } from '../../alerts/alert-texts.ts';
+import { listShipped, readTestFile } from '../../alerts/shipped.ts';
 import { testAlertmanagerFiles } from '../../alerts/with-amtool.ts';
-import { testPrometheusFiles } from '../../alerts/with-promtool.ts';
+import { expectCasesToPass, testPrometheusFiles } from '../../alerts/with-promtool.ts';
 import { describeLab } from '../../support/labs/lab.ts';
 import { runLast } from '../../support/labs/priority.ts';
 
@@ -8,4 +12,9 @@ runLast();
 describeLab('newest alertmanager', () => {
   testPrometheusFiles('newest alertmanager');
   testAlertmanagerFiles('newest alertmanager');
+
+  test.each(listShipped('tests', '.yml'))(
+    'the texts of %s are the same as with the Prometheus of Debian 12',
+    async (file) => expectCasesToPass(stringify(await withTexts(readTestFile(file))), 'newest alertmanager'),
+  );
 });
