@@ -21,7 +21,7 @@ const setupFiles = [pathOf('support/set-up.ts')];
 const unit = {
   name: 'unit',
   include: ['test/**/*.test.ts'],
-  exclude: ['test/{labs,system}/**'],
+  exclude: ['test/{labs,system}/**', '**/node_modules/**'],
   setupFiles,
   // Only for hanging tests. A busy machine can be a hundred times slower than an idle one.
   testTimeout: 600_000,

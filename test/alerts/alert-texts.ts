@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { parse, stringify } from 'yaml';
 import { runPromtool } from '../support/labs/prometheus.ts';
 import { temporaryFile } from '../support/temporary.ts';
@@ -22,7 +23,7 @@ export interface RenderedAlert {
 export async function renderAlerts(file: TestFile): Promise<readonly RenderedAlert[]> {
   // promtool only prints alerts that a test does not expect, so these tests expect none, and fail.
   const tests = file.tests.flatMap((test, index) => {
-    const firing = casesOf(test).filter(({ firing: labelSets }) => labelSets.length > 0);
+    const firing = casesToRender(test);
     const alert_rule_test = firing.map(({ evalTime }) => ({
       eval_time: evalTime,
       alertname: test.name,
@@ -35,10 +36,18 @@ export async function renderAlerts(file: TestFile): Promise<readonly RenderedAle
   const log = temporaryFile('promtool.log');
   const failure = await runPromtool(['test', 'rules', ...isolateTests(path)], 'alertmanager', log).catch(String);
   const rendered = readReport(readFileSync(log, 'utf8'), file.tests);
-  const expected = file.tests.flatMap(casesOf).flatMap(({ firing }) => firing);
+  const expected = file.tests.flatMap(casesToRender).flatMap(({ firing }) => firing);
   if (rendered.length !== expected.length)
     throw new Error(`promtool printed ${rendered.length} alerts instead of ${expected.length}: ${failure}`);
   return rendered;
+}
+
+/** Cases in which an alert fires for the first time. promtool needs less time without the later ones. */
+function casesToRender(test: RuleTest) {
+  const cases = casesOf(test);
+  const hasFiredBefore = (labels: LabelSet, index: number) =>
+    cases.slice(0, index).some(({ firing }) => firing.some((earlier) => isDeepStrictEqual(earlier, labels)));
+  return cases.filter(({ firing }, index) => firing.some((labels) => !hasFiredBefore(labels, index)));
 }
 
 /** Copies a rule file, and adds the annotations `probe_labels` and `probe_values` to its alerts. */

@@ -14,7 +14,7 @@ async function main(options: Options): Promise<void> {
   const selectedDashboards = selectDashboards(options.only);
   const chromium = findProgram(['chromium', 'chromium-browser', 'google-chrome'], 'apt-get install chromium');
   if (!existsSync(join(folder, 'node_modules', '@grafana', 'prometheus'))) {
-    log('installing Grafana’s components, only before the first use: about 600 MB in test/preview/node_modules');
+    log('installing Grafana’s components, only before the first use: about 600 MB in tools/preview/node_modules');
     await runProgram('npm', ['ci'], folder);
   }
   const history = await historyOf(options);

@@ -13,7 +13,7 @@ Usage: npm run dashboards:preview -- [options]
   --server NAME       simulate lxd (default), or incus on IncusOS
   --source NAME       monitor only this source of the simulated rack; can be repeated
   --prometheus URL    show data of this Prometheus, without a simulated rack
-  --out FOLDER        folder of the PNG files (default: test/preview/out)
+  --out FOLDER        folder of the PNG files (default: tools/preview/out)
 `;
 
 export interface Options {

@@ -16,7 +16,6 @@ BmcLogCritical:
   - value=1
 BmcMemoryErrors:
   - value=2
-  - value=7
 BmcPartUnhealthy:
   - summary=DIMM A1 of abydos is not healthy
 BmcSystemUnhealthy:
@@ -36,7 +35,6 @@ CephOsdDown:
   - description=OSD 5 has been down for five minutes. After ten minutes, Ceph copies its data to other OSDs. journalctl -u ceph-osd@5 and dmesg on its host show whether the disk or only the process has failed.
 CephOsdFlapping:
   - value=5
-  - value=6
 CephOsdFull:
   - value=78%
   - value=92%
@@ -60,7 +58,6 @@ CephPgsInconsistent:
   - value=2
 CephPoolFillingUp:
   - value=85.6%
-  - value=86.16%
 CephPoolNearQuota:
   - value=90%
   - value=92%
@@ -72,12 +69,9 @@ CephWritesRefused:
   - "summary=Ceph refuses writes: a pool is full"
 CertificateExpiresSoon:
   - value=6d 23h 10m 0s
-  - value=6d 20h 50m 0s
 CertificateExpiring:
   - summary=Certificate client deploy (0a1b2c3d4e5f) expires in 29d 22h 20m 0s
   - summary=Certificate cluster acme (9f8e7d6c5b4a) expires in 13d 22h 20m 0s
-  - summary=Certificate client deploy (0a1b2c3d4e5f) expires in 29d 20h 50m 0s
-  - summary=Certificate cluster acme (9f8e7d6c5b4a) expires in 13d 20h 50m 0s
 ConnectionsNearlyFull:
   - summary=abydos uses 95% of its connection tracking table
   - description=The connection tracking table of abydos is 95% full. When it is full, new connections of all instances there are dropped, first those with NAT and access rules. conntrack -S on the member counts the drops. Search for an instance that opens connections and closes none.
@@ -128,7 +122,6 @@ HostDiskNearlyFull:
   - description=/ on abydos is 95% full. When it is full, the log, the database of LXD and upgrades stop. Ceph's monitor stops at 95 %. du -xh -d2 / shows the large directories.
 ImagesNotUpdated:
   - value=46d 7h 20m 40s
-  - value=46d 8h 31m 40s
 InstanceDiskNearlyFull:
   - description=/ of dns1 in project infra is 92% full. When it is full, programs in the instance fail at their next write. Run df there, then lxc (or incus) config device show dns1 --project infra.
   - value=92%
@@ -164,7 +157,6 @@ NsdDown:
   - description=dns1 on abydos runs, but NSD in it has stopped, or its process for zone transfers hangs. In the latter case it still answers with its current zones, but gets no updates. Run nsd-control status in the instance to see which.
 OperationHangs:
   - value=8h 34m 0s
-  - value=9h 45m 0s
 OsdLossNotSurvivable:
   - value=1
 OvnBackendDown:
@@ -193,7 +185,6 @@ OvnLoadBalancerDown:
   - description=The health checks of all backends of the load balancer at 203.0.113.81:443/tcp on cdn have failed for three minutes, and clients cannot connect. Check the service in one of its instances, then the health check itself.
 OvnNorthdCrashing:
   - value=7
-  - value=8
 OvnNorthdStuck:
   - value=3
 PrefixUnreachable:
@@ -206,7 +197,6 @@ RackwatchSamplesRefused:
   - value=3
 RackwatchScrapesFailing:
   - value=75%
-  - value=73.77%
 RackwatchSeriesLeftOut:
   - value=120
 RackwatchSeriesRepeated:
