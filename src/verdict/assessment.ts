@@ -142,7 +142,8 @@ export class Assessment {
   }
 
   #observation(views: readonly TargetView[], nowMs: number): Observation {
-    return { facts: factsView(views), targets: views, sources: this.#settings.digests, nowMs };
+    const targets = views.map(({ lastCycle, source, target, up }) => ({ source, target, up, isUnread: !lastCycle }));
+    return { facts: factsView(views), targets, sources: this.#settings.digests, nowMs };
   }
 
   #createInput(views: readonly TargetView[], nowMs: number, known: KnownThings): CheckInput {

@@ -81,7 +81,7 @@ export class LastVerdict {
   }
 
   /** Writes the verdict if its findings have changed, and every ten minutes. */
-  write(stateFile: string | undefined, verdict: Verdict, nowMs: number): void {
+  write(stateFile: string | undefined, { isStored: _, ...verdict }: PreviousVerdict, nowMs: number): void {
     const findings = findingsOf(verdict)
       .map(({ key, state }) => `${key} ${state}`)
       .join('\n');

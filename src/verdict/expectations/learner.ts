@@ -7,6 +7,8 @@ interface ObservedTarget {
   readonly source: string;
   readonly target: string;
   readonly up: boolean;
+  /** True until its first read has ended. */
+  readonly isUnread?: boolean;
 }
 
 export interface Observation {
@@ -55,17 +57,20 @@ export class Learner {
   #learnTargets({ nowMs, sources, targets }: Observation): void {
     const sourceThings = Object.keys(sources).map((name) => ({ name }));
     this.memory.learn({ source: 'rackwatch', target: '', kind: 'source' }, sourceThings, nowMs);
+    const digests: Record<string, string> = {};
     for (const [source, digest] of Object.entries(sources)) {
       const sourceTargets = targets.filter((target) => target.source === source);
-      const previousDigest = this.sourceDigests[source];
-      if (previousDigest !== undefined && previousDigest !== digest)
+      const previousDigest = this.sourceDigests[source] ?? digest;
+      // Targets may be discovered through others, so the list is incomplete until all were read and one has answered.
+      const isComplete = sourceTargets.some(({ up }) => up) && !sourceTargets.some(({ isUnread }) => isUnread);
+      digests[source] = isComplete ? digest : previousDigest;
+      if (!isComplete) continue;
+      if (previousDigest !== digest)
         this.memory.forget((thing) => thing.source === source && isOfRemovedTarget(thing, sourceTargets));
-      // The list of targets is incomplete until one has answered, because the others may be discovered through it.
-      if (!sourceTargets.some(({ up }) => up)) continue;
       const things = sourceTargets.map(({ target }) => ({ name: target }));
       this.memory.learn({ source, target: '', kind: 'target' }, things, nowMs);
     }
-    this.sourceDigests = sources;
+    this.sourceDigests = digests;
   }
 
   #learnInventories(targetInventories: TargetInventories, nowMs: number): void {

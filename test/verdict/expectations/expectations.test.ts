@@ -48,6 +48,7 @@ function start(settings: object = {}, writesStateFile = true): Expectations {
 
 interface Box {
   readonly up?: boolean;
+  readonly isUnread?: boolean;
   readonly facts?: Partial<BoxFacts>;
 }
 
@@ -57,7 +58,12 @@ function see(
   observed: Readonly<Record<string, Box>>,
   sources: Record<string, string> = { box: 'x' },
 ) {
-  const targets = Object.entries(observed).map(([target, { up = true }]) => ({ source: 'box', target, up }));
+  const targets = Object.entries(observed).map(([target, { isUnread = false, up = true }]) => ({
+    source: 'box',
+    target,
+    up,
+    isUnread,
+  }));
   const of = () =>
     Object.entries(observed).map(([target, { facts = {}, up = true }]) => ({ target, up, facts, ageSeconds: 0 }));
   it.observe({ facts: { of: of as never, reachability: () => [] }, targets, sources, nowMs: now });
@@ -130,6 +136,14 @@ test('a target that was removed from the configuration is not missing, but a rem
   now += 25 * HOUR;
   see(it, {}, {});
   expect(emitted(it)).toEqual({});
+});
+
+test.each(['x', 'changed'])('a discovered target is kept until discovery is read, with the digest %s', (box) => {
+  const it = start();
+  see(it, { ...complete, discovery: {}, fixed: {} });
+  expect(see(it, { discovery: { up: false, isUnread: true }, fixed: {} }, { box })).toEqual([]);
+  const lacking = { b1: { facts: { slots: ['a', 'b'], discs: ['a/1'] } } };
+  expect(see(it, { ...lacking, discovery: {}, fixed: {} }, { box })).toEqual(['box b1 disc b/1']);
 });
 
 test('after a day, a missing thing counts as accepted', () => {
