@@ -36,7 +36,7 @@ async function start(top = '', settings = '{}') {
     };
     return defineSource<z.ZodObject, string, object>({
       name,
-      profile: { ...fakeProfile, healthyTexts: { storage: 'Fine.' }, unreachableAlert: () => 'FakeSilent' },
+      profile: { ...fakeProfile, healthyTexts: { storage: 'Fine.' }, unreachableAlert: () => 'CephSilent' },
       configSchema: z.strictObject({}),
       open: () => ({ targets: () => targets, probe: () => probed, close: async () => undefined }),
       collectors: [{ name: 'things', help: '', metrics: [], collect }],
