@@ -66,7 +66,7 @@ export function template(strings: TemplateStringsArray, ...values: readonly (Tex
 }
 
 /** Tag for an expression. Editors highlight it by this name. */
-export const promql = template;
+export const promql: typeof template = (strings, ...values) => template(strings, ...values);
 
 /** The label `cluster`, which `rackwatch rules --cluster-label` renames. */
 export const cluster: Template = { render: ({ clusterLabel }) => clusterLabel };

@@ -92,7 +92,7 @@ const metrics = {
     labels: ['check', 'thing', 'affected', 'name'],
   }),
   alertAccepted: info('rackwatch_alert_accepted_info', {
-    help: 'A series of an alert whose findings are accepted. It only has the labels that identify the thing in that alert.',
+    help: 'A series of an alert whose findings are accepted, with only the labels that identify its thing.',
     labels: ['alert', ...thingLabelNames],
   }),
   preflightReady: gauge('rackwatch_preflight_ready', {

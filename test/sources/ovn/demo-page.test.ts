@@ -79,6 +79,7 @@ test('the facts are complete for insights', async () => {
   expect(Object.keys(target?.facts ?? {}).sort()).toEqual([
     'addressPools',
     'backends',
+    'certificates',
     'chassis',
     'databases',
     'failedBackends',
