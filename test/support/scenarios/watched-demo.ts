@@ -1,4 +1,6 @@
 import { App } from '../../../src/app.ts';
+import type { Finding } from '../../../src/checks/finding.ts';
+import { DAY_MS } from '../../../src/checks/units.ts';
 import { parseConfig } from '../../../src/config/problems.ts';
 import { configSchema } from '../../../src/config/schema.ts';
 import { startDemoRack } from '../../../src/demo/index.ts';
@@ -6,6 +8,7 @@ import type { RackState } from '../../../src/demo/state.ts';
 import { insights } from '../../../src/insights/index.ts';
 import { sources } from '../../../src/sources/index.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
+import { appendAcceptances } from '../../../src/verdict/acceptances/files.ts';
 import { temporaryFile } from '../temporary.ts';
 import { finish, passTimeUntil, startSimulatedTime, stopSimulatedTime } from './simulated-time.ts';
 
@@ -15,6 +18,8 @@ export interface WatchedDemo {
   readonly state: RackState;
   /** Reads every target, waits for the slow and silent ones too, and returns `/metrics`. Keep two minutes between calls. */
   scrape(): Promise<string>;
+  /** Accepts the findings for a day, and returns `/metrics` with the values of the last scrape. */
+  accept(findings: readonly Finding[]): Promise<string>;
   close(): Promise<void>;
 }
 
@@ -24,15 +29,17 @@ const MIN_AGE = '100s';
 export async function watchDemo(): Promise<WatchedDemo> {
   startSimulatedTime();
   const rack = await startDemoRack();
+  const stateFile = temporaryFile('state');
   const text = JSON.stringify({
     sources: Object.fromEntries(
       Object.entries(rack.sources).map(([name, keys]) => [name, { ...keys, min_age: MIN_AGE }]),
     ),
     insights: rack.insights,
-    expectations: { state_file: temporaryFile('state') },
+    expectations: { state_file: stateFile },
   });
   const config = parseConfig(configSchema(sources, insights), text, 'demo');
   const app = new App({ config, sources, insights, log: createLogger('silent') });
+  const render = async () => Buffer.concat(await finish(app.scrape(app.deadline()))).toString('utf8');
   return {
     app,
     state: rack.state,
@@ -40,7 +47,15 @@ export async function watchDemo(): Promise<WatchedDemo> {
       const startedAt = performance.now();
       await finish(app.read(app.deadline()));
       await passTimeUntil(() => app.views().every(({ lastCycle }) => lastCycle && lastCycle.takenAt >= startedAt));
-      return Buffer.concat(await finish(app.scrape(app.deadline()))).toString('utf8');
+      return render();
+    },
+    accept: (findings) => {
+      const untilMs = Date.now() + DAY_MS;
+      appendAcceptances(
+        stateFile,
+        findings.map(({ check, items, state, thing }) => ({ check, thing, state, items, unread: [], untilMs })),
+      );
+      return render();
     },
     close: async () => {
       try {

@@ -1,42 +1,48 @@
-/** An alert without a finding, or a finding without an alert, that is intended. */
-export interface IntendedDifference {
-  readonly only: 'alert' | 'finding';
-  /** Name of the alert or check. */
-  readonly name: string;
-  /** A scenario with this difference. Its test fails when the row is no longer needed. */
-  readonly example: string;
-  readonly reason: string;
-}
+type Row = readonly [difference: RegExp, example: string, reason: string];
 
-const UNRESOLVED = 'not intended: the check or the rule must be corrected';
-
-const rows: readonly (readonly [IntendedDifference['only'], name: string, example: string, reason: string])[] = [
-  ['alert', 'BmcPartUnhealthy', 'module-fails', UNRESOLVED],
-  ['alert', 'BmcSystemUnhealthy', 'module-fails', UNRESOLVED],
-  ['alert', 'BondLegLost', 'switch-lost', UNRESOLVED],
-  ['alert', 'CephPaused', 'clients-paused', UNRESOLVED],
-  ['alert', 'HaproxyServerDown', 'web-lost', UNRESOLVED],
-  ['alert', 'MemberHealedAway', 'healed-alive', UNRESOLVED],
-  ['alert', 'MemberInMaintenance', 'rolling-reboot', UNRESOLVED],
-  ['alert', 'MemberOffline', 'member-dies', UNRESOLVED],
-  ['alert', 'MemberSilent', 'all-dark', UNRESOLVED],
-  ['alert', 'MeshBondLegLost', 'mesh-lost', UNRESOLVED],
-  ['alert', 'OvnDatabaseServerDown', 'all-dark', UNRESOLVED],
-  ['alert', 'RedundancyExhausted', 'web-server-dies', UNRESOLVED],
-  ['finding', 'BmcMemoryErrors', 'module-fails', UNRESOLVED],
-  ['finding', 'InstanceDown', 'member-dies', UNRESOLVED],
-  ['finding', 'OvnChassisBehind', 'rolling-reboot', UNRESOLVED],
-  ['finding', 'OvnLoadBalancerDown', 'raft-lost', UNRESOLVED],
-  ['finding', 'OvnPortDown', 'raft-lost', UNRESOLVED],
-  ['finding', 'OvnSilent', 'member-dies', UNRESOLVED],
-  ['finding', 'RedundancyBelowMinimum', 'quorum-lost', UNRESOLVED],
-  ['finding', 'RedundancyExhausted', 'mesh-lost', UNRESOLVED],
-  ['finding', 'TargetSilent', 'bmc-silent', UNRESOLVED],
+/**
+ * The intended differences between alerts and findings, in the words of comparison.ts. `example` is a scenario with the
+ * difference. Its test fails when the row is no longer needed.
+ */
+export const intendedDifferences: readonly Row[] = [
+  [
+    /^only alert (CephOsd|BgpSession)Flapping\{/,
+    'osd-flaps',
+    'These alerts count the outages of half an hour. The finding ends with each outage.',
+  ],
+  [
+    /^only alert NsdZoneNotRefreshed\{/,
+    'zone-old',
+    'Every refresh passes through this state. Only its duration is a fault, which one read does not show.',
+  ],
+  [
+    /^only alert CephPaused\{/,
+    'clients-paused',
+    'The managers do not export the flag. The alert infers it from the operations of the last day, the check cannot.',
+  ],
+  [
+    /^only finding \w+ collector\.\S+ \(unknown/,
+    'raft-lost',
+    'A check without its facts makes its part unknown. RackwatchCollectorFailing notifies.',
+  ],
+  [
+    /^only finding InstanceDown \S+ \(\w+, caused by (BmcPoweredOff|EvacuatedMemberUnreachable|HealedMemberStillPowered)\)/,
+    'member-dies',
+    'The page lists the instances of a member that does not answer. Only the alert of the member notifies.',
+  ],
+  [
+    /^only finding TargetSilent target\.(lxd|ceph|ovn|frr|bmc)\.(?!instances )/,
+    'bmc-silent',
+    'This finding degrades the part `watching`. These sources have alerts of their own, such as BmcSilent.',
+  ],
+  [
+    /^only finding RedundancyBelowMinimum redundancy\.(ceph_mon|ovn_nb|bgp_transit) /,
+    'quorum-lost',
+    'CephQuorumLost, OvnDatabaseNoQuorum and BgpTransitLost notify instead, and describe the effect.',
+  ],
+  [
+    /^only finding RedundancyExhausted redundancy\.bond_leg\b.* caused by /,
+    'mesh-lost',
+    'Bonds have alerts that name the link or the port, such as MeshLinkDown.',
+  ],
 ];
-
-export const intendedDifferences: readonly IntendedDifference[] = rows.map(([only, name, example, reason]) => ({
-  only,
-  name,
-  example,
-  reason,
-}));

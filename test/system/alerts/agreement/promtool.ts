@@ -21,8 +21,9 @@ const toInput = ({ labels, name, values }: Series) => ({
 /** promtool cannot print a result, so this test expects none and the result is in the message of its failure. */
 function writeTest(rules: readonly Rule[], series: readonly Series[]): string {
   const folder = temporaryFolder();
-  const withoutTexts = rules.map(({ annotations: _, file: __, ...rule }) => rule);
-  writeFileSync(`${folder}/rules.yml`, JSON.stringify({ groups: [{ name: 'shipped', rules: withoutTexts }] }));
+  // With `keep_firing_for`, alerts would fire for states that have ended.
+  const conditions = rules.map(({ annotations: _, file: __, keep_firing_for: ___, ...rule }) => rule);
+  writeFileSync(`${folder}/rules.yml`, JSON.stringify({ groups: [{ name: 'shipped', rules: conditions }] }));
   const interval = `${INTERVAL_SECONDS}s`;
   const end = `${((series[0]?.values.length ?? 1) - 1) * INTERVAL_SECONDS}s`;
   const test = {
@@ -37,6 +38,7 @@ function writeTest(rules: readonly Rule[], series: readonly Series[]): string {
 
 /** Returns the labels of the alerts that fire at the end of the series. */
 export function evaluate(rules: readonly Rule[], series: readonly Series[]): readonly LabelSet[] {
+  if (rules.length === 0) return [];
   const env = { ...process.env, GOGC: '800', GOMAXPROCS: '1' };
   const args = ['test', 'rules', writeTest(rules, series)];
   const { error, status, stderr, stdout } = spawnSync('promtool', args, { encoding: 'utf8', env });

@@ -8,8 +8,8 @@ export const INTERVAL_SECONDS = 120;
 /** Time for which a fault lasts after its first scrape. The slowest checks need ten minutes. */
 const HOLD_SECONDS = 6 * INTERVAL_SECONDS;
 
-/** Leaves the cluster healthy for a while, because some alerts compare with earlier rates. */
-const LEAD_SECONDS = 30;
+/** Minimum age of a fault at its first scrape. OVN's configuration changes once in this time, which shows a lag. */
+const ONSET_SECONDS = 100;
 
 export interface Scrape {
   /** Time since the first scrape, a multiple of the interval. */
@@ -42,15 +42,21 @@ export async function record(demo: WatchedDemo, steps: Scenario['steps']): Promi
   };
   const nextScrape = () => scrapes.length * INTERVAL_SECONDS;
   await scrapeAt(0);
-  let stepSeconds = LEAD_SECONDS;
+  let stepSeconds = 0;
   for (const { act, afterSeconds } of stepsOfFault(steps)) {
     stepSeconds += afterSeconds;
     while (nextScrape() <= stepSeconds) await scrapeAt(nextScrape());
     await passTimeTo(startMs + 1000 * stepSeconds);
     act(demo.state);
   }
-  const firstWithFault = nextScrape();
+  const firstWithFault = Math.ceil((stepSeconds + ONSET_SECONDS) / INTERVAL_SECONDS) * INTERVAL_SECONDS;
   await scrapeAt(firstWithFault);
   await scrapeAt(firstWithFault + HOLD_SECONDS);
   return { startMs, scrapes };
 }
+
+/** The same recording with another text of its last scrape. */
+export const withLastScrape = (recording: Recording, text: string): Recording => ({
+  ...recording,
+  scrapes: recording.scrapes.map((scrape) => (scrape === recording.scrapes.at(-1) ? { ...scrape, text } : scrape)),
+});

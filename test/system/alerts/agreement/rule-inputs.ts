@@ -1,5 +1,5 @@
 import { parser } from '@prometheus-io/lezer-promql';
-import { matches, rules } from '../../../alerts/shipped.ts';
+import { type LabelSet, matches, rules } from '../../../alerts/shipped.ts';
 import { seriesOf as familiesOf } from '../../../support/promql.ts';
 import type { Series } from './series.ts';
 
@@ -60,8 +60,19 @@ export function inputsOf(readers: readonly Rule[], series: readonly Series[]): r
   return series.filter(isRead);
 }
 
-/** The rules of the alerts that read any of these series, in the order of their evaluation. */
-export function rulesThatRead(series: readonly Series[]): readonly Rule[] {
-  const needed = new Set(rulesByAlert.filter((ofAlert) => inputsOf(ofAlert, series).length > 0).flat());
+function inOrderOfEvaluation(selected: readonly (readonly Rule[])[]): readonly Rule[] {
+  const needed = new Set(selected.flat());
   return rules.filter((rule) => needed.has(rule));
+}
+
+/** The rules of the alerts that read any of these series. */
+export const rulesThatRead = (series: readonly Series[]): readonly Rule[] =>
+  inOrderOfEvaluation(rulesByAlert.filter((ofAlert) => inputsOf(ofAlert, series).length > 0));
+
+/** The rules of these alerts, and of those that only mute others, which an acceptance can start. */
+export function rulesOf(alerts: readonly LabelSet[]): readonly Rule[] {
+  const names = new Set(alerts.map(({ alertname }) => alertname));
+  return inOrderOfEvaluation(
+    rulesByAlert.filter(([rule]) => names.has(rule?.alert) || rule?.labels['severity'] === 'none'),
+  );
 }

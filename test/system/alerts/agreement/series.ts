@@ -12,12 +12,15 @@ const targetLabels = { cluster: 'rack1', job: 'rackwatch', instance: '127.0.0.1:
 
 type Values = Series['values'];
 
-const isGrowing = (values: Values): boolean =>
-  values.slice(1).every((value, index) => (value ?? Number.NaN) > (values[index] ?? Number.NaN));
+/** Whether the value has grown with each of the last two scrapes, like a sequence number or a lag. */
+function isGrowing(values: Values): boolean {
+  const [first = Number.NaN, second = Number.NaN, third = Number.NaN] = values.slice(-3);
+  return first < second && second < third;
+}
 
 /**
- * Fills the intervals between the scrapes. Counters, and values that have grown at each scrape, grow evenly. The others
- * have the value of the next scrape, because the cluster only changes before the scrapes that are an interval apart.
+ * Fills the intervals between the scrapes. Counters and other growing values grow evenly. The others have the value of
+ * the next scrape, because no step of the scenario lies between the two.
  */
 function fillGaps(scraped: Values, times: readonly number[], isCounter: boolean): Values {
   const growsEvenly = isCounter || isGrowing(scraped);
