@@ -123,7 +123,7 @@ test.each([
 
 test('a failed memory module explains memory errors', () => {
   expect(causesOf({ hasNewMemoryEvent: true, components: [unhealthy('memory', '1')] })).toEqual([
-    'BmcMemoryErrors part.a.memory.1',
+    'BmcPartUnhealthy part.a.memory.1',
   ]);
 });
 

@@ -1,5 +1,5 @@
-import { allOf, type CheckInput } from '../check.ts';
-import { defineFault, type FaultDefinition, findingsOfChecks } from '../definition.ts';
+import { allOf, type CheckInput, type Find } from '../check.ts';
+import { defineFault, type FaultDefinition } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { amountLimit, ratioLimit } from '../limit.ts';
 import { held, heldAs, recorded } from '../recordings.ts';
@@ -68,12 +68,21 @@ const partUnhealthy = heldAs(
   '{__name__=~"bmc_(memory|processor|storage_controller|volume|battery|manager|pcie_device|network_adapter|nic|redundancy)_health", state=~"warning|critical"}',
 );
 
+const findUnhealthyMemory: Find = (context) =>
+  findUnhealthyComponents(({ kind }) => kind === 'memory')(context).map((fault) => ({
+    ...fault,
+    formerId: { check: 'BmcMemoryErrors', thing: fault.thing },
+  }));
+
 const bmcPartUnhealthy = defineFault({
   name: 'BmcPartUnhealthy',
   check: {
     part: 'hardware',
-    find: findUnhealthyComponents(
-      (component) => !isWholeSystem(component) && component.kind !== 'drive' && component.kind !== 'memory',
+    find: allOf(
+      findUnhealthyComponents(
+        (component) => !isWholeSystem(component) && !['drive', 'memory'].includes(component.kind),
+      ),
+      findUnhealthyMemory,
     ),
   },
   alert: {
@@ -97,7 +106,6 @@ const bmcPartUnhealthy = defineFault({
       'nic',
       'redundancy',
     ],
-    reports: findingsOfChecks('BmcMemoryErrors'),
     summary:
       '{{ or $labels.module $labels.processor $labels.controller $labels.volume $labels.battery $labels.manager $labels.device $labels.adapter $labels.nic $labels.redundancy }} of {{ $labels.member }} is not healthy',
     description: template`

@@ -1,12 +1,12 @@
 import type { BmcFacts } from '../../sources/bmc/facts.ts';
-import { allOf, type Find } from '../check.ts';
+import type { Find } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { amountLimit } from '../limit.ts';
 import { held, heldAs } from '../recordings.ts';
 import { cluster, promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
 import { HOUR_MS } from '../units.ts';
-import { componentId, fanIds, findUnhealthyComponents, forEachServer, sensorId, supplyIds } from './servers.ts';
+import { componentId, fanIds, forEachServer, sensorId, supplyIds } from './servers.ts';
 
 /**
  * Reports a new event log entry for one hour. A hardware fault explains the entry, unless the fault began more than an
@@ -73,10 +73,7 @@ const bmcMemoryErrors = defineFault({
   check: {
     // IPMI reports memory errors only in the event log.
     part: 'hardware',
-    find: allOf(
-      findUnhealthyComponents(({ kind }) => kind === 'memory'),
-      findLogEntries(({ hasNewMemoryEvent }) => hasNewMemoryEvent, 'memory errors'),
-    ),
+    find: findLogEntries(({ hasNewMemoryEvent }) => hasNewMemoryEvent, 'memory errors'),
   },
   alert: {
     file: 'bmc',

@@ -116,7 +116,7 @@ export const serverFaults: Faults<Server[]> = {
   'a power supply has no input': breakSupply('BmcPsuInputLost', { isInputLost: true }),
   'a power supply predicts its failure': breakSupply('BmcPsuFailurePredicted', { isFailurePredicted: true }),
   'a drive has failed': breakPart('BmcDriveUnhealthy', 'drive', 'critical'),
-  'a memory module has a warning': breakPart('BmcMemoryErrors', 'memory', 'warning'),
+  'a memory module has a warning': breakPart('BmcPartUnhealthy', 'memory', 'warning'),
   'a controller has failed': breakPart('BmcPartUnhealthy', 'controller', 'critical'),
   'a server is unhealthy as a whole': breakPart('BmcSystemUnhealthy', 'system', 'warning'),
   'a fan is too slow': (servers, dice) => {
