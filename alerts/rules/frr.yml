@@ -169,10 +169,12 @@ groups:
           dashboard_panel: "71525" # Sessions
           verdict: *verdict
 
-      # Aggregated over our routers, because one session is sufficient.
+      # Aggregated over our routers, because one session is sufficient. BgpShutDownForgotten reports a peer that is
+      # shut down on all routers.
       - alert: BgpTransitPeerDown
         expr: >-
-          (max by (cluster, vrf, afi, peer, peer_as) (rackwatch_scrapes:frr_transit_up) == 0)
+          (max by (cluster, vrf, afi, peer, peer_as) (rackwatch_scrapes:frr_transit_up) == 0
+          and on (cluster, vrf, afi, peer) rackwatch_scrapes:frr_bgp_peer_state{safi="unicast"} == 0)
           unless on (cluster, vrf, peer) rackwatch_scrapes:frr_accepted{alert="BgpTransitPeerDown"}
         for: 3m # ignores a reset, and a restart of the only router with a session
         keep_firing_for: 9m # longer than BgpTransitSessionDown, which it mutes

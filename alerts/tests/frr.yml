@@ -112,6 +112,11 @@ tests:
         values: '1x49'
       - series: 'rackwatch_target_up{source="frr",target="frr3"}'
         values: '0x49'
+      # Shut down by an administrator.
+      - series: 'frr_bgp_peer_state{router="frr1",vrf="default",afi="ipv4",safi="unicast",local_as="64512",peer="192.0.2.3",peer_as="64500"}'
+        values: '2x49'
+      - series: 'frr_bgp_peer_info{router="frr1",vrf="default",local_as="64512",peer="192.0.2.3",peer_as="64500",role="transit"}'
+        values: '1x49'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x35 1x13'
     promql_expr_test:

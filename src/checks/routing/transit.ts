@@ -75,8 +75,14 @@ const bgpTransitPeerDown = defineFault({
     file: 'frr',
     component: 'frr',
     severity: 'warning',
-    comment: ['Aggregated over our routers, because one session is sufficient.'],
-    expr: promql`max by (${cluster}, vrf, afi, peer, peer_as) (${transitUp}) == 0`,
+    comment: [
+      'Aggregated over our routers, because one session is sufficient. BgpShutDownForgotten reports a peer that is',
+      'shut down on all routers.',
+    ],
+    expr: promql`
+      max by (${cluster}, vrf, afi, peer, peer_as) (${transitUp}) == 0
+      and on (${cluster}, vrf, afi, peer) ${held('frr_bgp_peer_state')}{safi="unicast"} == 0
+    `,
     for: ['3m', 'ignores a reset, and a restart of the only router with a session'],
     keepFiringFor: ['9m', 'longer than BgpTransitSessionDown, which it mutes'],
     thingLabels: ['vrf', 'peer'],
