@@ -85,7 +85,7 @@ inhibit_rules:
     equal: [cluster]
   # If the whole cluster or the connection to it is down, notify the pager only once.
   - source_matchers: [alertname="AllSourcesSilent"]
-    target_matchers: [alertname=~"ClusterSilent|MemberSilent|CephSilent|OvnSilent|FrrAllRoutersSilent|FrrRouterSilent|TargetSilent"]
+    target_matchers: [alertname=~"ClusterSilent|MemberSilent|CephSilent|OvnSilent|OvnVswitchSilent|FrrAllRoutersSilent|FrrRouterSilent|TargetSilent"]
     equal: [cluster]
   - source_matchers: [alertname="ClusterSilent"]
     target_matchers: [alertname="TargetSilent"]

@@ -122,7 +122,7 @@ groups:
             {{ $labels.member }} has not responded to the other members for over a minute, and was not evacuated. Its
             instances are down or disconnected, and the cluster has less redundancy. Check ipmitool chassis status first, then
             the console of the server.
-            With rackwatch's inhibition rules, this mutes 61 kinds of alert about its effects.
+            With rackwatch's inhibition rules, this mutes 62 kinds of alert about its effects.
           runbook_url: /runbooks/MemberOffline.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "86611" # Members
@@ -169,7 +169,7 @@ groups:
             The cluster has started the instances of {{ $labels.member }} on other members. Until this member is repaired and
             restored, the cluster has less redundancy. Check through its BMC that it is off. After the repair, run lxc (or
             incus) cluster restore {{ $labels.member }}.
-            With rackwatch's inhibition rules, this mutes 61 kinds of alert about its effects.
+            With rackwatch's inhibition rules, this mutes 62 kinds of alert about its effects.
           runbook_url: /runbooks/MemberHealedAway.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "86611" # Members

@@ -289,7 +289,7 @@ groups:
           description: >-
             No server of OVN's {{ $labels.db }} database is connected to a majority. Existing traffic continues, but no change
             has an effect, including new instances and failovers. Run ovs-appctl cluster/status on each member.
-            With rackwatch's inhibition rules, this mutes 15 kinds of alert about its effects.
+            With rackwatch's inhibition rules, this mutes 16 kinds of alert about its effects.
           runbook_url: /runbooks/OvnDatabaseNoQuorum.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "72470" # Database servers

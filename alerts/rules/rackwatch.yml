@@ -79,7 +79,7 @@ groups:
           description: >-
             No source has responded to rackwatch for two minutes. The cluster is down, or rackwatch has no connection to it. Try
             to reach a member from another host, then the switch, then the BMCs.
-            With rackwatch's inhibition rules, this mutes 7 kinds of alert about its effects.
+            With rackwatch's inhibition rules, this mutes 8 kinds of alert about its effects.
           runbook_url: /runbooks/AllSourcesSilent.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets
@@ -169,10 +169,10 @@ groups:
           dashboard_panel: "79007" # Targets
           verdict: *verdict
 
-      # Aggregated over target, because there is only one.
+      # Aggregated over target, because the databases form a single one.
       - alert: OvnSilent
         expr: >-
-          (max without (target) (rackwatch_scrapes:target_up{source="ovn"}) == 0)
+          (max without (target) (rackwatch_scrapes:target_up{source="ovn", target="ovn"}) == 0)
           unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="OvnSilent"}
         for: 3m # an election of the databases takes seconds
         keep_firing_for: 12m # mutes warnings until servers and daemons have reconnected
@@ -182,8 +182,26 @@ groups:
           description: >-
             No server of the OVN databases has responded for three minutes. Existing traffic continues, but no change of a network
             has an effect. Run ovn-nbctl show on a member.
-            With rackwatch's inhibition rules, this mutes 15 kinds of alert about its effects.
+            With rackwatch's inhibition rules, this mutes 16 kinds of alert about its effects.
           runbook_url: /runbooks/OvnSilent.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "79007" # Targets
+          verdict: *verdict
+
+      # Aggregated over source and target, because the label `member` has the name of the target.
+      - alert: OvnVswitchSilent
+        expr: >-
+          (max without (source, target) (label_replace(rackwatch_scrapes:target_up{source="ovn", target!="ovn"}, "member", "$1", "target", "(.*)")) == 0)
+          unless on (cluster, member) rackwatch_scrapes:rackwatch_accepted{alert="OvnVswitchSilent"}
+        for: 5m # longer than a restart
+        keep_firing_for: 5m
+        labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
+        annotations:
+          summary: Open vSwitch on {{ $labels.member }} does not respond
+          description: >-
+            The database of Open vSwitch on {{ $labels.member }} has not responded to rackwatch for five minutes. The state of its
+            tunnels and ports is unknown. Run ovs-vsctl show there.
+          runbook_url: /runbooks/OvnVswitchSilent.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets
           verdict: *verdict

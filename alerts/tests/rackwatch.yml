@@ -380,6 +380,8 @@ tests:
     input_series:
       - series: 'rackwatch_target_up{source="ovn",target="ovn"}'
         values: '1x9 0x8 1x14 0x8 1x4'
+      - series: 'rackwatch_target_up{source="ovn",target="abydos"}'
+        values: '1x46'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x33 1x13'
     promql_expr_test:
@@ -395,6 +397,31 @@ tests:
       - expr: *OvnSilent
         eval_time: 38m # in maintenance
         exp_samples: [{ value: 1, labels: '{component="ovn", severity="critical", source="ovn"}' }]
+
+  - name: OvnVswitchSilent
+    interval: 1m
+    input_series:
+      - series: 'rackwatch_target_up{source="ovn",target="abydos"}'
+        values: '1x9 0x10 1x12 0x10 1x4'
+      - series: 'rackwatch_target_up{source="ovn",target="langara"}'
+        values: '1x49'
+      - series: 'rackwatch_target_up{source="ovn",target="ovn"}'
+        values: '0x49'
+      - series: 'rackwatch_member_maintenance{member="abydos"}'
+        values: '0x33 1x15'
+    promql_expr_test:
+      - expr: &OvnVswitchSilent sum without (alertname, alertstate) (ALERTS{alertname="OvnVswitchSilent", alertstate="firing"})
+        eval_time: 14m # silent
+        exp_samples: []
+      - expr: *OvnVswitchSilent
+        eval_time: 16m # fires
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="ovn", member="abydos", scope="member", severity="warning"}' }]
+      - expr: *OvnVswitchSilent
+        eval_time: 28m # recovers
+        exp_samples: []
+      - expr: *OvnVswitchSilent
+        eval_time: 40m # in maintenance
+        exp_samples: [{ value: 1, labels: '{absent="abydos", component="ovn", member="abydos", scope="member", severity="warning"}' }]
 
   - name: FrrAllRoutersSilent
     interval: 1m

@@ -2,11 +2,11 @@
 
 /** How many kinds of alert each alert mutes, if at least 5. */
 export const mutedKinds: Readonly<Record<string, number>> = {
-  AllSourcesSilent: 7,
+  AllSourcesSilent: 8,
   CephSilent: 11,
-  OvnSilent: 15,
-  MemberOffline: 61,
-  MemberHealedAway: 61,
+  OvnSilent: 16,
+  MemberOffline: 62,
+  MemberHealedAway: 62,
   CephQuorumLost: 11,
-  OvnDatabaseNoQuorum: 15,
+  OvnDatabaseNoQuorum: 16,
 };

@@ -22,7 +22,7 @@ const ofMember = [
   ...['HaproxyDown', 'HaproxyServerDown', 'InstanceDisplaced', 'InstanceDown', 'InstanceEndedByItself', 'LinkDown'],
   ...['MemberClockOff', 'MemberSilent', 'NsdDown', 'OvnBackendDown', 'OvnChassisBehind', 'OvnDatabaseServerCutOff'],
   ...['OvnDatabaseServerDown', 'OvnGatewayNotPreferred', 'OvnPortDown', 'OvnTunnelDown', 'SwitchLagLegMissing'],
-  ...['FrrRouterSilent', 'UnboundDown'],
+  ...['FrrRouterSilent', 'OvnVswitchSilent', 'UnboundDown'],
   ...faultsWithoutPromql.flatMap(({ alert, name }) => (alert.severity !== 'critical' ? [name] : [])),
 ];
 

@@ -50,6 +50,8 @@ test.each([
   [{ source: 'lxd', target: 'instances' }, 'TargetSilent'],
   [{ source: 'incus', target: 'cluster' }, 'ClusterSilent'],
   [{ source: 'lxd', target: 'abydos' }, 'MemberSilent'],
+  [{ source: 'ovn', target: 'ovn' }, 'OvnSilent'],
+  [{ source: 'ovn', target: 'abydos' }, 'OvnVswitchSilent'],
   [{ source: 'bmc', target: 'abydos' }, 'BmcSilent'],
   [{ source: 'something-new', target: 'first' }, 'TargetSilent'],
 ])('%j is reported by %s', (target, alert) => {

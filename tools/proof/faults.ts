@@ -252,6 +252,7 @@ const monitoring: readonly Row[] = [
   ['MemberSilent', 'member-dies', { member: 'langara' }],
   ['CephSilent', 'all-dark'],
   ['OvnSilent', 'all-dark'],
+  ['OvnVswitchSilent', 'member-dies', { member: 'langara' }],
   ['FrrAllRoutersSilent', 'all-dark'],
   ['FrrRouterSilent', 'member-dies', { target: 'frr2' }],
   ['PrometheusRulesFailing', 'rule-fails'],

@@ -2,7 +2,13 @@ import { listDatabases, unconfiguredMembers } from '../../model/ovn-voters.ts';
 import { createMemberLookup } from '../../model/survival/server-members.ts';
 import { type DatabaseServerFacts, type OvnFacts, ovnFacts } from '../../sources/ovn/facts.ts';
 import { type CheckInput, forEachTarget } from '../check.ts';
-import { defineFault, type FaultDefinition, mutedInMaintenance, mutedWithMember } from '../definition.ts';
+import {
+  defineFault,
+  type FaultDefinition,
+  mutedInMaintenance,
+  mutedWithMember,
+  type SelectFindings,
+} from '../definition.ts';
 import { type Fault, ofMember } from '../finding.ts';
 import { fromFindings, held, heldAs } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
@@ -12,6 +18,15 @@ const absentServer = heldAs(
   'ovn_absent_server',
   promql`topk by (${cluster}, server) (1, rackwatch_absence_info{server!=""} or on (${cluster}, server) last_over_time(rackwatch_absence_info{server!=""}[1h]))`,
 );
+
+/** If no server answers, the only finding is OvnSilent. It then stands for each of them. */
+export const silentServers: SelectFindings = (findings, { facts }) => {
+  const labels = facts
+    .of(ovnFacts)
+    .flatMap(({ facts: { databases = [] } }) => databases)
+    .flatMap(({ db, servers }) => servers.map(({ server }) => ({ db, server })));
+  return findings.filter(({ check }) => check === 'OvnSilent').map((finding) => ({ ...finding, labels }));
+};
 
 const ovnDatabaseServerDown = defineFault({
   name: 'OvnDatabaseServerDown',
@@ -37,6 +52,7 @@ const ovnDatabaseServerDown = defineFault({
     for: ['5m', 'a server reads its log for some seconds after a restart'],
     labels: mutedInMaintenance,
     thingLabels: ['db', 'server'],
+    reports: silentServers,
     summary: "OVN's {{ $labels.db }} server {{ $labels.server }} does not answer",
     description: template`
       The server {{ $labels.server }} of OVN's {{ $labels.db }} database has not responded for ${delay}. The others

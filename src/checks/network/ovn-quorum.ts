@@ -7,6 +7,7 @@ import { held, readTwice, recorded } from '../recordings.ts';
 import { belowMinimum } from '../redundancy/missing-units.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
+import { silentServers } from './ovn-databases.ts';
 
 const dbNoQuorum = recorded(
   'rackwatch_scrapes:ovn_db_no_quorum',
@@ -34,7 +35,7 @@ const ovnDatabaseNoQuorum = defineFault({
     for: ['1m', 'an election takes one to two election timers, which are seconds'],
     keepFiringFor: ['12m', 'mutes warnings until servers and daemons have reconnected'],
     thingLabels: ['db'],
-    reports: databasesWithoutQuorum,
+    reports: (findings, input) => [...databasesWithoutQuorum(findings, input), ...silentServers(findings, input)],
     summary: "OVN's {{ $labels.db }} database has no quorum",
     description: template`
       No server of OVN's {{ $labels.db }} database is connected to a majority. Existing traffic continues, but no change

@@ -5,11 +5,13 @@ import {
   findingsOfChecks,
   mutedInMaintenance,
   mutedWithMember,
+  type SelectFindings,
 } from '../definition.ts';
 import { releasedConstant } from '../limit.ts';
 import { findMemberFaults } from '../members/worst-fault.ts';
 import { held, heldAs } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
+import { silentOvnFaults } from './silent-ovn.ts';
 import { findUnreachableTargets } from './unreachable.ts';
 
 const oneSource = releasedConstant(1);
@@ -34,7 +36,7 @@ const allSourcesSilent = defineFault({
     for: ['2m', 'same as FrrAllRoutersSilent, the fastest alert about a single source'],
     keepFiringFor: ['14m', 'longer than the alerts of single sources, which it mutes'],
     thingLabels: [],
-    reports: findingsOfChecks('ClusterSilent', 'CephSilent', 'OvnSilent', 'FrrRouterSilent'),
+    reports: findingsOfChecks('ClusterSilent', 'CephSilent', 'OvnSilent', 'OvnVswitchSilent', 'FrrRouterSilent'),
     summary: 'Nothing in the cluster responds',
     description: template`
       No source has responded to rackwatch for ${delay}. The cluster is down, or rackwatch has no connection to it. Try
@@ -94,6 +96,12 @@ const clusterSilent = defineFault({
   },
 });
 
+/** The check only reports a member without a worse fault, and none without a list of members. Its target is silent in any case. */
+const silentMembers: SelectFindings = (findings) =>
+  findings.filter(
+    ({ check, thing }) => check === 'TargetSilent' && /^target\.(lxd|incus)\.(?!(cluster|instances)$)/.test(thing),
+  );
+
 const memberSilent = defineFault({
   name: 'MemberSilent',
   check: {
@@ -109,13 +117,7 @@ const memberSilent = defineFault({
     for: ['5m', 'an upgrade stops the LXD daemon for one or two minutes'],
     labels: mutedWithMember,
     thingLabels: ['member'],
-    reports: findingsOfChecks(
-      'MemberOffline',
-      'BmcPoweredOff',
-      'MemberHealedAway',
-      'HealedMemberStillPowered',
-      'EvacuatedMemberUnreachable',
-    ),
+    reports: silentMembers,
     summary: 'LXD or Incus on {{ $labels.member }} does not respond',
     description: template`
       LXD or Incus on {{ $labels.member }} has not responded to rackwatch for ${delay}. Metrics of its links, local
@@ -149,30 +151,6 @@ const cephSilent = defineFault({
     description: template`
       No manager and no monitor has responded for ${delay}. The storage is down, or rackwatch has no connection to it.
       Run ceph -s on a member.
-    `,
-    dashboard: ['rackwatch-self', 'Targets'],
-  },
-});
-
-const ovnSilent = defineFault({
-  name: 'OvnSilent',
-  check: {
-    part: 'network',
-    find: findUnreachableTargets,
-  },
-  alert: {
-    file: 'rackwatch',
-    component: 'ovn',
-    severity: 'critical',
-    comment: ['Aggregated over target, because there is only one.'],
-    expr: promql`max without (target) (${held('rackwatch_target_up')}{source="ovn"}) == 0`,
-    for: ['3m', 'an election of the databases takes seconds'],
-    keepFiringFor: ['12m', 'mutes warnings until servers and daemons have reconnected'],
-    thingLabels: [],
-    summary: 'No OVN database responds',
-    description: template`
-      No server of the OVN databases has responded for ${delay}. Existing traffic continues, but no change of a network
-      has an effect. Run ovn-nbctl show on a member.
     `,
     dashboard: ['rackwatch-self', 'Targets'],
   },
@@ -286,7 +264,7 @@ export const silentSourceFaults: readonly FaultDefinition[] = [
   clusterSilent,
   memberSilent,
   cephSilent,
-  ovnSilent,
+  ...silentOvnFaults,
   frrAllRoutersSilent,
   frrRouterSilent,
   bmcSilent,

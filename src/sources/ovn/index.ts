@@ -28,7 +28,7 @@ export const ovn = defineSource<typeof ovnConfig, OvnClient | VswitchClient, Ovn
   profile: {
     title: 'OVN',
     healthyTexts: { network: 'All networks have their gateways.' },
-    unreachableAlert: () => 'OvnSilent',
+    unreachableAlert: (target) => (target === DATABASES_TARGET ? 'OvnSilent' : 'OvnVswitchSilent'),
     dashboards: { northbound: DASHBOARD, southbound: DASHBOARD, gateway: DASHBOARD, tunnel: DASHBOARD },
   },
   configSchema: ovnConfig,
