@@ -1,3 +1,4 @@
+import { Socket } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { vi } from 'vitest';
 
@@ -45,6 +46,8 @@ export function startSimulatedTime(): void {
     now,
     toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'Date', 'performance'],
   });
+  // These two use internal timers of Node. A server would close an idle connection while a busy client reuses it.
+  vi.spyOn(Socket.prototype, 'setTimeout').mockReturnThis();
   vi.spyOn(AbortSignal, 'timeout').mockImplementation((ms) => {
     const controller = new AbortController();
     setTimeout(() => controller.abort(new DOMException('timed out', 'TimeoutError')), ms);
