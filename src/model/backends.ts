@@ -47,26 +47,43 @@ interface Group {
   readonly servers: readonly BackendServer[];
 }
 
-export const backendsOf = oncePerView((facts): readonly Backend[] => {
+/** A load balancer that does not answer still counts, so that the backends of the others keep their names and ids. */
+function groupBackends(facts: FactsView): ReadonlyMap<string, readonly Group[]> {
   const groupsByName = new Map<string, Group[]>();
-  for (const { facts: balancer, up } of facts.of(haproxyFacts)) {
-    const { servers: allServers = [], service } = balancer;
-    if (!up || !service) continue;
+  for (const { facts: balancer } of facts.of(haproxyFacts)) {
+    const { formerServers = [], servers: allServers = formerServers, service } = balancer;
+    if (!service) continue;
     for (const [proxy, servers] of groupBy(allServers, ({ backend }) => backend)) {
       const name = service.project === '' ? proxy : `${service.project}/${proxy}`;
       groupsByName.set(name, mergeGroups(groupsByName.get(name) ?? [], { balancers: [service], servers }));
     }
   }
-  return [...groupsByName].flatMap(([groupName, groups]) =>
-    groups.map(({ balancers, servers }): Backend => {
-      const [{ name, project }] = balancers as [Service];
-      return {
-        name: groups.length === 1 ? groupName : `${groupName} of ${name}`,
-        project,
-        proxy: servers[0]?.backend ?? '',
-        balancers,
-        servers: [...groupServers(servers)].map(([key, states]) => ({ name: key, ...combine(facts, project, states) })),
-      };
+  return groupsByName;
+}
+
+export const backendsOf = oncePerView((facts): readonly Backend[] => {
+  const current = new Set(
+    facts
+      .of(haproxyFacts)
+      .flatMap(({ facts: { servers, service }, up }) => (up && servers ? [service, ...servers] : [])),
+  );
+  return [...groupBackends(facts)].flatMap(([groupName, groups]) =>
+    groups.flatMap((group): Backend[] => {
+      const [{ name, project }] = group.balancers as [Service];
+      const servers = group.servers.filter((server) => current.has(server));
+      if (servers.length === 0) return [];
+      return [
+        {
+          name: groups.length === 1 ? groupName : `${groupName} of ${name}`,
+          project,
+          proxy: servers[0]?.backend ?? '',
+          balancers: group.balancers.filter((balancer) => current.has(balancer)),
+          servers: [...groupServers(servers)].map(([key, states]) => ({
+            name: key,
+            ...combine(facts, project, states),
+          })),
+        },
+      ];
     }),
   );
 });

@@ -213,6 +213,12 @@ test('load balancers with backends of the same name at different addresses have 
   expect(texts(balancerWith('lb1', '127.0.0.1', 'up'), balancerWith('lb2', '127.0.0.1', 'down'))).toEqual([
     'broken: the only server of the backend web/www of lb2 is down',
   ]);
+  // The backend keeps its name, and thus its id, while the other load balancer does not answer.
+  const silent = balancer('lb1', { answers: false, formerServers: [backendServer('a', '127.0.0.1', 'down')] });
+  expect(texts(silent, balancerWith('lb2', '127.0.0.1', 'down'))).toEqual([
+    'degraded: HAProxy in lb1 does not answer its control channel',
+    'broken: the only server of the backend web/www of lb2 is down',
+  ]);
 });
 
 test('faults of HAProxy itself', () => {

@@ -109,6 +109,8 @@ const haproxyServerDown = defineFault({
               state: 'degraded',
               thing: thingId('backend', backend, name),
               name: `${name} of ${backend}`,
+              // Names may contain dots, so servers of different backends can have the same id.
+              items: [backend],
               labels: { project, proxy },
               text: `the server ${name} of the backend ${backend} is down`,
               plural: 'servers of backends are down',

@@ -6,6 +6,8 @@ export interface HaproxyFacts extends DiscoveryFacts {
   /** Whether HAProxy responded in this cycle. */
   readonly answers: boolean;
   readonly servers: readonly BackendServer[];
+  /** While HAProxy does not answer: the servers of its last response, whose states are out of date. */
+  readonly formerServers?: readonly BackendServer[];
   /** Frontends with their sessions. The one without a name is the whole process. */
   readonly frontends: readonly Frontend[];
   /** Failed reloads since the last successful one; absent without a master socket. */

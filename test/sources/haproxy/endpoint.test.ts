@@ -149,9 +149,14 @@ test('reads HAProxy through an address and port', async () => {
   await once(server, 'listening');
   cleanups.push(() => server.close());
   const { port } = server.address() as AddressInfo;
-  const { failures, page } = await open({ address: '127.0.0.1', port }).scrape();
+  const source = open({ address: '127.0.0.1', port });
+  const { failures, page } = await source.scrape();
   expect(failures).toEqual({});
   expect(page.value('haproxy_backend_agg_server_status', { proxy: 'www', state: 'UP' })).toBe(1);
+  await once(server.close(), 'close');
+  const { views } = await source.scrape();
+  const silent = { answers: false, formerServers: [{ backend: 'www', name: 'a' }] };
+  expect(views.map(({ snapshot }) => snapshot?.facts)).toMatchObject([silent]);
 });
 
 test.each([

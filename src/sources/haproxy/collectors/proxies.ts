@@ -37,6 +37,8 @@ const backendStatus = statusGauge(
 const serverStatus = statusGauge('haproxy_backend_agg_server_status', 'Number of backend servers in each state.');
 
 /** If HAProxy does not answer, the collector succeeds and exposes `haproxy_up` 0. */
+const lastServers = new WeakMap<object, readonly BackendServer[]>();
+
 export const proxies: Collector<ServiceClient, HaproxyFacts> = {
   name: 'proxies',
   scope: 'service',
@@ -52,18 +54,22 @@ export const proxies: Collector<ServiceClient, HaproxyFacts> = {
     emit(up, service, text === undefined ? 0 : 1);
     if (text === undefined) {
       log.info({ reason: silence }, 'HAProxy does not answer');
-      return { service, answers: false };
+      return { service, answers: false, formerServers: lastServers.get(channel) ?? [] };
     }
     const status = isMetricsText(text) ? await readMetricsText(text) : readHaproxyStatus(text);
     emitProcess(status, service, emit);
     for (const row of status.rows) emitProxy(row, service, emit);
     const servers = status.rows.filter(({ kind }) => kind === 'server');
     emitServers(servers, service, emit);
+    const usedServers = servers
+      .filter((server) => !isSpare(server, status))
+      .flatMap((server) => readServer(server, status));
+    lastServers.set(channel, usedServers);
     return {
       service,
       answers: true,
       frontends: readFrontends(status),
-      servers: servers.filter((server) => !isSpare(server, status)).flatMap((server) => readServer(server, status)),
+      servers: usedServers,
       ...(status.failedReloads === undefined ? {} : { failedReloads: status.failedReloads }),
       ...(status.oldWorkers === undefined ? {} : { oldWorkers: status.oldWorkers }),
     };
