@@ -36,6 +36,10 @@ export const renderRules = (settings?: RuleSettings): readonly Rule[] =>
     .flatMap(groupsOf)
     .flatMap(({ rules }) => rules);
 
+/** The PromQL of one alert. */
+export const renderExpression = (fault: FaultDefinition, limits: Limits): string =>
+  withoutAccepted(fault, { ...createContext(fault.alert.file, { limits }).context, alert: fault.name });
+
 export function renderRecordingFile(file: RecordingFile, settings: RuleSettings = {}): RuleFile {
   const groups = file.groups.map(({ recordings: list, ...group }) => {
     const { context, recordings } = createContext(file.name, settings);
@@ -78,7 +82,7 @@ function renderAlert(fault: FaultDefinition, settings: RuleSettings, fileContext
     notes: { for: alert.for?.[1], keep_firing_for: keepFiringReason, dashboard_panel: alert.dashboard[1] },
     rule: {
       alert: name,
-      expr: renderExpression(fault, context),
+      expr: withoutAccepted(fault, context),
       ...(delay && { for: delay }),
       ...(keepFiring && { keep_firing_for: keepFiring }),
       labels: { severity, component, ...labels },
@@ -88,7 +92,7 @@ function renderAlert(fault: FaultDefinition, settings: RuleSettings, fileContext
 }
 
 /** Excludes accepted faults. An alert that fires for findings needs no such clause: it ignores accepted ones. */
-function renderExpression({ alert: { expr, thingLabels }, name }: FaultDefinition, context: RenderContext): string {
+function withoutAccepted({ alert: { expr, thingLabels }, name }: FaultDefinition, context: RenderContext): string {
   const fault = render(expr, context);
   if (!thingLabels) return fault;
   const labels = [context.clusterLabel, ...thingLabels].join(', ');

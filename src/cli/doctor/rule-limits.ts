@@ -6,7 +6,7 @@ import type { Limits } from '../../checks/template.ts';
 import { loadHttpOptions } from '../../config/http-access.ts';
 import type { Config } from '../../config/schema.ts';
 import { JsonApi } from '../../protocols/prometheus/api.ts';
-import { renderRules } from '../../rules/render.ts';
+import { renderExpression } from '../../rules/render.ts';
 
 /** A value of `limits` that differs from the rule in Prometheus. Delays are in seconds. */
 export interface LimitDifference {
@@ -26,16 +26,11 @@ const rulesResponse = z.object({ data: z.object({ groups: z.array(z.object({ rul
 /** Returns an empty list if no Prometheus is configured or it does not answer. */
 export async function compareLimits(config: Config): Promise<readonly LimitDifference[]> {
   const loadedRules = await readLoadedRules(config);
-  if (loadedRules.length === 0) return [];
   const limits = createLimits(config.limits);
-  const expressions = new Map(renderRules({ limits }).map(({ alert, expr }) => [alert, expr]));
   return faults.flatMap((fault) =>
     loadedRules
       .filter(({ name }) => name === fault.name)
-      .flatMap((rule) => [
-        ...compareThresholds(fault, limits, numbersIn(expressions.get(fault.name) ?? ''), numbersIn(rule.query)),
-        ...compareDelay(rule, limits),
-      ]),
+      .flatMap((rule) => [...compareThresholds(fault, limits, rule.query), ...compareDelay(rule, limits)]),
   );
 }
 
@@ -58,20 +53,23 @@ const numbersIn = (expr: string): readonly number[] =>
     number === undefined ? [] : [Number(number)],
   );
 
-/** The default of an alert without a check is not compared: `rules --set` may change it without any disagreement. */
-const compareThresholds = (
-  fault: FaultDefinition,
-  limits: Limits,
-  expectedNumbers: readonly number[],
-  loadedNumbers: readonly number[],
-): readonly LimitDifference[] =>
-  keyedLimitsOf(fault).flatMap(([key, limit]) => {
+/** A number that no rule contains, to find the position of a threshold. */
+const MARKER = 987_654.321;
+
+function compareThresholds(fault: FaultDefinition, limits: Limits, query: string): readonly LimitDifference[] {
+  const loadedNumbers = numbersIn(query);
+  return keyedLimitsOf(fault).flatMap(([key, limit]) => {
+    const marked: Limits = { ...limits, of: (other) => (other === limit ? MARKER : limits.of(other)) };
+    const numbers = numbersIn(renderExpression(fault, marked));
+    if (limit.kind === 'constant' || !numbers.includes(MARKER)) return [];
+    const candidates = new Set(loadedNumbers.filter((_, index) => numbers[index] === MARKER));
+    // A rule of another release, or one that was edited, may have its numbers in other positions.
+    const hasSameForm = numbers.length === loadedNumbers.length && candidates.size === 1;
+    const [loaded] = hasSameForm ? candidates : loadedNumbers.filter((number) => number === limit.defaultValue);
     const configured = limits.of(limit);
-    if (limit.kind === 'constant' || (!fault.check && configured === limit.defaultValue)) return [];
-    const differences = loadedNumbers.filter((number) => !expectedNumbers.includes(number));
-    const loaded = differences.find((number) => number === limit.defaultValue) ?? differences.findLast(Boolean);
-    return loaded === undefined || loadedNumbers.includes(configured) ? [] : [{ alert: key, configured, loaded }];
+    return loaded === undefined || loaded === configured ? [] : [{ alert: key, configured, loaded }];
   });
+}
 
 const unitSeconds = { ms: 0.001, s: 1, m: 60, h: 3600, d: 86_400, w: 604_800, y: 31_536_000 };
 

@@ -41,7 +41,7 @@ export function renderReport(report: Report, { colour: hasColour }: { readonly c
     section('Lines of the configuration that match nothing', report.unmatched.flatMap(describeUnmatchedLine)),
     section(
       'Limits that differ from the rules in Prometheus (`rackwatch rules --config` prints new rules)',
-      report.limits.map(({ alert, configured, loaded }) => `  ${alert}: ${configured} here, ${loaded} in Prometheus`),
+      report.limits.map(describeLimit),
     ),
     section(
       'Missing data',
@@ -274,3 +274,8 @@ const describeNextFailure = (nextFailure: NextFailure): Line[] =>
     ...nextFailure.member_loss.map(describeMemberLoss),
     ...nextFailure.osd_loss.map(describeOsdLoss),
   ].map((line) => red(`  ${line}`));
+
+function describeLimit({ alert, configured, loaded }: Report['limits'][number]): string {
+  const unit = alert.endsWith('.for') ? ' s' : '';
+  return `  ${alert}: ${configured}${unit} here, ${loaded}${unit} in Prometheus`;
+}

@@ -1,10 +1,12 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, test } from 'vitest';
+import { createLimits } from '../../../src/checks/limits.ts';
 import { compareLimits } from '../../../src/cli/doctor/rule-limits.ts';
 import { parseConfig } from '../../../src/config/problems.ts';
 import { configSchema } from '../../../src/config/schema.ts';
 import { insights } from '../../../src/insights/index.ts';
+import { renderRules } from '../../../src/rules/render.ts';
 import { sources } from '../../../src/sources/index.ts';
 
 const configure = (more: string) =>
@@ -24,6 +26,26 @@ test('a limit that the loaded rules do not have is reported', async () => {
   ]);
   await new Promise((resolve) => server.close(resolve));
   expect(await compareLimits(configure(links))).toEqual([]);
+});
+
+test('thresholds of one alert are told apart by their position, and delays are compared in seconds', async () => {
+  const limits = createLimits({ 'HaproxyErrors.min_rate': 0.5 });
+  const query = renderRules({ limits }).find(({ alert }) => alert === 'HaproxyErrors')?.expr;
+  const rules = [{ name: 'HaproxyErrors', query, duration: 300 }];
+  const server = createServer((_, response) => response.end(JSON.stringify({ data: { groups: [{ rules }] } })));
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  const links = `links: { prometheus: "http://127.0.0.1:${(server.address() as AddressInfo).port}" }`;
+  const compare = async (settings: string) =>
+    (await compareLimits(configure(`${links}\nlimits: { ${settings} }`))).map((difference) =>
+      Object.values(difference),
+    );
+  expect(await compare('HaproxyErrors.min_rate: 0.5, HaproxyErrors.for: 5m')).toEqual([]);
+  expect(await compare('HaproxyErrors: 0.5, HaproxyErrors.for: 1h')).toEqual([
+    ['HaproxyErrors', 0.5, 0.05],
+    ['HaproxyErrors.min_rate', 0.2, 0.5],
+    ['HaproxyErrors.for', 3600, 300],
+  ]);
+  await new Promise((resolve) => server.close(resolve));
 });
 
 test('compares nothing without a Prometheus', async () => {
