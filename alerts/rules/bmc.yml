@@ -44,7 +44,9 @@ groups:
       - record: rackwatch_scrapes:bmc_bios_info
         expr: max without (instance, replica, job) (label_replace(bmc_firmware_info{component=~"(?i)(.* )?bios( .*)?|uefi|system rom"}, "part", "$1", "component", "(.*)")) or rackwatch_scrapes:bmc_bios_info and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_bios_info[5m]) and on (cluster) bmc:rackwatch_scrapes:down
       - record: rackwatch_scrapes:bmc_bios_of_product
-        expr: max by (cluster, member, part, version) (rackwatch_scrapes:bmc_bios_info) * on (cluster, member) group_left (manufacturer, product) topk by (cluster, member) (1, rackwatch_scrapes:bmc_info{product!=""})
+        expr: >-
+          max by (cluster, member, part, version) (rackwatch_scrapes:bmc_bios_info)
+          * on (cluster, member) group_left (manufacturer, product) topk by (cluster, member) (1, rackwatch_scrapes:bmc_info{product!=""})
       - record: rackwatch_scrapes:bmc_sensor_state
         expr: max without (instance, replica, job) (bmc_sensor_state) or rackwatch_scrapes:bmc_sensor_state and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_sensor_state[5m]) and on (cluster) bmc:rackwatch_scrapes:down
       - record: rackwatch_scrapes:bmc_log_entries

@@ -50,11 +50,17 @@ groups:
       - record: rackwatch_scrapes:ceph_health_state
         expr: max without (instance, replica, job) (rackwatch_ceph_health_state) or rackwatch_scrapes:ceph_health_state and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_health_state[5m]) and on (cluster) ceph:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ceph_health_warning
-        expr: max without (level) (rackwatch_scrapes:ceph_health_check_active{level="warn", check!~"POOL_FULL|OSD_FULL|MDS_READ_ONLY"}) or max without (level) (rackwatch_scrapes:ceph_health_check_active{level="error", check=~"AUTH_EMERGENCY_CIPHERS.*|AUTH_INSECURE_.*(KEY|TICKETS).*"}) or label_replace(max without (state) (rackwatch_scrapes:ceph_health_state{state="warn"}) unless on (cluster) rackwatch_scrapes:ceph_health_check_active, "check", "HEALTH_WARN", "", "")
+        expr: >-
+          max without (level) (rackwatch_scrapes:ceph_health_check_active{level="warn", check!~"POOL_FULL|OSD_FULL|MDS_READ_ONLY"})
+          or max without (level) (rackwatch_scrapes:ceph_health_check_active{level="error", check=~"AUTH_EMERGENCY_CIPHERS.*|AUTH_INSECURE_.*(KEY|TICKETS).*"})
+          or label_replace(max without (state) (rackwatch_scrapes:ceph_health_state{state="warn"}) unless on (cluster) rackwatch_scrapes:ceph_health_check_active, "check", "HEALTH_WARN", "", "")
       # Keeps CephHealthWarning firing until the next successful scrape, because its `keep_firing_for` is too short to
       # bridge an outage of rackwatch.
       - record: rackwatch_scrapes:ceph_health_warning_before
-        expr: max without (alertname, alertstate, component, instance, job, maintenance, replica, severity) (ALERTS{alertname="CephHealthWarning", alertstate="firing"}) and on (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
+        expr: >-
+          max without (alertname, alertstate, component, instance, job, maintenance, replica, severity) (ALERTS{alertname="CephHealthWarning", alertstate="firing"})
+          and on (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0
+          unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
       - record: rackwatch_scrapes:ceph_pool_quota_bytes_used
         expr: max without (instance, replica, job) (rackwatch_ceph_pool_stored_bytes / rackwatch_ceph_pool_quota_bytes) or rackwatch_scrapes:ceph_pool_quota_bytes_used and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_pool_quota_bytes_used[5m]) and on (cluster) ceph:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ceph_pool_quota_objects_used
@@ -91,9 +97,14 @@ groups:
             / (rate(rackwatch_ceph_osd_operation_latency_seconds_count{operation="read"}[4m30s]) > 0.1)
           )
       - record: rackwatch_scrapes:ceph_osd_latency
-        expr: max without (instance, replica, job) (osd:rackwatch_ceph_latency_seconds:typical and on (cluster, osd) (rackwatch_ceph_osd_commit_latency_seconds or rackwatch_ceph_osd_operation_latency_seconds_count)) or rackwatch_scrapes:ceph_osd_latency and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_osd_latency[5m]) and on (cluster) ceph:rackwatch_scrapes:down
+        expr: >-
+          max without (instance, replica, job) (osd:rackwatch_ceph_latency_seconds:typical
+          and on (cluster, osd) (rackwatch_ceph_osd_commit_latency_seconds or rackwatch_ceph_osd_operation_latency_seconds_count)) or rackwatch_scrapes:ceph_osd_latency and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_osd_latency[5m]) and on (cluster) ceph:rackwatch_scrapes:down
       - record: device_class:rackwatch_ceph_latency_seconds:typical
-        expr: quantile by (cluster, device_class, operation) (0.5, rackwatch_scrapes:ceph_osd_latency) and count by (cluster, device_class, operation) (rackwatch_scrapes:ceph_osd_latency) > 2 or min by (cluster, device_class, operation) (rackwatch_scrapes:ceph_osd_latency)
+        expr: >-
+          quantile by (cluster, device_class, operation) (0.5, rackwatch_scrapes:ceph_osd_latency)
+          and count by (cluster, device_class, operation) (rackwatch_scrapes:ceph_osd_latency) > 2
+          or min by (cluster, device_class, operation) (rackwatch_scrapes:ceph_osd_latency)
       - record: rackwatch_scrapes:ceph_objects_unfound
         expr: max without (instance, replica, job) (rackwatch_ceph_objects_unfound) or rackwatch_scrapes:ceph_objects_unfound and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_objects_unfound[5m]) and on (cluster) ceph:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ceph_pool_pgs
@@ -105,7 +116,10 @@ groups:
       - record: rackwatch_scrapes:ceph_pgs_inactive
         expr: max without (instance, replica, job) (rackwatch_ceph_pgs - ignoring (state) rackwatch_ceph_pgs_state{state="active"} or rackwatch_ceph_pgs unless ignoring (state) rackwatch_ceph_pgs_state{state="active"}) or rackwatch_scrapes:ceph_pgs_inactive and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_pgs_inactive[5m]) and on (cluster) ceph:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ceph_pgs_inactive_before
-        expr: max by (cluster, pool) (ALERTS{alertname="CephPgsInactive"}) and on (cluster) rackwatch_scrapes:ceph_monitors_reachable unless on (cluster) (rackwatch_scrapes:ceph_pool_pgs_state{state="active"} or rackwatch_scrapes:ceph_data_fresh == 1 unless on (cluster) rackwatch_scrapes:ceph_pgs_inactive > 0)
+        expr: >-
+          max by (cluster, pool) (ALERTS{alertname="CephPgsInactive"})
+          and on (cluster) rackwatch_scrapes:ceph_monitors_reachable
+          unless on (cluster) (rackwatch_scrapes:ceph_pool_pgs_state{state="active"} or rackwatch_scrapes:ceph_data_fresh == 1 unless on (cluster) rackwatch_scrapes:ceph_pgs_inactive > 0)
       - record: rackwatch_scrapes:ceph_pool_used_ratio
         expr: max without (instance, replica, job) (rackwatch_ceph_pool_used_ratio) or rackwatch_scrapes:ceph_pool_used_ratio and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_pool_used_ratio[5m]) and on (cluster) ceph:rackwatch_scrapes:down
 
@@ -158,7 +172,8 @@ groups:
       # cannot join the quorum. Whether rackwatch reaches a monitor only counts while the quorum is unknown.
       - alert: CephMonitorDown
         expr: >-
-          (rackwatch_scrapes:ceph_mon_in_quorum == 0 or rackwatch_scrapes:ceph_mon_reachable == 0 unless on (cluster) rackwatch_scrapes:ceph_mon_in_quorum)
+          (rackwatch_scrapes:ceph_mon_in_quorum == 0
+          or rackwatch_scrapes:ceph_mon_reachable == 0 unless on (cluster) rackwatch_scrapes:ceph_mon_in_quorum)
           unless on (cluster, mon) rackwatch_scrapes:ceph_accepted{alert="CephMonitorDown"}
         for: 5m # a monitor that restarts is back within seconds
         keep_firing_for: 5m

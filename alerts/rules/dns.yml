@@ -131,7 +131,8 @@ groups:
 
       - alert: DnsAnswerWrong
         expr: >-
-          (rackwatch_scrapes:dns_answer_correct{role!="anycast"} == 0 and on (cluster, project, name, role) rackwatch_scrapes:dns_up == 1)
+          (rackwatch_scrapes:dns_answer_correct{role!="anycast"} == 0
+          and on (cluster, project, name, role) rackwatch_scrapes:dns_up == 1)
           unless on (cluster, role, project, name) rackwatch_scrapes:dns_accepted{alert="DnsAnswerWrong"}
         for: 5m # ignores a resolver whose default route has just changed, and a zone that is loading
         keep_firing_for: 5m

@@ -32,7 +32,10 @@ groups:
       - record: rackwatch_scrapes:frr_router_up
         expr: max without (instance, replica, job) (label_replace(max without (source) (rackwatch_target_up{source="frr"}), "router", "$1", "target", "(.*)")) or rackwatch_scrapes:frr_router_up and on (cluster) frr:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:frr_router_up[5m]) and on (cluster) frr:rackwatch_scrapes:down
       - record: rackwatch_scrapes:frr_transit_up
-        expr: (rackwatch_scrapes:frr_bgp_peer_state{safi="unicast"} == bool 1) and on (cluster, router, vrf, local_as, peer, peer_as) rackwatch_scrapes:frr_bgp_peer_info{role="transit"} unless on (cluster, router) rackwatch_scrapes:frr_router_up == 0
+        expr: >-
+          (rackwatch_scrapes:frr_bgp_peer_state{safi="unicast"} == bool 1)
+          and on (cluster, router, vrf, local_as, peer, peer_as) rackwatch_scrapes:frr_bgp_peer_info{role="transit"}
+          unless on (cluster, router) rackwatch_scrapes:frr_router_up == 0
       # Aggregated over routers and peers, because one session with one provider is sufficient.
       - record: rackwatch_scrapes:frr_transit_lost
         expr: max by (cluster, vrf, afi) (rackwatch_scrapes:frr_transit_up) == 0

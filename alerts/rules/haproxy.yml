@@ -197,7 +197,8 @@ groups:
       # second, because with less traffic a single error gives a high ratio.
       - alert: HaproxyErrors
         expr: >-
-          (sum without (name, member, code) (rackwatch_scrapes:haproxy_frontend_http_responses_rate5m{code="5xx"}) / (sum without (name, member, code) (rackwatch_scrapes:haproxy_frontend_http_responses_rate5m) > 0.2) > 0.05)
+          (sum without (name, member, code) (rackwatch_scrapes:haproxy_frontend_http_responses_rate5m{code="5xx"})
+          / (sum without (name, member, code) (rackwatch_scrapes:haproxy_frontend_http_responses_rate5m) > 0.2) > 0.05)
           unless on (cluster, project, proxy) rackwatch_scrapes:haproxy_accepted{alert="HaproxyErrors"}
         for: 5m # ignores the deployment of a new version
         keep_firing_for: 5m

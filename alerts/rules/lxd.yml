@@ -37,7 +37,9 @@ groups:
       - record: rackwatch_scrapes:member_reachable
         expr: max without (instance, replica, job) (rackwatch_member_reachable) or rackwatch_scrapes:member_reachable and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:member_reachable[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:spare_needed
-        expr: max without (instance, replica, job) (rackwatch_redundancy_expected{component!~"psu|fan|bond_leg|mesh_link"} - rackwatch_redundancy_current > 1 and rackwatch_redundancy_faults_tolerated < 1) or rackwatch_scrapes:spare_needed and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:spare_needed[5m]) and on (cluster) lxd:rackwatch_scrapes:down
+        expr: >-
+          max without (instance, replica, job) (rackwatch_redundancy_expected{component!~"psu|fan|bond_leg|mesh_link"} - rackwatch_redundancy_current > 1
+          and rackwatch_redundancy_faults_tolerated < 1) or rackwatch_scrapes:spare_needed and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:spare_needed[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:storage_pool_up
         expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_storage_pool_up"}) or rackwatch_scrapes:storage_pool_up and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:storage_pool_up[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:local_pool_used_ratio
@@ -79,7 +81,9 @@ groups:
       - record: rackwatch_scrapes:snapshot_deadline_timestamp_seconds
         expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_(instance|volume)_snapshot_deadline_timestamp_seconds"}) or rackwatch_scrapes:snapshot_deadline_timestamp_seconds and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:snapshot_deadline_timestamp_seconds[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:filesystem_used_ratio
-        expr: max without (instance, replica, job) (1 - max without (member) ({__name__=~"(lxd|incus)_filesystem_avail_bytes", fstype!~"squashfs|iso9660|tmpfs|devtmpfs|overlay|fuse.*"}) / (max without (member) ({__name__=~"(lxd|incus)_filesystem_size_bytes"}) > 0)) or rackwatch_scrapes:filesystem_used_ratio and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:filesystem_used_ratio[5m]) and on (cluster) lxd:rackwatch_scrapes:down
+        expr: >-
+          max without (instance, replica, job) (1 - max without (member) ({__name__=~"(lxd|incus)_filesystem_avail_bytes", fstype!~"squashfs|iso9660|tmpfs|devtmpfs|overlay|fuse.*"})
+          / (max without (member) ({__name__=~"(lxd|incus)_filesystem_size_bytes"}) > 0)) or rackwatch_scrapes:filesystem_used_ratio and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:filesystem_used_ratio[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:instance_disk_used_ratio
         expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_instance_disk_usage_bytes"} / ({__name__=~"(lxd|incus)_instance_disk_size_bytes"} > 0)) or rackwatch_scrapes:instance_disk_used_ratio and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:instance_disk_used_ratio[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:instance_info
@@ -89,7 +93,9 @@ groups:
       - record: rackwatch_scrapes:network_up
         expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_network_(up|member_up)"}) or rackwatch_scrapes:network_up and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:network_up[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:network_addresses_free_ratio
-        expr: max without (instance, replica, job) (ovn_network_addresses_free / (ovn_network_addresses > 8) or rackwatch_bridge_addresses_free / (rackwatch_bridge_addresses > 8)) or rackwatch_scrapes:network_addresses_free_ratio and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:network_addresses_free_ratio[5m]) and on (cluster) lxd:rackwatch_scrapes:down
+        expr: >-
+          max without (instance, replica, job) (ovn_network_addresses_free / (ovn_network_addresses > 8)
+          or rackwatch_bridge_addresses_free / (rackwatch_bridge_addresses > 8)) or rackwatch_scrapes:network_addresses_free_ratio and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:network_addresses_free_ratio[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:network_peer_state
         expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_network_peer_state"}) or rackwatch_scrapes:network_peer_state and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:network_peer_state[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:link_up
@@ -103,7 +109,8 @@ groups:
         expr: >-
           max without (instance, replica, job) (
           rate(lxd_link_receive_bytes_total[5m]) > rate(lxd_link_transmit_bytes_total[5m]) or rate(lxd_link_transmit_bytes_total[5m])
-          or rate(incus_link_receive_bytes_total[5m]) > rate(incus_link_transmit_bytes_total[5m]) or rate(incus_link_transmit_bytes_total[5m])
+          or rate(incus_link_receive_bytes_total[5m]) > rate(incus_link_transmit_bytes_total[5m])
+          or rate(incus_link_transmit_bytes_total[5m])
           )
           / max without (instance, replica, job) (last_over_time({__name__=~"(lxd|incus)_link_speed_bytes_per_second"}[5m]) > 0)
       - record: rackwatch_scrapes:link_utilization
@@ -463,7 +470,8 @@ groups:
       - alert: MemberVersionsDiffer
         expr: >-
           max by (cluster) (count by (cluster, architecture) (count by (cluster, architecture, version, kernel, os) (
-          rackwatch_scrapes:member_software_info * on (cluster, member) group_left (architecture) topk by (cluster, member) (1, rackwatch_scrapes:member_architecture)
+          rackwatch_scrapes:member_software_info
+          * on (cluster, member) group_left (architecture) topk by (cluster, member) (1, rackwatch_scrapes:member_architecture)
           or ignoring (architecture) rackwatch_scrapes:member_software_info
           ))) > 1
         for: 2d # an upgrade with its reboots takes less time

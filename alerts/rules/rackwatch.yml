@@ -264,7 +264,8 @@ groups:
 
       - alert: RackwatchCollectorFailing
         expr: >-
-          (rackwatch_scrapes:collector_success == 0 and on (cluster, source, target) rackwatch_scrapes:target_up == 1)
+          (rackwatch_scrapes:collector_success == 0
+          and on (cluster, source, target) rackwatch_scrapes:target_up == 1)
           unless on (cluster, source, target, collector) rackwatch_scrapes:rackwatch_accepted{alert="RackwatchCollectorFailing"}
         for: 10m # LXD and Ceph are "busy" for minutes while a member leaves or returns
         keep_firing_for: 5m
@@ -383,7 +384,9 @@ groups:
       # delay all alerts. An outage lowers the average for 15 minutes after its end. RackwatchDown has reported it,
       # and resets `for` until less than ten of these minutes remain.
       - alert: RackwatchScrapesFailing
-        expr: (instance:rackwatch_scrapes:success_ratio15m < 0.9) >= 0.25 unless on (cluster) max_over_time(ALERTS{alertname="RackwatchDown", alertstate="firing"}[3m])
+        expr: >-
+          (instance:rackwatch_scrapes:success_ratio15m < 0.9) >= 0.25
+          unless on (cluster) max_over_time(ALERTS{alertname="RackwatchDown", alertstate="firing"}[3m])
         for: 10m # longer than an upgrade with its restarts
         keep_firing_for: 15m # the average of 15 minutes varies around the threshold
         labels: { severity: warning, component: rackwatch }
@@ -510,7 +513,8 @@ groups:
       - alert: AlertmanagerNotificationsFailing
         expr: >-
           sum by (cluster, integration, receiver_name) (instance:alertmanager_notifications_failed:increase15m) > 1.5
-          and sum by (cluster, integration, receiver_name) (instance:alertmanager_notifications_failed:increase15m) / sum by (cluster, integration, receiver_name) (increase(alertmanager_notifications_total[15m])) > 0.5
+          and sum by (cluster, integration, receiver_name) (instance:alertmanager_notifications_failed:increase15m)
+          / sum by (cluster, integration, receiver_name) (increase(alertmanager_notifications_total[15m])) > 0.5
         for: 1m # the range of the query already delays the alert
         keep_firing_for: 15m # there may be no notifications to send for a while
         labels: { severity: critical, component: rackwatch }

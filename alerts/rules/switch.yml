@@ -160,7 +160,8 @@ groups:
       # A port that never had a link during the last week counts as unused, and is ignored.
       - alert: SwitchPortDown
         expr: >-
-          ((rackwatch_scrapes:ifOperStatus != 1 and on (cluster, switch, ifName) rackwatch_scrapes:ifAdminStatus == 1 and on (cluster, switch, ifName) min_over_time(ifOperStatus[7d]) == 1) * on (cluster, switch, ifName) group_left (role) rackwatch_scrapes:switch_port_info)
+          ((rackwatch_scrapes:ifOperStatus != 1 and on (cluster, switch, ifName) rackwatch_scrapes:ifAdminStatus == 1 and on (cluster, switch, ifName) min_over_time(ifOperStatus[7d]) == 1)
+          * on (cluster, switch, ifName) group_left (role) rackwatch_scrapes:switch_port_info)
           unless on (cluster, switch, ifName) rackwatch_scrapes:switch_accepted{alert="SwitchPortDown"}
         for: 2m # ignores a port reset by the device at the other end
         keep_firing_for: 5m

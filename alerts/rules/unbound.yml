@@ -76,7 +76,9 @@ groups:
       # Aggregated over response codes, for the ratio. Requires 0.2 queries per second, because with fewer, a single
       # failure gives a high ratio.
       - alert: UnboundServfail
-        expr: sum without (rcode) (rackwatch_scrapes:unbound_answers{rcode="SERVFAIL"}) / (sum without (rcode) (rackwatch_scrapes:unbound_answers) > 0.2) > 0.1
+        expr: >-
+          sum without (rcode) (rackwatch_scrapes:unbound_answers{rcode="SERVFAIL"})
+          / (sum without (rcode) (rackwatch_scrapes:unbound_answers) > 0.2) > 0.1
         for: 10m # clients may repeat queries for one broken domain
         keep_firing_for: 5m
         labels: { severity: warning, component: services }

@@ -15,6 +15,7 @@ import { maintenanceFaults } from './members/maintenance.ts';
 import { nodeExporterFaults } from './members/node-exporter.ts';
 import { localPoolFaults } from './members/pools.ts';
 import { datapathFaults } from './network/datapath.ts';
+import { linkTrafficFaults } from './network/link-traffic.ts';
 import { linkFaults } from './network/links.ts';
 import { networkFaults } from './network/networks.ts';
 import { ovnControllerFaults } from './network/ovn-controllers.ts';
@@ -57,11 +58,13 @@ import { collectorFaults } from './watching/collectors.ts';
 import { expectationFaults } from './watching/expectations.ts';
 import { processFaults } from './watching/process.ts';
 import { scrapeFaults } from './watching/scrapes.ts';
+import { silentDeviceFaults } from './watching/silent-devices.ts';
 import { silentSourceFaults } from './watching/silent-sources.ts';
 
 /** All faults, in the order of their checks and of their alerts in a file. The checks of redundancy must come last. */
 export const faults: readonly FaultDefinition[] = [
   ...silentSourceFaults,
+  ...silentDeviceFaults,
   ...collectorFaults,
   ...absenceFaults,
   ...maintenanceFaults,
@@ -93,6 +96,7 @@ export const faults: readonly FaultDefinition[] = [
   ...ovnControllerFaults,
   ...datapathFaults,
   ...linkFaults,
+  ...linkTrafficFaults,
   ...switchHardwareFaults,
   ...switchPortFaults,
   ...switchCableFaults,

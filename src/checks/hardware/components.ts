@@ -211,7 +211,10 @@ const biosInfo = heldAs(
 
 const biosOfProduct = recorded(
   'rackwatch_scrapes:bmc_bios_of_product',
-  promql`max by (${cluster}, member, part, version) (${biosInfo}) * on (${cluster}, member) group_left (manufacturer, product) topk by (${cluster}, member) (1, ${held('bmc_info')}{product!=""})`,
+  promql`
+    max by (${cluster}, member, part, version) (${biosInfo})
+    * on (${cluster}, member) group_left (manufacturer, product) topk by (${cluster}, member) (1, ${held('bmc_info')}{product!=""})
+  `,
 );
 
 const bmcFirmwareDiffers = defineFault({

@@ -143,7 +143,10 @@ const maxDiskUsed = ratioLimit(0.9, 'Used space of a file system or disk of an i
 
 const filesystemUsedRatio = heldAs(
   'filesystem_used_ratio',
-  promql`1 - max without (member) ({__name__=~"(lxd|incus)_filesystem_avail_bytes", fstype!~"squashfs|iso9660|tmpfs|devtmpfs|overlay|fuse.*"}) / (max without (member) (${lxdOrIncus('filesystem_size_bytes')}) > 0)`,
+  promql`
+    1 - max without (member) ({__name__=~"(lxd|incus)_filesystem_avail_bytes", fstype!~"squashfs|iso9660|tmpfs|devtmpfs|overlay|fuse.*"})
+    / (max without (member) (${lxdOrIncus('filesystem_size_bytes')}) > 0)
+  `,
 );
 
 const instanceDiskUsedRatio = heldAs(

@@ -12,7 +12,9 @@ const maxMemoryUsed = ratioLimit(0.95, 'Used memory of a host without caches, as
 
 const memberMemoryUsedRatio = heldAs(
   'member_memory_used_ratio',
-  promql`${lxdOrIncus('cluster_member_memory_used_bytes')} / ${lxdOrIncus('cluster_member_memory_total_bytes')}`,
+  promql`
+    ${lxdOrIncus('cluster_member_memory_used_bytes')} / ${lxdOrIncus('cluster_member_memory_total_bytes')}
+  `,
 );
 
 const memberMemoryFull = defineFault({
@@ -125,7 +127,8 @@ const memberVersionsDiffer = defineFault({
     ],
     expr: promql`
       max by (${cluster}) (count by (${cluster}, architecture) (count by (${cluster}, architecture, version, kernel, os) (
-      ${memberSoftwareInfo} * on (${cluster}, member) group_left (architecture) topk by (${cluster}, member) (1, ${memberArchitecture})
+      ${memberSoftwareInfo}
+      * on (${cluster}, member) group_left (architecture) topk by (${cluster}, member) (1, ${memberArchitecture})
       or ignoring (architecture) ${memberSoftwareInfo}
       ))) > ${maxVersions}
     `,

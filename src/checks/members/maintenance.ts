@@ -13,6 +13,8 @@ import { thingId } from '../things.ts';
 import { offlineMembers } from './absence.ts';
 import { findMemberFaults } from './worst-fault.ts';
 
+const memberMaintenance = held('rackwatch_member_maintenance');
+
 const evacuatedMemberUnreachable = defineFault({
   name: 'EvacuatedMemberUnreachable',
   check: {
@@ -27,7 +29,7 @@ const evacuatedMemberUnreachable = defineFault({
       'LXD still reports an evacuated member that has failed as "evacuated", so this uses rackwatch\'s own',
       'connection.',
     ],
-    expr: promql`${held('rackwatch_member_maintenance')} == 1 and on (${cluster}, member) ${held('rackwatch_member_reachable')} == 0`,
+    expr: promql`${memberMaintenance} == 1 and on (${cluster}, member) ${held('rackwatch_member_reachable')} == 0`,
     for: ['30m', 'a reboot with memory test and firmware updates takes up to 20 minutes'],
     keepFiringFor: ['7m', 'longer than MaintenanceOverrun, which it mutes'],
     thingLabels: ['member'],
@@ -58,7 +60,7 @@ const memberInMaintenance = defineFault({
       'It also fires for a failed member whose fault is accepted, so that the effects remain muted.',
     ],
     expr: promql`
-      ${held('rackwatch_member_maintenance')} == 1
+      ${memberMaintenance} == 1
       or (${offlineMembers} or ${held('rackwatch_member_healed')} == 1)
       and on (${cluster}, member) ${heldAcceptances}{alert=~"MemberOffline|MemberHealedAway"}
     `,
@@ -82,7 +84,7 @@ const maintenanceOverrun = defineFault({
     file: 'lxd',
     component: 'lxd',
     severity: 'warning',
-    expr: promql`${held('rackwatch_member_maintenance')} == 1`,
+    expr: promql`${memberMaintenance} == 1`,
     for: ['2h', 'four times the duration of evacuation, reboot and restore with 20 instances'],
     thingLabels: ['member'],
     reports: findingsOfChecks('MemberInMaintenance', 'EvacuatedMemberUnreachable', 'BmcPoweredOff'),
@@ -100,7 +102,10 @@ const tooManyInMaintenance = ratioLimit(0.5, 'Members in maintenance that are to
 
 const spareNeeded = heldAs(
   'spare_needed',
-  promql`rackwatch_redundancy_expected{component!~"${perServerComponents}"} - rackwatch_redundancy_current > 1 and rackwatch_redundancy_faults_tolerated < 1`,
+  promql`
+    rackwatch_redundancy_expected{component!~"${perServerComponents}"} - rackwatch_redundancy_current > 1
+    and rackwatch_redundancy_faults_tolerated < 1
+  `,
 );
 
 const severalMembersInMaintenance = defineFault({
@@ -120,8 +125,8 @@ const severalMembersInMaintenance = defineFault({
       'over members, to count them.',
     ],
     expr: promql`
-      count by (${cluster}) (${held('rackwatch_member_maintenance')} == 1) > 1
-      and on (${cluster}) (count by (${cluster}) (${held('rackwatch_member_maintenance')} == 1) >= ${tooManyInMaintenance} * count by (${cluster}) (${held('rackwatch_member_maintenance')}) or ${spareNeeded})
+      count by (${cluster}) (${memberMaintenance} == 1) > 1
+      and on (${cluster}) (count by (${cluster}) (${memberMaintenance} == 1) >= ${tooManyInMaintenance} * count by (${cluster}) (${memberMaintenance}) or ${spareNeeded})
     `,
     for: ['2m', 'a restore may end after the next evacuation has started'],
     thingLabels: [],

@@ -70,7 +70,10 @@ const minAddressesFree = ratioLimit(0.05, 'Minimum of free IPv4 addresses of a n
 
 const networkAddressesFreeRatio = heldAs(
   'network_addresses_free_ratio',
-  promql`ovn_network_addresses_free / (ovn_network_addresses > ${MAX_FIXED_SIZE}) or rackwatch_bridge_addresses_free / (rackwatch_bridge_addresses > ${MAX_FIXED_SIZE})`,
+  promql`
+    ovn_network_addresses_free / (ovn_network_addresses > ${MAX_FIXED_SIZE})
+    or rackwatch_bridge_addresses_free / (rackwatch_bridge_addresses > ${MAX_FIXED_SIZE})
+  `,
 );
 
 const networkAddressesFew = defineFault({

@@ -28,6 +28,8 @@ export const silentServers: SelectFindings = (findings, { facts }) => {
   return findings.filter(({ check }) => check === 'OvnSilent').map((finding) => ({ ...finding, labels }));
 };
 
+const dbUp = held('ovn_db_up');
+
 const ovnDatabaseServerDown = defineFault({
   name: 'OvnDatabaseServerDown',
   check: {
@@ -46,8 +48,8 @@ const ovnDatabaseServerDown = defineFault({
     component: 'ovn',
     severity: 'warning',
     expr: promql`
-      (${held('ovn_db_up')} == 0) * on (${cluster}, server) group_left (absent) ${absentServer}
-      or ignoring (absent) ${held('ovn_db_up')} == 0
+      (${dbUp} == 0) * on (${cluster}, server) group_left (absent) ${absentServer}
+      or ignoring (absent) ${dbUp} == 0
     `,
     for: ['5m', 'a server reads its log for some seconds after a restart'],
     labels: mutedInMaintenance,
@@ -121,7 +123,7 @@ const ovnDatabaseServerCutOff = defineFault({
     severity: 'warning',
     expr: promql`
       ((${held('ovn_db_connected')} == 0) * on (${cluster}, server) group_left (absent) ${absentServer} or ignoring (absent) ${held('ovn_db_connected')} == 0)
-      and on (${cluster}, db, server) ${held('ovn_db_up')} == 1
+      and on (${cluster}, db, server) ${dbUp} == 1
     `,
     for: ['5m', 'a server that joins again first needs to catch up'],
     labels: mutedInMaintenance,

@@ -32,6 +32,8 @@ const findUnhealthyComponents = (kind: SwitchComponentFacts['kind']): Find =>
       ),
   );
 
+const partHealthy = held('switch_part_healthy');
+
 const switchSupplyFailed = defineFault({
   name: 'SwitchSupplyFailed',
   limit: normalSupply,
@@ -57,7 +59,7 @@ const switchSupplyFailed = defineFault({
     ],
     expr: promql`
       ${held('ciscoEnvMonSupplyState')} > ${normalSupply} != 5
-      or ${held('switch_part_healthy')}{kind="supply"} == 0
+      or ${partHealthy}{kind="supply"} == 0
       unless on (${cluster}, switch) ${held('ciscoEnvMonSupplyState')} > ${normalSupply} != 5
     `,
     for: ['2m', 'two readings of the switch'],
@@ -97,7 +99,7 @@ const switchFanFailed = defineFault({
     severity: 'warning',
     expr: promql`
       ${held('ciscoEnvMonFanState')} > ${normalFan} != 5
-      or ${held('switch_part_healthy')}{kind="fan"} == 0
+      or ${partHealthy}{kind="fan"} == 0
       unless on (${cluster}, switch) ${held('ciscoEnvMonFanState')} > ${normalFan} != 5
     `,
     for: ['2m', 'two readings of the switch'],
@@ -126,7 +128,7 @@ const switchTooWarm = defineFault({
     severity: 'warning',
     expr: promql`
       ${held('ciscoEnvMonTemperatureState')} > ${normalTemperature} != 5
-      or ${held('switch_part_healthy')}{kind="temperature"} == 0
+      or ${partHealthy}{kind="temperature"} == 0
       unless on (${cluster}, switch) ${held('ciscoEnvMonTemperatureState')} > ${normalTemperature} != 5
     `,
     for: ['5m', 'a person may block the air inlet briefly'],

@@ -20,6 +20,8 @@ export const identifyPort = (target: string, ifName: string) => ({
 
 const portInfo = heldAs('switch_port_info', promql`topk by (${cluster}, switch, ifName) (1, switch_port_info)`);
 
+const ifOperStatusSeries = held('ifOperStatus');
+
 const switchPortDown = defineFault({
   name: 'SwitchPortDown',
   check: {
@@ -41,7 +43,10 @@ const switchPortDown = defineFault({
     component: 'switch',
     severity: 'warning',
     comment: ['A port that never had a link during the last week counts as unused, and is ignored.'],
-    expr: promql`(${held('ifOperStatus')} != 1 and on (${cluster}, switch, ifName) ${held('ifAdminStatus')} == 1 and on (${cluster}, switch, ifName) min_over_time(ifOperStatus[7d]) == 1) * on (${cluster}, switch, ifName) group_left (role) ${portInfo}`,
+    expr: promql`
+      (${ifOperStatusSeries} != 1 and on (${cluster}, switch, ifName) ${held('ifAdminStatus')} == 1 and on (${cluster}, switch, ifName) min_over_time(ifOperStatus[7d]) == 1)
+      * on (${cluster}, switch, ifName) group_left (role) ${portInfo}
+    `,
     for: ['2m', 'ignores a port reset by the device at the other end'],
     thingLabels: ['switch', 'ifName'],
     summary: 'Port {{ $labels.ifName }} of {{ $labels.switch }} ({{ $labels.ifAlias }}) has no link',
@@ -93,7 +98,9 @@ const switchHalfDuplex = defineFault({
     file: 'switch',
     component: 'switch',
     severity: 'warning',
-    expr: promql`${held('dot3StatsDuplexStatus')} == 2 and on (${cluster}, switch, ifName) ${held('ifOperStatus')} == 1`,
+    expr: promql`
+      ${held('dot3StatsDuplexStatus')} == 2 and on (${cluster}, switch, ifName) ${ifOperStatusSeries} == 1
+    `,
     for: ['15m', 'a BMC may change the duplex mode while its server starts'],
     thingLabels: ['switch', 'ifName'],
     summary: '{{ $labels.ifName }} of {{ $labels.switch }} uses half duplex',
@@ -167,7 +174,7 @@ const switchLagLegMissing = defineFault({
     ],
     expr: promql`
       ((${held('switch_lag_member_in_sync')} == 0) * on (${cluster}, switch, ifName) group_left (absent) ${absentNeighbor} or ignoring (absent) ${held('switch_lag_member_in_sync')} == 0)
-      and on (${cluster}, switch, ifName) ${held('ifOperStatus')} == 1
+      and on (${cluster}, switch, ifName) ${ifOperStatusSeries} == 1
     `,
     for: ['15m', 'longer than the start of a server'],
     labels: mutedInMaintenance,

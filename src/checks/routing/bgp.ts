@@ -12,6 +12,8 @@ import { fromFindings, held, heldAs } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { absentPeer, findFailedSessions, identifySession, titleOf } from './sessions.ts';
 
+const bgpPeerState = held('frr_bgp_peer_state');
+
 const bgpSessionDown = defineFault({
   name: 'BgpSessionDown',
   check: {
@@ -27,9 +29,9 @@ const bgpSessionDown = defineFault({
       'peers with their first session, which starts a new series. The last `unless` ignores the old series.',
     ],
     expr: promql`
-      ((${held('frr_bgp_peer_state')} == 0) * on (${cluster}, router, vrf, peer) group_left (absent, member) ${absentPeer} or ignoring (absent, member) ${held('frr_bgp_peer_state')} == 0)
+      ((${bgpPeerState} == 0) * on (${cluster}, router, vrf, peer) group_left (absent, member) ${absentPeer} or ignoring (absent, member) ${bgpPeerState} == 0)
       unless on (${cluster}, router, vrf, local_as, peer, peer_as) ${held('frr_bgp_peer_info')}{role="transit"}
-      unless on (${cluster}, router, vrf, afi, safi, peer) ${held('frr_bgp_peer_state')} == 1
+      unless on (${cluster}, router, vrf, afi, safi, peer) ${bgpPeerState} == 1
     `,
     for: ['10m', 'ignores a host that reboots without an evacuation'],
     labels: mutedInMaintenance,

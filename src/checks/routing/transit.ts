@@ -10,9 +10,15 @@ const routerUp = heldAs(
   'label_replace(max without (source) (rackwatch_target_up{source="frr"}), "router", "$1", "target", "(.*)")',
 );
 
+const bgpPeerState = held('frr_bgp_peer_state');
+
 const transitUp = recorded(
   'rackwatch_scrapes:frr_transit_up',
-  promql`(${held('frr_bgp_peer_state')}{safi="unicast"} == bool 1) and on (${cluster}, router, vrf, local_as, peer, peer_as) ${held('frr_bgp_peer_info')}{role="transit"} unless on (${cluster}, router) ${routerUp} == 0`,
+  promql`
+    (${bgpPeerState}{safi="unicast"} == bool 1)
+    and on (${cluster}, router, vrf, local_as, peer, peer_as) ${held('frr_bgp_peer_info')}{role="transit"}
+    unless on (${cluster}, router) ${routerUp} == 0
+  `,
 );
 
 const transitLost = recorded(
@@ -55,7 +61,7 @@ const bgpTransitGone = defineFault({
     ],
     expr: promql`
       max by (${cluster}, vrf, afi) (max_over_time(frr_bgp_peer_state{safi="unicast"}[1d]) and on (${cluster}, router, vrf, local_as, peer, peer_as) max_over_time(frr_bgp_peer_info{role="transit"}[1d])) == 1
-      unless max by (${cluster}, vrf, afi) (${held('frr_bgp_peer_state')}{safi="unicast"} and on (${cluster}, router, vrf, local_as, peer, peer_as) max_over_time(frr_bgp_peer_info{role="transit"}[1d]))
+      unless max by (${cluster}, vrf, afi) (${bgpPeerState}{safi="unicast"} and on (${cluster}, router, vrf, local_as, peer, peer_as) max_over_time(frr_bgp_peer_info{role="transit"}[1d]))
       and on (${cluster}) ${routerUp} == 1
     `,
     for: ['2m', 'a restarted bgpd lists its sessions immediately'],
@@ -81,7 +87,7 @@ const bgpTransitPeerDown = defineFault({
     ],
     expr: promql`
       max by (${cluster}, vrf, afi, peer, peer_as) (${transitUp}) == 0
-      and on (${cluster}, vrf, afi, peer) ${held('frr_bgp_peer_state')}{safi="unicast"} == 0
+      and on (${cluster}, vrf, afi, peer) ${bgpPeerState}{safi="unicast"} == 0
     `,
     for: ['3m', 'ignores a reset, and a restart of the only router with a session'],
     keepFiringFor: ['9m', 'longer than BgpTransitSessionDown, which it mutes'],
@@ -109,7 +115,7 @@ const bgpTransitSessionDown = defineFault({
     file: 'frr',
     component: 'frr',
     severity: 'warning',
-    expr: promql`max without (safi) (${held('frr_bgp_peer_state')}{safi="unicast"} and on (${cluster}, router, vrf, local_as, peer, peer_as) ${held('frr_bgp_peer_info')}{role="transit"}) == 0`,
+    expr: promql`max without (safi) (${bgpPeerState}{safi="unicast"} and on (${cluster}, router, vrf, local_as, peer, peer_as) ${held('frr_bgp_peer_info')}{role="transit"}) == 0`,
     for: ['3m', 'a router opens its sessions within a minute after its start'],
     keepFiringFor: ['7m', 'longer than BfdSessionDown, which it mutes'],
     thingLabels: ['router', 'vrf', 'peer'],

@@ -9,11 +9,13 @@ import { cluster, promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
 import { findUnmatchedRules, memberAndDependenciesOf } from './programs.ts';
 
+const dnsUp = held('dns_up');
+
 const serviceDown = recorded(
   'rackwatch_scrapes:dns_service_down',
   promql`
-    max by (${cluster}, role, name) (${held('dns_up')}{role="anycast"}) == 0
-    or max by (${cluster}, role) (${held('dns_up')}{role!="anycast"}) == 0
+    max by (${cluster}, role, name) (${dnsUp}{role="anycast"}) == 0
+    or max by (${cluster}, role) (${dnsUp}{role!="anycast"}) == 0
     or max by (${cluster}, role) (label_replace(${heldFindings}{check="DnsServiceDown", thing=~"dns[.](authoritative|resolver)[.].+"}, "role", "$1", "thing", "dns[.]([a-z]+)[.].+")) - 1
   `,
   [
@@ -128,7 +130,7 @@ const dnsOriginDown = defineFault({
     file: 'dns',
     component: 'services',
     severity: 'warning',
-    expr: promql`${held('dns_up')}{role!="anycast"} == 0`,
+    expr: promql`${dnsUp}{role!="anycast"} == 0`,
     for: ['2m', 'longer than a restart, or the start of a container that was moved'],
     keepFiringFor: ['7m', 'NsdDown and UnboundDown, which it mutes, end later: their data is read once a minute'],
     labels: mutedWithMember,

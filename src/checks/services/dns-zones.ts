@@ -25,7 +25,10 @@ const dnsAnswerWrong = defineFault({
     file: 'dns',
     component: 'services',
     severity: 'warning',
-    expr: promql`${held('dns_answer_correct')}{role!="anycast"} == 0 and on (${cluster}, project, name, role) ${held('dns_up')} == 1`,
+    expr: promql`
+      ${held('dns_answer_correct')}{role!="anycast"} == 0
+      and on (${cluster}, project, name, role) ${held('dns_up')} == 1
+    `,
     for: ['5m', 'ignores a resolver whose default route has just changed, and a zone that is loading'],
     thingLabels: ['role', 'project', 'name'],
     summary: '{{ $labels.name }} answers {{ $labels.zone }}{{ $labels.domain }} incorrectly',

@@ -196,7 +196,10 @@ const haproxyErrors = defineFault({
       template`Aggregated over load balancers and response codes, for the ratio. Requires more than ${minRequests} requests per`,
       'second, because with less traffic a single error gives a high ratio.',
     ],
-    expr: promql`sum without (name, member, code) (${frontendHttpResponsesRate5m}{code="5xx"}) / (sum without (name, member, code) (${frontendHttpResponsesRate5m}) > ${minRequests}) > ${maxErrors}`,
+    expr: promql`
+      sum without (name, member, code) (${frontendHttpResponsesRate5m}{code="5xx"})
+      / (sum without (name, member, code) (${frontendHttpResponsesRate5m}) > ${minRequests}) > ${maxErrors}
+    `,
     for: ['5m', 'ignores the deployment of a new version'],
     thingLabels: ['project', 'proxy'],
     reports: findingsOfChecks('HaproxyNoServers'),

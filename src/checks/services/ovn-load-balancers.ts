@@ -73,6 +73,8 @@ const absentBackend = heldAs(
   promql`topk by (${cluster}, network, backend) (1, rackwatch_absence_info{backend!=""} or on (${cluster}, network, backend) last_over_time(rackwatch_absence_info{backend!=""}[1h]))`,
 );
 
+const serviceMonitorState = held('ovn_service_monitor_state');
+
 const ovnBackendDown = defineFault({
   name: 'OvnBackendDown',
   check: {
@@ -104,10 +106,10 @@ const ovnBackendDown = defineFault({
     severity: 'warning',
     comment: ['Without access to OVN, this uses the states that LXD or Incus report.'],
     expr: promql`
-      (${held('ovn_service_monitor_state')}{state=~"offline|error"} == 1) * on (${cluster}, network, backend) group_left (absent) ${absentBackend}
-      or ignoring (absent) ${held('ovn_service_monitor_state')}{state=~"offline|error"} == 1
+      (${serviceMonitorState}{state=~"offline|error"} == 1) * on (${cluster}, network, backend) group_left (absent) ${absentBackend}
+      or ignoring (absent) ${serviceMonitorState}{state=~"offline|error"} == 1
       or ${heldLxd('load_balancer_backend_state')}{state=~"offline|error"} == 1
-      unless on (${cluster}) ${held('ovn_service_monitor_state')}
+      unless on (${cluster}) ${serviceMonitorState}
     `,
     for: ['5m', 'ignores the restart of a backend'],
     labels: mutedInMaintenance,

@@ -49,7 +49,9 @@ const unboundQueriesDropped = defineFault({
     component: 'services',
     severity: 'warning',
     comment: ['Aggregated over threads, because each has its own request list.'],
-    expr: promql`max without (thread) (${unboundDropped}) > 0 and on (${cluster}, project, name) ${held('unbound_up')} == 1`,
+    expr: promql`
+      max without (thread) (${unboundDropped}) > 0 and on (${cluster}, project, name) ${held('unbound_up')} == 1
+    `,
     for: ['5m', 'ignores the peak after a restart with an empty cache'],
     summary: 'unbound in {{ $labels.name }} drops queries',
     description: template`
@@ -78,7 +80,10 @@ const unboundServfail = defineFault({
       template`Aggregated over response codes, for the ratio. Requires ${minQueries} queries per second, because with fewer, a single`,
       'failure gives a high ratio.',
     ],
-    expr: promql`sum without (rcode) (${answerRates}{rcode="SERVFAIL"}) / (sum without (rcode) (${answerRates}) > ${minQueries}) > ${maxFailures}`,
+    expr: promql`
+      sum without (rcode) (${answerRates}{rcode="SERVFAIL"})
+      / (sum without (rcode) (${answerRates}) > ${minQueries}) > ${maxFailures}
+    `,
     for: ['10m', 'clients may repeat queries for one broken domain'],
     summary: '{{ $value | humanizePercentage }} of the responses of unbound in {{ $labels.name }} are failures',
     description: template`

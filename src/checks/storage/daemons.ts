@@ -12,13 +12,15 @@ import { evenIfStale, ifFresh } from './freshness.ts';
 
 export const monitorsReachable = heldAs('ceph_monitors_reachable', 'rackwatch_ceph_mons_reachable');
 
+const dataFresh = held('rackwatch_ceph_data_fresh');
+
 const quorumLost = recorded(
   'rackwatch_scrapes:ceph_quorum_lost',
   promql`
     max without (state) (${held('rackwatch_ceph_quorum_state')}{state="no"}) == 1
-    unless on (${cluster}) ${held('rackwatch_ceph_data_fresh')} == 1
+    unless on (${cluster}) ${dataFresh} == 1
     or (${monitorsReachable} < ${held('rackwatch_ceph_mons_majority')}) > 0
-    unless on (${cluster}) (${held('rackwatch_ceph_quorum_state')} or ${held('rackwatch_ceph_data_fresh')} == 1)
+    unless on (${cluster}) (${held('rackwatch_ceph_quorum_state')} or ${dataFresh} == 1)
   `,
   [
     'A rackwatch replica without access to the storage network also reports no quorum, so a replica with current',
@@ -72,7 +74,7 @@ const cephDataStale = defineFault({
     file: 'ceph',
     component: 'ceph',
     severity: 'warning',
-    expr: promql`${held('rackwatch_ceph_data_fresh')} == 0`,
+    expr: promql`${dataFresh} == 0`,
     for: ['5m', 'a failover of the manager takes half a minute to a minute'],
     thingLabels: [],
     summary: 'The managers of Ceph report no current state',
@@ -116,7 +118,10 @@ const cephMonitorDown = defineFault({
       "The cluster's own list decides: it also has monitors that are not configured, and those that answer but",
       'cannot join the quorum. Whether rackwatch reaches a monitor only counts while the quorum is unknown.',
     ],
-    expr: promql`${held('rackwatch_ceph_mon_in_quorum')} == 0 or ${held('rackwatch_ceph_mon_reachable')} == 0 unless on (${cluster}) ${held('rackwatch_ceph_mon_in_quorum')}`,
+    expr: promql`
+      ${held('rackwatch_ceph_mon_in_quorum')} == 0
+      or ${held('rackwatch_ceph_mon_reachable')} == 0 unless on (${cluster}) ${held('rackwatch_ceph_mon_in_quorum')}
+    `,
     for: ['5m', 'a monitor that restarts is back within seconds'],
     labels: mutedWithMember,
     thingLabels: ['mon'],

@@ -27,6 +27,8 @@ const cephOperations = recorded(
   promql`sum by (${cluster}) (increase(rackwatch_ceph_pool_operations_total[5m]))`,
 );
 
+const flagSet = held('rackwatch_ceph_flag_set');
+
 const cephPaused = defineFault({
   name: 'CephPaused',
   check: {
@@ -45,9 +47,9 @@ const cephPaused = defineFault({
       'pools.',
     ],
     expr: promql`
-      max by (${cluster}) (${held('rackwatch_ceph_flag_set')}{flag=~"${pausingFlags}"}) == 1
+      max by (${cluster}) (${flagSet}{flag=~"${pausingFlags}"}) == 1
       or max by (${cluster}) (${held('rackwatch_ceph_health_check_active')}{check="OSDMAP_FLAGS"}) == 1
-      unless on (${cluster}) (${held('rackwatch_ceph_flag_set')} == 1 or ${held('rackwatch_ceph_flag_set')}{flag="pauserd"})
+      unless on (${cluster}) (${flagSet} == 1 or ${flagSet}{flag="pauserd"})
       and on (${cluster}) ${cephOperations} == 0
       and on (${cluster}) quantile_over_time(0.5, sum by (${cluster}) (rate(rackwatch_ceph_pool_operations_total[5m]))[1d:5m]) > 0
     `,
@@ -91,7 +93,7 @@ const cephFlagLeftSet = defineFault({
       'CephScrubDisabled and CephPaused cover the flags that disable scrubs or pause the cluster. nosnaptrim,',
       'notieragent and noautoscale do not prevent recovery; CephHealthWarning reports them.',
     ],
-    expr: promql`${held('rackwatch_ceph_flag_set')}{flag!~"${harmlessFlags}|${pausingFlags}"} == 1`,
+    expr: promql`${flagSet}{flag!~"${harmlessFlags}|${pausingFlags}"} == 1`,
     for: ['1h', 'work on an OSD takes less time'],
     labels: mutedInMaintenance,
     thingLabels: ['flag'],
@@ -110,7 +112,7 @@ const cephScrubDisabled = defineFault({
     file: 'ceph',
     component: 'ceph',
     severity: 'info',
-    expr: promql`${held('rackwatch_ceph_flag_set')}{flag=~"noscrub|nodeep_scrub"} == 1`,
+    expr: promql`${flagSet}{flag=~"noscrub|nodeep_scrub"} == 1`,
     for: ['1d', 'scrubs are paused for a night of backups, but not for longer'],
     summary: template`Scrubs of Ceph have been disabled for ${delay} ({{ $labels.flag }})`,
     description: template`

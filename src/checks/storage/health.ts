@@ -7,6 +7,8 @@ import { ifFresh } from './freshness.ts';
 import { alwaysRefusingChecks, causedByAbsence, findHealthFaults, oldKeyChecks } from './health-checks.ts';
 import { poolQuotaBytesUsed, poolQuotaObjectsUsed } from './pools.ts';
 
+const healthCheckActive = held('rackwatch_ceph_health_check_active');
+
 const cephHealthError = defineFault({
   name: 'CephHealthError',
   supersededBy: 'CephWritesRefused',
@@ -25,8 +27,8 @@ const cephHealthError = defineFault({
       'which has only one value here.',
     ],
     expr: promql`
-      max without (level) (${held('rackwatch_ceph_health_check_active')}{level="error", check!~"${oldKeyChecks}"}) == 1
-      or label_replace(max without (state) (${held('rackwatch_ceph_health_state')}{state="error"}) unless on (${cluster}) ${held('rackwatch_ceph_health_check_active')}{level="error"}, "check", "HEALTH_ERR", "", "") == 1
+      max without (level) (${healthCheckActive}{level="error", check!~"${oldKeyChecks}"}) == 1
+      or label_replace(max without (state) (${held('rackwatch_ceph_health_state')}{state="error"}) unless on (${cluster}) ${healthCheckActive}{level="error"}, "check", "HEALTH_ERR", "", "") == 1
     `,
     for: ['5m', 'health checks appear and disappear while daemons start'],
     thingLabels: ['check'],
@@ -41,12 +43,20 @@ const cephHealthError = defineFault({
 
 const healthWarning = recorded(
   'rackwatch_scrapes:ceph_health_warning',
-  promql`max without (level) (${held('rackwatch_ceph_health_check_active')}{level="warn", check!~"POOL_FULL|${alwaysRefusingChecks}"}) or max without (level) (${held('rackwatch_ceph_health_check_active')}{level="error", check=~"${oldKeyChecks}"}) or label_replace(max without (state) (${held('rackwatch_ceph_health_state')}{state="warn"}) unless on (${cluster}) ${held('rackwatch_ceph_health_check_active')}, "check", "HEALTH_WARN", "", "")`,
+  promql`
+    max without (level) (${healthCheckActive}{level="warn", check!~"POOL_FULL|${alwaysRefusingChecks}"})
+    or max without (level) (${healthCheckActive}{level="error", check=~"${oldKeyChecks}"})
+    or label_replace(max without (state) (${held('rackwatch_ceph_health_state')}{state="warn"}) unless on (${cluster}) ${healthCheckActive}, "check", "HEALTH_WARN", "", "")
+  `,
 );
 
 const healthWarningBefore = recorded(
   'rackwatch_scrapes:ceph_health_warning_before',
-  promql`max without (alertname, alertstate, component, instance, job, maintenance, replica, severity) (ALERTS{alertname="CephHealthWarning", alertstate="firing"}) and on (${cluster}) (${rackwatchScrapes}) == 0 unless on (${cluster}) ${scrapedSeries}`,
+  promql`
+    max without (alertname, alertstate, component, instance, job, maintenance, replica, severity) (ALERTS{alertname="CephHealthWarning", alertstate="firing"})
+    and on (${cluster}) (${rackwatchScrapes}) == 0
+    unless on (${cluster}) ${scrapedSeries}
+  `,
   [
     'Keeps CephHealthWarning firing until the next successful scrape, because its `keep_firing_for` is too short to',
     'bridge an outage of rackwatch.',
@@ -149,9 +159,9 @@ const cephHealthWarning = defineFault({
 const writesRefused = recorded(
   'rackwatch_scrapes:ceph_writes_refused',
   promql`
-    max without (level) (${held('rackwatch_ceph_health_check_active')}{check=~"${alwaysRefusingChecks}"}) == 1
-    or max without (level) (${held('rackwatch_ceph_health_check_active')}{check="POOL_FULL"}) == 1
-    unless on (${cluster}) (${held('rackwatch_ceph_health_check_active')}{check="OSD_FULL"} unless on (${cluster}) (${poolQuotaBytesUsed} >= 1 or ${poolQuotaObjectsUsed} >= 1))
+    max without (level) (${healthCheckActive}{check=~"${alwaysRefusingChecks}"}) == 1
+    or max without (level) (${healthCheckActive}{check="POOL_FULL"}) == 1
+    unless on (${cluster}) (${healthCheckActive}{check="OSD_FULL"} unless on (${cluster}) (${poolQuotaBytesUsed} >= 1 or ${poolQuotaObjectsUsed} >= 1))
   `,
   [
     'Ceph reports most of these as warnings, but clients that write hang or get an error. A full OSD also raises',

@@ -76,12 +76,19 @@ const typicalLatency = recorded(
 
 const osdLatency = heldAs(
   'ceph_osd_latency',
-  promql`${typicalLatency} and on (${cluster}, osd) (rackwatch_ceph_osd_commit_latency_seconds or rackwatch_ceph_osd_operation_latency_seconds_count)`,
+  promql`
+    ${typicalLatency}
+    and on (${cluster}, osd) (rackwatch_ceph_osd_commit_latency_seconds or rackwatch_ceph_osd_operation_latency_seconds_count)
+  `,
 );
 
 const classLatency = recorded(
   'device_class:rackwatch_ceph_latency_seconds:typical',
-  promql`quantile by (${cluster}, device_class, operation) (0.5, ${osdLatency}) and count by (${cluster}, device_class, operation) (${osdLatency}) > 2 or min by (${cluster}, device_class, operation) (${osdLatency})`,
+  promql`
+    quantile by (${cluster}, device_class, operation) (0.5, ${osdLatency})
+    and count by (${cluster}, device_class, operation) (${osdLatency}) > 2
+    or min by (${cluster}, device_class, operation) (${osdLatency})
+  `,
 );
 
 const cephOsdSlow = defineFault({

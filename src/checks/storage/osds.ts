@@ -115,6 +115,8 @@ export const osdLimits = ({ fullRatios: { full = 1, nearfull = 1 } = {} }: Parti
   full: Math.min(limits.of(osdFull), full - FULL_MARGIN),
 });
 
+const osdUsedRatio = held('rackwatch_ceph_osd_used_ratio');
+
 const cephOsdFull = defineFault({
   name: 'CephOsdFull',
   limit: osdFull,
@@ -128,8 +130,8 @@ const cephOsdFull = defineFault({
     severity: 'critical',
     comment: ['Aggregated like in CephOsdNearlyFull.'],
     expr: promql`
-      ${held('rackwatch_ceph_osd_used_ratio')} > ${osdFull}
-      or ${held('rackwatch_ceph_osd_used_ratio')} > on (${cluster}) group_left () (max by (${cluster}) (${held('rackwatch_ceph_full_ratio')}{threshold="full"}) - ${FULL_MARGIN})
+      ${osdUsedRatio} > ${osdFull}
+      or ${osdUsedRatio} > on (${cluster}) group_left () (max by (${cluster}) (${held('rackwatch_ceph_full_ratio')}{threshold="full"}) - ${FULL_MARGIN})
     `,
     for: ['5m', 'short, because the remaining space can run out within minutes'],
     keepFiringFor: ['7m', 'longer than CephOsdNearlyFull, which it mutes'],
@@ -173,8 +175,8 @@ const cephOsdNearlyFull = defineFault({
       'ratios, because they apply to the whole cluster, and two rackwatch replicas may label them differently.',
     ],
     expr: promql`
-      ${held('rackwatch_ceph_osd_used_ratio')} > ${osdNearlyFull}
-      or ${held('rackwatch_ceph_osd_used_ratio')} > on (${cluster}) group_left () max by (${cluster}) (${held('rackwatch_ceph_full_ratio')}{threshold="nearfull"})
+      ${osdUsedRatio} > ${osdNearlyFull}
+      or ${osdUsedRatio} > on (${cluster}) group_left () max by (${cluster}) (${held('rackwatch_ceph_full_ratio')}{threshold="nearfull"})
     `,
     for: ['15m', 'recovery temporarily fills OSDs'],
     thingLabels: ['osd'],

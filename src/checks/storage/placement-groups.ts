@@ -54,9 +54,15 @@ const pgsInactive = heldAs(
   ],
 );
 
+const poolPgsState = held('rackwatch_ceph_pool_pgs_state');
+
 const pgsInactiveBefore = recorded(
   'rackwatch_scrapes:ceph_pgs_inactive_before',
-  promql`max by (${cluster}, pool) (ALERTS{alertname="CephPgsInactive"}) and on (${cluster}) ${monitorsReachable} unless on (${cluster}) (${held('rackwatch_ceph_pool_pgs_state')}{state="active"} or ${held('rackwatch_ceph_data_fresh')} == 1 unless on (${cluster}) ${pgsInactive} > 0)`,
+  promql`
+    max by (${cluster}, pool) (ALERTS{alertname="CephPgsInactive"})
+    and on (${cluster}) ${monitorsReachable}
+    unless on (${cluster}) (${poolPgsState}{state="active"} or ${held('rackwatch_ceph_data_fresh')} == 1 unless on (${cluster}) ${pgsInactive} > 0)
+  `,
 );
 
 const cephPgsInactive = defineFault({
@@ -79,8 +85,8 @@ const cephPgsInactive = defineFault({
     ],
     expr: promql`
       max without (check, member, thing, name) (label_replace(${heldFindings}{check="CephPgsInactive"}, "pool", "$1", "thing", "cephpool[.](.+)"))
-      or ${held('rackwatch_ceph_pool_pgs')} - max without (state) (${held('rackwatch_ceph_pool_pgs_state')}{state="active"}) > 0
-      or max without (state) (${held('rackwatch_ceph_pool_pgs_state')}{state="stale"}) > 0
+      or ${held('rackwatch_ceph_pool_pgs')} - max without (state) (${poolPgsState}{state="active"}) > 0
+      or max without (state) (${poolPgsState}{state="stale"}) > 0
       or on (${cluster}, pool) ${pgsInactiveBefore}
       or on (${cluster}) ${pgsInactive} > 0
     `,
@@ -162,7 +168,7 @@ const cephPgsInconsistent = defineFault({
     file: 'ceph',
     component: 'ceph',
     severity: 'warning',
-    expr: promql`max without (state) (${held('rackwatch_ceph_pool_pgs_state')}{state="inconsistent"}) > 0`,
+    expr: promql`max without (state) (${poolPgsState}{state="inconsistent"}) > 0`,
     for: ['15m', 'a repair may already be running'],
     thingLabels: ['pool'],
     summary: 'Pool {{ $labels.pool }}: copies differ in {{ $value }} placement groups',

@@ -75,6 +75,8 @@ const predictedDays = amountLimit(14, 'Period of this prediction, in days.');
 
 const minUsed = ratioLimit(0.5, 'Used space of a Ceph pool below which its growth is ignored, as a ratio.');
 
+const poolUsedRatio = held('rackwatch_ceph_pool_used_ratio');
+
 const cephPoolFillingUp = defineFault({
   name: 'CephPoolFillingUp',
   limit: maxPredicted,
@@ -90,9 +92,9 @@ const cephPoolFillingUp = defineFault({
       '`for`.',
     ],
     expr: promql`
-      ${held('rackwatch_ceph_pool_used_ratio')} > ${minUsed}
+      ${poolUsedRatio} > ${minUsed}
       and predict_linear(max without (instance, replica, job) (rackwatch_ceph_pool_used_ratio)[3d:10m], ${predictedDays} * 86400) > ${maxPredicted}
-      and ${held('rackwatch_ceph_pool_used_ratio')} + ${predictedDays} * (${held('rackwatch_ceph_pool_used_ratio')} - min without (instance, replica, job) (min_over_time(rackwatch_ceph_pool_used_ratio[26h]))) > ${maxPredicted}
+      and ${poolUsedRatio} + ${predictedDays} * (${poolUsedRatio} - min without (instance, replica, job) (min_over_time(rackwatch_ceph_pool_used_ratio[26h]))) > ${maxPredicted}
     `,
     for: ['2d', 'a single import meets the condition while it runs and for 26 more hours'],
     summary: template`Pool {{ $labels.pool }} will be full within ${inWords(predictedDays, 'day')}`,

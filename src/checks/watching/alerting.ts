@@ -70,7 +70,8 @@ const alertmanagerNotificationsFailing = defineFault({
     ],
     expr: promql`
       sum by (${cluster}, integration, receiver_name) (${alertmanagerNotificationsFailedIncrease15m}) > ${maxFailedCount}
-      and sum by (${cluster}, integration, receiver_name) (${alertmanagerNotificationsFailedIncrease15m}) / sum by (${cluster}, integration, receiver_name) (increase(alertmanager_notifications_total[15m])) > ${maxFailedRatio}
+      and sum by (${cluster}, integration, receiver_name) (${alertmanagerNotificationsFailedIncrease15m})
+      / sum by (${cluster}, integration, receiver_name) (increase(alertmanager_notifications_total[15m])) > ${maxFailedRatio}
     `,
     for: ['1m', 'the range of the query already delays the alert'],
     keepFiringFor: ['15m', 'there may be no notifications to send for a while'],

@@ -27,7 +27,10 @@ const rackwatchCollectorFailing = defineFault({
     file: 'rackwatch',
     component: 'rackwatch',
     severity: 'warning',
-    expr: promql`${held('rackwatch_collector_success')} == 0 and on (${cluster}, source, target) ${held('rackwatch_target_up')} == 1`,
+    expr: promql`
+      ${held('rackwatch_collector_success')} == 0
+      and on (${cluster}, source, target) ${held('rackwatch_target_up')} == 1
+    `,
     for: ['10m', 'LXD and Ceph are "busy" for minutes while a member leaves or returns'],
     labels: mutedInMaintenance,
     thingLabels: ['source', 'target', 'collector'],

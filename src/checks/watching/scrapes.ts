@@ -75,7 +75,10 @@ const rackwatchScrapesFailing = defineFault({
       'delay all alerts. An outage lowers the average for 15 minutes after its end. RackwatchDown has reported it,',
       'and resets `for` until less than ten of these minutes remain.',
     ],
-    expr: promql`(${successRatio15m} < ${minSteadySuccess}) >= ${outageSuccess} unless on (${cluster}) max_over_time(ALERTS{alertname="RackwatchDown", alertstate="firing"}[3m])`,
+    expr: promql`
+      (${successRatio15m} < ${minSteadySuccess}) >= ${outageSuccess}
+      unless on (${cluster}) max_over_time(ALERTS{alertname="RackwatchDown", alertstate="firing"}[3m])
+    `,
     for: ['10m', 'longer than an upgrade with its restarts'],
     keepFiringFor: ['15m', 'the average of 15 minutes varies around the threshold'],
     summary: 'Only {{ $value | humanizePercentage }} of the scrapes of rackwatch at {{ $labels.instance }} succeed',

@@ -16,6 +16,8 @@ import { findUnreachableTargets } from './unreachable.ts';
 
 const oneSource = releasedConstant(1);
 
+const targetUp = held('rackwatch_target_up');
+
 const allSourcesSilent = defineFault({
   name: 'AllSourcesSilent',
   limit: oneSource,
@@ -30,8 +32,8 @@ const allSourcesSilent = defineFault({
       'one cause.',
     ],
     expr: promql`
-      max by (${cluster}) (${held('rackwatch_target_up')}{source=~"lxd|incus|ceph|ovn|frr"}) == 0
-      and count by (${cluster}) (count by (${cluster}, source) (${held('rackwatch_target_up')}{source=~"lxd|incus|ceph|ovn|frr"})) > ${oneSource}
+      max by (${cluster}) (${targetUp}{source=~"lxd|incus|ceph|ovn|frr"}) == 0
+      and count by (${cluster}) (count by (${cluster}, source) (${targetUp}{source=~"lxd|incus|ceph|ovn|frr"})) > ${oneSource}
     `,
     for: ['2m', 'same as FrrAllRoutersSilent, the fastest alert about a single source'],
     keepFiringFor: ['14m', 'longer than the alerts of single sources, which it mutes'],
@@ -58,8 +60,8 @@ const targetSilent = defineFault({
     severity: 'warning',
     comment: ['Targets of all sources that none of the following alerts covers.'],
     expr: promql`
-      ${held('rackwatch_target_up')}{source!~"lxd|incus|ceph|ovn|frr|bmc"} == 0
-      or ${held('rackwatch_target_up')}{source=~"lxd|incus", target="instances"} == 0
+      ${targetUp}{source!~"lxd|incus|ceph|ovn|frr|bmc"} == 0
+      or ${targetUp}{source=~"lxd|incus", target="instances"} == 0
     `,
     for: ['5m', 'longer than a restart'],
     thingLabels: ['source', 'target'],
@@ -83,7 +85,7 @@ const clusterSilent = defineFault({
     file: 'rackwatch',
     component: 'lxd',
     severity: 'critical',
-    expr: promql`max without (target) (${held('rackwatch_target_up')}{source=~"lxd|incus", target="cluster"}) == 0`,
+    expr: promql`max without (target) (${targetUp}{source=~"lxd|incus", target="cluster"}) == 0`,
     for: ['3m', 'rackwatch uses any member; three minutes are longer than an election of the leader'],
     keepFiringFor: ['7m', 'longer than TargetSilent, which it mutes'],
     thingLabels: [],
@@ -113,7 +115,7 @@ const memberSilent = defineFault({
     component: 'lxd',
     severity: 'warning',
     comment: ['Aggregated over source and target, because the label `member` has the name of the target.'],
-    expr: promql`max without (source, target) (label_replace(${held('rackwatch_target_up')}{source=~"lxd|incus", target!~"cluster|instances"}, "member", "$1", "target", "(.*)")) == 0`,
+    expr: promql`max without (source, target) (label_replace(${targetUp}{source=~"lxd|incus", target!~"cluster|instances"}, "member", "$1", "target", "(.*)")) == 0`,
     for: ['5m', 'an upgrade stops the LXD daemon for one or two minutes'],
     labels: mutedWithMember,
     thingLabels: ['member'],
@@ -143,7 +145,9 @@ const cephSilent = defineFault({
       'If managers do not respond but a monitor does, CephDataStale fires instead. Aggregated over the Ceph',
       'clusters of one configuration.',
     ],
-    expr: promql`max without (target) (${held('rackwatch_target_up')}{source="ceph"}) == 0 unless on (${cluster}) ${reachableMonitors} > 0`,
+    expr: promql`
+      max without (target) (${targetUp}{source="ceph"}) == 0 unless on (${cluster}) ${reachableMonitors} > 0
+    `,
     for: ['3m', 'a failover of the manager takes half a minute, and the monitors respond meanwhile'],
     keepFiringFor: ['12m', 'the warnings that it mutes end later, because managers return after the monitors'],
     thingLabels: [],
@@ -163,7 +167,7 @@ const frrAllRoutersSilent = defineFault({
     component: 'frr',
     severity: 'critical',
     comment: ['Aggregated over the routers, because the alert fires only if all of them are silent.'],
-    expr: promql`max without (target) (${held('rackwatch_target_up')}{source="frr"}) == 0`,
+    expr: promql`max without (target) (${targetUp}{source="frr"}) == 0`,
     for: ['2m', 'routers restart one after the other, never all together'],
     keepFiringFor: ['10m', 'the routers do not return together'],
     thingLabels: [],
@@ -193,8 +197,8 @@ const frrRouterSilent = defineFault({
     component: 'frr',
     severity: 'warning',
     expr: promql`
-      (max without (source) (${held('rackwatch_target_up')}{source="frr"}) == 0) * on (${cluster}, target) group_left (absent) ${absentRouter}
-      or ignoring (absent) max without (source) (${held('rackwatch_target_up')}{source="frr"}) == 0
+      (max without (source) (${targetUp}{source="frr"}) == 0) * on (${cluster}, target) group_left (absent) ${absentRouter}
+      or ignoring (absent) max without (source) (${targetUp}{source="frr"}) == 0
     `,
     for: ['5m', 'time for the instance to restart and for its daemons to load their routes'],
     labels: mutedInMaintenance,
@@ -208,56 +212,6 @@ const frrRouterSilent = defineFault({
   },
 });
 
-const bmcSilent = defineFault({
-  name: 'BmcSilent',
-  check: {
-    part: 'hardware',
-    find: findUnreachableTargets,
-  },
-  alert: {
-    file: 'rackwatch',
-    component: 'hardware',
-    severity: 'warning',
-    comment: [
-      'A BMC has standby power, so a reboot of its server does not explain this alert. Aggregated over the',
-      'protocols with which rackwatch reads the BMC.',
-    ],
-    expr: promql`max without (protocol) (${held('bmc_up')}) == 0`,
-    for: ['15m', 'BMCs sometimes hang and recover, and take minutes to restart'],
-    thingLabels: ['member'],
-    summary: 'The BMC of {{ $labels.member }} does not respond',
-    description: template`
-      The state of power supplies, fans and temperatures of {{ $labels.member }} is unknown, and the server cannot be
-      switched off remotely. Run ipmitool -I lanplus -H ADDRESS -U monitor mc info, or ipmitool mc reset cold on the
-      server itself.
-    `,
-    dashboard: ['rackwatch-hardware', 'BMCs unreachable'],
-  },
-});
-
-const switchDown = defineFault({
-  name: 'SwitchDown',
-  check: {
-    part: 'network',
-    find: findUnreachableTargets,
-  },
-  alert: {
-    file: 'switch',
-    component: 'switch',
-    severity: 'critical',
-    expr: promql`${held('switch_up')} == 0`,
-    for: ['2m', 'a busy switch gives SNMP the lowest priority'],
-    thingLabels: ['switch'],
-    summary: 'Switch {{ $labels.switch }} does not respond',
-    description: template`
-      {{ $labels.switch }} has not responded for ${delay}. If members do not respond either, the switch has failed.
-      Otherwise the cause is its management port, its SNMP agent or the login. Check its lights, then run rackwatch
-      doctor.
-    `,
-    dashboard: ['rackwatch-switch', 'Switches unreachable'],
-  },
-});
-
 export const silentSourceFaults: readonly FaultDefinition[] = [
   allSourcesSilent,
   targetSilent,
@@ -267,6 +221,4 @@ export const silentSourceFaults: readonly FaultDefinition[] = [
   ...silentOvnFaults,
   frrAllRoutersSilent,
   frrRouterSilent,
-  bmcSilent,
-  switchDown,
 ];

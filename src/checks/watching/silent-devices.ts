@@ -1,0 +1,56 @@
+import { defineFault, type FaultDefinition } from '../definition.ts';
+import { held } from '../recordings.ts';
+import { delay, promql, template } from '../template.ts';
+import { findUnreachableTargets } from './unreachable.ts';
+
+const bmcSilent = defineFault({
+  name: 'BmcSilent',
+  check: {
+    part: 'hardware',
+    find: findUnreachableTargets,
+  },
+  alert: {
+    file: 'rackwatch',
+    component: 'hardware',
+    severity: 'warning',
+    comment: [
+      'A BMC has standby power, so a reboot of its server does not explain this alert. Aggregated over the',
+      'protocols with which rackwatch reads the BMC.',
+    ],
+    expr: promql`max without (protocol) (${held('bmc_up')}) == 0`,
+    for: ['15m', 'BMCs sometimes hang and recover, and take minutes to restart'],
+    thingLabels: ['member'],
+    summary: 'The BMC of {{ $labels.member }} does not respond',
+    description: template`
+      The state of power supplies, fans and temperatures of {{ $labels.member }} is unknown, and the server cannot be
+      switched off remotely. Run ipmitool -I lanplus -H ADDRESS -U monitor mc info, or ipmitool mc reset cold on the
+      server itself.
+    `,
+    dashboard: ['rackwatch-hardware', 'BMCs unreachable'],
+  },
+});
+
+const switchDown = defineFault({
+  name: 'SwitchDown',
+  check: {
+    part: 'network',
+    find: findUnreachableTargets,
+  },
+  alert: {
+    file: 'switch',
+    component: 'switch',
+    severity: 'critical',
+    expr: promql`${held('switch_up')} == 0`,
+    for: ['2m', 'a busy switch gives SNMP the lowest priority'],
+    thingLabels: ['switch'],
+    summary: 'Switch {{ $labels.switch }} does not respond',
+    description: template`
+      {{ $labels.switch }} has not responded for ${delay}. If members do not respond either, the switch has failed.
+      Otherwise the cause is its management port, its SNMP agent or the login. Check its lights, then run rackwatch
+      doctor.
+    `,
+    dashboard: ['rackwatch-switch', 'Switches unreachable'],
+  },
+});
+
+export const silentDeviceFaults: readonly FaultDefinition[] = [bmcSilent, switchDown];
