@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { scenarios } from '../../../src/demo/scenarios/index.ts';
+import { scenarioGroups, scenarios } from '../../../src/demo/scenarios/index.ts';
 import { allItems } from '../../../src/ui/item.ts';
 import { buildRack } from '../../../src/ui/model.ts';
 import { runLast } from '../../support/labs/priority.ts';
@@ -49,12 +49,27 @@ test('every scenario has an expectation', () => {
   expect(Object.keys(expectations)).toEqual(scenarios.map(({ name }) => name));
 });
 
-test.each(scenarios.map(({ name, steps }) => [name, steps] as const))('%s', async (name, [firstStep]) => {
-  demo.state.resetAll();
-  if (demo.app.verdict().state !== 'ok') expect(await readUntil({}, pausesForRepair)).toEqual({});
-  firstStep?.act(demo.state);
+/** Takes the scenarios from the groups in turn, so that most of them affect other parts than the one before. */
+const interleaved = scenarioGroups
+  .flatMap((group) =>
+    group.scenarios.map((scenario, index) => ({ scenario, position: index / group.scenarios.length })),
+  )
+  .toSorted((a, b) => a.position - b.position)
+  .map(({ scenario }) => [scenario.name, scenario.steps] as const);
+
+test.each(interleaved)('%s', async (name, [firstStep]) => {
   const [, expected] = expectations[name] ?? [];
-  if (!expected) return expect(await readUntil({}, [2])).toEqual({});
+  demo.state.resetAll();
+  // Reads are expensive, so the repair only gets its own if the last fault could be mistaken for this one.
+  const isMistakable = demo.app.verdict().parts.some(({ part, state }) => state !== 'ok' && expected?.[part]);
+  if (isMistakable) expect(await readUntil({}, pausesForRepair)).toEqual({});
+  firstStep?.act(demo.state);
+  if (!expected) return expect(await readUntil({}, pausesForRepair)).toEqual({});
   expect(await readUntil(expected, pausesForFault)).toMatchObject(expected);
   if (Object.values(expected).includes('broken')) expect(countMarks(demo)).toBeGreaterThan(0);
+});
+
+test('the cluster is healthy after the last repair', async () => {
+  demo.state.resetAll();
+  expect(await readUntil({}, pausesForRepair)).toEqual({});
 });
