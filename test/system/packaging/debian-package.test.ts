@@ -1,4 +1,4 @@
-import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -32,8 +32,10 @@ describeLab('debian package', () => {
     folder = mkdtempSync(join(tmpdir(), 'rackwatch-deb-'));
     const checkout = join(folder, 'checkout');
     copyWithSecrets(checkout);
-    // Copied, because npm does not resolve a link.
-    await run('cp', ['--archive', modules, checkout]);
+    // Copied, because npm does not resolve a link. Other tests write to the cache of vitest meanwhile.
+    const entries = readdirSync(modules).filter((name) => !name.includes('vitest-cache'));
+    mkdirSync(join(checkout, 'node_modules'));
+    await run('cp', ['--archive', ...entries.map((name) => join(modules, name)), join(checkout, 'node_modules')]);
     const build = join(checkout, 'packaging', 'deb.sh');
     file = (await run(build, [folder], { env: maintainer, timeoutMs: 300_000 })).trim().split('\n').at(-1) ?? '';
     rmSync(checkout, { recursive: true });
