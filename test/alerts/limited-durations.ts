@@ -22,7 +22,7 @@ export function limitDurations(rules: string, factor: number): string {
       if (/^\s*(#|summary|description)/.test(line)) return line;
       return line
         .replace(
-          /(^\s*(?:for|keep_firing_for): | offset )(\w+)/,
+          /(^\s*(?:for|keep_firing_for): | offset )(\d\w+)/,
           (_, key: string, duration: string) => key + limitFor(duration),
         )
         .replaceAll(/\[(\w+)(:\w+)?\]/g, (_, duration: string, step?: string) =>
