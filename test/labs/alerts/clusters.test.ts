@@ -18,11 +18,14 @@ const sample = (count: number) => fc.sample(fc.gen(), { numRuns: count });
 const healthy = sample(20).flatMap((value, i) => [...seriesOf(observe(createCluster(anyKind(value))), `cluster ${i}`)]);
 
 /** Clusters with one fault each. Their members have the same names as those of the healthy ones. */
-const faulty = sample(20).flatMap((value, i) => {
-  const dice = anyKind(value);
-  const cluster = createCluster(dice);
-  Object.values(faults)[i * 2]?.(cluster, dice);
-  return [...seriesOf(observe(cluster), `faulty ${i}`)];
+const faulty = Array.from({ length: 20 }, (_, i) => Object.values(faults)[i * 2]).flatMap((inject, i) => {
+  // Not every cluster has the thing that is to fail.
+  for (const value of sample(20)) {
+    const dice = anyKind(value);
+    const cluster = createCluster(dice);
+    if (inject?.(cluster, dice) !== undefined) return [...seriesOf(observe(cluster), `faulty ${i}`)];
+  }
+  return [];
 });
 
 describeLab('promtool', () => {
