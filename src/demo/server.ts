@@ -14,7 +14,7 @@ export async function listen(server: Server, address: number | string = 0): Prom
   // Also tracks connections that are still in the TLS handshake, which an HTTP server does not track.
   const connections = new Set<Socket>();
   server.on('connection', (connection: Socket) => {
-    // Like the real daemons. Otherwise a second message waits for the acknowledgement of the first.
+    // Otherwise a second message waits for the acknowledgement of the first, which slows the tests down.
     connections.add(connection.setNoDelay());
     connection.once('close', () => connections.delete(connection));
   });

@@ -59,5 +59,6 @@ function describeUnreachable(watched: WatchedTarget, { dependsOn, possibleCauses
 export const findUnreachableTargets: Find = ({ check, facts, targets }) =>
   targets
     .filter(({ hasAnswered, up }) => !up && !hasAnswered)
+    .filter(({ profile, target }) => check === 'TargetSilent' || check === profile.unreachableAlert(target))
     .flatMap((target) => describeUnreachable(target, listCauses(target, facts)))
     .filter((finding) => finding.check === check);
