@@ -19,7 +19,7 @@ test('every state that a board calls critical has an alert, for all types of sen
   const criticalStates = states.filter(({ severity }) => severity === 'critical' || severity === 'nonrecoverable');
   expect(criticalStates.length).toBeGreaterThan(20);
   expect(criticalStates.map(({ name }) => name).filter((name) => !isReported(name))).toEqual([]);
-  // The patterns are short, and must not match healthy states.
+  // The patterns must not match healthy states.
   const healthyStates = states.filter(({ severity }) => severity === 'ok');
   expect(healthyStates.map(({ name }) => name).filter(isReported)).toEqual([]);
 });

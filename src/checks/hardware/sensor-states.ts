@@ -1,8 +1,10 @@
+import { oneOf } from '../pattern.ts';
+
 /**
  * States of discrete sensors that indicate a fault when asserted (IPMI 2.0 tables 42-2 and 42-3). Power supplies,
  * drives, memory and processors have their own checks, so only their unambiguous fault states are listed.
  */
-const faultStates = new Set([
+export const faultStates = oneOf(
   ...['ierr', 'thermal_trip', 'frb1_bist_failure', 'frb2_hang_in_post', 'frb3_startup_failure'],
   ...['smbios_uncorrectable_error', 'uncorrectable_machine_check', 'uncorrectable_ecc', 'parity', 'scrub_failed'],
   ...['correctable_ecc_limit_reached', 'critical_overtemperature', 'redundancy_lost', 'insufficient_resources'],
@@ -14,13 +16,13 @@ const faultStates = new Set([
   ...['critical_from_nonrecoverable', 'nonrecoverable_from_less_severe', 'nonrecoverable', 'battery_failed'],
   ...['battery_low', 'limit_exceeded', 'sensor_failure', 'fru_failure', 'controller_offline', 'controller_unavailable'],
   ...['post_error', 'post_hang'],
-]);
+);
 
 /**
  * These states are faults only on sensors that do not report presence. Other checks cover the sensors that do, such
  * as those of power supplies and processors.
  */
-const faultStatesWithoutPresence = new Set(['failure_detected', 'configuration_error']);
+export const faultStatesWithoutPresence = oneOf('failure_detected', 'configuration_error');
 
 export const isFaultState = (state: string, hasPresence: boolean): boolean =>
-  faultStates.has(state) || (!hasPresence && faultStatesWithoutPresence.has(state));
+  faultStates.matches(state) || (!hasPresence && faultStatesWithoutPresence.matches(state));

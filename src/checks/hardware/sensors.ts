@@ -6,7 +6,7 @@ import { held, heldAs } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
 import { describeReading } from './sensor-reading.ts';
-import { isFaultState } from './sensor-states.ts';
+import { faultStates, faultStatesWithoutPresence, isFaultState } from './sensor-states.ts';
 import { fanId, fanOrSupplyIds, forEachServer, isFan, needsBmc, type Server, sensorId } from './servers.ts';
 
 export const discreteState = heldAs('bmc_state', 'bmc_discrete_state');
@@ -143,8 +143,8 @@ const bmcSensorFault = defineFault({
       'their state presence_detected.',
     ],
     expr: promql`
-      ${discreteState}{state=~"ierr|parity|redundancy_lost|ac_lost|(sensor|fru)_failure|.*uncorr.*|.*limit_(reached|exceeded)|.*_nmi|.*_intrusion|(therm|frb|scrub|critical|insuf|pci|bus_(f|t)|eisa|undet|fault|run_time|soft_p|nonrecov|battery_(f|l)|controller_(off|unav)|post_(e|h)).*"} == 1
-      or ${discreteState}{state=~"failure_detected|configuration_error"} == 1
+      ${discreteState}{state=~"${faultStates}"} == 1
+      or ${discreteState}{state=~"${faultStatesWithoutPresence}"} == 1
       unless on (${cluster}, member, sensor, number) ${discreteState}{state="presence_detected"}
     `,
     for: ['2m', 'two readings of the BMC'],
