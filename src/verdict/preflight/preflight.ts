@@ -23,6 +23,10 @@ export interface Preflight {
   readonly answer: 'yes' | 'no' | 'unknown';
   /** Sorted with causes first. */
   readonly reasons: readonly Reason[];
+  /** The conditions for a reboot that hold. Each one that does not hold is a reason. */
+  readonly conditions: readonly Condition[];
+  /** Facts that do not prevent the reboot, such as unrelated faults and running operations. */
+  readonly notes: readonly Note[];
   /** Running instances that can move, with the members that may run them. */
   readonly moves: readonly { readonly instance: string; readonly to: readonly string[] }[];
   /**
@@ -39,6 +43,21 @@ export interface Reason {
   readonly text: string;
   readonly check: string;
   readonly thing: string;
+  /** What would end the reason, such as `wait until Ceph has recovered`. */
+  readonly remedy?: string;
+}
+
+export interface Condition {
+  readonly kind: 'quorum' | 'storage' | 'network' | 'service' | 'instances';
+  /** A sentence with its numbers, such as `2 of 3 Ceph monitors remain, and 2 are needed`. */
+  readonly text: string;
+}
+
+export interface Note {
+  readonly text: string;
+  /** Set if the note is a finding. */
+  readonly check?: string;
+  readonly thing?: string;
 }
 
 interface PreflightInput {
@@ -71,6 +90,8 @@ export function preflight({ input: currentInput, member, computeRedundancyRows, 
     member,
     answer: reasons.length === 0 ? 'yes' : hasKnownReason ? 'no' : 'unknown',
     reasons,
+    conditions: [],
+    notes: [],
     moves: destinations.flatMap(({ instance, members = [] }) =>
       members.length === 0 ? [] : [{ instance: instanceName(instance), to: members }],
     ),
