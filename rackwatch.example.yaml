@@ -935,6 +935,11 @@ sources:
       # Connections and requests of each server.
       # connections: true
 
+# Layers that the cluster uses and that rackwatch is not meant to read: `[ceph, bgp]`. Otherwise the verdict
+# names a layer without a source, and `preflight` answers `unknown`. `external_storage` stands for all other
+# shared storage pools.
+# not_monitored: []
+
 # Names of LXD members in other systems, if they differ: `abydos: { ceph_host: node1, chassis: node1.example.net
 # }`.
 # members: {}

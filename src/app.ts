@@ -266,6 +266,7 @@ export class App {
       insights: configuredInsights(config, this.#options.insights),
       expectations: config.expectations,
       limits: createLimits(config.limits),
+      notMonitored: config.not_monitored,
       digests: settingsDigests(config, this.#options.sources),
       profiles: new Map(this.#options.sources.map(({ name, profile }) => [name, profile])),
     };

@@ -1,6 +1,7 @@
 import type { ClusterPart, SourceProfile } from '../engine/cluster-part.ts';
 import type { FactsOf, FactsView, HasSeen, TargetFacts } from '../engine/insight.ts';
 import type { KnownThing } from '../model/inventories/things.ts';
+import type { Layer } from '../model/layers.ts';
 import type { RedundancyRow } from '../model/redundancy/row.ts';
 import type { ServerMembers } from '../model/survival/server-members.ts';
 import type { DatedFinding, Fault, Finding } from './finding.ts';
@@ -29,6 +30,8 @@ export interface CheckInput {
   readonly facts: FactsView;
   readonly nowMs: number;
   readonly targets: readonly WatchedTarget[];
+  /** The layers that the cluster uses, and whether a source reads them. */
+  readonly layers: readonly Layer[];
   /** Working, expected and required units of each redundant component. */
   readonly rows: readonly RedundancyRow[];
   /** Expected routes that are missing on a router. */

@@ -5,6 +5,7 @@ import { duration } from './duration.ts';
 import { expectationsConfig } from './expectations.ts';
 import { checkAccess, identityKeys, passwordKeys, serverTrustKeys, tokenKeys } from './http-access.ts';
 import { limitsConfig } from './limits.ts';
+import { notMonitoredConfig } from './not-monitored.ts';
 import { hasValidPort, invalidPortMessage } from './port.ts';
 import { targetSettings } from './settings.ts';
 import { webUrl } from './web-url.ts';
@@ -89,6 +90,7 @@ export function configSchema(sources: readonly AnySource[], insights: readonly A
       .refine((settings) => Object.values(settings).some((source) => source !== undefined), 'no source is configured')
       .superRefine((settings, context) => rejectConflictingSources(sources, settings, context))
       .describe('Systems to monitor. At least one is required.'),
+    not_monitored: notMonitoredConfig,
     members: membersSchema(sources),
     expectations: expectationsConfig,
     limits: limitsConfig,

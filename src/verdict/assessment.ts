@@ -4,6 +4,7 @@ import type { Limits } from '../checks/template.ts';
 import { toWatchedTarget } from '../checks/watching/targets.ts';
 import type { ExpectationsConfig } from '../config/expectations.ts';
 import type { ConfiguredInsight } from '../config/load.ts';
+import type { LayerName } from '../config/not-monitored.ts';
 import type { SourceProfile } from '../engine/cluster-part.ts';
 import { SourceError } from '../engine/errors.ts';
 import { yieldIfNeeded } from '../engine/event-loop.ts';
@@ -15,6 +16,7 @@ import { routes } from '../insights/routes.ts';
 import { type InsightResult, runInsight } from '../insights/run-insight.ts';
 import { survival } from '../insights/survival.ts';
 import { membersByName } from '../model/index-of-members.ts';
+import { listLayers } from '../model/layers.ts';
 import type { FailureImpact } from '../model/next-failure/next-failure.ts';
 import type { RedundancyRow } from '../model/redundancy/row.ts';
 import { redundancyRows } from '../model/redundancy.ts';
@@ -37,6 +39,7 @@ export interface AssessmentSettings {
   readonly insights: readonly ConfiguredInsight[];
   readonly expectations: ExpectationsConfig;
   readonly limits: Limits;
+  readonly notMonitored: readonly LayerName[];
   /**
    * Digest of the settings of each configured source. Targets that disappear when the digest changes were removed
    * from the configuration, so they are not reported as missing.
@@ -154,6 +157,10 @@ export class Assessment {
       limits: this.#settings.limits,
       ...known,
       targets: views.map(toWatchedTarget(this.#settings.profiles)),
+      layers: listLayers(facts, {
+        sources: views.map(({ source }) => source),
+        notMonitored: this.#settings.notMonitored,
+      }),
       rows: this.#redundancyRows(facts, nowMs, known.hasSeen),
       servers: this.serverMembers,
       ...(this.#withConfig(routes, (config) => routeFaults(facts, config)) ?? { missingRoutes: [] }),

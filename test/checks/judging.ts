@@ -3,6 +3,7 @@ import type { Finding } from '../../src/checks/finding.ts';
 import { findFaults } from '../../src/checks/index.ts';
 import { defaultLimits } from '../../src/checks/limits.ts';
 import { toWatchedTarget } from '../../src/checks/watching/targets.ts';
+import { listLayers } from '../../src/model/layers.ts';
 import { sources } from '../../src/sources/index.ts';
 import { computeVerdict, type Verdict } from '../../src/verdict/verdict.ts';
 import { type ObservedCluster, viewOf } from '../insights/targets.ts';
@@ -23,6 +24,7 @@ export const targetsOf = (observed: ObservedCluster): WatchedTarget[] =>
 export const inputOf = (observed: ObservedCluster, given: Partial<CheckInput> = {}): CheckInput => ({
   facts: viewOf(observed),
   targets: targetsOf(observed),
+  layers: listLayers(viewOf(observed), { sources: Object.keys(observed), notMonitored: [] }),
   rows: [],
   missingRoutes: [],
   missing: [],

@@ -94,6 +94,7 @@ export function appOf(options: Options = {}): App {
       links: {},
       log: { level: 'silent' as 'fatal' },
       sources: { fake: settings },
+      not_monitored: [],
       members: {},
       limits: {},
       expectations: { forget_after: 86_400_000, expected: [], accepted: [] },

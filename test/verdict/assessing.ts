@@ -18,6 +18,7 @@ export const start = (
       insights: insights.map((insight) => ({ insight, config: insight.configSchema?.parse({}) ?? {} })),
       expectations: expectationsConfig.parse(stateFile === undefined ? {} : { state_file: stateFile }),
       limits: defaultLimits,
+      notMonitored: [],
       digests: Object.fromEntries(sourceNames.map((name) => [name, ''])),
       profiles: new Map(sources.map(({ name, profile }) => [name, profile])),
     } as AssessmentSettings,
