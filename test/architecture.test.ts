@@ -10,7 +10,7 @@ const filesBelow = (folder: string, ending: string): string[] =>
     .filter((file) => file.endsWith(ending))
     .map((file) => `${folder}/${file.replaceAll('\\', '/')}`);
 
-const sources = filesBelow('src', '.ts');
+const sources = [...filesBelow('src', '.ts'), ...filesBelow('src', '.tsx')];
 const importsIn = (file: string, pattern: RegExp): string[] =>
   [...read(file).matchAll(pattern)].map(([, path = '']) => normalize(join(dirname(file), path)));
 /** Imports of each file, including types, because files that import each other's types are hard to understand. */

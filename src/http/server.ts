@@ -9,6 +9,7 @@ import { demoRoutes } from './demo-controls.ts';
 import { metricsRoute } from './metrics.ts';
 import { logRefusals } from './refusal-log.ts';
 import { limitRequests, requestLimits } from './request-limits.ts';
+import { runbookRoute } from './runbooks.ts';
 import { statusPageRoutes } from './status-page.ts';
 import type { WebConfig } from './web-config.ts';
 import { applyWebConfig } from './web-protection.ts';
@@ -39,6 +40,7 @@ export function buildServer(app: App, web?: WebConfig): FastifyInstance {
   probeRoute(server, app);
   serviceDiscoveryRoute(server, app);
   statusPageRoutes(server, app);
+  runbookRoute(server);
   if (app.demo) demoRoutes(server, app.demo);
   server.setNotFoundHandler((_request, reply) => reply.code(404).type('text/plain').send('Not found.\n'));
   server.setErrorHandler((error: Error & { statusCode?: number }, _request, reply) => {
