@@ -4,6 +4,7 @@
 #   incus6 ceph18 ovn25 frr103   Debian 13 (Incus 6.0.4 and the last LXD, Ceph 18.2.7, OVN 25.03, FRR 10.3 with sshd and frr_exporter 1.4)
 #   services13                   Debian 13 (unbound 1.22, NSD 4.12, HAProxy 3.0)
 #   systemd13                    Debian 13 (systemd 257, Node 20), for the Debian package
+#   monitor13                    the same with Prometheus, Alertmanager and ntfy, for the first steps of the manual
 #   incus7                       Debian 13 with backports (Incus 7.0.2)
 #   incus75                      the same with Incus of experimental (last tested: 7.5.1)
 #   guest6 guest7                Incus 6.0.4 or 7.0.2 with Ceph, OVN, FRR, snmpd and the kernel of Debian 13, for the guests
@@ -93,6 +94,7 @@ create() {
     frr107) copy_tree base-sid; install_packages frr frr-pythontools ;;
     services13) copy_tree base-trixie; install_packages unbound nsd haproxy ;;
     systemd13) copy_tree base-trixie; install_packages systemd systemd-sysv nodejs man-db bash-completion ;;
+    monitor13) copy_tree systemd13; install_packages prometheus prometheus-alertmanager ntfy sudo ;;
     *) echo "unknown tree $name" >&2; exit 2 ;;
   esac
 }
