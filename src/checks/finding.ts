@@ -28,6 +28,10 @@ export interface Fault {
   readonly text: string;
   /** Plural form of `text`, shown after a count: `instances are down`. If unset, each fault is listed separately. */
   readonly plural?: string;
+  /** Replaces `text` and `plural` in headlines: `Ceph refuses writes`. */
+  readonly brief?: string;
+  /** An outage that all instances or all clients notice. Headlines name it first. */
+  readonly affectsAll?: boolean;
   /** The cluster member that the thing belongs to. */
   readonly member?: string;
   /**
@@ -49,6 +53,8 @@ export interface Fault {
   readonly possibleCauses?: readonly string[];
   /** The thing is gone or out of service, which explains the faults of everything that depends on it. */
   readonly isOutOfService?: boolean;
+  /** The absence of a member in maintenance. With `running`, its server still runs, and only its instances are gone. */
+  readonly planned?: 'running' | 'absent';
   /** True if the finding only means that the target has not been read yet. */
   readonly isPending?: boolean;
   /** Start of the fault as the system reports it, in milliseconds since the epoch. */
@@ -78,6 +84,8 @@ export interface DatedFinding extends Finding {
   /** Start of the fault in milliseconds since the epoch: as the system reports it, or when rackwatch first saw it. */
   readonly sinceMs: number;
   readonly cause?: FindingId;
+  /** The finding is a planned absence or an effect of one, and no outage. */
+  readonly isMaintenance?: true;
   /** When an operator's acceptance expires, in milliseconds since the epoch. Accepted faults affect no part's state. */
   readonly acceptedUntilMs?: number;
   /** Set while a fault that has begun during ordinary work is only `info` (work-in-progress.ts). */
@@ -98,6 +106,12 @@ export const dependingOn = <F extends Pick<Fault, 'dependsOn'>>(fault: F, things
   ...fault,
   dependsOn: [...(fault.dependsOn ?? []), ...things],
 });
+
+/** For hardware, whose warnings and failures are both `degraded`: an accepted warning does not cover the failure. */
+export const severityItems = (isCritical: boolean): readonly string[] =>
+  isCritical ? ['warning', 'critical'] : ['warning'];
+
+export const isCritical = ({ items }: Fault): boolean => items?.includes('critical') === true;
 
 export const memberSuffix = (member: string | undefined): string => (member ? ` on ${member}` : '');
 

@@ -75,6 +75,10 @@ const metrics = {
     help: 'State of a part of the cluster (broken, unknown, degraded, ok): 1 for the current state, 0 for the others.',
     labels: ['part', 'state'],
   }),
+  unreadLayer: gauge('rackwatch_layer_unread', {
+    help: '1 for each layer that the cluster uses, that no source reads, and that `not_monitored` does not list.',
+    labels: ['layer'],
+  }),
   finding: gauge('rackwatch_finding', {
     help: '1 for each finding, with its state: broken, degraded, unknown, info or accepted.',
     labels: ['check', 'part', 'member', 'thing', 'name', 'state'],
@@ -164,7 +168,8 @@ function emitCluster(emit: Emit, { acceptedAlerts, emitExpectations, rebootReadi
     if (answer !== 'unknown') emit(metrics.preflightReady, { member }, answer === 'yes' ? 1 : 0);
 }
 
-function emitVerdict(emit: Emit, { parts, state: clusterState }: Verdict): void {
+function emitVerdict(emit: Emit, { layers, parts, state: clusterState }: Verdict): void {
+  for (const { coverage, layer } of layers) if (coverage === 'unread') emit(metrics.unreadLayer, { layer }, 1);
   for (const { part, state } of [{ part: 'cluster', state: clusterState }, ...parts])
     emitState(emit, metrics.verdictState, { part }, 'state', verdictStates, state);
   for (const finding of parts.flatMap(({ findings }) => findings)) {

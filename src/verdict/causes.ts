@@ -1,15 +1,21 @@
 import { type Finding, rankOf } from '../checks/finding.ts';
 import { groupBy } from '../engine/list-at.ts';
 
+interface CauseOptions<F> {
+  /** An accepted finding is only chosen as the cause if no other finding explains the fault. */
+  readonly isAccepted?: (finding: F) => boolean;
+  /** A maintenance of the server does not explain a fault that was there before. */
+  readonly predatesMaintenance?: (finding: F, server: string) => boolean;
+}
+
 /**
  * Finds the root cause of each finding that another one explains. A finding is explained if a thing in `dependsOn` is
  * out of service, or if a thing in `possibleCauses` has a fault, or if it is superseded. The explaining finding can
  * have a cause itself.
- * @param isAccepted an accepted finding is only chosen as the cause if no other finding explains the fault
  */
 export function findCauses<F extends Finding>(
   findings: readonly F[],
-  isAccepted: (finding: F) => boolean = () => false,
+  { isAccepted = () => false, predatesMaintenance = () => false }: CauseOptions<F> = {},
 ): ReadonlyMap<F, F> {
   const byThing = groupBy(findings, ({ thing }) => thing);
   const findingsOf = (things: readonly string[] = []) => things.flatMap((thing) => byThing.get(thing) ?? []);
@@ -19,6 +25,7 @@ export function findCauses<F extends Finding>(
     const worse = findingsOf([finding.thing]).filter(({ check }) => check === finding.supersededBy);
     const [cause] = [...worse, ...outages, ...findingsOf(finding.possibleCauses)]
       .filter((candidate) => canExplain(candidate, finding))
+      .filter(({ planned, thing }) => !planned || !predatesMaintenance(finding, thing))
       .toSorted((a, b) => Number(isAccepted(a)) - Number(isAccepted(b)) || rankOf(a.state) - rankOf(b.state));
     if (cause) directCauses.set(finding, cause);
   }
@@ -30,10 +37,14 @@ export function findCauses<F extends Finding>(
   );
 }
 
+/** Things that keep working while their server is evacuated and runs. */
+const thingsOfHost = /^(link|port|pool|cephpool|volume|connections|warning|certificate)\./;
+
 /** An `unknown` finding does not explain a known fault of the cluster. An `info` finding explains nothing. */
 const canExplain = (cause: Finding, finding: Finding): boolean =>
   cause !== finding &&
   cause.state !== 'info' &&
+  (cause.planned !== 'running' || !thingsOfHost.test(finding.thing)) &&
   (cause.state !== 'unknown' || finding.state === 'unknown' || finding.part === 'watching');
 
 /** Follows the chain of causes to its end. Returns the finding itself if the chain leads back to it. */

@@ -1,15 +1,11 @@
 import {
-  affectsState,
   type DatedFinding,
   enumerate,
   type Finding,
   type FindingState,
-  findingKey,
   plural,
-  stateOf,
   type VerdictState,
 } from '../checks/finding.ts';
-import { countByKind } from '../checks/things.ts';
 import { groupBy } from '../engine/list-at.ts';
 
 /** The states as words at the start of a sentence. */
@@ -21,56 +17,105 @@ export const stateNames: Readonly<Record<VerdictState | FindingState, string>> =
   ok: 'OK',
 };
 
-/** Maximum number of groups that a sentence describes, see `groupByFault`. The others are only counted. */
-const MAX_DESCRIBED_GROUPS = 3;
+/** The word for the state of a verdict, a part, an incident or a finding. */
+export const stateWord = (subject: {
+  readonly state: VerdictState | FindingState;
+  readonly isMaintenance?: boolean;
+}) => (subject.isMaintenance ? 'Maintenance' : stateNames[subject.state]);
+
+type Findings = readonly Finding[];
+
+/** An incident, see incidents.ts. */
+interface CauseAndEffects {
+  readonly cause: Finding;
+  readonly effects: Findings;
+}
+
+/** Number of further faults that a sentence names unless they are outages, which it always names. */
+const MAX_OTHER_FAULTS = 2;
 
 /**
- * Describes the state and the worst findings, causes first: `Broken: langara is powered off. This explains 23 findings:
- * 19 instances and 4 OSDs.`
- * @param sorted the findings to describe, sorted by `causesFirst`; a finding is omitted if its cause is among them
- * @param all the findings of the whole cluster, used to count the effects of the described ones
+ * Describes incidents in a headline, and in sentences about the rest: `langara is powered off, and 19 instances are
+ * down.` and `Also: web/www has no gateway. 2 more faults.`
+ * @param incidents at least one, the worst first
  */
-export function describeFindings(sorted: readonly DatedFinding[], all: readonly DatedFinding[]): string {
-  const findings = sorted.filter(affectsState);
-  const state = stateOf(findings);
-  const keys = new Set(findings.map(({ key }) => key));
-  const groups = groupByFault(findings.filter(({ cause }) => !cause || !keys.has(findingKey(cause))));
-  // This can be empty, because a cause can be less severe than the findings that it explains.
-  const worstGroups = groups.filter((group) => group.some((finding) => finding.state === state));
-  const described = (worstGroups.length > 0 ? worstGroups : groups).slice(0, MAX_DESCRIBED_GROUPS);
-  const omittedCount = groups.flat().length - described.flat().length;
+export function describeIncidents(incidents: readonly CauseAndEffects[]): { headline: string; rest: string } {
+  const [first = [], ...others] = [...groupBy(incidents, ({ cause }) => faultKey(cause)).values()];
+  const [lead, ...outages] = describeWithOutages(first);
+  const hasOutage = (group: readonly CauseAndEffects[]) =>
+    group.some(({ cause, effects }) => isOutage(cause) || effects.some(isOutage));
+  const isBroken = hasOutage(first);
+  const named = isBroken ? others.filter(hasOutage) : others.slice(0, MAX_OTHER_FAULTS);
+  const clauses = [...outages, ...named.flatMap(describeWithOutages)];
+  const omittedCount = incidents.length - first.length - named.flat().length;
+  const rest = [
+    ...(clauses.length > 0 ? [`Also: ${clauses.join('; ')}.`] : []),
+    ...(omittedCount > 0 ? [`${plural(omittedCount, 'more fault')}.`] : []),
+  ];
+  return { headline: `${lead}.`, rest: rest.join(' ') };
+}
+
+/** The title of incidents with the same kind of cause, followed by their further outages. */
+function describeWithOutages(incidents: readonly CauseAndEffects[]): readonly string[] {
+  const causes = incidents.map(({ cause }) => cause);
+  const effects = incidents.flatMap((incident) => incident.effects);
+  const outages = groupEffects(causes, effects)
+    .slice(1)
+    .filter((group) => group.some(isOutage));
+  return [describeIncident(causes, effects).title, ...outages.map((group) => describeGroup(group, false))];
+}
+
+/** @param effects the worst first */
+export function describeIncident(causes: Findings, effects: Findings): { title: string; worstEffect?: string } {
+  const cause = describeGroup(causes, true);
+  const [worst] = groupEffects(causes, effects);
+  if (!worst) return { title: cause };
+  const worstEffect = describeGroup(worst, false);
+  return { title: `${cause}, and ${worstEffect}`, worstEffect };
+}
+
+const isOutage = ({ state }: Finding): boolean => state === 'broken';
+
+/**
+ * The effects that add something to their causes, by kind of fault: outages, then instances, then the rest. Missing
+ * data and Ceph's health checks only repeat their cause.
+ */
+function groupEffects(causes: Findings, effects: Findings): readonly Findings[] {
+  const things = new Set(causes.map(({ thing }) => thing));
+  const isOfInstance = ({ check }: Finding) => check === 'InstanceDown';
+  const rank = (effect: Finding) => (isOutage(effect) ? Number(!effect.affectsAll) : isOfInstance(effect) ? 2 : 3);
+  const telling = effects.filter(
+    (effect) =>
+      !things.has(effect.thing) &&
+      effect.part !== 'watching' &&
+      !effect.check.startsWith('CephHealth') &&
+      (effect.state !== 'unknown' || isOfInstance(effect)),
+  );
   return [
-    `${stateNames[state]}: ${described.map(describeGroup).join('; ')}.`,
-    ...described.flatMap((group) => describeEffects(group, all, described.length === 1)),
-    ...(omittedCount > 0 ? [`${plural(omittedCount, 'more finding')}.`] : []),
-  ].join(' ');
+    ...groupBy(
+      telling.toSorted((a, b) => rank(a) - rank(b)),
+      faultKey,
+    ).values(),
+  ];
 }
 
-/** Groups findings that report the same fault of several things. One clause describes each group. */
-const groupByFault = <F extends Finding>(findings: readonly F[]): readonly (readonly F[])[] => [
-  ...groupBy(findings, ({ check, plural, state, text }) =>
-    plural === undefined ? text : `${check} ${state} ${plural}`,
-  ).values(),
-];
+/** The same for findings that report the same fault of several things. One clause describes them. */
+const faultKey = ({ brief, check, plural, state }: Finding): string => `${check} ${state} ${brief ?? plural ?? ''}`;
 
-/** The text of a single finding, or `3 instances are down: a, b and c`. */
-function describeGroup(findings: readonly Finding[]): string {
+/** Number of findings without a plural that a clause describes one by one. */
+const MAX_SINGLE_TEXTS = 2;
+
+/** The text of a single finding, or `3 instances are down (a, b and c)`. */
+function describeGroup(findings: Findings, hasNames: boolean): string {
   const [first] = findings as readonly [Finding];
-  if (findings.length === 1 || first.plural === undefined) return first.text;
-  return `${findings.length} ${first.plural}: ${enumerate(findings.map(({ name }) => name))}`;
-}
-
-function describeEffects(
-  group: readonly DatedFinding[],
-  all: readonly DatedFinding[],
-  isOnlyGroup: boolean,
-): readonly string[] {
-  const explained = group.flatMap((finding) => explainedBy(finding, all));
-  if (explained.length === 0) return [];
-  const kinds = enumerate(countByKind(explained.map(({ thing }) => thing)));
-  const subject = isOnlyGroup ? 'This' : enumerate(group.map(({ name }) => name));
-  const verb = isOnlyGroup || group.length === 1 ? 'explains' : 'explain';
-  return [`${subject} ${verb} ${plural(explained.length, 'finding')}: ${kinds}.`];
+  if (first.brief !== undefined || findings.length === 1) return first.brief ?? first.text;
+  const names = (list: Findings) => enumerate(list.map(({ name }) => name));
+  if (first.plural !== undefined)
+    return `${findings.length} ${first.plural}${hasNames || findings.length <= 3 ? ` (${names(findings)})` : ''}`;
+  const texts = [...new Set(findings.map(({ text }) => text))];
+  return texts.length <= MAX_SINGLE_TEXTS
+    ? texts.join(' and ')
+    : `${first.text} (likewise ${names(findings.slice(1))})`;
 }
 
 /** Returns the findings that this finding causes, except those about the same thing. */

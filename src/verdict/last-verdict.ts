@@ -73,7 +73,7 @@ export class LastVerdict {
     try {
       const { atMs, verdict } = fileSchema.parse(JSON.parse(readFileSync(verdictFile(stateFile), 'utf8')));
       if (Math.abs(nowMs - atMs) >= MAX_AGE_MS) return undefined;
-      return { ...(renameFields(verdict, internalNames) as Verdict), isStored: true };
+      return { ...(renameFields(verdict, internalNames) as PreviousVerdict), isStored: true };
     } catch (error) {
       if (!isNotFound(error)) this.#log.warn({ reason: describeError(error) }, 'cannot read the last verdict');
       return undefined;
@@ -81,7 +81,8 @@ export class LastVerdict {
   }
 
   /** Writes the verdict if its findings have changed, and every ten minutes. */
-  write(stateFile: string | undefined, { isStored: _, ...verdict }: PreviousVerdict, nowMs: number): void {
+  write(stateFile: string | undefined, { parts, sentence, sinceMs, state, unwatched }: Verdict, nowMs: number): void {
+    const verdict = { state, sentence, sinceMs, parts, unwatched };
     const findings = findingsOf(verdict)
       .map(({ key, state }) => `${key} ${state}`)
       .join('\n');

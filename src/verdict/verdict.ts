@@ -1,8 +1,11 @@
 import type { CheckInput, WatchedTarget } from '../checks/check.ts';
 import {
+  affectsState,
   type DatedFinding,
+  enumerate,
   type Finding,
   findingKey,
+  isCritical,
   isWorse,
   plural,
   rankOf,
@@ -11,16 +14,24 @@ import {
   worst,
 } from '../checks/finding.ts';
 import { findFaults } from '../checks/index.ts';
+import { findEarlierFaults } from '../checks/members/earlier-faults.ts';
 import { partsOfSource } from '../checks/watching/targets.ts';
 import { type ClusterPart, clusterParts } from '../engine/cluster-part.ts';
+import type { Layer } from '../model/layers.ts';
+import type { NotVerified } from '../model/not-verified/item.ts';
+import { listNotVerified } from '../model/not-verified.ts';
+import { listVerified } from '../model/verified.ts';
 import { type AcceptanceList, covers } from './acceptances/acceptance.ts';
 import { findCauses } from './causes.ts';
-import { describeFindings } from './describe.ts';
+import { describeIncidents, stateWord } from './describe.ts';
+import { type Incident, listIncidents } from './incidents.ts';
 import { awaitConfirmation } from './work-in-progress.ts';
 
 export interface PartVerdict {
   readonly part: ClusterPart;
   readonly state: VerdictState;
+  /** The state is `degraded` or `unknown` only because of a maintenance. */
+  readonly isMaintenance: boolean;
   /** Describes the faults of the part, the worst first. */
   readonly sentence: string;
   /** When rackwatch first observed this state, in milliseconds since the epoch. */
@@ -31,15 +42,27 @@ export interface PartVerdict {
 /** The state of the cluster and of its parts. */
 export interface Verdict {
   readonly state: VerdictState;
+  /** The state is `degraded` only because of a maintenance. */
+  readonly isMaintenance: boolean;
+  /** The cause with the worst effect, and that effect: `langara is powered off, and 19 instances are down.` */
+  readonly headline: string;
+  /** The state, the headline, all other outages, and the layers that no source reads. */
   readonly sentence: string;
   readonly sinceMs: number;
+  /** The worst first. */
+  readonly incidents: readonly Incident[];
+  readonly layers: readonly Layer[];
+  /** What was compared, with its numbers: `12 of 12 OSDs are up`. */
+  readonly verified: readonly string[];
+  readonly notVerified: readonly NotVerified[];
   /** The parts that a configured source covers or that have a finding, in the order of `clusterParts`. */
   readonly parts: readonly PartVerdict[];
   /** The parts that no configured source covers. */
   readonly unwatched: readonly ClusterPart[];
 }
 
-export interface PreviousVerdict extends Verdict {
+/** The fields of a verdict that the next one needs. */
+export interface PreviousVerdict extends Pick<Verdict, 'state' | 'sinceMs' | 'parts'> {
   /** Set if it is from before a restart. Its findings may then have the ids of an earlier release. */
   readonly isStored?: true;
 }
@@ -59,7 +82,7 @@ export function computeVerdict(
   const wasRead = previous !== undefined && !previousFindings.some(({ isPending }) => isPending);
   const datedFaults = addStartTimes(faults, previous, nowMs);
   const confirmed = awaitConfirmation(datedFaults, wasRead ? previousFindings : undefined, input);
-  const findings = addCausesAndAcceptances(confirmed, acceptances, nowMs);
+  const findings = addCausesAndAcceptances(confirmed, acceptances, { nowMs, previousFindings });
   const monitoredParts = new Set<ClusterPart>([
     'watching',
     // The parts that the sources cover, healthy or not.
@@ -70,10 +93,17 @@ export function computeVerdict(
     .filter((part) => monitoredParts.has(part))
     .map((part) => computePartVerdict(part, findings, input, previous));
   const state = targets.length === 0 ? 'unknown' : stateOfCluster(parts);
+  const incidents = listIncidents(findings);
+  const isMaintenance = state === 'degraded' && isOnlyMaintenance(findings.filter(({ part }) => part !== 'watching'));
   return {
     state,
-    sentence: targets.length === 0 ? 'Nothing is watched.' : describeCluster(state, findings),
+    isMaintenance,
+    ...describeCluster({ state, isMaintenance, incidents }, input),
     sinceMs: previous?.state === state ? previous.sinceMs : nowMs,
+    incidents,
+    layers: input.layers,
+    verified: listVerified(input.facts),
+    notVerified: listNotVerified(input.facts),
     parts,
     unwatched: clusterParts.filter((part) => !monitoredParts.has(part)),
   };
@@ -104,14 +134,17 @@ function addStartTimes(
 
 /** An unreachable target is `unknown` for its parts, and `degraded` for rackwatch itself. That is the same fault. */
 const isWorseThanCause = (effect: DatedFinding, cause: DatedFinding): boolean =>
-  isWorse(effect.state, cause.state) && !(effect.part === 'watching' && cause.state === 'unknown');
+  (isWorse(effect.state, cause.state) && !(effect.part === 'watching' && cause.state === 'unknown')) ||
+  (effect.state === cause.state && isCritical(effect) && !isCritical(cause));
 
 /** A finding also counts as accepted if all findings that explain it are accepted, and it is not worse than its cause. */
 function addCausesAndAcceptances(
   findings: readonly DatedFinding[],
   acceptances: AcceptanceList,
-  nowMs: number,
+  past: { readonly nowMs: number; readonly previousFindings: readonly DatedFinding[] },
 ): readonly DatedFinding[] {
+  const { nowMs } = past;
+  const predatesMaintenance = findEarlierFaults(past);
   const until = (finding: DatedFinding, check: string | undefined) => {
     const acceptance = check === undefined ? undefined : acceptances.get(findingKey({ check, thing: finding.thing }));
     return acceptance && covers(acceptance, finding, nowMs) ? acceptance.untilMs : undefined;
@@ -119,18 +152,27 @@ function addCausesAndAcceptances(
   const ownUntil = (finding: DatedFinding) => until(finding, finding.check) ?? until(finding, finding.supersededBy);
   const acceptedUntil = (finding: DatedFinding, cause: DatedFinding | undefined) =>
     ownUntil(finding) ?? (cause && !isWorseThanCause(finding, cause) ? ownUntil(cause) : undefined);
-  let causes = findCauses(findings);
+  let causes = findCauses(findings, { predatesMaintenance });
   const accepted = new Set(findings.filter((finding) => acceptedUntil(finding, causes.get(finding))));
-  if (accepted.size > 0) causes = findCauses(findings, (finding) => accepted.has(finding));
+  if (accepted.size > 0)
+    causes = findCauses(findings, { predatesMaintenance, isAccepted: (finding) => accepted.has(finding) });
   return findings.map((finding) => {
     const cause = causes.get(finding);
     const acceptedUntilMs = acceptedUntil(finding, cause);
     return {
       ...finding,
       ...(cause && { cause: { check: cause.check, thing: cause.thing } }),
+      ...((cause ?? finding).planned && finding.state !== 'broken' && { isMaintenance: true }),
       ...(acceptedUntilMs !== undefined && { acceptedUntilMs }),
     };
   });
+}
+
+/** Whether a maintenance explains all findings of the worst state. */
+function isOnlyMaintenance(findings: readonly DatedFinding[]): boolean {
+  const state = stateOf(findings);
+  const worstFindings = findings.filter((finding) => affectsState(finding) && finding.state === state);
+  return worstFindings.length > 0 && worstFindings.every(({ isMaintenance }) => isMaintenance);
 }
 
 /** The part `watching` is about rackwatch itself: it only affects the result if all other parts are ok. */
@@ -143,15 +185,19 @@ function computePartVerdict(
   part: ClusterPart,
   allFindings: readonly DatedFinding[],
   { nowMs, targets }: CheckInput,
-  previous: Verdict | undefined,
+  previous: PreviousVerdict | undefined,
 ): PartVerdict {
   const findings = allFindings.filter((finding) => finding.part === part).toSorted(causesFirst);
   const state = stateOf(findings);
   const previousPart = previous?.parts.find((candidate) => candidate.part === part);
+  const summary = { state, isMaintenance: isOnlyMaintenance(findings) };
   return {
     part,
-    state,
-    sentence: state === 'ok' ? describeHealthy(part, targets, findings) : describeFindings(findings, allFindings),
+    ...summary,
+    sentence:
+      state === 'ok'
+        ? describeHealthy(part, targets, findings)
+        : describeFaults(summary, listIncidents(findings)).sentence,
     sinceMs: previousPart?.state === state ? previousPart.sinceMs : nowMs,
     findings,
   };
@@ -176,9 +222,26 @@ function describeHealthy(
   return [...sentences].join(' ');
 }
 
-function describeCluster(state: VerdictState, findings: readonly DatedFinding[]): string {
-  if (state === 'ok') return 'All is well.';
-  const clusterFindings = findings.filter(({ part }) => part !== 'watching');
-  const relevantFindings = stateOf(clusterFindings) === 'ok' ? findings : clusterFindings;
-  return describeFindings(relevantFindings.toSorted(causesFirst), findings);
+type Summary = Pick<Verdict, 'state' | 'isMaintenance'>;
+type Texts = Pick<Verdict, 'headline' | 'sentence'>;
+
+function describeFaults(summary: Summary, incidents: readonly Incident[]): Texts {
+  const { headline, rest } = describeIncidents(incidents);
+  return { headline, sentence: `${stateWord(summary)}: ${headline} ${rest}`.trimEnd() };
+}
+
+function describeCluster(verdict: Summary & Pick<Verdict, 'incidents'>, { layers, targets }: CheckInput): Texts {
+  const only = (sentence: string) => ({ headline: sentence, sentence });
+  if (targets.length === 0) return only('Nothing is watched.');
+  const titles = layers.flatMap(({ coverage, title }) => (coverage === 'unread' ? title : []));
+  const unread = `${enumerate(titles, titles.length)} ${titles.length === 1 ? 'is' : 'are'} in use and not monitored`;
+  if (verdict.state === 'ok') return only(titles.length === 0 ? 'All is well.' : `No fault was found, but ${unread}.`);
+  const ofCluster = verdict.incidents.filter(({ cause, effects }) =>
+    [cause, ...effects].some(({ part }) => part !== 'watching'),
+  );
+  const { headline, sentence } = describeFaults(verdict, ofCluster.length > 0 ? ofCluster : verdict.incidents);
+  return {
+    headline,
+    sentence: titles.length === 0 ? sentence : `${sentence} ${unread[0]?.toUpperCase()}${unread.slice(1)}.`,
+  };
 }

@@ -136,7 +136,7 @@ test('a power supply that failed earlier does not explain a new entry in the eve
   );
   const [hardware] = verdict.parts;
   expect(hardware?.findings.map(({ cause, check }) => [check, cause])).toEqual([
-    ['BmcPsuFailed', undefined],
     ['BmcLogCritical', undefined],
+    ['BmcPsuFailed', undefined],
   ]);
 });

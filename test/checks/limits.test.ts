@@ -87,7 +87,7 @@ test('each threshold of a check has a case', () => {
 });
 
 test.each([
-  ['ovn', 'ovn', ['CertificateExpiring network broken', 'CertificateExpiresSoon network broken']],
+  ['ovn', 'ovn', ['CertificateExpiring network degraded', 'CertificateExpiresSoon network degraded']],
   ['ceph', 'ceph', ['CertificateExpiring storage degraded']],
   ['bmc', 'bmc', ['CertificateExpiring hardware degraded']],
   ['bmc', 'pinned', []],

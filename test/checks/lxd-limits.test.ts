@@ -51,7 +51,10 @@ test.each<[string, object, readonly string[]]>([
   [
     "the cluster's certificate expires within days",
     { certificates: [certificate('cluster', 5)] },
-    ['CertificateExpiring certificate.cluster..ab12 broken', 'CertificateExpiresSoon certificate.cluster..ab12 broken'],
+    [
+      'CertificateExpiring certificate.cluster..ab12 degraded',
+      'CertificateExpiresSoon certificate.cluster..ab12 degraded',
+    ],
   ],
   [
     'operations',

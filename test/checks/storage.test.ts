@@ -103,17 +103,17 @@ test.each([
       ['MON_DISK_CRIT', 'error'],
       ['MDS_DAMAGE', 'error'],
     ]),
-    ['broken CephHealthError ceph.ceph.MON_DISK_CRIT', 'broken CephHealthError ceph.ceph.MDS_DAMAGE'],
+    ['broken CephHealthError ceph.ceph.MDS_DAMAGE', 'degraded CephHealthError ceph.ceph.MON_DISK_CRIT'],
   ],
   [
     'old keys break nothing',
     health('error', [['AUTH_INSECURE_SERVICE_KEY_TYPE', 'error']]),
-    ['degraded CephHealthWarning ceph.ceph.AUTH_INSECURE_SERVICE_KEY_TYPE'],
+    ['info CephHealthWarning ceph.ceph.AUTH_INSECURE_SERVICE_KEY_TYPE'],
   ],
   [
     'an emergency setting that accepts old keys breaks nothing',
     health('error', [['AUTH_EMERGENCY_CIPHERS_SET', 'error']]),
-    ['degraded CephHealthWarning ceph.ceph.AUTH_EMERGENCY_CIPHERS_SET'],
+    ['info CephHealthWarning ceph.ceph.AUTH_EMERGENCY_CIPHERS_SET'],
   ],
   [
     'a read-only file system refuses writes',
@@ -129,7 +129,7 @@ test.each([
   [
     'a full OSD fills its pools, and its own check is muted',
     { ...health('warn', [['POOL_FULL']]), ...osdUsage(96) },
-    ['broken CephOsdFull osd.1'],
+    ['degraded CephOsdFull osd.1'],
   ],
   [
     'a quota is reached, and its pool is known',
@@ -186,7 +186,7 @@ test('the finding about refused writes names the pools that have reached their q
   const pools = [pool({ usedQuota: 1 }), pool({ name: 'media', usedQuota: 0.5 })];
   const findings = findingsOf(ceph({ pools, ...health('warn', [['POOL_FULL']]) }));
   expect(findings.find(({ check }) => check === 'CephWritesRefused')?.text).toBe(
-    'Ceph refuses writes: the quota of vms is reached',
+    'Ceph refuses writes because the quota of vms is reached',
   );
 });
 
@@ -205,5 +205,5 @@ test('an OSD is full or nearly full at the limits of Ceph, if these are lower', 
   expect(causesOf(ceph({ osds }))).toEqual([]);
   const warned = { osds, fullRatios: { nearfull: 0.75, full: 0.95 }, ...health('warn', [['OSD_NEARFULL']]) };
   expect(causesOf(ceph(warned))).toEqual(['degraded CephOsdNearlyFull osd.1']);
-  expect(causesOf(ceph({ osds, fullRatios: { nearfull: 0.7, full: 0.8 } }))).toEqual(['broken CephOsdFull osd.1']);
+  expect(causesOf(ceph({ osds, fullRatios: { nearfull: 0.7, full: 0.8 } }))).toEqual(['degraded CephOsdFull osd.1']);
 });

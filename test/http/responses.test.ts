@@ -19,9 +19,24 @@ const required = {
 const verdictWith = <F>(finding: F) =>
   ({
     state: 'degraded',
+    isMaintenance: false,
+    headline: 'An OSD is down.',
     sentence: 'Degraded.',
+    incidents: [],
+    layers: [{ layer: 'ovn', title: 'OVN', evidence: '3 networks', coverage: 'unread' }],
+    verified: ['11 of 12 OSDs are up'],
+    notVerified: [],
     sinceMs: 1,
-    parts: [{ part: 'storage', state: 'degraded', sentence: 'An OSD is down.', sinceMs: 2, findings: [finding] }],
+    parts: [
+      {
+        part: 'storage',
+        state: 'degraded',
+        isMaintenance: false,
+        sentence: 'An OSD is down.',
+        sinceMs: 2,
+        findings: [finding],
+      },
+    ],
     unwatched: ['routing'],
   }) as const;
 

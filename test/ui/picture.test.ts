@@ -67,11 +67,11 @@ test('a switch has its power supplies, and its ports by destination', () => {
   expect(card('sw01')).toEqual({
     title: 'sw01',
     status: 'switch, 2 of 4 ports up',
-    state: 'broken',
+    state: 'degraded',
     rows: {
       'power, fans and temperature': [
         ['PS1', 'ok', 'ok'],
-        ['PS2', 'broken', 'failed'],
+        ['PS2', 'degraded', 'failed'],
       ],
       'to a': [
         ['bmc', 'ok', 'up'],
@@ -180,7 +180,7 @@ test('accepted faults are drawn as ok', () => {
     return [rack.servers[0]?.state, allItems(rack).find(({ kind }) => kind === 'supply')?.state];
   };
   expect([draw(0), draw(1)]).toEqual([
-    ['broken', 'broken'],
+    ['degraded', 'degraded'],
     ['ok', 'ok'],
   ]);
 });

@@ -321,7 +321,7 @@ test('a critical sensor explains the new entry in the event log, as long as this
   const first = verdictOf(observed, { nowMs: HOUR_MS / 4, previous: verdictOf(before) });
   const last = verdictOf(observed, { nowMs: 1.2 * HOUR_MS, previous: first });
   expect(last.sentence).toBe(
-    'Broken: sensor Temp of a is critical (no reading). This explains 1 finding: 1 report of a BMC.',
+    'Degraded: sensor Temp of a is critical (no reading), and the BMC of a logged a critical event within the last hour.',
   );
 });
 

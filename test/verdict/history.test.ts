@@ -15,10 +15,11 @@ const finding = (key: string, sinceMs: number): DatedFinding => ({
 });
 
 const verdict = (state: VerdictState, ...findings: readonly DatedFinding[]): Verdict => ({
+  ...{ isMaintenance: false, headline: '', incidents: [], layers: [], verified: [], notVerified: [] },
   state,
   sentence: '',
   sinceMs: 0,
-  parts: [{ part: 'storage', state, sentence: '', sinceMs: 0, findings }],
+  parts: [{ part: 'storage', state, isMaintenance: false, sentence: '', sinceMs: 0, findings }],
   unwatched: [],
 });
 

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { createLogger } from '../../src/telemetry/logger.ts';
 import { LastVerdict } from '../../src/verdict/last-verdict.ts';
 import { findingsOf, type Verdict } from '../../src/verdict/verdict.ts';
+import { verdictOf } from '../checks/judging.ts';
 import { pathOf } from '../released/releases.ts';
 import { temporaryFolder } from '../support/temporary.ts';
 
@@ -16,7 +17,8 @@ const newStateFile = (): string => join(temporaryFolder(), 'state.json');
 function readReleased(): Verdict {
   const stateFile = newStateFile();
   copyFileSync(releasedFile, `${stateFile}.verdict`);
-  return store().read(stateFile, released.atMs) ?? expect.unreachable('the file was not read');
+  const stored = store().read(stateFile, released.atMs) ?? expect.unreachable('the file was not read');
+  return { ...verdictOf({}), ...stored };
 }
 
 test('the fields of a released file get their internal names', () => {

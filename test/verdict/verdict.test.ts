@@ -159,7 +159,7 @@ describe('the parts of a silent source are unknown, whatever it reported before'
   test('the silence of LXD explains that its instances and members do not answer', () => {
     const lxd = ['cluster', 'instances', 'a'].map((target) => ({ target, up: false, facts: {} }));
     const { sentence } = verdictOf({ lxd });
-    expect(sentence).toBe('Unknown: LXD does not answer. This explains 4 findings: 4 targets.');
+    expect(sentence).toBe('Unknown: LXD does not answer.');
   });
 
   test('before the first answer', () => {
@@ -215,9 +215,9 @@ describe('faults', () => {
     ['outdated data', ceph({ staleReasons: ['frozen'] }), { storage: 'unknown' }, /out of date/],
     [
       'HEALTH_ERR',
-      ceph({ health: { status: 'error', checks: [{ name: 'PG_DAMAGED', level: 'error' }], flags: [] } }),
+      ceph({ health: { status: 'error', checks: [{ name: 'MDS_DAMAGE', level: 'error' }], flags: [] } }),
       { storage: 'broken' },
-      /PG_DAMAGED/,
+      /MDS_DAMAGE/,
     ],
     [
       'HEALTH_WARN',
@@ -281,7 +281,7 @@ describe('faults', () => {
     ];
     const verdict = verdictOf(healthy, { rows });
     expect(bad(verdict)).toEqual({ hardware: 'degraded', storage: 'broken' });
-    expect(verdict.sentence).toBe('Broken: 1 of 3 Ceph monitors works (2 needed). 1 more finding.');
+    expect(verdict.sentence).toBe('Broken: Ceph has no quorum. 1 more fault.');
   });
 });
 
@@ -349,7 +349,7 @@ test('a missing thing is a finding of its part', () => {
 
 test('several missing things of one kind have a plural', () => {
   const missing = ['a', 'b'].map((name) => ({ source: 'ceph', target: 'ceph', kind: 'mds', name, sinceMs: 0 }));
-  expect(verdictOf(healthy, { missing }).sentence).toBe('Degraded: 2 MDS are gone: a of ceph and b of ceph.');
+  expect(verdictOf(healthy, { missing }).sentence).toBe('Degraded: 2 MDS are gone (a of ceph and b of ceph).');
 });
 
 test('components of one kind with equal gaps are one finding', () => {
@@ -388,7 +388,7 @@ test('maintenance is degraded, and its operation is named', () => {
   const evacuated = withCluster({ members: [member('a', 'evacuated'), member('b'), member('c')] });
   expect(bad(verdictOf(evacuated))).toEqual({ members: 'degraded' });
   const evacuating = withCluster({ maintenance: [{ member: 'a', kind: 'evacuating', startedAt: 1 }] });
-  expect(verdictOf(evacuating).sentence).toBe('Degraded: a is being evacuated.');
+  expect(verdictOf(evacuating).sentence).toBe('Maintenance: a is being evacuated.');
 });
 
 test('a dead server explains its router, its Ceph manager and the mesh links to it', () => {
@@ -482,9 +482,7 @@ test('a dead server explains its instances and OSDs, and is listed first', () =>
     instances: [instance('i', 'a', 'error'), instance('j', 'a', 'error'), instance('k', 'b', 'stopped')],
   });
   const verdict = verdictOf({ ...ceph({ osds }), lxd, bmc: [bmc('a', false), bmc('b'), bmc('c')] });
-  expect(verdict.sentence).toBe(
-    'Broken: a is powered off; p/k is down. a explains 4 findings: 2 instances and 2 OSDs.',
-  );
+  expect(verdict.sentence).toBe('Broken: a is powered off, and 2 instances are down (p/i and p/j). Also: p/k is down.');
   const down = verdict.parts.flatMap(({ findings }) => findings).find(({ thing }) => thing === 'instance.p.i');
   expect(down?.cause).toEqual({ check: 'BmcPoweredOff', thing: 'server.a' });
 });
@@ -519,7 +517,7 @@ test('an instance that is down explains the backends of load balancers on it', (
     haproxy: [{ target: 'lb', facts: { service, answers: true, servers } }],
     ovn: [{ facts: { ...healthy.ovn[0]?.facts, ...ovn } }],
   });
-  expect(verdict.sentence).toBe('Broken: p/web is down. This explains 2 findings: 2 backends.');
+  expect(verdict.sentence).toBe('Broken: p/web is down, and the backend 10.0.0.1:80 on lxd-net4 is offline.');
 });
 
 test('missing information never hides a known fault', () => {
@@ -528,15 +526,16 @@ test('missing information never hides a known fault', () => {
     bmc: [{ ...bmc('a'), up: false }],
   };
   const verdict = verdictOf(observed);
-  expect([verdict.state, verdict.sentence]).toEqual(['degraded', 'Degraded: osd.3 of b is down. 1 more finding.']);
+  expect([verdict.state, verdict.sentence]).toEqual([
+    'degraded',
+    'Degraded: osd.3 of b is down. Also: BMC a does not answer.',
+  ]);
 });
 
 test('the sentence counts all findings that it does not describe', () => {
   const osds = ['3', '4'].map((id) => ({ id, member: 'b', up: false, in: true, deviceClass: 'ssd' }));
   const rows: RedundancyRow[] = [{ component: 'ceph_mon', current: 1, expected: 3, minimum: 2 }];
-  expect(verdictOf(ceph({ osds }), { rows }).sentence).toBe(
-    'Broken: 1 of 3 Ceph monitors works (2 needed). 2 more findings.',
-  );
+  expect(verdictOf(ceph({ osds }), { rows }).sentence).toBe('Broken: Ceph has no quorum. 2 more faults.');
 });
 
 test('an empty bay is no fault unless it had a power supply', () => {

@@ -43,9 +43,9 @@ function describeSensor(sensor: FaultySensor, { bmc, owner }: Server): Omit<Faul
       name,
       text: `${subject} is out of its range (${reading})`,
     };
-  // Both states are `broken`, but a fan that was accepted as slow must not stop unnoticed.
+  // A fan that was accepted as slow must not stop unnoticed.
   const items = sensor.health === 'critical' ? ['critical'] : ['critical', 'nonrecoverable'];
-  return { state: 'broken', name, text: `${subject} is critical (${reading})`, items };
+  return { state: 'degraded', name, text: `${subject} is critical (${reading})`, items };
 }
 
 const findFaultStates: Find = forEachServer((server, { check }) => {

@@ -1,7 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { type BmcFacts, bmcFacts, type FaultySensor } from '../../sources/bmc/facts.ts';
 import type { CheckContext, Find, RequiredCollectors } from '../check.ts';
-import type { Fault, Labels } from '../finding.ts';
+import { type Fault, type Labels, severityItems } from '../finding.ts';
 import { thingId } from '../things.ts';
 
 type Component = BmcFacts['components'][number];
@@ -64,7 +64,8 @@ export const findUnhealthyComponents = (
         const name = `${component.name} of ${owner}`;
         const text = `${component.kind.replaceAll('_', ' ')} ${name} ${isCritical ? 'has failed' : 'has a warning'}`;
         return {
-          state: isCritical ? 'broken' : 'degraded',
+          state: 'degraded',
+          items: severityItems(isCritical),
           thing: componentId(owner, component),
           labels: componentLabels(component),
           name,

@@ -2,7 +2,7 @@ import { isInstalled, removedSupplies, reportsHealth } from '../../model/redunda
 import type { BmcFacts } from '../../sources/bmc/facts.ts';
 import type { Find } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks } from '../definition.ts';
-import type { Fault } from '../finding.ts';
+import { type Fault, severityItems } from '../finding.ts';
 import { held, heldAs } from '../recordings.ts';
 import { cluster, promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
@@ -16,6 +16,7 @@ const describeSupply = ({ id, name }: Supply, owner: string, state: Fault['state
   name: `${name} of ${owner}`,
   labels: { member: owner, psu: name, id },
   text: `power supply ${name} of ${owner} ${stateText}`,
+  items: severityItems(['has failed', 'has no input power'].includes(stateText)),
 });
 
 /** Reports power supplies whose `supplyStateText` is a key of `severities`. */
@@ -38,7 +39,7 @@ const bmcPsuFailed = defineFault({
     part: 'hardware',
     needs: needsBmc('power-supplies'),
     find: findSupplies({
-      'has failed': 'broken',
+      'has failed': 'degraded',
       'does not match the others': 'degraded',
       'does not report whether it works': 'unknown',
     }),
@@ -78,7 +79,7 @@ const bmcPsuInputLost = defineFault({
   check: {
     part: 'hardware',
     find: findSupplies({
-      'has no input power': 'broken',
+      'has no input power': 'degraded',
       'has an input voltage out of its range': 'degraded',
     }),
   },

@@ -1,23 +1,21 @@
-import type { FactsView } from '../../engine/insight.ts';
-import { hasKnownState, isRunning, viewCluster } from '../../model/cluster-view.ts';
+import { viewCluster } from '../../model/cluster-view.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
-import { powerByMember } from '../../model/index-of-members.ts';
-import { displacedInstances, isInService, selfStoppedInstances } from '../../model/instances.ts';
+import { displacedInstances, selfStoppedInstances } from '../../model/instances.ts';
 import { instancesWithoutDestination, isPinnedToMember } from '../../model/survival/destinations.ts';
-import { type InstanceFacts, lxdFacts } from '../../sources/lxd/facts.ts';
+import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
-import { type Fault, ofMember } from '../finding.ts';
+import { ofMember } from '../finding.ts';
 import { instanceId } from '../ids.ts';
 import { fromFindings, held, heldAs, heldLxd } from '../recordings.ts';
 import { delay, promql, template } from '../template.ts';
-import { thingId } from '../things.ts';
+import { findDownInstances, instanceFields } from './stopped.ts';
 
 const instanceDown = defineFault({
   name: 'InstanceDown',
   check: {
     part: 'instances',
     needs: { source: lxdFacts, collectors: ['instances'], subject: 'the state of the instances' },
-    find: ({ facts }) => findDownInstances(facts),
+    find: findDownInstances,
   },
   alert: {
     file: 'lxd',
@@ -35,39 +33,6 @@ const instanceDown = defineFault({
     dashboard: ['rackwatch-instance', 'Expected state', 57250],
   },
 });
-
-const instanceFields = (instance: InstanceFacts) => ({
-  thing: instanceId(instance),
-  name: instanceName(instance),
-  labels: { project: instance.project, name: instance.name },
-  member: instance.member,
-  dependsOn: [
-    thingId('server', instance.member),
-    // Lists both forms of the pool id: with the member for a local pool, and without it for a shared pool.
-    ...instance.pools.flatMap((pool) => [thingId('pool', instance.member, pool), thingId('pool', pool)]),
-  ],
-});
-
-/**
- * Reports instances that should be running but are not, or whose state is unknown. An instance on a powered-off member
- * is down. If its member has power but does not answer, the instance may still run.
- */
-function findDownInstances(facts: FactsView): readonly Fault[] {
-  const view = viewCluster(facts);
-  return (view.instances ?? []).flatMap((instance): Fault[] => {
-    const hasPower = powerByMember(facts).get(instance.member) !== false;
-    const isKnown = hasKnownState(instance, view);
-    if (isKnown && ((hasPower && isRunning(instance)) || !isInService(instance))) return [];
-    const fields = instanceFields(instance);
-    const { name } = fields;
-    if (isKnown || !hasPower)
-      return [
-        { ...fields, state: 'broken', text: `${name} is down`, plural: 'instances are down', isOutOfService: true },
-      ];
-    const text = `the state of ${name} is unknown`;
-    return [{ ...fields, state: 'unknown', text, plural: 'instances have an unknown state' }];
-  });
-}
 
 const instanceDisplaced = defineFault({
   name: 'InstanceDisplaced',

@@ -47,7 +47,7 @@ const describeCertificates = ({ facts, limits, nowMs }: CheckInput) =>
         const expiry = daysLeft < 0 ? 'has expired' : `expires in ${plural(Math.floor(daysLeft), 'day')}`;
         const fault: Fault = {
           part,
-          state: isUrgent ? 'broken' : 'degraded',
+          state: isUrgent && daysLeft < 0 ? 'broken' : 'degraded',
           thing: thingId('certificate', kind, name, fingerprint),
           name: title,
           labels: { kind, name, fingerprint },

@@ -10,7 +10,9 @@ import type { Fault } from '../finding.ts';
 import { thingId } from '../things.ts';
 
 /** The worst fault of a member, and the check that reports it. */
-type MemberFault = Pick<Fault, 'state' | 'text' | 'isOutOfService' | 'possibleCauses'> & { readonly check: string };
+type MemberFault = Pick<Fault, 'state' | 'text' | 'plural' | 'planned' | 'isOutOfService' | 'possibleCauses'> & {
+  readonly check: string;
+};
 
 const memberFaults = oncePerView((facts: FactsView): readonly (Fault & MemberFault)[] => {
   const view = viewCluster(facts);
@@ -45,23 +47,20 @@ function findWorstFault(
   const { name, status } = member;
   if (isHealed(member, view)) return describeHealed(member, view, isPowered);
   const phase = reportedPhase(member, view);
-  if (isPowered === false) {
-    const state = phase ? 'degraded' : 'broken';
-    return { check: 'BmcPoweredOff', state, text: `${name} is powered off`, isOutOfService: true };
-  }
-  if (status === 'offline')
-    return { check: 'MemberOffline', state: 'broken', text: `${name} is offline`, isOutOfService: true };
   const isUnreachable = view.reachable.get(name) === false;
+  const gone = { state: 'broken', isOutOfService: true } as const;
+  const planned = { state: 'degraded', isOutOfService: true, planned: 'absent' } as const;
+  if (isPowered === false)
+    return phase
+      ? { check: 'BmcPoweredOff', ...planned, text: `${name} ${phaseTexts[phase]} and powered off` }
+      : { check: 'BmcPoweredOff', ...gone, text: `${name} is powered off`, plural: 'servers are powered off' };
+  if (status === 'offline')
+    return { check: 'MemberOffline', ...gone, text: `${name} is offline`, plural: 'servers are offline' };
   if (phase) {
     const text = `${name} ${phaseTexts[phase]}`;
     return isUnreachable
-      ? {
-          check: 'EvacuatedMemberUnreachable',
-          state: 'degraded',
-          text: `${text} and does not answer`,
-          isOutOfService: true,
-        }
-      : { check: 'MemberInMaintenance', state: 'degraded', text, isOutOfService: true };
+      ? { check: 'EvacuatedMemberUnreachable', ...planned, text: `${text} and does not answer` }
+      : { check: 'MemberInMaintenance', ...planned, planned: 'running', text, plural: 'servers are in maintenance' };
   }
   // An upgraded member waits for the older ones, and may not answer until then.
   const possibleCauses = (view.members ?? []).flatMap((other) =>
@@ -96,6 +95,10 @@ function describeHealed(member: MemberFacts, view: ClusterView, isPowered: boole
   const text = `${name} failed, and its instances were started on other members`;
   return { check: 'MemberHealedAway', state: 'broken', text, isOutOfService: true };
 }
+
+/** Ids of the servers that are in maintenance. With `running`, only of those that still run. */
+export const serversInMaintenance = (facts: FactsView, only?: 'running'): readonly string[] =>
+  memberFaults(facts).flatMap(({ planned, thing }) => (planned && planned === (only ?? planned) ? thing : []));
 
 /** Reports the members whose worst fault belongs to the running check. */
 export const findMemberFaults: Find = ({ check, facts }) =>

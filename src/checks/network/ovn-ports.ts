@@ -51,7 +51,7 @@ function describePorts(
     const { member } = instance;
     return [
       {
-        state: 'degraded',
+        state: 'broken',
         thing: thingId('nic', instance.project, instance.name, device),
         labels: { project: instance.project, name: instance.name, device },
         name,

@@ -2,7 +2,7 @@ import { reportsSupplies } from '../../model/redundancy/switches.ts';
 import { type SwitchComponentFacts, switchFacts } from '../../sources/switch/facts.ts';
 import { allOf, type Find, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
-import type { Fault } from '../finding.ts';
+import { type Fault, severityItems } from '../finding.ts';
 import { switchComponentId } from '../ids.ts';
 import { releasedConstant } from '../limit.ts';
 import { held } from '../recordings.ts';
@@ -76,12 +76,21 @@ const switchSupplyFailed = defineFault({
 
 const componentNouns = { supply: 'power supply', fan: 'fan', temperature: 'sensor' } as const;
 
-function describeHealth({ health, kind, name }: SwitchComponentFacts, target: string): Pick<Fault, 'state' | 'text'>[] {
+function describeHealth(
+  { health, kind, name }: SwitchComponentFacts,
+  target: string,
+): Pick<Fault, 'state' | 'text' | 'items'>[] {
   const subject = `${componentNouns[kind]} ${name} of ${target}`;
   if (health === 'unknown') return [{ state: 'unknown', text: `the state of ${subject} is unknown` }];
   if (health !== 'failed' && health !== 'warning') return [];
   const problem = kind === 'temperature' ? 'is too warm' : health === 'failed' ? 'has failed' : 'has a warning';
-  return [{ state: health === 'failed' ? 'broken' : 'degraded', text: `${subject} ${problem}` }];
+  return [
+    {
+      state: 'degraded',
+      items: severityItems(health === 'failed'),
+      text: `${subject} ${problem}`,
+    },
+  ];
 }
 
 const normalFan = releasedConstant(1);

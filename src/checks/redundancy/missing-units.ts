@@ -2,7 +2,7 @@ import type { ClusterPart } from '../../engine/cluster-part.ts';
 import { type Component, type RedundancyRow, toleratedFailures } from '../../model/redundancy/row.ts';
 import type { Find } from '../check.ts';
 import type { SelectFindings } from '../definition.ts';
-import { enumerate, type Finding, findingKey, type Labels, labelSetsOf, memberSuffix } from '../finding.ts';
+import { enumerate, type Fault, type Finding, findingKey, type Labels, labelSetsOf, memberSuffix } from '../finding.ts';
 import { oneOf } from '../pattern.ts';
 import { thingId } from '../things.ts';
 
@@ -15,12 +15,16 @@ interface ComponentProfile {
   readonly unit: string;
   /** Only set if the plural is irregular. */
   readonly unitPlural?: string;
+  /** The outage if there are too few units, for headlines. */
+  readonly outage?: (names: string) => Pick<Fault, 'brief' | 'affectsAll'>;
   /** Prefixes of the ids of things whose faults can explain a missing unit. */
   readonly causePrefixes: (row: RedundancyRow) => string | readonly string[];
 }
 
 /** Name of the server or switch that has the power supply or fan. For a switch, it is the first word of `name`. */
 const ownerOf = ({ member = '', name = '' }: RedundancyRow): string => member || name.split(' ')[0] || '';
+
+const noQuorum = (database: string) => () => ({ brief: `${database} has no quorum` });
 
 const profiles: Readonly<Record<Component, ComponentProfile>> = {
   psu: {
@@ -39,7 +43,12 @@ const profiles: Readonly<Record<Component, ComponentProfile>> = {
   mesh_link: { part: 'network', unit: 'mesh link', causePrefixes: ({ member = '' }) => `link.${member}.` },
   // A switch counts as failed if none of the links through it is up.
   switch: { part: 'network', unit: 'switch', unitPlural: 'switches', causePrefixes: () => 'link.' },
-  ceph_mon: { part: 'storage', unit: 'Ceph monitor', causePrefixes: () => 'mon.' },
+  ceph_mon: {
+    part: 'storage',
+    unit: 'Ceph monitor',
+    outage: () => ({ brief: 'Ceph has no quorum', affectsAll: true }),
+    causePrefixes: () => 'mon.',
+  },
   ceph_mgr: {
     part: 'storage',
     unit: 'Ceph manager',
@@ -52,8 +61,18 @@ const profiles: Readonly<Record<Component, ComponentProfile>> = {
     causePrefixes: ({ name = '' }) => [`filesystem.${name}`, 'server.', 'missing.ceph.cluster.mds.'],
   },
   ceph_osd_host: { part: 'storage', unit: 'OSD host', causePrefixes: () => 'osd.' },
-  ovn_nb: { part: 'network', unit: 'northbound database server', causePrefixes: () => 'northbound.' },
-  ovn_sb: { part: 'network', unit: 'southbound database server', causePrefixes: () => 'southbound.' },
+  ovn_nb: {
+    part: 'network',
+    unit: 'northbound database server',
+    outage: noQuorum("OVN's northbound database"),
+    causePrefixes: () => 'northbound.',
+  },
+  ovn_sb: {
+    part: 'network',
+    unit: 'southbound database server',
+    outage: noQuorum("OVN's southbound database"),
+    causePrefixes: () => 'southbound.',
+  },
   ovn_northd: { part: 'network', unit: 'ovn-northd', unitPlural: 'ovn-northd', causePrefixes: () => 'northd.' },
   ovn_gateway: {
     part: 'network',
@@ -64,14 +83,27 @@ const profiles: Readonly<Record<Component, ComponentProfile>> = {
       `gateway.${name}`,
     ],
   },
-  lxd_voter: { part: 'members', unit: 'database voter', causePrefixes: () => 'server.' },
+  lxd_voter: {
+    part: 'members',
+    unit: 'database voter',
+    outage: noQuorum('the cluster database'),
+    causePrefixes: () => 'server.',
+  },
   vrrp_backup: {
     part: 'routing',
     unit: 'VRRP router',
     // The name is `VRID/ADDRESS`.
     causePrefixes: ({ name = '' }) => ['target.frr.', `vrrp.${name.replace('/', '.')}`],
   },
-  bgp_transit: { part: 'routing', unit: 'transit peer', causePrefixes: () => 'session.' },
+  bgp_transit: {
+    part: 'routing',
+    unit: 'transit peer',
+    outage: (names) => ({
+      brief: `the cluster has no internet access (${names.replaceAll('ipv', 'IPv')})`,
+      affectsAll: true,
+    }),
+    causePrefixes: () => 'session.',
+  },
   anycast_origin: {
     part: 'routing',
     unit: 'anycast origin',
@@ -183,6 +215,7 @@ function describeGroup(group: Group): Finding {
     labels: rows.map(labelsOfRow),
     items: names,
     text: describeRow(first, titles),
+    ...(isBroken && !isUnknown && profiles[component].outage?.(enumerate(titles))),
     possibleCauses: causeIds,
     ...(member === undefined ? {} : { member }),
   };

@@ -60,7 +60,17 @@ function findLostQuorum(ceph: Partial<CephFacts>, { facts, target }: TargetInput
   const isExplained = monitors.length - offline.length < (ceph.mons?.majority ?? majorityOf(monitors.length));
   const dependsOn = isExplained ? offline.map(({ member }) => thingId('server', member)) : [];
   const text = 'Ceph has no quorum';
-  return [{ state: 'broken', thing: thingId('ceph', target), name: 'Ceph', text, isOutOfService: true, dependsOn }];
+  return [
+    {
+      state: 'broken',
+      thing: thingId('ceph', target),
+      name: 'Ceph',
+      text,
+      affectsAll: true,
+      isOutOfService: true,
+      dependsOn,
+    },
+  ];
 }
 
 const cephDataStale = defineFault({

@@ -2,6 +2,7 @@ import type { CephFacts } from '../../sources/ceph/facts.ts';
 import type { TargetInput } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
 import type { Fault } from '../finding.ts';
+import { serversInMaintenance } from '../members/worst-fault.ts';
 import { oneOf } from '../pattern.ts';
 import { held, recorded } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
@@ -18,6 +19,8 @@ const findPausingFlags = ({ health }: Partial<CephFacts>, { target }: TargetInpu
       thing: thingId('ceph', target, flag),
       name: flag,
       text: `all clients of Ceph are paused by the flag ${flag}`,
+      brief: 'all clients of Ceph are paused',
+      affectsAll: true,
       // `ceph osd pause` sets both flags.
       possibleCauses: flag === 'pausewr' ? [thingId('ceph', target, 'pauserd')] : [],
     }));
@@ -67,7 +70,10 @@ const cephPaused = defineFault({
 /** These flags do not stop recovery. CephHealthWarning reports them instead of CephFlagLeftSet. */
 const harmlessFlags = oneOf('noscrub', 'nodeep_scrub', 'nosnaptrim', 'notieragent', 'noautoscale');
 
-const findOtherFlags = ({ health }: Partial<CephFacts>, { target }: TargetInput): readonly Fault[] =>
+/** Operators set these flags for a reboot. */
+const maintenanceFlags = oneOf('noout', 'norebalance', 'nobackfill', 'norecover');
+
+const findOtherFlags = ({ health }: Partial<CephFacts>, { facts, target }: TargetInput): readonly Fault[] =>
   (health?.flags ?? [])
     .filter((flag) => !pausingFlags.matches(flag) && !harmlessFlags.matches(flag))
     .map((flag) => ({
@@ -77,6 +83,7 @@ const findOtherFlags = ({ health }: Partial<CephFacts>, { target }: TargetInput)
       labels: { flag },
       text: `the flag ${flag} is set in Ceph`,
       plural: 'flags are set in Ceph',
+      dependsOn: maintenanceFlags.matches(flag) ? serversInMaintenance(facts) : [],
     }));
 
 const cephFlagLeftSet = defineFault({

@@ -3,7 +3,9 @@ import type { CephCheckFacts, CephFacts } from '../../sources/ceph/facts.ts';
 import type { TargetInput } from '../check.ts';
 import { enumerate, type Fault } from '../finding.ts';
 import { missingThingId } from '../ids.ts';
+import { previousCauseOf } from '../members/earlier-faults.ts';
 import { findWrongClocks } from '../members/hosts.ts';
+import { serversInMaintenance } from '../members/worst-fault.ts';
 import { oneOf } from '../pattern.ts';
 import { thingId } from '../things.ts';
 import { osdLimits, usedRatio } from './osds.ts';
@@ -44,13 +46,14 @@ export const findHealthFaults =
     return checks
       .filter((check) => alertsOf(check, ceph).includes(alert))
       .map((check) => {
+        const thing = thingId('ceph', target, check.name);
         return {
           ...describeHealthFault(alert, check.name),
-          thing: thingId('ceph', target, check.name),
+          thing,
           ...(oldKeyChecks.matches(check.name) ? { text: describeOldKeys(check) } : {}),
           ...(check.name === 'POOL_FULL' ? describeQuotas(ceph) : {}),
           possibleCauses: [...listRelatedThings(check, ceph, input), ...listIndependentCauses(check, input)],
-          dependsOn: causedByAbsence.matches(check.name) ? hostsOf(ceph) : [],
+          dependsOn: listExplainingServers(check, thing, ceph, input),
           ...(check.summary === undefined ? {} : { details: describeCheck(check) }),
         };
       });
@@ -66,12 +69,55 @@ function listIndependentCauses({ name }: CephCheckFacts, input: TargetInput): re
 /** Managers before 16.2.8 report that there is a warning or an error, but not the names of the checks. */
 const alertsByStatus = { ok: undefined, warn: 'CephHealthWarning', error: 'CephHealthError' } as const;
 
+/** Warnings that can stand for weeks, and neither affect clients nor use up redundancy. */
+export const harmlessChecks = oneOf(
+  ...[
+    'RECENT_(MGR_MODULE_)?CRASH',
+    'PG_NOT_(DEEP_)?SCRUBBED',
+    'PG_SLOW_SNAP_TRIMMING',
+    'OBJECT_MISPLACED',
+    'LARGE_OMAP_OBJECTS',
+  ],
+  ...[
+    '(POOL_)?TOO_(FEW|MANY)_PGS',
+    'MANY_OBJECTS_PER_PG',
+    'SMALLER_PGP_NUM',
+    'POOL_(APP_NOT_ENABLED|PG_NUM_.*|.*TARGET_SIZE.*)',
+  ],
+  ...[
+    'BLUESTORE_(SLOW_OP_ALERT|(FREE_)?FRAGMENTATION|LEGACY_STATFS|NO_PER_.*_OMAP|NO_COMPRESSION)',
+    'BLUEFS_SPILLOVER',
+  ],
+  ...[
+    '(BLOCK|DB|WAL)_DEVICE_STALLED_READ_ALERT',
+    'AUTH_INSECURE_.*',
+    'AUTH_EMERGENCY_CIPHERS.*',
+    'DAEMON_OLD_VERSION',
+    'OSD_UPGRADE_FINISHED',
+  ],
+  ...['MON_(MSGR2_NOT_ENABLED|DISK_BIG)', 'OLD_CRUSH_.*', 'TELEMETRY_CHANGED', 'DASHBOARD_DEBUG', 'CEPHADM_STRAY_.*'],
+);
+
+/** Errors that use up redundancy or margin, while clients are still served. */
+const errorsWithoutOutage = oneOf(
+  'OSD_SCRUB_ERRORS',
+  'PG_(DAMAGED|RECOVERY_FULL)',
+  'MGR_MODULE_ERROR',
+  'MON_DISK_CRIT',
+  'OSD_OUT_OF_ORDER_FULL',
+);
+
+function stateOfCheck(alert: HealthAlert, name: string): Fault['state'] {
+  if (alert === 'CephHealthWarning') return harmlessChecks.matches(name) ? 'info' : 'degraded';
+  return errorsWithoutOutage.matches(name) ? 'degraded' : 'broken';
+}
+
 const describeHealthFault = (alert: HealthAlert, name: string) => ({
-  state: alert === 'CephHealthWarning' ? ('degraded' as const) : ('broken' as const),
+  state: stateOfCheck(alert, name),
   name,
   labels: { check: name },
   ...(alert === 'CephWritesRefused'
-    ? { text: `Ceph refuses writes: ${name}` }
+    ? { text: `Ceph refuses writes (${name})`, affectsAll: true }
     : { text: `Ceph reports ${name}`, plural: 'Ceph health checks are failing' }),
 });
 
@@ -99,7 +145,7 @@ function describeOldKeys({ details = [], name }: CephCheckFacts): string {
 /** Ceph also raises POOL_FULL for a full OSD. */
 function describeQuotas({ pools = [] }: Ceph): { readonly text?: string } {
   const names = pools.filter(({ usedQuota = 0 }) => usedQuota >= 1).map(({ name }) => name);
-  return names.length > 0 ? { text: `Ceph refuses writes: the quota of ${enumerate(names)} is reached` } : {};
+  return names.length > 0 ? { text: `Ceph refuses writes because the quota of ${enumerate(names)} is reached` } : {};
 }
 
 /** The health checks that an absent member can raise. */
@@ -113,6 +159,25 @@ export const causedByAbsence = oneOf(
   ],
   ...['HOST_IN_MAINTENANCE', 'CEPHADM_.*', 'NVMEOF_GATEWAY_DOWN', '(DEGRADED|RECOVERING)_STRETCH_MODE'],
 );
+
+/**
+ * An evacuated server that runs only explains a health check through a daemon that is down, or if the check began
+ * during its reboot.
+ */
+function listExplainingServers(
+  { name }: CephCheckFacts,
+  thing: string,
+  ceph: Ceph,
+  input: TargetInput,
+): readonly string[] {
+  // Unlike the other checks, this one is raised by an operator: `ceph osd set-group noout HOST`.
+  if (name === 'OSD_FLAGS' || name === 'HOST_IN_MAINTENANCE') return serversInMaintenance(input.facts);
+  if (!causedByAbsence.matches(name)) return [];
+  const running = serversInMaintenance(input.facts, 'running');
+  const isOfOsds = listRelatedThings({ name }, ceph, input).some((related) => related.startsWith('osd.'));
+  const previousCause = isOfOsds ? undefined : previousCauseOf(thing, input);
+  return hostsOf(ceph).filter((server) => !running.includes(server) || server === previousCause);
+}
 
 const hostsOf = ({ mdss = [], mgrs = [], mons, osds = [] }: Ceph): readonly string[] =>
   [...new Set([...osds, ...(mons?.mons ?? []), ...mgrs, ...mdss].map(({ member }) => member))]
@@ -162,5 +227,5 @@ const listDownOsds = ({ osds = [] }: Ceph): readonly string[] =>
 const listOsdsAbove = ({ osds = [] }: Ceph, limit: number): readonly string[] =>
   osds.filter((osd) => usedRatio(osd) > limit).map(({ id }) => thingId('osd', id));
 
-const listRelatedThings = ({ name }: CephCheckFacts, ceph: Ceph, input: TargetInput): readonly string[] =>
+const listRelatedThings = ({ name }: Pick<CephCheckFacts, 'name'>, ceph: Ceph, input: TargetInput): readonly string[] =>
   relatedThings.flatMap(([check, listThings]) => (check.test(name) ? listThings(ceph, input) : []));

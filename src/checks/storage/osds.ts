@@ -1,15 +1,17 @@
 import { type CephFacts, type CephOsdFacts, cephFacts } from '../../sources/ceph/facts.ts';
-import type { Find } from '../check.ts';
+import type { Find, TargetInput } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks, mutedWithMember } from '../definition.ts';
 import { type Fault, ofMember } from '../finding.ts';
 import { amountLimit, ratioLimit } from '../limit.ts';
+import { previousCauseOf } from '../members/earlier-faults.ts';
+import { serversInMaintenance } from '../members/worst-fault.ts';
 import { held, heldAs } from '../recordings.ts';
 import { cluster, delay, type Limits, promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
 import { ifFresh } from './freshness.ts';
 
 /** `text` is the part of the message after the name of the OSD. */
-type OsdFault = Pick<Fault, 'state' | 'text' | 'plural' | 'isOutOfService' | 'possibleCauses'>;
+type OsdFault = Pick<Fault, 'state' | 'text' | 'plural' | 'isOutOfService' | 'dependsOn'>;
 
 export const identifyOsd = ({ id, member }: CephOsdFacts) => ({
   thing: thingId('osd', id),
@@ -19,11 +21,11 @@ export const identifyOsd = ({ id, member }: CephOsdFacts) => ({
 });
 
 const forEachOsd = (
-  findFault: (osd: CephOsdFacts, ceph: Partial<CephFacts>, limits: Limits) => OsdFault | undefined,
+  findFault: (osd: CephOsdFacts, ceph: Partial<CephFacts>, input: TargetInput) => OsdFault | undefined,
 ): Find =>
-  ifFresh((ceph, { limits }) =>
+  ifFresh((ceph, input) =>
     (ceph.osds ?? []).flatMap((osd) => {
-      const fault = findFault(osd, ceph, limits);
+      const fault = findFault(osd, ceph, input);
       if (!fault) return [];
       const identity = identifyOsd(osd);
       return [{ ...identity, ...fault, text: `${identity.name} ${fault.text}` }];
@@ -57,9 +59,22 @@ const cephOsdDown = defineFault({
   },
 });
 
-function describeOsdState({ up }: CephOsdFacts): OsdFault | undefined {
-  if (up === undefined) return { state: 'unknown', text: 'has an unknown state', plural: 'OSDs have an unknown state' };
-  return up ? undefined : { state: 'degraded', text: 'is down', plural: 'OSDs are down', isOutOfService: true };
+function describeOsdState(osd: CephOsdFacts, ceph: Partial<CephFacts>, input: TargetInput): OsdFault | undefined {
+  if (osd.up === undefined)
+    return { state: 'unknown', text: 'has an unknown state', plural: 'OSDs have an unknown state' };
+  if (osd.up) return undefined;
+  const fault = { state: 'degraded', text: 'is down', plural: 'OSDs are down', isOutOfService: true } as const;
+  return hasFailedAlone(osd, ceph, input) ? { ...fault, dependsOn: [] } : fault;
+}
+
+/** An evacuation stops no OSD. After the reboot, however, the OSDs of the server return one by one. */
+function hasFailedAlone({ id, member }: CephOsdFacts, { osds = [] }: Partial<CephFacts>, input: TargetInput): boolean {
+  const server = thingId('server', member);
+  return (
+    serversInMaintenance(input.facts, 'running').includes(server) &&
+    osds.some((other) => other.member === member && other.up) &&
+    previousCauseOf(thingId('osd', id), input) !== server
+  );
 }
 
 const flappingChanges = amountLimit(4, 'Number of times that an OSD goes down or returns within half an hour.');
@@ -122,7 +137,7 @@ const cephOsdFull = defineFault({
   limit: osdFull,
   check: {
     part: 'storage',
-    find: forEachOsd((osd, ceph, limits) => describeOsdUsage(osd, osdLimits(ceph, limits).full, 'broken')),
+    find: forEachOsd((osd, ceph, { limits }) => describeOsdUsage(osd, osdLimits(ceph, limits).full, 'OSDs are full')),
   },
   alert: {
     file: 'ceph',
@@ -150,11 +165,11 @@ const cephOsdFull = defineFault({
 export const usedRatio = ({ sizeBytes, usedBytes }: CephOsdFacts): number =>
   sizeBytes && usedBytes !== undefined ? usedBytes / sizeBytes : 0;
 
-function describeOsdUsage(osd: CephOsdFacts, limit: number, state: 'broken' | 'degraded'): OsdFault | undefined {
+function describeOsdUsage(osd: CephOsdFacts, limit: number, plural: string): OsdFault | undefined {
   const ratio = usedRatio(osd);
   if (ratio <= limit) return undefined;
   const text = `is ${Math.floor(ratio * 100)} % full`;
-  return { state, text, plural: state === 'broken' ? 'OSDs are full' : 'OSDs are nearly full' };
+  return { state: 'degraded', text, plural };
 }
 
 const cephOsdNearlyFull = defineFault({
@@ -163,7 +178,9 @@ const cephOsdNearlyFull = defineFault({
   limit: osdNearlyFull,
   check: {
     part: 'storage',
-    find: forEachOsd((osd, ceph, limits) => describeOsdUsage(osd, osdLimits(ceph, limits).nearlyFull, 'degraded')),
+    find: forEachOsd((osd, ceph, { limits }) =>
+      describeOsdUsage(osd, osdLimits(ceph, limits).nearlyFull, 'OSDs are nearly full'),
+    ),
   },
   alert: {
     file: 'ceph',

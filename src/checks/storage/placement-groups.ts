@@ -129,7 +129,8 @@ function findInactivePgs(
         thing: thingId('cephpool', name),
         labels: { pool: name },
         name,
-        text: `${name} does not serve all data`,
+        text: `the pool ${name} does not serve all data`,
+        affectsAll: true,
         plural: 'pools do not serve all data',
         dependsOn,
         ...listAffectedClients(facts, name),
@@ -145,6 +146,7 @@ function findInactivePgs(
       thing: thingId('ceph', target, 'pgs'),
       name: 'Ceph',
       text,
+      affectsAll: true,
       ...listAffectedPools(facts, poolsWithoutCounts),
     },
   ];

@@ -29,7 +29,10 @@ function listCauses({ source, target }: WatchedTarget, facts: FactsView): Causes
 function describeUnreachable(watched: WatchedTarget, { dependsOn, possibleCauses }: Causes): readonly Finding[] {
   const { isOutdated, isPending, profile, source, target } = watched;
   const name = target === 'cluster' || target === source ? profile.title : `${profile.title} ${target}`;
-  const text = isPending ? `${name} has not been read ${isOutdated ? 'recently' : 'yet'}` : `${name} does not answer`;
+  // The target `instances` is a list that the server returns.
+  const subject = target === 'instances' ? `the list of instances of ${profile.title}` : name;
+  const problem = isOutdated ? 'has not been read recently' : 'has not been read yet';
+  const text = `${subject} ${isPending ? problem : target === 'instances' ? 'cannot be read' : 'does not answer'}`;
   // A member, a BMC and a switch have the name of their target.
   const labels = { source, target, member: target, switch: target };
   const common = { name, text, isPending, possibleCauses, labels };
@@ -48,7 +51,7 @@ function describeUnreachable(watched: WatchedTarget, { dependsOn, possibleCauses
       ...common,
       check: 'TargetSilent',
       part: 'watching',
-      state: 'degraded',
+      state: isPending && !isOutdated ? 'unknown' : 'degraded',
       thing,
       dependsOn: [clusterTargetId, thing, ...dependsOn],
     },

@@ -1,4 +1,5 @@
 import type { DatedFinding } from '../../checks/finding.ts';
+import type { Incident } from '../../verdict/incidents.ts';
 import type { PartVerdict, Verdict } from '../../verdict/verdict.ts';
 
 type State = 'broken' | 'degraded' | 'unknown' | 'ok';
@@ -7,16 +8,43 @@ type Part = 'members' | 'hardware' | 'storage' | 'network' | 'routing' | 'instan
 /** The body of `/api/verdict`. Fields keep their names, and states and parts their values. Times are Unix milliseconds. */
 export interface VerdictResponse {
   readonly state: State;
+  /** The state is `degraded` only because of a maintenance. */
+  readonly isMaintenance: boolean;
+  readonly headline: string;
   readonly sentence: string;
   readonly sinceMs: number;
+  /** The worst first. */
+  readonly incidents: readonly IncidentResponse[];
+  /** The layers that the cluster uses. `unread`: no source reads it, and `not_monitored` does not list it. */
+  readonly layers: readonly {
+    readonly layer: string;
+    readonly title: string;
+    readonly evidence: string;
+    readonly coverage: 'read' | 'unread' | 'declared';
+  }[];
+  readonly verified: readonly string[];
+  readonly notVerified: readonly Readonly<Record<'source' | 'subject' | 'reason' | 'remedy', string>>[];
   readonly parts: readonly PartResponse[];
   /** The parts that no configured source covers. */
   readonly unwatched: readonly Part[];
 }
 
+interface IncidentResponse {
+  readonly key: string;
+  readonly state: State;
+  readonly isMaintenance: boolean;
+  readonly title: string;
+  readonly worstEffect?: string | undefined;
+  readonly sinceMs: number;
+  readonly cause: FindingResponse;
+  /** The keys of the findings that the cause explains. */
+  readonly effects: readonly string[];
+}
+
 interface PartResponse {
   readonly part: Part;
   readonly state: State;
+  readonly isMaintenance: boolean;
   readonly sentence: string;
   readonly sinceMs: number;
   readonly findings: readonly FindingResponse[];
@@ -43,19 +71,38 @@ export interface FindingResponse {
   readonly isAbsent?: boolean | undefined;
   readonly isPending?: boolean | undefined;
   readonly isUnconfirmed?: true | undefined;
+  readonly isMaintenance?: true | undefined;
 }
 
-export const toVerdictResponse = ({ parts, sentence, sinceMs, state, unwatched }: Verdict): VerdictResponse => ({
-  state,
-  sentence,
-  sinceMs,
-  parts: parts.map(toPartResponse),
-  unwatched,
+export const toVerdictResponse = (verdict: Verdict): VerdictResponse => ({
+  state: verdict.state,
+  isMaintenance: verdict.isMaintenance,
+  headline: verdict.headline,
+  sentence: verdict.sentence,
+  sinceMs: verdict.sinceMs,
+  incidents: verdict.incidents.map(toIncidentResponse),
+  layers: verdict.layers.map(({ coverage, evidence, layer, title }) => ({ layer, title, evidence, coverage })),
+  verified: verdict.verified,
+  notVerified: verdict.notVerified.map(({ reason, remedy, source, subject }) => ({ source, subject, reason, remedy })),
+  parts: verdict.parts.map(toPartResponse),
+  unwatched: verdict.unwatched,
 });
 
-const toPartResponse = ({ findings, part, sentence, sinceMs, state }: PartVerdict): PartResponse => ({
+const toIncidentResponse = (incident: Incident): IncidentResponse => ({
+  key: incident.key,
+  state: incident.state,
+  isMaintenance: incident.isMaintenance,
+  title: incident.title,
+  worstEffect: incident.worstEffect,
+  sinceMs: incident.sinceMs,
+  cause: toFindingResponse(incident.cause),
+  effects: incident.effects.map(({ key }) => key),
+});
+
+const toPartResponse = ({ findings, isMaintenance, part, sentence, sinceMs, state }: PartVerdict): PartResponse => ({
   part,
   state,
+  isMaintenance,
   sentence,
   sinceMs,
   findings: findings.map(toFindingResponse),
@@ -81,4 +128,5 @@ const toFindingResponse = (finding: DatedFinding): FindingResponse => ({
   isAbsent: finding.isOutOfService,
   isPending: finding.isPending,
   isUnconfirmed: finding.isUnconfirmed,
+  isMaintenance: finding.isMaintenance,
 });

@@ -30,6 +30,9 @@ export interface FrrFacts {
 
 export type PeerRole = 'transit' | 'host' | 'internal' | 'other';
 
+export const directions = ['received', 'advertised'] as const;
+export type Direction = (typeof directions)[number];
+
 export interface FrrPeer {
   readonly vrf: string;
   /** Address of the peer, or the interface name for an unnumbered session. */
@@ -52,6 +55,8 @@ export interface FrrPeer {
   readonly otherFamilies: Readonly<Record<string, boolean>>;
   /** Configured families that are not expected. */
   readonly unusedFamilies?: readonly string[];
+  /** The unicast families in which the session has at least one prefix. Absent if FRR does not report the numbers. */
+  readonly withRoutes?: Readonly<Record<Direction, readonly Afi[]>> | undefined;
   /** Families without routes because a routing policy is missing (RFC 8212). */
   readonly withoutPolicy?: readonly string[];
 }

@@ -256,6 +256,8 @@ export interface InstanceFacts {
   readonly hasLocalDevice?: true;
   /** Bridges that its devices name as `parent`. Managed bridges among them exist on all members. */
   readonly parentBridges?: readonly string[];
+  /** Set if the addresses in `nics` come from the instance itself: a container, or a virtual machine with an agent. */
+  readonly reportsAddresses?: true;
   readonly nics: readonly NicFacts[];
   /** Pools of its disks, starting with that of the root disk. */
   readonly pools: readonly string[];

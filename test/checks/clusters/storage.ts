@@ -216,7 +216,7 @@ export const storageFaults: Faults<Storage> = {
     stoppedMds.push(...osds.map(({ member }) => member));
     return 'CephFilesystemDown filesystem.files';
   },
-  'Ceph reports a warning': raise('CephHealthWarning', 'LARGE_OMAP_OBJECTS', 'warn'),
+  'Ceph reports a warning': raise('CephHealthWarning', 'MON_DISK_LOW', 'warn'),
   'Ceph reports an error': raise('CephHealthError', 'MON_DISK_CRIT', 'error'),
   'the managers repeat an old answer': (storage) => {
     storage.isFrozen = true;

@@ -37,7 +37,7 @@ test.each(['abydos', 'orilla'])('a hot CPU is reported behind an accepted fan of
   await accept('BmcSensorCritical', `fan.${member}.FAN3`);
   const cpu = `^sensor CPU1 Temp of ${member} is critical \\(95 °C, upper limit \\d+ °C\\)`;
   await read({ [`${member}/FAN3`]: 400, [`${member}/CPU1 Temp`]: 95 }, [`^accepted: ${fan}`, cpu]);
-  expect(app.verdict().state).toBe('broken');
+  expect(app.verdict().state).toBe('degraded');
   const metrics = Buffer.concat(await app.scrape(app.deadline())).toString();
   const sensorsOf = (series: RegExp) =>
     (metrics.match(series) ?? []).map((line) => line.match(/\b(member|sensor|number)="[^"]*"/g)?.toSorted());

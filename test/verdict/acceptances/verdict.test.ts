@@ -83,7 +83,7 @@ test('an effect that is worse than its accepted cause is not accepted, and the p
     findingsOf(verdict).map(({ acceptedUntilMs, cause, state }) => [state, cause?.thing, acceptedUntilMs]),
   ).toEqual([
     ['degraded', undefined, 1000],
-    ['broken', 'supply.a.1', undefined],
+    ['degraded', 'supply.a.1', undefined],
   ]);
   expect(renderFindings(verdict, 0)).toMatch(/^<ul class="findings"><li class="broken">/);
 });

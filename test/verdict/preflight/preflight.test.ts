@@ -112,7 +112,7 @@ describe('no, with the reason', () => {
 
   test('a pool that would serve no data', () => {
     expect(texts(ask({ lxd: lxd(), ceph: ceph(undefined, { size: 2, minSize: 2 }) }))).toEqual(
-      expect.arrayContaining(['no', 'then: vms does not serve all data']),
+      expect.arrayContaining(['no', 'then: the pool vms does not serve all data']),
     );
   });
 

@@ -1,6 +1,6 @@
 import { isIPv6 } from 'node:net';
 import { listAt } from '../../../engine/list-at.ts';
-import { afis } from '../../../protocols/vty/commands.ts';
+import { type Afi, afis } from '../../../protocols/vty/commands.ts';
 import type { FrrConfig } from '../config.ts';
 import type { FrrPeer, PeerRole } from '../facts.ts';
 import type { BgpNeighbor } from '../router/bgp-neighbor.ts';
@@ -110,6 +110,8 @@ export function toPeerFacts(entries: readonly PeerFamily[]): readonly FrrPeer[] 
     else if (afi) facts.families[afi] = entry.isUp;
     else facts.otherFamilies[name] = entry.isUp;
     if (entry.lacksRoutesAndPolicy) facts.withoutPolicy.push(name);
+    if (afi && entry.peer.prefixesReceived) facts.withRoutes?.received.push(afi);
+    if (afi && entry.peer.prefixesSent) facts.withRoutes?.advertised.push(afi);
   }
   return [...peers.values()];
 }
@@ -130,4 +132,5 @@ const createPeerFacts = ({ instance, neighbor, peer, role }: PeerFamily) => ({
   otherFamilies: {} as Record<string, boolean>,
   unusedFamilies: [] as string[],
   withoutPolicy: [] as string[],
+  withRoutes: peer.prefixesReceived === undefined ? undefined : { received: [] as Afi[], advertised: [] as Afi[] },
 });

@@ -36,6 +36,7 @@ export function readInstanceFacts(
     ...knownFacts({
       configUnknown: instance.expanded_config ? undefined : true,
       lastUsedAt: parseTimestamp(instance.last_used_at),
+      reportsAddresses: reportsAddresses(instance),
       neverStarted: isNeverStarted(instance) || undefined,
       startProtected: isEnabled('security.protection.start'),
       architecture: instance.architecture || undefined,
@@ -61,6 +62,10 @@ const isNeverStarted = ({ expanded_config: config, last_used_at: startedAt, stat
   startedAt !== undefined &&
   parseTimestamp(startedAt) === undefined &&
   config?.['volatile.last_state.power'] === undefined;
+
+/** Without an agent, the server reports no processes, and guesses the addresses from leases and neighbour entries. */
+const reportsAddresses = ({ state }: Instance): true | undefined =>
+  (state?.network && (state.processes ?? 0) > 0) || undefined;
 
 function readNics({ expanded_config: config, expanded_devices: devices, state }: Instance): NicFacts[] {
   return Object.entries(devices ?? {}).flatMap(([device, settings]) => {

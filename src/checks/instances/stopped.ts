@@ -1,0 +1,107 @@
+import type { FactsView } from '../../engine/insight.ts';
+import { hasKnownState, isRunning, viewCluster } from '../../model/cluster-view.ts';
+import { instanceName } from '../../model/index-of-instances.ts';
+import { powerByMember } from '../../model/index-of-members.ts';
+import { isInService } from '../../model/instances.ts';
+import { knownList } from '../../model/known-list.ts';
+import { type Phase, phaseOf } from '../../model/maintenance.ts';
+import { instancesOfRouters } from '../../model/survival/absences.ts';
+import { frrFacts } from '../../sources/frr/facts.ts';
+import { haproxyFacts } from '../../sources/haproxy/facts.ts';
+import { type InstanceFacts, lxdFacts } from '../../sources/lxd/facts.ts';
+import type { CheckContext } from '../check.ts';
+import { dependingOn, type Fault } from '../finding.ts';
+import { instanceId } from '../ids.ts';
+import { findEarlierFaults } from '../members/earlier-faults.ts';
+import { thingId } from '../things.ts';
+
+export const instanceFields = (instance: InstanceFacts) => ({
+  thing: instanceId(instance),
+  name: instanceName(instance),
+  labels: { project: instance.project, name: instance.name },
+  member: instance.member,
+  dependsOn: [
+    thingId('server', instance.member),
+    // Lists both forms of the pool id: with the member for a local pool, and without it for a shared pool.
+    ...instance.pools.flatMap((pool) => [thingId('pool', instance.member, pool), thingId('pool', pool)]),
+  ],
+});
+
+/**
+ * Reports instances that should be running but are not, or whose state is unknown. An instance on a powered-off member
+ * is down. If its member has power but does not answer, the instance may still run.
+ */
+export function findDownInstances(context: CheckContext): readonly Fault[] {
+  const { check, facts } = context;
+  const view = viewCluster(facts);
+  const phases = new Map(view.members?.map((member) => [member.name, phaseOf(member, view)]));
+  const wasDownBefore = findEarlierFaults(context);
+  return (view.instances ?? []).flatMap((instance): Fault[] => {
+    const hasPower = powerByMember(facts).get(instance.member) !== false;
+    const isKnown = hasKnownState(instance, view);
+    if (isKnown && ((hasPower && isRunning(instance)) || !isInService(instance))) return [];
+    const fields = instanceFields(instance);
+    const { name, thing } = fields;
+    const lostService = describeLastUnit(instance, facts);
+    const isEvacuated = phases.get(instance.member) === 'evacuated';
+    if (!isKnown && hasPower && !(lostService && isEvacuated))
+      return [
+        {
+          ...fields,
+          state: 'unknown',
+          text: `the state of ${name} is unknown`,
+          plural: 'instances have an unknown state',
+        },
+      ];
+    const member = memberThatStopped(instance, phases, facts);
+    const server = thingId('server', member ?? instance.member);
+    const down = { ...dependingOn(fields, member === instance.member ? [] : [server]), isOutOfService: true };
+    if (member === undefined || lostService || wasDownBefore({ check, thing }, server))
+      return [{ ...down, state: 'broken', text: `${name} is down`, plural: 'instances are down', ...lostService }];
+    return [
+      {
+        ...down,
+        state: 'degraded',
+        text: `${name} is stopped for the maintenance`,
+        plural: 'instances are stopped for the maintenance',
+      },
+    ];
+  });
+}
+
+/** The member whose maintenance has stopped the instance, for its duration or for a move. */
+function memberThatStopped(
+  instance: InstanceFacts,
+  phases: ReadonlyMap<string, Phase | 'none' | undefined>,
+  facts: FactsView,
+): string | undefined {
+  const { evacuateOrigin, member } = instance;
+  const moving = [member, evacuateOrigin].find((name) =>
+    ['evacuating', 'restoring'].includes(phases.get(name ?? '') ?? ''),
+  );
+  return moving ?? (phases.get(member) === 'evacuated' && !shouldHaveMoved(instance, facts) ? member : undefined);
+}
+
+/** An evacuation also leaves an instance behind if it finds no destination. */
+function shouldHaveMoved(
+  { configUnknown, evacuate = 'auto', hasLocalDevice, parentBridges, pools }: InstanceFacts,
+  facts: FactsView,
+): boolean {
+  if (evacuate !== 'auto') return evacuate.endsWith('migrate');
+  const isShared = (name: string) =>
+    knownList(facts, lxdFacts, 'pools')?.some((pool) => pool.name === name && pool.shared);
+  return !configUnknown && !hasLocalDevice && !parentBridges && pools.length > 0 && pools.every(isShared);
+}
+
+/** The outage if the instance is a router or a load balancer, and no other one answers. */
+function describeLastUnit(instance: InstanceFacts, facts: FactsView): Pick<Fault, 'brief' | 'affectsAll'> | undefined {
+  const isInstance = (other: Pick<InstanceFacts, 'name' | 'project'>) => instanceName(other) === instanceName(instance);
+  if (!facts.reachability(frrFacts).some(({ up }) => up) && [...instancesOfRouters(facts).values()].some(isInstance))
+    return { brief: 'no router is left', affectsAll: true };
+  const balancers = facts
+    .of(haproxyFacts)
+    .flatMap(({ facts: { answers, service } }) => (service ? { answers, service } : []));
+  const isLastBalancer =
+    !balancers.some(({ answers }) => answers) && balancers.some(({ service }) => isInstance(service));
+  return isLastBalancer ? { brief: 'no load balancer is left' } : undefined;
+}

@@ -1,0 +1,79 @@
+import type { FactsView } from '../engine/insight.ts';
+import { bmcFacts } from '../sources/bmc/facts.ts';
+import { cephFacts } from '../sources/ceph/facts.ts';
+import { frrFacts } from '../sources/frr/facts.ts';
+import { lxdFacts } from '../sources/lxd/facts.ts';
+import { ovnFacts } from '../sources/ovn/facts.ts';
+import { backendsOf } from './backends.ts';
+import { isRunning } from './cluster-view.ts';
+import { dnsServers } from './dns.ts';
+import { instancesByUuid } from './index-of-instances.ts';
+import { isInService } from './instances.ts';
+import { currentList } from './known-list.ts';
+import { isFresh } from './redundancy/ceph-pools.ts';
+
+/** `11 of 12 OSDs are up`, or nothing without items. The predicate is in the plural and in the singular. */
+function count<T>(
+  items: readonly T[],
+  isGood: (item: T) => unknown,
+  [plural, singular]: readonly [string, string],
+): string[] {
+  return items.length === 0
+    ? []
+    : [`${items.filter(isGood).length} of ${items.length} ${items.length === 1 ? singular : plural}`];
+}
+
+/** The links of the chains in docs/chains.md for which there are current facts. */
+export function listVerified(facts: FactsView): readonly string[] {
+  const instances = currentList(facts, lxdFacts, 'instances').filter(
+    (instance) => isRunning(instance) || isInService(instance),
+  );
+  const withInterfaces = instances.filter(({ nics, reportsAddresses }) => reportsAddresses && nics.length > 0);
+  const ceph = facts.of(cephFacts).flatMap((target) => (target.up && isFresh(target.facts) ? target.facts : []));
+  const ports = currentList(facts, ovnFacts, 'ports').filter(({ instanceUuid, state }) => {
+    const instance = instancesByUuid(facts).get(instanceUuid);
+    return instance && isRunning(instance) && state !== 'disabled';
+  });
+  const sessions = currentList(facts, frrFacts, 'peers').filter(({ adminDown }) => !adminDown);
+  const providers = sessions.filter(({ role }) => role === 'transit');
+  return [
+    ...count(currentList(facts, lxdFacts, 'members'), ({ status }) => status === 'online', [
+      'servers are online',
+      'server is online',
+    ]),
+    ...count(facts.reachability(bmcFacts), ({ up }) => up, ['BMCs answer', 'BMC answers']),
+    ...count(instances, isRunning, ['instances run', 'instance runs']),
+    ...count(withInterfaces, ({ nics }) => nics.some(({ addresses }) => addresses.length > 0), [
+      'instances have an address',
+      'instance has an address',
+    ]),
+    ...count(
+      ceph.flatMap(({ osds = [] }) => osds),
+      ({ up }) => up,
+      ['OSDs are up', 'OSD is up'],
+    ),
+    ...count(
+      ceph.flatMap(({ pools = [] }) => pools),
+      ({ inactivePgs }) => inactivePgs === 0,
+      ['Ceph pools serve all data', 'Ceph pool serves all data'],
+    ),
+    ...count(ports, ({ chassis, state }) => chassis !== undefined && state === 'up', [
+      'OVN ports are bound and up',
+      'OVN port is bound and up',
+    ]),
+    ...count(currentList(facts, ovnFacts, 'gateways'), ({ active }) => active, [
+      'networks have a gateway',
+      'network has a gateway',
+    ]),
+    ...count(sessions, ({ established }) => established, ['BGP sessions are up', 'BGP session is up']),
+    ...count(providers, ({ withRoutes }) => withRoutes?.received.length && withRoutes.advertised.length, [
+      'sessions with providers exchange routes',
+      'session with a provider exchanges routes',
+    ]),
+    ...count(dnsServers(facts), ({ server }) => server.hasAnswered, ['DNS servers answer', 'DNS server answers']),
+    ...count(backendsOf(facts), ({ servers }) => servers.some(({ isUp }) => isUp), [
+      'backends have a server',
+      'backend has a server',
+    ]),
+  ];
+}
