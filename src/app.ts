@@ -187,9 +187,13 @@ export class App {
     );
   }
 
-  /** The state changes of the last 24 hours. */
+  /** What the pages show: the last result, and the past. */
+  get assessment(): Pick<Assessment, 'records' | 'rebootAnswers' | 'failureImpact'> {
+    return this.#assessment;
+  }
+
   get history(): VerdictHistory {
-    return this.#assessment.history;
+    return this.#assessment.records.history;
   }
 
   /** Configured mapping from the addresses of OVN database servers to members. */
@@ -292,7 +296,7 @@ export class App {
     const conclusions = evaluation && {
       verdict: evaluation.verdict,
       acceptedAlerts: this.#assessment.acceptedAlerts.series,
-      rebootReadiness: await this.#assessment.rebootReadiness(evaluation),
+      rebootReadiness: await this.#assessment.rebootAnswers.recent(evaluation),
       emitExpectations: (emit: Emit) => this.#assessment.emitExpectations(emit),
     };
     const insights = includesSelf ? await this.#assessment.deriveInsights({ facts: factsView(allViews), nowMs }) : [];

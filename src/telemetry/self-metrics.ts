@@ -122,7 +122,7 @@ interface Conclusions {
   readonly verdict: Verdict;
   readonly acceptedAlerts: readonly AcceptedSeries[];
   /** Whether each member can be rebooted now. */
-  readonly rebootReadiness: ReadonlyMap<string, Preflight['answer']>;
+  readonly rebootReadiness: ReadonlyMap<string, Pick<Preflight, 'answer'>>;
   readonly emitExpectations: (emit: Emit) => void;
 }
 
@@ -164,7 +164,7 @@ function emitCluster(emit: Emit, { acceptedAlerts, emitExpectations, rebootReadi
   for (const { alert, labels } of acceptedAlerts)
     emit({ ...metrics.alertAccepted, labels: ['alert', ...Object.keys(labels)] }, { alert, ...labels }, 1);
   emitExpectations(emit);
-  for (const [member, answer] of rebootReadiness)
+  for (const [member, { answer }] of rebootReadiness)
     if (answer !== 'unknown') emit(metrics.preflightReady, { member }, answer === 'yes' ? 1 : 0);
 }
 

@@ -30,9 +30,10 @@ import { AcceptanceStore } from './acceptances/store.ts';
 import { AcceptedAlerts } from './accepted-alerts.ts';
 import { Expectations, type ExpectationsOptions, type KnownThings } from './expectations/expectations.ts';
 import type { Observation } from './expectations/learner.ts';
-import { VerdictHistory } from './history.ts';
 import { LastVerdict } from './last-verdict.ts';
 import { type Preflight, preflight } from './preflight/preflight.ts';
+import { RebootAnswers } from './reboot-answers.ts';
+import { type Evaluation, Records } from './records.ts';
 import { computeVerdict, findingsOf, type Verdict } from './verdict.ts';
 
 export interface AssessmentSettings {
@@ -53,31 +54,18 @@ interface AssessmentOptions extends Pick<ExpectationsOptions, 'log' | 'writesSta
 
 type InsightFacts = Pick<InsightInput, 'facts' | 'nowMs'>;
 
-/** Whether each member can be rebooted now. */
-type ReadinessByMember = ReadonlyMap<string, Preflight['answer']>;
-
-/** The input and the result of one run of the checks. */
-export interface Evaluation {
-  readonly input: CheckInput;
-  readonly verdict: Verdict;
-}
-
-/** Maximum age of cached preflight answers. Each answer runs all checks, so it is expensive. */
-const MAX_READINESS_AGE_MS = 60_000;
-
 /**
  * Combines the facts of all targets. It runs the insights, tracks which expected things are missing, and computes the
  * verdict. Only `update` changes the state and writes files.
  */
 export class Assessment {
-  /** The state changes of the last 24 hours. */
-  readonly history = new VerdictHistory();
+  readonly records: Records;
+  readonly rebootAnswers = new RebootAnswers((evaluation, member) => this.#preflight(evaluation, member));
   readonly acceptedAlerts = new AcceptedAlerts();
   readonly #expectations: Expectations;
   readonly #acceptances: AcceptanceStore;
   readonly #seenFaults: SeenFaults;
   readonly #verdictFile: LastVerdict;
-  #readinessCache: { readonly answers: Promise<ReadinessByMember>; readonly atMs: number } | undefined;
   readonly #writesStateFile: boolean;
   #settings: AssessmentSettings;
   #previousVerdict: Verdict | undefined;
@@ -86,6 +74,7 @@ export class Assessment {
     this.#settings = settings;
     this.#writesStateFile = options.writesStateFile;
     this.#acceptances = new AcceptanceStore(options.log, options.writesStateFile);
+    this.records = new Records(options.log);
     this.#seenFaults = new SeenFaults(options.log);
     this.#verdictFile = new LastVerdict(options.log);
     this.#expectations = new Expectations({ config: settings.expectations, ...options });
@@ -126,7 +115,7 @@ export class Assessment {
       if (!isRestarting) this.#verdictFile.write(state_file, verdict, nowMs);
     }
     this.acceptedAlerts.update(findingsOf(verdict), input);
-    this.history.add(verdict, nowMs);
+    this.records.add({ input, verdict, views }, this.#writesStateFile ? state_file : undefined);
     return { input, verdict };
   }
 
@@ -194,23 +183,6 @@ export class Assessment {
     });
   }
 
-  /** Whether each member can be rebooted now. The answers are at most a minute old. */
-  rebootReadiness(evaluation: Evaluation): Promise<ReadinessByMember> {
-    const { nowMs } = evaluation.input;
-    if (!this.#readinessCache || nowMs - this.#readinessCache.atMs >= MAX_READINESS_AGE_MS)
-      this.#readinessCache = { answers: this.#preflightAllMembers(evaluation), atMs: nowMs };
-    return this.#readinessCache.answers;
-  }
-
-  async #preflightAllMembers(evaluation: Evaluation): Promise<ReadinessByMember> {
-    const answers = new Map<string, Preflight['answer']>();
-    for (const member of membersByName(evaluation.input.facts).keys()) {
-      answers.set(member, this.#preflight(evaluation, member).answer);
-      await yieldIfNeeded();
-    }
-    return answers;
-  }
-
   /** The configured member of each OVN database server, by address. */
   get serverMembers(): ServerMembers {
     return this.#withConfig(survival, ({ servers }) => servers) ?? {};
@@ -241,6 +213,7 @@ export class Assessment {
 
   close(): Promise<void> {
     this.#seenFaults.close();
+    this.records.close();
     return this.#expectations.close();
   }
 

@@ -1,0 +1,100 @@
+export type Unit =
+  | 'ratio'
+  | 'cores'
+  | 'bytes'
+  /** Bytes per second of a disk. */
+  | 'throughput'
+  /** Bytes per second of a link, which are shown as bits. */
+  | 'traffic'
+  | 'seconds'
+  | 'perSecond'
+  | 'watts'
+  | 'celsius'
+  | 'rpm'
+  | 'number';
+
+/** The values that have a graph, with their units. The comments name the ids of their series. */
+const graphed = {
+  // PROJECT/NAME
+  instanceCpu: 'cores',
+  instanceMemory: 'bytes',
+  instanceReceive: 'traffic',
+  instanceSend: 'traffic',
+  instanceRead: 'throughput',
+  instanceWrite: 'throughput',
+  instanceLatency: 'seconds',
+  // The member.
+  serverCpu: 'ratio',
+  serverMemory: 'bytes',
+  serverLoad: 'number',
+  serverPower: 'watts',
+  serverTemperature: 'celsius',
+  serverFans: 'rpm',
+  // MEMBER/DEVICE
+  linkReceive: 'traffic',
+  linkSend: 'traffic',
+  // POOL, or POOL/MEMBER for a local pool.
+  poolUsed: 'bytes',
+  // The name of the Ceph pool.
+  cephPoolStored: 'bytes',
+  cephPoolRead: 'throughput',
+  cephPoolWrite: 'throughput',
+  cephPoolOperations: 'perSecond',
+  // The number of the OSD, or `WHOLE` for all.
+  osdUsed: 'bytes',
+  osdLatency: 'seconds',
+  osdOperations: 'perSecond',
+  // PROJECT/NAME
+  networkReceive: 'traffic',
+  networkSend: 'traffic',
+  // The router.
+  routerSessions: 'number',
+  routerRoutes: 'number',
+  // The switch.
+  switchCpu: 'ratio',
+  // SWITCH/PORT
+  portReceive: 'traffic',
+  portSend: 'traffic',
+  // SOURCE/TARGET
+  serviceRequests: 'perSecond',
+  // `WHOLE`, or `PARTIAL` while a summand is unknown.
+  totalCpu: 'ratio',
+  totalMemory: 'bytes',
+  totalPower: 'watts',
+  totalTemperature: 'celsius',
+  wanReceive: 'traffic',
+  wanSend: 'traffic',
+  haproxyRequests: 'perSecond',
+  nginxRequests: 'perSecond',
+  unboundRequests: 'perSecond',
+  nsdRequests: 'perSecond',
+} as const satisfies Record<string, Unit>;
+
+/** Values without a past, with the same ids. */
+const current = {
+  instanceDiskUsed: 'bytes',
+  instanceDiskSize: 'bytes',
+  poolSize: 'bytes',
+  osdSize: 'bytes',
+  /** ROUTER/VRF/PEER */
+  peerReceived: 'number',
+  peerAdvertised: 'number',
+} as const satisfies Record<string, Unit>;
+
+export const units = { ...graphed, ...current };
+export type Measure = keyof typeof units;
+
+export const hasGraph = (measure: Measure): boolean => measure in graphed;
+
+export const WHOLE = '';
+export const PARTIAL = 'partial';
+
+/** The sources that count requests, with the counter of each. */
+export const requestCounters = {
+  haproxy: 'haproxy_frontend_http_requests_total',
+  nginx: 'nginx_http_requests_total',
+  unbound: 'unbound_queries_total',
+  nsd: 'nsd_queries_total',
+} as const;
+export type ServiceSource = keyof typeof requestCounters;
+export const serviceSources = Object.keys(requestCounters) as readonly ServiceSource[];

@@ -1,0 +1,96 @@
+import type { Snapshot } from '../engine/snapshot.ts';
+import { instanceName } from '../model/index-of-instances.ts';
+import type { LxdFacts } from '../sources/lxd/facts.ts';
+import type { Measure } from './measures.ts';
+import { byFirst, byPair, type Recording, recordCounters, recordGauges } from './recording.ts';
+import { sumSamples } from './samples.ts';
+
+const idleModes: ReadonlySet<string | undefined> = new Set(['idle', 'iowait', 'steal']);
+
+/** Bridges, tunnels and veths in a guest carry the same packets as its real interfaces, or only local ones. */
+const innerDevices = /^(lo$|docker|br-|veth|virbr|lxdbr|incusbr|cni|flannel|cali|tun|tap|wg|tailscale|vrrp)/;
+/** Partitions and mapped devices of a guest count the same operations as its disks. */
+const innerDisks = /^((s|v|xv)d[a-z]+\d+$|nvme\d+n\d+p|dm-|loop|md\d|zram)/;
+
+/** For LXD and Incus. Each target has only some of these families. */
+export function readLxd(snapshot: Snapshot, recording: Recording): void {
+  readInstances(snapshot, recording);
+  readMemory(snapshot, recording);
+  readCpu(snapshot, recording);
+  const { source } = snapshot;
+  const ofLinks = (family: string) => sumSamples(snapshot, `${source}_link_${family}`, ['member', 'device'], byPair);
+  recordCounters(recording, 'linkReceive', ofLinks('receive_bytes_total'));
+  recordCounters(recording, 'linkSend', ofLinks('transmit_bytes_total'));
+  const ofPools = (family: string) =>
+    sumSamples(snapshot, `${source}_storage_pool_${family}`, ['pool', 'member'], (labels) =>
+      labels[1] ? byPair(labels) : byFirst(labels),
+    );
+  recordGauges(recording, 'poolUsed', ofPools('used_bytes'));
+  recordGauges(recording, 'poolSize', ofPools('size_bytes'));
+  const loads = sumSamples(snapshot, `${source}_cluster_member_load_average`, ['member', 'window'], (labels) =>
+    labels[1] === '1m' ? labels[0] : undefined,
+  );
+  recordGauges(recording, 'serverLoad', loads);
+}
+
+/** Sums a family by instance, for the values of a third label that `counts` accepts. */
+const sumByInstance = (snapshot: Snapshot, family: string, label: string, counts: (value: string) => boolean) =>
+  sumSamples(snapshot, `${snapshot.source}_${family}`, ['project', 'name', label], (labels) =>
+    counts(labels[2] as string) ? byPair(labels) : undefined,
+  );
+
+function readInstances(snapshot: Snapshot, recording: Recording): void {
+  const count = (measure: Measure, family: string, ignored: RegExp) =>
+    recordCounters(
+      recording,
+      measure,
+      sumByInstance(snapshot, family, 'device', (device) => !ignored.test(device)),
+    );
+  count('instanceReceive', 'network_receive_bytes_total', innerDevices);
+  count('instanceSend', 'network_transmit_bytes_total', innerDevices);
+  count('instanceRead', 'disk_read_bytes_total', innerDisks);
+  count('instanceWrite', 'disk_written_bytes_total', innerDisks);
+  const ofRoot = (family: string) => sumByInstance(snapshot, family, 'mountpoint', (path) => path === '/');
+  const available = ofRoot('filesystem_avail_bytes');
+  for (const [id, { parts, total }] of ofRoot('filesystem_size_bytes')) {
+    const free = available.get(id);
+    if (total === 0 || parts > 1 || !free) continue;
+    recording.gauge('instanceDiskSize', id, total);
+    recording.gauge('instanceDiskUsed', id, Math.max(0, total - free.total));
+  }
+}
+
+function readMemory(snapshot: Snapshot, recording: Recording): void {
+  const { host, memoryWithoutCache = [] } = snapshot.facts as Partial<LxdFacts>;
+  if (host) recording.gauge('serverMemory', host.member, host.memoryUsedBytes);
+  for (const memory of memoryWithoutCache) recording.gauge('instanceMemory', instanceName(memory), memory.bytes);
+  const ofInstances = (field: string) => sumByInstance(snapshot, `memory_${field}_bytes`, '', () => true);
+  const count = snapshot.texts.reduce(
+    (sum, families) => sum + (families.get(`${snapshot.source}_memory_MemTotal_bytes`)?.series ?? 0),
+    0,
+  );
+  if (count <= memoryWithoutCache.length) return;
+  // Some instances do not report their page cache.
+  const known = new Set(memoryWithoutCache.map(instanceName));
+  const available = ofInstances('MemAvailable');
+  for (const [id, { total }] of ofInstances('MemTotal')) {
+    const used = total - (available.get(id)?.total ?? Number.NaN);
+    if (!known.has(id) && used >= 0) recording.gauge('instanceMemory', id, used);
+  }
+}
+
+/** The server only reports the CPU time of its instances, unless it relays node_exporter, as IncusOS does. */
+function readCpu(snapshot: Snapshot, recording: Recording): void {
+  const instances = sumByInstance(snapshot, 'cpu_seconds_total', 'mode', (mode) => !idleModes.has(mode));
+  const rates = [...instances].map(([id, sum]) => recording.counter('instanceCpu', id, sum));
+  const { host, memoryWithoutCache } = snapshot.facts as Partial<LxdFacts>;
+  if (!host || host.cpus === 0) return;
+  const busy = sumSamples(snapshot, 'node_cpu_seconds_total', ['mode'], ([mode]) =>
+    idleModes.has(mode) ? undefined : '',
+  ).get('');
+  if (busy) return void recording.counter('serverCpu', host.member, { ...busy, total: busy.total / host.cpus });
+  const known = rates.filter((rate) => !Number.isNaN(rate));
+  const hasNoInstance = rates.length === 0 && memoryWithoutCache?.length === 0;
+  if (known.length > 0 || hasNoInstance)
+    recording.gauge('serverCpu', host.member, known.reduce((sum, rate) => sum + rate, 0) / host.cpus);
+}

@@ -1,0 +1,80 @@
+/** The periods that graphs show. */
+export const ranges = {
+  hour: { steps: 60, stepMs: 60_000 },
+  day: { steps: 144, stepMs: 600_000 },
+} as const;
+export type RangeName = keyof typeof ranges;
+
+const { day, hour } = ranges;
+const MINUTES_PER_STEP = day.stepMs / hour.stepMs;
+
+/** The values of a period, oldest first. */
+export interface Trace {
+  /** NaN if a value is unknown. */
+  readonly values: Float32Array;
+  /** Indexes of values that follow a gap which is shorter than a step. */
+  readonly breaks: readonly number[];
+}
+
+/** The last hour of one value by minute, and its last day as means of ten minutes. Its size never changes. */
+export class Ring {
+  /** The minutes, followed by the steps of the day. */
+  readonly #values = new Float32Array(hour.steps + day.steps).fill(Number.NaN);
+  /** The newest minute that was written, counted from the epoch. */
+  #minute = -1;
+  /** Steps of the day in which values resumed after a gap. */
+  #breaks: number[] | undefined;
+
+  /** @param isContinuous whether the value also applies to the minutes since the previous one */
+  write(atMs: number, value: number, isContinuous: boolean): void {
+    const minute = Math.floor(atMs / hour.stepMs);
+    // The clock was set back, or nothing of the past is recent enough.
+    if (minute < this.#minute - 1 || minute - this.#minute > day.steps * MINUTES_PER_STEP) this.#clear(minute);
+    else if (!isContinuous) this.#addBreak(stepOf(minute));
+    // One minute stays empty, so that even the shortest interruption is visible.
+    if (!isContinuous && minute - this.#minute <= 1) this.#setMinute(minute - 1, Number.NaN);
+    for (let skipped = this.#minute + 1; skipped < minute; skipped++)
+      this.#setMinute(skipped, isContinuous ? value : Number.NaN);
+    this.#setMinute(Math.max(minute, this.#minute), value);
+  }
+
+  /** @param current the value that still applies after the last write; NaN if there is none */
+  read(range: RangeName, nowMs: number, current: number): Trace {
+    const { stepMs, steps } = ranges[range];
+    const [offset, newest] = range === 'hour' ? [0, this.#minute] : [hour.steps, stepOf(this.#minute)];
+    const first = Math.floor(nowMs / stepMs) - steps + 1;
+    const values = new Float32Array(steps);
+    for (let i = 0; i < steps; i++) {
+      const step = first + i;
+      if (step > newest) values[i] = current;
+      else values[i] = step > newest - steps ? (this.#values[offset + (step % steps)] as number) : Number.NaN;
+    }
+    return { values, breaks: range === 'day' ? (this.#breaks ?? []).map((step) => step - first) : [] };
+  }
+
+  #clear(minute: number): void {
+    this.#values.fill(Number.NaN);
+    this.#breaks = undefined;
+    this.#minute = minute;
+  }
+
+  #addBreak(step: number): void {
+    this.#breaks = [...(this.#breaks ?? []).filter((other) => other > step - day.steps && other !== step), step];
+  }
+
+  #setMinute(minute: number, value: number): void {
+    this.#values[minute % hour.steps] = value;
+    if (minute < this.#minute) return;
+    this.#minute = minute;
+    let [sum, count] = [0, 0];
+    for (let earlier = stepOf(minute) * MINUTES_PER_STEP; earlier <= minute; earlier++) {
+      const known = this.#values[earlier % hour.steps] as number;
+      if (Number.isNaN(known)) continue;
+      sum += known;
+      count++;
+    }
+    this.#values[hour.steps + (stepOf(minute) % day.steps)] = sum / count;
+  }
+}
+
+const stepOf = (minute: number): number => Math.floor(minute / MINUTES_PER_STEP);

@@ -1,0 +1,130 @@
+import { type FactsView, factsView } from '../engine/insight.ts';
+import type { Snapshot } from '../engine/snapshot.ts';
+import type { TargetView } from '../engine/target.ts';
+import { instanceName, knownInstances } from '../model/index-of-instances.ts';
+import { hasGraph, type Measure } from './measures.ts';
+import { readers } from './readers.ts';
+import type { Recording } from './recording.ts';
+import { type RangeName, ranges, type Trace } from './ring.ts';
+import { Series } from './series.ts';
+import { recordTotals } from './totals.ts';
+
+/** The series that one read of a target has provided. */
+interface Round {
+  readonly number: number;
+  /** Identifies the snapshot without keeping it in memory. */
+  readonly takenAt: number | undefined;
+  readonly series: Series[];
+}
+
+const DAY_MS = ranges.day.steps * ranges.day.stepMs;
+const PRUNE_INTERVAL_MS = 600_000;
+const TOTALS = 'totals';
+
+/** The current values that the pages show, and their last hour and day. */
+export class Usage {
+  readonly #series = new Map<Measure, Map<string, Series>>();
+  /** By source and target. */
+  #rounds = new Map<string, Round>();
+  #roundCount = 0;
+  #prunedAtMs = 0;
+
+  /** Takes the values of the snapshots that are new. Those of targets that do not answer become unknown. */
+  record(views: readonly TargetView[], nowMs: number): void {
+    const previous = this.#rounds;
+    this.#rounds = new Map();
+    for (const { ageSeconds = 0, snapshot, source, target, up } of views) {
+      const [key, read] = [`${source} ${target}`, readers[source]];
+      if (!up || !snapshot || !read) continue;
+      const round = previous.get(key);
+      if (round?.takenAt === snapshot.takenAt) this.#rounds.set(key, round);
+      else read(snapshot, this.#startRound(key, nowMs - 1000 * ageSeconds, snapshot));
+    }
+    for (const [key, round] of previous) if (key !== TOTALS && this.#rounds.get(key) !== round) interruptRest(round);
+    const facts = factsView(views);
+    recordTotals(facts, this, this.#startRound(TOTALS, nowMs));
+    interruptRest(previous.get(TOTALS));
+    if (Math.abs(nowMs - this.#prunedAtMs) >= PRUNE_INTERVAL_MS) this.#prune(facts, nowMs);
+  }
+
+  /** Undefined if the value is not known at present. */
+  now(measure: Measure, id: string): number | undefined {
+    const value = this.#series.get(measure)?.get(id)?.current;
+    return Number.isNaN(value) ? undefined : value;
+  }
+
+  /** Undefined if the value has not been reported within the last day. */
+  trace(measure: Measure, id: string, range: RangeName, nowMs: number): Trace | undefined {
+    return this.#series.get(measure)?.get(id)?.trace(range, nowMs);
+  }
+
+  has(measure: Measure, id: string): boolean {
+    return this.#series.get(measure)?.has(id) === true;
+  }
+
+  ids(measure: Measure): Iterable<string> {
+    return this.#series.get(measure)?.keys() ?? [];
+  }
+
+  /** The ids with the highest current values, highest first. */
+  top(measure: Measure, count: number): readonly string[] {
+    const top: { readonly id: string; readonly value: number }[] = [];
+    for (const [id, { current: value }] of this.#series.get(measure) ?? []) {
+      if (!(value > (top[count - 1]?.value ?? -1))) continue;
+      top.splice(top.findLastIndex((other) => other.value >= value) + 1, 0, { id, value });
+      top.length = Math.min(top.length, count);
+    }
+    return top.map(({ id }) => id);
+  }
+
+  /** Replaces the past of every known value. @param pastOf returns one value per minute up to now, NaN for gaps */
+  restore(pastOf: (measure: Measure, id: string, current: number) => ArrayLike<number>): void {
+    for (const [measure, byId] of this.#series)
+      for (const [id, series] of hasGraph(measure) ? byId : [])
+        if (!Number.isNaN(series.current)) series.restore(pastOf(measure, id, series.current));
+  }
+
+  #startRound(key: string, atMs: number, snapshot?: Snapshot): Recording {
+    const round: Round = { number: ++this.#roundCount, takenAt: snapshot?.takenAt, series: [] };
+    this.#rounds.set(key, round);
+    const open = (measure: Measure, id: string): Series => {
+      const series = this.#series.get(measure)?.get(id) ?? this.#create(measure, id);
+      series.round = round.number;
+      round.series.push(series);
+      return series;
+    };
+    return {
+      gauge: (measure, id, value) => void (value !== undefined && open(measure, id).set(atMs, value)),
+      counter(measure, id, { parts, total }, per) {
+        const series = open(measure, id);
+        series.count({ atMs, total, parts, per });
+        return series.current;
+      },
+    };
+  }
+
+  #create(measure: Measure, id: string): Series {
+    const series = new Series(hasGraph(measure));
+    const byId = this.#series.get(measure) ?? new Map<string, Series>();
+    // A substring would keep the whole metrics text in memory.
+    this.#series.set(measure, byId.set(Buffer.from(id).toString(), series));
+    return series;
+  }
+
+  /** Removes the values of deleted instances, and all that have been unknown for a day. */
+  #prune(facts: FactsView, nowMs: number): void {
+    this.#prunedAtMs = nowMs;
+    const instances = knownInstances(facts);
+    const names = instances && new Set(instances.map(instanceName));
+    for (const [measure, byId] of this.#series)
+      for (const [id, { atMs, current }] of byId) {
+        const isDeleted = measure.startsWith('instance') && names?.has(id) === false;
+        if (Number.isNaN(current) && (isDeleted || nowMs - atMs > DAY_MS)) byId.delete(id);
+      }
+  }
+}
+
+/** Interrupts the series of a round that no later round has provided. */
+function interruptRest(round: Round | undefined): void {
+  for (const series of round?.series ?? []) if (series.round === round?.number) series.interrupt();
+}

@@ -1,0 +1,80 @@
+import { expect, test } from 'vitest';
+import type { TargetView } from '../../src/engine/target.ts';
+import { listSamples } from '../../src/usage/samples.ts';
+import { Usage } from '../../src/usage/usage.ts';
+
+const START = Date.UTC(2026, 0, 1);
+
+function textsOf(lines: readonly string[]) {
+  const names = new Set(lines.map((line) => line.replace(/[{ ].*/s, '')));
+  const family = (name: string) => {
+    const own = lines.filter((line) => line.replace(/[{ ].*/s, '') === name);
+    const header = { name, type: 'gauge', help: '' } as const;
+    return [name, { header, series: own.length, chunks: [Buffer.from(`${own.join('\n')}\n`)] }] as const;
+  };
+  return [new Map([...names].map(family))];
+}
+
+const viewOf = (source: string, target: string, minute: number, lines: readonly string[], facts = {}): TargetView => {
+  const snapshot = { source, target, takenAt: minute, durationSeconds: 0, outcomes: [], texts: textsOf(lines), facts };
+  return { source, target, up: true, ageSeconds: 0, snapshot, lastCycle: snapshot, errorCounts: new Map() };
+};
+
+const member = (name: string, minute: number, lines: readonly string[]) =>
+  viewOf('incus', name, minute, lines, { host: { member: name, cpus: 4, memoryTotalBytes: 8, memoryUsedBytes: 2 } });
+const cpu = (mode: string, seconds: number) =>
+  `incus_cpu_seconds_total{mode="${mode}",name="a",project="p"} ${seconds}`;
+
+function record(...minutes: readonly (readonly TargetView[])[]): Usage {
+  const usage = new Usage();
+  for (const [minute, views] of minutes.entries()) usage.record(views, START + 60_000 * minute);
+  return usage;
+}
+
+test('a label value that looks like other labels stays one value', () => {
+  const lines = [String.raw`m{device="x\",name=\"b\\",name="a b\n"} 1`, 'm{device=",name="} 2', 'm 3', 'm{a="1"} NaN'];
+  expect(listSamples({ texts: textsOf(lines) }, 'm', ['device', 'name'])).toEqual([
+    { labels: { device: 'x",name="b\\', name: 'a b\n' }, value: 1 },
+    { labels: { device: ',name=', name: '' }, value: 2 },
+    { labels: { device: '', name: '' }, value: 3 },
+  ]);
+});
+
+test('idle time, loopback and the bridges of a guest are no usage', () => {
+  const received = (device: string, n: number) =>
+    `incus_network_receive_bytes_total{device="${device}",name="a",project="p"} ${n}`;
+  const lines = (n: number) => [
+    ...['user', 'system', 'idle'].map((mode) => cpu(mode, n)),
+    ...['eth0', 'lo', 'docker0'].map((device) => received(device, n)),
+  ];
+  const usage = record([member('m1', 0, lines(0))], [member('m1', 1, lines(60))]);
+  expect(usage.now('instanceCpu', 'p/a')).toBe(2);
+  expect(usage.now('instanceReceive', 'p/a')).toBe(1);
+  expect(usage.now('serverCpu', 'm1')).toBe(0.5);
+});
+
+test('an instance that has stopped has no usage, and one that has moved keeps it', () => {
+  const before = [0, 1].map((minute) => [member('m1', minute, [cpu('user', 60 * minute)]), member('m2', minute, [])]);
+  const after = (lines: readonly string[]) => record(...before, [member('m1', 2, []), member('m2', 2, lines)]);
+  expect(after([]).now('instanceCpu', 'p/a')).toBeUndefined();
+  expect(after([cpu('user', 120)]).now('instanceCpu', 'p/a')).toBe(1);
+});
+
+test('a target that does not answer has no values, and makes the totals partial', () => {
+  const [m1, m2] = [member('m1', 0, []), member('m2', 0, [])];
+  expect(record([m1, m2]).now('totalMemory', '')).toBe(4);
+  const usage = record([m1, m2], [m1, { ...m2, up: false }]);
+  expect(usage.now('serverMemory', 'm2')).toBeUndefined();
+  expect([usage.now('totalMemory', ''), usage.now('totalMemory', 'partial')]).toEqual([undefined, 2]);
+});
+
+test('the values of deleted instances are freed', () => {
+  const listed = (minute: number) => viewOf('incus', 'instances', minute, [], { instances: [] });
+  const later = Array.from({ length: 10 }, (_, i) => [member('m1', i + 1, []), listed(i + 1)]);
+  expect([...record([member('m1', 0, [cpu('user', 1)])], ...later).ids('instanceCpu')]).toEqual([]);
+});
+
+test('lists the highest values', () => {
+  const bmc = (watts: number) => viewOf('bmc', `s${watts}`, 0, [`bmc_power_consumption_watts ${watts}`]);
+  expect(record([3, 9, 1, 7, 8].map(bmc)).top('serverPower', 3)).toEqual(['s9', 's8', 's7']);
+});
