@@ -23,9 +23,12 @@
 # TLS and basic authentication of the HTTP server, in the format of the Prometheus exporter toolkit.
 # web_config_file: …
 
-# Addresses of Grafana, Prometheus and Alertmanager. The keys for TLS and authentication apply to requests of
-# rackwatch to Prometheus and Alertmanager.
+# Addresses of rackwatch, Grafana, Prometheus and Alertmanager. The keys for TLS and authentication apply to
+# requests of rackwatch to Prometheus and Alertmanager.
 # links:
+
+  # Address at which people open rackwatch, for links in notifications and dashboards.
+  # rackwatch: …
 
   # Address of Grafana for links on the status page: https://grafana.example.net.
   # grafana: …
@@ -70,6 +73,10 @@
   # The bearer token from the environment: `{ env: NAME }`.
   # token:
     # env: …
+
+# Receivers of notifications, one per entry: `- ntfy: { url_file: secrets/ntfy.url }`. `rackwatch configure`
+# writes the configuration of Alertmanager from this list; rackwatch itself sends nothing.
+# notify: …
 
 # Logging: JSON lines on standard error.
 # log:

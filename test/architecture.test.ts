@@ -54,7 +54,9 @@ describe('imports', () => {
     const { length } = dynamic.get('src/cli/run.ts') ?? [];
     expect(length).toBeGreaterThan(5);
     expect(
-      imports.get('src/cli/run.ts')?.filter((path) => !/\/(commands|help|options|errors|sighup)\.ts$/.test(path)),
+      imports
+        .get('src/cli/run.ts')
+        ?.filter((path) => !/\/(commands|default-config|help|messages|options|errors|sighup)\.ts$/.test(path)),
     ).toEqual([]);
   });
 });
@@ -68,8 +70,9 @@ const FACTS = 'sources/*/facts.ts';
 const layers: Readonly<Record<string, readonly string[] | 'all earlier'>> = {
   'version.ts': [],
   'foreign-errors.ts': [],
+  'self-signed.ts': [],
   engine: ['foreign-errors.ts'],
-  demo: ['engine'],
+  demo: ['self-signed.ts', 'engine'],
   protocols: ['abort', 'clock', 'errors', 'event-loop'].map((name) => `engine/${name}.ts`),
   config: ['foreign-errors.ts', 'engine', 'protocols'],
   sources: ['engine', 'protocols', 'config'],

@@ -5,7 +5,7 @@ import type { AddressInfo, Server } from 'node:net';
 import { createServer } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
-import { createIdentity } from '../src/demo/certificate.ts';
+import { createIdentity } from '../src/self-signed.ts';
 import { freePort } from './support/free-port.ts';
 
 const program = fileURLToPath(new URL('../dist/healthy.js', import.meta.url));

@@ -7,8 +7,8 @@ export interface Command {
   /** Completes the sentence "Exits with 1 if …". */
   readonly failureCondition?: string;
   readonly optionNames?: readonly OptionName[];
-  /** Each of them must also be listed in `optionNames`. */
-  readonly requiredOptions?: readonly OptionName[];
+  /** Whether the command cannot run without a configuration, so that `--config` has a default. */
+  readonly needsConfig?: true;
   readonly argument?: Argument;
 }
 
@@ -29,33 +29,42 @@ const definitions = {
   },
   init: {
     help: 'read an LXD or Incus server and write a configuration for it and for Ceph, OVN, FRR and BMCs',
-    extraHelp: 'If the file exists, only new sources are added to it.',
+    extraHelp:
+      'With a trust token, it creates its own key. It asks who gets notifications, and then runs configure. If the file exists, it uses the access in it and adds what is new.',
     failureCondition: 'the server cannot be read or the file cannot be written',
-    optionNames: ['config', 'endpoint', 'certificate', 'key', 'bmc', 'yes'],
+    optionNames: ['config', 'token', 'endpoint', 'certificate', 'key', 'bmc', 'yes'],
+  },
+  configure: {
+    help: 'write the files of Prometheus, Alertmanager and Grafana from the configuration',
+    extraHelp:
+      'Run it again after a change of notify, links, limits or a secret. It never overwrites a file that was edited, and writes the new version to NAME.new.',
+    failureCondition: 'a file cannot be written, or an edited file lacks a change',
+    optionNames: ['config', 'for'],
+    needsConfig: true,
   },
   check: {
     help: 'validate a configuration and the files that it refers to, without network access',
     failureCondition: 'there is a problem; each is printed as FILE:line:column: path: message',
     optionNames: ['config', 'strict'],
-    requiredOptions: ['config'],
+    needsConfig: true,
   },
   doctor: {
     help: 'read every target once, and report failed connections, missing rights, unmatched names and the impact of the next failure',
     failureCondition: 'a target is not reached, a collector fails or a name matches nothing',
     optionNames: ['config', 'source', 'json'],
-    requiredOptions: ['config'],
+    needsConfig: true,
   },
   dump: {
     help: 'read every target once and print the metrics',
     failureCondition: 'a collector failed',
     optionNames: ['config', 'source'],
-    requiredOptions: ['config'],
+    needsConfig: true,
   },
   serve: {
     help: 'serve /metrics and the status page until SIGTERM; SIGHUP reloads the configuration',
     failureCondition: 'the server cannot start',
     optionNames: ['config', 'listen', 'source'],
-    requiredOptions: ['config'],
+    needsConfig: true,
   },
   accept: {
     help: 'accept a known fault until a date or the absence of missing things, or list both',
@@ -65,7 +74,7 @@ const definitions = {
       'the running rackwatch has not seen the fault within a day, the name is ambiguous, or no missing thing matches',
     optionNames: ['config', 'until', 'revoke', 'name', 'kind', 'target', 'source', 'all'],
     argument: { name: 'CHECK THING', optional: true, words: 2 },
-    requiredOptions: ['config'],
+    needsConfig: true,
   },
   preflight: {
     help: 'check whether a member can be rebooted now, and list the reasons if not',

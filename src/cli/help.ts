@@ -17,15 +17,13 @@ export function formatOption(name: OptionName): string {
   return value === undefined ? `--${name}` : `--${name} ${choices?.join('|') ?? value}`;
 }
 
-/** For example `check --config FILE [--strict]` */
-export function synopsisOf(name: string, { argument, requiredOptions = [], optionNames = [] }: Command): string {
+/** For example `check [--config FILE] [--strict]` */
+export function synopsisOf(name: string, { argument, optionNames = [] }: Command): string {
   const placeholder = argument?.choices && name !== 'help' ? argument.choices().join('|') : argument?.name;
   return [
     name,
     ...(placeholder === undefined ? [] : [argument?.optional ? `[${placeholder}]` : placeholder]),
-    ...optionNames.map((option) =>
-      requiredOptions.includes(option) ? formatOption(option) : `[${formatOption(option)}]`,
-    ),
+    ...optionNames.map((option) => `[${formatOption(option)}]`),
   ].join(' ');
 }
 

@@ -1,101 +1,110 @@
 import { existsSync } from 'node:fs';
-import { basename, dirname, relative, resolve } from 'node:path';
-import { isMap, parseDocument, type YAMLMap } from 'yaml';
+import { dirname, resolve } from 'node:path';
+import { loadConfig } from '../config/load.ts';
 import { migrateKeys } from '../config/old-keys.ts';
 import { readYaml, validate } from '../config/problems.ts';
-import { configSchema } from '../config/schema.ts';
+import { type Config, configSchema } from '../config/schema.ts';
 import { insights } from '../insights/index.ts';
 import { readText } from '../protocols/text-file.ts';
 import { sources } from '../sources/index.ts';
+import { configureFolder, hasForeignAlerts } from './configure/folder.ts';
+import { describeWaysToStart } from './configure/instructions.ts';
+import { describeReceivers, listReceivers } from './configure/receivers.ts';
+import { describeSite } from './configure/site.ts';
+import { describeOutcomes } from './configure/written-files.ts';
+import { DEFAULT_CONFIG, SERVICE_FOLDER } from './default-config.ts';
 import { chooseAccess } from './init/access.ts';
-import { discoverBmcs, expandAddressRange } from './init/discover-bmc.ts';
-import { discoverCeph } from './init/discover-ceph.ts';
-import { discoverLxd } from './init/discover-lxd.ts';
-import { discoverOvn } from './init/discover-ovn.ts';
-import { checkWritable, copyKeys, createFolders, replaceFile } from './init/files.ts';
+import { askForReceivers } from './init/ask-notify.ts';
+import { discover, offerOvnKeys, offerRoles } from './init/discover.ts';
+import { expandAddressRange } from './init/discover-bmc.ts';
+import { checkWritable, copyKeys, createSecretsFolder, prepareStateFile, saveSecret } from './init/files.ts';
+import { mergeConfig } from './init/merge.ts';
+import { askForOwnAddress } from './init/own-address.ts';
+import { type Probes, systemProbes } from './init/probes.ts';
 import { acceptDefaults, askUser, type Prompt } from './init/prompt.ts';
-import { proposeLinks } from './init/propose-links.ts';
-import { readRoles } from './init/read-roles.ts';
-import { type Discovery, describeDiscovery, frrSettings, renderConfig } from './init/render.ts';
-import { stripBrackets } from './listen-address.ts';
+import { type Discovery, renderConfig, type Settings } from './init/render.ts';
+import { describeDiscovery } from './init/summary.ts';
 import type { CliOptions } from './options.ts';
-
-const DISCOVERY_TIMEOUT_MS = 60_000;
+import { replaceFile } from './replace-file.ts';
+import { suggestCommand } from './suggest-command.ts';
 
 /** Discovers an LXD or Incus cluster with its Ceph, OVN, routers and BMCs, and writes or extends a configuration. */
 export async function init(options: CliOptions): Promise<number> {
-  const file = options.config ?? 'rackwatch.yaml';
-  checkWritable(file);
-  const oldText = existsSync(file) ? readText(file) : undefined;
-  if (oldText !== undefined) validateText(oldText, file);
-  const bmcAddresses = options.bmc === undefined ? [] : expandAddressRange(options.bmc);
-  const prompt = options.yes ? acceptDefaults(process.stdout) : askUser(process.stdin, process.stdout);
+  const prompt = (options.yes ? acceptDefaults : askUser)(process.stdin, process.stdout);
   try {
-    const discovery = await proposeRoles(await discover(await chooseAccess(options, prompt), bmcAddresses), prompt);
-    const newText = renderConfig(copyKeys(discovery, dirname(resolve(file))));
-    const { added, text } = oldText === undefined ? { added: [], text: newText } : addSources(oldText, newText);
-    validateText(text, file);
-    if (text !== oldText) replaceFile(file, text);
-    const summary =
-      oldText === undefined ? `Written: ${[file, ...createFolders(file)].join(', ')}` : describeMerge(file, added);
-    process.stdout.write(
-      `${describeDiscovery(discovery)}\n${summary}. Next: ${programName()} doctor --config ${file}\n`,
-    );
+    process.stdout.write(`${(await setUp(options, prompt, systemProbes)).join('\n')}\n`);
+    return 0;
   } finally {
     prompt.close();
   }
-  return 0;
 }
 
-/** Validates a configuration, which may use the keys of earlier releases. @throws ConfigError */
-function validateText(text: string, file: string): void {
+/** @returns the lines of the summary */
+export async function setUp(options: CliOptions, prompt: Prompt, probes: Probes): Promise<readonly string[]> {
+  const file = options.config ?? DEFAULT_CONFIG;
+  const folder = dirname(resolve(file));
+  checkWritable(file);
+  const old = existsSync(file) ? loadConfig(file, sources, insights) : undefined;
+  const bmcAddresses = options.bmc === undefined ? [] : expandAddressRange(options.bmc);
+  const access = await chooseAccess(options, prompt, folder, old);
+  let discovery = await discover({ access, bmcAddresses, folder, probes });
+  if (!old?.sources['ovn']) discovery = await offerOvnKeys(discovery, prompt, folder);
+  if (!old?.sources['frr']) discovery = await offerRoles(discovery, prompt);
+  const needsStateFile = !old || (access.isNew && old.expectations.state_file === undefined);
+  const settings = {
+    ...(await askForNotifications(prompt, folder, old)),
+    ...(needsStateFile && { expectations: { state_file: prepareStateFile(folder) } }),
+  };
+  const result = writeConfig(file, copyKeys(discovery, folder), settings);
+  const config = loadConfig(file, sources, insights);
+  return [
+    ...describeDiscovery(discovery, config, file),
+    '',
+    result,
+    ...(settings.listen
+      ? [`! Every host that reaches ${settings.listen} can read the pages. web_config_file adds a login.`]
+      : []),
+    ...finishFolder(file, config),
+  ];
+}
+
+async function askForNotifications(prompt: Prompt, folder: string, old: Config | undefined): Promise<Settings> {
+  if (old?.notify.length) return {};
+  const notify = await askForReceivers(prompt, (name, value) => saveSecret(folder, name, value));
+  if (notify.length === 0) return {};
+  if (old?.links.rackwatch !== undefined) return { notify };
+  return { ...(await askForOwnAddress(prompt, old?.listen ?? '127.0.0.1:9947', old?.hosts ?? [])), notify };
+}
+
+/** @returns a sentence about the change */
+function writeConfig(file: string, discovery: Discovery, settings: Settings): string {
+  const newText = renderConfig(discovery, settings);
+  const merged = existsSync(file) ? mergeConfig(readText(file), newText, settings, discovery) : undefined;
+  if (merged?.added.length === 0) return `${file} already has these sources and was not changed.`;
+  const text = merged?.text ?? newText;
+  // The file may use the keys of earlier releases.
   const yaml = readYaml(text, file);
   validate(configSchema(sources, insights), yaml, migrateKeys(yaml.value).value);
+  replaceFile(file, text);
+  if (merged) return `Added to ${file}: ${merged.added.join(', ')}.`;
+  createSecretsFolder(dirname(file));
+  return `Written: ${file}.`;
 }
 
-/** Program name for suggested commands: `rackwatch` if it is installed, otherwise `node …/main.js`. */
-const programName = ([, program = ''] = process.argv): string =>
-  basename(program) === 'main.js' ? `node ${relative('.', program)}` : 'rackwatch';
-
-/** Adds missing sources to a configuration. Existing text, including comments, is kept. */
-function addSources(oldText: string, newText: string): { text: string; added: readonly string[] } {
-  const document = parseDocument(oldText);
-  const oldSources = document.get('sources');
-  const discoveredSources = parseDocument(newText).get('sources') as YAMLMap;
-  const added = discoveredSources.items.filter(({ key }) => !isMap(oldSources) || !oldSources.has(String(key)));
-  if (isMap(oldSources)) oldSources.items.push(...added);
-  else document.set('sources', discoveredSources);
-  return {
-    text: added.length > 0 ? document.toString({ lineWidth: 0 }) : oldText,
-    added: added.map(({ key }) => String(key)),
-  };
-}
-
-const describeMerge = (file: string, added: readonly string[]): string =>
-  added.length === 0
-    ? `${file} already has these sources and was not changed`
-    : `Added to ${file}: ${added.join(', ')}`;
-
-/** Proposes roles for BGP peers. This runs vtysh in the router containers, so the user is asked first. */
-async function proposeRoles(discovery: Discovery, prompt: Prompt): Promise<Discovery> {
-  if (discovery.lxd.routers.length === 0) return discovery;
-  const names = discovery.lxd.routers.map(({ name }) => name).join(', ');
-  const question = `Run vtysh in ${names} (show commands only) to propose roles for their BGP peers?`;
-  if (!(await prompt.confirm(question, 'Yes (--yes).'))) return discovery;
-  return { ...discovery, roles: await readRoles(frrSettings(discovery)) };
-}
-
-async function discover(access: Discovery['access'], bmcAddresses: readonly string[]): Promise<Discovery> {
-  const signal = AbortSignal.timeout(DISCOVERY_TIMEOUT_MS);
-  const lxd = await discoverLxd(access, signal, bmcAddresses.length > 0);
-  const members = lxd.members.flatMap(({ name, url }) =>
-    url.startsWith('https:') ? [{ name, host: stripBrackets(new URL(url).hostname) }] : [],
-  );
-  const [ceph, ovn, bmcs] = await Promise.all([
-    discoverCeph(members, signal),
-    discoverOvn(lxd.northbound),
-    discoverBmcs(bmcAddresses, lxd.membersByBoardUuid, signal),
-  ]);
-  const links = proposeLinks({ ...lxd, storage: ceph.addresses, bmcs: bmcs.map(({ address }) => address) });
-  return { access, lxd, ceph, ovn, bmcs, links };
+/** Writes the files of the other programs, unless the folder has some from elsewhere. @returns the next steps */
+function finishFolder(file: string, config: Config): readonly string[] {
+  const folder = dirname(resolve(file));
+  const start = folder === SERVICE_FOLDER ? 'sudo systemctl restart rackwatch' : suggestCommand('serve', file);
+  const next = [`Next: ${start}`, `Then open ${describeSite(config).url}/`];
+  if (hasForeignAlerts(folder))
+    return [`alerts/ is kept. ${suggestCommand('configure', file)} writes its files from notify:.`, '', ...next];
+  return [
+    ...describeOutcomes(configureFolder(file, config), folder),
+    ...describeReceivers(listReceivers(config.notify)),
+    '',
+    ...next,
+    '',
+    'Notifications need Prometheus and Alertmanager.',
+    ...describeWaysToStart(file),
+  ];
 }

@@ -16,6 +16,14 @@ export function splitAddress(address: string): { host: string; port: number } {
   return { host: stripBrackets(address.slice(0, colon)), port: Number(address.slice(colon + 1)) };
 }
 
+export const bracketIPv6 = (host: string): string => (host.includes(':') ? `[${host}]` : host);
+
+/** `HOST:PORT` at which a program on this machine reaches a server that listens on `listen`. */
+export function localAddressOf(listen: string): string {
+  const { host, port } = splitAddress(listen);
+  return `${['', '::', '0.0.0.0'].includes(host) ? '127.0.0.1' : bracketIPv6(host)}:${port}`;
+}
+
 /** Returns the IP address in `listen` if no interface has it yet, as with a virtual IP. Ignores host names. */
 export function findMissingAddress(listen: string): string | undefined {
   const [address = ''] = splitAddress(listen).host.split('%');

@@ -12,15 +12,22 @@ interface Option {
 }
 
 export const options = {
-  config: { type: 'string', value: 'FILE', help: 'configuration file' },
+  config: { type: 'string', value: 'FILE', help: 'configuration file; where one is needed, rackwatch.yaml by default' },
   listen: { type: 'string', value: 'HOST:PORT', help: 'address to listen on, instead of the configured one' },
   strict: { type: 'boolean', help: 'treat warnings as errors' },
   source: { type: 'string', multiple: true, value: 'NAME', help: 'only this source; can be repeated' },
   json: { type: 'boolean', help: 'print JSON' },
+  token: { type: 'string', value: 'TOKEN', help: 'trust token of LXD or Incus; - reads it from standard input' },
   endpoint: { type: 'string', value: 'URL', help: 'LXD or Incus server: https://HOST:PORT or unix:///PATH' },
   certificate: { type: 'string', value: 'FILE', help: 'client certificate that the server trusts' },
   key: { type: 'string', value: 'FILE', help: 'private key of the client certificate' },
   bmc: { type: 'string', value: 'RANGE', help: 'addresses to search for BMCs: 192.0.2.11-13 or 192.0.2.0/27' },
+  for: {
+    type: 'string',
+    value: 'SETUP',
+    choices: ['compose', 'debian', 'existing'],
+    help: 'Docker Compose (default), the packages of Debian in /etc, or programs that you already run',
+  },
   yes: { type: 'boolean', help: 'accept every proposed answer' },
   name: { type: 'string', value: 'NAME', help: 'name of the missing thing' },
   kind: { type: 'string', value: 'KIND', help: 'all missing things of a kind, such as osd' },

@@ -1,5 +1,7 @@
+import { suggest } from '../config/messages.ts';
 import { describeError } from '../engine/errors.ts';
 import { type Command, type CommandName, commands, isCommand } from './commands.ts';
+import { DEFAULT_CONFIG, findConfig } from './default-config.ts';
 import { commandHelp, help, overview, showVersion } from './help.ts';
 import { type CliOptions, type OptionName, parseCommandLine } from './options.ts';
 
@@ -13,6 +15,7 @@ const loaders: Readonly<Record<CommandName, () => Promise<CommandHandler>>> = {
   accept: async () => (await import('./accept.ts')).accept,
   check: async () => (await import('./check.ts')).check,
   completion: async () => (await import('./completion.ts')).completion,
+  configure: async () => (await import('./configure.ts')).configure,
   demo: async () => (await import('./demo.ts')).demo,
   doctor: async () => (await import('./doctor.ts')).doctor,
   dump: async () => (await import('./dump.ts')).dump,
@@ -38,7 +41,8 @@ export async function runCli(args: readonly string[]): Promise<number> {
   const [name = '', ...words] = positionals;
   if (values.help) return help(values, name);
   if (values.version) return showVersion();
-  if (!isCommand(name)) return usageError(name === '' ? 'no command given' : `unknown command: ${name}`);
+  if (name === '') return usageError('no command given');
+  if (!isCommand(name)) return usageError(`unknown command: ${name}${suggest(name, Object.keys(commands))}`);
   const problem = findUsageError(name, commands[name], words, values);
   return problem === undefined ? runCommand(name, values, words) : usageError(problem, name);
 }
@@ -49,7 +53,7 @@ function findUsageError(
   words: readonly string[],
   values: CliOptions,
 ): string | undefined {
-  const { argument, requiredOptions = [], optionNames = [] } = command;
+  const { argument, optionNames = [] } = command;
   const [word] = words;
   const unexpected = words.slice(argument ? (argument.words ?? 1) : 0);
   if (unexpected.length > 0) return `unexpected argument: ${unexpected.join(' ')}`;
@@ -59,9 +63,7 @@ function findUsageError(
     return `${name}: ${word} is not one of ${choices.join(', ')}`;
   const usedOptions = Object.keys(values) as OptionName[];
   const unknownOption = usedOptions.find((option) => !optionNames.includes(option));
-  if (unknownOption) return `${name} has no option --${unknownOption}`;
-  const missingOption = requiredOptions.find((option) => !usedOptions.includes(option));
-  return missingOption && `${name} needs --${missingOption}`;
+  return unknownOption && `${name} has no option --${unknownOption}`;
 }
 
 async function runCommand(name: CommandName, values: CliOptions, words: readonly string[]): Promise<number> {
@@ -69,18 +71,28 @@ async function runCommand(name: CommandName, values: CliOptions, words: readonly
   process.stdout.on('error', () => name === 'serve' || process.exit(0));
   try {
     const run = await loaders[name]();
-    return await run(values, ...words);
+    return await run(commands[name].needsConfig ? withConfig(values) : values, ...words);
   } catch (error) {
-    process.stderr.write(`${isConfigError(error) ? error.message : `rackwatch: ${describeError(error)}`}\n`);
+    printError(`${isConfigError(error) ? error.message : `rackwatch: ${describeError(error)}`}\n`);
     return 1;
   }
 }
+
+function withConfig(values: CliOptions): CliOptions {
+  const config = values.config ?? findConfig();
+  if (config === undefined)
+    throw new Error(`${DEFAULT_CONFIG} does not exist: run rackwatch init, or name the file with --config`);
+  return { ...values, config };
+}
+
+/** Messages quote wrong arguments, and one of them may be a trust token, which is a JSON object in base64. */
+const printError = (text: string) => process.stderr.write(text.replaceAll(/\beyJ[\w+/=-]{16,}/g, '<token>'));
 
 /** Checks `name` instead of `instanceof`: importing the class would load `yaml` for every command. */
 const isConfigError = (error: unknown): error is Error => error instanceof Error && error.name === 'ConfigError';
 
 /** @param name the command whose usage is printed; without it, all commands are listed */
 function usageError(reason: string, name?: CommandName): number {
-  process.stderr.write(`rackwatch: ${reason}\n\n${name ? commandHelp(name) : overview()}`);
+  printError(`rackwatch: ${reason}\n\n${name ? commandHelp(name) : overview()}`);
   return USAGE_ERROR;
 }

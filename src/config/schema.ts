@@ -6,6 +6,7 @@ import { expectationsConfig } from './expectations.ts';
 import { checkAccess, identityKeys, passwordKeys, serverTrustKeys, tokenKeys } from './http-access.ts';
 import { limitsConfig } from './limits.ts';
 import { notMonitoredConfig } from './not-monitored.ts';
+import { notifyConfig } from './notify.ts';
 import { hasValidPort, invalidPortMessage } from './port.ts';
 import { targetSettings } from './settings.ts';
 import { webUrl } from './web-url.ts';
@@ -53,6 +54,9 @@ export function configSchema(sources: readonly AnySource[], insights: readonly A
       .describe('TLS and basic authentication of the HTTP server, in the format of the Prometheus exporter toolkit.'),
     links: z
       .strictObject({
+        rackwatch: webUrl()
+          .optional()
+          .describe('Address at which people open rackwatch, for links in notifications and dashboards.'),
         grafana: webUrl()
           .optional()
           .describe('Address of Grafana for links on the status page: https://grafana.example.net.'),
@@ -73,8 +77,9 @@ export function configSchema(sources: readonly AnySource[], insights: readonly A
       .superRefine(checkAccess)
       .prefault({})
       .describe(
-        'Addresses of Grafana, Prometheus and Alertmanager. The keys for TLS and authentication apply to requests of rackwatch to Prometheus and Alertmanager.',
+        'Addresses of rackwatch, Grafana, Prometheus and Alertmanager. The keys for TLS and authentication apply to requests of rackwatch to Prometheus and Alertmanager.',
       ),
+    notify: notifyConfig,
     log: z
       .strictObject({
         level: z

@@ -1,6 +1,6 @@
 import { type LayerName, layerNames } from '../config/not-monitored.ts';
 import type { FactsView } from '../engine/insight.ts';
-import { lxdFacts, type StoragePoolFacts } from '../sources/lxd/facts.ts';
+import { lxdFacts, type NetworkFacts, type StoragePoolFacts } from '../sources/lxd/facts.ts';
 import { knownList } from './known-list.ts';
 
 /** The source that can read each layer, and the name of the layer in sentences. */
@@ -31,10 +31,22 @@ export interface LayerSettings {
   readonly notMonitored: readonly LayerName[];
 }
 
-export function listLayers(facts: FactsView, { notMonitored, sources }: LayerSettings): readonly Layer[] {
+/** The storage pools and networks that show which layers the cluster uses. */
+export interface LayerUsers {
+  readonly pools: readonly Pick<StoragePoolFacts, 'driver' | 'name' | 'shared'>[];
+  readonly networks: readonly Pick<NetworkFacts, 'hasBgpPeers' | 'kind' | 'name' | 'project'>[];
+}
+
+export const listLayers = (facts: FactsView, settings: LayerSettings): readonly Layer[] =>
+  listLayersOf(
+    { pools: knownList(facts, lxdFacts, 'pools') ?? [], networks: knownList(facts, lxdFacts, 'networks') ?? [] },
+    settings,
+  );
+
+export function listLayersOf(users: LayerUsers, { notMonitored, sources }: LayerSettings): readonly Layer[] {
   return layerNames.flatMap((layer): Layer[] => {
     const { source, title } = definitions[layer];
-    const evidence = findEvidence(layer, facts);
+    const evidence = findEvidence(layer, users);
     if (evidence === undefined) return [];
     const isRead = source !== undefined && sources.includes(source);
     const coverage = isRead ? 'read' : notMonitored.includes(layer) ? 'declared' : 'unread';
@@ -42,14 +54,14 @@ export function listLayers(facts: FactsView, { notMonitored, sources }: LayerSet
   });
 }
 
-function findEvidence(layer: LayerName, facts: FactsView): string | undefined {
-  const pools = (knownList(facts, lxdFacts, 'pools') ?? []).filter((pool) => layerOfPool(pool) === layer);
+function findEvidence(layer: LayerName, users: LayerUsers): string | undefined {
+  const pools = users.pools.filter((pool) => layerOfPool(pool) === layer);
   if (pools.length > 0)
     return describeUsers(
       'storage pool',
       pools.map(({ name }) => name),
     );
-  const networks = (knownList(facts, lxdFacts, 'networks') ?? []).filter(
+  const networks = users.networks.filter(
     ({ hasBgpPeers, kind }) => (layer === 'ovn' && kind === 'ovn') || (layer === 'bgp' && hasBgpPeers),
   );
   return describeUsers(
@@ -59,7 +71,7 @@ function findEvidence(layer: LayerName, facts: FactsView): string | undefined {
 }
 
 /** Undefined for a pool on the disks of each member. */
-export function layerOfPool({ driver, shared }: StoragePoolFacts): LayerName | undefined {
+export function layerOfPool({ driver, shared }: Pick<StoragePoolFacts, 'driver' | 'shared'>): LayerName | undefined {
   if (['ceph', 'cephfs', 'cephobject'].includes(driver)) return 'ceph';
   if (driver === 'linstor') return 'linstor';
   return shared ? 'external_storage' : undefined;

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createIdentity } from '../../src/demo/certificate.ts';
+import { createIdentity } from '../../src/self-signed.ts';
 import { type Inbox, openInbox } from '../support/labs/inbox.ts';
 import type { Replacements } from './copies.ts';
 

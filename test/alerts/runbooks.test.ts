@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { type Command, commands, isCommand } from '../../src/cli/commands.ts';
+import { commands, isCommand } from '../../src/cli/commands.ts';
 import { parseCommandLine } from '../../src/cli/options.ts';
 import { buildCatalogue } from '../support/catalogue.ts';
 import { labelsOf } from '../support/promql.ts';
@@ -63,8 +63,6 @@ test('runbooks use existing commands and options of rackwatch', () => {
     const [name = ''] = positionals;
     if (!isCommand(name)) throw new Error(`there is no ${call}`);
     expect(commands[name].optionNames).toEqual(expect.arrayContaining(Object.keys(values)));
-    const { requiredOptions = [] }: Command = commands[name];
-    expect(Object.keys(values), call).toEqual(expect.arrayContaining([...requiredOptions]));
   }
 });
 

@@ -3,9 +3,8 @@ import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { createFolders } from '../../src/cli/init/files.ts';
-import { rackwatch } from '../cli/program.ts';
-import { temporaryFile } from '../support/temporary.ts';
+import { configFile, oneSource, rackwatch } from '../cli/program.ts';
+import { runCommand } from '../cli/run-command.ts';
 
 interface Service {
   readonly image?: string;
@@ -113,9 +112,9 @@ test.each(configured)('$name finds $file and all files that it refers to', ({ na
   for (const rules of rule_files) expect(existsSync(hostPathOf(name, file.replace(/[^/]+$/, rules))), rules).toBe(true);
 });
 
-test('a folder from `init` contains the configuration of every service that uses ALERTS_FOLDER', () => {
-  const file = temporaryFile('rackwatch.yaml');
-  createFolders(file);
+test('a folder from `init` contains the configuration of every service that uses ALERTS_FOLDER', async () => {
+  const file = configFile(oneSource);
+  await runCommand('configure', '--config', file);
   const { services: unresolved } = parse(read('docker-compose.yml'), { merge: true }) as typeof compose;
   const users = configured.filter(({ name }) => JSON.stringify(unresolved[name]?.volumes).includes('ALERTS_FOLDER'));
   expect(users.length).toBeGreaterThan(3);

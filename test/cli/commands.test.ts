@@ -1,11 +1,12 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { chmodSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { type CommandName, commands } from '../../src/cli/commands.ts';
 import { httpOnSocket } from '../support/fakes/http-on-socket.ts';
 import { temporaryFile } from '../support/temporary.ts';
-import { configFile, oneSource, rackwatch } from './program.ts';
+import { configFile, main, oneSource, rackwatch } from './program.ts';
 import { runCommand } from './run-command.ts';
 
 const names = Object.keys(commands) as CommandName[];
@@ -49,10 +50,9 @@ test.each(['zsh', 'fish'])('%s completes every command', async (shell) => {
 test.each([
   [[], 'no command given'],
   [['fly'], 'unknown command: fly'],
-  [['serve'], 'serve needs --config'],
+  [['docter'], 'unknown command: docter: did you mean doctor?'],
   [['check', '--config', 'a', 'b'], 'unexpected argument: b'],
   [['check', '--config', 'a', '--listen', 'b:1'], 'check has no option --listen'],
-  [['doctor', '--json'], 'doctor needs --config'],
   [['dump', '--config', 'a', '--json'], 'dump has no option --json'],
   [['serve', '--frob'], "Unknown option '--frob'"],
   [['rehearse'], 'rehearse needs ALERT'],
@@ -76,6 +76,13 @@ test('check accepts a valid file and lists all problems of an invalid one', asyn
     `${bad}:2:1: foo: unknown key`,
     '',
   ]);
+});
+
+test('a command that needs a configuration takes rackwatch.yaml, and `rules` does not', () => {
+  const cwd = dirname(configFile(oneSource));
+  const run = (command: string) => spawnSync(process.execPath, [main, command], { cwd, encoding: 'utf8' }).stdout;
+  expect(run('check')).toContain('rackwatch.yaml: OK\n');
+  expect(run('rules')).toContain('alert: MemberOffline');
 });
 
 test('every command that reads a file names a missing one', async () => {

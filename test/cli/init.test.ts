@@ -8,14 +8,14 @@ import { text as readAll } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { chooseAccess, parseEndpoint } from '../../src/cli/init/access.ts';
-import { discoverOvn, findCredentials } from '../../src/cli/init/discover-ovn.ts';
 import { askUser } from '../../src/cli/init/prompt.ts';
 import { readRoles } from '../../src/cli/init/read-roles.ts';
 import { type Discovery, renderConfig } from '../../src/cli/init/render.ts';
 import { type DemoRack, startDemoRack } from '../../src/demo/index.ts';
 import { shortRunFlags } from '../support/node-flags.ts';
 import { temporaryFile, temporaryFolder } from '../support/temporary.ts';
-import { configFile, main, rackwatch } from './program.ts';
+import { runInit } from './init/run-init.ts';
+import { configFile, main } from './program.ts';
 import { runCommand } from './run-command.ts';
 
 interface LxdAccess {
@@ -37,35 +37,36 @@ const found: Discovery = {
     routers: [{ project: 'infra', name: 'r1' }],
   } as never,
   ceph: { managers: [], monitors: [] } as never,
-  ovn: { northbound: [], southbound: [], tls: undefined },
+  ovn: { northbound: [], southbound: [], answers: false, tls: undefined },
   bmcs: [],
   links: [],
 };
 
 let rack: DemoRack;
 let lxd: LxdAccess;
-let access: readonly string[];
+let access: { readonly endpoint: string; readonly certificate: string; readonly key: string };
 
 beforeAll(async () => {
   rack = await startDemoRack();
   lxd = rack.sources['lxd'] as unknown as LxdAccess;
-  access = ['--endpoint', lxd.endpoints[1] as string, '--certificate', lxd.certificate, '--key', lxd.key_file];
+  access = { endpoint: lxd.endpoints[1] as string, certificate: lxd.certificate, key: lxd.key_file };
 });
 afterAll(() => rack.close());
 
 test('discovers the cluster, the OVN databases and the routers from one endpoint', async () => {
-  const file = temporaryFile('rackwatch.yaml');
-  const { code, stderr, stdout } = await rackwatch('init', '--yes', '--config', file, ...access);
-  expect([code, stderr]).toEqual([0, '']);
+  const northbound = rack.sources['ovn']?.['northbound'] as readonly string[];
+  const databases = Object.fromEntries(northbound.map((remote) => [remote.replace('tcp:', ''), 'tcp' as const]));
+  const { file, output: stdout } = await runInit(access, { databases });
   expect(stdout).toContain('✓ lxd   3 members, LXD 5.21.4\n');
   expect(stdout).toContain('✓ ovn   3 northbound servers, 0 southbound\n');
-  expect(stdout).toContain('✓ frr   frr1, frr2, frr3; commented out in the file');
-  expect(stdout).toContain('– ceph  no manager answers');
+  expect(stdout).toContain('! frr   frr1, frr2, frr3; commented out in the file');
+  expect(stdout).toMatch(/^! ceph {2}used by .*, but no manager answers/m);
   expect(stdout).toContain('– bmc   ');
   const text = readFileSync(file, 'utf8');
   const certificate = new X509Certificate(readFileSync(lxd.server_certificate));
   expect(parse(text)).toEqual({
     listen: '127.0.0.1:9947',
+    expectations: { state_file: 'state/state.json' },
     sources: {
       lxd: {
         endpoints: lxd.endpoints,
@@ -79,16 +80,18 @@ test('discovers the cluster, the OVN databases and the routers from one endpoint
           { device: 'bond-mesh02', role: 'mesh' },
         ],
       },
-      ovn: { northbound: rack.sources['ovn']?.['northbound'] },
+      ovn: { northbound },
     },
   });
   expect(text).toMatch(/^ {2}# {5}- member: orilla$/m);
   expect(await runCommand('check', '--config', file)).toMatchObject({ code: 0, stdout: `${file}: OK\n` });
   const folder = dirname(file);
-  expect(stdout).toContain(`Written: ${file}, secrets/, alerts/. Next: node `);
+  expect(stdout).toContain(`Written: ${file}.\n`);
+  expect(readdirSync(join(folder, 'secrets'))).toEqual([]);
   expect(readFileSync(join(folder, 'lxd.key'), 'utf8')).toBe(readFileSync(lxd.key_file, 'utf8'));
   expect(statSync(join(folder, 'lxd.key')).mode & 0o007).toBe(0);
   expect(readdirSync(join(folder, 'alerts')).sort()).toEqual([
+    'alertmanager-additions.yml',
     'alertmanager.yml',
     'prometheus-ha.yml',
     'prometheus.yml',
@@ -109,27 +112,24 @@ test('keeps existing entries and adds new ones', async () => {
   const existing =
     '# Mine.\nlisten: "[::1]:0" # and why\nsources:\n  ovn: { northbound: ["tcp:192.0.2.1:6641"] } # only this\n';
   const file = configFile(existing);
-  const first = await runCommand('init', '--yes', '--config', file, ...access);
-  expect([first.code, first.stderr]).toEqual([0, '']);
-  expect(first.stdout).toContain(`Added to ${file}: lxd. Next:`);
+  const first = await runInit({ ...access, config: file });
+  expect(first.output).toContain(`Added to ${file}: lxd.\n`);
   const text = readFileSync(file, 'utf8');
   for (const line of existing.trimEnd().split('\n'))
     expect(text.replaceAll(/[ "]/g, '')).toContain(line.replaceAll(/[ "]/g, ''));
   expect(parse(text).sources.lxd.endpoints).toEqual(lxd.endpoints);
-  const second = await runCommand('init', '--yes', '--config', file, ...access);
-  expect(second.stdout).toContain(`${file} already has these sources and was not changed. Next:`);
+  const second = await runInit({ config: file });
+  expect(second.output).toContain(`${file} already has these sources and was not changed.\n`);
   expect(readFileSync(file, 'utf8')).toBe(text);
   writeFileSync(file, 'sources: [\n');
-  expect(await runCommand('init', '--yes', '--config', file, ...access)).toMatchObject({ code: 1 });
+  await expect(runInit({ ...access, config: file })).rejects.toThrow(file);
   expect(readFileSync(file, 'utf8')).toBe('sources: [\n');
 });
 
 test('extends a configuration with keys of an earlier release', async () => {
   const routers = 'routers: [{ name: r1, lxd: { project: infra, instance: r1 } }]';
   const file = configFile(`sources:\n  frr: { lxd: { socket: /run/lxd/unix.socket }, ${routers} }\n`);
-  const { code, stderr, stdout } = await runCommand('init', '--yes', '--config', file, ...access);
-  expect([code, stderr]).toEqual([0, '']);
-  expect(stdout).toContain(`Added to ${file}: lxd, ovn. Next:`);
+  expect((await runInit({ ...access, config: file })).output).toContain(`Added to ${file}: lxd, ovn.\n`);
 });
 
 test.each([
@@ -181,7 +181,7 @@ test.each([
   ['y\n', /invalid LXD or Incus endpoint: y/],
 ])('ends with a message if the input ends after %j', async (input, reason) => {
   const prompt = askUser(Readable.from([input]), new PassThrough());
-  await expect(chooseAccess({}, prompt)).rejects.toThrow(reason);
+  await expect(chooseAccess({}, prompt, temporaryFolder())).rejects.toThrow(reason);
 });
 
 test('uses the answers of a pipe that has ended, and shows the questions', async () => {
@@ -189,12 +189,12 @@ test('uses the answers of a pipe that has ended, and shows the questions', async
   const prompt = askUser(input, output);
   await once(input, 'close');
   expect([await prompt.ask('One', '', '--one'), await prompt.ask('Two', '', '--two')]).toEqual(['first', 'second']);
-  expect(await readAll(output.end())).toBe('One []: Two []: ');
+  expect(await readAll(output.end())).toBe('One []: \nTwo []: \n');
 });
 
 test('names an LXD server that does not respond', async () => {
   const file = temporaryFile('rackwatch.yaml');
-  const away = ['--endpoint', 'https://127.0.0.1:1', ...access.slice(2)];
+  const away = ['--endpoint', 'https://127.0.0.1:1', '--certificate', access.certificate, '--key', access.key];
   const { code, stderr } = await runCommand('init', '--yes', '--config', file, ...away);
   expect(code).toBe(1);
   expect(stderr).toMatch(/^rackwatch: cannot reach https:\/\/127\.0\.0\.1:1: .*ECONNREFUSED/);
@@ -238,25 +238,8 @@ test('writes roles of peers that are proposed from the data of the routers', asy
   expect(parse(on.split('\n\n')[0] ?? '')).toMatchObject({ frr: { roles: { transit: [64500], host: [64513] } } });
 });
 
-test('finds complete credentials of OVN in the directories of LXD and MicroOVN', () => {
-  const pki = '/var/snap/microovn/common/data/pki/';
-  expect(findCredentials((file) => file.startsWith(pki))?.authority).toBe(`${pki}cacert.pem`);
-  expect(findCredentials((file) => file.startsWith('/etc/ovn/'))?.key_file).toBe('/etc/ovn/key_host');
-  expect(findCredentials((file) => !file.includes('key'))).toBeUndefined();
-});
-
 test('writes a comment for unread routers', async () => {
   expect(renderConfig(found)).toContain('  # Alerts on providers need roles: { transit: [AS of a provider] }.\n');
   const roles = await readRoles({ routers: [{ name: 'r1', sockets: '/nowhere' }] });
   expect(renderConfig({ ...found, roles })).toMatch(/^ {2}# The peers were not read: .+\/nowhere/m);
-});
-
-test('finds the local southbound socket next to the northbound one', async () => {
-  const found = await discoverOvn('unix:/run/ovn/ovnnb_db.sock', (file) => file === '/run/ovn/ovnsb_db.sock');
-  expect(found).toEqual({
-    northbound: ['unix:/run/ovn/ovnnb_db.sock'],
-    southbound: ['unix:/run/ovn/ovnsb_db.sock'],
-    tls: undefined,
-  });
-  expect((await discoverOvn('unix:/run/ovn/ovnnb_db.sock', () => false)).southbound).toEqual([]);
 });

@@ -92,6 +92,7 @@ export function appOf(options: Options = {}): App {
       hosts: [...(options.hosts ?? ['rackwatch.example.net'])],
       reload_by_http: false,
       links: {},
+    notify: [],
       log: { level: 'silent' as 'fatal' },
       sources: { fake: settings },
       not_monitored: [],

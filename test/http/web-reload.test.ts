@@ -3,9 +3,9 @@ import { dirname, join } from 'node:path';
 import Fastify from 'fastify';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { stringify } from 'yaml';
-import { createIdentity } from '../../src/demo/certificate.ts';
 import { loadWebConfig } from '../../src/http/web-config.ts';
 import { applyWebConfig } from '../../src/http/web-protection.ts';
+import { createIdentity } from '../../src/self-signed.ts';
 import { temporaryFile } from '../support/temporary.ts';
 
 test('applies an edited file when its certificate appears, and logs the error once', async () => {

@@ -1,22 +1,17 @@
-import type { X509Certificate } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { connect } from 'node:tls';
-import { describeError } from '../../engine/errors.ts';
-import { normalizeFingerprint } from '../../protocols/tls/fingerprint.ts';
+import type { Config } from '../../config/schema.ts';
+import { fingerprintOfFile, normalizeFingerprint } from '../../protocols/tls/fingerprint.ts';
 import { readIdentity } from '../../protocols/tls/identity.ts';
-import { stripBrackets } from '../listen-address.ts';
+import type { LxdConfig } from '../../sources/lxd/config.ts';
+import { SERVICE_FOLDER } from '../default-config.ts';
 import type { CliOptions } from '../options.ts';
+import { enrol } from './enrol.ts';
+import type { LxdAccess } from './lxd-access.ts';
 import type { Prompt } from './prompt.ts';
-
-export interface LxdAccess {
-  readonly endpoint: string;
-  readonly certificate?: string;
-  readonly keyFile?: string;
-  /** SHA-256 of the server's certificate. */
-  readonly fingerprint?: string;
-}
+import { readFingerprint } from './server-fingerprint.ts';
+import { containsToken, newTokenHint, parseToken } from './token.ts';
 
 const socketPaths = [
   '/var/snap/lxd/common/lxd/unix.socket',
@@ -30,21 +25,77 @@ const certificateFolders = ['snap/lxd/common/config', '.config/lxc', '.config/in
 function findCertificateFolder(): string {
   try {
     const folders = certificateFolders.map((path) => join(homedir(), path));
-    return folders.find((folder) => existsSync(join(folder, 'client.crt'))) ?? DEFAULT_FOLDER;
+    return folders.find((folder) => existsSync(join(folder, 'client.crt'))) ?? SERVICE_FOLDER;
   } catch {
-    return DEFAULT_FOLDER;
+    return SERVICE_FOLDER;
   }
 }
 
-const DEFAULT_FOLDER = '/etc/rackwatch';
+/**
+ * Gets access by a token, by the existing configuration or by a certificate. Prompts for what the command line lacks.
+ * @param folder where a new key is saved
+ */
+export async function chooseAccess(
+  options: CliOptions,
+  prompt: Prompt,
+  folder: string,
+  config?: Config,
+): Promise<LxdAccess> {
+  const known = config && configuredAccess(config);
+  const useToken = (text: string, endpoint?: string) => accessByToken(text, endpoint, folder, known);
+  if (options.token !== undefined) return useToken(await tokenOf(options, prompt), options.endpoint);
+  const hasOptions = (options.endpoint ?? options.certificate ?? options.key) !== undefined;
+  if (known && !hasOptions) return known;
+  const token = prompt.isInteractive && !hasOptions ? await askForToken(prompt) : '';
+  if (token !== '') return useToken(token);
+  const answer = options.endpoint ?? (await prompt.ask('LXD or Incus endpoint', proposeEndpoint(), '--endpoint'));
+  if (isTokenHeading(answer)) return useToken(await readToken(prompt));
+  return containsToken(answer) ? useToken(answer) : accessByCertificate(parseEndpoint(answer), options, prompt);
+}
 
-/** Prompts for the values that the command line lacks, and asks the user to confirm the server's certificate. */
-export async function chooseAccess(options: CliOptions, prompt: Prompt): Promise<LxdAccess> {
+async function tokenOf({ certificate, key, token = '' }: CliOptions, prompt: Prompt): Promise<string> {
+  if (certificate ?? key) throw new Error('--token creates a key: omit --certificate and --key');
+  return token === '-' ? readToken(prompt) : token;
+}
+
+function proposeEndpoint(): string {
   const socket = socketPaths.find((path) => existsSync(path));
-  const proposedEndpoint = socket ? `unix://${socket}` : 'https://127.0.0.1:8443';
-  const endpoint = parseEndpoint(
-    options.endpoint ?? (await prompt.ask('LXD or Incus endpoint', proposedEndpoint, '--endpoint')),
-  );
+  return socket ? `unix://${socket}` : 'https://127.0.0.1:8443';
+}
+
+/** Undefined if the configuration has neither LXD nor Incus, or uses a CA or a bearer token. */
+function configuredAccess({ sources }: Config): LxdAccess | undefined {
+  const source = (sources['lxd'] ?? sources['incus']) as LxdConfig | undefined;
+  const [endpoint] = source?.endpoints ?? [];
+  if (!source || endpoint === undefined) return undefined;
+  if (endpoint.startsWith('unix://')) return { endpoint };
+  const { certificate, key_file: keyFile, server_certificate: pinned, server_fingerprint: pin } = source;
+  const fingerprint = pinned ? fingerprintOfFile(pinned) : pin && normalizeFingerprint(pin);
+  return certificate && keyFile && fingerprint ? { endpoint, certificate, keyFile, fingerprint } : undefined;
+}
+
+async function askForToken(prompt: Prompt): Promise<string> {
+  process.stdout.write(`rackwatch needs a trust token: ${newTokenHint}.\n`);
+  const answer = await prompt.askSecret('Token, or nothing to use a socket or certificate');
+  return isTokenHeading(answer) ? readToken(prompt) : answer;
+}
+
+/** The line that `lxc` and `incus` print before the token. */
+const isTokenHeading = (line: string): boolean => /\btoken:$/.test(line);
+
+async function readToken(prompt: Prompt): Promise<string> {
+  const line = await prompt.askSecret('Token');
+  return isTokenHeading(line) ? readToken(prompt) : line;
+}
+
+function accessByToken(text: string, endpoint: string | undefined, folder: string, known: LxdAccess | undefined) {
+  const token = parseToken(text);
+  if (known?.fingerprint !== undefined && known.fingerprint !== token.fingerprint)
+    throw new Error('the token is for another server certificate than the configured one: use another --config');
+  return enrol(token, (endpoint === undefined ? token.addresses : [endpoint]).map(parseEndpoint), folder);
+}
+
+async function accessByCertificate(endpoint: string, options: CliOptions, prompt: Prompt): Promise<LxdAccess> {
   if (endpoint.startsWith('unix://')) return { endpoint };
   const folder = findCertificateFolder();
   const chooseFile = async (path: string | undefined, question: string, name: string, option: string) =>
@@ -77,7 +128,10 @@ export function parseEndpoint(text: string): string {
 }
 
 /** Commands that create a client certificate with the least rights that each release supports. */
-const certificateInstructions = (certificate: string, key: string): string => `Create a client certificate:
+const certificateInstructions = (
+  certificate: string,
+  key: string,
+): string => `With a trust token, init --token creates the certificate. Otherwise, create it yourself:
 
   openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:secp384r1 -sha384 -nodes -days 3650 \\
     -subj /CN=rackwatch -keyout ${key} -out ${certificate}
@@ -94,29 +148,3 @@ Older LXD and Incus grant all rights, or all rights in some projects (--restrict
   incus config trust add-certificate ${certificate} --name rackwatch
 
 `;
-
-const TIMEOUT_MS = 5000;
-
-/** Reads the SHA-256 fingerprint of the server's certificate from the TLS handshake. */
-function readFingerprint(endpoint: string): Promise<string> {
-  const { hostname, port } = new URL(endpoint);
-  return new Promise((resolve, reject) => {
-    const socket = connect({
-      host: stripBrackets(hostname),
-      port: Number(port || 443),
-      rejectUnauthorized: false,
-      timeout: TIMEOUT_MS,
-    });
-    const fail = (reason: string) => {
-      socket.destroy();
-      reject(new Error(`cannot reach ${endpoint}: ${reason}`));
-    };
-    socket.once('secureConnect', () => {
-      const { fingerprint256 } = socket.getPeerX509Certificate() as X509Certificate;
-      socket.destroy();
-      resolve(normalizeFingerprint(fingerprint256));
-    });
-    socket.once('timeout', () => fail('timed out'));
-    socket.once('error', (error) => fail(describeError(error)));
-  });
-}

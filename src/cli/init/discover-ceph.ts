@@ -1,85 +1,105 @@
-import { connect } from 'node:net';
-import { fetch } from 'undici';
-import { parseMonitor } from '../../protocols/ceph/monitor/address.ts';
-import { MonitorProbe } from '../../protocols/ceph/monitor/probe.ts';
+import { isIP } from 'node:net';
+import { bracketIPv6, stripBrackets } from '../listen-address.ts';
+import type { Probes } from './probes.ts';
 
-/** A member of LXD or Incus with its address. */
-interface MemberAddress {
-  readonly name: string;
-  readonly host: string;
+/** A member, or an instance that may run daemons of Ceph. */
+export interface Machine {
+  /** Its own name, and those of the instances on it. */
+  readonly names: readonly string[];
+  /** Address of the API; absent for an instance. */
+  readonly host?: string | undefined;
+  readonly otherAddresses: readonly string[];
 }
 
 export interface FoundCeph {
   /** `http://HOST:9283` of every manager. */
   readonly managers: readonly string[];
   readonly monitors: readonly string[];
+  /** Monitors that Ceph lists, if none of them answers from this host. */
+  readonly unreachableMonitors: readonly string[];
   /** Public and cluster addresses of the OSDs. */
   readonly addresses: readonly string[];
 }
 
 /** Default port of the manager module `prometheus`. */
-const MANAGER_PORT = 9283;
-export const enableModuleHint =
-  'run `ceph mgr module enable prometheus` (MicroCeph: `microceph.ceph …`, cephadm: `cephadm shell -- ceph …`)';
-const TIMEOUT_MS = 3000;
+export const MANAGER_PORT = 9283;
 
-/** Tries Ceph's default ports on the addresses of the members. */
+export const managerUrl = (host: string): string => `http://${bracketIPv6(host)}:${MANAGER_PORT}`;
+
+interface Answer {
+  readonly machine: Machine;
+  readonly host: string;
+  /** Empty for a standby. */
+  readonly text: string;
+}
+
+/** Tries Ceph's default ports on the addresses of the API and, if the cluster uses Ceph, on all other addresses. */
 export async function discoverCeph(
-  members: readonly MemberAddress[],
+  machines: readonly Machine[],
+  isInUse: boolean,
+  probes: Probes,
   signal: AbortSignal,
-  port = MANAGER_PORT,
 ): Promise<FoundCeph> {
-  const hosts = members.map(({ host }) => host);
-  const urls = hosts.map((host) => `http://${bracketIPv6(host)}:${port}`);
-  const metricsTexts = await Promise.all(urls.map(readManager));
-  const candidates = hosts.map((host) => ({ label: host, addresses: parseMonitor(bracketIPv6(host)) }));
-  const probes = await new MonitorProbe(candidates).run(signal);
-  const monitors = probes.filter(({ reachable }) => reachable.includes(true)).map(({ monitor }) => monitor.label);
-  // Since Ceph 18.2, standby managers refuse connections, but the active manager lists them.
-  const listedManagers = metricsTexts.flatMap((text = '') => managerHosts(text));
+  const apiHostOf = ({ host }: Machine) => (host === undefined ? [] : [host]);
+  const atApi = await askManagers(machines, apiHostOf, probes);
+  const needsMore = isInUse && atApi.every(({ text }) => text === '');
+  const silent = machines.filter((machine) => atApi.every((answer) => answer.machine !== machine));
+  const answers = [...atApi, ...(needsMore ? await askManagers(silent, (one) => one.otherAddresses, probes) : [])];
+  const text = answers.map((answer) => answer.text).join('\n');
+  const listed = unique(listDaemons(text, 'mon').flatMap(({ addresses }) => addresses));
+  const reachable = await probes.findMonitors(listed.length > 0 ? listed : machines.flatMap(apiHostOf), signal);
   return {
-    managers: urls.filter((_, i) => metricsTexts[i] !== undefined || listedManagers.includes(members[i]?.name ?? '')),
-    monitors,
-    addresses: [...new Set(metricsTexts.flatMap((text = '') => osdAddresses(text)))],
+    managers: listManagers(machines, answers, text).map(managerUrl),
+    // Includes a monitor that is down now.
+    monitors: listed.length > 0 && reachable.length > 0 ? listed : reachable,
+    unreachableMonitors: reachable.length === 0 ? listed : [],
+    addresses: unique(listDaemons(text, 'osd').flatMap(({ addresses }) => addresses)),
   };
 }
 
-export async function findListeningHosts(hosts: readonly string[], port: number): Promise<readonly string[]> {
-  const results = await Promise.all(hosts.map((host) => acceptsConnection(host, port)));
-  return hosts.filter((_, index) => results[index]);
+const unique = (values: readonly string[]): readonly string[] => [...new Set(values)];
+
+/** The first address of each machine at which a manager answers. */
+async function askManagers(
+  machines: readonly Machine[],
+  addressesOf: (machine: Machine) => readonly string[],
+  probes: Probes,
+): Promise<readonly Answer[]> {
+  const ask = async (machine: Machine) => {
+    const answers = addressesOf(machine).map(async (host) => {
+      const text = await probes.readManager(managerUrl(host));
+      return text === undefined ? [] : [{ machine, host, text }];
+    });
+    return (await Promise.all(answers)).flat().slice(0, 1);
+  };
+  return (await Promise.all(machines.map(ask))).flat();
 }
 
-/** Reads the addresses of the OSDs from `ceph_osd_metadata`. */
-export const osdAddresses = (text: string): readonly string[] =>
-  [...text.matchAll(/^ceph_osd_metadata\{.*\}/gm)].flatMap(([series]) =>
-    [...series.matchAll(/\b(?:cluster|public)_addr="([^"]+)"/g)].map(([, address = '']) => address),
-  );
-
-const managerHosts = (text: string): readonly string[] =>
-  [...text.matchAll(/^ceph_mgr_metadata\{.*\bhostname="([^"]+)"/gm)].map(([, host = '']) => host);
-
-/** Returns the metrics text of a manager: empty for a standby, undefined if no manager answers. */
-async function readManager(url: string): Promise<string | undefined> {
-  try {
-    const response = await fetch(`${url}/metrics`, { signal: AbortSignal.timeout(TIMEOUT_MS) });
-    const body = await response.text();
-    return response.ok && (body === '' || body.includes('ceph_health_status')) ? body : undefined;
-  } catch {
-    return undefined;
-  }
+/** Since Ceph 18.2, standby managers refuse connections, but the active manager lists their host names. */
+function listManagers(machines: readonly Machine[], answers: readonly Answer[], text: string): readonly string[] {
+  const daemons = [...listDaemons(text, 'mon'), ...listDaemons(text, 'osd')];
+  const listensOnApi = answers.some(({ host, machine }) => host === machine.host);
+  const listed = listDaemons(text, 'mgr').flatMap(({ hostname }) => {
+    const cephAddresses = daemons.filter((daemon) => daemon.hostname === hostname).flatMap((one) => one.addresses);
+    const candidates = machines.filter(
+      ({ host = '', names, otherAddresses }) =>
+        names.some((name) => shortName(name) === shortName(hostname)) ||
+        [host, ...otherAddresses].some((address) => cephAddresses.includes(address)),
+    );
+    if (answers.some(({ machine }) => candidates.includes(machine))) return [];
+    const apiHost = candidates.find(({ host }) => host !== undefined)?.host;
+    return (listensOnApi ? (apiHost ?? cephAddresses[0]) : (cephAddresses[0] ?? apiHost)) ?? [];
+  });
+  return unique([...answers.map(({ host }) => host), ...listed]).toSorted();
 }
 
-function acceptsConnection(host: string, port: number): Promise<boolean> {
-  return new Promise((resolve) => {
-    const socket = connect({ host, port, timeout: TIMEOUT_MS });
-    const finish = (accepted: boolean) => {
-      socket.destroy();
-      resolve(accepted);
-    };
-    socket.once('connect', () => finish(true));
-    socket.once('timeout', () => finish(false));
-    socket.once('error', () => finish(false));
+const shortName = (name: string): string => name.toLowerCase().replace(/\..*/, '');
+
+/** The daemons in `ceph_TYPE_metadata`. Ceph writes IPv6 addresses in brackets. The public address comes first. */
+function listDaemons(text: string, type: 'mgr' | 'mon' | 'osd') {
+  return [...text.matchAll(new RegExp(`^ceph_${type}_metadata\\{.*\\}`, 'gm'))].map(([series]) => {
+    const label = (name: string) => new RegExp(`[{,]${name}="([^"]*)"`).exec(series)?.[1] ?? '';
+    const addresses = [label('public_addr'), label('cluster_addr')].map(stripBrackets);
+    return { hostname: label('hostname'), addresses: addresses.filter((address) => isIP(address) !== 0) };
   });
 }
-
-const bracketIPv6 = (host: string): string => (host.includes(':') ? `[${host}]` : host);

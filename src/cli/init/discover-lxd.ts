@@ -1,21 +1,34 @@
-import type { ServerName } from '../../protocols/lxd/api.ts';
-import { LxdCluster, type Topology } from '../../protocols/lxd/cluster.ts';
-import type { Network, NetworkState } from '../../protocols/lxd/network-api.ts';
-import { readIdentity } from '../../protocols/tls/identity.ts';
-import { stripBrackets } from '../listen-address.ts';
-import type { LxdAccess } from './access.ts';
+import { isIP } from 'node:net';
+import { codeOf } from '../../engine/errors.ts';
+import type { LayerUsers } from '../../model/layers.ts';
+import type { Instance, ServerName, StoragePool } from '../../protocols/lxd/api.ts';
+import type { LxdCluster, Topology } from '../../protocols/lxd/cluster.ts';
+import { listInstances } from '../../protocols/lxd/instance-list.ts';
+import { hasBgpPeers, type Network, type NetworkState, type ProjectNetwork } from '../../protocols/lxd/network-api.ts';
+import type { Machine } from './discover-ceph.ts';
+import { findUplinks, readHosts } from './discover-links.ts';
+import { connectTo, type LxdAccess } from './lxd-access.ts';
+import { type OvnKeys, readServerKeys } from './ovn-keys.ts';
 import type { Host } from './propose-links.ts';
+import { type Rights, readRights } from './rights.ts';
 
 export interface FoundLxd {
   readonly server: ServerName;
+  /** Undefined for packages, as on the hosts of incus-deploy. */
+  readonly platform: 'MicroCloud' | 'IncusOS' | undefined;
   readonly clustered: boolean;
   readonly version: string;
-  readonly members: readonly { readonly name: string; readonly url: string }[];
-  /** `network.ovn.northbound_connection` or its default in Incus. Undefined if it is unset or access is denied. */
+  readonly members: readonly Member[];
+  readonly rights: Rights | undefined;
+  readonly layerUsers: LayerUsers;
+  /** `network.ovn.northbound_connection`. Undefined if it is unset or access is denied. */
   readonly northbound: string | undefined;
-  /** True if the TLS keys for OVN are in the server configuration (Incus) instead of files. */
-  readonly hasOvnKeysInConfig: boolean;
+  /** The keys for OVN in PEM, if the configuration of the server has them. */
+  readonly ovnKeys: OvnKeys | undefined;
+  /** Pools of Ceph below the storage pools. */
   readonly cephPools: readonly string[];
+  /** Running instances whose name starts with `ceph`, as those of IncusOS. */
+  readonly cephInstances: readonly CephInstance[];
   /** Running containers with a folder /etc/frr. */
   readonly routers: readonly { readonly project: string; readonly name: string }[];
   /** Parent devices of the OVN uplink networks. */
@@ -25,59 +38,146 @@ export interface FoundLxd {
   readonly membersByBoardUuid: ReadonlyMap<string, string>;
 }
 
-interface Instance {
+interface Member extends Machine {
   readonly name: string;
-  readonly project: string;
-  readonly type: string;
-  readonly status: string;
+  readonly url: string;
 }
 
-/** Default of `network.ovn.northbound_connection` in Incus. */
-const INCUS_NORTHBOUND = 'unix:/run/ovn/ovnnb_db.sock';
-const MAX_BODY_BYTES = 64 * 1024 * 1024;
+interface CephInstance extends Machine, Pick<Instance, 'location' | 'name' | 'project'> {}
+
 /** LXD starts a process for each file request to a container. */
 const MAX_CONCURRENT_FILE_REQUESTS = 4;
 
 /** Reads members, pools, networks and routers from LXD, with GET requests only. @throws SourceError */
 export async function discoverLxd(access: LxdAccess, signal: AbortSignal, needsBoardUuids = false): Promise<FoundLxd> {
-  const { certificate, endpoint, fingerprint, keyFile } = access;
-  const cluster = new LxdCluster({
-    endpoints: [endpoint],
-    identity: certificate && keyFile ? readIdentity(certificate, keyFile) : undefined,
-    pin: fingerprint,
-    maxBodyBytes: MAX_BODY_BYTES,
-  });
+  const cluster = connectTo(access);
   try {
     const topology = await cluster.topology(signal);
-    const { clustered, info, members } = topology;
-    const config = (info as { config?: Record<string, string> }).config ?? {};
-    const pools = await cluster.get<{ name: string; driver: string; config?: Record<string, string> }[]>(
-      '/1.0/storage-pools',
-      signal,
-      { recursion: 1 },
-    );
-    const server = info.environment?.server === 'incus' ? 'incus' : 'lxd';
-    const northbound = config['network.ovn.northbound_connection'] || undefined;
-    const networks = await listNetworks(cluster, signal);
-    const usesDefaultNorthbound = server === 'incus' && networks.some(({ managed, type }) => managed && type === 'ovn');
+    const { clustered, info } = topology;
+    const config = info.config ?? {};
+    const pools = await listPools(cluster, signal);
+    const allNetworks = await listNetworks(cluster, signal);
+    const networks = allNetworks.filter(({ project }) => project === 'default').map(({ network }) => network);
+    const instances = await listInstances(cluster, { signal, brief: true });
+    const cephInstances = await findCephInstances(cluster, instances, signal);
+    const hosts = await readHosts(cluster, topology, networks, signal);
     return {
+      server: info.environment?.server === 'incus' ? 'incus' : 'lxd',
+      platform: recognisePlatform(topology, pools, networks),
       clustered,
-      server,
-      hasOvnKeysInConfig: Boolean(config['network.ovn.client_cert']),
       version: info.environment?.server_version ?? '',
-      members: members.map(({ server_name: name, url }) => ({ name, url })),
-      northbound: northbound ?? (usesDefaultNorthbound ? INCUS_NORTHBOUND : undefined),
-      cephPools: pools
-        .filter(({ driver }) => driver === 'ceph')
-        .map((pool) => pool.config?.['ceph.osd.pool_name'] ?? pool.name),
-      routers: await findRouters(cluster, signal),
+      members: describeMembers(topology, hosts, cephInstances),
+      rights: await readRights(cluster, signal),
+      layerUsers: describeLayerUsers(cluster, pools, allNetworks),
+      northbound: String(config['network.ovn.northbound_connection'] ?? '') || undefined,
+      ovnKeys: readServerKeys(config),
+      cephPools: pools.flatMap(cephPoolsOf),
+      cephInstances,
       uplinks: await findUplinks(cluster, topology, networks, signal),
-      hosts: await readHosts(cluster, topology, networks, signal),
+      hosts,
+      routers: await findRouters(cluster, instances, signal),
       membersByBoardUuid: needsBoardUuids ? await readBoardUuids(cluster, topology, signal) : new Map(),
     };
   } finally {
     await cluster.close();
   }
+}
+
+/** Incus 6.0 shows no pools to a certificate that is restricted to projects. */
+const listPools = (cluster: LxdCluster, signal: AbortSignal): Promise<readonly StoragePool[]> =>
+  cluster.get<readonly StoragePool[]>('/1.0/storage-pools', signal, { recursion: 1 }).catch(unlessForbidden);
+
+function unlessForbidden(error: unknown): [] {
+  if (codeOf(error) === 'forbidden') return [];
+  throw error;
+}
+
+async function listNetworks(cluster: LxdCluster, signal: AbortSignal): Promise<readonly ProjectNetwork[]> {
+  const projects = await cluster.projects(signal).catch(() => []);
+  const withOwnNetworks = projects.filter(({ config }) => config?.['features.networks'] === 'true');
+  const list = async (project: string) => {
+    const query = { recursion: 1, project };
+    const networks = await cluster.get<readonly Network[]>('/1.0/networks', signal, query).catch(() => []);
+    return networks.map((network) => ({ project, network }));
+  };
+  return (await Promise.all([...new Set(['default', ...withOwnNetworks.map(({ name }) => name)])].map(list))).flat();
+}
+
+/** An identity that can only read does not see `user.microcloud`, but the names that MicroCloud gives. */
+function recognisePlatform({ info }: Topology, pools: readonly StoragePool[], networks: readonly Network[]) {
+  if (info.environment?.os_name === 'IncusOS') return 'IncusOS';
+  const hasUsualNames =
+    Object.keys(info.config ?? {}).length === 0 &&
+    info.environment?.server === 'lxd' &&
+    pools.some(({ driver, name }) => name === 'remote' && driver === 'ceph') &&
+    networks.some(({ name }) => name === 'UPLINK' || name === 'lxdfan0');
+  return info.config?.['user.microcloud'] !== undefined || hasUsualNames ? 'MicroCloud' : undefined;
+}
+
+const describeLayerUsers = (
+  cluster: LxdCluster,
+  pools: readonly StoragePool[],
+  networks: readonly ProjectNetwork[],
+): LayerUsers => ({
+  pools: pools.map(({ driver, name }) => ({ driver, name, shared: cluster.isShared({ driver }) })),
+  networks: networks
+    .filter(({ network }) => network.managed)
+    .map(({ network: { config, name, type }, project }) => ({
+      name,
+      project,
+      kind: type,
+      hasBgpPeers: hasBgpPeers(config ?? {}),
+    })),
+});
+
+function cephPoolsOf({ config, driver, name }: StoragePool): readonly string[] {
+  const values = (...keys: readonly string[]) => keys.flatMap((key) => config?.[key] || []);
+  if (driver === 'ceph') return [config?.['ceph.osd.pool_name'] ?? name, ...values('ceph.osd.data_pool_name')];
+  if (driver !== 'cephfs') return [];
+  // These keys are only set if the server has created the file system.
+  const ownPools = values('cephfs.data_pool', 'cephfs.meta_pool');
+  return ownPools.length > 0
+    ? ownPools
+    : [`the pools of the file system ${config?.['cephfs.path']?.split('/')[0] || name}`];
+}
+
+const globalAddresses = (states: Iterable<Pick<NetworkState, 'addresses'>>): readonly string[] => [
+  ...new Set(
+    [...states]
+      .flatMap(({ addresses }) => addresses ?? [])
+      .flatMap(({ address, scope }) => (scope === 'global' && isIP(address) !== 0 ? [address] : [])),
+  ),
+];
+
+function describeMembers({ members }: Topology, hosts: readonly Host[], instances: readonly CephInstance[]) {
+  return members.map(({ server_name: name, url }, index): Member => {
+    const { address = '', devices = new Map<string, NetworkState>() } = hosts[index] ?? {};
+    return {
+      name,
+      url,
+      names: [name, ...instances.filter(({ location }) => location === name).map((instance) => instance.name)],
+      host: address || undefined,
+      otherAddresses: globalAddresses(devices.values()).filter((other) => other !== address),
+    };
+  });
+}
+
+function findCephInstances(cluster: LxdCluster, instances: readonly Instance[], signal: AbortSignal) {
+  type State = { readonly network?: Readonly<Record<string, Pick<NetworkState, 'addresses'>>> | null };
+  const describe = async ({ location, name, project }: Instance): Promise<CephInstance> => {
+    const path = `/1.0/instances/${encodeURIComponent(name)}/state`;
+    const state = await cluster.get<State | null>(path, signal, { project }).catch(() => undefined);
+    return {
+      location,
+      name,
+      project,
+      names: [name],
+      otherAddresses: globalAddresses(Object.values(state?.network ?? {})),
+    };
+  };
+  return Promise.all(
+    instances.filter(({ name, status }) => status === 'Running' && name.startsWith('ceph')).map(describe),
+  );
 }
 
 /** Members whose UUID cannot be read are left out; their BMCs are listed without a member. */
@@ -99,33 +199,7 @@ async function readBoardUuids(
   return new Map(boards.filter(([uuid]) => uuid !== '' && isUnique(uuid)));
 }
 
-/** LXD network types that are network devices of a host. */
-const hostDeviceTypes = ['physical', 'bond', 'vlan', 'bridge'];
-
-/** Reads the unmanaged devices of every member with their addresses. Unreadable devices are left out. */
-function readHosts(
-  cluster: LxdCluster,
-  { clustered, members }: Topology,
-  networks: readonly Network[],
-  signal: AbortSignal,
-): Promise<readonly Host[]> {
-  const unmanaged = networks.filter(({ managed, type }) => !managed && hostDeviceTypes.includes(type));
-  return Promise.all(
-    members.map(async ({ server_name: member, url }) => {
-      const devices = new Map<string, NetworkState>();
-      for (const { name } of unmanaged) {
-        const path = `/1.0/networks/${encodeURIComponent(name)}/state`;
-        const query = clustered ? { target: member } : {};
-        const state = await cluster.get<NetworkState>(path, signal, query).catch(() => undefined);
-        if (state) devices.set(name, state);
-      }
-      return { address: clustered ? stripBrackets(new URL(url).hostname) : '', devices };
-    }),
-  );
-}
-
-async function findRouters(cluster: LxdCluster, signal: AbortSignal) {
-  const instances = await cluster.get<Instance[]>('/1.0/instances', signal, { recursion: 1, 'all-projects': true });
+async function findRouters(cluster: LxdCluster, instances: readonly Instance[], signal: AbortSignal) {
   const pending = instances.filter(({ status, type }) => status === 'Running' && type === 'container');
   const routers: Instance[] = [];
   const checkPending = async (): Promise<void> => {
@@ -142,26 +216,3 @@ const hasFolder = (cluster: LxdCluster, { name, project }: Instance, path: strin
     (entries) => Array.isArray(entries),
     () => false,
   );
-
-const listNetworks = (cluster: LxdCluster, signal: AbortSignal): Promise<readonly Network[]> =>
-  cluster.get<readonly Network[]>('/1.0/networks', signal, { recursion: 1 }).catch(() => []);
-
-/** The parents of the physical networks. In a cluster, only the request for one network on one member returns them. */
-async function findUplinks(
-  cluster: LxdCluster,
-  { clustered, members }: Topology,
-  networks: readonly Network[],
-  signal: AbortSignal,
-): Promise<readonly string[]> {
-  const physical = networks.filter(({ managed, type }) => managed && type === 'physical');
-  const requests = (clustered ? members : []).flatMap(({ server_name: target }) =>
-    physical.map((network) =>
-      cluster
-        .get<Network>(`/1.0/networks/${encodeURIComponent(network.name)}`, signal, { target })
-        .catch(() => network),
-    ),
-  );
-  return [
-    ...new Set([...physical, ...(await Promise.all(requests))].flatMap(({ config }) => config?.['parent'] ?? [])),
-  ];
-}

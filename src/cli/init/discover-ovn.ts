@@ -1,57 +1,98 @@
-import { existsSync } from 'node:fs';
-import { stripBrackets } from '../listen-address.ts';
-import { findListeningHosts } from './discover-ceph.ts';
+import { bracketIPv6, stripBrackets } from '../listen-address.ts';
+import type { Machine } from './discover-ceph.ts';
+import { findOvnKeys, MICROOVN_DATA, type OvnKeys } from './ovn-keys.ts';
+import type { Probes } from './probes.ts';
 
 export interface FoundOvn {
   /** `ssl:HOST:PORT` of every server. */
   readonly northbound: readonly string[];
   readonly southbound: readonly string[];
-  /** OVN certificate files on this machine; they exist if it is a cluster member. */
-  readonly tls: OvnCredentials | undefined;
+  /** Whether a northbound server answers from this host. */
+  readonly answers: boolean;
+  /** Files of a client certificate on this host. */
+  readonly tls: OvnKeys | undefined;
 }
 
-interface OvnCredentials {
-  readonly authority: string;
-  readonly certificate: string;
-  readonly key_file: string;
+export interface OvnEvidence {
+  /** `network.ovn.northbound_connection`. Undefined if it is unset or access is denied. */
+  readonly connection: string | undefined;
+  readonly isInUse: boolean;
+  readonly members: readonly Machine[];
+  /** Folder of the configuration, which may have copies of the keys. */
+  readonly folder: string;
 }
 
+export const NORTHBOUND_PORT = 6641;
 const SOUTHBOUND_PORT = 6642;
 
-const microovnFolder = '/var/snap/microovn/common/data/pki';
+/** Default of `network.ovn.northbound_connection` in Incus. LXD has the same below /var/run. */
+const DEFAULT_SOCKET = 'unix:/run/ovn/ovnnb_db.sock';
 
-/** Defaults of network.ovn.ca_cert, client_cert and client_key in LXD, and the files of MicroOVN. */
-const defaultCredentials: readonly OvnCredentials[] = [
-  { authority: '/etc/ovn/ovn-central.crt', certificate: '/etc/ovn/cert_host', key_file: '/etc/ovn/key_host' },
-  {
-    authority: `${microovnFolder}/cacert.pem`,
-    certificate: `${microovnFolder}/ovn-controller-cert.pem`,
-    key_file: `${microovnFolder}/ovn-controller-privkey.pem`,
-  },
-];
+export const needsKeys = ({ northbound, tls }: FoundOvn): boolean =>
+  tls === undefined && northbound.some((remote) => remote.startsWith('ssl:'));
 
 /** Returns the northbound servers that LXD uses, and the southbound servers on the same hosts. */
-export async function discoverOvn(connection: string | undefined, exists = existsSync): Promise<FoundOvn> {
-  const northbound = (connection ?? '')
-    .split(',')
-    .map((text) => text.trim())
-    .filter((text) => /^(ssl|tcp|unix):/.test(text));
-  const servers = northbound.flatMap((remote) => {
-    const [, scheme, host] = /^(ssl|tcp):(\[.+\]|[^:]+):\d+$/.exec(remote) ?? [];
-    return scheme && host ? [{ scheme, host }] : [];
-  });
-  const hosts = servers.map(({ host }) => stripBrackets(host));
-  const listeningHosts = new Set(await findListeningHosts(hosts, SOUTHBOUND_PORT));
-  const southbound = servers
-    .filter(({ host }) => listeningHosts.has(stripBrackets(host)))
-    .map(({ host, scheme }) => `${scheme}:${host}:${SOUTHBOUND_PORT}`);
-  // The default of Incus is a local socket, /run/ovn/ovnnb_db.sock.
-  const southboundSockets = northbound
-    .filter((remote) => remote.startsWith('unix:') && remote.includes('ovnnb_db'))
-    .map((remote) => remote.replace('ovnnb_db', 'ovnsb_db'))
-    .filter((remote) => exists(remote.slice('unix:'.length)));
-  return { northbound, southbound: [...southbound, ...southboundSockets], tls: findCredentials(exists) };
+export async function discoverOvn(evidence: OvnEvidence, probes: Probes): Promise<FoundOvn> {
+  const northbound = await findNorthbound(evidence, probes);
+  const southboundCandidates = northbound.map((remote) =>
+    remote.startsWith('unix:') ? remote.replace('ovnnb_db', 'ovnsb_db') : remote.replace(/\d+$/, `${SOUTHBOUND_PORT}`),
+  );
+  const filterAnswering = async (remotes: readonly string[]) => {
+    const results = await Promise.all(remotes.map((remote) => isAnswering(remote, probes)));
+    return remotes.filter((_, index) => results[index]);
+  };
+  const [north, south] = await Promise.all([
+    filterAnswering(northbound),
+    filterAnswering(southboundCandidates.filter((remote) => !northbound.includes(remote))),
+  ]);
+  // A host that is down now has both databases, if the others have.
+  const isDown = (index: number) => south.length > 0 && !north.includes(northbound[index] ?? '');
+  return {
+    northbound,
+    southbound: southboundCandidates.filter((remote, index) => south.includes(remote) || isDown(index)),
+    answers: north.length > 0,
+    tls: northbound.some((remote) => remote.startsWith('ssl:')) ? findOvnKeys(evidence.folder, probes) : undefined,
+  };
 }
 
-export const findCredentials = (exists: (file: string) => boolean): OvnCredentials | undefined =>
-  defaultCredentials.find((files) => Object.values(files).every(exists));
+async function findNorthbound(
+  { connection, isInUse, members }: OvnEvidence,
+  probes: Probes,
+): Promise<readonly string[]> {
+  if (!isInUse && connection === undefined) return [];
+  // MicroOVN keeps this file up to date. The setting of LXD is outdated after a database has moved.
+  const ofMicroovn = /^OVN_NB_CONNECT="?([^"\n]+)/m.exec(probes.readFile(`${MICROOVN_DATA}/env/ovn.env`) ?? '')?.[1];
+  const listed = (ofMicroovn ?? connection ?? DEFAULT_SOCKET)
+    .split(',')
+    .map((text) => text.trim())
+    .filter((remote) => (remote.startsWith('unix:') ? probes.exists(socketOf(remote)) : splitRemote(remote)));
+  if (listed.length > 0) return listed;
+  const atApi = await searchMembers(members, ({ host }) => (host === undefined ? [] : [host]), probes);
+  return atApi.length > 0 ? atApi : searchMembers(members, ({ otherAddresses }) => otherAddresses, probes);
+}
+
+/** The first address of each member at which a northbound server answers. */
+async function searchMembers(
+  members: readonly Machine[],
+  addressesOf: (member: Machine) => readonly string[],
+  probes: Probes,
+): Promise<readonly string[]> {
+  const tryAddress = async (host: string) => {
+    const scheme = await probes.findDatabase(host, NORTHBOUND_PORT);
+    return scheme ? [`${scheme}:${bracketIPv6(host)}:${NORTHBOUND_PORT}`] : [];
+  };
+  const search = async (member: Machine) => (await Promise.all(addressesOf(member).map(tryAddress))).flat().slice(0, 1);
+  return (await Promise.all(members.map(search))).flat();
+}
+
+const socketOf = (remote: string): string => remote.slice('unix:'.length);
+
+function splitRemote(remote: string): { readonly host: string; readonly port: number } | undefined {
+  const [, host, port] = /^(?:ssl|tcp):(\[[\da-f:.]+\]|[\w.-]+):(\d{1,5})$/i.exec(remote) ?? [];
+  return host === undefined || Number(port) > 65_535 ? undefined : { host: stripBrackets(host), port: Number(port) };
+}
+
+async function isAnswering(remote: string, probes: Probes): Promise<boolean> {
+  const server = splitRemote(remote);
+  return server ? (await probes.findDatabase(server.host, server.port)) !== undefined : probes.exists(socketOf(remote));
+}

@@ -1,25 +1,8 @@
-import {
-  accessSync,
-  chmodSync,
-  chownSync,
-  constants,
-  cpSync,
-  existsSync,
-  mkdirSync,
-  readFileSync,
-  realpathSync,
-  renameSync,
-  statSync,
-  unlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { accessSync, constants, existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { SERVICE_FOLDER } from '../default-config.ts';
+import { ovnKeyNames } from './ovn-keys.ts';
 import type { Discovery } from './render.ts';
-
-/** Files that Prometheus and Alertmanager load. */
-const alertFiles = ['prometheus.yml', 'prometheus-ha.yml', 'alertmanager.yml', 'rules', 'templates'];
-const shippedAlertsFolder = fileURLToPath(new URL('../../../alerts/', import.meta.url));
 
 /** Copies certificates and keys into the configuration folder, so that the folder is self-contained. */
 export function copyKeys(discovery: Discovery, folder: string): Discovery {
@@ -29,9 +12,9 @@ export function copyKeys(discovery: Discovery, folder: string): Discovery {
   const identity = certificate &&
     keyFile && { certificate: copy(certificate, `${lxd.server}.crt`), keyFile: copy(keyFile, `${lxd.server}.key`) };
   const tls = ovn.tls && {
-    authority: copy(ovn.tls.authority, 'ovn-ca.crt'),
-    certificate: copy(ovn.tls.certificate, 'ovn.crt'),
-    key_file: copy(ovn.tls.key_file, 'ovn.key'),
+    authority: copy(ovn.tls.authority, ovnKeyNames.authority),
+    certificate: copy(ovn.tls.certificate, ovnKeyNames.certificate),
+    key_file: copy(ovn.tls.key_file, ovnKeyNames.key_file),
   };
   return { ...discovery, access: { ...access, ...identity }, ovn: { ...ovn, tls } };
 }
@@ -51,21 +34,26 @@ function copyInto(folder: string, file: string, name: string): string {
   }
 }
 
-/** Creates `secrets/` (passwords) and `alerts/` (Prometheus, Alertmanager) next to `file`, unless they exist. */
-export function createFolders(file: string): readonly string[] {
-  const folder = dirname(resolve(file));
-  const [secretsFolder, alertsFolder] = [join(folder, 'secrets'), join(folder, 'alerts')];
-  const created: string[] = [];
-  if (!existsSync(secretsFolder)) {
-    mkdirSync(secretsFolder, { mode: 0o750 });
-    created.push('secrets/');
+export function createSecretsFolder(folder: string): void {
+  mkdirSync(join(folder, 'secrets'), { mode: 0o750, recursive: true });
+}
+
+/** Saves a secret under a name that is still free. @returns its path relative to the folder */
+export function saveSecret(folder: string, name: string, value: string): string {
+  createSecretsFolder(folder);
+  for (let number = 1; ; number++) {
+    const path = `secrets/${number === 1 ? name : name.replace('.', `-${number}.`)}`;
+    if (existsSync(join(folder, path))) continue;
+    writeFileSync(join(folder, path), `${value}\n`, { flag: 'wx', mode: 0o640 });
+    return path;
   }
-  if (!existsSync(alertsFolder) && existsSync(shippedAlertsFolder)) {
-    for (const name of alertFiles)
-      cpSync(join(shippedAlertsFolder, name), join(alertsFolder, name), { recursive: true });
-    created.push('alerts/');
-  }
-  return created;
+}
+
+/** The service can only write to /var/lib/rackwatch. @returns the value of `state_file` */
+export function prepareStateFile(folder: string): string {
+  if (folder === SERVICE_FOLDER) return '/var/lib/rackwatch/state.json';
+  mkdirSync(join(folder, 'state'), { recursive: true });
+  return 'state/state.json';
 }
 
 /** Throws if the file cannot be written. Called before the first question to the user. */
@@ -81,23 +69,5 @@ export function checkWritable(file: string): void {
     } catch {
       throw new Error(`${file} cannot be written: no permission to write to ${path}; use sudo or another --config`);
     }
-  }
-}
-
-/** Replaces the file atomically. Keeps its mode and owner, and follows symbolic links. */
-export function replaceFile(file: string, text: string): void {
-  const oldStats = existsSync(file) ? statSync(file) : undefined;
-  const path = oldStats ? realpathSync(file) : file;
-  const temporaryFile = `${path}.${process.pid}.new`;
-  try {
-    writeFileSync(temporaryFile, text, { flag: 'wx', mode: 0o644 });
-    if (oldStats) {
-      if (process.getuid?.() === 0) chownSync(temporaryFile, oldStats.uid, oldStats.gid);
-      chmodSync(temporaryFile, oldStats.mode & 0o777);
-    }
-    renameSync(temporaryFile, path);
-  } catch (error) {
-    if (existsSync(temporaryFile)) unlinkSync(temporaryFile);
-    throw error;
   }
 }

@@ -1,46 +1,101 @@
 import { createInterface } from 'node:readline/promises';
+import { Writable } from 'node:stream';
 
 export interface Prompt {
-  /** An empty answer selects the default. @param option command-line option to suggest if stdin ends early */
-  ask(question: string, defaultAnswer: string, option: string): Promise<string>;
+  /** Whether a person answers at a terminal. */
+  readonly isInteractive: boolean;
+  /**
+   * An empty answer selects the default.
+   * @param option command-line option to suggest if the input has ended; without it, the default applies then
+   */
+  ask(question: string, defaultAnswer: string, option?: string): Promise<string>;
+  /** Does not show the answer. Empty if the input has ended. */
+  askSecret(question: string): Promise<string>;
   /** @param notice text that --yes prints in place of the user's answer */
   confirm(question: string, notice: string): Promise<boolean>;
+  /** Like `confirm`, but the end of the input means no. */
+  offer(question: string, notice: string): Promise<boolean>;
   close(): void;
 }
 
-/** Reads answers from the terminal or a pipe, one per line. */
-export function askUser(input: NodeJS.ReadableStream, output: NodeJS.WritableStream): Prompt {
-  const readline = createInterface({ input, output });
+type Input = NodeJS.ReadableStream & { readonly isTTY?: boolean };
+
+/** Reads lines. A terminal only shows what is typed while a question that is not secret waits for its answer. */
+function openLines(input: Input, output: NodeJS.WritableStream) {
+  let isEchoOn = false;
+  const echo = new Writable({
+    write(chunk, _encoding, done) {
+      if (isEchoOn) output.write(chunk);
+      done();
+    },
+  });
+  Object.assign(echo, { columns: (output as { readonly columns?: number }).columns });
+  const terminal = input.isTTY === true;
+  const readline = createInterface({ input, output: echo, terminal, historySize: 0 });
   // Buffers lines that arrive before the question, as from a pipe.
   const answers = readline[Symbol.asyncIterator]();
   let isClosed = false;
   readline.once('close', () => {
     isClosed = true;
   });
-  const askLine = async (question: string, hint: string): Promise<string> => {
+  // By default, Ctrl-C only ends the input.
+  readline.once('SIGINT', () => {
+    readline.close();
+    process.kill(process.pid, 'SIGINT');
+  });
+  const read = async (question: string, isSecret = false): Promise<string | undefined> => {
+    isEchoOn = !isSecret;
     readline.setPrompt(question);
     // A pipe can end before its answers are used. In Node 24 and later, `prompt` then throws.
-    if (isClosed) output.write(question);
+    if (isClosed || isSecret) output.write(question);
     else readline.prompt();
     const { done, value } = await answers.next();
-    if (!done) return value.trim();
-    output.write('\n');
+    isEchoOn = false;
+    if (done || isSecret || !terminal) output.write('\n');
+    return done ? undefined : value.trim();
+  };
+  return { read, close: () => readline.close() };
+}
+
+const isYes = (answer = ''): boolean => /^y(es)?$/i.test(answer);
+
+/** Reads answers from the terminal or a pipe, one per line. */
+export function askUser(input: Input, output: NodeJS.WritableStream): Prompt {
+  const { close, read } = openLines(input, output);
+  const readRequired = async (question: string, hint: string): Promise<string> => {
+    const answer = await read(question);
+    if (answer !== undefined) return answer;
     throw new Error(`end of input without an answer: ${hint}, or use --yes to accept the defaults and confirm all`);
   };
   return {
-    ask: async (question, defaultAnswer, option) =>
-      (await askLine(`${question} [${defaultAnswer}]: `, `use ${option}`)) || defaultAnswer,
-    confirm: async (question) => /^y(es)?$/i.test(await askLine(`${question} [y/N]: `, 'answer y')),
-    close: () => readline.close(),
+    isInteractive: input.isTTY === true,
+    async ask(question, defaultAnswer, option) {
+      const text = `${question} [${defaultAnswer}]: `;
+      return (await (option === undefined ? read(text) : readRequired(text, `use ${option}`))) || defaultAnswer;
+    },
+    askSecret: async (question) => (await read(`${question} (not shown): `, true)) ?? '',
+    confirm: async (question) => isYes(await readRequired(`${question} [y/N]: `, 'answer y')),
+    offer: async (question) => isYes(await read(`${question} [y/N]: `)),
+    close,
   };
 }
 
-/** For `--yes`: uses the default of each question, answers yes to each confirmation, and prints the confirmations. */
-export const acceptDefaults = (output: NodeJS.WritableStream): Prompt => ({
-  ask: async (_question, defaultAnswer) => defaultAnswer,
-  confirm: async (question, notice) => {
+/** For `--yes`: uses the default of each question, and answers yes and prints each confirmation. Secrets have no default. */
+export function acceptDefaults(input: Input, output: NodeJS.WritableStream): Prompt {
+  let user: Prompt | undefined;
+  const confirm = async (question: string, notice: string) => {
     output.write(`${question} ${notice}\n`);
     return true;
-  },
-  close: () => undefined,
-});
+  };
+  return {
+    isInteractive: false,
+    ask: async (_question, defaultAnswer) => defaultAnswer,
+    askSecret(question) {
+      user ??= askUser(input, output);
+      return user.askSecret(question);
+    },
+    confirm,
+    offer: confirm,
+    close: () => user?.close(),
+  };
+}

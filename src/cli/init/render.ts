@@ -1,14 +1,15 @@
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { stringify } from 'yaml';
-import { plural } from '../../checks/finding.ts';
 import { serverTitles } from '../../protocols/lxd/api.ts';
 import { describeAs } from '../../sources/frr/propose-roles.ts';
-import type { LxdAccess } from './access.ts';
+import { printable } from '../printable.ts';
 import type { FoundBmc } from './discover-bmc.ts';
-import { enableModuleHint, type FoundCeph } from './discover-ceph.ts';
+import type { FoundCeph } from './discover-ceph.ts';
 import type { FoundLxd } from './discover-lxd.ts';
-import type { FoundOvn } from './discover-ovn.ts';
+import { type FoundOvn, needsKeys } from './discover-ovn.ts';
+import type { LxdAccess } from './lxd-access.ts';
+import { ovnKeyNames } from './ovn-keys.ts';
 import type { ProposedLink } from './propose-links.ts';
 import type { FoundRoles } from './read-roles.ts';
 
@@ -32,15 +33,25 @@ const clusterFolders: Readonly<Record<FoundLxd['server'], string>> = {
 
 const schemaFile = fileURLToPath(new URL('../../../src/config/rackwatch.schema.json', import.meta.url));
 
+/** The keys of the configuration that `init` sets, besides the sources. */
+export interface Settings {
+  readonly listen?: string;
+  readonly hosts?: readonly string[];
+  readonly links?: { readonly rackwatch: string };
+  readonly notify?: readonly object[];
+  readonly expectations?: { readonly state_file: string };
+}
+
 /** Renders a valid configuration with comments on what to check or add. */
-export function renderConfig(discovery: Discovery): string {
+export function renderConfig(discovery: Discovery, { listen, ...settings }: Settings = {}): string {
   const sections = [renderLxd, renderCeph, renderOvn, renderFrr, renderBmc].map((render) => render(discovery));
   return [
     // Some rackwatch packages do not include the schema file.
     ...(existsSync(schemaFile) ? [`# yaml-language-server: $schema=${schemaFile}`] : []),
     '# Written by `rackwatch init`. Running it again adds new sources and keeps existing lines.',
     '# Paths are relative to the folder of this file.',
-    'listen: 127.0.0.1:9947 # use "[::]:9947" if Prometheus runs on another host',
+    ...(listen ? yamlLines({ listen }) : ['listen: 127.0.0.1:9947 # use "[::]:9947" to allow other hosts']),
+    ...Object.entries(settings).flatMap(([key, value]) => yamlLines({ [key]: value })),
     'sources:',
     ...sections.flat().map((line) => (line === '' ? '' : `  ${line}`)),
     '',
@@ -52,10 +63,12 @@ const commentOut = (lines: readonly string[]): string[] => lines.map((line) => `
 
 function renderLxd({ access, links, lxd }: Discovery): string[] {
   const { certificate, endpoint, fingerprint, keyFile } = access;
-  const endpoints = endpoint.startsWith('unix:') || !lxd.clustered ? [endpoint] : lxd.members.map(({ url }) => url);
+  const memberUrls = endpoint.startsWith('unix:') || !lxd.clustered ? [] : lxd.members.map(({ url }) => url);
+  // The members may talk to each other on a network that this host does not reach.
+  const endpoints = memberUrls.includes(endpoint) ? memberUrls : [endpoint, ...memberUrls];
   const identity = { certificate, key_file: keyFile, server_fingerprint: fingerprint };
   return [
-    `# ${serverTitles[lxd.server]} ${lxd.version}: ${lxd.members.map(({ name }) => name).join(', ')}.`,
+    `# ${serverTitles[lxd.server]} ${printable(`${lxd.version}: ${lxd.members.map(({ name }) => name).join(', ')}`)}.`,
     ...yamlLines({ [lxd.server]: { endpoints, ...identity, ...(links.length > 0 && { links }) } }),
     ...(links.length > 0 ? ['  # Check the roles: they are derived from addresses and VLANs.'] : []),
     '  # Add other links, such as { device: bond0.50, role: wan }, to monitor their traffic and bonds.',
@@ -63,39 +76,26 @@ function renderLxd({ access, links, lxd }: Discovery): string[] {
 }
 
 function renderCeph({ ceph: { managers, monitors }, lxd }: Discovery): string[] {
-  const poolComment =
-    lxd.cephPools.length > 0 ? [`# Pools used by ${serverTitles[lxd.server]}: ${lxd.cephPools.join(', ')}.`] : [];
+  const pools = `# Pools used by ${serverTitles[lxd.server]}: ${printable(lxd.cephPools.join(', '))}.`;
+  const comments = lxd.cephPools.length > 0 ? ['', pools] : [''];
   if (managers.length > 0)
-    return ['', ...poolComment, ...yamlLines({ ceph: { managers, ...(monitors.length > 0 && { monitors }) } })];
-  if (lxd.cephPools.length === 0) return [];
-  const example = { managers: ['http://HOST:9283'], monitors: ['HOST'] };
+    return [...comments, ...yamlLines({ ceph: { managers, ...(monitors.length > 0 && { monitors }) } })];
+  return lxd.cephPools.length > 0
+    ? [...comments, '# No manager of Ceph answered. Running init again prints what to do.']
+    : [];
+}
+
+function renderOvn({ ovn }: Discovery): string[] {
+  const { northbound, southbound, tls } = ovn;
+  if (northbound.length === 0) return [];
+  const settings = { northbound, ...(southbound.length > 0 && { southbound }) };
+  if (!needsKeys(ovn)) return ['', ...yamlLines({ ovn: { ...settings, ...(tls && { tls }) } })];
   return [
     '',
-    ...poolComment,
-    `# No manager answered on port 9283: ${enableModuleHint}.`,
-    ...commentOut(yamlLines({ ceph: example })),
+    '# Needs a client certificate from the CA of the OVN servers. Running init again prints how to get one.',
+    ...commentOut(yamlLines({ ovn: { ...settings, tls: ovnKeyNames } })),
   ];
 }
-
-function renderOvn({ lxd, ovn: { northbound, southbound, tls } }: Discovery): string[] {
-  if (northbound.length === 0) return [];
-  const usesTls = northbound.some((remote) => remote.startsWith('ssl:'));
-  const settings = {
-    northbound,
-    ...(southbound.length > 0 && { southbound }),
-    ...(usesTls && { tls: tls ?? exampleTls }),
-  };
-  const lines = yamlLines({ ovn: settings });
-  const comments = ['', `# From network.ovn.northbound_connection of ${serverTitles[lxd.server]}.`];
-  if (lxd.hasOvnKeysInConfig)
-    comments.push(
-      `# Keys: ${lxd.server === 'incus' ? 'incus' : 'lxc'} config get network.ovn.ca_cert, client_cert and client_key.`,
-    );
-  if (!usesTls || tls) return [...comments, ...lines];
-  return [...comments, '# Needs a client certificate from the CA of the OVN servers.', ...commentOut(lines)];
-}
-
-const exampleTls = { authority: 'ovn-ca.crt', certificate: 'ovn.crt', key_file: 'ovn.key' };
 
 /** Settings of the source `frr` for the discovered routers, with the client certificate that `init` used. */
 export function frrSettings({ access, lxd: { routers } }: Discovery): object {
@@ -126,7 +126,8 @@ function renderFrr(discovery: Discovery): string[] {
 function renderRoles(found: FoundRoles | undefined): { comments: readonly string[]; roles: object } {
   const hint = 'Alerts on providers need roles: { transit: [AS of a provider] }.';
   if (!found) return { comments: [hint], roles: {} };
-  if ('reason' in found) return { comments: [hint, `The peers were not read: ${printable(found.reason)}`], roles: {} };
+  if ('reason' in found)
+    return { comments: [hint, `The peers were not read: ${printable(found.reason).slice(0, 200)}`], roles: {} };
   const { host, transit } = found.proposed;
   const proposals = Object.entries({ transit, host }).filter(([, asList]) => asList.length > 0);
   const roles = Object.fromEntries(proposals.map(([role, asList]) => [role, asList.map(({ as }) => as)]));
@@ -138,9 +139,6 @@ function renderRoles(found: FoundRoles | undefined): { comments: readonly string
     roles: proposals.length === 0 ? {} : { roles },
   };
 }
-
-/** Replaces line breaks and other control characters, so that text from a router cannot break out of a YAML comment. */
-const printable = (text: string): string => text.replaceAll(/\p{Cc}+/gu, ' ').slice(0, 200);
 
 function renderBmc({ bmcs, lxd: { members, server } }: Discovery): string[] {
   const addressOf = (member: string) => bmcs.find((bmc) => bmc.member === member)?.address ?? 'ADDRESS';
@@ -156,29 +154,4 @@ function renderBmc({ bmcs, lxd: { members, server } }: Discovery): string[] {
     ...(unmatched.length === 0 ? [] : [`# BMCs without a matching member: ${unmatched.join(', ')}.`]),
     ...commentOut(yamlLines({ bmc: { defaults, targets } })),
   ];
-}
-
-/** Lists the systems that were found, and hints for those that were not. */
-export function describeDiscovery({ bmcs, ceph, lxd, ovn }: Discovery): string {
-  const title = serverTitles[lxd.server];
-  const rows: readonly (readonly [isFound: boolean, name: string, text: string])[] = [
-    [true, lxd.server, `${plural(lxd.members.length, 'member')}, ${title} ${lxd.version}`],
-    ceph.managers.length > 0
-      ? [true, 'ceph', `${plural(ceph.managers.length, 'manager')}, ${plural(ceph.monitors.length, 'monitor')}`]
-      : [false, 'ceph', `no manager answers on port 9283 of a member: ${enableModuleHint}`],
-    ovn.northbound.length > 0
-      ? [true, 'ovn', `${plural(ovn.northbound.length, 'northbound server')}, ${ovn.southbound.length} southbound`]
-      : [false, 'ovn', `${title} has no network.ovn.northbound_connection, or the certificate has no right to read it`],
-    lxd.routers.length > 0
-      ? [
-          true,
-          'frr',
-          `${lxd.routers.map(({ name }) => name).join(', ')}; commented out in the file: read the comments there`,
-        ]
-      : [false, 'frr', 'no readable /etc/frr in any running container'],
-    bmcs.length > 0
-      ? [true, 'bmc', `${plural(bmcs.length, 'BMC')}; commented out in the file: add a user and a password`]
-      : [false, 'bmc', `${title} does not know the BMC addresses: search with --bmc RANGE, or add them to the file`],
-  ];
-  return rows.map(([isFound, name, text]) => `${isFound ? '✓' : '–'} ${name.padEnd(5)} ${text}`).join('\n');
 }

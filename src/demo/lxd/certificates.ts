@@ -1,4 +1,4 @@
-import { createIdentity, type Identity } from '../certificate.ts';
+import { createIdentity, type Identity } from '../../self-signed.ts';
 import type { ApiRequest } from './request.ts';
 
 /** Created on demand and cached, because generating a key is slow. */

@@ -1,7 +1,7 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createIdentity } from '../certificate.ts';
+import { createIdentity } from '../../self-signed.ts';
 import { members } from '../rack.ts';
 import { listen, type RunningServer } from '../server.ts';
 import type { RackState } from '../state.ts';

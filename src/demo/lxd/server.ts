@@ -4,7 +4,7 @@ import type { Duplex } from 'node:stream';
 import { setImmediate } from 'node:timers/promises';
 import type { TLSSocket } from 'node:tls';
 import { delay } from '../../engine/clock.ts';
-import type { Identity } from '../certificate.ts';
+import type { Identity } from '../../self-signed.ts';
 import { members } from '../rack.ts';
 import type { RackState } from '../state.ts';
 import type { EventServer } from './events.ts';

@@ -12,6 +12,9 @@ export interface Network {
   readonly config?: Readonly<Record<string, string>> | null;
 }
 
+export const hasBgpPeers = (config: Readonly<Record<string, string>>): boolean =>
+  Object.keys(config).some((key) => /^bgp\.peers\.[^.]+\.(address|interface)$/.test(key));
+
 export interface ProjectNetwork {
   readonly project: string;
   readonly network: Network;

@@ -62,8 +62,8 @@ test('writes discovered BMCs without a user', () => {
     access: { endpoint: 'unix:///lxd.socket' },
     lxd: { server: 'lxd', members: [{ name: 'abydos', url: '' }], cephPools: [], routers: [] } as never,
     links: [{ device: 'bond0', role: 'switch' }],
-    ceph: { managers: [], monitors: [], addresses: [] },
-    ovn: { northbound: [], southbound: [], tls: undefined },
+    ceph: { managers: [], monitors: [], unreachableMonitors: [], addresses: [] },
+    ovn: { northbound: [], southbound: [], answers: false, tls: undefined },
     bmcs: [
       { address: '192.0.2.11', member: 'abydos' },
       { address: '192.0.2.19', member: undefined },

@@ -10,7 +10,8 @@ import {
 } from 'node:fs';
 import { dirname } from 'node:path';
 import { expect, test } from 'vitest';
-import { checkWritable, replaceFile } from '../../../src/cli/init/files.ts';
+import { checkWritable } from '../../../src/cli/init/files.ts';
+import { replaceFile } from '../../../src/cli/replace-file.ts';
 import { temporaryFile } from '../../support/temporary.ts';
 
 test('an existing file keeps its permissions and its symbolic link', () => {

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { osdAddresses } from '../../../src/cli/init/discover-ceph.ts';
 import { type Host, proposeLinks } from '../../../src/cli/init/propose-links.ts';
 import type { NetworkState } from '../../../src/protocols/lxd/network-api.ts';
 
@@ -62,11 +61,4 @@ test.each([
   ],
 ])('a mesh link leads to exactly one other member: %s', (_name, hosts, expected, bmcs: string[] = []) => {
   expect(propose(hosts, { bmcs })).toEqual(expected);
-});
-
-test('reads the addresses of OSDs from the page of a manager', () => {
-  const page = `# TYPE ceph_osd_metadata untyped
-ceph_osd_metadata{back_iface="",ceph_daemon="osd.0",cluster_addr="10.0.11.11",device_class="ssd",front_iface="",hostname="abydos",objectstore="bluestore",public_addr="10.0.2.11",ceph_version="ceph version 18.2.7"} 1.0
-ceph_osd_up{ceph_daemon="osd.0"} 1.0`;
-  expect(osdAddresses(page)).toEqual(['10.0.11.11', '10.0.2.11']);
 });

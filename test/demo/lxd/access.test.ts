@@ -1,8 +1,8 @@
 import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { createIdentity } from '../../../src/demo/certificate.ts';
 import { members } from '../../../src/demo/rack.ts';
+import { createIdentity } from '../../../src/self-signed.ts';
 import { type Answer, connect, type Rack } from './connect.ts';
 
 let rack: Rack;

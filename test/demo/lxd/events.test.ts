@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { Agent, WebSocket } from 'undici';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { createIdentity } from '../../../src/demo/certificate.ts';
 import { instances } from '../../../src/demo/rack.ts';
+import { createIdentity } from '../../../src/self-signed.ts';
 import { eventually } from '../../support/eventually.ts';
 import { connect, type Rack } from './connect.ts';
 

@@ -1,10 +1,10 @@
 import type { RequestListener } from 'node:http';
 import { expect, test } from 'vitest';
-import { createIdentity } from '../../../src/demo/certificate.ts';
 import { codeOf } from '../../../src/engine/errors.ts';
 import { LxdCluster } from '../../../src/protocols/lxd/cluster.ts';
 import { LxdMember } from '../../../src/protocols/lxd/member.ts';
 import { LxdServer } from '../../../src/protocols/lxd/server.ts';
+import { createIdentity } from '../../../src/self-signed.ts';
 import { generousTimeout } from '../../support/eventually.ts';
 import { httpOnSocket } from '../../support/fakes/http-on-socket.ts';
 

@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import { createIdentity } from '../../../src/demo/certificate.ts';
 import { Session } from '../../../src/protocols/ovsdb/session.ts';
 import { connect, parseRemote, serverOf } from '../../../src/protocols/ovsdb/transport.ts';
+import { createIdentity } from '../../../src/self-signed.ts';
 import { generousTimeout } from '../../support/eventually.ts';
 import { temporaryFile } from '../../support/temporary.ts';
 

@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { createIdentity } from '../../../src/demo/certificate.ts';
 import { describeIdentity } from '../../../src/protocols/tls/identity.ts';
+import { createIdentity } from '../../../src/self-signed.ts';
 
 const identityWith = (period: object) => createIdentity({ commonName: 'a', usage: 'client', ...period });
 

@@ -1,10 +1,9 @@
-import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { runInit } from '../../cli/init/run-init.ts';
 import { rackwatch } from '../../cli/program.ts';
 import { lxdAccess, query, startFrrLxd, stopFrrLxd } from '../../support/labs/frr-lxd.ts';
 import { describeLab } from '../../support/labs/lab.ts';
-import { temporaryFile } from '../../support/temporary.ts';
 
 describeLab(['frr', 'lxd'], () => {
   let endpoint: string;
@@ -15,17 +14,13 @@ describeLab(['frr', 'lxd'], () => {
   afterAll(() => stopFrrLxd());
 
   test('discovers a real LXD and the router in a container, and writes a working file', async () => {
-    const file = temporaryFile('rackwatch.yaml');
     const { certificate, key_file } = lxdAccess(endpoint, 'client');
-    const access = ['--endpoint', endpoint, '--certificate', certificate, '--key', key_file];
-    const { code, stderr, stdout } = await rackwatch('init', '--yes', '--config', file, ...access);
-    expect([code, stderr]).toEqual([0, '']);
+    const { file, output: stdout, text } = await runInit({ endpoint, certificate, key: key_file });
     const { environment } = await query<{ environment: { certificate_fingerprint: string; server_version: string } }>(
       '/1.0',
     );
     expect(stdout).toContain(`✓ lxd   1 member, LXD ${environment.server_version}\n`);
-    expect(stdout).toMatch(/✓ frr {3}(\S+, )*frrlab-r1/);
-    const text = readFileSync(file, 'utf8');
+    expect(stdout).toMatch(/! frr {3}(\S+, )*frrlab-r1/);
     expect(parse(text).sources.lxd).toMatchObject({
       endpoints: [endpoint],
       server_fingerprint: environment.certificate_fingerprint,

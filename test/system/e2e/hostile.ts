@@ -3,7 +3,7 @@ import { createSocket, type Socket as DatagramSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer } from 'node:tls';
-import { createIdentity } from '../../../src/demo/certificate.ts';
+import { createIdentity } from '../../../src/self-signed.ts';
 import { seed } from '../../support/seed.ts';
 
 let noiseCount = 0;

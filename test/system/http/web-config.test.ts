@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { createIdentity } from '../../../src/demo/certificate.ts';
 import { loadWebConfig } from '../../../src/http/web-config.ts';
+import { createIdentity } from '../../../src/self-signed.ts';
 import { describeLab, run } from '../../support/labs/lab.ts';
 import { alertLabs, programOf } from '../../support/labs/needs.ts';
 

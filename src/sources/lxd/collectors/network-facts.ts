@@ -1,6 +1,6 @@
 import { isIPv4 } from 'node:net';
 import { parseBoolean } from '../../../protocols/lxd/limits.ts';
-import type { Network, NetworkListener } from '../../../protocols/lxd/network-api.ts';
+import { hasBgpPeers, type Network, type NetworkListener } from '../../../protocols/lxd/network-api.ts';
 import { isIncomplete, type ListedNetwork } from '../../../protocols/lxd/network-list.ts';
 import { knownFacts, type ListenerFacts, type NetworkFacts, type NetworkFamilyFacts } from '../facts.ts';
 
@@ -19,7 +19,7 @@ export function readNetworkFacts({ forwards, loadBalancers, network, project }: 
     }),
     ipv4: readFamily(config, 'ipv4'),
     ipv6: readFamily(config, 'ipv6'),
-    hasBgpPeers: Object.keys(config).some((key) => /^bgp\.peers\.[^.]+\.(address|interface)$/.test(key)),
+    hasBgpPeers: hasBgpPeers(config),
     forwards: (forwards ?? []).map(readListener),
     loadBalancers: (loadBalancers ?? []).map((balancer) => ({
       ...readListener(balancer),

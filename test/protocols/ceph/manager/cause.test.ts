@@ -1,10 +1,10 @@
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
-import { createIdentity } from '../../../../src/demo/certificate.ts';
 import { HttpTextClient, type HttpTextOptions } from '../../../../src/protocols/ceph/manager/http-text.ts';
 import { Managers } from '../../../../src/protocols/ceph/manager/managers.ts';
 import { basic } from '../../../../src/protocols/http/authorization.ts';
+import { createIdentity } from '../../../../src/self-signed.ts';
 import { generousTimeout } from '../../../support/eventually.ts';
 import { startFakeManager } from '../../../support/fakes/ceph-manager.ts';
 

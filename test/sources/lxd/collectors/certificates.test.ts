@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { createIdentity } from '../../../../src/demo/certificate.ts';
+import { createIdentity } from '../../../../src/self-signed.ts';
 import { collectOnce } from '../collect.ts';
 import { cluster } from '../fake-cluster.ts';
 

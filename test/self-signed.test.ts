@@ -1,12 +1,12 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { createIdentity } from '../../src/demo/certificate.ts';
+import { createIdentity } from '../src/self-signed.ts';
 
 test('a server certificate is valid for its hosts, signed by itself and no authority', () => {
   const hosts = ['abydos', '127.0.0.1', '::1'];
   const identity = createIdentity({ commonName: 'root@abydos', usage: 'server', hosts });
   const certificate = new X509Certificate(identity.certificate);
-  expect(certificate.subject).toBe('O=rackwatch demo\nCN=root@abydos');
+  expect(certificate.subject).toBe('O=rackwatch\nCN=root@abydos');
   expect(certificate.issuer).toBe(certificate.subject);
   expect(certificate.subjectAltName).toBe('DNS:abydos, IP Address:127.0.0.1, IP Address:0:0:0:0:0:0:0:1');
   expect(certificate.checkHost('abydos')).toBe('abydos');

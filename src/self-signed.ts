@@ -31,7 +31,7 @@ export function createIdentity({ commonName, usage, ageDays = 1, hosts = [], val
     publicKeyEncoding: { type: 'spki', format: 'der' },
     privateKeyEncoding: { type: 'pkcs8', format: 'pem' },
   });
-  const name = sequence(attribute(oid.organization, 'rackwatch demo'), attribute(oid.commonName, commonName));
+  const name = sequence(attribute(oid.organization, 'rackwatch'), attribute(oid.commonName, commonName));
   const serial = randomBytes(16);
   // The serial number must be a positive integer without a leading zero byte (RFC 5280 section 4.1.2.2).
   serial[0] = ((serial[0] as number) & 0x7f) | 0x40;

@@ -1,0 +1,62 @@
+import { dirname, resolve } from 'node:path';
+import { loadConfig } from '../config/load.ts';
+import type { Config } from '../config/schema.ts';
+import { insights } from '../insights/index.ts';
+import { sources } from '../sources/index.ts';
+import { configureDebian, restartCommand } from './configure/debian.ts';
+import { configureFolder } from './configure/folder.ts';
+import { describeAdditions, describeWaysToStart } from './configure/instructions.ts';
+import { describeReceivers, listReceivers } from './configure/receivers.ts';
+import { describeSite } from './configure/site.ts';
+import { describeOutcomes, type Outcomes } from './configure/written-files.ts';
+import type { CliOptions } from './options.ts';
+
+interface Result {
+  readonly folder: string;
+  readonly outcomes: Outcomes;
+  readonly instructions: readonly string[];
+}
+
+const inFolder = (file: string, config: Config) => ({
+  folder: dirname(resolve(file)),
+  outcomes: configureFolder(file, config),
+});
+
+const setups: Readonly<Record<string, (file: string, config: Config) => Result>> = {
+  compose: (file, config) => ({ ...inFolder(file, config), instructions: describeWaysToStart(file) }),
+  existing: (file, config) => ({
+    ...inFolder(file, config),
+    instructions: describeAdditions(file, describeSite(config)),
+  }),
+  debian(_file, config) {
+    const { folder, notes, outcomes } = configureDebian(config);
+    return { folder, outcomes, instructions: [...notes, `Next: ${restartCommand}`] };
+  },
+};
+
+/** Writes the files of Prometheus, Alertmanager and Grafana from the configuration. */
+export async function configure({ config: file = '', for: setup = 'compose' }: CliOptions): Promise<number> {
+  const write = Object.hasOwn(setups, setup) ? setups[setup] : undefined;
+  if (!write) throw new Error(`--for ${setup}: not one of ${Object.keys(setups).join(', ')}`);
+  const config = loadConfig(file, sources, insights);
+  const { folder, instructions, outcomes } = write(file, config);
+  const lines = [
+    ...describeReceivers(listReceivers(config.notify)),
+    ...describeLimits(config),
+    ...describeOutcomes(outcomes, folder),
+    '',
+    ...instructions,
+  ];
+  process.stdout.write(`${lines.join('\n')}\n`);
+  return [...outcomes.values()].includes('conflict') ? 1 : 0;
+}
+
+/** What the written files cannot do with this configuration. */
+const describeLimits = ({ links, notify, web_config_file: webConfig }: Config): readonly string[] => [
+  ...(notify.length > 0 && links.rackwatch === undefined
+    ? ['! links in messages use the listen address: set links.rackwatch to the address at which people open rackwatch']
+    : []),
+  ...(webConfig === undefined
+    ? []
+    : ['! web_config_file is set: add its TLS and password to the jobs in prometheus.yml']),
+];

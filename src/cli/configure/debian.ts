@@ -1,0 +1,75 @@
+import { createHash } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Config } from '../../config/schema.ts';
+import { renderAlertmanager } from './alertmanager.ts';
+import { shippedService } from './compose.ts';
+import { renderPrometheus, renderRules } from './prometheus.ts';
+import { listReceivers } from './receivers.ts';
+import { generatedNotice } from './shipped.ts';
+import { describeSite } from './site.ts';
+import { type Destination, type GeneratedFile, readChecksums, writeFiles } from './written-files.ts';
+
+export const installCommand = 'sudo apt install --yes prometheus prometheus-alertmanager';
+export const restartCommand = 'sudo systemctl restart prometheus prometheus-alertmanager';
+
+const packages = { prometheus: 'prometheus', alertmanager: 'prometheus-alertmanager' } as const;
+
+/** Writes the configuration of Debian's Prometheus and Alertmanager to /etc. @param root `/`, except in tests */
+export function configureDebian(config: Config, root = '/') {
+  const records = Object.values(packages).map((name) => readPackage(root, name));
+  const minorVersion = Number(/^Version: (?:\d+:)?0\.(\d+)/m.exec(records[1] ?? '')?.[1] ?? Number.POSITIVE_INFINITY);
+  const folder = join(root, 'etc');
+  const destination: Destination = {
+    folder,
+    checksumFile: 'prometheus/rackwatch-checksums.json',
+    group: findGroup(root, 'prometheus'),
+    isReplaceable: (path) => records.some((record) => record.includes(` /etc/${path} ${md5Of(join(folder, path))}`)),
+  };
+  rejectForeignConfiguration(destination);
+  const site = describeSite(config);
+  const target = { folder: join(folder, 'prometheus'), minorVersion };
+  const alertmanager = renderAlertmanager(listReceivers(config.notify), site, target);
+  const files = [
+    ...[renderPrometheus('prometheus.yml', config, site), ...renderRules(config, site), ...alertmanager.files].map(
+      (file) => ({ ...file, path: `prometheus/${file.path}` }),
+    ),
+    ...Object.entries(packages).map(([service, name]) => renderArguments(service, name, config)),
+  ];
+  const note = `Alertmanager 0.${minorVersion} cannot read all secrets from files. They are in prometheus/alertmanager.yml, which only root and the group prometheus can read.`;
+  return { folder, outcomes: writeFiles(files, destination), notes: alertmanager.hasInlineSecrets ? [note] : [] };
+}
+
+/** The record of an installed package in the database of dpkg, with its version and the checksums of its files in /etc. */
+function readPackage(root: string, name: string): string {
+  const status = join(root, 'var/lib/dpkg/status');
+  const records = existsSync(status) ? readFileSync(status, 'utf8').split('\n\n') : [];
+  const record = records.find((text) => text.startsWith(`Package: ${name}\n`) && /^Status: .* installed$/m.test(text));
+  if (record === undefined) throw new Error(`the package ${name} is not installed: ${installCommand}`);
+  return record;
+}
+
+const md5Of = (file: string): string => createHash('md5').update(readFileSync(file)).digest('hex');
+
+function findGroup(root: string, name: string): number {
+  const id = new RegExp(`^${name}:[^:]*:(\\d+):`, 'm').exec(readFileSync(join(root, 'etc/group'), 'utf8'))?.[1];
+  if (id === undefined) throw new Error(`/etc/group has no group ${name}`);
+  return Number(id);
+}
+
+/** A Prometheus that already does other work would lose its listen address. */
+function rejectForeignConfiguration(destination: Destination): void {
+  const known = readChecksums(destination);
+  for (const path of ['prometheus/prometheus.yml', 'prometheus/alertmanager.yml']) {
+    const file = join(destination.folder, path);
+    if (existsSync(file) && !(path in known) && !destination.isReplaceable?.(path))
+      throw new Error(`${file} is your own configuration, so nothing was changed: use --for existing`);
+  }
+}
+
+/** The flags of the container, without the paths, for which Debian has its own defaults. */
+function renderArguments(service: string, name: string, config: Config): GeneratedFile {
+  const { command = [] } = shippedService(service, config);
+  const flags = command.filter((flag) => !/^--(config\.file|storage\.(tsdb\.)?path)=/.test(flag));
+  return { path: `default/${name}`, text: `# ${generatedNotice}\nARGS="${flags.join(' ')}"\n` };
+}

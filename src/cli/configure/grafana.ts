@@ -1,0 +1,33 @@
+import { parse } from 'yaml';
+import { listShipped, readShipped, toYamlFile } from './shipped.ts';
+import type { Site } from './site.ts';
+import type { GeneratedFile } from './written-files.ts';
+
+interface Dashboard {
+  readonly links: readonly object[];
+  readonly templating: { readonly list: readonly { readonly name: string }[] };
+}
+
+/** The dashboards with links to the pages and runbooks of this rackwatch, and the provisioning of a Grafana of their own. */
+export function renderGrafana({ url }: Site): readonly GeneratedFile[] {
+  const dashboards = listShipped('dashboards', '.json').map((name) => {
+    const dashboard = JSON.parse(readShipped(`dashboards/${name}`)) as Dashboard;
+    const list = dashboard.templating.list.map((variable) =>
+      variable.name === 'runbooks' ? { ...variable, query: url } : variable,
+    );
+    const links = [...dashboard.links, { title: 'Status page', type: 'link', url: `${url}/`, targetBlank: true }];
+    const text = JSON.stringify({ ...dashboard, links, templating: { ...dashboard.templating, list } }, null, 2);
+    return { path: `dashboards/${name}`, text: `${text}\n` };
+  });
+  const provisioning = ['dashboards/rackwatch.yml', 'datasources/prometheus.yml'].map((name) => {
+    const path = `dashboards/provisioning/${name}`;
+    return { path, text: toYamlFile(parse(readShipped(path))) };
+  });
+  return [...dashboards, ...provisioning];
+}
+
+/** A provider of the dashboards in a folder, for a Grafana that also serves others. */
+export function grafanaAdditions(path: string): object {
+  const shipped = parse(readShipped('dashboards/provisioning/dashboards/rackwatch.yml')) as { providers: object[] };
+  return { ...shipped, providers: shipped.providers.map((provider) => ({ ...provider, options: { path } })) };
+}

@@ -1,0 +1,52 @@
+import { dirname, join, resolve } from 'node:path';
+import { shellWord } from '../../verdict/acceptances/command.ts';
+import { suggestCommand } from '../suggest-command.ts';
+import { runsRackwatch } from './compose.ts';
+import { installCommand, restartCommand } from './debian.ts';
+import { ADDITIONS_FILE, ALERTMANAGER_FOLDER } from './folder.ts';
+import { grafanaAdditions } from './grafana.ts';
+import { prometheusAdditions } from './prometheus.ts';
+import { toYaml } from './shipped.ts';
+import type { Site } from './site.ts';
+
+const indent = (lines: readonly string[]): readonly string[] => lines.map((line) => `  ${line}`);
+const yamlBlock = (value: object): readonly string[] => indent(toYaml(value).trimEnd().split('\n'));
+
+/** The three ways to run Prometheus and Alertmanager with the written files. */
+export function describeWaysToStart(file: string): readonly string[] {
+  const folder = dirname(resolve(file));
+  const composeFile = folder === resolve() ? '' : ` --file ${shellWord(join(folder, 'compose.yaml'))}`;
+  return [
+    `With Docker, start or update ${runsRackwatch(resolve(file)) ? 'rackwatch (instead of serve), ' : ''}Prometheus, Alertmanager and Grafana:`,
+    `  docker compose${composeFile} up --detach --force-recreate`,
+    'Or use the packages of Debian or Ubuntu:',
+    ...indent([installCommand, `sudo ${suggestCommand('configure --for debian', file)}`, restartCommand]),
+    'Or print the lines for a Prometheus and a Grafana that you already have:',
+    `  ${suggestCommand('configure --for existing', file)}`,
+  ];
+}
+
+const RULES_FOLDER = '/etc/prometheus/rackwatch';
+const DASHBOARDS_FOLDER = '/var/lib/grafana/rackwatch';
+
+/** What to add to programs that already run. Grafana keeps its data sources. */
+export function describeAdditions(file: string, site: Site): readonly string[] {
+  const inFolder = (path: string) => shellWord(join(dirname(file), path));
+  return [
+    'Prometheus: copy the rules, add these lines to prometheus.yml, and reload it.',
+    `  sudo cp -rT ${inFolder('alerts/rules')} ${RULES_FOLDER}`,
+    '',
+    ...yamlBlock(prometheusAdditions(RULES_FOLDER, site)),
+    '',
+    `Alertmanager: copy templates and secrets, add the entries of ${inFolder(`alerts/${ADDITIONS_FILE}`)}, and reload it.`,
+    'It needs version 0.28 for ntfy and Discord, and 0.26 for Telegram, Pushover, webhooks and heartbeats.',
+    `  sudo install -D -m 644 -t ${ALERTMANAGER_FOLDER}/templates ${inFolder('alerts/templates')}/*`,
+    `  sudo install -D -m 640 -g prometheus -t ${ALERTMANAGER_FOLDER}/secrets ${inFolder('alerts/secrets')}/*`,
+    '',
+    'Grafana: copy the dashboards, save these lines as /etc/grafana/provisioning/dashboards/rackwatch.yml, and restart it.',
+    'The dashboards use your default data source, and have a menu for the others.',
+    `  sudo install -D -m 644 -t ${DASHBOARDS_FOLDER} ${inFolder('dashboards')}/*.json`,
+    '',
+    ...yamlBlock(grafanaAdditions(DASHBOARDS_FOLDER)),
+  ];
+}

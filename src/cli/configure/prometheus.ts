@@ -1,0 +1,84 @@
+import { parse } from 'yaml';
+import { createLimits } from '../../checks/limits.ts';
+import type { Config } from '../../config/schema.ts';
+import { renderRuleFiles } from '../../rules/render.ts';
+import { groupsOf, type Rule } from '../../rules/rule.ts';
+import { readShipped, toYamlFile } from './shipped.ts';
+import type { Site } from './site.ts';
+import type { GeneratedFile } from './written-files.ts';
+
+interface Job {
+  readonly job_name: string;
+  readonly relabel_configs?: readonly object[];
+}
+
+interface PrometheusConfig {
+  readonly global: {
+    readonly scrape_interval: string;
+    readonly scrape_timeout: string;
+    readonly external_labels: Readonly<Record<string, string>>;
+  };
+  readonly rule_files: readonly string[];
+  readonly scrape_configs: readonly Job[];
+}
+
+const SHIPPED_ADDRESS = '127.0.0.1:9947';
+
+/** The other jobs scrape Prometheus and Alertmanager. */
+const clusterJobs = ['rackwatch', 'bmc', 'node'];
+
+function readPrometheusConfig(name: string, address: string): PrometheusConfig {
+  const withAddress = (_key: unknown, value: unknown) =>
+    typeof value === 'string' ? value.replace(SHIPPED_ADDRESS, address) : value;
+  return parse(readShipped(`alerts/${name}`), withAddress) as PrometheusConfig;
+}
+
+const withClusterLabel = (job: Job, cluster: string): Job => ({
+  ...job,
+  relabel_configs: [...(job.relabel_configs ?? []), { target_label: 'cluster', replacement: escapeDollars(cluster) }],
+});
+
+/** Prometheus expands `$NAME` in replacements and external labels. */
+const escapeDollars = (text: string): string => text.replaceAll('$', () => '$$');
+
+/** A shipped configuration with the address of rackwatch and the name of the cluster. */
+export function renderPrometheus(name: string, { links }: Config, { address, cluster }: Site): GeneratedFile {
+  const shipped = readPrometheusConfig(name, address);
+  // With `links.cluster`, the pages select series by this label, and queries do not see external labels.
+  const needsLabel = ({ job_name }: Job) => links.cluster !== undefined && clusterJobs.includes(job_name);
+  const config = {
+    ...shipped,
+    global: {
+      ...shipped.global,
+      external_labels: { ...shipped.global.external_labels, cluster: escapeDollars(cluster) },
+    },
+    scrape_configs: shipped.scrape_configs.map((job) => (needsLabel(job) ? withClusterLabel(job, cluster) : job)),
+  };
+  return { path: name, text: toYamlFile(config) };
+}
+
+/** The entries for a Prometheus that also serves others, and may already scrape node_exporter. */
+export function prometheusAdditions(rulesFolder: string, { address, cluster }: Site): object {
+  const { global, scrape_configs: jobs } = readPrometheusConfig('prometheus.yml', address);
+  const { scrape_interval, scrape_timeout } = global;
+  return {
+    rule_files: [`${rulesFolder}/*.yml`],
+    scrape_configs: jobs
+      .filter(({ job_name }) => job_name === 'rackwatch')
+      .map(({ job_name, ...keys }) =>
+        withClusterLabel({ job_name, ...{ scrape_interval, scrape_timeout }, ...keys }, cluster),
+      ),
+  };
+}
+
+/** The rules with the limits of the configuration. Their links are complete, because a webhook gets them as they are. */
+export function renderRules({ limits }: Config, { grafanaUrl, url }: Site): readonly GeneratedFile[] {
+  const withPageLink = (rule: Rule): Rule =>
+    rule.annotations && !grafanaUrl
+      ? { ...rule, annotations: { ...rule.annotations, dashboard_url: `${url}/` } }
+      : rule;
+  return renderRuleFiles({ limits: createLimits(limits), runbooks: url, dashboards: grafanaUrl }).map((file) => ({
+    path: `rules/${file.name}.yml`,
+    text: toYamlFile({ groups: groupsOf(file).map((group) => ({ ...group, rules: group.rules.map(withPageLink) })) }),
+  }));
+}

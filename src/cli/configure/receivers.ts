@@ -1,0 +1,57 @@
+import {
+  type NotifyEntry,
+  type ReceiverKind,
+  type ReceiverSettings,
+  receiverKinds,
+  type Severity,
+} from '../../config/notify.ts';
+
+/** An entry of `notify:` with its defaults. */
+export interface Receiver<Kind extends ReceiverKind = ReceiverKind> {
+  readonly kind: Kind;
+  /** The kind, with a number from the second receiver of this kind: `mail-2`. */
+  readonly name: string;
+  readonly settings: ReceiverSettings[Kind];
+  /** Empty for a heartbeat. */
+  readonly severities: readonly Severity[];
+}
+
+/** These wake people up. */
+const pagers: readonly ReceiverKind[] = ['pagerduty', 'pushover'];
+
+const kindOf = (entry: NotifyEntry) => receiverKinds.find((kind) => entry[kind] !== undefined) as ReceiverKind;
+
+function usualSeverities(kind: ReceiverKind): readonly Severity[] {
+  if (kind === 'heartbeat') return [];
+  if (kind === 'mail') return ['critical', 'warning', 'info'];
+  return pagers.includes(kind) ? ['critical'] : ['critical', 'warning'];
+}
+
+export function listReceivers(entries: readonly NotifyEntry[]): readonly Receiver[] {
+  const areWarningsSent = entries.some((entry) =>
+    (entry.severities ?? usualSeverities(kindOf(entry))).includes('warning'),
+  );
+  return entries.map((entry, index) => {
+    const kind = kindOf(entry);
+    const number = entries.slice(0, index + 1).filter((other) => kindOf(other) === kind).length;
+    const defaults = pagers.includes(kind) && !areWarningsSent ? usualSeverities('webhook') : usualSeverities(kind);
+    return {
+      kind,
+      name: number === 1 ? kind : `${kind}-${number}`,
+      settings: entry[kind] as ReceiverSettings[ReceiverKind],
+      severities: entry.severities ?? defaults,
+    };
+  });
+}
+
+/** One line for each receiver, and for each important severity that reaches nobody. */
+export function describeReceivers(receivers: readonly Receiver[]): readonly string[] {
+  if (receivers.length === 0) return ['– no receiver: alerts reach nobody until you add one to notify:'];
+  const unsent = (['critical', 'warning'] as const).filter((severity) =>
+    receivers.every(({ severities }) => !severities.includes(severity)),
+  );
+  return [
+    ...receivers.map(({ name, severities }) => `✓ ${name} gets ${severities.join(', ') || 'a request every minute'}`),
+    ...unsent.map((severity) => `! no receiver gets the severity ${severity}`),
+  ];
+}

@@ -1,0 +1,31 @@
+import type { Config } from '../../config/schema.ts';
+import { localAddressOf } from '../listen-address.ts';
+
+/** The addresses and names that the generated files share. */
+export interface Site {
+  /** Value of the label `cluster`. */
+  readonly cluster: string;
+  /** `HOST:PORT` at which programs on this host reach rackwatch. */
+  readonly address: string;
+  /** Base of links to the pages and runbooks of rackwatch. */
+  readonly url: string;
+  readonly grafanaUrl: string | undefined;
+}
+
+export function describeSite({ links, listen, sources }: Config): Site {
+  const address = localAddressOf(listen);
+  return {
+    cluster: links.cluster ?? ['lxd', 'incus'].find((name) => sources[name]) ?? 'rackwatch',
+    address,
+    url: toBaseUrl(links.rackwatch ?? `http://${address}`),
+    grafanaUrl: links.grafana && toBaseUrl(links.grafana),
+  };
+}
+
+/** Drops credentials, query and the final slash. Encodes braces, because the URL becomes part of templates. */
+function toBaseUrl(text: string): string {
+  const { origin, pathname } = new URL(text);
+  return `${origin}${pathname}`
+    .replace(/\/+$/, '')
+    .replaceAll(/[{}"$]/g, (sign) => `%${sign.charCodeAt(0).toString(16)}`);
+}

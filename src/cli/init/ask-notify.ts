@@ -1,0 +1,75 @@
+import { describeIssue, suggest } from '../../config/messages.ts';
+import { notifyEntry, type ReceiverKind, receiverKinds } from '../../config/notify.ts';
+import { isWebUrl } from '../configure/integrations.ts';
+import type { Prompt } from './prompt.ts';
+
+type Answers = Readonly<Record<string, unknown>>;
+
+/** Saves a secret, and returns the value for its key in the configuration. */
+type SaveSecret = (name: string, value: string) => string;
+
+const askUrl = (question: string) => async (prompt: Prompt) => ({ url_file: await prompt.askSecret(question) });
+
+/** The questions for each kind of receiver. The value of a key that ends in `_file` is still the secret itself. */
+const questions: Readonly<Record<ReceiverKind, (prompt: Prompt) => Promise<Answers>>> = {
+  async mail(prompt) {
+    const to = (await prompt.ask('  Recipients', '')).split(/[\s,]+/).filter(Boolean);
+    const from = await prompt.ask('  Sender', to[0] ?? '');
+    const server = await prompt.ask('  Mail server', 'localhost:25');
+    const user = await prompt.ask('  User at this server, if it needs one', '');
+    const login = user !== '' && { user, password_file: await prompt.askSecret('  Password') };
+    return { to, from, server: /:\d+$/.test(server) ? server : `${server}:587`, ...login };
+  },
+  pagerduty: async (prompt) => ({ routing_key_file: await prompt.askSecret('  Integration key for Events API v2') }),
+  async ntfy(prompt) {
+    const url = await prompt.askSecret('  URL of the topic, such as https://ntfy.sh/TOPIC');
+    const token = await prompt.askSecret('  Access token, if the topic needs one');
+    return { url_file: url, ...(token !== '' && { token_file: token }) };
+  },
+  slack: askUrl('  URL of the incoming webhook'),
+  telegram: async (prompt) => ({
+    token_file: await prompt.askSecret('  Token of the bot'),
+    chat_id: Number((await prompt.ask('  Number of the chat', '')) || Number.NaN),
+  }),
+  discord: askUrl('  URL of the webhook'),
+  pushover: async (prompt) => ({
+    user_key_file: await prompt.askSecret('  User key'),
+    token_file: await prompt.askSecret('  Token of the application'),
+  }),
+  webhook: askUrl('  URL'),
+  heartbeat: askUrl('  URL to request every minute'),
+};
+
+/** Asks for receivers until the answer is empty. @returns the entries of `notify:` */
+export async function askForReceivers(prompt: Prompt, saveSecret: SaveSecret): Promise<readonly object[]> {
+  const entries: object[] = [];
+  for (;;) {
+    const question = entries.length === 0 ? `Notify by ${receiverKinds.join(', ')}` : 'Also notify by';
+    const answer = (await prompt.ask(question, 'none')).toLowerCase();
+    if (answer === 'none') return entries;
+    const kind = receiverKinds.find((known) => known === answer);
+    // The answer is not repeated, because it may be a URL that was pasted too early.
+    if (!kind) process.stdout.write(`  Not a kind of receiver${suggest(answer, receiverKinds) || '.'}\n`);
+    else entries.push(...(await askForReceiver(kind, prompt, saveSecret)));
+  }
+}
+
+async function askForReceiver(kind: ReceiverKind, prompt: Prompt, saveSecret: SaveSecret): Promise<readonly object[]> {
+  const answers = await questions[kind](prompt);
+  const problem = findProblem(kind, answers);
+  if (problem !== undefined) {
+    process.stdout.write(`  Not added: ${problem}\n`);
+    return [];
+  }
+  const keys = Object.entries(answers).map(([key, value]) =>
+    key.endsWith('_file') ? [key, saveSecret(`${kind}.${key.replace(/_file$/, '')}`, String(value))] : [key, value],
+  );
+  return [{ [kind]: Object.fromEntries(keys) }];
+}
+
+function findProblem(kind: ReceiverKind, answers: Answers): string | undefined {
+  const { url_file: url } = answers;
+  if (typeof url === 'string' && !isWebUrl(url)) return 'the URL must start with https:// or http://';
+  const [issue] = notifyEntry.safeParse({ [kind]: answers }, { error: describeIssue }).error?.issues ?? [];
+  return issue && `${String(issue.path[1]).replace(/_file$/, '')}: ${issue.message}`;
+}

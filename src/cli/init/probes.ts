@@ -1,0 +1,72 @@
+import { existsSync, readdirSync } from 'node:fs';
+import { connect, type Socket } from 'node:net';
+import { connect as connectWithTls } from 'node:tls';
+import { fetch } from 'undici';
+import { tryReadText } from '../../config/configured-file.ts';
+import { parseMonitor } from '../../protocols/ceph/monitor/address.ts';
+import { MonitorProbe } from '../../protocols/ceph/monitor/probe.ts';
+
+/** All that `init` tries on its own: default ports on the addresses of the cluster, and files of this host. */
+export interface Probes {
+  /** The metrics of a Ceph manager: empty for a standby, undefined if no manager answers. */
+  readManager(url: string): Promise<string | undefined>;
+  /** The hosts on which a Ceph monitor answers. */
+  findMonitors(hosts: readonly string[], signal: AbortSignal): Promise<readonly string[]>;
+  /** The scheme of an OVN database server, or undefined if none answers. */
+  findDatabase(host: string, port: number): Promise<'ssl' | 'tcp' | undefined>;
+  /** Undefined if the file does not exist or cannot be read. */
+  readFile(file: string): string | undefined;
+  listFolder(folder: string): readonly string[];
+  exists(path: string): boolean;
+}
+
+const TIMEOUT_MS = 3000;
+
+export const systemProbes: Probes = {
+  async readManager(url) {
+    try {
+      const response = await fetch(`${url}/metrics`, { signal: AbortSignal.timeout(TIMEOUT_MS), redirect: 'error' });
+      const body = await response.text();
+      return response.ok && (body === '' || body.includes('ceph_health_status')) ? body : undefined;
+    } catch {
+      return undefined;
+    }
+  },
+  async findMonitors(hosts, signal) {
+    const candidates = hosts.map((host) => ({ label: host, addresses: parseMonitor(host) }));
+    const results = await new MonitorProbe(candidates).run(signal);
+    return results.filter(({ reachable }) => reachable.includes(true)).map(({ monitor }) => monitor.label);
+  },
+  async findDatabase(host, port) {
+    const options = { host, port, timeout: TIMEOUT_MS };
+    const echo = connect(options, () => echo.write('{"method":"echo","params":[],"id":0}'));
+    const outcome = await firstEvent(echo, 'data');
+    if (outcome === 'unreachable') return undefined;
+    if (String(outcome).startsWith('{')) return 'tcp';
+    // With TLS 1.2, a server ends the handshake with an alert if the client has no certificate.
+    const handshake = await firstEvent(connectWithTls({ ...options, rejectUnauthorized: false }), 'secureConnect');
+    return handshake === undefined || /alert/i.test(String(handshake)) ? 'ssl' : undefined;
+  },
+  readFile: (file) => tryReadText(file).text,
+  listFolder(folder) {
+    try {
+      return readdirSync(folder);
+    } catch {
+      return [];
+    }
+  },
+  exists: existsSync,
+};
+
+/** Closes the socket after the event or a failure. Returns the argument of the event, the error, or `unreachable`. */
+function firstEvent(socket: Socket, event: string): Promise<unknown> {
+  let isConnected = false;
+  return new Promise((resolve) => {
+    const fail = (reason: unknown) => resolve(isConnected ? reason : 'unreachable');
+    socket.once('connect', () => {
+      isConnected = true;
+    });
+    socket.once(event, resolve).on('error', fail);
+    socket.once('timeout', () => fail('timeout')).once('close', () => fail('closed'));
+  }).finally(() => socket.destroy());
+}

@@ -1,0 +1,127 @@
+import { dirname } from 'node:path';
+import { plural } from '../../checks/finding.ts';
+import type { Config } from '../../config/schema.ts';
+import { type Layer, listLayersOf } from '../../model/layers.ts';
+import { serverTitles } from '../../protocols/lxd/api.ts';
+import { printable } from '../printable.ts';
+import { suggestCommand } from '../suggest-command.ts';
+import { MANAGER_PORT } from './discover-ceph.ts';
+import { NORTHBOUND_PORT } from './discover-ovn.ts';
+import { copyOvnKeys, enableCephMetrics } from './remedies.ts';
+import type { Discovery } from './render.ts';
+import { describeRights } from './rights.ts';
+
+interface Row {
+  /** `✓` is configured, `!` needs work, `–` is not used or not found. */
+  readonly mark: '✓' | '!' | '–';
+  readonly name: string;
+  readonly text: string;
+  readonly steps?: readonly string[];
+}
+
+interface Input extends Discovery {
+  readonly file: string;
+  readonly isConfigured: (source: string) => boolean;
+  readonly layers: readonly Layer[];
+}
+
+/** Lists what the written configuration reads, and the commands for what the cluster uses besides. */
+export function describeDiscovery(discovery: Discovery, config: Config, file: string): readonly string[] {
+  const { lxd } = discovery;
+  const sources = Object.keys(config.sources).filter((name) => config.sources[name]);
+  const layers = listLayersOf(lxd.layerUsers, { notMonitored: config.not_monitored, sources });
+  const input = { ...discovery, file, layers, isConfigured: (source: string) => sources.includes(source) };
+  const product = `${serverTitles[lxd.server]} ${lxd.version}${lxd.platform ? ` on ${lxd.platform}` : ''}`;
+  const rows: readonly Row[] = [
+    { mark: '✓', name: lxd.server, text: `${plural(lxd.members.length, 'member')}, ${product}` },
+    ...[describeCeph, describeOvn, describeFrr, describeBmc].map((describe) => describe(input)),
+    ...layers.filter(({ coverage, source }) => coverage === 'unread' && !source).map(describeUnsupported),
+  ];
+  const unread = layers.filter(({ coverage }) => coverage === 'unread').map(({ layer }) => layer);
+  const declared = [...config.not_monitored, ...unread].join(', ');
+  return [
+    ...rows.flatMap(({ mark, name, steps = [], text }) => [
+      `${mark} ${name.padEnd(5)} ${text}`,
+      ...steps.map((step) => `        ${step}`),
+    ]),
+    ...(unread.length > 0
+      ? [`To leave a layer unread on purpose, list it in the file: not_monitored: [${declared}]`]
+      : []),
+    '',
+    ...describeRights(lxd.rights, lxd.server, suggestCommand('init --token -', file)),
+  ].map(printable);
+}
+
+/** The row of a layer without a source. @param problem why it has none */
+function describeUnread(name: string, { file, layers, lxd }: Input, problem: string, steps: readonly string[]): Row {
+  const layer = layers.find(({ source }) => source === name);
+  const scope = lxd.rights?.scope === 'projects' ? 'what the certificate can see' : 'the cluster';
+  if (!layer) return { mark: '–', name, text: `not used by ${scope}` };
+  if (layer.coverage === 'declared') return { mark: '–', name, text: 'listed in not_monitored' };
+  const again = `Then run: ${suggestCommand('init', file)}`;
+  return { mark: '!', name, text: `used by ${layer.evidence}, but ${problem}`, steps: [...steps, again] };
+}
+
+const alreadyConfigured = (name: string): Row => ({ mark: '✓', name, text: 'already in the file' });
+
+function describeCeph(input: Input): Row {
+  const { managers, monitors, unreachableMonitors } = input.ceph;
+  if (!input.isConfigured('ceph'))
+    return describeUnread('ceph', input, `no manager answers on port ${MANAGER_PORT}`, enableCephMetrics(input.lxd));
+  if (managers.length === 0) return alreadyConfigured('ceph');
+  const addresses = unreachableMonitors.join(', ');
+  const steps = [
+    `No monitor answers from this host${addresses && ` (${addresses})`}, so a lost quorum shows only as a silent Ceph.`,
+  ];
+  const text = `${plural(managers.length, 'manager')}, ${plural(monitors.length, 'monitor')}`;
+  return { mark: '✓', name: 'ceph', text, ...(monitors.length === 0 && { steps }) };
+}
+
+function describeOvn(input: Input): Row {
+  const { file, isConfigured, lxd, ovn } = input;
+  const { answers, northbound, southbound } = ovn;
+  const servers = `${plural(northbound.length, 'northbound server')}, ${southbound.length} southbound`;
+  if (northbound.length === 0) {
+    if (isConfigured('ovn')) return alreadyConfigured('ovn');
+    const steps = ['Allow this host to reach the ports 6641 and 6642 of the databases, or run rackwatch on a member.'];
+    return describeUnread('ovn', input, `no database answers on port ${NORTHBOUND_PORT} of a member`, steps);
+  }
+  if (isConfigured('ovn'))
+    return answers
+      ? { mark: '✓', name: 'ovn', text: servers }
+      : { mark: '!', name: 'ovn', text: `configured, but this host does not reach ${northbound.join(', ')}` };
+  const problem = 'its databases need a client certificate';
+  const steps = copyOvnKeys(lxd, dirname(file));
+  const row = describeUnread('ovn', input, problem, steps);
+  return input.layers.some(({ layer }) => layer === 'ovn') ? row : { ...row, text: `${row.text}; ${problem}` };
+}
+
+function describeFrr(input: Input): Row {
+  if (input.isConfigured('frr')) return alreadyConfigured('frr');
+  const routers = input.lxd.routers.map(({ name }) => name).join(', ');
+  if (routers !== '')
+    return { mark: '!', name: 'frr', text: `${routers}; commented out in the file: read the comments there` };
+  const text = 'no readable /etc/frr in any running container';
+  const layer = input.layers.find(({ coverage, source }) => source === 'frr' && coverage === 'unread');
+  if (!layer) return { mark: '–', name: 'frr', text };
+  const steps = ['If the routers run FRR elsewhere, add them to the source frr, with access by SSH.'];
+  return { mark: '!', name: 'frr', text: `BGP is used by ${layer.evidence}, but there is ${text}`, steps };
+}
+
+function describeBmc({ bmcs, isConfigured, lxd }: Input): Row {
+  if (isConfigured('bmc')) return alreadyConfigured('bmc');
+  if (bmcs.length > 0)
+    return {
+      mark: '!',
+      name: 'bmc',
+      text: `${plural(bmcs.length, 'BMC')}; commented out in the file: add a user and a password`,
+    };
+  const text = `${serverTitles[lxd.server]} does not know the BMC addresses: search with --bmc RANGE, or add them to the file`;
+  return { mark: '–', name: 'bmc', text };
+}
+
+const describeUnsupported = ({ evidence, layer, title }: Layer): Row => ({
+  mark: '!',
+  name: layer,
+  text: `used by ${evidence}, but rackwatch cannot read ${title}`,
+});

@@ -1,0 +1,176 @@
+import { appendFileSync, existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { NODE_IMAGE } from '../../../src/cli/configure/compose.ts';
+import { configureDebian } from '../../../src/cli/configure/debian.ts';
+import { loadConfig } from '../../../src/config/load.ts';
+import { insights } from '../../../src/insights/index.ts';
+import { sources } from '../../../src/sources/index.ts';
+import { readShipped } from '../../alerts/shipped.ts';
+import { runCommand } from '../run-command.ts';
+import { allReceivers, createDebianRoot, createFolder, listFiles, SECRET } from './folder.ts';
+
+const notify = allReceivers('https://192.0.2.1');
+const only = (...kinds: readonly string[]) => notify.filter((entry) => kinds.some((kind) => kind in entry));
+const configure = (file: string, ...args: readonly string[]) => runCommand('configure', '--config', file, ...args);
+
+test('no written file has a placeholder, and only the files of secrets have a secret', async () => {
+  const { file, folder, read } = createFolder({ notify });
+  const { code, stderr, stdout } = await configure(file);
+  expect([code, stderr, stdout.includes(SECRET)]).toEqual([0, '', false]);
+  const files = listFiles(folder);
+  expect(files.filter((path) => /(git|grafana|mail|deadmansswitch)\.example\.net|rack1/.test(read(path)))).toEqual([]);
+  const withSecret = files.filter((path) => read(path).includes(SECRET));
+  expect(withSecret).toEqual(files.filter((path) => path.includes('secrets/')));
+  for (const path of withSecret) expect(statSync(join(folder, path)).mode & 0o007, path).toBe(0);
+});
+
+test('links lead to rackwatch, and to Grafana only if its address is known', async () => {
+  const { change, file, read } = createFolder({ notify });
+  await configure(file);
+  expect(read('alerts/rules/lxd.yml')).toContain('runbook_url: http://10.0.0.5:9947/runbooks/InstanceDown.md\n');
+  expect(read('alerts/rules/lxd.yml')).not.toContain('/d/rackwatch');
+  expect(read('dashboards/overview.json')).toContain('"query": "http://10.0.0.5:9947"');
+  expect(read('dashboards/overview.json')).toContain('"url": "http://10.0.0.5:9947/"');
+  change({
+    notify,
+    links: { rackwatch: `https://me:${SECRET}@mon.example.org/{{x}}/`, grafana: 'https://g.example.org' },
+  });
+  await configure(file);
+  expect(read('alerts/rules/lxd.yml')).toContain('runbook_url: https://mon.example.org/%7B%7Bx%7D%7D/runbooks/');
+  expect(read('alerts/rules/lxd.yml')).toContain('https://g.example.org/d/rackwatch');
+});
+
+test('Prometheus gets the listen address, the name of the cluster and the limits', async () => {
+  const { file, read } = createFolder({
+    listen: '[::]:9000',
+    links: { cluster: 'no' },
+    limits: { CephOsdNearlyFull: 0.6543 },
+  });
+  await configure(file);
+  const { global, scrape_configs: jobs } = parse(read('alerts/prometheus.yml'), { version: '1.1' });
+  expect([global.external_labels.cluster, jobs[0].static_configs[0].targets]).toEqual(['no', ['127.0.0.1:9000']]);
+  expect(jobs[0].relabel_configs).toEqual([{ target_label: 'cluster', replacement: 'no' }]);
+  expect(read('alerts/prometheus.yml')).not.toContain('9947');
+  expect(read('alerts/rules/ceph.yml')).toContain('0.6543');
+});
+
+test('the inhibition rules and the timing of the routes are the shipped ones', async () => {
+  const { file, read } = createFolder({ notify: only('mail', 'pagerduty', 'heartbeat') });
+  await configure(file);
+  const [written, shipped] = [parse(read('alerts/alertmanager.yml')), parse(readShipped('alertmanager.yml'))];
+  expect(written.inhibit_rules).toEqual(shipped.inhibit_rules);
+  const timingOf = ({
+    continue: _continue,
+    matchers: _matchers,
+    receiver: _receiver,
+    ...timing
+  }: Record<string, unknown>) => timing;
+  expect(written.route.routes.slice(0, -1).map(timingOf)).toEqual(shipped.route.routes.map(timingOf));
+});
+
+test.each([
+  [only('pagerduty'), ['✓ pagerduty gets critical, warning']],
+  [only('pushover', 'heartbeat'), ['✓ pushover gets critical, warning', '✓ heartbeat gets a request every minute']],
+  [only('mail', 'pagerduty'), ['✓ mail gets critical, warning, info', '✓ pagerduty gets critical']],
+  [
+    [{ ...only('slack')[0], severities: ['critical'] }],
+    ['✓ slack gets critical', '! no receiver gets the severity warning'],
+  ],
+])('lists the severities of the receivers: case %#', async (entries, lines) => {
+  const { stdout } = await configure(createFolder({ notify: entries }).file);
+  expect(stdout.match(/^[✓!] .*/gm)).toEqual(lines);
+});
+
+test.each([
+  [[{ slack: { url_file: 'secrets/word' } }], 'notify: slack: url_file does not contain a URL'],
+  [[{ slack: { url_file: 'secrets/none' } }], 'secrets/none'],
+  [[{ slack: { url: `https://192.0.2.1/${SECRET}` } }], 'unknown key'],
+  [[{ ...notify[0], ...notify[1] }], 'needs exactly one of mail, pagerduty'],
+  [[{ mail: { to: ['{{.}}@example.org'], from: 'a@example.org', server: 'a:25' } }], 'not a mail address'],
+])('writes nothing for a wrong receiver: case %#', async (entries, reason) => {
+  const { file, folder } = createFolder({ notify: entries });
+  const { code, stderr } = await configure(file);
+  expect([code, stderr, stderr.includes(SECRET)]).toEqual([1, expect.stringContaining(reason), false]);
+  expect(existsSync(join(folder, 'alerts'))).toBe(false);
+});
+
+test('a second run applies a change, and removes the secrets that are no longer needed', async () => {
+  const { change, file, folder } = createFolder({ notify: only('slack') });
+  await configure(file);
+  expect((await configure(file)).stdout).toContain(`No file in ${folder} changed.`);
+  change({ notify: only('heartbeat') });
+  await configure(file);
+  expect(listFiles(join(folder, 'alerts/secrets'))).toEqual(['heartbeat.url']);
+});
+
+test('an edited file is never overwritten, and a change that it lacks is reported until it is taken over', async () => {
+  const { change, file, folder, read } = createFolder({ notify: only('slack') });
+  const path = 'alerts/alertmanager.yml';
+  await configure(file);
+  appendFileSync(join(folder, path), '# mine\n');
+  const edited = read(path);
+  expect(await configure(file)).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining(`Kept your version of ${path}.`),
+  });
+  change({ notify: only('slack', 'discord') });
+  for (const _run of [1, 2])
+    expect(await configure(file)).toMatchObject({ code: 1, stdout: expect.stringContaining(`changes of ${path}.new`) });
+  expect(read(`${path}.new`)).toContain('discord_configs');
+  rmSync(join(folder, `${path}.new`));
+  expect((await configure(file)).code).toBe(0);
+  rmSync(join(folder, '.checksums.json'));
+  expect([(await configure(file)).code, read(path)]).toEqual([1, edited]);
+});
+
+test('users of their own Prometheus and Grafana get lines to add, and no data source', async () => {
+  const { stdout } = await configure(createFolder({ notify }).file, '--for', 'existing');
+  expect(stdout).toContain('    - job_name: rackwatch\n');
+  expect(stdout).toContain('  providers:\n');
+  expect(stdout).not.toMatch(/datasources|global:/);
+});
+
+test('the container of rackwatch gets the state folder, and the files and variables outside of the folder', async () => {
+  const lxd = { endpoints: ['unix:///run/lxd/unix.socket'] };
+  const bmc = { targets: [{ member: 'a', address: '192.0.2.1', user: 'u', password: { env: 'BMC' } }] };
+  const { file, read } = createFolder({ sources: { lxd, bmc }, expectations: { state_file: 'state/state.json' } });
+  await configure(file);
+  const { environment, image, volumes } = parse(read('compose.yaml')).services.rackwatch;
+  expect(volumes.slice(1)).toMatchObject([
+    { source: '.', target: '/etc/rackwatch', read_only: true },
+    { source: './state', target: '/etc/rackwatch/state', read_only: false },
+    { source: '/run/lxd/unix.socket', target: '/run/lxd/unix.socket' },
+  ]);
+  expect([environment, image]).toEqual([['BMC'], NODE_IMAGE]);
+  expect(readFileSync(new URL('../../../Dockerfile', import.meta.url), 'utf8')).toContain(`FROM ${NODE_IMAGE}\n`);
+});
+
+describe('the packages of Debian', () => {
+  const config = () => loadConfig(createFolder({ notify }).file, sources, insights);
+
+  test.each([
+    ['0.25.0-1+b4', true],
+    ['0.28.1+ds-1', false],
+  ])('Alertmanager %s has secrets in its configuration: %s', (version, isInline) => {
+    const root = createDebianRoot(version);
+    const { notes } = configureDebian(config(), root);
+    const file = join(root, 'etc/prometheus/alertmanager.yml');
+    expect([readFileSync(file, 'utf8').includes(SECRET), notes.length > 0]).toEqual([isInline, isInline]);
+    expect(statSync(file).mode & 0o777).toBe(isInline ? 0o640 : 0o644);
+    expect(readFileSync(join(root, 'etc/default/prometheus'), 'utf8')).toMatch(/^ARGS=".*for-grace-period=1m.*"$/m);
+  });
+
+  test('a Prometheus that already has a configuration is left alone', () => {
+    const root = createDebianRoot('0.28.1');
+    writeFileSync(join(root, 'etc/prometheus/prometheus.yml'), '# mine\n');
+    const before = listFiles(root);
+    expect(() => configureDebian(config(), root)).toThrow('is your own configuration, so nothing was changed');
+    expect(listFiles(root)).toEqual(before);
+  });
+
+  test('names the command that installs them', () => {
+    expect(() => configureDebian(config(), '/nowhere')).toThrow('not installed: sudo apt install');
+  });
+});

@@ -1,0 +1,67 @@
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { stringify } from 'yaml';
+import { temporaryFolder } from '../../support/temporary.ts';
+
+export const SECRET = 'hunter2';
+
+/** One receiver of each kind. Pushover has no setting for its address. */
+export const allReceivers = (base: string, smtp = '192.0.2.1:587') => [
+  {
+    mail: {
+      to: ['ops@example.org'],
+      from: 'rackwatch@example.org',
+      server: smtp,
+      tls: true,
+      user: 'ops',
+      password_file: 'secrets/word',
+    },
+  },
+  { pagerduty: { routing_key_file: 'secrets/word', url: `${base}/pagerduty` } },
+  { ntfy: { url_file: 'secrets/ntfy', token_file: 'secrets/word' } },
+  { slack: { url_file: 'secrets/slack' } },
+  { telegram: { token_file: 'secrets/word', chat_id: -100, url: `${base}/telegram` } },
+  { discord: { url_file: 'secrets/discord' } },
+  { pushover: { user_key_file: 'secrets/word', token_file: 'secrets/word' } },
+  { webhook: { url_file: 'secrets/webhook', token_file: 'secrets/word' } },
+  { heartbeat: { url_file: 'secrets/heartbeat' } },
+];
+
+/** A folder with a configuration and the secrets of `allReceivers`. */
+export function createFolder(settings: object, base = 'https://192.0.2.1') {
+  const folder = temporaryFolder();
+  mkdirSync(join(folder, 'secrets'));
+  writeFileSync(join(folder, 'secrets/word'), `${SECRET}\n`, { mode: 0o600 });
+  for (const name of ['ntfy', 'slack', 'discord', 'webhook', 'heartbeat'])
+    writeFileSync(join(folder, 'secrets', name), `${base}/${name}/${SECRET}\n`, { mode: 0o600 });
+  const file = join(folder, 'rackwatch.yaml');
+  const common = {
+    links: { rackwatch: 'http://10.0.0.5:9947' },
+    sources: { ceph: { managers: ['http://192.0.2.1:9283'] } },
+  };
+  const change = (values: object) => writeFileSync(file, stringify({ ...common, ...values }));
+  change(settings);
+  return { folder, file, change, read: (path: string) => readFileSync(join(folder, path), 'utf8') };
+}
+
+export const listFiles = (folder: string): readonly string[] =>
+  readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map(({ name, parentPath }) => join(parentPath, name).slice(folder.length + 1));
+
+/** A root with the packages of Debian, as dpkg records them. Their files in /etc are empty. */
+export function createDebianRoot(alertmanagerVersion: string): string {
+  const root = temporaryFolder();
+  const files = { prometheus: 'prometheus.yml', 'prometheus-alertmanager': 'alertmanager.yml' };
+  for (const path of ['etc/default', 'etc/prometheus', 'var/lib/dpkg'])
+    mkdirSync(join(root, path), { recursive: true });
+  const records = Object.entries(files).map(([name, file]) => {
+    const conffiles = [`/etc/default/${name}`, `/etc/prometheus/${file}`];
+    for (const path of conffiles) writeFileSync(join(root, path), '');
+    const checksums = conffiles.map((path) => ` ${path} d41d8cd98f00b204e9800998ecf8427e\n`).join('');
+    return `Package: ${name}\nStatus: install ok installed\nVersion: ${alertmanagerVersion}\nConffiles:\n${checksums}`;
+  });
+  writeFileSync(join(root, 'var/lib/dpkg/status'), records.join('\n'));
+  writeFileSync(join(root, 'etc/group'), `prometheus:x:${process.getgid?.()}:\n`);
+  return root;
+}

@@ -1,0 +1,107 @@
+import { readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { PassThrough } from 'node:stream';
+import { expect, test } from 'vitest';
+import { proposeUrl } from '../../../src/cli/init/own-address.ts';
+import { askUser } from '../../../src/cli/init/prompt.ts';
+import { startPlatform } from './fake-platform.ts';
+import { runInit } from './run-init.ts';
+
+const initWith = async (...answers: readonly string[]) => runInit({ endpoint: await startPlatform({}) }, {}, answers);
+
+test('asks for each kind of receiver, and keeps the secrets in their own files', async () => {
+  const { config, folder, output, text } = await initWith(
+    ...['mail', 'a@example.org, b@example.org', '', 'mail.example.org', 'ops', 'hunter2'],
+    ...['pagerduty', 'hunter2', 'ntfy', 'https://192.0.2.1/hunter2', '', 'slack', 'https://192.0.2.1/hunter2'],
+    ...['telegram', 'hunter2', '-100', 'discord', 'https://192.0.2.1/hunter2', 'pushover', 'hunter2', 'hunter2'],
+    ...['webhook', 'https://192.0.2.1/hunter2', 'Webhook', 'https://192.0.2.2/hunter2'],
+    ...['heartbeat', 'https://192.0.2.1/hunter2', '', 'localhost'],
+  );
+  const mail = { to: ['a@example.org', 'b@example.org'], from: 'a@example.org', server: 'mail.example.org:587' };
+  expect(config.notify).toEqual([
+    { mail: { ...mail, user: 'ops', password_file: 'secrets/mail.password' } },
+    { pagerduty: { routing_key_file: 'secrets/pagerduty.routing_key' } },
+    { ntfy: { url_file: 'secrets/ntfy.url' } },
+    { slack: { url_file: 'secrets/slack.url' } },
+    { telegram: { token_file: 'secrets/telegram.token', chat_id: -100 } },
+    { discord: { url_file: 'secrets/discord.url' } },
+    { pushover: { user_key_file: 'secrets/pushover.user_key', token_file: 'secrets/pushover.token' } },
+    { webhook: { url_file: 'secrets/webhook.url' } },
+    { webhook: { url_file: 'secrets/webhook-2.url' } },
+    { heartbeat: { url_file: 'secrets/heartbeat.url' } },
+  ]);
+  expect(output + text).not.toContain('hunter2');
+  expect(readFileSync(join(folder, 'secrets/webhook-2.url'), 'utf8')).toBe('https://192.0.2.2/hunter2\n');
+  expect(statSync(join(folder, 'secrets/mail.password')).mode & 0o007).toBe(0);
+});
+
+test('explains a wrong answer without repeating it, and asks again', async () => {
+  const { config, output } = await initWith(
+    'ntfi',
+    'https://192.0.2.1/hunter2',
+    'slack',
+    'hunter2',
+    'telegram',
+    'x',
+    'y',
+  );
+  expect(config.notify).toBeUndefined();
+  expect(output).toContain('Not a kind of receiver: did you mean ntfy?\n');
+  expect(output).toContain('Not added: the URL must start with https:// or http://\n');
+  expect(output).toContain('Not added: chat_id: ');
+  expect(output).toContain('– no receiver: alerts reach nobody');
+  expect(output).not.toContain('hunter2');
+});
+
+test.each([
+  ['localhost', 'http://localhost:9947', '127.0.0.1:9947', undefined],
+  ['10.0.0.5', 'http://10.0.0.5:9947', '0.0.0.0:9947', undefined],
+  ['http://[fd00::5]:9947/', 'http://[fd00::5]:9947', '[::]:9947', undefined],
+  ['mon.example.org', 'http://mon.example.org:9947', '0.0.0.0:9947', ['mon.example.org']],
+  ['https://mon.example.org/rack/', 'https://mon.example.org/rack', '127.0.0.1:9947', ['mon.example.org']],
+])('makes rackwatch answer at %s', async (answer, url, listen, hosts) => {
+  const { config, output } = await initWith('webhook', 'http://192.0.2.1/', '', answer);
+  expect([config.links.rackwatch, config.listen, config.hosts]).toEqual([url, listen, hosts]);
+  expect(output.includes('can read the pages')).toBe(listen !== '127.0.0.1:9947');
+});
+
+test.each([
+  [['192.168.1.5', '10.0.0.5'], 'http://192.168.1.5:9947'],
+  [['10.0.0.5', '203.0.113.5'], 'http://127.0.0.1:9947'],
+  [[], 'http://127.0.0.1:9947'],
+])('with the addresses %j, proposes %s', (addresses, url) => {
+  expect(proposeUrl(9947, addresses)).toBe(url);
+});
+
+test('a second run adds receivers to a file that has none', async () => {
+  const { file } = await initWith();
+  const { config, folder, output } = await runInit({ config: file }, {}, [
+    'slack',
+    'https://192.0.2.1/',
+    '',
+    '10.0.0.5',
+  ]);
+  expect(config).toMatchObject({ listen: '0.0.0.0:9947', notify: [{ slack: { url_file: 'secrets/slack.url' } }] });
+  expect(output).toContain(`Added to ${file}: listen, links.rackwatch, notify.`);
+  expect(readFileSync(join(folder, 'alerts/alertmanager.yml'), 'utf8')).toContain('slack_configs');
+});
+
+test('a terminal shows a typed answer, but not a secret or what is typed ahead', async () => {
+  const input = Object.assign(new PassThrough(), { isTTY: true });
+  let shown = '';
+  const output = new PassThrough().on('data', (chunk) => {
+    shown += String(chunk);
+  });
+  const prompt = askUser(input, output);
+  const type = <T>(answer: Promise<T>, text: string) => {
+    input.write(text);
+    return answer;
+  };
+  expect(await type(prompt.askSecret('Token'), 'hunter2\r')).toBe('hunter2');
+  input.write('hunter3\r');
+  expect(await prompt.askSecret('Password')).toBe('hunter3');
+  expect(await type(prompt.ask('Name', ''), 'abydos\r')).toBe('abydos');
+  prompt.close();
+  await expect.poll(() => shown).toContain('abydos');
+  expect(shown).not.toContain('hunter');
+});

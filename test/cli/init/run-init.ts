@@ -1,0 +1,63 @@
+import { readFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { PassThrough, Readable } from 'node:stream';
+import { vi } from 'vitest';
+import { parse } from 'yaml';
+import type { Probes } from '../../../src/cli/init/probes.ts';
+import { acceptDefaults, askUser } from '../../../src/cli/init/prompt.ts';
+import { setUp } from '../../../src/cli/init.ts';
+import type { CliOptions } from '../../../src/cli/options.ts';
+import { temporaryFile } from '../../support/temporary.ts';
+
+/** What `init` finds on the network and on this host. */
+export interface Surroundings {
+  /** Metrics by URL. */
+  readonly managers?: Readonly<Record<string, string>>;
+  readonly monitors?: readonly string[];
+  /** Schemes by `HOST:PORT`, without brackets. */
+  readonly databases?: Readonly<Record<string, 'ssl' | 'tcp'>>;
+  readonly files?: Readonly<Record<string, string>>;
+}
+
+/** Probes that open no connection, and read real files only in `folder`. */
+export const fakeProbes = (
+  { databases = {}, files = {}, managers = {}, monitors = [] }: Surroundings,
+  folder = '/nowhere',
+): Probes => ({
+  readManager: async (url) => managers[url],
+  findMonitors: async (hosts) => hosts.filter((host) => monitors.includes(host)),
+  findDatabase: async (host, port) => databases[`${host}:${port}`],
+  readFile: (file) => (file.startsWith(`${folder}/`) ? tryRead(file) : files[file]),
+  listFolder: (parent) =>
+    Object.keys(files).flatMap((file) => (dirname(file) === parent ? file.slice(parent.length + 1) : [])),
+  exists: (path) => path in files,
+});
+
+function tryRead(file: string): string | undefined {
+  try {
+    return readFileSync(file, 'utf8');
+  } catch {
+    return undefined;
+  }
+}
+
+/** Runs `init` in this process. Without `answers`, it runs as with --yes. */
+export async function runInit(options: CliOptions, surroundings: Surroundings = {}, answers?: readonly string[]) {
+  const file = options.config ?? temporaryFile('rackwatch.yaml');
+  let output = '';
+  const collect = (text: unknown) => {
+    output += String(text);
+    return true;
+  };
+  const input = Readable.from((answers ?? []).map((answer) => `${answer}\n`));
+  const prompt = (answers ? askUser : acceptDefaults)(input, new PassThrough().on('data', collect));
+  const spy = vi.spyOn(process.stdout, 'write').mockImplementation(collect);
+  try {
+    const lines = await setUp({ ...options, config: file }, prompt, fakeProbes(surroundings, dirname(file)));
+    const text = readFileSync(file, 'utf8');
+    return { file, folder: dirname(file), text, config: parse(text), output: `${output}${lines.join('\n')}\n` };
+  } finally {
+    spy.mockRestore();
+    prompt.close();
+  }
+}
