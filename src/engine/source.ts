@@ -65,6 +65,11 @@ export interface OpenSource<Client> {
   probe?(address: string, module: string): TargetSpec<Client>;
   /** @throws SourceError `unavailable` before the first discovery: Prometheus then keeps its old list */
   discover?(): readonly DiscoveredAddress[];
+  /**
+   * Called before a fresh read. Resolves when caches, of the source and of the monitored system, no longer hold data
+   * from before the call. @throws SourceError if the system keeps serving old data
+   */
+  expireCaches?(): Promise<void>;
   /** Closes all connections and timers. */
   close(): Promise<void>;
 }

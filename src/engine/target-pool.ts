@@ -1,5 +1,5 @@
 import type { Clock } from './clock.ts';
-import { SourceError } from './errors.ts';
+import { describeError, SourceError } from './errors.ts';
 import type {
   AnySource,
   DiscoveredAddress,
@@ -32,6 +32,13 @@ export const allTargets: TargetFilter = { sources: [], targets: [] };
 export interface DescribedTarget extends TargetDescription {
   readonly source: string;
   readonly target: string;
+}
+
+export interface FreshRead {
+  /** The results of all targets, also of the sources that were not read. */
+  readonly views: readonly TargetView[];
+  /** Why a source may have returned old data, by source name. */
+  readonly failures: ReadonlyMap<string, string>;
 }
 
 /** An opened source with a Target for each of its current specs. */
@@ -83,6 +90,10 @@ class SourceRuntime {
       return description ? [{ ...description, source: this.source.name, target: name }] : [];
     });
     return (await Promise.all(descriptions)).flat();
+  }
+
+  async expireCaches(): Promise<void> {
+    await this.#openSource.expireCaches?.();
   }
 
   close(): Promise<void> {
@@ -150,6 +161,11 @@ export class TargetPool {
     return hasRead;
   }
 
+  /** Reads data of these sources that are newer than this call. Waits for each target until its own timeout. */
+  readAfresh(sources: readonly string[]): Promise<FreshRead> {
+    return this.#track(this.#readAfresh(sources));
+  }
+
   /** The last results. Does not read the targets. */
   views(filter: TargetFilter = allTargets): readonly TargetView[] {
     return this.#targets(filter).map((target) => target.view());
@@ -208,6 +224,19 @@ export class TargetPool {
     };
     await readNewTargets();
     return this.views(filter);
+  }
+
+  async #readAfresh(sources: readonly string[]): Promise<FreshRead> {
+    const failures = new Map<string, string>();
+    const runtimes = this.#runtimes.filter(({ source }) => sources.includes(source.name));
+    // All sources wait for the slowest cache, so that their data are as new as possible.
+    await Promise.all(
+      runtimes.map((runtime) =>
+        runtime.expireCaches().catch((error: unknown) => failures.set(runtime.source.name, describeError(error))),
+      ),
+    );
+    await this.#readAll(Number.POSITIVE_INFINITY, { sources, targets: [] }, (target) => target.readAfresh());
+    return { views: this.views(), failures };
   }
 
   async #probe(source: string, address: string, module: string, deadline: number): Promise<TargetView> {

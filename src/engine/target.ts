@@ -65,6 +65,13 @@ export class Target {
     if (waitMs > 0) await waitAtMost(this.#runningCycle, waitMs);
   }
 
+  /** Runs a cycle that starts after this call, regardless of `min_age`, and waits for its end. Never rejects. */
+  async readAfresh(): Promise<void> {
+    await this.#runningCycle;
+    this.#runningCycle ??= this.#refresh();
+    await this.#runningCycle;
+  }
+
   view(): TargetView {
     const { clock, settings, source } = this.#input;
     const view: TargetView = {

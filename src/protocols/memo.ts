@@ -35,6 +35,10 @@ export class Memo {
     this.#entries.delete(key);
   }
 
+  forgetAll(): void {
+    this.#entries.clear();
+  }
+
   forgetMatching(keys: RegExp): void {
     for (const key of this.#entries.keys()) if (keys.test(key)) this.#entries.delete(key);
   }

@@ -182,6 +182,12 @@ export class LxdCluster extends AnyServer implements MemberContext {
     return warnings;
   }
 
+  /** Makes the next cycles request the members, lists and hosts again. */
+  expireCaches(): void {
+    this.instances.invalidateList();
+    for (const memo of [this.#memo, ...this.members.map((member) => member.memo)]) memo.forgetAll();
+  }
+
   override async close(): Promise<void> {
     await Promise.allSettled([super.close(), this.events.close(), ...this.members.map((member) => member.close())]);
   }

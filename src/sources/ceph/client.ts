@@ -21,6 +21,7 @@ import { type CycleData, type Freshness, FreshnessTracker } from './freshness-tr
 import { type ClusterMetrics, combineMetrics, type ManagerMetrics } from './monitor-data/combine.ts';
 import { type MonitorData, type MonitorReader, openMonitorReader } from './monitor-data/reader.ts';
 import { findRemovedMonitors, joinMonitors } from './monitor-join.ts';
+import { awaitNextCollection, type Counters } from './next-collection.ts';
 import { readPerfCounters } from './perf-counters.ts';
 
 /** Everything that one cycle has read from the managers, monitors and ceph-exporters. */
@@ -69,6 +70,7 @@ export class CephClient {
   #shouldQueryStandbys = true;
   /** The collectors of a cycle have the same signal and share one reading. */
   readonly #readings = new WeakMap<AbortSignal, Promise<Reading>>();
+  readonly #closed = new AbortController();
   #managerMetrics: ManagerMetrics | undefined;
   #lastCluster: Cluster | undefined;
   /** Last time at which the monitors reported an available manager. */
@@ -117,7 +119,24 @@ export class CephClient {
     return new Map(answers.flat());
   }
 
+  /** Waits until the managers' cache has expired. @throws SourceError `timeout` after `frozen_after` */
+  awaitNextCollection(): Promise<void> {
+    return awaitNextCollection({
+      readCounters: () => this.#readCounters(),
+      now: () => performance.now(),
+      limitMs: this.#settings.frozen_after,
+      signal: this.#closed.signal,
+    });
+  }
+
+  async #readCounters(): Promise<Counters> {
+    const signal = withTimeout(this.#closed.signal, this.#settings.timeout);
+    const pages = await parsePages(await this.#managers.read(signal, this.#clock.monotonic(), false));
+    return new Map(pages.map(({ manager, samples }) => [manager, countCollections(samples)]));
+  }
+
   async close(): Promise<void> {
+    this.#closed.abort();
     await Promise.all([this.http.close(), this.#monitorReader?.close()]);
   }
 

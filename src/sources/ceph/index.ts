@@ -37,7 +37,7 @@ export const ceph = defineSource({
     const client = new CephClient(config, io.clock);
     // Managers and monitors belong to the same cluster, so there is one target.
     const targets = [{ name: 'cluster', client }];
-    return { targets: () => targets, close: () => client.close() };
+    return { targets: () => targets, expireCaches: () => client.awaitNextCollection(), close: () => client.close() };
   },
   async describe({ client, signal }) {
     const reading = await client.read(signal);

@@ -160,6 +160,7 @@ function open(config: LxdConfig, server: ServerName): OpenSource<LxdCluster | Lx
   return {
     targets: () => [...clusterTargets, ...cluster.members.map((member) => specOf(member, specs))],
     discover: () => addressesOf(cluster.members),
+    expireCaches: async () => cluster.expireCaches(),
     close: () => cluster.close(),
   };
 }
