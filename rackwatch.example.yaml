@@ -325,7 +325,7 @@ sources:
     # histograms.
     # admin_sockets: …
     # Settings of pools by name, for values that the managers do not report: `lxd-ssd: { min_size: 2,
-    # device_class: ssd }`. They override reported values.
+    # device_class: ssd }`. They override reported values, except for `preflight`.
     # pools: {}
     # Defaults for pools for which the managers do not report a value: `{ failure_domain: host }`.
     # pool_defaults:

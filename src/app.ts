@@ -19,6 +19,7 @@ import { createProcessRegistry } from './telemetry/process-metrics.ts';
 import { emitTarget, type ProcessErrors, type ReloadState, renderSelfMetrics } from './telemetry/self-metrics.ts';
 import { Assessment, type AssessmentSettings } from './verdict/assessment.ts';
 import type { VerdictHistory } from './verdict/history.ts';
+import { neededSources } from './verdict/preflight/coverage.ts';
 import type { Preflight } from './verdict/preflight/preflight.ts';
 import { UpdateSchedule } from './verdict/update-schedule.ts';
 import type { Verdict } from './verdict/verdict.ts';
@@ -177,6 +178,14 @@ export class App {
   /** Whether the latest results allow a reboot of the member. @throws SourceError if there is no such member */
   preflight(member: string): Preflight {
     return this.#assessment.preflight(this.#pool.views(), this.#clock.now(), member);
+  }
+
+  /** Like `preflight`, but confirms a yes with data that are collected after this call. */
+  async confirmedPreflight(member: string): Promise<Preflight> {
+    const preliminary = this.preflight(member);
+    if (preliminary.answer !== 'yes') return preliminary;
+    const { failures, views } = await this.#pool.readAfresh(neededSources);
+    return this.#assessment.preflight(views, this.#clock.now(), member, failures);
   }
 
   /** Dashboard UIDs by kind of thing, as declared by the sources. */

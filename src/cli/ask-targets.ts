@@ -12,7 +12,7 @@ export function createDirectClient(file: string, member: string) {
     async ask() {
       // Two scrapes are needed, because some targets are discovered and some routes are queried only after the first.
       for (let round = 0; round < 2; round++) await app.scrape(app.deadline(fullReadTimeoutMs(app.config)));
-      return toPreflightResponse(app.preflight(member));
+      return toPreflightResponse(await app.confirmedPreflight(member));
     },
     close: () => app.close(),
   };

@@ -77,11 +77,11 @@ const definitions = {
     needsConfig: true,
   },
   preflight: {
-    help: 'check whether a member can be rebooted now, and list the reasons if not',
+    help: 'check whether a member can be rebooted now, and list the conditions that hold or the reasons against it',
     extraHelp:
       'It asks the running rackwatch at --url, or reads the systems itself with --config. It exits with 3 if facts are missing or rackwatch does not answer. Reboot only if it exits with 0.',
     failureCondition: 'the member cannot be rebooted now, or not before --wait ends',
-    optionNames: ['url', 'config', 'wait', 'json'],
+    optionNames: ['url', 'config', 'wait', 'json', 'list-running', 'expect'],
     argument: { name: 'MEMBER' },
   },
   rules: {

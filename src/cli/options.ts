@@ -71,6 +71,8 @@ export const options = {
   },
   url: { type: 'string', value: 'URL', help: 'URL of the running rackwatch; http://127.0.0.1:9947 by default' },
   wait: { type: 'string', value: 'DURATION', help: 'how long to wait until the member can be rebooted: 30m' },
+  'list-running': { type: 'boolean', help: 'print the ids of all that runs on the member, and the answer to stderr' },
+  expect: { type: 'string', value: 'IDS', help: 'also require that these ids from --list-running run again' },
   version: { type: 'boolean', help: 'print the version' },
   help: { type: 'boolean', short: 'h', help: 'show the help of the command' },
 } as const satisfies Readonly<Record<string, Option>>;

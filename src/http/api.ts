@@ -75,7 +75,8 @@ export function preflightRoute(server: FastifyInstance, app: App): void {
       return reply.code(400).send('name one member: /api/preflight?member=NAME\n');
     await app.read(app.deadline());
     try {
-      return reply.header('cache-control', 'no-store').send(toPreflightResponse(app.preflight(member)));
+      const result = await app.confirmedPreflight(member);
+      return await reply.header('cache-control', 'no-store').send(toPreflightResponse(result));
     } catch (error) {
       return sendSourceError(reply, error);
     }

@@ -66,7 +66,7 @@ const configSchema = z.strictObject({
     .record(z.string(), z.string().min(1))
     .default({})
     .describe(
-      'Maps HOST or HOST:PORT of an OVN database server to the member that runs it. Only needed for unknown addresses.',
+      'Maps HOST or HOST:PORT of an OVN database server to the member that runs it. Only needed for unknown addresses. `preflight` also looks up the names of routers, DNS servers, load balancers and Ceph hosts here; use any other name for a host outside the cluster.',
     ),
 });
 

@@ -1,11 +1,11 @@
 import { isIPv6 } from 'node:net';
 import type { Service } from '../config/services.ts';
 import type { FactsView } from '../engine/insight.ts';
-import { groupBy, listAt } from '../engine/list-at.ts';
+import { groupBy } from '../engine/list-at.ts';
 import { type BackendServer, haproxyFacts } from '../sources/haproxy/facts.ts';
 import type { InstanceFacts } from '../sources/lxd/facts.ts';
 import { isRunning } from './cluster-view.ts';
-import { homeMemberOf, instanceName, knownInstances } from './index-of-instances.ts';
+import { homeMemberOf, instanceName, instancesByAddress, instancesByName } from './index-of-instances.ts';
 import { isMemberDown } from './index-of-members.ts';
 import { oncePerView } from './once-per-view.ts';
 import type { RedundancyRow } from './redundancy/row.ts';
@@ -152,19 +152,6 @@ function findInstance(facts: FactsView, project: string, { address, name }: Back
   if (candidates.length === 0) return instancesByName(facts).get(instanceName({ project, name }));
   return new Set(candidates.map(({ member }) => member)).size === 1 ? candidates[0] : undefined;
 }
-
-const instancesByName = oncePerView(
-  (facts): ReadonlyMap<string, InstanceFacts> =>
-    new Map((knownInstances(facts) ?? []).map((instance) => [instanceName(instance), instance])),
-);
-
-const instancesByAddress = oncePerView((facts): ReadonlyMap<string, readonly InstanceFacts[]> => {
-  const byAddress = new Map<string, InstanceFacts[]>();
-  for (const instance of knownInstances(facts) ?? [])
-    for (const address of instance.nics.flatMap(({ addresses }) => addresses))
-      listAt(byAddress, address).push(instance);
-  return byAddress;
-});
 
 /** Backends with more than one server. */
 export const redundantBackends = (facts: FactsView): readonly Backend[] =>

@@ -1,3 +1,4 @@
+import { listAt } from '../engine/list-at.ts';
 import { type InstanceFacts, lxdFacts } from '../sources/lxd/facts.ts';
 import { knownList } from './known-list.ts';
 import { oncePerView } from './once-per-view.ts';
@@ -24,6 +25,20 @@ export const instancesByUuid = oncePerView(
       ),
     ),
 );
+
+/** Instances by `PROJECT/NAME`. */
+export const instancesByName = oncePerView(
+  (facts): ReadonlyMap<string, InstanceFacts> =>
+    new Map((knownInstances(facts) ?? []).map((instance) => [instanceName(instance), instance])),
+);
+
+export const instancesByAddress = oncePerView((facts): ReadonlyMap<string, readonly InstanceFacts[]> => {
+  const byAddress = new Map<string, InstanceFacts[]>();
+  for (const instance of knownInstances(facts) ?? [])
+    for (const address of instance.nics.flatMap(({ addresses }) => addresses))
+      listAt(byAddress, address).push(instance);
+  return byAddress;
+});
 
 /** `PROJECT/NAME`, which is unique in the cluster. */
 export const instanceName = ({ name, project }: Pick<InstanceFacts, 'name' | 'project'>): string =>

@@ -31,7 +31,7 @@ import { AcceptedAlerts } from './accepted-alerts.ts';
 import { Expectations, type ExpectationsOptions, type KnownThings } from './expectations/expectations.ts';
 import type { Observation } from './expectations/learner.ts';
 import { LastVerdict } from './last-verdict.ts';
-import { type Preflight, preflight } from './preflight/preflight.ts';
+import { type Preflight, preparePreflight } from './preflight/preflight.ts';
 import { RebootAnswers } from './reboot-answers.ts';
 import { type Evaluation, Records } from './records.ts';
 import { computeVerdict, findingsOf, type Verdict } from './verdict.ts';
@@ -60,7 +60,7 @@ type InsightFacts = Pick<InsightInput, 'facts' | 'nowMs'>;
  */
 export class Assessment {
   readonly records: Records;
-  readonly rebootAnswers = new RebootAnswers((evaluation, member) => this.#preflight(evaluation, member));
+  readonly rebootAnswers = new RebootAnswers();
   readonly acceptedAlerts = new AcceptedAlerts();
   readonly #expectations: Expectations;
   readonly #acceptances: AcceptanceStore;
@@ -164,23 +164,19 @@ export class Assessment {
    * Whether a member can be rebooted now. The name is not case-sensitive.
    * @throws SourceError if there is no such member
    */
-  preflight(views: readonly TargetView[], nowMs: number, name: string): Preflight {
-    const evaluation = this.#preview(views, nowMs);
-    const members = [...membersByName(evaluation.input.facts).keys()];
+  preflight(
+    views: readonly TargetView[],
+    nowMs: number,
+    name: string,
+    freshnessFailures?: ReadonlyMap<string, string>,
+  ): Preflight {
+    const { input, verdict } = this.#preview(views, nowMs);
+    const members = [...membersByName(input.facts).keys()];
     const member =
       members.find((known) => known === name) ?? members.find((known) => known.toLowerCase() === name.toLowerCase());
     if (member === undefined && members.length > 0)
       throw new SourceError('not_found', `there is no member ${name}; there are: ${members.join(', ')}`);
-    return this.#preflight(evaluation, member ?? name);
-  }
-
-  #preflight({ input, verdict }: Evaluation, member: string): Preflight {
-    return preflight({
-      member,
-      verdict,
-      input,
-      computeRedundancyRows: (facts) => this.#redundancyRows(facts, input.nowMs, input.hasSeen),
-    });
+    return preparePreflight(input, { verdict, freshnessFailures })(member ?? name);
   }
 
   /** The configured member of each OVN database server, by address. */

@@ -1,12 +1,12 @@
 import { yieldIfNeeded } from '../engine/event-loop.ts';
 import { membersByName } from '../model/index-of-members.ts';
-import type { Preflight } from './preflight/preflight.ts';
+import { type Preflight, preparePreflight } from './preflight/preflight.ts';
 import type { Evaluation } from './records.ts';
 import { findingsOf } from './verdict.ts';
 
 export type AnswersByMember = ReadonlyMap<string, Preflight>;
 
-/** Each answer runs all checks, so it is expensive. */
+/** The answers for all members of a large cluster are too expensive for each scrape. */
 const MAX_AGE_MS = 60_000;
 
 interface Run {
@@ -23,12 +23,7 @@ const situationOf = ({ input, verdict }: Evaluation): string =>
 
 /** Whether each member can be rebooted, for the metrics and the pages. */
 export class RebootAnswers {
-  readonly #ask: (evaluation: Evaluation, member: string) => Preflight;
   #run: Run | undefined;
-
-  constructor(ask: (evaluation: Evaluation, member: string) => Preflight) {
-    this.#ask = ask;
-  }
 
   /** Answers that are at most a minute old. */
   recent(evaluation: Evaluation): Promise<AnswersByMember> {
@@ -44,10 +39,11 @@ export class RebootAnswers {
     return this.recent(evaluation);
   }
 
-  async #askAll(evaluation: Evaluation): Promise<AnswersByMember> {
+  async #askAll({ input, verdict }: Evaluation): Promise<AnswersByMember> {
+    const ask = preparePreflight(input, { verdict });
     const answers = new Map<string, Preflight>();
-    for (const member of membersByName(evaluation.input.facts).keys()) {
-      answers.set(member, this.#ask(evaluation, member));
+    for (const member of membersByName(input.facts).keys()) {
+      answers.set(member, ask(member));
       await yieldIfNeeded();
     }
     return answers;

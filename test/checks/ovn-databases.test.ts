@@ -5,11 +5,11 @@ import { ovnRows } from '../../src/model/redundancy/ovn.ts';
 import { quorumLosses } from '../../src/model/survival/quorum.ts';
 import { parseClusterStatus } from '../../src/protocols/ovsdb/cluster-status.ts';
 import type { OvnClient } from '../../src/sources/ovn/client.ts';
-import { withoutMember } from '../../src/verdict/preflight/without-member.ts';
+import { preparePreflight } from '../../src/verdict/preflight/preflight.ts';
 import { viewOf } from '../insights/targets.ts';
 import { collect } from '../sources/ovn/collect.ts';
 import { readServers, recordingPath } from '../sources/ovn/recordings.ts';
-import { findingsOf } from './judging.ts';
+import { findingsOf, inputOf } from './judging.ts';
 
 const servers = { '127.0.41.1': 'm1', '127.0.41.2': 'm2', '127.0.41.3': 'm3' };
 
@@ -32,7 +32,8 @@ async function observe(name: string, socket: number | undefined, configured = [1
   } as unknown as OvnClient;
   const results = await Promise.all(['databases', 'raft'].map((collector) => collect(collector, client)));
   const observed = { ovn: [{ facts: Object.assign({}, ...results.map(({ facts }) => facts)) }] };
-  return { facts: viewOf(observed), findings: findingsOf(observed, { servers }) };
+  const ask = preparePreflight(inputOf(observed, { servers }));
+  return { ask, facts: viewOf(observed), findings: findingsOf(observed, { servers }) };
 }
 
 const countsOf = (facts: FactsView) => ovnRows(facts, 0).map((row) => [row.current, row.expected, row.minimum]);
@@ -40,7 +41,7 @@ const countsOf = (facts: FactsView) => ovnRows(facts, 0).map((row) => [row.curre
 test.each([1, 2, 3])(
   'the old id of a reinstalled server counts, and is named by the socket of server %i',
   async (socket) => {
-    const { facts, findings } = await observe('raft-rejoined', socket);
+    const { ask, facts, findings } = await observe('raft-rejoined', socket);
     expect(findings.map(({ check, member, text }) => [check, member, text])).toEqual([
       [
         'OvnDatabaseMemberDead',
@@ -55,7 +56,10 @@ test.each([1, 2, 3])(
     expect(countsOf(facts)).toEqual([[3, 4, 3]]);
     expect(quorumLosses(facts, servers).map(({ survives }) => survives)).toEqual([false, false, false]);
     for (const member of ['m1', 'm2', 'm3'])
-      expect(countsOf(withoutMember(facts, { member, moves: new Map(), servers }))).toEqual([[0, 4, 3]]);
+      expect(ask(member).reasons[0]).toMatchObject({
+        text: 'the southbound database would have 2 of 4 servers, and needs 3',
+        remedy: expect.stringMatching(/dead server [0-9a-f]{4} at 127\.0\.41\.3:6644.*cluster\/kick/),
+      });
   },
 );
 
@@ -69,10 +73,10 @@ test('without a quorum, a stopped server is down, and only the old id is dead', 
 });
 
 test.each([1, 2, 3])('members that are not configured count, if server %i is in contact with them', async (host) => {
-  const { facts, findings } = await observe('raft-healthy', host, [host]);
+  const { ask, facts, findings } = await observe('raft-healthy', host, [host]);
   expect([findings, countsOf(facts)]).toEqual([[], [[3, 3, 2]]]);
   const other = host === 1 ? 'm2' : 'm1';
-  expect(countsOf(withoutMember(facts, { member: other, moves: new Map(), servers }))).toEqual([[2, 3, 2]]);
+  expect(ask(other).conditions[0]?.text).toBe('the southbound database keeps 2 of 3 servers, and needs 2');
 });
 
 test('a server with a cluster of its own has no vote', async () => {

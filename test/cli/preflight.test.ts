@@ -12,8 +12,10 @@ const reason = {
   text: 'osd.1 of b is down',
   check: 'CephOsdDown',
   thing: 'osd.1',
+  remedy: 'start osd.1',
 } as const;
-const yes: Preflight = { member: 'a', answer: 'yes', reasons: [], moves: [], stops: [] };
+const lists = { reasons: [], conditions: [], notes: [], moves: [], stops: [], units: [] };
+const yes: Preflight = { member: 'a', answer: 'yes', ...lists };
 const no: Preflight = { ...yes, answer: 'no', reasons: [reason] };
 
 let server: Server;
@@ -56,6 +58,53 @@ test.each([
   expect(await run()).toBe(status);
   expect(urls).toEqual(['/api/preflight?member=a']);
   expect(output).toContain(answer.reasons[0]?.text ?? 'a can be rebooted');
+});
+
+test('a yes prints its conditions, its notes as plain text, and the instances that stop', async () => {
+  const conditions = [{ kind: 'quorum', text: 'Ceph keeps 2 of 3 monitors, and needs 2' }] as const;
+  answers = [{ ...yes, conditions, notes: [{ text: 'PWS\nRev 1\u001b[31m has failed' }], stops: ['p/frr1'] }];
+  await run();
+  expect(output.split('\n')).toEqual([
+    'yes: a can be rebooted',
+    '  holds: Ceph keeps 2 of 3 monitors, and needs 2',
+    '  note: PWS Rev 1 [31m has failed',
+    '0 instances can move, 1 would stop until it is back: p/frr1',
+    '',
+  ]);
+});
+
+test('a reason is printed with what would end it', async () => {
+  answers = [no];
+  await run();
+  expect(output).toContain('  already: osd.1 of b is down\n    to end this: start osd.1\n');
+});
+
+test('the answer of an older rackwatch is printed', async () => {
+  answers = [{ member: 'a', answer: 'yes', reasons: [], moves: [], stops: [] } as unknown as Preflight];
+  expect([await run(), output]).toEqual([0, 'yes: a can be rebooted\n']);
+});
+
+const withUnits = (units: Readonly<Record<string, boolean>>): Preflight => ({
+  ...yes,
+  units: Object.entries(units).map(([thing, works]) => ({ thing, works })),
+});
+
+test('--list-running prints only the ids of what works to stdout', async () => {
+  answers = [withUnits({ 'osd.0': true, 'osd.1': false, 'router.a,b c': true })];
+  expect(await run('--list-running')).toBe(0);
+  expect(vi.mocked(process.stdout.write).mock.calls).toEqual([['osd.0,router.a%2Cb%20c\n']]);
+});
+
+test.each([
+  ['all is back', { 'osd.0': true, 'osd.1': false, 'instance.p.www': true }, 0],
+  ['an OSD is down', { 'osd.0': false, 'instance.p.www': true }, 1],
+  ['an OSD is not listed', { 'instance.p.www': true }, 1],
+  ['an instance is stopped', { 'osd.0': true, 'instance.p.www': false }, 1],
+  ['an instance was deleted', { 'osd.0': true }, 0],
+])('--expect: %s', async (_, units, status) => {
+  answers = [withUnits(units)];
+  expect(await run('--expect', 'osd.0,instance.p.www')).toBe(status);
+  expect(output.includes('is not back on a')).toBe(status === 1);
 });
 
 test('--json prints the response of the API', async () => {

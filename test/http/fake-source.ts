@@ -92,7 +92,7 @@ export function appOf(options: Options = {}): App {
       hosts: [...(options.hosts ?? ['rackwatch.example.net'])],
       reload_by_http: false,
       links: {},
-    notify: [],
+      notify: [],
       log: { level: 'silent' as 'fatal' },
       sources: { fake: settings },
       not_monitored: [],

@@ -21,7 +21,11 @@ beforeAll(async () => {
   rack = await startDemoRack();
   const { lxd } = rack.sources;
   // Sufficient on a busy machine.
-  text = stringify({ sources: { lxd: { ...lxd, timeout: '5m' } }, scrape_timeout: '5m' });
+  text = stringify({
+    sources: { lxd: { ...lxd, timeout: '5m' } },
+    scrape_timeout: '5m',
+    not_monitored: ['ceph', 'ovn', 'bgp'],
+  });
   const config = parseConfig(configSchema(sources, insights), text, 'demo');
   app = new App({ config, sources, insights, log: createLogger('silent') });
   server = buildServer(app);

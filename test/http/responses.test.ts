@@ -62,11 +62,15 @@ test('the optional fields of a finding are omitted', () => {
   expect(asJson(toVerdictResponse(verdictWith(required)))).toStrictEqual(verdictWith(required));
 });
 
-test('the result of a preflight has the released fields, and no others', () => {
+test('the result of a preflight has the documented fields, and no others', () => {
+  const fault = { text: 'Ceph has no quorum', check: 'CephDown', thing: 'ceph.a' };
   const result = {
     member: 'abydos',
     answer: 'no',
-    reasons: [{ when: 'then', isUnknown: false, text: 'Ceph has no quorum', check: 'CephDown', thing: 'ceph.a' }],
+    reasons: [{ when: 'then', isUnknown: false, ...fault, remedy: 'bring back mon.b' }],
+    conditions: [{ kind: 'instances', text: '1 instance can move to orilla' }],
+    notes: [{ text: 'OVN is not checked' }, fault],
+    units: [{ thing: 'osd.1', works: true }],
     moves: [{ instance: 'infra/dns1', to: ['orilla'] }],
     stops: ['infra/frr1'],
   } as const;

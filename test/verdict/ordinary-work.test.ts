@@ -4,7 +4,7 @@ import { expectationsConfig } from '../../src/config/expectations.ts';
 import { networkTitle } from '../../src/model/index-of-networks.ts';
 import { routingRows } from '../../src/model/redundancy/routing.ts';
 import { Expectations } from '../../src/verdict/expectations/expectations.ts';
-import { preflight } from '../../src/verdict/preflight/preflight.ts';
+import { preparePreflight } from '../../src/verdict/preflight/preflight.ts';
 import { findingsOf as listFindings, type Verdict } from '../../src/verdict/verdict.ts';
 import { findingsOf, inputOf, verdictOf } from '../checks/judging.ts';
 import { type ObservedCluster, viewOf } from '../insights/targets.ts';
@@ -166,8 +166,8 @@ test.each([
   expect(listFindings(first).map(({ text }) => text)).toEqual(['incus-net3 has no gateway, during a change']);
   expect(listFindings(third).map(({ sinceMs }) => sinceMs)).toEqual([100_000]);
   const input = inputOf(observed, { nowMs: 100_000 });
-  const { reasons } = preflight({ member: 'm2', verdict: first, input, computeRedundancyRows: () => [] });
-  expect(reasons[0]).toMatchObject({ when: 'now', isUnknown: true, check: 'OvnGatewayUnbound' });
+  const { notes } = preparePreflight(input, { verdict: first })('m2');
+  expect(notes).toContainEqual(expect.objectContaining({ check: 'OvnGatewayUnbound' }));
 });
 
 test('other faults are reported at once', () => {

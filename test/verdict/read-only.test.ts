@@ -15,8 +15,8 @@ test('pages, the API and a preflight show a new fault, but only a scrape stores 
 
   faults.downPeers.add('192.0.2.1');
   await eventually(async () => {
-    const { reasons } = (await server.inject('/api/preflight?member=abydos')).json();
-    expect(reasons).toContainEqual(expect.objectContaining({ check: 'BgpTransitSessionDown' }));
+    const { notes } = (await server.inject('/api/preflight?member=abydos')).json();
+    expect(notes).toContainEqual(expect.objectContaining({ check: 'BgpTransitSessionDown' }));
   });
   for (const url of pages) expect((await server.inject(url)).statusCode, url).toBe(200);
   const { key } = findingsOf(app.verdict()).find(({ check }) => check === 'BgpTransitSessionDown') ?? {};

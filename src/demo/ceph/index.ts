@@ -25,7 +25,7 @@ export async function startCeph(state: RackState): Promise<SimulatedSystem> {
     monitors.push({ name, addresses: [`v2:127.0.0.1:${monitor.port}`] });
   }
   return {
-    config: { managers, monitors, pool_defaults: { failure_domain: 'host' } },
+    config: { managers, monitors, pool_defaults: { failure_domain: 'host', min_size: 2 } },
     close: async () => void (await Promise.all(servers.map((server) => server.close()))),
   };
 }

@@ -5,8 +5,11 @@ export interface PreflightResponse {
   readonly member: string;
   readonly answer: 'yes' | 'no' | 'unknown';
   readonly reasons: readonly ReasonResponse[];
+  readonly conditions: readonly { readonly kind: string; readonly text: string }[];
+  readonly notes: readonly { readonly text: string; readonly check?: string; readonly thing?: string }[];
   readonly moves: readonly { readonly instance: string; readonly to: readonly string[] }[];
   readonly stops: readonly string[];
+  readonly units: readonly { readonly thing: string; readonly works: boolean }[];
 }
 
 export interface ReasonResponse {
@@ -15,12 +18,23 @@ export interface ReasonResponse {
   readonly text: string;
   readonly check: string;
   readonly thing: string;
+  readonly remedy: string;
 }
 
-export const toPreflightResponse = ({ answer, member, moves, reasons, stops }: Preflight): PreflightResponse => ({
-  member,
-  answer,
-  reasons: reasons.map(({ check, isUnknown, text, thing, when }) => ({ when, isUnknown, text, check, thing })),
-  moves: moves.map(({ instance, to }) => ({ instance, to })),
-  stops,
+export const toPreflightResponse = (result: Preflight): PreflightResponse => ({
+  member: result.member,
+  answer: result.answer,
+  reasons: result.reasons.map(({ check, isUnknown, remedy, text, thing, when }) => ({
+    when,
+    isUnknown,
+    text,
+    check,
+    thing,
+    remedy,
+  })),
+  conditions: result.conditions.map(({ kind, text }) => ({ kind, text })),
+  notes: result.notes.map(({ check, text, thing }) => ({ text, ...(check && { check }), ...(thing && { thing }) })),
+  moves: result.moves.map(({ instance, to }) => ({ instance, to })),
+  stops: result.stops,
+  units: result.units.map(({ thing, works }) => ({ thing, works })),
 });

@@ -74,19 +74,20 @@ const uniquePeerName = (router: string, peer: string): string =>
  * also respond correctly.
  */
 function countAnycastOrigins(facts: FactsView, nowMs: number): readonly RedundancyRow[] {
-  const works = (instance: InstanceFacts, route: string) =>
-    isRunning(instance) &&
-    !isMemberDown(facts, instance.member) &&
-    servesDns(facts, instance, nowMs) !== false &&
-    !isWithdrawn(facts, instance, route);
   return [...instancesByExternalRoute(facts)].flatMap(([name, instances]) => {
     if (instances.length < 2) return [];
-    const failed = instances.filter((instance) => !works(instance, name));
+    const failed = instances.filter((instance) => !servesRoute(facts, instance, name, nowMs));
     const expected = instances.length;
     const current = expected - failed.length;
     return [{ component: 'anycast_origin', name, current, expected, minimum: 1, failedInstances: failed } as const];
   });
 }
+
+export const servesRoute = (facts: FactsView, instance: InstanceFacts, route: string, nowMs: number): boolean =>
+  isRunning(instance) &&
+  !isMemberDown(facts, instance.member) &&
+  servesDns(facts, instance, nowMs) !== false &&
+  !isWithdrawn(facts, instance, route);
 
 /**
  * Whether routers have the route, but not through this instance. If no router has it, the insight `routes` decides

@@ -121,7 +121,7 @@ export const cephConfig = z
       .default({})
       .describe(
         'Settings of pools by name, for values that the managers do not report: `lxd-ssd: { min_size: 2, device_class: ssd }`. ' +
-          'They override reported values.',
+          'They override reported values, except for `preflight`.',
       ),
     pool_defaults: poolSchema()
       .prefault({})

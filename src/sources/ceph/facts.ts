@@ -75,6 +75,8 @@ export interface CephOsdFacts extends Pick<Osd, 'id' | 'up' | 'in' | 'sizeBytes'
   readonly member: string;
   /** Ceph's name of the host; absent if unknown. */
   readonly host?: string;
+  /** IP address on the public network. */
+  readonly address?: string | undefined;
   readonly deviceClass: string;
   /** For an OSD that is down but still in, its last known usage: the data that Ceph would have to recover. */
   readonly lastUsedBytes?: number;
@@ -91,12 +93,18 @@ export interface CephPoolFacts
   readonly inactivePgs: number | undefined;
   readonly undersizedPgs: number | undefined;
   readonly inconsistentPgs?: number | undefined;
+  /** Number of placement groups in each state, such as `degraded`; absent without current metrics of a manager. */
+  readonly pgStates?: ReadonlyMap<string, number>;
+  /** The layout without assumed values, and with precedence of Ceph over the configuration. */
+  readonly knownLayout?: PoolLayout;
 }
 
 export interface CephMonitorFacts {
   readonly name: string;
   readonly member: string;
   readonly host?: string;
+  /** IP address on the public network. */
+  readonly address?: string | undefined;
   /** Whether the monitor answered rackwatch; undefined if it is not configured. */
   readonly reachable: boolean | undefined;
   /** Whether it is in the quorum; undefined without current data. */

@@ -56,6 +56,30 @@ export function resolveLayout(
   };
 }
 
+/**
+ * Like `resolveLayout`, but the configuration only fills in what Ceph does not report, and no default of Ceph is
+ * assumed. A configured value can be out of date.
+ */
+export function knownLayout(
+  pool: Pool,
+  { pools, pool_defaults: defaults }: Pick<CephConfig, 'pools' | 'pool_defaults'>,
+  reported?: PoolLayout,
+): PoolLayout {
+  const settings = pools[pool.name] ?? {};
+  const { redundancy } = pool;
+  // `pool_defaults` may be meant for replicated pools. No erasure coded pool works with fewer chunks than its data.
+  const fitsPool = redundancy?.kind !== 'erasure' || (defaults.min_size ?? 0) >= redundancy.data;
+  const placement =
+    reported?.failureDomain === undefined
+      ? resolveLayout(pool, { pools, pool_defaults: defaults }, reported)
+      : reported;
+  return {
+    ...placement,
+    size: reported?.size ?? sizeOf(redundancy) ?? settings.size ?? defaults.size,
+    minSize: reported?.minSize ?? settings.min_size ?? (fitsPool ? defaults.min_size : undefined),
+  };
+}
+
 function sizeOf(redundancy: Redundancy | undefined): number | undefined {
   return redundancy?.kind === 'erasure' ? redundancy.data + redundancy.coding : redundancy?.size;
 }

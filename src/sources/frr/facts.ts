@@ -6,6 +6,8 @@ import type { BgpPath } from './router/bgp-routes.ts';
 /** Facts of one router. The name of the router is the name of the target. */
 export interface FrrFacts {
   readonly version: string;
+  /** The instance in which the router runs, if it is read through LXD. */
+  readonly instance: { readonly project: string; readonly name: string };
   /** Daemons that watchfrr monitors; absent if watchfrr is unreachable. */
   readonly daemons: readonly { readonly name: string; readonly up: boolean }[];
   /** BGP instances by VRF with their address families: `ipv4/unicast`, `l2vpn/evpn`. */

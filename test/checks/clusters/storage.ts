@@ -186,6 +186,7 @@ function describePool(pool: Pool, { hasKey, osds, sites }: Storage, isUp: (osd: 
     availableBytes: 2 ** 40,
     inactivePgs: remaining < pool.minSize ? 4 : 0,
     undersizedPgs: remaining < size ? 8 : 0,
+    pgStates: new Map([['degraded', remaining < size ? 8 : 0]]),
     ...(hasKey
       ? { rule: `rule-of-${pool.name}`, deviceClass: undefined, failureDomain: pool.domain }
       : { rule: undefined, deviceClass: undefined, failureDomain: undefined }),

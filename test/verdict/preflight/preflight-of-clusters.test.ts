@@ -1,22 +1,15 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { FactsView } from '../../../src/engine/insight.ts';
-import { redundancyRows } from '../../../src/model/redundancy.ts';
-import { type Preflight, preflight } from '../../../src/verdict/preflight/preflight.ts';
+import { type Preflight, preparePreflight } from '../../../src/verdict/preflight/preflight.ts';
 import { type Cluster, createCluster, observe } from '../../checks/clusters/cluster.ts';
 import { type Member, NOW_SECONDS } from '../../checks/clusters/members.ts';
-import { anyKind, assess } from '../../checks/clusters/properties.ts';
+import { anyKind } from '../../checks/clusters/properties.ts';
 import { inputOf } from '../../checks/judging.ts';
-import { viewOf } from '../../insights/targets.ts';
 
 const nowMs = NOW_SECONDS * 1000;
 
-function ask(cluster: Cluster, member: string): Preflight {
-  const observed = observe(cluster);
-  const rowsOf = (facts: FactsView) => redundancyRows(facts, { nowMs }, { expected: [] });
-  const input = inputOf(observed, { nowMs, rows: rowsOf(viewOf(observed)) });
-  return preflight({ member, verdict: assess(observed), input, computeRedundancyRows: rowsOf });
-}
+const ask = (cluster: Cluster, member: string): Preflight =>
+  preparePreflight(inputOf(observe(cluster), { nowMs }))(member);
 
 /** Any cluster of at least two members. One is in this state, and its instances have moved or stopped. */
 function expectOfAny(state: Partial<Member>, check: (away: Preflight, other: Preflight) => void): void {
@@ -33,15 +26,20 @@ function expectOfAny(state: Partial<Member>, check: (away: Preflight, other: Pre
   fc.assert(property, { numRuns: 40 });
 }
 
-test.each([
-  ['off', { hasPower: false, isRunning: false }],
-  ['evacuated and off', { isEvacuated: true, hasPower: false, isRunning: false }],
-])('while a member is %s, it can be rebooted, and no other one can', (_, state) =>
-  expectOfAny(state, (away, other) => {
+const off = { hasPower: false, isRunning: false };
+
+test('a member that is off can be rebooted, and another one only if the cluster database keeps its majority', () =>
+  expectOfAny(off, (away, other) => {
+    expect(away.reasons.filter(({ isUnknown }) => !isUnknown)).toEqual([]);
+    const hasQuorum = other.conditions.some(({ text }) => text.startsWith('the cluster database keeps'));
+    if (!hasQuorum) expect(other.answer).toBe('no');
+  }));
+
+test('while a member is evacuated and off, it can be rebooted, and no other one can', () =>
+  expectOfAny({ ...off, isEvacuated: true }, (away, other) => {
     expect(away.reasons.filter(({ isUnknown }) => !isUnknown)).toEqual([]);
     expect(other.answer).toBe('no');
-  }),
-);
+  }));
 
 test('a member that is evacuated already can be rebooted, unless a pool needs all its hosts', () =>
   expectOfAny({ isEvacuated: true }, (away, other) => {

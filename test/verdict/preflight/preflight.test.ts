@@ -1,236 +1,31 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { redundancyRows } from '../../../src/model/redundancy.ts';
-import { type Preflight, preflight } from '../../../src/verdict/preflight/preflight.ts';
-import { computeVerdict } from '../../../src/verdict/verdict.ts';
-import { inputOf, targetsOf } from '../../checks/judging.ts';
-import type { ObservedCluster } from '../../insights/targets.ts';
+import { listLayers } from '../../../src/model/layers.ts';
+import { targetsOf } from '../../checks/judging.ts';
+import { type ObservedCluster, viewOf } from '../../insights/targets.ts';
+import { ask, ceph, host, instance, lxd, member, monitors, names, osd, pinned, pool, texts } from './asking.ts';
 
-const ask = (observed: ObservedCluster, name = 'a', failed: readonly string[] = []): Preflight => {
-  const rowsOf = (facts: Parameters<typeof redundancyRows>[0]) => redundancyRows(facts, { nowMs: 0 }, { expected: [] });
-  const plain = inputOf(observed, {
-    targets: targetsOf(observed).map((item) => (item.target === 'cluster' ? { ...item, failed } : item)),
-  });
-  const input = { ...plain, rows: rowsOf(plain.facts) };
-  return preflight({ member: name, verdict: computeVerdict(input), input, computeRedundancyRows: rowsOf });
-};
-
-const names = ['a', 'b', 'c'];
-const member = (name: string, more: object = {}) => ({
-  name,
-  url: `https://${name}:8443`,
-  status: 'online',
-  roles: ['database'],
-  ...more,
-});
-const GiB = 2 ** 30;
-const host = (name: string, used = 10) => ({
-  target: name,
-  facts: { host: { member: name, cpus: 8, memoryTotalBytes: 64 * GiB, memoryUsedBytes: used * GiB }, links: [] },
-});
-const instance = (name: string, on: string, more: object = {}) => ({
-  project: 'p',
-  name,
-  kind: 'container',
-  member: on,
-  state: 'running',
-  lastPowerRunning: true,
-  nics: [],
-  pools: ['ssd'],
-  memoryLimitBytes: GiB,
-  ...more,
-});
-
-interface Change {
-  readonly members?: readonly object[];
-  readonly instances?: readonly object[];
-  readonly hosts?: readonly (typeof host extends (...args: never) => infer H ? H : never)[];
-}
-
-const lxd = ({ hosts = names.map((name) => host(name)), instances = [], members }: Change = {}) => [
-  {
-    target: 'cluster',
-    facts: {
-      clustered: true,
-      members: members ?? names.map((name) => member(name)),
-      maintenance: [],
-      histories: [],
-      instances,
-      memoryUsedBytes: instances.map(() => GiB),
-      pools: [
-        { name: 'ssd', driver: 'ceph', shared: true },
-        { name: 'local', driver: 'zfs', shared: false },
-      ],
-    },
-  },
-  ...hosts,
-];
-
-const osd = (id: number, on: string, up = true) => ({ id: String(id), member: on, up, in: true, deviceClass: 'ssd' });
-const ceph = (osds = names.map((name, index) => osd(index, name)), pool: object = {}) => [
-  {
-    facts: {
-      staleReasons: [],
-      health: { status: 'ok', checks: [], flags: [] },
-      osds,
-      filesystems: [],
-      mdss: [],
-      pools: [{ name: 'vms', size: 3, minSize: 2, failureDomain: 'host', deviceClass: 'ssd', inactivePgs: 0, ...pool }],
-      mons: { majority: 2, mons: names.map((name) => ({ name, member: name, reachable: true, inQuorum: true })) },
-    },
-  },
-];
-
-test('yes: other members can run everything', () => {
-  const answer = ask({ lxd: lxd({ instances: [instance('www', 'a')] }), ceph: ceph() });
-  expect(answer).toEqual({
+test('a yes lists its conditions with their numbers, and what belongs to the member', () => {
+  expect(ask({ lxd: lxd({ instances: [instance('www', 'a')] }), ceph: ceph() })).toEqual({
     member: 'a',
     answer: 'yes',
     reasons: [],
+    conditions: [
+      { kind: 'quorum', text: 'rackwatch reaches 2 of 2 other members, and none is in maintenance' },
+      { kind: 'quorum', text: 'the cluster database keeps 2 of 3 voters, and needs 2' },
+      { kind: 'quorum', text: 'Ceph keeps 2 of 3 monitors, and needs 2' },
+      {
+        kind: 'storage',
+        text: 'the pool vms keeps 2 of 3 copies, and needs 2 (min_size); no placement group is recovering',
+      },
+      { kind: 'instances', text: '1 instance can move to b and c' },
+      { kind: 'instances', text: 'the other members have enough memory, with 107.0 GiB to spare' },
+    ],
+    notes: [],
     stops: [],
     moves: [{ instance: 'p/www', to: ['b', 'c'] }],
+    units: ['server.a', 'osd.0', 'mon.a', 'instance.p.www'].map((thing) => ({ thing, works: true })),
   });
-});
-
-test('yes: information about other members is no reason against it', () => {
-  const [cluster, ...hosts] = lxd();
-  const projectUse = [{ project: 'ci', resource: 'instances', usedRatio: 1 }];
-  const observed = { lxd: [{ ...cluster, facts: { ...cluster?.facts, projectUse } }, ...hosts], ceph: ceph() };
-  expect(computeVerdict(inputOf(observed)).parts.flatMap(({ findings }) => findings)).toMatchObject([
-    { state: 'info' },
-  ]);
-  expect(ask(observed).answer).toBe('yes');
-});
-
-const texts = ({ answer, reasons }: Preflight) => [answer, ...reasons.map(({ text, when }) => `${when}: ${text}`)];
-
-describe('no, with the reason', () => {
-  test('a fault of another member: only its cause', () => {
-    const observed = { lxd: lxd(), ceph: ceph([osd(0, 'a'), osd(1, 'b', false), osd(2, 'c')]) };
-    expect(texts(ask(observed))).toEqual(expect.arrayContaining(['no', 'now: osd.1 of b is down']));
-  });
-
-  test('a pool that would serve no data', () => {
-    expect(texts(ask({ lxd: lxd(), ceph: ceph(undefined, { size: 2, minSize: 2 }) }))).toEqual(
-      expect.arrayContaining(['no', 'then: the pool vms does not serve all data']),
-    );
-  });
-
-  test('monitors without a quorum', () => {
-    const [cluster] = ceph();
-    const mons = {
-      majority: 2,
-      mons: ['a', 'b'].map((name) => ({ name, member: name, reachable: true, inQuorum: true })),
-    };
-    const two = [{ facts: { ...cluster?.facts, mons } }];
-    expect(texts(ask({ lxd: lxd(), ceph: two }))).toContain('then: Ceph has no quorum');
-  });
-
-  test('no memory for its instances', () => {
-    const hosts = names.map((name) => host(name, name === 'a' ? 10 : 64));
-    expect(
-      texts(ask({ lxd: lxd({ hosts, instances: [instance('www', 'a', { kind: 'virtual-machine' })] }) })),
-    ).toContain('then: the other members lack memory for the instances of a');
-  });
-
-  test('a network whose only gateway is there', () => {
-    const activeChassis = { chassis: 'ca', member: 'a' };
-    const gateways = [
-      { network: 'lxd-net4', logicalPort: 'p', active: activeChassis, candidates: [{ ...activeChassis, priority: 1 }] },
-    ];
-    expect(texts(ask({ lxd: lxd(), ovn: [{ facts: { gateways } }] }))).toContain('then: lxd-net4 has no gateway');
-  });
-});
-
-test('an evacuation moves the root disk from any pool, and no other local one', () => {
-  const instances = [instance('dns', 'a', { pools: ['local'] }), instance('db', 'a', { pools: ['ssd', 'local'] })];
-  const { answer, moves, stops } = ask({ lxd: lxd({ instances }) });
-  expect([answer, moves.map((move) => move.instance), stops]).toEqual(['yes', ['p/dns'], ['p/db']]);
-});
-
-test('a single server can be rebooted, and stops everything', () => {
-  const alone = { members: [member('a')], hosts: [host('a')], instances: [instance('www', 'a')] };
-  const mons = { majority: 1, mons: [{ name: 'a', member: 'a', reachable: true, inQuorum: true }] };
-  const [cluster] = ceph([osd(0, 'a')], { size: 1, minSize: 1 });
-  const answer = ask({ lxd: lxd(alone), ceph: [{ facts: { ...cluster?.facts, mons } }] });
-  expect([texts(answer), answer.stops]).toEqual([['yes'], ['p/www']]);
-});
-
-test('either of two members can be rebooted, because LXD hands the role of its only voter over', () => {
-  const members = [
-    // A control plane needs three members with its role.
-    member('a', { roles: ['database-leader', 'database', 'control-plane'] }),
-    member('b', { roles: ['database-standby'] }),
-  ];
-  const observed = { lxd: lxd({ members, hosts: [host('a'), host('b')] }) };
-  expect(['a', 'b'].map((name) => texts(ask(observed, name)))).toEqual([['yes'], ['yes']]);
-});
-
-test('relays of a database have no vote', () => {
-  const server = (address: string, model: string) => ({ server: address, up: true, connected: true, model });
-  const voters = names.map((name) => server(`${name}:6642`, 'clustered'));
-  const relays = ['a:16642', 'a:26642'].map((address) => server(address, 'relay'));
-  const databases = [{ db: 'southbound', servers: [...voters, ...relays] }];
-  expect(texts(ask({ lxd: lxd(), ovn: [{ facts: { databases } }] }))).toEqual(['yes']);
-});
-
-test('neither of two monitors can be stopped', () => {
-  const two = ['a', 'b'];
-  const mons = { majority: 2, mons: two.map((name) => ({ name, member: name, reachable: true, inQuorum: true })) };
-  const [cluster] = ceph([osd(0, 'a'), osd(1, 'b')], { size: 2, minSize: 1 });
-  const observed = {
-    lxd: lxd({ members: two.map((name) => member(name, { roles: [] })), hosts: two.map((name) => host(name)) }),
-  };
-  expect(texts(ask({ ...observed, ceph: [{ facts: { ...cluster?.facts, mons } }] }))).toEqual([
-    'no',
-    'then: Ceph has no quorum',
-  ]);
-});
-
-test('unknown: a pool that may keep two copies on the member', () => {
-  const osds = [...names, ...names].map((name, index) => osd(index, name));
-  const answer = ask({ lxd: lxd(), ceph: ceph(osds, { failureDomain: undefined }) });
-  expect(texts(answer)).toEqual(['unknown', expect.stringContaining('then: whether vms serves all data')]);
-});
-
-test('missing information alone is "unknown", not "no"', () => {
-  const silent = [{ ...host('b'), up: false }];
-  expect(ask({ lxd: lxd({ hosts: [host('a'), ...silent, host('c')] }) }).answer).toBe('unknown');
-});
-
-test('the BMC of the member does not need to answer, unlike the BMCs of the other members', () => {
-  const bmcs = names.map((name) => ({ target: name, up: name !== 'a', facts: { member: name, powerOn: true } }));
-  const answers = names.map((name) => ask({ lxd: lxd(), bmc: bmcs }, name).answer);
-  expect(answers).toEqual(['yes', 'unknown', 'unknown']);
-});
-
-test('noout is no reason against a reboot, even if Ceph does not name its warning', () => {
-  const [cluster] = ceph();
-  const health = { status: 'warn', checks: [], flags: ['noout'] };
-  expect(ask({ lxd: lxd(), ceph: [{ facts: { ...cluster?.facts, health } }] }).answer).toBe('yes');
-  const other = { ...health, flags: [] };
-  expect(ask({ lxd: lxd(), ceph: [{ facts: { ...cluster?.facts, health: other } }] }).answer).toBe('no');
-});
-
-test.each([
-  ['noout', ['host a has flags noout'], 'yes'],
-  ['noin', ['host a has flags noin'], 'no'],
-  ['an unknown flag', [], 'no'],
-])('%s for the OSDs of a host', (_flag, details, answer) => {
-  const [cluster] = ceph();
-  const summary = '1 OSDs or CRUSH {nodes, device-classes} have {NOUP,NODOWN,NOIN,NOOUT} flags set';
-  const checks = [{ name: 'OSD_FLAGS', level: 'warn', summary, details }];
-  const health = { status: 'warn', checks, flags: [] };
-  expect(ask({ lxd: lxd(), ceph: [{ facts: { ...cluster?.facts, health } }] }).answer).toBe(answer);
-});
-
-test('the answer is "unknown" while the members of the cluster are unknown', () => {
-  expect(texts(ask({ ceph: ceph() }))).toEqual(['unknown', 'now: the members of the cluster are unknown']);
-});
-
-test('a fault of the member itself is no reason against its reboot', () => {
-  const members = [member('a', { status: 'blocked' }), member('b'), member('c')];
-  expect(ask({ lxd: lxd({ members }) }).answer).toBe('yes');
 });
 
 test('the order of things does not matter', () => {
@@ -244,12 +39,159 @@ test('the order of things does not matter', () => {
   );
 });
 
-test.each([
-  ['certificates', 'yes'],
-  ['images', 'yes'],
-  ['instances', 'unknown'],
-  ['projects', 'unknown'],
-  ['one that is not listed', 'unknown'],
-])('if the collector "%s" fails: %s', (collector, answer) => {
-  expect(ask({ lxd: lxd(), ceph: ceph() }, 'a', [collector]).answer).toBe(answer);
+describe('notes', () => {
+  test('a fault that the reboot cannot make worse', () => {
+    const { answer, notes } = ask({ lxd: lxd({ instances: [instance('game', 'b', { state: 'stopped' })] }) });
+    expect([answer, notes]).toMatchObject(['yes', [{ check: 'InstanceDown', thing: 'instance.p.game' }]]);
+  });
+
+  test('the running operations of the member', () => {
+    const operations = names.map((name) => ({ member: name, description: `Backup on ${name}`, startedAt: -120 }));
+    const { answer, notes } = ask({ lxd: lxd({ operations }) });
+    const text = 'the operation "Backup on a" has been running on a for 2 minutes';
+    expect([answer, notes]).toEqual(['yes', [{ text }]]);
+  });
+});
+
+describe('members', () => {
+  const five = [...names, 'd', 'e'];
+  const withStatus = (all: readonly string[], status: string) =>
+    lxd({ members: all.map((name) => member(name, name === 'b' ? { status } : {})) });
+
+  test('a member that is offline counts as lost', () => {
+    expect(texts(ask({ lxd: withStatus(names, 'offline') }))).toEqual([
+      'no',
+      'the cluster database would have 1 of 3 voters, and needs 2',
+    ]);
+    expect(ask({ lxd: withStatus(five, 'offline') }).answer).toBe('yes');
+  });
+
+  test('the OSDs of an offline member count as down before Ceph knows it', () => {
+    const { reasons } = ask({ lxd: withStatus(five, 'offline'), ceph: ceph({ mons: monitors(five) }) });
+    expect(reasons).toMatchObject([{ thing: 'cephpool.vms', remedy: expect.stringContaining('start osd.1') }]);
+  });
+
+  test.each(['evacuated', 'evacuating', 'restoring'])('no other member while one is %s', (status) => {
+    expect(texts(ask({ lxd: withStatus(five, status) }))).toEqual(['no', `b is ${status}`]);
+  });
+
+  test.each([
+    ['evacuated', 'yes'],
+    ['evacuating', 'no'],
+    ['offline', 'yes'],
+    ['blocked', 'yes'],
+  ])('the member itself is %s: %s', (status, answer) => {
+    expect(ask({ lxd: withStatus(names, status), ceph: ceph() }, 'b').answer).toBe(answer);
+  });
+
+  test('a silent member may just have failed', () => {
+    const hosts = five.map((name) => ({ ...host(name), up: name !== 'b' }));
+    const members = five.map((name) => member(name));
+    expect(texts(ask({ lxd: lxd({ hosts, members }) }))).toEqual(['unknown', 'b does not answer']);
+  });
+
+  test('either of two members can be rebooted, because LXD hands the role of its only voter over', () => {
+    const members = [
+      // A control plane needs three members with its role.
+      member('a', { roles: ['database-leader', 'database', 'control-plane'] }),
+      member('b', { roles: ['database-standby'] }),
+    ];
+    expect(['a', 'b'].map((name) => texts(ask({ lxd: lxd({ members }) }, name)))).toEqual([['yes'], ['yes']]);
+  });
+
+  test('a single server can be rebooted and stops everything, unless it shares its Ceph cluster', () => {
+    const alone = lxd({ members: [member('a')], instances: [instance('www', 'a')] });
+    const own = ceph({ osds: [osd(0, 'a')], pools: [pool({ size: 1, minSize: 1 })], mons: monitors(['a']) });
+    const answer = ask({ lxd: alone, ceph: own });
+    expect([texts(answer), answer.stops]).toEqual([['yes'], ['p/www']]);
+    expect(ask({ lxd: alone, ceph: ceph({ pools: [pool({ minSize: 3 })] }) }).answer).toBe('no');
+  });
+});
+
+describe('instances', () => {
+  test('an evacuation moves the root disk from any pool, and no other local one', () => {
+    const instances = [instance('dns', 'a', { pools: ['local'] }), instance('db', 'a', { pools: ['root', 'local'] })];
+    const { answer, moves, stops } = ask({ lxd: lxd({ instances }) });
+    expect([answer, moves.map((move) => move.instance), stops]).toEqual(['yes', ['p/dns'], ['p/db']]);
+  });
+
+  test('what still runs on an evacuated member stops', () => {
+    const members = names.map((name) => member(name, name === 'a' ? { status: 'evacuated' } : {}));
+    expect(ask({ lxd: lxd({ members, instances: [instance('www', 'a')] }) }).stops).toEqual(['p/www']);
+  });
+
+  const www = instance('www', 'a', { kind: 'virtual-machine', pools: ['local'], nics: [] });
+  const nics = [{ network: 'lan', addresses: [], externalRoutes: [] }];
+  const onB = (facts: object) => names.map((name) => host(name, name === 'b' ? facts : {}));
+
+  test.each([
+    [{ hosts: names.map((name) => host(name, {}, 64)) }, 'the other members lack memory for the instances of a'],
+    [{ members: names.map((name) => member(name, { scheduling: 'manual' })) }, 'no other member may run p/www'],
+    [{ hosts: onB({ failedPools: [{ name: 'local', member: 'b' }] }) }, 'pool local, which is unavailable on b'],
+    [{ hosts: onB({ failedNetworks: [{ name: 'lan', project: 'p', member: 'b' }] }) }, 'is not started on b'],
+  ])('no destination: %#', (change, text) => {
+    const instances = [{ ...www, nics }];
+    expect(texts(ask({ lxd: lxd({ ...change, instances }) }))).toEqual(['no', expect.stringContaining(text)]);
+    expect(ask({ lxd: lxd({ ...change, instances: [pinned('www', 'a', { nics })] }) }).answer).toBe('yes');
+  });
+
+  test.each([
+    [{ northdStalledSinceMs: -120_000 }, 'no'],
+    [{ northdStalledSinceMs: 0, hasChangesOfUnknownAge: true }, 'unknown'],
+    [{ stalledControllers: [{ member: 'b', sinceMs: 0 }] }, 'no'],
+    [{ stalledControllers: [{ member: 'a', sinceMs: 0 }] }, 'yes'],
+  ])('a move needs OVN: %j', (facts, answer) => {
+    expect(ask({ lxd: lxd({ instances: [www] }), ovn: [{ facts }] }).answer).toBe(answer);
+  });
+
+  test('a placement scriptlet hides the destination', () => {
+    expect(ask({ lxd: lxd({ instances: [www], placementScriptlet: true }) }).answer).toBe('unknown');
+  });
+});
+
+describe('what is not read', () => {
+  test('the members of the cluster', () => {
+    expect(texts(ask({ ceph: ceph() }))).toEqual(['unknown', 'the members of the cluster are unknown']);
+  });
+
+  test('the networks, which show the layers', () => {
+    expect(texts(ask({ lxd: lxd({ networks: undefined }) }))).toEqual([
+      'unknown',
+      'the networks of the cluster are unknown',
+    ]);
+  });
+
+  test.each(['ceph', 'linstor'] as const)('the layer %s, unless it is declared', (layer) => {
+    const observed = { lxd: lxd({ pools: [{ name: 'remote', driver: layer, shared: true }] }) };
+    const { answer, reasons } = ask(observed);
+    expect([answer, reasons[0]?.remedy]).toEqual(['unknown', expect.stringContaining(`${layer} to not_monitored`)]);
+    const layers = listLayers(viewOf(observed), { sources: ['lxd'], notMonitored: [layer] });
+    expect(ask(observed, 'a', { layers })).toMatchObject({
+      answer: 'yes',
+      notes: [{ text: expect.stringContaining(`not_monitored lists ${layer}`) }],
+    });
+  });
+
+  test.each([
+    ['certificates', 'yes'],
+    ['images', 'yes'],
+    ['instances', 'unknown'],
+    ['projects', 'unknown'],
+  ])('the collector %s: %s', (collector, answer) => {
+    const observed: ObservedCluster = { lxd: lxd(), ceph: ceph() };
+    const targets = targetsOf(observed).map((one) =>
+      one.target === 'cluster' ? { ...one, failed: [collector] } : one,
+    );
+    expect(ask(observed, 'a', { targets }).answer).toBe(answer);
+  });
+
+  test('a Ceph cluster that has just stopped answering', () => {
+    const silent = ceph().map((target) => ({ ...target, up: false }));
+    expect(texts(ask({ lxd: lxd(), ceph: silent }))).toEqual(['unknown', 'ceph does not answer']);
+  });
+
+  test('no BMC is needed', () => {
+    const bmc = names.map((name) => ({ target: name, up: false, facts: { member: name, powerOn: true } }));
+    expect(ask({ lxd: lxd(), bmc }).answer).toBe('yes');
+  });
 });

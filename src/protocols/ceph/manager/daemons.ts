@@ -1,5 +1,5 @@
 import { indexBy, toBoolean } from './lookup.ts';
-import type { Samples } from './samples.ts';
+import type { Sample, Samples } from './samples.ts';
 
 export type MonDaemon = ReturnType<typeof decodeDaemons>['mons'][number];
 export type MdsDaemon = ReturnType<typeof decodeDaemons>['mdss'][number];
@@ -18,7 +18,7 @@ export function decodeDaemons(samples: Samples) {
       id,
       host,
       /** IP address without the port. */
-      address: labels['public_addr']?.replace(/^\[(.*)\]$/, '$1') || undefined,
+      address: publicAddressOf(labels),
       inQuorum: toBoolean(quorum.get(daemon)),
     })),
     mgrs: metadataOf(samples, 'mgr').map(({ daemon, id, host, labels }) => ({
@@ -61,6 +61,9 @@ export const decodeSockets = (samples: Samples) =>
  */
 const daemonOfSocket = (socket: string): string =>
   socket.replace(/^ceph-/, '').replace(/^(client\..+?)\.\d+\.\d+$/, '$1');
+
+export const publicAddressOf = (labels: Sample['labels'] | undefined): string | undefined =>
+  labels?.['public_addr']?.replace(/^\[(.*)\]$/, '$1') || undefined;
 
 function metadataOf(samples: Samples, kind: 'mon' | 'mgr' | 'mds') {
   return (samples.get(`ceph_${kind}_metadata`) ?? []).flatMap(({ labels }) => {

@@ -1,3 +1,4 @@
+import { publicAddressOf } from './daemons.ts';
 import { groupBy, indexBy, sumAndCount, toBoolean } from './lookup.ts';
 import type { Sample, Samples } from './samples.ts';
 
@@ -30,6 +31,8 @@ export function decodeOsds(samples: Samples) {
         id: osd.slice('osd.'.length),
         /** Host name as reported by Ceph. */
         host: metadata.get(osd)?.['hostname'] || undefined,
+        /** IP address without the port. */
+        address: publicAddressOf(metadata.get(osd)),
         deviceClass: metadata.get(osd)?.['device_class'] || undefined,
         up,
         in: isIn,

@@ -44,6 +44,7 @@ export const monitors: CephCollector = {
         name,
         member,
         ...(host === undefined ? {} : { host }),
+        address: daemon?.address,
         reachable: isReachable,
         inQuorum: isInQuorum,
         isDown: probed !== undefined && freshness.downMonitors.includes(probed.monitor.label),

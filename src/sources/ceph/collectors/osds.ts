@@ -61,6 +61,7 @@ export const osds: CephCollector = {
         return {
           id,
           member,
+          address: osd.address,
           deviceClass,
           up: osd.up,
           in: osd.in,

@@ -2,7 +2,7 @@ import { SourceError } from '../../../engine/errors.ts';
 import { counter, type Emit, emitKnown, gauge } from '../../../engine/metric.ts';
 import type { Pool } from '../../../protocols/ceph/manager/pools.ts';
 import { type InactivePgs, inactivePgsOf } from '../monitor-data/inactive-pgs.ts';
-import { reportedLayouts, resolveLayout } from '../pool-layout.ts';
+import { knownLayout, reportedLayouts, resolveLayout } from '../pool-layout.ts';
 import { type CephCollector, requireMetrics } from './collector.ts';
 
 const labels = ['pool'] as const;
@@ -79,6 +79,7 @@ export const pools: CephCollector = {
           pgs,
           usedQuota: usedQuotaRatioOf(pool),
           ...resolveLayout(pool, config, layouts.get(name)),
+          knownLayout: knownLayout(pool, config, layouts.get(name)),
           ...(isFresh
             ? countFaultyPgs(pool)
             : { inactivePgs: inactivePgs && countInactivePgs(name, inactivePgs), undersizedPgs: undefined }),
@@ -115,6 +116,7 @@ function countFaultyPgs({ pgs, pgStates: states }: Pool) {
       pgs === undefined || active === undefined ? undefined : Math.max(pgs - active, states.get('stale') ?? 0),
     undersizedPgs: states.get('undersized'),
     inconsistentPgs: states.get('inconsistent'),
+    pgStates: states,
   };
 }
 

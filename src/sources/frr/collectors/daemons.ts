@@ -19,7 +19,7 @@ export const daemons: FrrCollector = {
   name: 'daemons',
   help: 'Version, and state of the daemons according to watchfrr.',
   metrics: [versionInfo, zebraUp, daemonUp, readingConfig],
-  async collect({ client, signal, emit }) {
+  async collect({ client, config, signal, emit }) {
     const { name: router } = client;
     const watchdog = await client.router.readWatchdog(signal);
     for (const daemon of watchdog?.daemons ?? []) emit(daemonUp, { router, daemon: daemon.name }, daemon.up ? 1 : 0);
@@ -33,6 +33,11 @@ export const daemons: FrrCollector = {
     // With vtysh, a response to `show version` does not prove that zebra works.
     const isZebraDown = watchdog?.daemons.some((daemon) => daemon.name === 'zebra' && !daemon.up) ?? false;
     if (zebra && !isZebraDown) emit(zebraUp, { router, version, os }, 1);
-    return { version, ...(watchdog ? { daemons: watchdog.daemons } : {}) };
+    const { lxd } = config.routers.find(({ name }) => name === router) ?? {};
+    return {
+      version,
+      ...(watchdog ? { daemons: watchdog.daemons } : {}),
+      ...(lxd ? { instance: { project: lxd.project, name: lxd.instance } } : {}),
+    };
   },
 };

@@ -1,0 +1,116 @@
+import type { WatchedTarget } from '../../checks/check.ts';
+import { enumerate } from '../../checks/finding.ts';
+import { thingId } from '../../checks/things.ts';
+import { membersByName } from '../../model/index-of-members.ts';
+import { knownList } from '../../model/known-list.ts';
+import { lxdFacts } from '../../sources/lxd/facts.ts';
+import { fateOf, isHostDown, isOff, type Reboot } from './reboot.ts';
+import { note, type Outcome, unknown } from './result.ts';
+import type { RouterUnit } from './routing.ts';
+
+const lxdCollectors = ['members', 'instances', 'shared-storage', 'networks', 'projects', 'hosts', 'links'];
+
+/** The collectors whose facts the conditions use, by source. */
+const neededCollectors: Readonly<Record<string, readonly string[]>> = {
+  lxd: lxdCollectors,
+  incus: lxdCollectors,
+  ceph: ['freshness', 'monitors', 'health', 'osds', 'pools', 'daemons'],
+  ovn: ['databases', 'raft', 'chassis', 'gateways', 'tunnels', 'load-balancers', 'service-monitors', 'propagation'],
+  frr: ['daemons', 'bgp', 'vrrp'],
+  dns: ['instances', 'answers'],
+  haproxy: ['instances', 'proxies'],
+  unbound: ['instances', 'statistics'],
+  nsd: ['instances', 'statistics'],
+};
+
+/** Collectors that may hide a voter, a pool or an OSD if they fail for a single item. */
+const neededCompletely: ReadonlySet<string> = new Set(['members', 'osds', 'pools']);
+
+/** The sources that a yes depends on. */
+export const neededSources: readonly string[] = Object.keys(neededCollectors);
+
+/** Tests that rackwatch has read everything that the conditions need. */
+export const judgeCoverage = (reboot: Reboot, routers: readonly RouterUnit[]): readonly Outcome[] => [
+  ...judgeLists(reboot),
+  ...judgeLayers(reboot),
+  ...reboot.targets.filter((target) => isNeeded(reboot, target, routers)).flatMap(judgeTarget),
+];
+
+function judgeLists({ facts, member, targets }: Reboot): readonly Outcome[] {
+  const common = { check: 'TargetSilent', thing: 'cluster' };
+  if (!membersByName(facts).has(member)) {
+    const remedy = 'configure the source lxd or incus, with the right to list the members';
+    return [unknown({ ...common, text: 'the members of the cluster are unknown', remedy })];
+  }
+  const unread = (['instances', 'pools', 'networks'] as const).filter((key) => !knownList(facts, lxdFacts, key));
+  if (unread.length > 0) {
+    const remedy = 'enable or repair the collectors instances, shared-storage and networks';
+    return [unknown({ ...common, text: `the ${enumerate(unread)} of the cluster are unknown`, remedy })];
+  }
+  const incomplete = facts.of(lxdFacts).find((target) => target.facts.instancesPartial);
+  if (!incomplete) return [];
+  return targets.some(({ partial, target }) => target === incomplete.target && partial.includes('instances'))
+    ? [unknown({ ...common, text: 'some instances are unreadable', remedy: 'see rackwatch doctor' })]
+    : [note('the certificate of rackwatch is restricted, so instances of other projects are not considered')];
+}
+
+const judgeLayers = ({ layers }: Reboot): readonly Outcome[] =>
+  layers.flatMap(({ coverage, evidence, layer, source, title }) => {
+    if (coverage === 'read') return [];
+    if (coverage === 'declared') return [note(`${title} is not checked: not_monitored lists ${layer}`)];
+    return [
+      unknown({
+        check: 'TargetSilent',
+        thing: thingId('target', layer),
+        text: `rackwatch does not read ${title}, which is used by ${evidence}`,
+        remedy: `${source ? `configure the source ${source}, or ` : ''}add ${layer} to not_monitored`,
+      }),
+    ];
+  });
+
+/** A target is not needed if the conditions can count it as down, or as gone with the member. */
+function isNeeded(reboot: Reboot, watched: WatchedTarget, routers: readonly RouterUnit[]): boolean {
+  const { facts, locate, member } = reboot;
+  const { source, target, up } = watched;
+  if (!neededSources.includes(source)) return false;
+  if (source === 'lxd' || source === 'incus')
+    // `judgeMembers` reports silent members.
+    return !membersByName(facts).has(target) || (up && target !== member);
+  if (source === 'ovn') return target !== member && !isOff(facts, target);
+  if (source === 'ceph' || target === 'discovery') return true;
+  // A silent daemon on the member may be the last one that works. Targets are named `[ROLE ][PROJECT/]NAME[ on MEMBER]`.
+  const [, project, name = target, on] = /^(?:\w+ (?!on ))?(?:([^/]+)\/)?(\S+)(?: on (.+))?$/.exec(target) ?? [];
+  const router = source === 'frr' ? routers.find((candidate) => candidate.name === target) : undefined;
+  const host = router?.host ?? locate({ name, project, member: on });
+  return !isHostDown(facts, host) && ['stops', 'unknown'].includes(fateOf(reboot, host));
+}
+
+function judgeTarget({ failed, isPending, partial, source, target, up }: WatchedTarget): readonly Outcome[] {
+  const name = source === target ? source : `${source} ${target}`;
+  const remedy = 'wait until rackwatch reads it; rackwatch doctor shows the error';
+  if (!up || isPending) {
+    const text = `${name} ${isPending ? 'has not been read yet' : 'does not answer'}`;
+    return [unknown({ check: 'TargetSilent', thing: thingId('target', source, target), text, remedy })];
+  }
+  return [...failed, ...partial.filter((collector) => neededCompletely.has(collector))]
+    .filter((collector) => neededCollectors[source]?.includes(collector))
+    .map((collector) =>
+      unknown({
+        check: 'RackwatchCollectorFailing',
+        thing: thingId('collector', source, target, collector),
+        text: `${name} did not return ${collector.replaceAll('-', ' ')}`,
+        remedy,
+      }),
+    );
+}
+
+/** @param failures why a source has not returned new data after the question, by source name */
+export const judgeFreshness = (failures: ReadonlyMap<string, string>): readonly Outcome[] =>
+  [...failures].map(([source, failure]) =>
+    unknown({
+      check: 'CephDataStale',
+      thing: thingId('target', source),
+      text: `the data of ${source} are older than the question: ${failure}`,
+      remedy: 'make sure that the active manager collects at least twice within frozen_after',
+    }),
+  );

@@ -1,0 +1,69 @@
+import { thingId } from '../../checks/things.ts';
+import { groupBy } from '../../engine/list-at.ts';
+import { type DnsServerFacts, dnsServers, isOutdated, servedSerials } from '../../model/dns.ts';
+import { nsdFacts } from '../../sources/nsd/facts.ts';
+import { unboundFacts } from '../../sources/unbound/facts.ts';
+import type { Cluster } from './reboot.ts';
+import type { Service, ServiceKind } from './service.ts';
+
+const dns: ServiceKind = { kind: 'service', services: 'DNS services', units: 'servers', check: 'DnsServiceDown' };
+
+/** Each group of servers, and each zone or name that it must answer correctly. */
+export function listDnsServices(cluster: Cluster): readonly Service[] {
+  const servers = dnsServers(cluster.facts).filter(({ server }) => server.role !== 'anycast');
+  return [
+    ...[...groupBy(servers, ({ server }) => server.group)].flatMap(([group, all]) => listOfGroup(cluster, group, all)),
+    ...listPrograms(cluster, servers),
+  ];
+}
+
+function listOfGroup({ facts, locate, nowMs }: Cluster, group: string, all: readonly DnsServerFacts[]): Service[] {
+  const toService = (title: string, thing: string, isCorrect: (facts: DnsServerFacts) => boolean): Service => ({
+    of: dns,
+    title,
+    thing,
+    units: all.map((serverFacts) => {
+      const { hasAnswered, name, project, role } = serverFacts.server;
+      const host = locate(serverFacts.server);
+      return { name, host, thing: thingId('dns', role, project, name), works: hasAnswered && isCorrect(serverFacts) };
+    }),
+  });
+  const outdated = servedSerials(facts).filter((served) => isOutdated(served, nowMs));
+  const domains = new Set(all.flatMap(({ isCorrectByDomain }) => [...(isCorrectByDomain?.keys() ?? [])]));
+  return [
+    toService(`the DNS group ${group}`, thingId('dns', group), ({ server }) => server.resolvesUncached !== false),
+    ...[...domains].map((domain) =>
+      toService(
+        `${domain} in the DNS group ${group}`,
+        thingId('zone', group, domain),
+        ({ isCorrectByDomain, server }) =>
+          isCorrectByDomain?.get(domain) === true &&
+          !outdated.some((served) => served.server === server && served.zone === domain),
+      ),
+    ),
+  ];
+}
+
+/** unbound and NSD by project, unless the source `dns` tests servers of their role. */
+function listPrograms({ facts, locate }: Cluster, tested: readonly DnsServerFacts[]): readonly Service[] {
+  const programs = [
+    { title: 'unbound', role: 'resolver', targets: facts.of(unboundFacts) },
+    { title: 'NSD', role: 'authoritative', targets: facts.of(nsdFacts) },
+  ].filter(({ role }) => !tested.some(({ server }) => server.role === role));
+  return programs.flatMap(({ targets, title }) => {
+    const servers = targets.flatMap(({ facts: { answers, service }, up }) =>
+      service ? [{ service, works: up ? answers : undefined }] : [],
+    );
+    return [...groupBy(servers, ({ service }) => service.project)].map(([project, ofProject]) => ({
+      of: dns,
+      title: project === '' ? title : `${title} in the project ${project}`,
+      thing: thingId('program', title, project),
+      units: ofProject.map(({ service, works }) => ({
+        name: service.name,
+        thing: thingId('program', title, project, service.name),
+        host: locate(service),
+        works,
+      })),
+    }));
+  });
+}

@@ -1,0 +1,119 @@
+import { enumerate, plural } from '../../checks/finding.ts';
+import { instanceId } from '../../checks/ids.ts';
+import { thingId } from '../../checks/things.ts';
+import { instanceName, instancesByName } from '../../model/index-of-instances.ts';
+import { currentList } from '../../model/known-list.ts';
+import { chassisBehind } from '../../model/redundancy/gateways.ts';
+import { type Destination, isPinnedToMember } from '../../model/survival/destinations.ts';
+import { memoryLosses } from '../../model/survival/memory.ts';
+import { currentVswitches } from '../../model/uplinks.ts';
+import { lxdFacts } from '../../sources/lxd/facts.ts';
+import { MAX_CHANGE_DELAY_MS, ovnFacts } from '../../sources/ovn/facts.ts';
+import { type Reboot, withoutRootPools } from './reboot.ts';
+import { already, hasReason, holds, note, type Outcome, unknown, wouldFail } from './result.ts';
+
+/** Tests that each instance that is not bound to the member has a destination, and can start there. */
+export function judgeInstances(reboot: Reboot): readonly Outcome[] {
+  const mobile = reboot.destinations.filter((destination) => !isPinnedToMember(destination));
+  if (mobile.length === 0) return [holds('instances', 'no running instance has to move')];
+  const placement = mobile.flatMap(judgeDestination);
+  if (hasReason(placement)) return placement;
+  const candidates = new Set(mobile.flatMap(({ members = [] }) => members));
+  const obstacles = [...judgeStorageAndNetworks(reboot, candidates), ...judgeOvn(reboot, candidates)];
+  const text = `${plural(mobile.length, 'instance')} can move to ${enumerate([...candidates])}`;
+  return [...(hasReason(obstacles) ? obstacles : [holds('instances', text)]), ...judgeMemory(reboot)];
+}
+
+function judgeDestination({ instance, members, obstacle }: Destination): readonly Outcome[] {
+  const common = { check: 'InstanceDown', thing: instanceId(instance) };
+  const name = instanceName(instance);
+  if (members === undefined) {
+    const remedy = 'evacuate the member, and ask again';
+    return [unknown({ ...common, text: `a placement scriptlet decides where ${name} goes`, remedy }, 'then')];
+  }
+  if (members.length > 0) return [];
+  const text = `no other member may run ${name} (${obstacle?.replaceAll('_', ' ') ?? 'none is online'})`;
+  return [wouldFail({ ...common, text, remedy: 'make another member eligible, or set cluster.evacuate=stop' })];
+}
+
+function judgeMemory({ facts, member }: Reboot): readonly Outcome[] {
+  const loss = memoryLosses(withoutRootPools(facts)).find((candidate) => candidate.member === member);
+  if (!loss) return [note('the reported memory usage is too inexact to verify that the instances fit elsewhere')];
+  const gibibytes = `${(Math.abs(loss.margin?.bytes ?? 0) / 2 ** 30).toFixed(1)} GiB`;
+  if (loss.survives) return [holds('instances', `the other members have enough memory, with ${gibibytes} to spare`)];
+  return [
+    wouldFail({
+      check: 'MemberLossNotSurvivable',
+      thing: thingId('server', member),
+      text: `the other members lack memory for the instances of ${member}`,
+      remedy: `free ${gibibytes} on them, or stop instances`,
+    }),
+  ];
+}
+
+/** LXD does not consider the state of pools and networks when it chooses a member. */
+function judgeStorageAndNetworks({ facts, moving }: Reboot, candidates: ReadonlySet<string>): readonly Outcome[] {
+  const instances = [...moving].flatMap((name) => instancesByName(facts).get(name) ?? []);
+  const pools = currentList(facts, lxdFacts, 'failedPools')
+    .filter(({ member }) => member === undefined || candidates.has(member))
+    .filter(({ name }) => instances.some((instance) => instance.pools.includes(name)))
+    .map(({ member, name }) =>
+      already({
+        check: 'StoragePoolUnavailable',
+        thing: thingId('pool', name, ...(member ? [member] : [])),
+        text: `moving instances need the storage pool ${name}, which is unavailable${member ? ` on ${member}` : ''}`,
+        remedy: 'repair the pool',
+      }),
+    );
+  const networks = currentList(facts, lxdFacts, 'failedNetworks')
+    .filter(({ member }) => candidates.has(member))
+    .filter(({ name, project }) =>
+      instances.some(
+        (instance) =>
+          ['default', instance.project].includes(project) && instance.nics.some(({ network }) => network === name),
+      ),
+    )
+    .map(({ member, name, project }) =>
+      already({
+        check: 'NetworkUnavailable',
+        thing: thingId('network', project, name, member),
+        text: `moving instances need the network ${project}/${name}, which is not started on ${member}`,
+        remedy: 'start the network there',
+      }),
+    );
+  return [...pools, ...networks];
+}
+
+/** An instance that moves needs ovn-northd, and the ovn-controller of its new member. */
+function judgeOvn({ facts, nowMs }: Reboot, candidates: ReadonlySet<string>): readonly Outcome[] {
+  const chassis = currentList(facts, ovnFacts, 'chassis').filter(({ stale }) => !stale);
+  const lagging = chassisBehind(chassis, nowMs);
+  const stuck = new Set([
+    ...chassis.filter((one) => lagging.includes(one.chassis)).map(({ member }) => member),
+    ...currentList(facts, ovnFacts, 'stalledControllers').map(({ member }) => member),
+    ...currentVswitches(facts).flatMap(({ controller = 'connected', member }) =>
+      controller === 'connected' ? [] : [member],
+    ),
+  ]);
+  const controllers = [...stuck]
+    .filter((member) => candidates.has(member))
+    .map((member) =>
+      already({
+        check: 'OvnChassisBehind',
+        thing: thingId('controller', member),
+        text: `ovn-controller of ${member} would not connect the instances that move there`,
+        remedy: 'restart it',
+      }),
+    );
+  const northd = facts.of(ovnFacts).flatMap(({ facts: { hasChangesOfUnknownAge, northdStalledSinceMs = nowMs } }) => {
+    const objection = {
+      check: 'OvnNorthdStuck',
+      thing: thingId('northd', 'active'),
+      text: 'network changes are waiting for ovn-northd, which moving instances need',
+      remedy: 'wait, or restart the active ovn-northd',
+    };
+    if (nowMs - northdStalledSinceMs > MAX_CHANGE_DELAY_MS) return [already(objection)];
+    return hasChangesOfUnknownAge ? [unknown(objection)] : [];
+  });
+  return [...controllers, ...northd];
+}

@@ -1,0 +1,74 @@
+import type { CheckInput } from '../../checks/check.ts';
+import type { FactsView } from '../../engine/insight.ts';
+import { changeFacts, changeTargets } from '../../model/changed-facts.ts';
+import { isRunning } from '../../model/cluster-view.ts';
+import { instanceName } from '../../model/index-of-instances.ts';
+import { membersByName } from '../../model/index-of-members.ts';
+import { oncePerView } from '../../model/once-per-view.ts';
+import { type Destination, findDestinations } from '../../model/survival/destinations.ts';
+import { createLocator, type Host, type Locate } from '../../model/survival/hosts.ts';
+import { lxdFacts } from '../../sources/lxd/facts.ts';
+
+/** The facts that are the same for the reboot of any member. */
+export interface Cluster
+  extends Pick<CheckInput, 'facts' | 'nowMs' | 'targets' | 'layers' | 'rows' | 'missingRoutes' | 'servers'> {
+  readonly locate: Locate;
+}
+
+export const toCluster = (input: CheckInput): Cluster => ({
+  ...input,
+  locate: createLocator(input.facts, input.servers ?? {}),
+});
+
+/** The evacuation and reboot of one member. */
+export interface Reboot extends Cluster {
+  readonly member: string;
+  readonly destinations: readonly Destination[];
+  /** Names of the instances that the evacuation moves. */
+  readonly moving: ReadonlySet<string>;
+}
+
+export function planReboot(cluster: Cluster, member: string): Reboot {
+  // No further evacuation moves what still runs on an evacuated member.
+  const isEvacuated = membersByName(cluster.facts).get(member)?.status === 'evacuated';
+  const destinations = findDestinations(withoutRootPools(cluster.facts), member).map(
+    (destination): Destination =>
+      isEvacuated ? { instance: destination.instance, members: [], obstacle: 'policy' } : destination,
+  );
+  const moving = destinations.filter(({ members }) => members?.length !== 0);
+  return { ...cluster, member, destinations, moving: new Set(moving.map(({ instance }) => instanceName(instance))) };
+}
+
+/**
+ * Removes the pool of the root disk (the first in `pools`) from all instances. An evacuation copies the root disk to
+ * the new member, so this pool does not tie the instance to its member. The insight `survival` keeps the pool, because
+ * it models a failure, which makes the member's local pools unavailable.
+ */
+export const withoutRootPools = oncePerView((facts) =>
+  changeTargets(facts, lxdFacts, (target) =>
+    changeFacts(target, ({ instances }) =>
+      instances ? { instances: instances.map((instance) => ({ ...instance, pools: instance.pools.slice(1) })) } : {},
+    ),
+  ),
+);
+
+/** What the reboot does to the daemons on a host. */
+export function fateOf({ member, moving }: Reboot, host: Host): 'stays' | 'moves' | 'stops' | 'unknown' {
+  if (host.member === undefined) return 'unknown';
+  if (host.member !== member) return 'stays';
+  return host.instance && moving.has(instanceName(host.instance)) ? 'moves' : 'stops';
+}
+
+/** Whether LXD reports the member as offline, or it is evacuated and does not answer. */
+export function isOff(facts: FactsView, name: string): boolean {
+  const member = membersByName(facts).get(name);
+  return member?.status === 'offline' || (member?.status === 'evacuated' && !member.answers);
+}
+
+/** Whether the daemons on a host are down. Ceph and BGP can take much longer to notice that. */
+export const isHostDown = (facts: FactsView, { instance, member = '' }: Host): boolean =>
+  isOff(facts, member) || (instance !== undefined && !instance.configUnknown && !isRunning(instance));
+
+/** The other members that are not off. */
+export const remainingMembers = ({ facts, member }: Reboot): ReadonlySet<string> =>
+  new Set([...membersByName(facts).keys()].filter((name) => name !== member && !isOff(facts, name)));
