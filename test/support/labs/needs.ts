@@ -50,6 +50,7 @@ const binaries = {
   bmc: 'ipmi_sim socat ipmitool ipmi-sensors',
   'ipmi exporter': 'prometheus-ipmi-exporter',
   'key tools': 'openssl ssh-keygen',
+  shellcheck: 'shellcheck',
   promtool: 'promtool',
   prometheus: 'prometheus promtool',
   'victoria metrics': 'victoria-metrics vmalert',
@@ -69,6 +70,7 @@ export type LabName = keyof typeof binaries;
 /** Labs that any user can run. The others create network namespaces or use the trees. */
 const withoutRoot: readonly LabName[] = [
   'key tools',
+  'shellcheck',
   'promtool',
   'prometheus',
   'alertmanager',

@@ -52,11 +52,20 @@ export function rackwatchConfig(): object {
   return {
     members: Object.fromEntries(servers.map((name, index) => [name, { chassis: `lab-h${index + 1}` }])),
     insights: {
-      survival: { servers: Object.fromEntries(servers.map((name, index) => [`127.0.40.${hosts[index]}`, name])) },
+      survival: {
+        servers: Object.fromEntries(
+          servers.flatMap((name, index) => [`127.0.40.${hosts[index]}`, `r${index + 1}`].map((host) => [host, name])),
+        ),
+      },
     },
     sources: {
       lxd: { ...lxdSource(clusterMembers), ...uncached },
-      ceph: { managers: Object.values(managerUrls), monitors, pool_defaults: { failure_domain: 'host' }, ...uncached },
+      ceph: {
+        managers: Object.values(managerUrls),
+        monitors,
+        pool_defaults: { failure_domain: 'host', min_size: 1 },
+        ...uncached,
+      },
       ovn: { ...ovnSource(), ...uncached },
       frr: {
         routers: ['r1', 'r2', 'r3'].map((name) => ({ name, sockets: socketsOf('8', name) })),

@@ -52,6 +52,7 @@ describeLab('debian package', () => {
   test('installs program, manual and completion, and does not start without a configuration', async () => {
     await install();
     expect(await inside('rackwatch version')).toMatch(/^rackwatch \d+\.\d+\.\d+\n$/);
+    expect(await inside('rackwatch-reboot --help')).toMatch(/^usage: rackwatch-reboot/);
     expect(await inside('man --where rackwatch; bash -c ". /usr/share/bash-completion/completions/rackwatch"')).toMatch(
       /rackwatch\.1\.gz\n$/,
     );

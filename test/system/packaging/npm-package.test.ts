@@ -56,6 +56,11 @@ test('the package contains its rules and the schema of the configuration', () =>
   expect(readdirSync(join(installed, 'alerts'))).not.toContain('tests');
 });
 
+test('the package installs the reboot script', () => {
+  const script = join(folder, 'node_modules/.bin/rackwatch-reboot');
+  expect(execFileSync(script, ['--help'], { encoding: 'utf8' })).toMatch(/^usage: rackwatch-reboot/);
+});
+
 test('the demo starts from the package', async () => {
   const demo = spawn(process.execPath, [program, 'demo', '--listen', '127.0.0.1:0'], {
     stdio: ['ignore', 'pipe', 'inherit'],
