@@ -66,6 +66,13 @@ const definitions = {
     optionNames: ['config', 'listen', 'source'],
     needsConfig: true,
   },
+  status: {
+    help: 'print the state of the cluster, its incidents and its servers, according to the running rackwatch',
+    extraHelp:
+      'Without --url, it asks the listen address of the configuration. It exits with 0 if all is well, with 3 if the state is unknown or rackwatch does not answer, and with 4 if the cluster is degraded or in maintenance.',
+    failureCondition: 'the cluster is broken',
+    optionNames: ['url', 'config', 'json'],
+  },
   accept: {
     help: 'accept a known fault until a date or the absence of missing things, or list both',
     extraHelp:

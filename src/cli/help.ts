@@ -8,7 +8,8 @@ export const exitCodes = [
   [0, 'success'],
   [1, 'the command failed or found a problem'],
   [2, 'invalid command line'],
-  [3, '`preflight` only: facts are missing, or rackwatch does not answer'],
+  [3, '`preflight` and `status`: facts are missing, or rackwatch does not answer'],
+  [4, '`status` only: the cluster is degraded or in maintenance'],
 ] as const;
 
 /** Formats an option with its placeholder: `--config FILE`. */

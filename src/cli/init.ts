@@ -24,6 +24,7 @@ import { type Probes, systemProbes } from './init/probes.ts';
 import { acceptDefaults, askUser, type Prompt } from './init/prompt.ts';
 import { type Discovery, renderConfig, type Settings } from './init/render.ts';
 import { describeDiscovery } from './init/summary.ts';
+import { DEFAULT_LISTEN } from './listen-address.ts';
 import type { CliOptions } from './options.ts';
 import { replaceFile } from './replace-file.ts';
 import { suggestCommand } from './suggest-command.ts';
@@ -73,7 +74,7 @@ async function askForNotifications(prompt: Prompt, folder: string, old: Config |
   const notify = await askForReceivers(prompt, (name, value) => saveSecret(folder, name, value));
   if (notify.length === 0) return {};
   if (old?.links.rackwatch !== undefined) return { notify };
-  return { ...(await askForOwnAddress(prompt, old?.listen ?? '127.0.0.1:9947', old?.hosts ?? [])), notify };
+  return { ...(await askForOwnAddress(prompt, old?.listen ?? DEFAULT_LISTEN, old?.hosts ?? [])), notify };
 }
 
 /** @returns a sentence about the change */

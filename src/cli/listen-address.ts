@@ -1,6 +1,8 @@
 import { BlockList, isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
 
+export const DEFAULT_LISTEN = '127.0.0.1:9947';
+
 /** Wildcard and loopback addresses, which every machine has. */
 const localAddresses = new BlockList();
 localAddresses.addAddress('0.0.0.0');

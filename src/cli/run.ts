@@ -24,6 +24,7 @@ const loaders: Readonly<Record<CommandName, () => Promise<CommandHandler>>> = {
   preflight: async () => (await import('./preflight.ts')).preflight,
   rehearse: async () => (await import('./rehearse.ts')).rehearse,
   rules: async () => (await import('./rules.ts')).rules,
+  status: async () => (await import('./status.ts')).status,
   'upgrade-check': async () => (await import('./upgrade-check.ts')).upgradeCheck,
   help: async () => help,
   version: async () => showVersion,

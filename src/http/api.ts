@@ -1,8 +1,10 @@
 import type { FastifyInstance, FastifyReply } from 'fastify';
 import type { App } from '../app.ts';
 import { codeOf, describeError, type ErrorCode } from '../engine/errors.ts';
+import { summariseServers } from '../verdict/servers.ts';
 import { toTargetGroupResponse } from './responses/discovery.ts';
 import { toPreflightResponse } from './responses/preflight.ts';
+import { toServerResponse } from './responses/servers.ts';
 import { toVerdictResponse } from './responses/verdict.ts';
 import { scrapeTimeoutMs, sendMetrics } from './send-metrics.ts';
 
@@ -57,11 +59,13 @@ export function serviceDiscoveryRoute(server: FastifyInstance, app: App): void {
 /** `text` is an array if the query parameter is repeated. */
 const isPort = (text: unknown): boolean => typeof text === 'string' && /^\d{1,5}$/.test(text) && Number(text) < 65_536;
 
-/** `GET /api/verdict`: the state of the cluster and of its parts, with the findings. */
+/** `GET /api/verdict`: the state of the cluster and of its parts and servers, with the findings. */
 export function verdictRoute(server: FastifyInstance, app: App): void {
-  server.get('/api/verdict', async (_request, reply) =>
-    reply.header('cache-control', 'no-store').send(toVerdictResponse(app.verdict())),
-  );
+  server.get('/api/verdict', async (_request, reply) => {
+    const verdict = app.verdict();
+    const servers = summariseServers(app.facts(), verdict).map(toServerResponse);
+    return reply.header('cache-control', 'no-store').send({ ...toVerdictResponse(verdict), servers });
+  });
 }
 
 interface PreflightQuery {

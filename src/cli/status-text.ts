@@ -1,0 +1,81 @@
+import { plural } from '../checks/finding.ts';
+import { plainText } from '../engine/plain-text.ts';
+import type { ServerResponse } from '../http/responses/servers.ts';
+import type { VerdictResponse } from '../http/responses/verdict.ts';
+import { shellWord } from '../verdict/acceptances/command.ts';
+import { stateWord } from '../verdict/describe.ts';
+
+export type Status = VerdictResponse & { readonly servers: readonly ServerResponse[] };
+
+/** With these limits, the text has at most 24 lines. */
+const MAX_INCIDENTS = 5;
+const MAX_SERVERS = 6;
+
+export function renderStatus(status: Status, nowMs: number): string {
+  const unread = status.layers.filter(({ coverage }) => coverage === 'unread').map(({ title }) => title);
+  const sections = [
+    [
+      `${stateWord(status)}: ${plainText(status.headline)}`,
+      ...(unread.length > 0 ? [`Not read: ${plainText(unread.join(', '))}`] : []),
+    ],
+    renderIncidents(status.incidents, nowMs),
+    renderServers(status.servers),
+  ];
+  return sections
+    .filter((lines) => lines.length > 0)
+    .map((lines) => `${lines.join('\n')}\n`)
+    .join('\n');
+}
+
+function renderIncidents(incidents: Status['incidents'], nowMs: number): readonly string[] {
+  if (incidents.length === 0) return [];
+  const rows = incidents.slice(0, MAX_INCIDENTS).flatMap(({ cause, effects, sinceMs, title, ...incident }) => {
+    const explained = effects.length > 0 ? ` (explains ${plural(effects.length, 'other finding')})` : '';
+    return [
+      [stateWord(incident), formatAge(nowMs - sinceMs), `${plainText(title)}${explained}`],
+      ['', '', `${shellWord(cause.check)} ${shellWord(cause.thing)}`],
+    ];
+  });
+  const rest = incidents.length - MAX_INCIDENTS;
+  return [
+    ...renderTable([['INCIDENT', 'FOR', 'CAUSE, and its name for: rackwatch accept NAME --until DATE'], ...rows]),
+    ...(rest > 0 ? [`and ${plural(rest, 'more incident')}`] : []),
+  ];
+}
+
+/** A large cluster shows the servers with problems first. */
+function renderServers(servers: Status['servers']): readonly string[] {
+  if (servers.length === 0) return [];
+  const isOk = ({ state }: ServerResponse) => state === 'ok';
+  const ordered =
+    servers.length > MAX_SERVERS ? [...servers.filter((one) => !isOk(one)), ...servers.filter(isOk)] : servers;
+  const rows = ordered
+    .slice(0, MAX_SERVERS)
+    .map(({ answers, instances, name, status, ...server }) => [
+      plainText(name),
+      stateWord(server),
+      answers || status === 'offline' ? plainText(status) : `${plainText(status)}, no answer`,
+      instances ? `${instances.running} of ${instances.total} running` : 'unknown',
+    ]);
+  const rest = ordered.slice(MAX_SERVERS);
+  return [
+    ...renderTable([['SERVER', 'STATE', 'STATUS', 'INSTANCES'], ...rows]),
+    ...(rest.length > 0 ? [`and ${plural(rest.length, 'more server')}, ${rest.filter(isOk).length} of them OK`] : []),
+  ];
+}
+
+function renderTable(rows: readonly (readonly string[])[]): readonly string[] {
+  const widthOf = (column: number) => Math.max(...rows.map((row) => row[column]?.length ?? 0));
+  return rows.map((row) =>
+    row
+      .map((cell, column) => cell.padEnd(widthOf(column)))
+      .join('  ')
+      .trimEnd(),
+  );
+}
+
+function formatAge(ms: number): string {
+  const minutes = Math.max(0, Math.floor(ms / 60_000));
+  if (minutes < 120) return `${minutes} min`;
+  return minutes < 48 * 60 ? `${Math.floor(minutes / 60)} h` : `${Math.floor(minutes / 1440)} d`;
+}

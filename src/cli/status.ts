@@ -1,0 +1,46 @@
+import { parseDocument } from 'yaml';
+import { tryReadText } from '../config/configured-file.ts';
+import { describeError } from '../engine/errors.ts';
+import { findConfig } from './default-config.ts';
+import { DEFAULT_LISTEN, localAddressOf } from './listen-address.ts';
+import type { CliOptions } from './options.ts';
+import { openRackwatchApi } from './server-url.ts';
+import { renderStatus, type Status } from './status-text.ts';
+
+/** 2 stands for a wrong command line. */
+const exitCodes = { ok: 0, broken: 1, unknown: 3, degraded: 4 } as const;
+
+const TIMEOUT_MS = 30_000;
+
+/** Prints the state of the cluster according to the running rackwatch. */
+export async function status({ config, json = false, url }: CliOptions): Promise<number> {
+  const answer = await ask(() => url ?? configuredUrl(config)).catch((error: unknown) => ({
+    state: 'unknown' as const,
+    headline: `rackwatch does not answer: ${describeError(error)}`,
+  }));
+  if (json) process.stdout.write(`${JSON.stringify(answer, null, 2)}\n`);
+  else if ('incidents' in answer) process.stdout.write(renderStatus(answer, Date.now()));
+  else process.stderr.write(`${answer.headline}\nStart it with rackwatch serve, or name its address with --url.\n`);
+  return exitCodes[answer.state];
+}
+
+async function ask(getUrl: () => string): Promise<Status> {
+  const api = openRackwatchApi(getUrl());
+  try {
+    const answer = (await api.get('/api/verdict', AbortSignal.timeout(TIMEOUT_MS))) as Partial<Status> | null;
+    if (!answer?.incidents || !answer.servers || !Object.hasOwn(exitCodes, answer.state ?? ''))
+      throw new Error('the answer is from another program or an older release');
+    return answer as Status;
+  } finally {
+    await api.close();
+  }
+}
+
+/** Only reads `listen`, because a user who may not read the configuration can still ask the service. */
+function configuredUrl(config: string | undefined): string {
+  const file = config ?? findConfig();
+  const { fault, text = '' } = file === undefined ? {} : tryReadText(file);
+  if (config !== undefined && fault !== undefined) throw new Error(`${config} ${fault}`);
+  const listen = parseDocument(text).get('listen');
+  return `http://${localAddressOf(typeof listen === 'string' ? listen : DEFAULT_LISTEN)}`;
+}

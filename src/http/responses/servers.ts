@@ -1,0 +1,27 @@
+import type { ServerSummary } from '../../verdict/servers.ts';
+
+/** An entry of `servers` in the body of `/api/verdict`. `ServerSummary` describes the fields. */
+export interface ServerResponse {
+  readonly name: string;
+  readonly status: string;
+  readonly answers: boolean;
+  readonly state: 'broken' | 'degraded' | 'unknown' | 'ok';
+  readonly isMaintenance: boolean;
+  readonly instances?: { readonly running: number; readonly total: number } | undefined;
+}
+
+export const toServerResponse = ({
+  answers,
+  instances,
+  isMaintenance,
+  name,
+  state,
+  status,
+}: ServerSummary): ServerResponse => ({
+  name,
+  status,
+  answers,
+  state,
+  isMaintenance,
+  instances,
+});

@@ -1,0 +1,95 @@
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { expect, onTestFinished, test } from 'vitest';
+import { renderStatus, type Status } from '../../src/cli/status-text.ts';
+import { configFile } from './program.ts';
+import { runCommand } from './run-command.ts';
+
+const NOW_MS = 1_800_000_000_000;
+
+const server = (name: string, more: object = {}) => ({
+  ...{ name, status: 'online', answers: true, state: 'ok', isMaintenance: false, instances: { running: 2, total: 2 } },
+  ...more,
+});
+const incident = (name: string, more: object = {}) => ({
+  ...{
+    state: 'broken',
+    isMaintenance: false,
+    title: `${name} is offline`,
+    sinceMs: NOW_MS - 300_000,
+    effects: ['a', 'b'],
+  },
+  ...{ cause: { check: 'MemberOffline', thing: `server.${name}` }, ...more },
+});
+const statusOf = (more: object) =>
+  ({
+    state: 'ok',
+    isMaintenance: false,
+    headline: 'Text.',
+    layers: [],
+    incidents: [],
+    servers: [],
+    ...more,
+  }) as unknown as Status;
+
+async function serve(body: unknown): Promise<number> {
+  const http = createServer(({ url }, response) => response.end(url === '/api/verdict' ? JSON.stringify(body) : ''));
+  await once(http.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void http.close());
+  return (http.address() as AddressInfo).port;
+}
+
+test('shows the headline, the incidents with the names for accept, and the servers', () => {
+  const offline = { status: 'offline', answers: false, state: 'broken', instances: { running: 0, total: 2 } };
+  const status = statusOf({
+    ...{ state: 'broken', headline: 'm2 is offline.', layers: [{ title: 'Ceph', coverage: 'unread' }] },
+    ...{ incidents: [incident('m2')], servers: [server('m1'), server('m2', offline)] },
+  });
+  expect(renderStatus(status, NOW_MS)).toBe(`Broken: m2 is offline.
+Not read: Ceph
+
+INCIDENT  FOR    CAUSE, and its name for: rackwatch accept NAME --until DATE
+Broken    5 min  m2 is offline (explains 2 other findings)
+                 MemberOffline server.m2
+
+SERVER  STATE   STATUS   INSTANCES
+m1      OK      online   2 of 2 running
+m2      Broken  offline  0 of 2 running
+`);
+});
+
+test('a large cluster fits on one screen, with the faulty servers first and without control characters', () => {
+  const names = Array.from({ length: 200 }, (_, index) => `m${index}\u001b[2J\n`);
+  const servers = names.map((name, index) => server(name, index === 150 ? { state: 'degraded' } : {}));
+  const text = renderStatus(statusOf({ incidents: names.map((name) => incident(name)), servers }), NOW_MS);
+  expect(text.trimEnd().split('\n').length).toBeLessThanOrEqual(24);
+  expect(text).toMatch(/^SERVER.*\nm150 /m);
+  expect(text).toContain('and 195 more incidents\n');
+  expect(text).not.toContain('\u001b');
+});
+
+test.each([
+  ['ok', false, 'OK', 0],
+  ['broken', false, 'Broken', 1],
+  ['unknown', false, 'Unknown', 3],
+  ['degraded', false, 'Degraded', 4],
+  ['degraded', true, 'Maintenance', 4],
+])(
+  'the state %s (maintenance: %s) is printed as %s, with the exit code %i',
+  async (state, isMaintenance, word, code) => {
+    const status = statusOf({ state, isMaintenance });
+    const port = await serve(status);
+    const file = configFile(`listen: "0.0.0.0:${port}"\n`);
+    expect(await runCommand('status', '--config', file)).toEqual({ code, stdout: `${word}: Text.\n`, stderr: '' });
+    const json = await runCommand('status', '--json', '--url', `http://127.0.0.1:${port}`);
+    expect([json.code, JSON.parse(json.stdout)]).toEqual([code, status]);
+  },
+);
+
+test('the state is unknown if another program answers', async () => {
+  const url = `http://me:hunter2@127.0.0.1:${await serve({ state: 'ok' })}`;
+  const { code, stderr } = await runCommand('status', '--url', url);
+  expect([code, stderr]).toEqual([3, expect.stringMatching(/^rackwatch does not answer: the answer is from another/)]);
+  expect(JSON.parse((await runCommand('status', '--json', '--url', url)).stdout).state).toBe('unknown');
+});
