@@ -1,6 +1,7 @@
 import type { Logger } from 'pino';
 import { createLimits } from './checks/limits.ts';
 import { configuredInsights, configuredSources, loadConfig, settingsDigests } from './config/load.ts';
+import { listOwnCertificates } from './config/own-certificates.ts';
 import type { Config } from './config/schema.ts';
 import { type Clock, systemClock } from './engine/clock.ts';
 import { describeError } from './engine/errors.ts';
@@ -280,6 +281,7 @@ export class App {
       expectations: config.expectations,
       limits: createLimits(config.limits),
       notMonitored: config.not_monitored,
+      ownCertificates: listOwnCertificates(config),
       digests: settingsDigests(config, this.#options.sources),
       profiles: new Map(this.#options.sources.map(({ name, profile }) => [name, profile])),
     };
@@ -304,6 +306,7 @@ export class App {
     const evaluation = includesSelf ? this.#updates.run(() => this.#assessment.update(allViews, nowMs)) : undefined;
     const conclusions = evaluation && {
       verdict: evaluation.verdict,
+      ownCertificates: evaluation.input.ownCertificates,
       acceptedAlerts: this.#assessment.acceptedAlerts.series,
       rebootReadiness: await this.#assessment.rebootAnswers.recent(evaluation),
       emitExpectations: (emit: Emit) => this.#assessment.emitExpectations(emit),

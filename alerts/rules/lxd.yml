@@ -67,9 +67,11 @@ groups:
       - record: rackwatch_scrapes:member_architecture
         expr: max without (instance, replica, job) (max without (failure_domain) ({__name__=~"(lxd|incus)_cluster_member_info"})) or rackwatch_scrapes:member_architecture and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:member_architecture[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:certificate_expiry_timestamp_seconds
-        expr: max without (instance, replica, job) ({__name__=~"(lxd|incus|ovn|ceph|bmc)_certificate_expiry_timestamp_seconds"}) or rackwatch_scrapes:certificate_expiry_timestamp_seconds and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:certificate_expiry_timestamp_seconds[5m]) and on (cluster) lxd:rackwatch_scrapes:down
+        expr: max without (instance, replica, job) ({__name__=~"(lxd|incus|ovn|ceph|bmc|rackwatch)_certificate_expiry_timestamp_seconds"}) or rackwatch_scrapes:certificate_expiry_timestamp_seconds and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:certificate_expiry_timestamp_seconds[5m]) and on (cluster) lxd:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:ovn_certificate_renewal_due_timestamp_seconds
+        expr: max without (instance, replica, job) (ovn_certificate_renewal_due_timestamp_seconds) or rackwatch_scrapes:ovn_certificate_renewal_due_timestamp_seconds and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_certificate_renewal_due_timestamp_seconds[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:member_certificate_expiry_timestamp_seconds
-        expr: max without (instance, replica, job) ({__name__=~"(lxd|incus|ovn)_certificate_expiry_timestamp_seconds"}) or rackwatch_scrapes:member_certificate_expiry_timestamp_seconds and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:member_certificate_expiry_timestamp_seconds[5m]) and on (cluster) lxd:rackwatch_scrapes:down
+        expr: max without (instance, replica, job) ({__name__=~"(lxd|incus|ovn|rackwatch)_certificate_expiry_timestamp_seconds"}) or rackwatch_scrapes:member_certificate_expiry_timestamp_seconds and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:member_certificate_expiry_timestamp_seconds[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:operations_oldest_start_timestamp_seconds
         expr: max without (instance, replica, job) ({__name__=~"(lxd|incus)_operations_oldest_start_timestamp_seconds"}) or rackwatch_scrapes:operations_oldest_start_timestamp_seconds and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:operations_oldest_start_timestamp_seconds[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       - record: rackwatch_scrapes:warnings
@@ -490,10 +492,12 @@ groups:
 
       # An expired certificate can stop the whole cluster. LXD and Incus renew ACME certificates 18 to 30 days
       # before they expire. If they have less than 14 days left, the renewal has failed.
+      # MicroOVN renews those of its servers.
       - alert: CertificateExpiring
         expr: >-
           (rackwatch_scrapes:certificate_expiry_timestamp_seconds{kind!="pinned"} - time() < 30 * 86400
-          unless rackwatch_scrapes:certificate_expiry_timestamp_seconds{kind="cluster", name="acme"} > time() + 14 * 86400)
+          unless rackwatch_scrapes:certificate_expiry_timestamp_seconds{kind="cluster", name="acme"} > time() + 14 * 86400
+          unless rackwatch_scrapes:ovn_certificate_renewal_due_timestamp_seconds > time())
           unless on (cluster, kind, name, fingerprint) rackwatch_scrapes:lxd_accepted{alert="CertificateExpiring"}
         for: 1h # not urgent after years of validity
         keep_firing_for: 5m

@@ -238,6 +238,13 @@ tests:
         values: '2592000x200 51840000x60'
       - series: 'lxd_certificate_expiry_timestamp_seconds{kind="cluster",name="acme",fingerprint="5e4d3c2b1a0f"}'
         values: '2592000x260'
+      # MicroOVN renews it later
+      - series: 'ovn_certificate_expiry_timestamp_seconds{kind="ovn",name="10.0.0.11:6641",fingerprint="1b2c3d4e5f6a"}'
+        values: '1209600x260'
+      - series: 'ovn_certificate_renewal_due_timestamp_seconds{kind="ovn",name="10.0.0.11:6641",fingerprint="1b2c3d4e5f6a"}'
+        values: '475200x260'
+      - series: 'rackwatch_certificate_expiry_timestamp_seconds{kind="own",name="sources.ovn.tls",fingerprint="2c3d4e5f6a7b"}'
+        values: '1209600x200 51840000x60'
       # its renewal fails
       - series: 'lxd_certificate_expiry_timestamp_seconds{kind="cluster",name="acme",fingerprint="9f8e7d6c5b4a"}'
         values: '1209600x200 51840000x60'
@@ -252,6 +259,7 @@ tests:
         exp_samples:
           - { value: 1, labels: '{component="lxd", fingerprint="0a1b2c3d4e5f", kind="client", name="deploy", severity="warning"}' }
           - { value: 1, labels: '{component="lxd", fingerprint="9f8e7d6c5b4a", kind="cluster", name="acme", severity="warning"}' }
+          - { value: 1, labels: '{component="lxd", fingerprint="2c3d4e5f6a7b", kind="own", name="sources.ovn.tls", severity="warning"}' }
       - expr: *CertificateExpiring
         eval_time: 230m # recovers
         exp_samples: []
@@ -260,6 +268,7 @@ tests:
         exp_samples:
           - { value: 1, labels: '{component="lxd", fingerprint="0a1b2c3d4e5f", kind="client", name="deploy", severity="warning"}' }
           - { value: 1, labels: '{component="lxd", fingerprint="9f8e7d6c5b4a", kind="cluster", name="acme", severity="warning"}' }
+          - { value: 1, labels: '{component="lxd", fingerprint="2c3d4e5f6a7b", kind="own", name="sources.ovn.tls", severity="warning"}' }
 
   - name: CertificateExpiresSoon
     interval: 1m

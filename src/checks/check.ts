@@ -4,6 +4,7 @@ import type { KnownThing } from '../model/inventories/things.ts';
 import type { Layer } from '../model/layers.ts';
 import type { RedundancyRow } from '../model/redundancy/row.ts';
 import type { ServerMembers } from '../model/survival/server-members.ts';
+import type { LxdFacts } from '../sources/lxd/facts.ts';
 import type { DatedFinding, Fault, Finding } from './finding.ts';
 import type { Limits } from './template.ts';
 import { thingId } from './things.ts';
@@ -44,6 +45,8 @@ export interface CheckInput {
   readonly servers?: ServerMembers;
   /** Expected things (learned or configured) that are missing now. */
   readonly missing: readonly KnownThing[];
+  /** The client certificates of the configuration that no source reports. */
+  readonly ownCertificates?: NonNullable<LxdFacts['certificates']>;
   readonly limits: Limits;
   /** Whether rackwatch has ever seen the thing. */
   readonly hasSeen: HasSeen;

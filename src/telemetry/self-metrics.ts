@@ -1,4 +1,5 @@
 import { thingLabelNames } from '../checks/alert-series.ts';
+import type { CheckInput } from '../checks/check.ts';
 import { verdictStates } from '../checks/finding.ts';
 import { counter, type Emit, emitState, gauge, info, type Metric } from '../engine/metric.ts';
 import { countSeries } from '../engine/snapshot.ts';
@@ -65,6 +66,10 @@ const metrics = {
   reloadTime: gauge('rackwatch_config_last_reload_success_timestamp_seconds', {
     help: 'Time of the last successful reload of the configuration, in seconds since the epoch.',
   }),
+  certificateExpiry: gauge('rackwatch_certificate_expiry_timestamp_seconds', {
+    help: 'Expiry of a client certificate of rackwatch, named by its configuration key, in seconds since the epoch.',
+    labels: ['kind', 'name', 'fingerprint'],
+  }),
   uncaughtErrors: counter('rackwatch_faults_total', {
     help: 'Uncaught errors, which are bugs in rackwatch.',
   }),
@@ -120,6 +125,7 @@ interface SelfMetricsInput {
 
 interface Conclusions {
   readonly verdict: Verdict;
+  readonly ownCertificates?: CheckInput['ownCertificates'];
   readonly acceptedAlerts: readonly AcceptedSeries[];
   /** Whether each member can be rebooted now. */
   readonly rebootReadiness: ReadonlyMap<string, Pick<Preflight, 'answer'>>;
@@ -156,6 +162,8 @@ export function renderSelfMetrics(input: SelfMetricsInput): Families {
   }
   for (const view of views) emitTarget(emit, view);
   if (conclusions) emitCluster(emit, conclusions);
+  for (const { expiresAt, fingerprint, kind, name } of conclusions?.ownCertificates ?? [])
+    emit(metrics.certificateExpiry, { kind, name, fingerprint }, expiresAt);
   return buffer.seal();
 }
 

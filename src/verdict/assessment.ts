@@ -41,6 +41,7 @@ export interface AssessmentSettings {
   readonly expectations: ExpectationsConfig;
   readonly limits: Limits;
   readonly notMonitored: readonly LayerName[];
+  readonly ownCertificates?: CheckInput['ownCertificates'];
   /**
    * Digest of the settings of each configured source. Targets that disappear when the digest changes were removed
    * from the configuration, so they are not reported as missing.
@@ -144,6 +145,7 @@ export class Assessment {
       facts,
       nowMs,
       limits: this.#settings.limits,
+      ownCertificates: this.#settings.ownCertificates ?? [],
       ...known,
       targets: views.map(toWatchedTarget(this.#settings.profiles)),
       layers: listLayers(facts, {

@@ -41,7 +41,9 @@ export const certificates = table({
   title: 'Certificates',
   description:
     'Time until each certificate expires. After the expiry of the cluster certificate, members cannot connect to each other.',
-  queries: [`(${certificateExpiry('(lxd|incus|ovn|ceph)', job)} or ${certificateExpiry('(bmc)', ofMembers)}) - time()`],
+  queries: [
+    `(${certificateExpiry('(lxd|incus|ovn|ceph|rackwatch)', job)} or ${certificateExpiry('(bmc)', ofMembers)}) - time()`,
+  ],
   columns: [
     { field: 'kind', title: 'Kind' },
     { field: 'name', title: 'Name', width: 200 },

@@ -10,7 +10,7 @@ import { defineFault, type FaultDefinition } from '../definition.ts';
 import { type Fault, plural } from '../finding.ts';
 import { amountLimit, inWords } from '../limit.ts';
 import { oneOf } from '../pattern.ts';
-import { heldAs } from '../recordings.ts';
+import { held, heldAs } from '../recordings.ts';
 import { promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
 import { DAY_MS } from '../units.ts';
@@ -34,32 +34,39 @@ const sourcesWithCertificates: readonly (readonly [FactsOf<Pick<LxdFacts, 'certi
   [bmcFacts, 'hardware'],
 ];
 
+const listCertificates = ({ facts, ownCertificates = [] }: CheckInput) => [
+  ...sourcesWithCertificates.flatMap(([source, part]) =>
+    currentList(facts, source, 'certificates').map((certificate) => ({ ...certificate, part })),
+  ),
+  ...ownCertificates.map((certificate) => ({ ...certificate, part: 'watching' as const })),
+];
+
 /** Prepares a fault for every certificate. The expiry of a pinned one has no effect. */
-const describeCertificates = ({ facts, limits, nowMs }: CheckInput) =>
-  sourcesWithCertificates.flatMap(([source, part]) =>
-    currentList(facts, source, 'certificates')
-      .filter(({ kind }) => kind !== 'pinned')
-      .map(({ expiresAt, fingerprint, kind, name }) => {
-        const daysLeft = (expiresAt * 1000 - nowMs) / DAY_MS;
-        const isUrgent = criticalKinds.matches(kind) && daysLeft < limits.of(urgentDaysLeft);
-        const isAutoRenewed = kind === 'cluster' && name === 'acme' && daysLeft > limits.of(minAcmeDaysLeft);
-        const title = name ? `${kind} ${name}` : kind;
-        const expiry = daysLeft < 0 ? 'has expired' : `expires in ${plural(Math.floor(daysLeft), 'day')}`;
-        const fault: Fault = {
-          part,
-          state: isUrgent && daysLeft < 0 ? 'broken' : 'degraded',
-          thing: thingId('certificate', kind, name, fingerprint),
-          name: title,
-          labels: { kind, name, fingerprint },
-          text: `the certificate ${title} ${expiry}`,
-        };
-        return { daysLeft, isAutoRenewed, isUrgent, fault };
-      }),
-  );
+const describeCertificates = (input: CheckInput) =>
+  listCertificates(input)
+    .filter(({ kind }) => kind !== 'pinned')
+    .map(({ expiresAt, fingerprint, kind, name, part, renewalDueAt = 0 }) => {
+      const { limits, nowMs } = input;
+      const daysLeft = (expiresAt * 1000 - nowMs) / DAY_MS;
+      const isUrgent = criticalKinds.matches(kind) && daysLeft < limits.of(urgentDaysLeft);
+      const isAcme = kind === 'cluster' && name === 'acme';
+      const isAutoRenewed = isAcme ? daysLeft > limits.of(minAcmeDaysLeft) : nowMs < renewalDueAt * 1000;
+      const title = name ? `${kind} ${name}` : kind;
+      const expiry = daysLeft < 0 ? 'has expired' : `expires in ${plural(Math.floor(daysLeft), 'day')}`;
+      const fault: Fault = {
+        part,
+        state: isUrgent && daysLeft < 0 ? 'broken' : 'degraded',
+        thing: thingId('certificate', kind, name, fingerprint),
+        name: title,
+        labels: { kind, name, fingerprint },
+        text: `the certificate ${title} ${expiry}`,
+      };
+      return { daysLeft, isAutoRenewed, isUrgent, fault };
+    });
 
 const certificateExpiry = heldAs(
   'certificate_expiry_timestamp_seconds',
-  '{__name__=~"(lxd|incus|ovn|ceph|bmc)_certificate_expiry_timestamp_seconds"}',
+  '{__name__=~"(lxd|incus|ovn|ceph|bmc|rackwatch)_certificate_expiry_timestamp_seconds"}',
 );
 
 const certificateExpiring = defineFault({
@@ -81,10 +88,12 @@ const certificateExpiring = defineFault({
     comment: [
       'An expired certificate can stop the whole cluster. LXD and Incus renew ACME certificates 18 to 30 days',
       template`before they expire. If they have less than ${minAcmeDaysLeft} days left, the renewal has failed.`,
+      'MicroOVN renews those of its servers.',
     ],
     expr: promql`
       ${certificateExpiry}{kind!="pinned"} - time() < ${minDaysLeft} * 86400
       unless ${certificateExpiry}{kind="cluster", name="acme"} > time() + ${minAcmeDaysLeft} * 86400
+      unless ${held('ovn_certificate_renewal_due_timestamp_seconds')} > time()
     `,
     for: ['1h', 'not urgent after years of validity'],
     thingLabels: ['kind', 'name', 'fingerprint'],
@@ -100,7 +109,7 @@ const certificateExpiring = defineFault({
 
 const memberCertificateExpiry = heldAs(
   'member_certificate_expiry_timestamp_seconds',
-  '{__name__=~"(lxd|incus|ovn)_certificate_expiry_timestamp_seconds"}',
+  '{__name__=~"(lxd|incus|ovn|rackwatch)_certificate_expiry_timestamp_seconds"}',
 );
 
 const certificateExpiresSoon = defineFault({

@@ -33,6 +33,8 @@ const SERVER_MONITOR_ID = 'server';
 const IDLE_MS = 5_000;
 const MIN_RETRY_MS = 250;
 const MAX_RETRY_MS = 8_000;
+const CERTIFICATE_MAX_AGE_MS = 30 * 60_000;
+const CERTIFICATE_WATCH_MS = 90 * 86_400_000;
 
 /** Connection to one database server. Keeps a session open, reconnects, and monitors the `_Server` database. */
 export class ServerConnection {
@@ -44,6 +46,7 @@ export class ServerConnection {
   readonly #options: ConnectionOptions;
   readonly #stop = new AbortController();
   #session: Session | undefined;
+  #certificateReadAtMs = 0;
   /** Replica of `_Server`. Undefined until its rows have been received. */
   #serverReplica: Replica<typeof serverTables> | undefined;
   #pendingProbe: Promise<ServerQueryResult> | undefined;
@@ -119,7 +122,21 @@ export class ServerConnection {
     // If this session does not monitor the database, a schema conversion is only visible in `_Server`.
     const json = this.state?.schema;
     if (!this.#schema || this.#schema.json !== json) await this.#readSchema(session, json);
+    this.#refreshCertificate();
     return decodeServerQueryResult(await session.request('transact', encodeServerQuery(database)), database);
+  }
+
+  /** A server loads a renewed certificate without closing its sessions, so only a new connection shows it. */
+  #refreshCertificate(): void {
+    const nowMs = Date.now();
+    const expiresSoon = this.certificate && this.certificate.expiresAt * 1000 - nowMs < CERTIFICATE_WATCH_MS;
+    if (!expiresSoon || nowMs - this.#certificateReadAtMs < CERTIFICATE_MAX_AGE_MS) return;
+    this.#certificateReadAtMs = nowMs;
+    const read = (stream: Duplex) => {
+      this.certificate = readCertificate(stream) ?? this.certificate;
+      stream.on('error', () => undefined).end(() => stream.destroy());
+    };
+    this.#options.connect(withTimeout(this.#stop.signal, this.#options.answerTimeoutMs)).then(read, () => undefined);
   }
 
   #findRow(serverReplica: Replica<typeof serverTables>): DatabaseRow | undefined {
@@ -164,6 +181,7 @@ export class ServerConnection {
     const serverReplica = new Replica(serverTables);
     const stream = await connect(withTimeout(this.#stop.signal, answerTimeoutMs));
     this.certificate = readCertificate(stream);
+    this.#certificateReadAtMs = Date.now();
     const session = new Session(stream, {
       answerTimeoutMs,
       idleMs: IDLE_MS,

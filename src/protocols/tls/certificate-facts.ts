@@ -1,12 +1,14 @@
-/** A certificate as sources report it. All fields but `expiresAt` are labels of its metric. */
+/** A certificate as sources report it. `kind`, `name` and `fingerprint` are labels of its metric. */
 export interface CertificateFacts {
   /**
    * LXD and Incus: `cluster`, `own` (the client certificate of rackwatch), `client`, `metrics`, `server` or `identity`.
-   * Other sources: their name, or `pinned`.
+   * Other sources: their name, or `pinned`. The other client certificates of rackwatch also have `own`.
    */
   readonly kind: string;
   readonly name: string;
   readonly fingerprint: string;
   /** Seconds since the epoch. */
   readonly expiresAt: number;
+  /** Time by which the platform renews the certificate by itself. */
+  readonly renewalDueAt?: number;
 }

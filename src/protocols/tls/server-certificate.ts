@@ -7,6 +7,8 @@ export interface ServerCertificate {
   readonly fingerprint: string;
   /** Expiry as Unix time in seconds. */
   readonly expiresAt: number;
+  /** `O` of the subject. */
+  readonly organization?: string;
 }
 
 /**
@@ -16,9 +18,11 @@ export interface ServerCertificate {
 export function readCertificate(stream: Duplex | null): ServerCertificate | undefined {
   if (!(stream instanceof TLSSocket)) return undefined;
   try {
-    const { fingerprint256, valid_to: validTo } = stream.getPeerCertificate();
+    const { fingerprint256, subject, valid_to: validTo } = stream.getPeerCertificate();
     const end = Date.parse(validTo) / 1000;
-    return Number.isFinite(end) ? { fingerprint: normalizeFingerprint(fingerprint256), expiresAt: end } : undefined;
+    if (!Number.isFinite(end)) return undefined;
+    const organization = subject?.O && { organization: String(subject.O) };
+    return { fingerprint: normalizeFingerprint(fingerprint256), expiresAt: end, ...organization };
   } catch {
     return undefined;
   }

@@ -27,6 +27,10 @@ const certificateExpiry = gauge('ovn_certificate_expiry_timestamp_seconds', {
   help: 'Expiry of the TLS certificate of a database server, in seconds since the epoch.',
   labels: ['kind', 'name', 'fingerprint'],
 });
+const renewalDue = gauge('ovn_certificate_renewal_due_timestamp_seconds', {
+  help: 'Time by which MicroOVN renews the certificate of a database server, in seconds since the epoch.',
+  labels: ['kind', 'name', 'fingerprint'],
+});
 const serverCount = databaseGauge('ovn_db_servers', 'Configured servers of the database, excluding relays.');
 const serversConnected = databaseGauge(
   'ovn_db_servers_connected',
@@ -56,7 +60,7 @@ export const databases: OvnCollector = {
   help: 'Database servers: availability, connection to the cluster, leader and log index.',
   metrics: [
     ...[up, connected, leader, logIndex, serverInfo, certificateExpiry, serverCount, serversConnected],
-    ...[loading, upstream, ...Object.values(databaseCounters)],
+    ...[renewalDue, loading, upstream, ...Object.values(databaseCounters)],
   ],
   async collect({ client, emit, log, signal }) {
     const collectDatabase = (db: DatabaseName, database: Database<TableSpecs>, views: readonly ServerView[]) => {
@@ -76,7 +80,10 @@ export const databases: OvnCollector = {
     // Waits for both databases first, so that the order of the samples does not depend on which answers first.
     const views = await Promise.all(client.databases.map(([, database]) => database.queryServers(signal)));
     const certificates = views.flat().flatMap(certificateOf);
-    for (const { expiresAt, ...labels } of certificates) emit(certificateExpiry, labels, expiresAt);
+    for (const { expiresAt, renewalDueAt, ...labels } of certificates) {
+      emit(certificateExpiry, labels, expiresAt);
+      emitKnown(emit, renewalDue, labels, renewalDueAt);
+    }
     return {
       certificates,
       databases: client.databases.map(([db, database], index) => collectDatabase(db, database, views[index] ?? [])),
@@ -84,10 +91,15 @@ export const databases: OvnCollector = {
   },
 };
 
-const certificateOf = ({ certificate, server }: ServerView): readonly CertificateFacts[] =>
-  certificate
-    ? [{ kind: 'ovn', name: server, fingerprint: shortFingerprint(certificate), expiresAt: certificate.expiresAt }]
-    : [];
+/** A daily job of MicroOVN renews certificates that have less than 10 days left. */
+const MICROOVN_MIN_VALIDITY_SECONDS = 8.5 * 86_400;
+
+function certificateOf({ certificate, server }: ServerView): readonly CertificateFacts[] {
+  if (!certificate) return [];
+  const { expiresAt, organization } = certificate;
+  const renewal = organization === 'MicroOVN' && { renewalDueAt: expiresAt - MICROOVN_MIN_VALIDITY_SECONDS };
+  return [{ kind: 'ovn', name: server, fingerprint: shortFingerprint(certificate), expiresAt, ...renewal }];
+}
 
 function emitServer(emit: Emit, db: DatabaseName, view: ServerView): void {
   const { answer, schemaVersion = '', server } = view;
