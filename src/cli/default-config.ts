@@ -5,6 +5,8 @@ export const DEFAULT_CONFIG = 'rackwatch.yaml';
 /** Folder of the configuration in the Debian package, the systemd unit and the container. */
 export const SERVICE_FOLDER = '/etc/rackwatch';
 
-/** The configuration in the working directory, or else that of the service. Undefined if neither exists. */
-export const findConfig = (): string | undefined =>
-  [DEFAULT_CONFIG, `${SERVICE_FOLDER}/${DEFAULT_CONFIG}`].find((file) => existsSync(file));
+/** The configuration in the working directory, or else that of the service, whose folder this user may not enter. */
+export function findConfig(): string | undefined {
+  if (existsSync(DEFAULT_CONFIG)) return DEFAULT_CONFIG;
+  return existsSync(SERVICE_FOLDER) ? `${SERVICE_FOLDER}/${DEFAULT_CONFIG}` : undefined;
+}

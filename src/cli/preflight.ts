@@ -3,11 +3,10 @@ import { duration } from '../config/duration.ts';
 import { codeOf, describeError } from '../engine/errors.ts';
 import { plainText } from '../engine/plain-text.ts';
 import type { PreflightResponse } from '../http/responses/preflight.ts';
-import { JsonApi } from '../protocols/prometheus/api.ts';
 import type { CliOptions } from './options.ts';
 import { listRunning, requireRunning } from './preflight-running.ts';
 import { renderPreflight } from './preflight-text.ts';
-import { splitUrlCredentials } from './server-url.ts';
+import { openRackwatchApi } from './server-url.ts';
 
 const exitCodes = { yes: 0, no: 1, unknown: 3 } as const;
 
@@ -73,10 +72,7 @@ function unknownResult(member: string, error: unknown): PreflightResponse {
 }
 
 function connectToRackwatch(address: string, member: string): Client {
-  const { authorization, url } = splitUrlCredentials(address);
-  if (!URL.canParse(url) || !/^https?:/.test(url))
-    throw new Error(`--url ${url}: not an address like http://HOST:PORT`);
-  const api = new JsonApi({ url, authorization: authorization === undefined ? undefined : () => authorization });
+  const api = openRackwatchApi(address);
   const path = `/api/preflight?member=${encodeURIComponent(member)}`;
   return {
     async ask() {

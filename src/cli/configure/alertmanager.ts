@@ -64,9 +64,10 @@ function renderRoute({ routes = [], ...root }: Route, channels: readonly Channel
       continue: true,
     }));
   });
-  const rest = { matchers: [`severity=~"${severities.join('|')}"`], receiver: NOBODY };
+  const unwanted = severities.filter((severity) => channels.every((channel) => !channel.severities.includes(severity)));
+  const rest = unwanted.length > 0 ? [{ matchers: [`severity=~"${unwanted.join('|')}"`], receiver: NOBODY }] : [];
   const fallback = channels.find(({ severities }) => severities.includes('warning'))?.name ?? NOBODY;
-  return { ...root, receiver: fallback, routes: [...copies, rest] };
+  return { ...root, receiver: fallback, routes: [...copies, ...rest] };
 }
 
 function renderReceiver(channel: Channel, shipped: AlertmanagerConfig, site: Site, target: AlertmanagerTarget) {

@@ -20,7 +20,7 @@ export function describeWaysToStart(file: string): readonly string[] {
     `With Docker, start or update ${runsRackwatch(resolve(file)) ? 'rackwatch (instead of serve), ' : ''}Prometheus, Alertmanager and Grafana:`,
     `  docker compose${composeFile} up --detach --force-recreate`,
     'Or use the packages of Debian or Ubuntu:',
-    ...indent([installCommand, `sudo ${suggestCommand('configure --for debian', file)}`, restartCommand]),
+    ...indent([installCommand, suggestCommand('configure --for debian', file, true), restartCommand]),
     'Or print the lines for a Prometheus and a Grafana that you already have:',
     `  ${suggestCommand('configure --for existing', file)}`,
   ];

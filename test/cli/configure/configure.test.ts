@@ -67,7 +67,7 @@ test('the inhibition rules and the timing of the routes are the shipped ones', a
     receiver: _receiver,
     ...timing
   }: Record<string, unknown>) => timing;
-  expect(written.route.routes.slice(0, -1).map(timingOf)).toEqual(shipped.route.routes.map(timingOf));
+  expect(written.route.routes.map(timingOf)).toEqual(shipped.route.routes.map(timingOf));
 });
 
 test.each([

@@ -5,7 +5,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
  */
 const FIRST = [
   ...['e2e/rolling-reboot', 'e2e/rack', 'incus/cluster', 'ceph/releases', 'services/servers'],
-  ...['agreement/first-half', 'agreement/second-half'],
+  ...['first-steps/lxd', 'first-steps/incus', 'agreement/first-half', 'agreement/second-half'],
   ...['packaging/debian-package', 'ceph/drills', 'lxd/cluster', 'frr/newer', 'incus/rights', 'frr/cluster'],
   ...['insights/redundancy', 'ovn/failover', 'packaging/lxd-instance', 'frr/large-router', 'lxd/maintenance'],
   ...['ceph/preflight', 'http/browser', 'ovn/ordinary-work', 'ovn/incus-daemons'],

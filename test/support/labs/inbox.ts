@@ -48,6 +48,8 @@ interface Options {
   readonly key: string;
   readonly user: string;
   readonly password: string;
+  /** Address of the mail server; loopback by default. */
+  readonly host?: string;
 }
 
 export async function openInbox(options: Options): Promise<Inbox> {
@@ -78,7 +80,7 @@ export async function openInbox(options: Options): Promise<Inbox> {
   });
   // Otherwise, Alertmanager may send a request while Node closes the idle connection.
   http.keepAliveTimeout = 0;
-  const smtpPort = await listen(smtp.server as unknown as Server);
+  const smtpPort = await listen(smtp.server as unknown as Server, options.host);
   const httpPort = await listen(http);
   return {
     smtpPort,
@@ -128,9 +130,9 @@ function mailServer({ certificate, key, password, user }: Options, mails: Mail[]
   });
 }
 
-function listen(server: Server): Promise<number> {
+function listen(server: Server, host = '127.0.0.1'): Promise<number> {
   return new Promise((resolve, reject) => {
     server.on('error', reject);
-    server.listen(0, '127.0.0.1', () => resolve((server.address() as AddressInfo).port));
+    server.listen(0, host, () => resolve((server.address() as AddressInfo).port));
   });
 }

@@ -37,7 +37,7 @@ newer_releases_of() {
     incus) echo incus6 incus7 incus75 ovn25 ;;
     lxd) echo incus6 ;;
     ovn) echo ovn25 newest incus6 incus7 ;;
-    packaging) echo systemd13 newest ;;
+    packaging) echo systemd13 monitor13 incus6 newest ;;
     services) echo services13 ;;
   esac
 }

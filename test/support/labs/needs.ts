@@ -59,6 +59,7 @@ const binaries = {
   'newest compose': newest('docker-compose'),
   'newest ovn': `${newestSchemas}/ovn-nb.ovsschema ${newestSchemas}/ovn-sb.ovsschema`,
   'debian package': `${tree('systemd13', 'usr/lib/systemd/systemd')} dh dpkg-buildpackage lintian`,
+  'monitoring host': `${tree('monitor13', 'usr/bin/ntfy')} npm pgrep`,
   priorities: 'chrt pgrep',
   chromium: '/usr/bin/chromium',
   systemd: '/lib/systemd/systemd /lib/systemd/systemd-journald systemctl journalctl systemd-analyze',

@@ -1,0 +1,38 @@
+import { fileURLToPath } from 'node:url';
+import { afterAll, beforeAll, test } from 'vitest';
+import { incusLab } from '../../../support/labs/incus.ts';
+import { describeLab, run } from '../../../support/labs/lab.ts';
+import { temporaryFolder } from '../../../support/temporary.ts';
+import { block } from '../readme.ts';
+import { walkThrough } from './walk-through.ts';
+
+const fileOf = (path: string): string => fileURLToPath(new URL(`../../../../${path}`, import.meta.url));
+
+describeLab(['incus6', 'monitoring host', 'debian package'], () => {
+  const lab = incusLab('6');
+  beforeAll(async () => {
+    await lab.start();
+    await lab.incus('m1', 'launch', 'bb', 'canary', '--target', 'm2');
+  }, 400_000);
+  afterAll(lab.stop);
+
+  test('the first steps lead from the Debian package and a token of Incus to messages', { timeout: 1_500_000 }, () =>
+    walkThrough({
+      network: { namespace: 'rwinc6-fab', bridge: 'fab', address: '10.197.6.50' },
+      ownAddress: '10.197.6.2',
+      onCluster: (commands) =>
+        run('bash', [fileOf('test/support/labs/newer/incus/cli.sh'), '6', 'm1', 'sh', '-ec', commands]),
+      tokenCommand: block('sh', /^incus config trust add rackwatch$/m),
+      stopCommands: block('sh', /^lxc stop --force canary$/m).replaceAll('lxc', 'incus'),
+      async start(host, dialogue) {
+        const folder = temporaryFolder();
+        await run(fileOf('packaging/deb.sh'), [folder], { timeoutMs: 400_000 });
+        await run('cp', ['-rT', '--no-preserve=mode', folder, host.home]);
+        return {
+          screen: await host.type(`set -e\n${block('sh', /^sudo apt install --yes \.\/rackwatch_/m)}`, dialogue),
+          cwd: '~',
+        };
+      },
+    }),
+  );
+});

@@ -1,0 +1,86 @@
+import { execFileSync, spawn } from 'node:child_process';
+import { mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { run, script, until } from '../../../support/labs/lab.ts';
+import { treeOf } from '../../../support/labs/needs.ts';
+
+/** Where the host is plugged in. */
+export interface Network {
+  readonly bridge: string;
+  /** Network namespace of the bridge, unless it is on this machine. */
+  readonly namespace?: string;
+  readonly address: string;
+}
+
+/** A question and its answer. */
+export type Dialogue = readonly (readonly [question: string, answer: string])[];
+
+const HOME = '/home/ops';
+
+/** Boots Debian 13 with its own systemd and network namespace, and with a user who may use sudo. */
+export async function bootMonitoringHost({ address, bridge, namespace }: Network) {
+  const folder = mkdtempSync(join(tmpdir(), 'rackwatch-host-'));
+  const pid = (await script('debian', 'boot.sh', { args: [treeOf('monitor13'), folder] })).trim();
+  const enter = ['--target', pid, '--all', '--root', '--wd', 'env', '-i', 'PATH=/usr/sbin:/usr/bin', 'TERM=xterm'];
+  const asRoot = (commands: string) => run('nsenter', [...enter, 'bash', '-ec', commands]);
+  const asUser = (commands: string, cwd: string) => [
+    ...enter,
+    'runuser',
+    '-l',
+    'ops',
+    '-c',
+    `set -e; cd ${cwd}\n${commands}`,
+  ];
+  const ip = (...args: readonly string[]) => run('ip', [...(namespace ? ['-n', namespace] : []), ...args]);
+  const hostPath = (path: string) => `/proc/${pid}/root${path}`;
+  await ip('link', 'add', `rwmon${pid}`, 'type', 'veth', 'peer', 'name', 'eth0', 'netns', pid);
+  await ip('link', 'set', `rwmon${pid}`, 'master', bridge, 'up');
+  // The npm of Debian would add 300 packages to the tree.
+  const npm = dirname(dirname(realpathSync(execFileSync('which', ['npm'], { encoding: 'utf8' }).trim())));
+  await run('cp', ['-r', npm, hostPath('/opt/npm')]);
+  await asRoot(`ip address add ${address}/24 dev eth0; ip link set eth0 up
+    ln -s /opt/npm/bin/npm-cli.js /usr/bin/npm; mkdir -p /usr/etc; echo offline=true >/usr/etc/npmrc
+    echo "127.0.0.1 localhost $(hostname)" >/etc/hosts
+    useradd --create-home --shell /bin/bash ops; echo 'ops ALL=NOPASSWD: ALL' >/etc/sudoers.d/ops`);
+  return {
+    home: hostPath(HOME),
+    hostPath,
+    asRoot,
+    run: (commands: string, cwd = HOME) => run('nsenter', asUser(commands, cwd)),
+    /** Runs commands until the host stops. */
+    start: (commands: string, cwd = HOME) => void spawn('nsenter', asUser(commands, cwd), { stdio: 'ignore' }),
+    /** Runs commands in a terminal, and returns all that it has shown. */
+    type: (commands: string, dialogue: Dialogue) =>
+      converse(asUser(`script --quiet --return --command '${commands}' /dev/null`, HOME), dialogue),
+    stop() {
+      // The namespaces, the veth pair and all mounts end with their first process.
+      process.kill(Number(readFileSync(join(folder, 'pid'), 'utf8')), 'SIGKILL');
+      rmSync(folder, { recursive: true, force: true });
+    },
+  };
+}
+
+export type MonitoringHost = Awaited<ReturnType<typeof bootMonitoringHost>>;
+
+async function converse(args: readonly string[], dialogue: Dialogue): Promise<string> {
+  const child = spawn('nsenter', args);
+  let screen = '';
+  for (const stream of [child.stdout, child.stderr])
+    stream.on('data', (chunk) => {
+      screen += String(chunk);
+    });
+  const ended = new Promise((resolve) => child.on('close', resolve));
+  let answeredUpTo = 0;
+  for (const [question, answer] of dialogue) {
+    await until(() => screen.includes(question, answeredUpTo), { what: question, timeoutMs: 180_000 }).catch(
+      (cause) => {
+        throw new Error(screen, { cause });
+      },
+    );
+    answeredUpTo = screen.length;
+    child.stdin.write(`${answer}\r`);
+  }
+  if ((await ended) !== 0) throw new Error(screen);
+  return screen;
+}

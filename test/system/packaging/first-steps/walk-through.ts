@@ -1,0 +1,94 @@
+import { appendFileSync, mkdirSync } from 'node:fs';
+import { expect, onTestFinished } from 'vitest';
+import { createIdentity } from '../../../../src/self-signed.ts';
+import { openHttpSink } from '../../../support/labs/http-sink.ts';
+import { openInbox } from '../../../support/labs/inbox.ts';
+import { until } from '../../../support/labs/lab.ts';
+import { block, fromDocs } from '../readme.ts';
+import { bootMonitoringHost, type Dialogue, type MonitoringHost, type Network } from './monitoring-host.ts';
+
+export interface Setup {
+  readonly network: Network;
+  /** Address of this machine on that network. */
+  readonly ownAddress: string;
+  /** Runs shell commands with the client of the cluster. */
+  readonly onCluster: (commands: string) => Promise<string>;
+  readonly tokenCommand: string;
+  readonly stopCommands: string;
+  /** Installs rackwatch, runs `init` and starts it. Returns the screen of `init`, and the folder for later commands. */
+  readonly start: (host: MonitoringHost, dialogue: Dialogue) => Promise<{ screen: string; cwd: string }>;
+}
+
+const PASSWORD = 'hunter2';
+const TOPIC = 'http://127.0.0.1:2586/hunter2';
+
+/** A mail server with a login and a certificate that the host trusts, a webhook, and ntfy. */
+async function openReceivers(host: MonitoringHost, address: string) {
+  const identity = createIdentity({ commonName: 'mail', usage: 'server', hosts: [address] });
+  mkdirSync(host.hostPath('/etc/ssl/certs'), { recursive: true });
+  appendFileSync(host.hostPath('/etc/ssl/certs/ca-certificates.crt'), identity.certificate);
+  const inbox = await openInbox({ ...identity, user: 'ops', password: PASSWORD, host: address });
+  const sink = await openHttpSink(address);
+  onTestFinished(() => inbox.close().then(sink.close));
+  await host.asRoot('systemd-run ntfy serve --config /dev/null --listen-http 127.0.0.1:2586');
+  const dialogue: Dialogue = [
+    ['Notify by', 'mail'],
+    ['Recipients', 'ops@example.org'],
+    ['Sender', ''],
+    ['Mail server', `${address}:${inbox.smtpPort}`],
+    ['User', 'ops'],
+    ['Password', PASSWORD],
+    ['Also notify by', 'webhook'],
+    ['URL', `${sink.url}/${PASSWORD}`],
+    ['Also notify by', 'ntfy'],
+    ['URL of the topic', TOPIC],
+    ['Access token', ''],
+    ['Also notify by', ''],
+    ['Address at which you open rackwatch', ''],
+  ];
+  return { inbox, sink, dialogue };
+}
+
+const open = async (url: string): Promise<string> => {
+  const response = await fetch(url);
+  return response.ok ? response.text() : `HTTP ${response.status}`;
+};
+
+/** Follows docs/first-cluster.md with the shipped intervals, from the token to the messages about a stopped instance. */
+export async function walkThrough({ network, onCluster, ownAddress, start, stopCommands, tokenCommand }: Setup) {
+  const host = await bootMonitoringHost(network);
+  onTestFinished(host.stop);
+  const { dialogue, inbox, sink } = await openReceivers(host, ownAddress);
+  const token = (await onCluster(tokenCommand)).trim().split('\n').at(-1) ?? '';
+  const { cwd, screen } = await start(host, [['Token, or nothing', token], ...dialogue]);
+  expect([screen.includes(token.slice(0, 30)), screen.includes(PASSWORD)]).toEqual([false, false]);
+  const url = `http://${network.address}:9947`;
+  expect(screen).toContain(`Then open ${url}/`);
+  await until(async () => (await open(`${url}/api/verdict`)).includes('"servers":[{'), { what: 'the cluster is read' });
+  expect(await open(`${url}/`)).toContain('canary');
+
+  const startMonitoring = block('sh', /^sudo rackwatch configure --for debian$/m);
+  for (const command of startMonitoring.trim().split('\n')) expect(screen).toContain(command);
+  await host.run(startMonitoring, cwd);
+  await onCluster(stopCommands);
+  const status = () => host.run(`${block('sh', /^rackwatch status$/m).trim()} || echo "exit $?"`, cwd);
+  await until(async () => /InstanceDown instance\.default\.canary\n.*exit 1\n$/s.test(await status()), {
+    what: 'status',
+  });
+  expect(await host.run(block('sh', /^rackwatch rehearse InstanceDown$/m), cwd)).toContain('email accepted');
+  expect(await host.run('rackwatch upgrade-check', cwd)).not.toContain('InstanceDown');
+
+  const mail = await until(() => inbox.mails.find(({ text }) => text.includes('canary')), {
+    what: 'a mail',
+    timeoutMs: 720_000,
+  });
+  const posted = await until(() => sink.requests.find(({ body }) => body.includes('canary')), { what: 'a webhook' });
+  const readTopic = async () =>
+    (await host.run(`curl -s '${TOPIC}/json?poll=1'`)).split('\n').find((line) => line.includes('canary'));
+  const { message, title } = JSON.parse(await until(readTopic, { what: 'a message of ntfy' }));
+  expect(title).toBe(mail.subject);
+  const runbook = `${url}/runbooks/InstanceDown.md`;
+  for (const text of [mail.text, posted.body, message]) expect(text).toContain(runbook);
+  expect(await open(runbook)).toContain('Diagnosis');
+  expect(await host.run(fromDocs(/^\| packages of Debian \| `(.+)` \|$/m), cwd)).toContain('No file in /etc changed.');
+}
