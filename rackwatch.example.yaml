@@ -20,6 +20,10 @@
 # Allow POST /-/reload to reload the configuration, like SIGHUP.
 # reload_by_http: false
 
+# Show a button that accepts a fault on the pages. It also needs `basic_auth_users` in the web configuration,
+# and `expectations.state_file`.
+# accept_by_http: false
+
 # TLS and basic authentication of the HTTP server, in the format of the Prometheus exporter toolkit.
 # web_config_file: …
 

@@ -15,11 +15,9 @@ import { expose } from './engine/text/exposition.ts';
 import { SampleBuffer } from './engine/text/sample-buffer.ts';
 import type { InsightResult } from './insights/run-insight.ts';
 import type { FailureImpact } from './model/next-failure/next-failure.ts';
-import type { ServerMembers } from './model/survival/server-members.ts';
 import { createProcessRegistry } from './telemetry/process-metrics.ts';
 import { emitTarget, type ProcessErrors, type ReloadState, renderSelfMetrics } from './telemetry/self-metrics.ts';
 import { Assessment, type AssessmentSettings } from './verdict/assessment.ts';
-import type { VerdictHistory } from './verdict/history.ts';
 import { neededSources } from './verdict/preflight/coverage.ts';
 import type { Preflight } from './verdict/preflight/preflight.ts';
 import { UpdateSchedule } from './verdict/update-schedule.ts';
@@ -128,7 +126,12 @@ export class App {
   /** Reads the targets that nobody scrapes, and updates the state. @param intervalMs time until the next call */
   async readUnscraped(intervalMs: number, signal: AbortSignal): Promise<void> {
     const hasRead = await this.#pool.readUnscraped(intervalMs, () => this.#updates.later());
-    if (hasRead && !signal.aborted) this.#updates.run(() => this.#update());
+    if (hasRead && !signal.aborted) this.update();
+  }
+
+  /** Runs the checks on the latest results, and updates the state. */
+  update(): void {
+    this.#updates.run(() => this.#update());
   }
 
   #update(): void {
@@ -198,17 +201,8 @@ export class App {
   }
 
   /** What the pages show: the last result, and the past. */
-  get assessment(): Pick<Assessment, 'records' | 'rebootAnswers' | 'failureImpact'> {
+  get assessment(): Pick<Assessment, 'records' | 'rebootAnswers' | 'failureImpact' | 'serverMembers'> {
     return this.#assessment;
-  }
-
-  get history(): VerdictHistory {
-    return this.#assessment.records.history;
-  }
-
-  /** Configured mapping from the addresses of OVN database servers to members. */
-  get serverMembers(): ServerMembers {
-    return this.#assessment.serverMembers;
   }
 
   failureImpact(): FailureImpact {

@@ -96,6 +96,7 @@ const layers: Readonly<Record<string, readonly string[] | 'all earlier'>> = {
     'verdict',
     'app.ts',
   ],
+  browser: ['usage/measures.ts', 'ui/format.ts'],
   http: ['engine', 'protocols', 'config', 'checks', 'verdict', 'app.ts', 'ui'],
   cli: 'all earlier',
   'main.ts': ['cli'],

@@ -1,10 +1,11 @@
+import { setTimeout } from 'node:timers/promises';
 import { stringify } from 'yaml';
 import { App } from '../app.ts';
 import { parseConfig } from '../config/problems.ts';
 import { configSchema } from '../config/schema.ts';
-import type { ScenarioGroup } from '../demo/scenario.ts';
 import { chooseRackSize, type RackSize } from '../demo/size.ts';
-import { systemClock } from '../engine/clock.ts';
+import { type Clock, systemClock } from '../engine/clock.ts';
+import type { TargetView } from '../engine/target.ts';
 import { insights } from '../insights/index.ts';
 import { sources } from '../sources/index.ts';
 import { createLogger } from '../telemetry/logger.ts';
@@ -14,10 +15,10 @@ import { listenOn, parseListen, serverUrl, stop, waitForStopSignal } from './ser
 export async function demo(options: CliOptions): Promise<number> {
   const { listen, scenario, server: serverName = 'lxd', speed = '1' } = options;
   chooseRackSize(parseSize(options));
-  const { ScenarioRunner, scenarioGroups, findScenario, instances, members, projects, startDemoRack } =
-    await loadDemo();
+  const { ScenarioRunner, findScenario, instances, members, projects, simulatePast, startDemoRack } = await loadDemo();
   if (scenario !== undefined) findScenario(scenario);
-  const rack = await startDemoRack(systemClock, parseSpeed(speed), parseServer(serverName));
+  const clock = createLateClock();
+  const rack = await startDemoRack(clock, parseSpeed(speed), parseServer(serverName));
   const runner = new ScenarioRunner(rack.state, (line) =>
     process.stdout.write(`${new Date().toISOString()} ${line}\n`),
   );
@@ -29,13 +30,19 @@ export async function demo(options: CliOptions): Promise<number> {
       insights: rack.insights,
     });
     const config = parseConfig(configSchema(sources, insights), configYaml, 'demo');
-    const app = new App({ config, sources, insights, log: createLogger(config.log.level), demo: runner });
+    const app = new App({ config, sources, insights, log: createLogger(config.log.level), clock, demo: runner });
+    await readTwice(app, clock);
+    const { history, usage } = app.assessment.records;
+    const past = simulatePast(rack.state);
+    usage.restore(past.valuesOf);
+    history.restore(past.history);
+    app.update();
     const server = await listenOn(app, listen === undefined ? config.listen : parseListen(listen), config);
     const membersText = members.length > 3 ? `${members.length} members` : 'abydos, langara and orilla';
     const inventory = `${membersText}, ${instances.length} instances in ${projects.length} projects`;
     // Install the signal handlers first: a script may send SIGTERM as soon as it reads the printed address.
     const stopped = waitForStopSignal();
-    process.stdout.write(describeDemo(serverUrl(server), serverName, inventory, scenarioGroups));
+    process.stdout.write(describeDemo(serverUrl(server), inventory));
     if (scenario !== undefined) runner.play(scenario);
     await stopped;
     await stop(server, app);
@@ -46,10 +53,41 @@ export async function demo(options: CliOptions): Promise<number> {
   return 0;
 }
 
+/** Longer than the `min_age` of every source. */
+const HEAD_START_MS = 65_000;
+
+function createLateClock(): Clock & { catchUp(): void } {
+  let lagMs = HEAD_START_MS;
+  return {
+    now: () => systemClock.now() - lagMs,
+    monotonic: () => systemClock.monotonic() + HEAD_START_MS - lagMs,
+    catchUp() {
+      lagMs = 0;
+    },
+  };
+}
+
+/** A rate needs two reads. The clock skips the minute between them, so that the first page has all its values. */
+async function readTwice(app: App, clock: ReturnType<typeof createLateClock>): Promise<void> {
+  const read = async () => {
+    const startedAt = clock.monotonic();
+    const deadline = app.deadline();
+    const isRead = ({ lastCycle }: TargetView) => lastCycle !== undefined && lastCycle.takenAt >= startedAt;
+    // BMCs and discovered targets answer after the read that has asked for them.
+    do await app.read(deadline).then(() => setTimeout(50));
+    while (!app.views().every(isRead) && clock.monotonic() < deadline);
+    app.assessment.records.usage.record(app.views(), clock.now());
+  };
+  await read();
+  clock.catchUp();
+  await read();
+}
+
 /** Call this after `chooseRackSize`: these modules build the simulated cluster when they are imported. */
 const loadDemo = async () => ({
   ...(await import('../demo/rack.ts')),
   ...(await import('../demo/index.ts')),
+  ...(await import('../demo/past.ts')),
   ...(await import('../demo/scenario-runner.ts')),
   ...(await import('../demo/scenarios/index.ts')),
 });
@@ -72,20 +110,12 @@ function parseServer(name: string): 'lxd' | 'incus' {
   throw new Error(`--server ${name}: not lxd or incus`);
 }
 
-const describeScenarioGroup = ({ scenarios, title }: ScenarioGroup): string =>
-  [`  ${title}`, ...scenarios.map(({ help, name }) => `    ${name.padEnd(22)} ${help}`)].join('\n');
-
-const describeDemo = (url: string, server: string, inventory: string, groups: readonly ScenarioGroup[]): string => `
+const describeDemo = (url: string, inventory: string): string => `
 rackwatch monitors a simulated cluster: ${inventory}.
 Everything runs in this process and listens on loopback only.
 
   Status page     ${url}/
   Metrics         ${url}/metrics
-  Discovery       ${url}/service-discovery/${server}?port=9100
-  Readiness       ${url}/-/ready
 
-Scenarios (start them on the status page or with --scenario NAME):
-${groups.map(describeScenarioGroup).join('\n')}
-
-Press Ctrl+C to stop.
+The banner of the page has a menu of faults to simulate. Press Ctrl+C to stop.
 `;

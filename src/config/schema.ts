@@ -47,6 +47,12 @@ export function configSchema(sources: readonly AnySource[], insights: readonly A
       .boolean()
       .default(false)
       .describe('Allow POST /-/reload to reload the configuration, like SIGHUP.'),
+    accept_by_http: z
+      .boolean()
+      .default(false)
+      .describe(
+        'Show a button that accepts a fault on the pages. It also needs `basic_auth_users` in the web configuration, and `expectations.state_file`.',
+      ),
     web_config_file: z
       .string()
       .min(1)

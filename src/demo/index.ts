@@ -15,7 +15,8 @@ import { startUnbound } from './unbound.ts';
 
 /** The function that starts each simulated system, by source name. `lxd` can also simulate Incus. */
 const startFunctions: Readonly<Record<string, (state: RackState) => Promise<SimulatedSystem>>> = {
-  bmc: (state) => startBmcs({ isPowered: (member) => state.isPowered(member), faults: state.faults }),
+  bmc: (state) =>
+    startBmcs({ isPowered: (member) => state.isPowered(member), faults: state.faults, clock: state.clock }),
   ceph: startCeph,
   dns: startDns,
   frr: startFrr,

@@ -42,6 +42,8 @@ interface LoadProfile {
   readonly diskGrowthPerDay: number;
 }
 
+const lightServices = /^(alertmanager|bastion|dns|frr|irc|ldap|ntp|rackwatch|turn)/;
+
 const profiles = new Map(instances.map((instance) => [instance, createProfile(instance)] as const));
 
 function createProfile(instance: DemoInstance): LoadProfile {
@@ -55,7 +57,7 @@ function createProfile(instance: DemoInstance): LoadProfile {
   });
   const diskSizeBytes = Math.round(valueBetween('disk', 1, 5)) * 10 * GIB;
   return {
-    cpu: createWave('cpu', 0.02 * instance.cpus, 0.45 * instance.cpus),
+    cpu: createWave('cpu', 0.02 * instance.cpus, (lightServices.test(instance.name) ? 0.04 : 0.45) * instance.cpus),
     receive: createWave('receive', 2e3, 2e6),
     send: createWave('send', 2e3, 2e6),
     read: createWave('read', 1e3, 1e6),

@@ -13,11 +13,14 @@ export interface Wave {
   readonly phase: number;
 }
 
+/** The daily part of every wave, around 1. */
+export const dailyFactor = (atMs: number): number =>
+  1 + DAY_AMPLITUDE * Math.sin(FULL_CIRCLE * (atMs / 1000 / DAY_SECONDS - 0.375));
+
 /** The rate at a moment, in units per second. */
 export function rateAt({ mean, phase }: Wave, atMs: number): number {
   const seconds = atMs / 1000;
-  const dailyTerm = DAY_AMPLITUDE * Math.sin(FULL_CIRCLE * (seconds / DAY_SECONDS - 0.375));
-  return mean * (1 + dailyTerm + RIPPLE_AMPLITUDE * Math.sin(FULL_CIRCLE * (seconds / RIPPLE_SECONDS + phase)));
+  return mean * (dailyFactor(atMs) + RIPPLE_AMPLITUDE * Math.sin(FULL_CIRCLE * (seconds / RIPPLE_SECONDS + phase)));
 }
 
 /** Integral of the rate: the value at `toMs` of a counter that started at `fromMs`. */

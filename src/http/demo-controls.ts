@@ -1,9 +1,8 @@
 import type { FastifyInstance } from 'fastify';
 import type { DemoControls } from '../app.ts';
+import { listScenarios } from '../ui/components/demo-banner.tsx';
 
-import { listScenarios } from '../ui/demo-controls.ts';
-
-/** `POST /demo/play/NAME` and `POST /demo/reset`, for the buttons on the status page of the demo. */
+/** `POST /demo/play/NAME` and `POST /demo/reset`, for the menu in the banner of the demo. */
 export function demoRoutes(server: FastifyInstance, demo: DemoControls): void {
   server.register(async (scope) => {
     // Browsers send this content type even for a form without fields.
@@ -15,11 +14,11 @@ export function demoRoutes(server: FastifyInstance, demo: DemoControls): void {
       if (!listScenarios(demo).some((scenario) => scenario.name === name))
         return reply.code(404).send(`There is no scenario ${name}.\n`);
       demo.play(name);
-      return reply.redirect('/', 303);
+      return reply.redirect('../../', 303);
     });
     scope.post('/demo/reset', async (_request, reply) => {
       demo.reset();
-      return reply.redirect('/', 303);
+      return reply.redirect('../', 303);
     });
   });
 }

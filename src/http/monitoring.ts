@@ -3,14 +3,21 @@ import { type VerdictState, verdictStates } from '../checks/finding.ts';
 import { loadHttpOptions } from '../config/http-access.ts';
 import type { Config } from '../config/schema.ts';
 import { describeError } from '../engine/errors.ts';
-import { JsonApi, type Range, type RangeSeries, readFiringAlerts, readRange } from '../protocols/prometheus/api.ts';
-import type { MonitoringData } from '../ui/page.ts';
+import {
+  type FiringAlert,
+  JsonApi,
+  type Range,
+  type RangeSeries,
+  readFiringAlerts,
+  readRange,
+} from '../protocols/prometheus/api.ts';
+import type { MonitoringData } from '../ui/context.ts';
 import { HISTORY_MS, type HistoryScope, type Span } from '../verdict/history.ts';
 
 /** Minimum interval between requests while a page is open. */
 const REFRESH_INTERVAL_MS = 60_000;
 const TIMEOUT_MS = 10_000;
-/** Step of the range query: about one sample per SVG unit of the history bar (240 units for 24 hours). */
+/** Step of the range query. Each step has every state that occurred within it. */
 const STEP_MS = 5 * 60_000;
 
 type Links = Config['links'];
@@ -45,7 +52,7 @@ export class MonitoringReader {
   async refresh(nowMs: number): Promise<void> {
     const [history, alerts] = await Promise.all([
       this.#query('Prometheus', this.#prometheus, (api) => this.#readHistory(api, nowMs)),
-      this.#query('Alertmanager', this.#alertmanager, (api) => readFiringAlerts(api, AbortSignal.timeout(TIMEOUT_MS))),
+      this.#query('Alertmanager', this.#alertmanager, (api) => this.#readAlerts(api)),
     ]);
     this.#result = { ...(history && { history }), ...(alerts && { alerts }) };
   }
@@ -71,8 +78,15 @@ export class MonitoringReader {
     const selector = cluster === undefined ? '' : `{cluster=${JSON.stringify(cluster)}}`;
     const toMs = Math.floor(nowMs / STEP_MS) * STEP_MS;
     const range = { fromMs: toMs - HISTORY_MS, toMs, stepMs: STEP_MS };
-    const expr = `max by (part, state) (rackwatch_verdict${selector}) == 1`;
+    const expr = `max by (part, state) (max_over_time(rackwatch_verdict${selector}[${STEP_MS / 1000}s])) == 1`;
     return spansOf(await readRange(api, { expr, ...range }, AbortSignal.timeout(TIMEOUT_MS)), range);
+  }
+
+  /** Several clusters can share an Alertmanager. */
+  async #readAlerts(api: JsonApi): Promise<readonly FiringAlert[]> {
+    const { cluster } = this.#getLinks();
+    const alerts = await readFiringAlerts(api, AbortSignal.timeout(TIMEOUT_MS));
+    return alerts.filter(({ labels }) => cluster === undefined || (labels['cluster'] ?? cluster) === cluster);
   }
 
   async #query<T>(name: string, api: JsonApi | undefined, read: (api: JsonApi) => Promise<T>): Promise<T | undefined> {
@@ -85,13 +99,13 @@ export class MonitoringReader {
   }
 }
 
-/** Converts samples to spans of equal state. Gaps are `unknown`. */
+/** Converts samples to spans of equal state. A sample describes the step before it. Gaps are `unknown`. */
 export function spansOf(
   series: readonly RangeSeries[],
   range: Omit<Range, 'expr'>,
 ): ReadonlyMap<HistoryScope, readonly Span[]> {
   const statesByPart = new Map<HistoryScope, Map<number, VerdictState>>();
-  // If two rackwatch replicas report different states, the worst state wins, because it is written last.
+  // If a step or two replicas of rackwatch have different states, the worst state wins, because it is written last.
   for (const state of verdictStates.toReversed()) {
     for (const { labels, timesMs } of series.filter((candidate) => candidate.labels['state'] === state)) {
       const part = labels['part'] as HistoryScope;
@@ -110,7 +124,7 @@ function mergeIntoSpans(
   const spans: Span[] = [];
   for (let at = fromMs; at <= toMs; at += stepMs) {
     const state = byTime.get(at) ?? 'unknown';
-    if (spans.at(-1)?.state !== state) spans.push({ state, fromMs: at });
+    if (spans.at(-1)?.state !== state) spans.push({ state, fromMs: at - stepMs });
   }
   return spans;
 }

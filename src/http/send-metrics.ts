@@ -51,6 +51,13 @@ export async function sendMetrics(
   return reply.send(bodyStream.pipe(gzipStream));
 }
 
+/** Sends a page or one of its files, compressed if the client accepts that. */
+export async function sendText(request: FastifyRequest, reply: FastifyReply, text: string): Promise<FastifyReply> {
+  reply.header('vary', 'accept-encoding');
+  if (!acceptsGzip(request.headers['accept-encoding'])) return reply.send(text);
+  return reply.header('content-encoding', 'gzip').send(await compressBody(Buffer.from(text)));
+}
+
 const compressBody = (body: Buffer): Buffer | Promise<Buffer> =>
   body.length <= MAX_SYNC_GZIP_BYTES ? gzipSync(body, gzipOptions) : gzipAsync(body, gzipOptions);
 

@@ -7,10 +7,9 @@ import { adminRoutes } from './admin.ts';
 import { preflightRoute, probeRoute, serviceDiscoveryRoute, verdictRoute } from './api.ts';
 import { demoRoutes } from './demo-controls.ts';
 import { metricsRoute } from './metrics.ts';
+import { pageRoutes } from './pages.ts';
 import { logRefusals } from './refusal-log.ts';
 import { limitRequests, requestLimits } from './request-limits.ts';
-import { runbookRoute } from './runbooks.ts';
-import { statusPageRoutes } from './status-page.ts';
 import type { WebConfig } from './web-config.ts';
 import { applyWebConfig } from './web-protection.ts';
 
@@ -32,15 +31,14 @@ export function buildServer(app: App, web?: WebConfig): FastifyInstance {
   logRefusals(server, app.log);
   controlAccess(server, () => app.config.hosts);
   limitRequests(server);
-  if (web) applyWebConfig(server, web, app.log);
+  const currentWebConfig = web && applyWebConfig(server, web, app.log);
   metricsRoute(server, app);
   adminRoutes(server, app);
   verdictRoute(server, app);
   preflightRoute(server, app);
   probeRoute(server, app);
   serviceDiscoveryRoute(server, app);
-  statusPageRoutes(server, app);
-  runbookRoute(server);
+  pageRoutes(server, app, () => (currentWebConfig?.().users.size ?? 0) > 0);
   if (app.demo) demoRoutes(server, app.demo);
   server.setNotFoundHandler((_request, reply) => reply.code(404).type('text/plain').send('Not found.\n'));
   server.setErrorHandler((error: Error & { statusCode?: number }, _request, reply) => {

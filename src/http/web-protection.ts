@@ -81,8 +81,11 @@ function describeChanges(before: WebConfig, now: WebConfig): readonly string[] {
 const requiresCertificate = ({ tlsConfig }: WebConfig): boolean =>
   tlsConfig?.client_auth_type.startsWith('Require') ?? false;
 
-/** Applies client certificates, rate limit, headers and basic authentication (RFC 7617) to every route. */
-export function applyWebConfig(server: FastifyInstance, web: WebConfig, log: WebLog): void {
+/**
+ * Applies client certificates, rate limit, headers and basic authentication (RFC 7617) to every route.
+ * @returns a function that returns the configuration in force
+ */
+export function applyWebConfig(server: FastifyInstance, web: WebConfig, log: WebLog): () => WebConfig {
   const reader = new WebConfigReader(web, log, (reloaded) => updateTls(server, web, reloaded));
   const passwords = new PasswordVerifier();
   const bucket = new TokenBucket();
@@ -97,6 +100,7 @@ export function applyWebConfig(server: FastifyInstance, web: WebConfig, log: Web
     if (isValid === undefined) return refuse(reply, 429, 'Too many concurrent logins.');
     if (!isValid) await refuse(reply.header('www-authenticate', 'Basic'), 401, 'Unauthorized.');
   });
+  return () => reader.current;
 }
 
 async function refuse(reply: FastifyReply, status: number, reason: string): Promise<void> {

@@ -1,11 +1,13 @@
-import type { DatedFinding, VerdictState } from '../checks/finding.ts';
+import type { VerdictState } from '../checks/finding.ts';
 import type { ClusterPart } from '../engine/cluster-part.ts';
 import { listAt } from '../engine/list-at.ts';
+import { IncidentLog, type LogEntry } from './incident-log.ts';
 import { findingsOf, type Verdict } from './verdict.ts';
 
 /** A period in which a part or the cluster had one state. It ends at the start of the next one. */
 export interface Span {
   readonly state: VerdictState;
+  readonly isMaintenance?: true | undefined;
   readonly fromMs: number;
 }
 
@@ -16,32 +18,34 @@ export const HISTORY_MS = 24 * 60 * 60_000;
 /** Maximum number of spans for each part, and for the cluster. */
 const MAX_SPANS = 500;
 
-/** The start or the end of a fault. */
-export interface FindingChange {
+/** A history up to a moment. */
+export interface Past {
   readonly atMs: number;
-  readonly isOver: boolean;
-  readonly finding: DatedFinding;
+  readonly entries: readonly LogEntry[];
+  readonly spans: Readonly<Partial<Record<HistoryScope, readonly Span[]>>>;
 }
 
-const MAX_CHANGES = 100;
-
-/** Records the states of the last 24 hours, and when recent faults started and ended. Empty after a restart. */
+/** Records the states of the last 24 hours, and the incidents of the last month. */
 export class VerdictHistory {
   readonly #spans = new Map<HistoryScope, Span[]>();
-  #findings: ReadonlyMap<string, DatedFinding> = new Map();
-  #changes: readonly FindingChange[] = [];
+  readonly #log = new IncidentLog();
+  /** The end of a restored past, until all targets have been read. */
+  #restoredAtMs: number | undefined;
 
-  /** Sorted by time, newest first. */
-  get changes(): readonly FindingChange[] {
-    return this.#changes;
+  /** The newest first. */
+  get entries(): readonly LogEntry[] {
+    return this.#log.entries;
   }
 
   add(verdict: Verdict, nowMs: number): void {
-    this.#addChanges(verdict, nowMs);
-    this.#addState('cluster', verdict.state, nowMs);
-    for (const { part, state } of verdict.parts) this.#addState(part, state, nowMs);
+    const isReading = findingsOf(verdict).some(({ isPending }) => isPending);
+    // An incident that is gone after a restart was last seen before it.
+    this.#log.update(verdict.incidents, isReading ? undefined : (this.#restoredAtMs ?? nowMs));
+    if (!isReading) this.#restoredAtMs = undefined;
+    this.#addState('cluster', verdict, nowMs);
+    for (const part of verdict.parts) this.#addState(part.part, part, nowMs);
     // A part that no source monitors is in `parts` only while it has a finding. Afterwards, its state is unknown.
-    for (const part of verdict.unwatched) if (this.#spans.has(part)) this.#addState(part, 'unknown', nowMs);
+    for (const part of verdict.unwatched) if (this.#spans.has(part)) this.#addState(part, { state: 'unknown' }, nowMs);
   }
 
   /** Sorted by time, oldest first. The last span lasts until now. */
@@ -49,26 +53,25 @@ export class VerdictHistory {
     return this.#spans.get(subject) ?? [];
   }
 
-  #addChanges(verdict: Verdict, nowMs: number): void {
-    const previous = this.#findings;
-    const confirmed = findingsOf(verdict).filter(({ isUnconfirmed }) => !isUnconfirmed);
-    const current = new Map(confirmed.map((finding) => [finding.key, finding]));
-    this.#findings = current;
-    const changes = [
-      ...[...previous.values()]
-        .filter(({ key }) => !current.has(key))
-        .map((finding) => ({ atMs: nowMs, isOver: true, finding })),
-      ...[...current.values()]
-        .filter(({ key }) => !previous.has(key))
-        .map((finding) => ({ atMs: finding.sinceMs, isOver: false, finding })),
-    ];
-    if (changes.length > 0)
-      this.#changes = [...changes, ...this.#changes].toSorted((a, b) => b.atMs - a.atMs).slice(0, MAX_CHANGES);
+  toPast(atMs: number): Past {
+    return { atMs, entries: this.entries, spans: Object.fromEntries(this.#spans) };
   }
 
-  #addState(subject: HistoryScope, state: VerdictState, nowMs: number): void {
+  /** Continues an earlier history. The states between its end and the next verdict are unknown. */
+  restore({ atMs, entries, spans }: Past): void {
+    this.#restoredAtMs = atMs;
+    this.#log.restore(entries);
+    for (const [scope, earlier] of Object.entries(spans) as [HistoryScope, readonly Span[]][]) {
+      this.#spans.set(scope, [...earlier]);
+      this.#addState(scope, { state: 'unknown' }, atMs);
+    }
+  }
+
+  #addState(subject: HistoryScope, now: { state: VerdictState; isMaintenance?: boolean }, nowMs: number): void {
     const spans = listAt(this.#spans, subject);
-    if (spans.at(-1)?.state !== state) spans.push({ state, fromMs: nowMs });
+    const span: Span = { state: now.state, ...(now.isMaintenance && { isMaintenance: true }), fromMs: nowMs };
+    const last = spans.at(-1);
+    if (last?.state !== span.state || last.isMaintenance !== span.isMaintenance) spans.push(span);
     // Removes spans that ended more than 24 hours ago. A span ends when the next one starts.
     while ((spans[1] && spans[1].fromMs < nowMs - HISTORY_MS) || spans.length > MAX_SPANS) spans.shift();
   }

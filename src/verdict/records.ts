@@ -4,6 +4,7 @@ import { describeError } from '../engine/errors.ts';
 import type { TargetView } from '../engine/target.ts';
 import { Usage } from '../usage/usage.ts';
 import { VerdictHistory } from './history.ts';
+import { HistoryFile } from './history-file.ts';
 import type { Verdict } from './verdict.ts';
 
 /** The input and the result of one run of the checks. */
@@ -23,16 +24,23 @@ export class Records {
   /** Undefined before the first read. */
   latest: Result | undefined;
   readonly #log: Logger;
+  readonly #file: HistoryFile;
+  #stateFile: string | undefined;
 
   constructor(log: Logger) {
     this.#log = log;
+    this.#file = new HistoryFile(log);
   }
 
   /** @param stateFile the history is stored beside it */
-  add(result: Result, _stateFile: string | undefined): void {
+  add(result: Result, stateFile: string | undefined): void {
     const { input, verdict, views } = result;
+    const past = this.latest || stateFile === undefined ? undefined : this.#file.read(stateFile);
+    if (past) this.history.restore(past);
     this.latest = result;
+    this.#stateFile = stateFile;
     this.history.add(verdict, input.nowMs);
+    if (stateFile !== undefined) this.#file.update(stateFile, this.history.toPast(input.nowMs));
     try {
       this.usage.record(views, input.nowMs);
     } catch (error) {
@@ -41,5 +49,8 @@ export class Records {
     }
   }
 
-  close(): void {}
+  close(): void {
+    if (this.latest && this.#stateFile !== undefined)
+      this.#file.write(this.#stateFile, this.history.toPast(this.latest.input.nowMs));
+  }
 }

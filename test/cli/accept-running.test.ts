@@ -173,5 +173,6 @@ test('the name and the command on the page accept a stopped instance', async () 
     code: 0,
   });
   expect(app.verdict().state).toBe('ok');
+  await app.scrape(app.deadline());
   expect((await server.inject('/')).body).toContain('Accepted until 2999-01-31');
 });

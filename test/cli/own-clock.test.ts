@@ -7,9 +7,11 @@ import { parseConfig } from '../../src/config/problems.ts';
 import { configSchema } from '../../src/config/schema.ts';
 import { SourceError } from '../../src/engine/errors.ts';
 import { type AnySource, defineSource } from '../../src/engine/source.ts';
-import { renderAge, renderTargets } from '../../src/ui/targets.ts';
+import { renderLive } from '../../src/ui/render.tsx';
+import { views } from '../../src/ui/routes.ts';
 import { findingsOf } from '../../src/verdict/verdict.ts';
 import { fakeProfile } from '../support/fakes/profile.ts';
+import { textOf } from '../ui/render.ts';
 
 const MINUTE = 60_000;
 let stopping: AbortController;
@@ -71,7 +73,7 @@ test('the history has a fault that nobody has looked at', async () => {
   await vi.advanceTimersByTimeAsync(MINUTE);
   silent.clear();
   await vi.advanceTimersByTimeAsync(MINUTE);
-  expect(app.history.of('cluster').map(({ state }) => state)).toEqual(['ok', 'unknown', 'ok']);
+  expect(app.assessment.records.history.of('cluster').map(({ state }) => state)).toEqual(['ok', 'unknown', 'ok']);
 });
 
 test.each([5, 15, 30, 60, 120])('adds no read to scrapes every %i s', async (seconds) => {
@@ -155,10 +157,20 @@ test('with read_interval: false, a system that was not asked is not reported as 
   silent.add('b');
   await scrape(0, 1);
   await vi.advanceTimersByTimeAsync(1.5 * MINUTE);
-  expect(renderAge(app.views(), app.config)).toMatch(/at most 2 min old\. Only scrapes update this page/);
+  const show = (path: '/' | '/monitoring') =>
+    textOf(
+      renderLive(
+        { app, path: '', query: new URLSearchParams(), params: {}, nowMs: Date.now(), monitoring: {} },
+        views[path],
+      ),
+    );
+  expect(show('/')).toContain('read 1 min ago');
+  expect(show('/monitoring')).toContain('Only scrapes update these pages');
   await vi.advanceTimersByTimeAsync(2 * MINUTE);
   expect([app.verdict().state, texts()]).toEqual(['unknown', ['has not been read recently']]);
-  expect(renderTargets(app.views())).not.toMatch(/not answer|✓|✗/);
+  expect(show('/')).toMatch(/^This is the state of 3 min ago\. Nothing has read the cluster since\. Last known: /);
+  expect(show('/monitoring')).toContain('none down');
+  expect(show('/monitoring').replace(/.*Targets/, '')).not.toMatch(/not answer| up /);
   expect(app.facts().reachability({ source: 'b' })).toEqual([]);
 });
 

@@ -143,10 +143,10 @@ test('the status page escapes text and marks a demo', async () => {
   const app = appOf({ failsWith: '<script>alert(1)</script>', demo: quietDemo() });
   const server = buildServer(app);
   await server.inject('/metrics');
-  const page = await server.inject('/');
+  const page = await server.inject('/monitoring');
   expect(page.headers['content-type']).toContain('text/html');
   expect(page.headers['content-security-policy']).toContain("default-src 'none'");
-  expect(page.body).toContain('&lt;script&gt;alert(1)&lt;/script&gt;');
+  expect(page.body).toContain('&lt;script>alert(1)&lt;/script>');
   expect(page.body).not.toContain('<script>alert');
   expect(page.body).toContain('simulated');
   await app.close();

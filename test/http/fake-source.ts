@@ -91,6 +91,7 @@ export function appOf(options: Options = {}): App {
       read_interval: false,
       hosts: [...(options.hosts ?? ['rackwatch.example.net'])],
       reload_by_http: false,
+      accept_by_http: false,
       links: {},
       notify: [],
       log: { level: 'silent' as 'fatal' },

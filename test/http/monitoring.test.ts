@@ -47,28 +47,32 @@ test('converts verdicts to periods, and gaps to unknown', () => {
   ];
   const spans = spansOf(series, { fromMs: 0, toMs: at(30), stepMs: at(5) });
   expect(spans.get('storage')).toEqual([
-    { state: 'unknown', fromMs: 0 },
-    { state: 'ok', fromMs: at(5) },
-    { state: 'broken', fromMs: at(15) },
-    { state: 'unknown', fromMs: at(25) },
-    { state: 'ok', fromMs: at(30) },
+    { state: 'unknown', fromMs: at(-5) },
+    { state: 'ok', fromMs: 0 },
+    { state: 'broken', fromMs: at(10) },
+    { state: 'unknown', fromMs: at(20) },
+    { state: 'ok', fromMs: at(25) },
   ]);
 });
 
 test('uses the path prefix of a proxy and the label of the cluster', async () => {
   answers = {
     '/prom/api/v1/query_range': matrix({ metric: { part: 'cluster', state: 'ok' }, values: [[300, '1']] }),
-    '/api/v2/alerts': [alert('MemberOffline', 'critical')],
+    '/api/v2/alerts': [
+      alert('MemberOffline', 'critical'),
+      { ...alert('', ''), labels: { alertname: 'Own', cluster: 'a"b' } },
+      { ...alert('', ''), labels: { alertname: 'OfAnotherCluster', cluster: 'office' } },
+    ],
   };
   const links = { prometheus: `${origin}/prom/`, alertmanager: origin, cluster: 'a"b' };
   const reader = new MonitoringReader(() => links, pino({ level: 'silent' }));
   reader.read(at(10));
   await reader.refresh(at(10));
   const known = reader.read(at(10));
-  expect(known.history?.get('cluster')?.at(-1)).toEqual({ state: 'unknown', fromMs: at(10) });
-  expect(known.alerts?.map(({ labels }) => labels['alertname'])).toEqual(['MemberOffline']);
+  expect(known.history?.get('cluster')?.at(-1)).toEqual({ state: 'unknown', fromMs: at(5) });
+  expect(known.alerts?.map(({ labels }) => labels['alertname'])).toEqual(['MemberOffline', 'Own']);
   const query = requests.find(({ pathname }) => pathname.startsWith('/prom'))?.searchParams;
-  expect(query?.get('query')).toContain('rackwatch_verdict{cluster="a\\"b"}');
+  expect(query?.get('query')).toContain('max_over_time(rackwatch_verdict{cluster="a\\"b"}[300s])');
   await reader.close();
 });
 
@@ -97,18 +101,21 @@ test('shows alerts by severity with their runbooks, and escapes their text', asy
       alert('Later', 'warning', { summary: '<script>1</script>', runbook_url: 'javascript:alert(1)' }),
       alert('First', 'critical', { summary: 'all is lost', runbook_url: 'https://runbooks.example.net/First.md' }),
       alert('Watchdog', 'none'),
+      alert('InstanceDown', 'info', { runbook_url: '/runbooks/InstanceDown.md' }),
     ],
   };
   const app = appOf();
   Object.assign(app.config, { links: { alertmanager: origin } });
   const page = buildServer(app);
+  await page.inject('/metrics');
   const read = async () => (await page.inject('/')).body;
   await read();
   let body = '';
   await expect.poll(async () => (body = await read())).toContain('First');
   expect(body.indexOf('First')).toBeLessThan(body.indexOf('Later'));
-  expect(body).toContain('<a href="https://runbooks.example.net/First.md"');
-  expect(body).toContain('&lt;script&gt;1');
+  expect(body).toContain('href="https://runbooks.example.net/First.md"');
+  expect(body).toContain('href="./runbooks/InstanceDown"');
+  expect(body).toContain('&lt;script>1');
   expect(body).not.toContain('javascript:');
   expect(body).not.toContain('Watchdog');
   await page.close();

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { unreported } from '../../src/insights/unreported.ts';
-import { renderUnreported } from '../../src/ui/targets.ts';
-import { valuesOf, viewOf } from './targets.ts';
+import { renderAt, textOf } from '../ui/render.ts';
+import { valuesOf } from './targets.ts';
 
 const usage = { subject: 'osd_usage', what: 'how full <each> OSD is', metrics: [], remedy: 'ceph config set a b' };
 const observed = { ceph: [{ target: 'cluster', facts: { unreported: [usage] } }] };
@@ -14,8 +14,8 @@ test('each unreported value is a series', () => {
 });
 
 test('the status page shows the command that enables it', () => {
-  expect(renderUnreported(viewOf(observed))).toContain(
-    '<li>ceph: cluster does not report how full &lt;each&gt; OSD is. To enable: <code>ceph config set a b</code></li>',
+  expect(textOf(renderAt('/monitoring', observed))).toContain(
+    'ceph: cluster does not report how full <each> OSD is To enable: ceph config set a b',
   );
-  expect(renderUnreported(viewOf({}))).toBe('');
+  expect(renderAt('/monitoring', {})).not.toContain('does not report');
 });

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { buildServer } from '../../src/http/server.ts';
 import { quietDemo } from '../http/demo-stage.ts';
 import { appOf } from '../http/fake-source.ts';
+import { textOf } from './render.ts';
 
 const form = { 'content-type': 'application/x-www-form-urlencoded' };
 
@@ -9,16 +10,14 @@ test('a button starts a scenario, and the page describes it', async () => {
   const demo = quietDemo();
   const server = buildServer(appOf({ demo }));
   const before = (await server.inject('/')).body;
-  expect(before).toContain('<form method="post" action="/demo/play/psu-fails">');
-  expect(before).toContain('title="A &lt;power&gt; supply fails."');
+  expect(before).toContain('formaction="./demo/play/psu-fails" title="A &lt;power> supply fails."');
   const answer = await server.inject({ method: 'POST', url: '/demo/play/psu-fails', headers: form, payload: '' });
-  expect([answer.statusCode, answer.headers.location]).toEqual([303, '/']);
+  expect([answer.statusCode, answer.headers.location]).toEqual([303, '../../']);
   expect(demo.asked).toEqual(['play psu-fails']);
   const after = (await server.inject('/')).body;
-  expect(after).toContain('<button aria-current="true"');
-  expect(after).toContain('<time>12:30:00</time> PS2 of &lt;abydos&gt; fails');
+  expect(textOf(after)).toMatch(/psu-fails: PS2 of <abydos> fails \(.* UTC \)/);
   expect(after).not.toContain('http-equiv="refresh"');
-  expect((await server.inject('/?follow')).body).toContain('<meta http-equiv="refresh" content="5">');
+  expect((await server.inject('/?follow')).body).toContain('<meta http-equiv="refresh" content="5"/>');
   await server.inject({ method: 'POST', url: '/demo/reset', headers: form, payload: '' });
   expect(demo.asked).toEqual(['play psu-fails', 'reset']);
   await server.close();
@@ -37,7 +36,7 @@ test.each([
 
 test('these buttons only exist in the demo', async () => {
   const server = buildServer(appOf());
-  expect((await server.inject('/')).body).not.toContain('<form');
+  expect((await server.inject('/')).body).not.toContain('method="post"');
   expect((await server.inject({ method: 'POST', url: '/demo/reset' })).statusCode).toBe(404);
   await server.close();
 });

@@ -1,23 +1,33 @@
-import { get } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { promisify } from 'node:util';
-import Fastify from 'fastify';
+import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { App } from '../../src/app.ts';
 import { parseConfig } from '../../src/config/problems.ts';
 import { configSchema } from '../../src/config/schema.ts';
 import { type DemoRack, startDemoRack } from '../../src/demo/index.ts';
-import { liveRoute } from '../../src/http/live.ts';
 import { buildServer } from '../../src/http/server.ts';
 import { insights } from '../../src/insights/index.ts';
 import { sources } from '../../src/sources/index.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
-import { allItems, type Item, itemKinds } from '../../src/ui/item.ts';
-import { itemLinks, renderPanel } from '../../src/ui/item-panel.ts';
-import { buildRack } from '../../src/ui/model.ts';
+import { allItems, itemKinds } from '../../src/ui/rack/item.ts';
+import { buildRack } from '../../src/ui/rack/model.ts';
+import { renderLive } from '../../src/ui/render.tsx';
+import { views } from '../../src/ui/routes.ts';
+import { dashboardUrl } from '../../src/ui/urls.ts';
 import { built } from '../dashboards/built.ts';
 import { eventually } from '../support/eventually.ts';
+import { linksOf, rowsOf, textOf } from './render.ts';
+
+const grafana = 'https://grafana.example.net/';
+const variablesByUid = new Map(built.map(([, { templating, uid }]) => [uid, templating.list.map(({ name }) => name)]));
+
+function expectDashboard(link: string, origin: string): void {
+  const { pathname, searchParams } = new URL(link);
+  const known = variablesByUid.get(pathname.slice('/d/'.length));
+  expect(known, origin).toEqual(
+    expect.arrayContaining([...searchParams.keys()].map((name) => name.slice('var-'.length))),
+  );
+}
 
 let rack: DemoRack;
 let app: App;
@@ -27,14 +37,19 @@ beforeAll(async () => {
   rack = await startDemoRack();
   // Sufficient on a busy machine.
   const settings = Object.entries(rack.sources).map(([name, source]) => [name, { ...source, timeout: '5m' }]);
-  const text = stringify({ sources: Object.fromEntries(settings), insights: rack.insights, scrape_timeout: '5m' });
+  const text = stringify({
+    sources: Object.fromEntries(settings),
+    insights: rack.insights,
+    links: { grafana, cluster: 'rack' },
+    scrape_timeout: '5m',
+  });
   const config = parseConfig(configSchema(sources, insights), text, 'demo');
   app = new App({ config, sources, insights, log: createLogger('silent') });
   statusServer = buildServer(app);
   // Sessions with databases are opened in parallel to the first scrape.
   await eventually(async () => {
     await app.scrape(app.deadline());
-    expect(app.verdict().sentence).toBe('All is well.');
+    expect(app.assessment.records.latest?.verdict.sentence).toBe('All is well.');
   });
 });
 
@@ -43,10 +58,86 @@ afterAll(async () => {
   await rack?.close();
 });
 
-test('the page of the reference cluster is small', async () => {
-  const { body } = await statusServer.inject('/');
-  expect(body).toContain('aria-label="server abydos: online"');
-  expect(Buffer.byteLength(body)).toBeLessThan(200_000);
+/** Follows all links from the overview, as a browser would below a reverse proxy. */
+async function crawl(): Promise<ReadonlyMap<string, string>> {
+  const root = 'http://proxy/below/';
+  const pages = new Map([['', '']]);
+  for (const path of pages.keys()) {
+    const { body, headers, statusCode } = await statusServer.inject(`/${path}`);
+    expect(statusCode, path).toBe(200);
+    if (!String(headers['content-type']).startsWith('text/html') || path.startsWith('runbooks/')) continue;
+    pages.set(path, body);
+    for (const link of linksOf(body).filter((href) => !href.startsWith('https:'))) {
+      const { href, pathname } = new URL(link, root + path);
+      expect(href, `${link} on ${path}`).toMatch(root);
+      const next = pathname.slice('/below/'.length);
+      if (!pages.has(next)) pages.set(next, '');
+    }
+  }
+  return pages;
+}
+
+test('links lead to every page, are relative, and name dashboards that exist', async () => {
+  const pages = await crawl();
+  for (const route of Object.keys(views).filter((one) => one !== '/search')) {
+    const pattern = new RegExp(`^${route.slice(1).replaceAll(/:\w+/g, '[^/]+')}$`);
+    expect(
+      [...pages.keys()].some((path) => pattern.test(path)),
+      route,
+    ).toBe(true);
+  }
+  for (const [path, html] of pages) {
+    expect(textOf(html), path).not.toMatch(/undefined|NaN|Infinity|\[object/);
+    expect(html, path).not.toMatch(/ style=|<style|<script(?![^>]* src=)| on[a-z]+=/);
+    expect(html.length, path).toBeLessThan(200_000);
+    for (const link of linksOf(html).filter((href) => href.startsWith(grafana))) expectDashboard(link, path);
+  }
+});
+
+test('pages and their files are compressed, and allow nothing inline', async () => {
+  for (const url of ['/', '/assets/style.css', '/assets/browser/main.js', '/assets/idiomorph.js']) {
+    const { headers, rawPayload } = await statusServer.inject({ url, headers: { 'accept-encoding': 'gzip' } });
+    expect(gunzipSync(rawPayload).length, url).toBeGreaterThan(rawPayload.length);
+    expect(headers['content-security-policy']).toMatch(/^default-src 'none'(?!.*unsafe)/);
+  }
+  const { etag = '' } = (await statusServer.inject('/assets/style.css')).headers;
+  expect((await statusServer.inject({ url: '/assets/style.css', headers: { 'if-none-match': etag } })).statusCode).toBe(
+    304,
+  );
+});
+
+test.each(['/servers/none', '/instances/web/none', '/osds/99', '/assets/none.js', '/assets/..%2F..%2Fpackage.json'])(
+  '%s is not found',
+  async (url) => expect((await statusServer.inject(url)).statusCode).toBe(404),
+);
+
+test.each([
+  ['10.103.0.15', 'instances/web/blog'],
+  ['ABYDOS', 'servers/abydos'],
+  ['osd.3', 'osds/3'],
+  ['lxd-ssd', 'ceph-pools/lxd-ssd'],
+  ['192.0.2.1', 'routers/frr1'],
+  ['Gi1/0/23', 'switches/sw01'],
+  ['network games', 'networks/games/games'],
+  ['osddown', 'runbooks/CephOsdDown'],
+])('the search for %s first finds %s', async (q, url) => {
+  const { body } = await statusServer.inject(`/search?${new URLSearchParams({ q })}`);
+  expect(linksOf(body.slice(body.indexOf('id="results"')))[0]).toBe(`./${url}`);
+});
+
+test('a sensor stands beside its limits, and a server says why it can be rebooted', async () => {
+  const { body } = await statusServer.inject('/servers/abydos');
+  expect(rowsOf(body, 'Sensors')).toContainEqual([
+    'FAN1',
+    'ok',
+    expect.stringMatching(/^\d,\d00 rpm$/),
+    '700 rpm',
+    '25,300 rpm',
+    '',
+  ]);
+  expect(textOf(body)).toMatch(
+    /abydos can be rebooted now .* would stop until it is back infra\/frr1 .* Ceph keeps 2 of 3 monitors/,
+  );
 });
 
 test('/api/verdict has its released fields', async () => {
@@ -69,73 +160,33 @@ test.each([
   expect((await statusServer.inject(url)).statusCode).toBe(status);
 });
 
-test('shows state, findings and alerts of a part with their runbooks', () => {
-  const verdict = app.verdict();
+test('?part= shows the state and the alerts of an item', () => {
   const fire = (member: string) => ({
     labels: { alertname: 'BmcPsuFailed', severity: 'warning', member },
-    annotations: { summary: `a supply of ${member}`, runbook_url: 'https://runbooks.example.net/BmcPsuFailed.md' },
+    annotations: { summary: `a supply of ${member}` },
     startedAtMs: 0,
   });
-  const known = {
-    ...{
-      rack: buildRack(app.facts(), verdict, app.serverMembers),
-      verdict,
-      links: { dashboards: app.dashboards },
-      nowMs: 0,
-    },
-    alerts: [fire('abydos'), fire('langara')],
-  };
-  const panel = renderPanel('server.abydos', known) ?? '';
-  expect(panel).toContain('<dt>State</dt><dd>online</dd>');
-  expect(panel).toContain('<a href="https://runbooks.example.net/BmcPsuFailed.md" rel="noreferrer">BmcPsuFailed</a>');
-  expect(panel).not.toContain('a supply of langara');
-  expect(renderPanel('server.nobody', known)).toBeUndefined();
+  const monitoring = { alerts: [fire('abydos'), fire('langara')] };
+  const show = (part: string) =>
+    textOf(
+      renderLive(
+        { app, path: '', query: new URLSearchParams({ part }), params: {}, nowMs: Date.now(), monitoring },
+        views['/'],
+      ),
+    );
+  expect(show('server.abydos')).toMatch(/Server abydos .* State online .* a supply of abydos/);
+  expect(show('server.abydos')).not.toContain('a supply of langara');
+  expect(show('server.nobody')).toContain('There is no data for server.nobody.');
 });
 
-test('every part links to an existing dashboard with valid variables', () => {
-  const variables = new Map(built.map(([, { templating, uid }]) => [uid, templating.list.map(({ name }) => name)]));
-  const picture = buildRack(app.facts(), app.verdict(), app.serverMembers);
-  const drawn: readonly (Pick<Item, 'variables'> & { readonly kind: string })[] = [
-    ...allItems(picture),
-    { kind: 'server' },
-  ];
+test('every item of the rack links to an existing dashboard with valid variables', () => {
   const linked = new Set<string>();
-  for (const part of drawn) {
-    const [link] = itemLinks(part, 'abydos', {
-      grafana: 'https://grafana.example.net/',
-      cluster: 'rack',
-      dashboards: app.dashboards,
-    });
-    const url = new URL(link?.href ?? '');
-    const known = variables.get(url.pathname.slice('/d/'.length));
-    expect(known, part.kind).toBeDefined();
-    for (const name of url.searchParams.keys()) expect(known, `${part.kind} ${name}`).toContain(name.slice(4));
-    linked.add(part.kind);
+  for (const { kind, variables = { member: 'abydos' } } of allItems(
+    buildRack(app.facts(), app.verdict(), app.assessment.serverMembers),
+  )) {
+    expectDashboard(dashboardUrl({ kind, variables }, { ...app.config.links, dashboards: app.dashboards }) ?? '', kind);
+    linked.add(kind);
   }
   // Items of the kinds `component` and `finding` only exist during faults.
   expect(itemKinds.filter((kind) => !linked.has(kind) && kind !== 'finding')).toEqual(['component']);
-});
-
-test('renders updates once for all clients', async () => {
-  let rendered = 0;
-  const server = Fastify();
-  liveRoute(server, () => `picture ${++rendered}`);
-  await server.listen({ host: '127.0.0.1', port: 0 });
-  const { port } = server.server.address() as AddressInfo;
-  const look = () =>
-    new Promise<string>((resolve, reject) => {
-      get({ port, host: '127.0.0.1', path: '/live' }, (answer) =>
-        answer.once('data', (chunk: Buffer) => resolve(chunk.toString())),
-      ).on('error', reject);
-    });
-  const messages = await Promise.all(Array.from({ length: 20 }, look));
-  expect(new Set(messages)).toEqual(new Set(['data: "picture 1"\n\n']));
-  expect(rendered).toBe(1);
-  // A viewer who comes after all others have left gets no old picture.
-  server.server.closeAllConnections();
-  await eventually(async () => expect(await promisify(server.server.getConnections).call(server.server)).toBe(0));
-  await new Promise(setImmediate);
-  expect(await look()).not.toBe('data: "picture 1"\n\n');
-  server.server.closeAllConnections();
-  await server.close();
 });

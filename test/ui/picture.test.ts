@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { allItems } from '../../src/ui/item.ts';
-import { buildRack } from '../../src/ui/model.ts';
-import { renderRack } from '../../src/ui/rack-picture.ts';
+import { allItems } from '../../src/ui/rack/item.ts';
+import { buildRack } from '../../src/ui/rack/model.ts';
 import { computeVerdict } from '../../src/verdict/verdict.ts';
 import { inputOf, verdictOf } from '../checks/judging.ts';
 import { type ObservedCluster, viewOf } from '../insights/targets.ts';
+import { renderAt } from './render.ts';
 
 const member = (name: string) => ({ name, url: `https://${name}:8443`, status: 'online', roles: [] });
 const instance = (name: string, state = 'running') => ({
@@ -92,7 +92,9 @@ test.each([
   const { card, rack } = draw({ lxd, switch: switches });
   expect(card('sw01')).toMatchObject({ status: 'does not answer', state: 'unknown' });
   expect(allItems(rack).filter(({ id, state }) => id.includes('sw01') && state !== 'unknown')).toEqual([]);
-  expect(renderRack(rack)).toContain('aria-label="sw01"');
+  expect(renderAt('/rack', { lxd, switch: switches })).toContain(
+    '<h2>sw01 <span class="state unknown">does not answer',
+  );
 });
 
 const service = (name: string) => ({ project: 'infra', name, member: 'a' });
@@ -167,7 +169,7 @@ test('instances are not shown as running if their server does not respond', () =
   ]);
 });
 
-test('accepted faults are drawn as ok', () => {
+test('accepted faults are drawn neither as faults nor as ok', () => {
   const powerSupplies = [{ id: '2', name: 'PS2', isPresent: true, hasFailed: true }];
   const input = inputOf({ lxd, bmc: [{ target: 'a', facts: { member: 'a', powerOn: true, powerSupplies } }] });
   const draw = (untilMs: number) => {
@@ -181,6 +183,6 @@ test('accepted faults are drawn as ok', () => {
   };
   expect([draw(0), draw(1)]).toEqual([
     ['degraded', 'degraded'],
-    ['ok', 'ok'],
+    ['accepted', 'accepted'],
   ]);
 });

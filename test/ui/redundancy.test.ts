@@ -1,54 +1,53 @@
 import { expect, test } from 'vitest';
 import type { FailureImpact } from '../../src/model/next-failure/next-failure.ts';
-import { renderRedundancy } from '../../src/ui/redundancy.ts';
+import { renderAt, rowsOf, textOf } from './render.ts';
 
-const outlookOf = (psus: number, mons: number): FailureImpact => ({
+const impactOf = (psus: number, mons: number): FailureImpact => ({
   rows: [
     { component: 'psu', member: 'abydos', current: psus, expected: 2, minimum: 1 },
     { component: 'ceph_mon', current: mons, expected: 3, minimum: 2 },
   ],
-  losses: [],
+  losses: [{ member: 'abydos', resource: 'ceph_quorum', survives: true }],
   osds: [],
 });
 
-const cells = (html: string) =>
-  [...html.matchAll(/<tr><td class="nowrap (good|bad)">(.*?)<\/tr>/g)].map(([, color, row = '']) => [
-    color,
-    ...row.replace(/<\/td>$/, '').split('</td><td>'),
-  ]);
+const render = (impact: FailureImpact) => renderAt('/monitoring', {}, { impact });
 
 test.each([
   [
     'a healthy cluster',
-    outlookOf(2, 3),
+    impactOf(2, 3),
     'Each of 2 components tolerates a failure.',
     [
-      ['good', '✓ 1', 'psu', 'abydos', '', '2', '2', '1'],
-      ['good', '✓ 1', 'ceph_mon', '', '', '3', '3', '2'],
+      ['Power supplies abydos', '1', '2 of 2', '1'],
+      ['Ceph monitors', '1', '3 of 3', '2'],
     ],
   ],
   [
     'one that has lost its quorum and a power supply',
-    outlookOf(1, 1),
+    impactOf(1, 1),
     'Of 2 components, 2 tolerate no further failure.',
     [
-      ['bad', '✗ outage', 'ceph_mon', '', '', '1', '3', '2'],
-      ['bad', '△ none', 'psu', 'abydos', '', '1', '2', '1'],
+      ['Ceph monitors', 'outage', '1 of 3', '2'],
+      ['Power supplies abydos', 'none', '1 of 2', '1'],
     ],
   ],
-])('%s: the worst first, with states as text and not only as colors', (_name, outlook, summary, rows) => {
-  const html = renderRedundancy(outlook);
+])('%s: the worst first, with states as text and not only as colors', (_name, impact, summary, rows) => {
+  const html = render(impact);
   expect(html).toContain(summary);
-  expect(cells(html)).toEqual(rows);
+  expect(rowsOf(html, 'Redundancy')).toEqual(rows);
   expect(html).toContain('The cluster tolerates the loss of any one server');
 });
 
-test('shows the effects of the loss of a server, and escapes names', () => {
+test('shows the effects of the loss of a server', () => {
   const losses = [{ member: '<m1>', resource: 'ceph_quorum', survives: false }] as const;
-  const html = renderRedundancy({ ...outlookOf(2, 3), losses });
-  expect(html).toContain('<li>without &lt;m1&gt;: Ceph has no quorum</li>');
+  expect(textOf(render({ ...impactOf(2, 3), losses }))).toContain('without <m1>: Ceph has no quorum');
 });
 
-test('is empty without facts', () => {
-  expect(renderRedundancy({ rows: [], losses: [], osds: [] })).toBe('');
+test('does not promise to survive a loss that was not simulated', () => {
+  expect(render({ ...impactOf(2, 3), losses: [] })).toContain('The effect of losing a server is not known.');
+});
+
+test('is left out without facts', () => {
+  expect(render({ rows: [], losses: [], osds: [] })).not.toContain('Redundancy');
 });

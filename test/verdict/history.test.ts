@@ -1,54 +1,122 @@
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { DatedFinding, VerdictState } from '../../src/checks/finding.ts';
+import type { DatedFinding } from '../../src/checks/finding.ts';
+import { stateOf } from '../../src/checks/finding.ts';
+import { createLogger } from '../../src/telemetry/logger.ts';
 import { VerdictHistory } from '../../src/verdict/history.ts';
+import { listIncidents } from '../../src/verdict/incidents.ts';
+import { Records } from '../../src/verdict/records.ts';
 import type { Verdict } from '../../src/verdict/verdict.ts';
+import { inputOf, verdictOf } from '../checks/judging.ts';
+import { temporaryFile } from '../support/temporary.ts';
 
-const finding = (key: string, sinceMs: number): DatedFinding => ({
-  check: 'CephOsdDown',
-  thing: key,
-  name: key,
-  part: 'storage',
-  state: 'degraded',
-  key,
-  text: `${key} is down`,
-  sinceMs,
+const MINUTE = 60_000;
+
+const fault = (check: string, thing: string, minute: number, more: Partial<DatedFinding> = {}): DatedFinding => ({
+  ...{ check, thing, name: thing, key: `${check} ${thing}`, text: `${thing}: ${check}`, sinceMs: minute * MINUTE },
+  ...{ part: 'storage', state: 'degraded', ...more },
 });
+const osd = (id: number, minute: number, cause?: DatedFinding) =>
+  fault('CephOsdDown', `osd.${id}`, minute, { plural: 'OSDs are down', ...(cause && { cause }) });
 
-const verdict = (state: VerdictState, ...findings: readonly DatedFinding[]): Verdict => ({
-  ...{ isMaintenance: false, headline: '', incidents: [], layers: [], verified: [], notVerified: [] },
-  state,
-  sentence: '',
-  sinceMs: 0,
-  parts: [{ part: 'storage', state, isMaintenance: false, sentence: '', sinceMs: 0, findings }],
-  unwatched: [],
-});
+function verdict(...findings: readonly DatedFinding[]): Verdict {
+  const summary = { state: stateOf(findings), isMaintenance: false, sentence: '', sinceMs: 0 };
+  const parts = [{ part: 'storage' as const, ...summary, findings }];
+  return { ...verdictOf({}), ...summary, parts, incidents: listIncidents(findings), unwatched: [] };
+}
 
-test('lists started and ended faults, the newest first', () => {
-  const history = new VerdictHistory();
-  history.add(verdict('degraded', finding('osd.1', 10)), 10);
-  history.add(verdict('degraded', finding('osd.1', 10), finding('osd.2', 20)), 20);
-  history.add(verdict('degraded', finding('osd.2', 20)), 30);
-  expect(history.changes.map(({ atMs, finding: { key }, isOver }) => [atMs, key, isOver])).toEqual([
-    [30, 'osd.1', true],
-    [20, 'osd.2', false],
-    [10, 'osd.1', false],
+/** The findings at some minutes. */
+type Story = Readonly<Record<number, readonly DatedFinding[]>>;
+
+function play(story: Story, stateFile?: string): Records {
+  const records = new Records(createLogger('silent'));
+  for (const [minute, findings] of Object.entries(story))
+    records.add(
+      { input: inputOf({}, { nowMs: Number(minute) * MINUTE }), verdict: verdict(...findings), views: [] },
+      stateFile,
+    );
+  return records;
+}
+
+const linesOf = ({ history }: Records) =>
+  history.entries.map(({ cause, fromMs, toMs, worstEffect }) => [
+    fromMs / MINUTE,
+    toMs && toMs / MINUTE,
+    cause,
+    worstEffect,
+  ]);
+
+test('lists each incident with its start and end, the newest first', () => {
+  const story = { 10: [osd(1, 10)], 20: [osd(1, 10), osd(2, 20)], 30: [osd(2, 20)] };
+  expect(linesOf(play(story))).toEqual([
+    [20, undefined, 'osd.2: CephOsdDown', undefined],
+    [10, 30, 'osd.1: CephOsdDown', undefined],
   ]);
 });
 
-test('keeps periods with one state, and a limited number of changes', () => {
-  const history = new VerdictHistory();
-  for (let at = 0; at < 1000; at++) history.add(at % 2 ? verdict('ok') : verdict('degraded', finding('osd.1', at)), at);
-  expect(history.of('storage')).toHaveLength(500);
-  expect(history.changes).toHaveLength(100);
-  expect(history.changes[0]).toMatchObject({ atMs: 999, isOver: true });
+test('a dead server is one line, from its first effect to the end of its last', () => {
+  const offline = fault('MemberOffline', 'server.a', 11, { state: 'broken', isOutOfService: true });
+  const off = fault('BmcPoweredOff', 'server.a', 12, { state: 'broken', isOutOfService: true });
+  const mon = (cause?: DatedFinding) => fault('CephMonDown', 'mon.a', 10, { ...(cause && { cause }) });
+  const story = {
+    10: [osd(1, 10), osd(2, 10), mon()],
+    11: [offline, osd(1, 10, offline), osd(2, 10, offline), mon(offline)],
+    12: [off, osd(1, 10, off), osd(2, 10, off), mon(off)],
+    40: [osd(1, 10), mon()],
+    45: [],
+  };
+  expect(linesOf(play(story))).toEqual([[10, 45, 'server.a: BmcPoweredOff', '2 OSDs are down (osd.1 and osd.2)']]);
+});
+
+test('an older fault that a dead server explains keeps its own line', () => {
+  const offline = fault('MemberOffline', 'server.a', 100, { state: 'broken' });
+  const story = { 10: [osd(1, 10)], 100: [offline, osd(1, 10, offline)], 110: [osd(1, 10)], 200: [] };
+  expect(linesOf(play(story)).map((line) => line.slice(0, 2))).toEqual([
+    [100, 110],
+    [10, 200],
+  ]);
+});
+
+test('survives a restart, and does not claim to know the time in between', () => {
+  const stateFile = temporaryFile('state.json');
+  play({ 10: [osd(1, 10)], 20: [osd(1, 10), osd(2, 20)], 21: [osd(1, 10), osd(2, 20)] }, stateFile).close();
+  const unread = fault('TargetSilent', 'target.ceph.a', 60, { state: 'unknown', isPending: true });
+  const records = play({ 60: [unread], 61: [osd(1, 10)] }, stateFile);
+  expect(linesOf(records).map((line) => line.slice(0, 2))).toEqual([
+    [20, 21],
+    [10, undefined],
+  ]);
+  expect(records.history.of('cluster').map(({ fromMs, state }) => [fromMs / MINUTE, state])).toEqual([
+    [10, 'degraded'],
+    [21, 'unknown'],
+    [61, 'degraded'],
+  ]);
+});
+
+test.each(['{', '{"atMs":1e99,"entries":[],"spans":{}}'])('a file with %s is replaced', (text) => {
+  const stateFile = temporaryFile('state.json');
+  writeFileSync(`${stateFile}.history`, text);
+  expect(linesOf(play({ 10: [osd(1, 10)] }, stateFile))).toHaveLength(1);
+  expect(readFileSync(`${stateFile}.history`, 'utf8')).toContain('osd.1');
+});
+
+test('a fault that flaps for days fills neither the memory nor the file', () => {
+  const stateFile = temporaryFile('state.json');
+  const long = (minute: number) => fault('CephOsdDown', 'osd.1', minute, { text: 'x'.repeat(5000) });
+  const story = Object.fromEntries(
+    Array.from({ length: 1200 }, (_, minute) => [minute, minute % 2 ? [] : [long(minute)]]),
+  );
+  const records = play(story);
+  expect([records.history.entries.length, records.history.of('storage').length]).toEqual([500, 500]);
+  records.add({ input: inputOf({}, { nowMs: 1200 * MINUTE }), verdict: verdict(), views: [] }, stateFile);
+  expect(statSync(`${stateFile}.history`).size).toBeLessThan(300_000);
 });
 
 test('the state between two faults of a part without its own source is unknown', () => {
   const history = new VerdictHistory();
-  const unwatched: Verdict = { ...verdict('ok'), parts: [], unwatched: ['storage', 'routing'] };
-  history.add(verdict('degraded', finding('osd.1', 10)), 10);
-  history.add(unwatched, 20);
-  history.add(verdict('degraded', finding('osd.1', 30)), 30);
+  history.add(verdict(osd(1, 0)), 10);
+  history.add({ ...verdict(), parts: [], unwatched: ['storage', 'routing'] }, 20);
+  history.add(verdict(osd(1, 0)), 30);
   expect(history.of('storage')).toEqual([
     { state: 'degraded', fromMs: 10 },
     { state: 'unknown', fromMs: 20 },

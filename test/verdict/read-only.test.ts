@@ -6,11 +6,16 @@ import { listStateFolder, watchRack } from './watched-rack.ts';
 
 const pages = ['/', '/?part=server.abydos', '/?without=abydos', '/api/verdict', '/-/ready'];
 
-test('pages, the API and a preflight show a new fault, but only a scrape stores it', async () => {
+test('the API and a preflight show a new fault, but only a scrape stores it, and no page does', async () => {
   const { app, faults, scrapeUntil, server, stateFile } = await watchRack('lxd', 'frr');
   await scrapeUntil((findings) => expect(findings).toEqual([]));
   await eventually(() => expect(existsSync(stateFile)).toBe(true));
-  const readState = () => structuredClone([listStateFolder(stateFile), app.history.changes, app.history.of('cluster')]);
+  const readState = () =>
+    structuredClone([
+      listStateFolder(stateFile),
+      app.assessment.records.history.entries,
+      app.assessment.records.history.of('cluster'),
+    ]);
   const before = readState();
 
   faults.downPeers.add('192.0.2.1');
@@ -23,7 +28,7 @@ test('pages, the API and a preflight show a new fault, but only a scrape stores 
   expect(readState()).toEqual(before);
 
   await server.inject('/metrics');
-  expect(app.history.changes.map(({ finding }) => finding.key)).toContain(key);
+  expect(app.assessment.records.history.entries.flatMap(({ causeKeys }) => causeKeys)).toContain(key);
   expect(listStateFolder(stateFile).find(({ name }) => name.endsWith('.verdict'))?.text).toContain(key);
 });
 
@@ -31,7 +36,7 @@ test('scrapes of single sources update the history', async () => {
   const { app, faults, server } = await watchRack('frr');
   faults.downPeers.add('192.0.2.1');
   await server.inject('/metrics?source=frr');
-  expect(app.history.changes.map(({ finding }) => finding.check)).toContain('BgpTransitSessionDown');
+  expect(app.assessment.records.history.entries.map(({ check }) => check)).toContain('BgpTransitSessionDown');
 });
 
 test('the result of a BMC, which arrives after its scrape, updates the history without another request', async () => {
@@ -44,5 +49,7 @@ test('the result of a BMC, which arrives after its scrape, updates the history w
     await app.scrape(app.deadline());
     await eventually(() => expect(lastCycle() === previous).toBe(false));
   }
-  await eventually(() => expect(app.history.changes.map(({ finding }) => finding.check)).toContain('BmcPsuFailed'));
+  await eventually(() =>
+    expect(app.assessment.records.history.entries.map(({ check }) => check)).toContain('BmcPsuFailed'),
+  );
 });

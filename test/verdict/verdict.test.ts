@@ -3,10 +3,10 @@ import type { HasSeen } from '../../src/engine/insight.ts';
 import type { KnownThing } from '../../src/model/inventories/things.ts';
 import type { RedundancyRow } from '../../src/model/redundancy/row.ts';
 import { redundancyRows } from '../../src/model/redundancy.ts';
-import { renderFindings } from '../../src/ui/verdict-view.ts';
 import type { Verdict } from '../../src/verdict/verdict.ts';
 import { targetsOf, verdictOf } from '../checks/judging.ts';
 import { type ObservedCluster, viewOf } from '../insights/targets.ts';
+import { renderAt, textOf } from '../ui/render.ts';
 
 const member = (name: string, status = 'online') => ({ name, url: `https://${name}:8443`, status, roles: [] });
 const instance = (name: string, on: string, state = 'running') => ({
@@ -96,7 +96,7 @@ test('the cluster is only ok if all configured sources answer and report no faul
 test('information is shown, and makes no part degraded', () => {
   const verdict = verdictOf(withCluster({ projectUse: [{ project: 'p', resource: 'memory', usedRatio: 1 }] }));
   expect([verdict.sentence, bad(verdict)]).toEqual(['All is well.', {}]);
-  expect(renderFindings(verdict, 0)).toContain('ℹ <b>Information</b> project p uses 100 % of its limit of memory');
+  expect(textOf(renderAt('/', {}, { verdict }))).toContain('1 note project p uses 100 % of its limit of memory');
 });
 
 test('a cluster without configured sources is unknown, not ok', () => {

@@ -11,6 +11,7 @@ import { root } from './generated-files.ts';
 const menu: readonly (readonly [title: string, file: string])[] = [
   ['rackwatch', 'README.md'],
   ['First cluster', 'docs/first-cluster.md'],
+  ['Pages', 'docs/pages.md'],
   ['Sources', 'docs/sources.md'],
   ['Rolling reboot', 'docs/rolling-reboot.md'],
   ['Deployment', 'docs/deployment.md'],

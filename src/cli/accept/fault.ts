@@ -1,8 +1,7 @@
-import { z } from 'zod';
 import { checkNames, faults as definitions } from '../../checks/index.ts';
 import { suggest } from '../../config/messages.ts';
 import { sources } from '../../sources/index.ts';
-import type { Acceptance } from '../../verdict/acceptances/acceptance.ts';
+import { type Acceptance, parseUntil } from '../../verdict/acceptances/acceptance.ts';
 import { shellWord } from '../../verdict/acceptances/command.ts';
 import { appendAcceptances } from '../../verdict/acceptances/files.ts';
 import type { SeenFault } from '../../verdict/acceptances/seen-faults.ts';
@@ -21,7 +20,7 @@ const formatQuery = ({ check, word }: FaultQuery): string =>
 export async function acceptFault(installation: Installation, query: FaultQuery, until?: string): Promise<number> {
   if (until === undefined || (query.check === undefined && findCheck(query.word)))
     throw new Error('accept needs CHECK, THING and --until DATE');
-  const untilMs = parseUntil(until);
+  const untilMs = parseUntil(until, '--until');
   const recent = await waitForFault(installation, query);
   const store = (acceptances: readonly Omit<Acceptance, 'untilMs'>[]) => {
     const dated = acceptances.map((acceptance) => ({ ...acceptance, untilMs }));
@@ -40,13 +39,6 @@ export async function acceptFault(installation: Installation, query: FaultQuery,
   store([{ check, thing: candidates[0]?.thing ?? query.word }]);
   process.stderr.write(`rackwatch: the acceptance is stored, but could not be verified: ${recent.gap}\n`);
   return 0;
-}
-
-function parseUntil(until: string): number {
-  if (!z.iso.date().safeParse(until).success) throw new Error(`--until ${until}: not a date such as 2027-01-31`);
-  const untilMs = new Date(`${until}T23:59:59`).getTime();
-  if (untilMs < Date.now()) throw new Error(`--until ${until}: this date is in the past`);
-  return untilMs;
 }
 
 /** A former id means all findings that have it now. Anything else must name one fault, and one that lasts comes first. */

@@ -1,12 +1,14 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { WallClock } from '../../engine/clock.ts';
 import { noFaults, type RackFaults } from '../faults.ts';
 import { members, osds } from '../rack.ts';
 import { listen, listenUdp, type RunningServer } from '../server.ts';
 import type { SimulatedSystem } from '../system.ts';
 import { type Board, createBoard } from './board.ts';
 import { createFaultUpdater } from './board-faults.ts';
+import { createLoadFollower } from './board-load.ts';
 import { createCommands } from './commands.ts';
 import { buildResources } from './redfish-resources.ts';
 import { createRedfishServer } from './redfish-server.ts';
@@ -21,6 +23,8 @@ interface BmcDemoOptions {
   /** Whether a member is powered on. Called for each request. The BMC itself always runs, on standby power. */
   readonly isPowered?: (member: string) => boolean;
   readonly faults?: RackFaults;
+  /** With a clock, power, temperatures and fans follow the load of each server. Otherwise they are constant. */
+  readonly clock?: WallClock;
 }
 
 const USER = 'monitor';
@@ -30,6 +34,7 @@ const PASSWORD = 'demo';
 export async function startBmcs({
   isPowered = () => true,
   faults = noFaults(),
+  clock,
 }: BmcDemoOptions = {}): Promise<SimulatedBmcs> {
   const folder = mkdtempSync(join(tmpdir(), 'rackwatch-demo-bmc-'));
   const passwordFile = join(folder, 'password');
@@ -41,10 +46,12 @@ export async function startBmcs({
     const board = boards.get(member) as Board;
     const isUnresponsive = () => faults.silentBmcs.has(member);
     const updateFaults = createFaultUpdater(board, faults);
+    const followLoad = createLoadFollower(board, faults);
     // Runs before each request, so that every response reflects the active faults.
     const refresh = () => {
       setPower(board, isPowered(member));
       updateFaults();
+      if (clock) followLoad(clock.now());
     };
     const ipmi = await startIpmi(board, isUnresponsive, refresh);
     servers.push(ipmi);

@@ -47,10 +47,16 @@ export const bundles: readonly SwitchPort[] = connectedMembers.map(({ name }, in
 /** Uptime of the switch at the start of the demo. */
 const UPTIME_MS = 41 * 86_400_000;
 
+interface Traffic {
+  readonly received: number;
+  readonly sent: number;
+}
+
 export class SwitchState {
   readonly #rack: RackState;
   readonly #startedAt: number;
   readonly #faultySince = new Map<string, number>();
+  readonly #counters = new Map<SwitchPort, { readonly ofPeer: Traffic; readonly counted: Traffic }>();
 
   constructor(rack: RackState) {
     this.#rack = rack;
@@ -84,13 +90,26 @@ export class SwitchState {
     return this.isUp(port) && isPeerRunning && this.faultOf(port) !== 'unbundled';
   }
 
-  /** Total bytes that the switch has received and sent on the port. */
-  traffic(port: SwitchPort): { readonly received: number; readonly sent: number } {
-    const { device, index, member, name } = port;
+  /** Total bytes that the switch has received and sent on the port. They stand still while it is down. */
+  traffic(port: SwitchPort): Traffic {
     if (bundles.includes(port)) {
-      const legs = ports.filter(({ bundle }) => bundle === index).map((leg) => this.traffic(leg));
+      const legs = ports.filter(({ bundle }) => bundle === port.index).map((leg) => this.traffic(leg));
       return { received: sumOf(legs, ({ received }) => received), sent: sumOf(legs, ({ sent }) => sent) };
     }
+    const ofPeer = this.#trafficOfPeer(port);
+    const last = this.#counters.get(port) ?? { ofPeer, counted: ofPeer };
+    const isPeerRunning = port.device === undefined || this.#rack.isReachable(port.member ?? '');
+    // The counters of a server start again when it boots, those of the switch do not.
+    const count = (direction: keyof Traffic) =>
+      last.counted[direction] +
+      (this.isUp(port) && isPeerRunning ? Math.max(0, ofPeer[direction] - last.ofPeer[direction]) : 0);
+    const counted = { received: count('received'), sent: count('sent') };
+    this.#counters.set(port, { ofPeer, counted });
+    return counted;
+  }
+
+  #trafficOfPeer(port: SwitchPort): Traffic {
+    const { device, member, name } = port;
     if (member !== undefined && device !== undefined) {
       const { receivedBytes, sentBytes } = linkStateOf(member, findLink(device), this.#rack);
       return { received: sentBytes, sent: receivedBytes };

@@ -1,3 +1,4 @@
+import { z } from 'zod';
 import { type Fault, type FindingId, type FindingState, isWorse } from '../../checks/finding.ts';
 
 /** An operator's decision to ignore a known fault until a date, also if the fault ends and returns. */
@@ -34,3 +35,11 @@ export function covers(acceptance: Acceptance, fault: Pick<Fault, 'state' | 'ite
 /** `2027-01-31` in the local time zone, in which `--until` is given. */
 export const formatDay = (atMs: number): string =>
   new Date(atMs - 60_000 * new Date(atMs).getTimezoneOffset()).toISOString().slice(0, 10);
+
+/** The end of a day in the local time zone. @param name of the option, for errors @throws for an invalid or past day */
+export function parseUntil(until: string, name: string): number {
+  if (!z.iso.date().safeParse(until).success) throw new Error(`${name} ${until}: not a date such as 2027-01-31`);
+  const untilMs = new Date(`${until}T23:59:59`).getTime();
+  if (untilMs < Date.now()) throw new Error(`${name} ${until}: this date is in the past`);
+  return untilMs;
+}

@@ -1,7 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { scenarioGroups, scenarios } from '../../../src/demo/scenarios/index.ts';
-import { allItems } from '../../../src/ui/item.ts';
-import { buildRack } from '../../../src/ui/model.ts';
+import { isFine } from '../../../src/ui/looks.ts';
+import { allItems } from '../../../src/ui/rack/item.ts';
+import { buildRack } from '../../../src/ui/rack/model.ts';
 import { runLast } from '../../support/labs/priority.ts';
 import { expectations, type PartStates } from '../../support/scenarios/expectations.ts';
 import { passTimeTo } from '../../support/scenarios/simulated-time.ts';
@@ -41,8 +42,8 @@ async function readUntil(expected: PartStates, pauses: readonly number[]): Promi
 
 /** Number of things in the picture of the rack that are not ok. */
 function countMarks({ app }: WatchedDemo): number {
-  const rack = buildRack(app.facts(), app.verdict(), app.serverMembers);
-  return [...rack.servers, ...allItems(rack)].filter(({ state }) => state !== 'ok').length;
+  const rack = buildRack(app.facts(), app.verdict(), app.assessment.serverMembers);
+  return [...rack.servers, ...allItems(rack)].filter(({ state }) => !isFine(state)).length;
 }
 
 test('every scenario has an expectation', () => {

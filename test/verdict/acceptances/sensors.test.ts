@@ -1,7 +1,7 @@
 import { appendFileSync, copyFileSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { allItems } from '../../../src/ui/item.ts';
-import { buildRack } from '../../../src/ui/model.ts';
+import { allItems } from '../../../src/ui/rack/item.ts';
+import { buildRack } from '../../../src/ui/rack/model.ts';
 import { findingsOf } from '../../../src/verdict/verdict.ts';
 import { runCommand } from '../../cli/run-command.ts';
 import { pathOf } from '../../released/releases.ts';
@@ -45,7 +45,10 @@ test.each(['abydos', 'orilla'])('a hot CPU is reported behind an accepted fan of
   expect(criticalFans).toHaveLength(1);
   expect(sensorsOf(/^rackwatch_alert_accepted_info\{.*"BmcSensorCritical".*$/gm)).toEqual(criticalFans);
   const marked = allItems(buildRack(app.facts(), app.verdict(), {})).filter(({ state }) => state !== 'ok');
-  expect(marked.map(({ name }) => name)).toEqual([`sensor CPU1 Temp of ${member}`]);
+  expect(marked.map(({ name, state }) => [name, state === 'accepted'])).toEqual([
+    [`fan FAN3 of ${member}`, true],
+    [`sensor CPU1 Temp of ${member}`, false],
+  ]);
 });
 
 test('an accepted fan that pulses stays accepted, until it stops', async () => {

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import type { CheckInput } from '../../../src/checks/check.ts';
 import { redundancyRows } from '../../../src/model/redundancy.ts';
-import { renderFindings } from '../../../src/ui/verdict-view.ts';
 import type { Acceptance } from '../../../src/verdict/acceptances/acceptance.ts';
 import { appendAcceptances, readAcceptances } from '../../../src/verdict/acceptances/files.ts';
 import { computeVerdict, findingsOf } from '../../../src/verdict/verdict.ts';
 import { inputOf } from '../../checks/judging.ts';
 import type { ObservedCluster } from '../../insights/targets.ts';
 import { temporaryFile } from '../../support/temporary.ts';
+import { renderAt } from '../../ui/render.ts';
 import { start, viewsOf } from '../assessing.ts';
 
 const member = (name: string, status: string) => ({ name, url: `https://${name}:8443`, status, roles: [] });
@@ -85,7 +85,7 @@ test('an effect that is worse than its accepted cause is not accepted, and the p
     ['degraded', undefined, 1000],
     ['degraded', 'supply.a.1', undefined],
   ]);
-  expect(renderFindings(verdict, 0)).toMatch(/^<ul class="findings"><li class="broken">/);
+  expect(renderAt('/', observed, { verdict })).toContain('<article class="card incident degraded"');
 });
 
 test('an accepted target that does not answer leaves no finding about rackwatch itself', () => {

@@ -1,0 +1,76 @@
+import type { Idiomorph as Library } from 'idiomorph';
+import { localizeTimes } from './times.ts';
+
+/** A script of its own defines it, because browsers cannot import a package by its name. */
+declare const Idiomorph: typeof Library;
+
+/** Keeps the title of a hidden tab current, and detects a connection that hangs. */
+const POLL_MS = 30_000;
+const TIMEOUT_MS = 20_000;
+
+/** The address of a path of rackwatch, which may be below a reverse proxy. */
+export const urlOf = (path: string): URL => new URL(`${document.body.dataset['root']}${path}`, location.href);
+
+/** @throws unless the response is a page of rackwatch */
+export async function fetchPage(url: URL | string): Promise<Document> {
+  // `fetch` refuses an address with a password, with which a wall display may have been opened.
+  const address = Object.assign(new URL(url), { username: '', password: '' });
+  const response = await fetch(address, { signal: AbortSignal.timeout(TIMEOUT_MS) });
+  const page = new DOMParser().parseFromString(await response.text(), 'text/html');
+  if (!page.getElementById('live')) throw new Error(`status ${response.status}`);
+  return page;
+}
+
+/** Keeps the focus, the text that the user is typing, and what the user has opened. */
+function show(next: Document): void {
+  localizeTimes(next);
+  document.title = next.title;
+  const [icon, nextIcon] = [document, next].map((page) => page.querySelector('link[rel=icon]'));
+  const href = nextIcon?.getAttribute('href');
+  if (href && href !== icon?.getAttribute('href')) icon?.setAttribute('href', href);
+  for (const part of next.querySelectorAll('[data-live]')) {
+    const current = document.getElementById(part.id);
+    if (!current) continue;
+    void Idiomorph.morph(current, part, {
+      ignoreActiveValue: true,
+      callbacks: {
+        beforeAttributeUpdated: (name) => name !== 'open',
+        beforeNodeMorphed: (node) => !(node instanceof Element && node.matches('.menu[open], select:focus')),
+      },
+    });
+  }
+  document.dispatchEvent(new Event('updated'));
+}
+
+let latestRequest = 0;
+let poll: ReturnType<typeof setTimeout> | undefined;
+
+export async function refresh(): Promise<void> {
+  const request = ++latestRequest;
+  const next = await fetchPage(location.href).catch(() => undefined);
+  if (request !== latestRequest) return;
+  clearTimeout(poll);
+  poll = setTimeout(refresh, next ? POLL_MS : POLL_MS / 6);
+  document.getElementById('disconnected')?.toggleAttribute('hidden', next !== undefined);
+  if (next) show(next);
+}
+
+/** Only visible tabs listen for results, because a browser allows six connections to one server. */
+export function keepCurrent(): void {
+  let results: EventSource | undefined;
+  const listen = () => {
+    results?.close();
+    if (document.hidden) return;
+    results = new EventSource(urlOf('live?results'));
+    results.onmessage = refresh;
+    results.onerror = refresh;
+  };
+  document.addEventListener('visibilitychange', listen);
+  // A browser does not reconnect after an error of a proxy.
+  document.addEventListener('updated', () => {
+    if (results?.readyState === EventSource.CLOSED && !document.hidden) setTimeout(listen, POLL_MS / 6);
+    if (results?.readyState === EventSource.CLOSED) results = undefined;
+  });
+  poll = setTimeout(refresh, POLL_MS);
+  listen();
+}

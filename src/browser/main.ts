@@ -1,0 +1,15 @@
+// Every page works without this script. It adds updates in place, local times, and results while the user types.
+import { followPointer } from './charts.ts';
+import { applyFiltersWhileTyping, manageMenus, sendFormsInPlace } from './forms.ts';
+import { keepCurrent } from './live.ts';
+import { suggestWhileTyping } from './search.ts';
+import { keepAgesCurrent, localizeTimes } from './times.ts';
+
+localizeTimes(document);
+keepAgesCurrent();
+keepCurrent();
+applyFiltersWhileTyping();
+sendFormsInPlace();
+manageMenus();
+suggestWhileTyping();
+followPointer();

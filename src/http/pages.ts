@@ -1,0 +1,74 @@
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
+import type { App } from '../app.ts';
+import { delay } from '../engine/clock.ts';
+import type { Visit } from '../ui/context.ts';
+import { runbook } from '../ui/pages/runbook.tsx';
+import { type Rendered, renderLive, renderPage } from '../ui/render.tsx';
+import { showsReboots, views } from '../ui/routes.ts';
+import { acceptRoute } from './accept.ts';
+import { assetRoute } from './assets.ts';
+import { liveRoute } from './live.ts';
+import { MonitoringReader } from './monitoring.ts';
+import { readRunbook } from './runbooks.ts';
+import { sendText } from './send-metrics.ts';
+
+/** The symbols of the states are images in the stylesheet. */
+const contentSecurityPolicy = [
+  "default-src 'none'",
+  "style-src 'self'",
+  "script-src 'self'",
+  "connect-src 'self'",
+  "img-src 'self' data:",
+  "form-action 'self'",
+  "base-uri 'none'",
+  "frame-ancestors 'none'",
+].join('; ');
+
+/** In a large cluster, a page is shown without the answers, and gets them with its next update. */
+const MAX_WAIT_FOR_REBOOTS_MS = 500;
+
+async function rebootAnswers({ assessment }: App): Promise<Visit['reboots']> {
+  const { latest } = assessment.records;
+  if (!latest) return undefined;
+  const done = new AbortController();
+  const timeout = delay(MAX_WAIT_FOR_REBOOTS_MS, done.signal).then(() => undefined);
+  return Promise.race([assessment.rebootAnswers.matching(latest), timeout]).finally(() => done.abort());
+}
+
+function sendPage(request: FastifyRequest, reply: FastifyReply, { html, isFound }: Rendered): Promise<FastifyReply> {
+  reply.code(isFound ? 200 : 404).type('text/html; charset=utf-8');
+  reply.header('content-security-policy', contentSecurityPolicy).header('cache-control', 'no-store');
+  return sendText(request, reply, html);
+}
+
+/** The pages with their files, their runbooks and their updates. */
+export function pageRoutes(server: FastifyInstance, app: App, requiresLogin: () => boolean): void {
+  const monitoring = new MonitoringReader(() => app.config.links, app.log);
+  server.addHook('onClose', () => monitoring.close());
+  const getAcceptToken = acceptRoute(server, app, requiresLogin);
+  const visitOf = ({ params, url }: Pick<FastifyRequest, 'params' | 'url'>, reboots?: Visit['reboots']): Visit => {
+    const [, path = '', query] = /^(?:https?:\/\/[^/]*)?\/([^?]*)\??(.*)$/s.exec(url) ?? [];
+    const nowMs = Date.now();
+    const address = { path, query: new URLSearchParams(query), params: params as Visit['params'] };
+    return { app, ...address, nowMs, monitoring: monitoring.read(nowMs), reboots, acceptToken: getAcceptToken() };
+  };
+
+  for (const [route, view] of Object.entries(views))
+    server.get<{ Querystring: { part?: unknown } }>(route, async (request, reply) => {
+      if (Array.isArray(request.query.part)) return reply.code(400).send('name one part: /?part=ID\n');
+      const reboots = showsReboots(route) ? await rebootAnswers(app) : undefined;
+      return sendPage(request, reply, renderPage(visitOf(request, reboots), view));
+    });
+  server.get<{ Params: { name: string } }>('/runbooks/:name', async (request, reply) => {
+    // Alerts and other runbooks link to the name of the file.
+    const name = request.params.name.replace(/\.md$/, '') || 'README';
+    const html = await readRunbook(name);
+    return sendPage(request, reply, renderPage(visitOf(request), html === undefined ? undefined : runbook(name, html)));
+  });
+  server.get('/runbooks', (_request, reply) => reply.redirect('runbooks/README'));
+  assetRoute(server);
+  liveRoute(server, app.log, {
+    version: () => `${app.assessment.records.latest?.input.nowMs ?? 0} ${app.demo?.latestRun?.log.length ?? ''}`,
+    render: async () => renderLive(visitOf({ url: '/', params: {} }, await rebootAnswers(app)), views['/']),
+  });
+}

@@ -1,0 +1,77 @@
+import type { FactsView } from '../../engine/insight.ts';
+import { isMemberDown, membersByName, powerByMember } from '../index-of-members.ts';
+
+/** `idle`: not in use, such as the port of a stopped instance. `unknown`: no source reports it at present. */
+export type StepState = 'up' | 'degraded' | 'down' | 'idle' | 'unknown';
+
+export type StepKind =
+  | 'server'
+  | 'port'
+  | 'network'
+  | 'tunnel'
+  | 'gateway'
+  | 'uplink'
+  | 'switch'
+  | 'route'
+  | 'providers'
+  | 'pool'
+  | 'cephPool'
+  | 'monitors'
+  | 'osds';
+
+/** One link of the chain from an instance to the internet or to its disks. */
+export interface Step {
+  readonly kind: StepKind;
+  readonly name: string;
+  readonly state: StepState;
+  /** A few words: `2 of 2 links`. */
+  readonly status: string;
+  /** The names of the thing that has a page, such as project and network. */
+  readonly keys?: readonly string[];
+  /** The text of a finding about this step. */
+  readonly fault?: string;
+}
+
+export interface Path {
+  /** The device or the storage pool. */
+  readonly name: string;
+  readonly steps: readonly Step[];
+}
+
+/** The first step that is down. */
+export const cutOf = ({ steps }: Path): Step | undefined => steps.find(({ state }) => state === 'down');
+
+export interface PathFault {
+  readonly state: string;
+  readonly text: string;
+}
+
+/** The findings, which the model does not know itself. Each function returns the worst one. */
+export interface PathFaults {
+  about(kind: 'nic' | 'network' | 'gateway' | 'pool' | 'cephpool', ...keys: readonly string[]): PathFault | undefined;
+  /** A fault of Ceph that names the instance among those that it affects. */
+  readonly ofStorage: PathFault | undefined;
+}
+
+/** A finding can make a step worse than its facts say, but never better. */
+export function withFaults(step: Step, ...faults: readonly (PathFault | undefined)[]): Step {
+  const outage = faults.find((fault) => fault?.state === 'broken');
+  const fault = outage ?? faults.find((candidate) => candidate?.state === 'degraded');
+  if (!fault) return step;
+  const state = outage || step.state === 'down' ? 'down' : 'degraded';
+  return { ...step, state, status: step.state === 'up' ? 'has a fault' : step.status, fault: fault.text };
+}
+
+/** The state of a group of which one unit suffices. */
+export const stateOfUnits = (working: number, expected: number): StepState =>
+  working === 0 ? 'down' : working < expected ? 'degraded' : 'up';
+
+export function serverStep(facts: FactsView, member: string): Step {
+  const step = { kind: 'server', name: member, keys: [member] } as const;
+  if (powerByMember(facts).get(member) === false) return { ...step, state: 'down', status: 'powered off' };
+  if (isMemberDown(facts, member)) return { ...step, state: 'down', status: 'offline' };
+  const known = membersByName(facts).get(member);
+  return known?.answers
+    ? { ...step, state: 'up', status: known.status }
+    : { ...step, state: 'unknown', status: 'not read' };
+}

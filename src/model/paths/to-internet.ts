@@ -1,0 +1,118 @@
+import type { FactsView } from '../../engine/insight.ts';
+import type { InstanceFacts, NetworkFacts, NicFacts } from '../../sources/lxd/facts.ts';
+import { ovnFacts, type PortFacts } from '../../sources/ovn/facts.ts';
+import { isRunning } from '../cluster-view.ts';
+import { networkNames, networkProjectLookup, networksByName } from '../index-of-networks.ts';
+import { currentList } from '../known-list.ts';
+import { currentLinks, currentUplinks } from '../links.ts';
+import { linkSteps, routingSteps, uplinkSteps } from './beyond-server.ts';
+import { type Path, type PathFaults, type Step, serverStep, withFaults } from './path.ts';
+
+/** The path from each network device of an instance to the internet, as far as the sources know it. */
+export const pathsToInternet = (facts: FactsView, instance: InstanceFacts, faults: PathFaults): readonly Path[] =>
+  instance.nics.map((nic) => {
+    const network = networksByName(facts).get(`${networkProjectLookup(facts)(instance.project)}/${nic.network}`);
+    const port = currentList(facts, ovnFacts, 'ports').find(
+      ({ device, instanceUuid }) => instanceUuid === instance.uuid && device === nic.device,
+    );
+    const portFault = faults.about('nic', instance.project, instance.name, nic.device);
+    const steps = [
+      serverStep(facts, instance.member),
+      withFaults(portStep(instance, nic, port, network?.kind === 'ovn'), portFault),
+      ...(network ? pathOfNetwork(facts, network, faults, instance.member) : unmanagedSteps(facts, instance, nic)),
+    ];
+    return { name: nic.device, steps };
+  });
+
+function portStep(instance: InstanceFacts, nic: NicFacts, port: PortFacts | undefined, isOvn: boolean): Step {
+  const step = { kind: 'port', name: nic.device } as const;
+  if (instance.configUnknown || instance.state === 'error') return { ...step, state: 'unknown', status: 'not read' };
+  if (!isRunning(instance)) return { ...step, state: 'idle', status: instance.state };
+  if (port?.state === 'down' || port?.state === 'disabled') return { ...step, state: 'down', status: port.state };
+  const [address] = nic.addresses;
+  if (port?.state === 'up') return { ...step, state: 'up', status: address ?? 'up' };
+  return { ...step, state: address !== undefined && !isOvn ? 'up' : 'unknown', status: address ?? 'no address' };
+}
+
+/** A device on a bridge of the host. With several such bridges, it is unknown which one it uses. */
+function unmanagedSteps(
+  facts: FactsView,
+  { member, parentBridges = [] }: InstanceFacts,
+  nic: NicFacts,
+): readonly Step[] {
+  const parent = nic.network ?? (parentBridges.length === 1 ? parentBridges[0] : undefined);
+  const link = currentLinks(facts).find((candidate) => candidate.member === member && candidate.device === parent);
+  return link
+    ? linkSteps(facts, link)
+    : [{ kind: 'uplink', name: parent ?? 'host', state: 'unknown', status: 'not read' }];
+}
+
+/** @param member where the traffic enters the network, if it is that of one instance */
+export function pathOfNetwork(
+  facts: FactsView,
+  network: NetworkFacts,
+  faults: PathFaults,
+  member = '',
+): readonly Step[] {
+  const { kind, name, project, up } = network;
+  const own: Step = {
+    kind: 'network',
+    name: `${project}/${name}`,
+    keys: [project, name],
+    state: up === false ? 'down' : 'up',
+    status: up === false ? 'unavailable' : kind,
+  };
+  const first = withFaults(own, faults.about('network', project, name), faults.about('network', project, name, member));
+  if (kind === 'ovn') return [first, ...ovnSteps(facts, network, faults, member)];
+  const parent = currentUplinks(facts).find((link) => link.member === member && link.network === name);
+  if (parent) return [first, ...linkSteps(facts, parent)];
+  const status = kind === 'bridge' ? 'its routes are not read' : 'not read';
+  return [first, { kind: 'uplink', name: member || 'host', state: 'unknown', status }];
+}
+
+function ovnSteps(facts: FactsView, network: NetworkFacts, faults: PathFaults, member: string): readonly Step[] {
+  const names = networkNames(facts);
+  const gateway = currentList(facts, ovnFacts, 'gateways').find(({ network: nameInOvn }) => {
+    const known = names.get(nameInOvn);
+    return known?.lxdNetwork === network.name && known.project === network.project;
+  });
+  if (!gateway) {
+    const isIsolated = names.size > 0 && network.uplink === 'none';
+    return [
+      {
+        kind: 'gateway',
+        name: 'OVN',
+        state: isIsolated ? 'idle' : 'unknown',
+        status: isIsolated ? 'isolated' : 'not read',
+      },
+    ];
+  }
+  const fault = faults.about('gateway', gateway.network);
+  const host = gateway.active?.member;
+  if (host === undefined) {
+    const unbound: Step = { kind: 'gateway', name: 'none', state: 'down', status: 'on no server' };
+    return [withFaults(unbound, fault), ...routingSteps(facts, network)];
+  }
+  const server = serverStep(facts, host);
+  const active: Step = { ...server, kind: 'gateway', ...(server.state === 'up' && { status: 'active' }) };
+  const outside = uplinkSteps(facts, gateway.network, host);
+  // A finding about the gateway also reports a cut further out, which has a step of its own.
+  const isCutOutside = [...outside, ...routingSteps(facts, network)].some(({ state }) => state === 'down');
+  return [
+    ...(member === '' || member === host ? [] : [tunnelStep(facts, member, host)]),
+    isCutOutside ? active : withFaults(active, fault),
+    ...outside,
+    ...routingSteps(facts, network),
+  ];
+}
+
+function tunnelStep(facts: FactsView, from: string, to: string): Step {
+  const states = currentList(facts, ovnFacts, 'tunnels')
+    .filter(({ member, peer }) => (member === from && peer === to) || (member === to && peer === from))
+    .map(({ up }) => up);
+  const step = { kind: 'tunnel', name: `to ${to}` } as const;
+  if (states.includes(false)) return { ...step, state: 'down', status: 'down' };
+  return states.includes(true)
+    ? { ...step, state: 'up', status: 'up' }
+    : { ...step, state: 'unknown', status: 'not read' };
+}

@@ -1,0 +1,58 @@
+import { faults } from '../../checks/index.ts';
+import type { FiringAlert } from '../../protocols/prometheus/api.ts';
+import { useVisit } from '../context.ts';
+import type { Look } from '../looks.ts';
+import { alertsUrl, linksOf } from '../urls.ts';
+import { Card, Mark, Since } from './basics.tsx';
+import { RunbookLink } from './findings.tsx';
+
+const severities: readonly (string | undefined)[] = ['info', 'warning', 'critical'];
+const severityLooks: readonly Look[] = ['info', 'degraded', 'broken'];
+const rankOf = ({ labels }: FiringAlert): number => Math.max(0, severities.indexOf(labels['severity']));
+
+const MAX_ALERTS = 30;
+
+/** The runbook that the alert names, if the user has published it, or else the one that rackwatch ships. */
+function Runbook({ annotations, labels }: FiringAlert) {
+  const [name = '', url = ''] = [labels['alertname'], annotations['runbook_url']];
+  if (/^https?:\/\//.test(url))
+    return (
+      <a class="button" href={url} rel="noreferrer" aria-label={`Runbook of ${name}`}>
+        Runbook
+      </a>
+    );
+  return faults.some((fault) => fault.name === name) ? <RunbookLink check={name} /> : null;
+}
+
+/** The firing alerts with these labels, the most severe first. Nothing is rendered if there are none. */
+export function Alerts({ labels = {} }: { readonly labels?: Readonly<Record<string, string>> }) {
+  const visit = useVisit();
+  const alerts = (visit.monitoring.alerts ?? [])
+    .filter((alert) => alert.labels['severity'] !== 'none')
+    .filter((alert) => Object.entries(labels).every(([label, value]) => alert.labels[label] === value))
+    .toSorted((a, b) => rankOf(b) - rankOf(a) || b.startedAtMs - a.startedAtMs);
+  if (alerts.length === 0) return null;
+  const aside = (
+    <a href={alertsUrl(labels['member'], linksOf(visit)) ?? ''} rel="noreferrer">
+      {alerts.length} in Alertmanager ↗
+    </a>
+  );
+  return (
+    <Card title="Alerts" id="alerts" aside={aside}>
+      <ul class="rows">
+        {alerts.slice(0, MAX_ALERTS).map((alert) => (
+          <li>
+            <Mark look={severityLooks[rankOf(alert)] ?? 'info'} />
+            <div class="text">
+              <b>{alert.labels['alertname'] ?? 'unnamed alert'}</b> {alert.annotations['summary']}{' '}
+              {Number.isFinite(alert.startedAtMs) && <Since atMs={alert.startedAtMs} />}
+            </div>
+            <div class="actions">
+              <Runbook {...alert} />
+            </div>
+          </li>
+        ))}
+      </ul>
+    </Card>
+  );
+}

@@ -1,0 +1,111 @@
+import type { ComponentChildren, JSX } from 'preact';
+import type { Unit } from '../../usage/measures.ts';
+import { useVisit } from '../context.ts';
+import { formatDuration, formatTime, formatValue, type TimeStyle } from '../format.ts';
+import { type Look, wordOf } from '../looks.ts';
+import { relativeTo } from '../urls.ts';
+
+export interface Children {
+  readonly children?: ComponentChildren;
+}
+
+interface LinkProps extends Children {
+  /** Without a leading slash. */
+  readonly to: string;
+  readonly class?: string | undefined;
+  readonly title?: string | undefined;
+  readonly 'aria-label'?: string;
+  readonly 'aria-current'?: 'page' | 'true' | undefined;
+}
+
+export const Link = ({ to, ...rest }: LinkProps): JSX.Element => <a href={relativeTo(useVisit(), to)} {...rest} />;
+
+/** A symbol and a word. */
+export const State = ({ children, look }: Children & { readonly look: Look }) => (
+  <span class={`state ${look}`}>{children ?? wordOf(look)}</span>
+);
+
+/** Only the symbol of a state. */
+export const Mark = ({ look }: { readonly look: Look }) => (
+  <span class={`state mark ${look}`} role="img" aria-label={wordOf(look)} title={wordOf(look)} />
+);
+
+export const Unknown = ({ reason = 'not reported' }: { readonly reason?: string | undefined }) => (
+  <span class="soft" title={reason}>
+    –
+  </span>
+);
+
+/** @param reason why the value is unknown */
+export const showValue = (unit: Unit, value: number | undefined, reason?: string): ComponentChildren =>
+  value === undefined ? <Unknown reason={reason} /> : formatValue(unit, value);
+
+/** A share of a limit. Only a finding about it gives it a colour. */
+export const Bar = ({
+  label,
+  look,
+  ratio,
+}: {
+  readonly ratio: number;
+  readonly label: string;
+  readonly look?: Look;
+}) => <progress class={look} value={Math.min(1, ratio).toFixed(2)} aria-label={label} />;
+
+/** A name with a second, quiet word. */
+export const Name = ({
+  children,
+  note,
+  to,
+}: Children & { readonly to: string; readonly note?: string | undefined }) => (
+  <Link to={to} class="name">
+    {children}
+    {note && <span class="soft"> {note}</span>}
+  </Link>
+);
+
+/** The script replaces the text by the time in the viewer's zone. */
+export function Time({ atMs, style = 'moment' }: { readonly atMs: number; readonly style?: TimeStyle }) {
+  const { nowMs } = useVisit();
+  return (
+    <span data-time={Math.round(atMs)} data-style={style}>
+      {formatTime(style, atMs, nowMs)} UTC
+    </span>
+  );
+}
+
+export function Since({ atMs }: { readonly atMs: number }) {
+  const elapsedMs = useVisit().nowMs - atMs;
+  return (
+    <span class="soft since">
+      since <Time atMs={atMs} />
+      {elapsedMs >= 60_000 && `, ${formatDuration(elapsedMs)}`}
+    </span>
+  );
+}
+
+interface CardProps extends Children {
+  readonly title: string;
+  readonly id?: string | undefined;
+  /** Stands opposite the title. */
+  readonly aside?: ComponentChildren;
+}
+
+export const Card = ({ aside, children, id, title }: CardProps) => (
+  <section class="card" id={id}>
+    <div class="title">
+      <h2>{title}</h2>
+      {aside && <div class="aside">{aside}</div>}
+    </div>
+    {children}
+  </section>
+);
+
+export const More = ({ children, to }: Children & { readonly to: string }) => <Link to={to}>{children} →</Link>;
+
+export const Empty = ({ children }: Children) => <p class="card empty">{children}</p>;
+
+/** Joins the items that are present. */
+export const joined = (items: readonly ComponentChildren[], separator: string): ComponentChildren =>
+  items.filter(Boolean).flatMap((item, index) => (index === 0 ? [item] : [separator, item]));
+
+export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

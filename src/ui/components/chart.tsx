@@ -1,0 +1,137 @@
+import { type Measure, PARTIAL, type Unit, units, WHOLE } from '../../usage/measures.ts';
+import { type RangeName, ranges, type Trace } from '../../usage/ring.ts';
+import { type Page, rangeOf, usePage } from '../context.ts';
+import { formatTime, formatValue, roundUp } from '../format.ts';
+import { Card, type Children, showValue } from './basics.tsx';
+import { HEIGHT, highestOf, shapesOf } from './sparkline.tsx';
+
+export type Line = readonly [measure: Measure, id: string, label?: string];
+
+interface ChartProps {
+  readonly title: string;
+  /** All have the same unit. */
+  readonly lines: readonly Line[];
+  /** The end of the axis, such as the memory of a server. */
+  readonly limit?: number | undefined;
+  /** Follows the current values. */
+  readonly note?: string | undefined;
+}
+
+/** A value of the whole cluster has a second series for the times at which a summand was unknown. */
+export function readLine(page: Page, [measure, id]: Line, range: RangeName = rangeOf(page)) {
+  const { atMs, usage } = page;
+  const ids = id === WHOLE ? [WHOLE, PARTIAL] : [id];
+  const [whole, partial] = ids.map((one) => usage.now(measure, one));
+  const traces = ids.map((one) => usage.trace(measure, one, range, atMs));
+  return { current: whole ?? partial, isPartial: partial !== undefined, traces };
+}
+
+export const Charts = ({ children }: Children) => <div class="charts">{children}</div>;
+
+/** A card with a graph. Nothing is rendered if no source reports its values. */
+export function Chart({ limit, lines, note, title }: ChartProps) {
+  const page = usePage();
+  const known = lines
+    .map((line, index) => ({ ...readLine(page, line), label: line[2], color: `series${index % 4}` }))
+    .filter(({ traces }) => traces.some(Boolean));
+  if (known.length === 0) return null;
+  const unit = units[(lines[0] as Line)[0]];
+  const highest = highestOf(known.flatMap(({ traces }) => traces));
+  const top = limit !== undefined && limit > 0 && limit >= highest ? limit : roundUp(unit, highest);
+  const legend = known.map(({ color, current, isPartial, label, traces }) => (
+    <span class={label ? `key ${color}` : undefined}>
+      {label} <b data-values={listValues(traces)}>{showValue(unit, current, 'not known at present')}</b>
+      {isPartial && ' (incomplete)'}
+    </span>
+  ));
+  const aside = (
+    <>
+      <span class="pointed" />
+      {legend}
+      {note}
+    </>
+  );
+  return (
+    <Card title={title} aside={aside}>
+      {plot(page, { title, unit, top, lines: known })}
+    </Card>
+  );
+}
+
+/** For the script, which shows the values at the pointer. */
+function listValues([trace, partial]: readonly (Trace | undefined)[]): string {
+  const { length } = (trace ?? partial)?.values ?? [];
+  const valueAt = (i: number) => [trace?.values[i], partial?.values[i]].find(Number.isFinite);
+  return Array.from({ length }, (_, i) => valueAt(i))
+    .map((value) => (value === undefined ? '' : Number(value.toPrecision(4))))
+    .join();
+}
+
+interface Plot {
+  readonly title: string;
+  readonly unit: Unit;
+  readonly top: number;
+  readonly lines: readonly { readonly color: string; readonly traces: readonly (Trace | undefined)[] }[];
+}
+
+/** Labels have their place in percent and the lines an SVG of their own, so that the text is not stretched. */
+function plot(page: Page, { lines, title, top, unit }: Plot) {
+  const range = rangeOf(page);
+  const { stepMs, steps } = ranges[range];
+  const fromMs = (Math.floor(page.atMs / stepMs) - steps + 1) * stepMs;
+  return (
+    <svg
+      class="chart"
+      role="img"
+      aria-label={`${title}, last ${range}`}
+      data-unit={unit}
+      data-from={fromMs}
+      data-step={stepMs}
+    >
+      {[0, 0.5, 1].map((share) => (
+        <g>
+          <line class="grid" x2="100%" y1={`${100 - 100 * share}%`} y2={`${100 - 100 * share}%`} />
+          <text x="-8" y={`${100 - 100 * share}%`} dy="4" text-anchor="end">
+            {share === 0 ? '0' : formatValue(unit, share * top).replace(/\.0+(?!\d)|(?<=\.\d)0(?!\d)/, '')}
+          </text>
+        </g>
+      ))}
+      {timeAxis(fromMs, (steps - 1) * stepMs)}
+      <svg viewBox={`0 0 ${steps - 1} ${HEIGHT}`} preserveAspectRatio="none" aria-hidden="true">
+        {lines.map(({ color, traces: [trace, partial] }) => {
+          const whole = trace && shapesOf(trace, top);
+          return (
+            <g class={color}>
+              {whole && lines.length <= 2 && <path class="area" d={whole.area} />}
+              {whole && <path class="line" d={whole.line} />}
+              {partial && <path class="line partial" d={shapesOf(partial, top).line} />}
+            </g>
+          );
+        })}
+      </svg>
+      <line class="pointer" y2="100%" />
+    </svg>
+  );
+}
+
+/** Four round times below a drawing. */
+export function timeAxis(fromMs: number, lengthMs: number) {
+  const intervalMs = lengthMs > 3_600_000 ? 6 * 3_600_000 : 15 * 60_000;
+  const first = Math.ceil(fromMs / intervalMs) * intervalMs;
+  return [0, 1, 2, 3].map((index) => {
+    const atMs = first + index * intervalMs;
+    const percent = (100 * (atMs - fromMs)) / lengthMs;
+    return (
+      percent <= 98 && (
+        <text x={`${percent.toFixed(1)}%`} y="100%" dy="18" text-anchor="middle" data-time={atMs} data-style="clock">
+          {formatTime('clock', atMs, atMs)}
+        </text>
+      )
+    );
+  });
+}
+
+export const trafficLines = (kind: 'instance' | 'link' | 'network' | 'port' | 'wan', id: string): readonly Line[] => [
+  [`${kind}Receive`, id, 'in'],
+  [`${kind}Send`, id, 'out'],
+];

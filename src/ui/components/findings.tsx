@@ -1,0 +1,178 @@
+import type { DatedFinding } from '../../checks/finding.ts';
+import { groupBy } from '../../engine/list-at.ts';
+import { formatDay } from '../../verdict/acceptances/acceptance.ts';
+import { acceptCommand, suggestedDay } from '../../verdict/acceptances/command.ts';
+import { usePage } from '../context.ts';
+import { lookOf } from '../looks.ts';
+import { relativeTo, urlOf, urlOfThing } from '../urls.ts';
+import { Card, joined, Link, Mark, Since } from './basics.tsx';
+
+interface OfFinding {
+  readonly finding: DatedFinding;
+}
+
+export const RunbookLink = ({ check }: { readonly check: string }) => (
+  <Link class="button" to={urlOf('runbooks', check)} aria-label={`Runbook of ${check}`}>
+    Runbook
+  </Link>
+);
+
+/** Shows the command that accepts a fault, and a button if the configuration allows that. */
+export function Accept({ finding }: OfFinding) {
+  const page = usePage();
+  const { acceptToken, app, nowMs } = page;
+  if (finding.acceptedUntilMs !== undefined || finding.isPending || finding.isUnconfirmed) return null;
+  const until = suggestedDay(nowMs);
+  return (
+    <details class="menu accept">
+      <summary class="button">Accept…</summary>
+      <div class="popup">
+        <p>An accepted fault stays listed, but no longer affects the state, and its alert ends.</p>
+        {acceptToken !== undefined && (
+          <form method="post" action={relativeTo(page, 'accept')}>
+            <input type="hidden" name="token" value={acceptToken} />
+            <input type="hidden" name="finding" value={finding.key} />
+            <label>
+              Until <input type="date" name="until" value={until} min={formatDay(nowMs)} required />
+            </label>
+            <button type="submit" class="button">
+              Accept
+            </button>
+          </form>
+        )}
+        {app.config.expectations.state_file === undefined && (
+          <p>
+            Set <code>expectations.state_file</code> in the configuration, then run:
+          </p>
+        )}
+        <code class="command">{acceptCommand(app.configFile, finding, until)}</code>
+      </div>
+    </details>
+  );
+}
+
+/** Details longer than this, such as a list of fifty instances, are collapsed. */
+const MAX_DETAIL_LENGTH = 200;
+
+/** The messages of the monitored system. */
+export const Details = ({ finding: { details = [] } }: OfFinding) => (
+  <>
+    {details.map((line) =>
+      line.length <= MAX_DETAIL_LENGTH ? (
+        <p class="soft">{line}</p>
+      ) : (
+        <details class="soft">
+          <summary>{line.slice(0, MAX_DETAIL_LENGTH / 2).replace(/ [^ ]*$/, '')} …</summary>
+          {line}
+        </details>
+      ),
+    )}
+  </>
+);
+
+function FindingRow({ finding }: OfFinding) {
+  const { facts, findings } = usePage();
+  const { acceptedUntilMs, cause, check, sinceMs, text } = finding;
+  const causing = cause && findings.find((other) => other.check === cause.check && other.thing === cause.thing);
+  return (
+    <li>
+      <Mark look={lookOf(finding)} />
+      <div class="text">
+        <Link to={urlOfThing(facts, finding)}>{text}</Link> <Since atMs={sinceMs} />
+        {acceptedUntilMs !== undefined && <p class="soft">Accepted until {formatDay(acceptedUntilMs)}</p>}
+        {causing && (
+          <p class="soft">
+            Cause: <Link to={urlOfThing(facts, causing)}>{causing.text}</Link>
+          </p>
+        )}
+        <Details finding={finding} />
+      </div>
+      <div class="actions">
+        <RunbookLink check={check} />
+        <Accept finding={finding} />
+      </div>
+    </li>
+  );
+}
+
+const MAX_ROWS = 8;
+const MAX_COLLAPSED_ROWS = 60;
+
+/** One row for each finding. Those beyond the first few are collapsed. */
+export function FindingRows({ findings }: { readonly findings: readonly DatedFinding[] }) {
+  const list = (from: number, count: number) => (
+    <ul class="rows">
+      {findings.slice(from, from + count).map((finding) => (
+        <FindingRow finding={finding} />
+      ))}
+    </ul>
+  );
+  const omitted = findings.length - MAX_ROWS - MAX_COLLAPSED_ROWS;
+  return (
+    <>
+      {list(0, MAX_ROWS)}
+      {findings.length > MAX_ROWS && (
+        <details class="more">
+          <summary>{findings.length - MAX_ROWS} more</summary>
+          {list(MAX_ROWS, MAX_COLLAPSED_ROWS)}
+          {omitted > 0 && (
+            <p class="empty">
+              <Link to="api/verdict">The JSON</Link> has {omitted} more.
+            </p>
+          )}
+        </details>
+      )}
+    </>
+  );
+}
+
+/** A card with the findings that belong on a page. Nothing is rendered if there are none. */
+export function Faults({
+  of,
+  title = 'Faults',
+}: {
+  readonly of: (finding: DatedFinding) => boolean;
+  readonly title?: string;
+}) {
+  const findings = usePage().findings.filter(of);
+  if (findings.length === 0) return null;
+  return (
+    <Card title={title} id="faults">
+      <FindingRows findings={findings} />
+    </Card>
+  );
+}
+
+const MAX_NAMES = 24;
+
+/** The effects of an incident. The same fault of several things takes one row. */
+export function Effects({ findings }: { readonly findings: readonly DatedFinding[] }) {
+  const { facts } = usePage();
+  const groups = groupBy(findings, ({ check, key, plural, state }) =>
+    plural === undefined ? key : `${check} ${state} ${plural}`,
+  );
+  const link = (finding: DatedFinding, text: string) => <Link to={urlOfThing(facts, finding)}>{text}</Link>;
+  const rows = [...groups.values()].slice(0, MAX_COLLAPSED_ROWS).map((group) => {
+    const [first] = group as [DatedFinding];
+    const names = group.slice(0, MAX_NAMES).map((finding) => link(finding, finding.name));
+    const rest = group.length > MAX_NAMES && `${group.length - MAX_NAMES} more`;
+    return (
+      <li>
+        <Mark look={lookOf(first)} />
+        <div class="text">
+          {group.length === 1 ? link(first, first.text) : `${group.length} ${first.plural}`}
+          {group.length > 1 && <p class="soft">{joined([...names, rest], ', ')}</p>}
+        </div>
+        <Link class="soft" to={urlOf('runbooks', first.check)} aria-label={`Runbook of ${first.check}`}>
+          Runbook
+        </Link>
+      </li>
+    );
+  });
+  return (
+    <ul class="rows">
+      {rows}
+      {groups.size > rows.length && <li class="soft">and {groups.size - rows.length} more</li>}
+    </ul>
+  );
+}

@@ -1,0 +1,91 @@
+import type { ComponentChildren } from 'preact';
+import { rangeOf, useVisit } from '../context.ts';
+import type { Look } from '../looks.ts';
+import { changeQuery, type Dashboard, dashboardUrl, linksOf, relativeTo } from '../urls.ts';
+import { type Children, joined, Link, Mark } from './basics.tsx';
+
+interface HeadingProps extends Children {
+  readonly title: string;
+  readonly note?: string | undefined;
+  readonly look?: Look;
+  /** Short facts below the title. Absent ones are left out. */
+  readonly facts?: readonly ComponentChildren[];
+}
+
+/** The first line of a page. Its children are controls. */
+export const Heading = ({ children, facts = [], look, note, title }: HeadingProps) => (
+  <div class="heading">
+    {look && <Mark look={look} />}
+    <div class="text">
+      <h1>
+        {title}
+        {note && <span class="soft"> {note}</span>}
+      </h1>
+      {facts.some(Boolean) && <p>{joined(facts, ' · ')}</p>}
+    </div>
+    {children && <div class="controls">{children}</div>}
+  </div>
+);
+
+/** Selects the period of the graphs. Longer ones are in Grafana. */
+export function Ranges({ dashboard }: { readonly dashboard: Dashboard }) {
+  const visit = useVisit();
+  const range = rangeOf(visit);
+  const grafana = dashboardUrl(dashboard, linksOf(visit));
+  return (
+    <div class="choice">
+      <Link to={changeQuery(visit, { range: undefined })} aria-current={range === 'hour' ? 'true' : undefined}>
+        1 h
+      </Link>
+      <Link to={changeQuery(visit, { range: 'day' })} aria-current={range === 'day' ? 'true' : undefined}>
+        24 h
+      </Link>
+      {grafana && (
+        <a href={grafana} rel="noreferrer">
+          Grafana ↗
+        </a>
+      )}
+    </div>
+  );
+}
+
+interface Selection {
+  readonly name: string;
+  /** The text of the choice that selects everything. */
+  readonly all: string;
+  readonly values: readonly string[];
+}
+
+/** The filter of the tables of a page. The script applies it while the user types. */
+export function Filter({
+  hint,
+  selections = [],
+}: {
+  readonly hint: string;
+  readonly selections?: readonly Selection[];
+}) {
+  const visit = useVisit();
+  const { path, query } = visit;
+  const kept = [...query].filter(([name]) => name.endsWith('sort') || name === 'range');
+  return (
+    <form class="filter" action={relativeTo(visit, path)} aria-label="Filter" data-filter>
+      <input type="search" name="q" id="filter" value={query.get('q') ?? ''} placeholder={hint} aria-label={hint} />
+      {selections.map(({ all, name, values }) => (
+        <select name={name} id={`filter-${name}`} aria-label={name}>
+          <option value="">{all}</option>
+          {values.map((value) => (
+            <option selected={value === query.get(name)} value={value}>
+              {value}
+            </option>
+          ))}
+        </select>
+      ))}
+      {kept.map(([name, value]) => (
+        <input type="hidden" name={name} value={value} />
+      ))}
+      <button type="submit" class="button without-script">
+        Filter
+      </button>
+    </form>
+  );
+}

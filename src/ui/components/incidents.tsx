@@ -1,0 +1,100 @@
+import { affectsState, enumerate, plural } from '../../checks/finding.ts';
+import { countByKind } from '../../checks/things.ts';
+import { groupBy } from '../../engine/list-at.ts';
+import { describeIncident } from '../../verdict/describe.ts';
+import type { Incident } from '../../verdict/incidents.ts';
+import { usePage } from '../context.ts';
+import { lookOf } from '../looks.ts';
+import { urlOfThing } from '../urls.ts';
+import { Link, Since, State } from './basics.tsx';
+import { Accept, Details, Effects, FindingRows, RunbookLink } from './findings.tsx';
+
+/** An id that is stable and safe for any key, so that an update keeps a card and what is open in it. */
+const idOf = (key: string): string => `incident-${Buffer.from(key).toString('base64url')}`;
+
+/** @param group incidents with the same fault of different things */
+function IncidentCard({ group }: { readonly group: readonly Incident[] }) {
+  const { facts } = usePage();
+  const [first] = group as readonly [Incident];
+  const causes = group.map(({ cause }) => cause);
+  const effects = group.flatMap((incident) => incident.effects);
+  const { worstEffect } = describeIncident(causes, effects);
+  const look = lookOf(first);
+  return (
+    <article class={`card incident ${look}`} id={idOf(first.key)}>
+      <div class="summary">
+        <div class="text">
+          <h2>
+            <Link to={urlOfThing(facts, first.cause)}>
+              {group.length === 1 ? first.cause.text : describeIncident(causes, []).title}
+            </Link>
+          </h2>
+          <p>
+            <State look={look} /> <Since atMs={Math.min(...causes.slice(0, 1000).map(({ sinceMs }) => sinceMs))} />
+            {worstEffect && ` · ${worstEffect}`}
+          </p>
+          {group.length === 1 && <Details finding={first.cause} />}
+        </div>
+        <div class="actions">
+          <RunbookLink check={first.cause.check} />
+          {group.length === 1 && <Accept finding={first.cause} />}
+        </div>
+      </div>
+      {group.length > 1 && (
+        <details class="more">
+          <summary>Each of the {group.length} faults</summary>
+          <FindingRows findings={causes} />
+        </details>
+      )}
+      {effects.length > 0 && (
+        <details class="more">
+          <summary>
+            {plural(effects.length, 'effect')}: {enumerate(countByKind(effects.map(({ thing }) => thing)), 4)}
+          </summary>
+          <Effects findings={effects} />
+        </details>
+      )}
+    </article>
+  );
+}
+
+const MAX_CARDS = 6;
+
+/** A card for each incident, the worst first. */
+export function Incidents() {
+  const { incidents } = usePage().verdict;
+  const kindOf = ({ cause, key, state }: Incident) =>
+    cause.plural === undefined ? key : `${cause.check} ${state} ${cause.plural}`;
+  const groups = [...groupBy(incidents, kindOf).values()];
+  const rest = groups.slice(MAX_CARDS).flatMap((group) => group.map(({ cause }) => cause));
+  return (
+    <>
+      {groups.slice(0, MAX_CARDS).map((group) => (
+        <IncidentCard group={group} />
+      ))}
+      {rest.length > 0 && (
+        <details class="card more" id="more-faults">
+          <summary>{plural(rest.length, 'more fault')}</summary>
+          <FindingRows findings={rest} />
+        </details>
+      )}
+    </>
+  );
+}
+
+/** Accepted faults and information, which do not affect the state. */
+export function QuietFindings() {
+  const findings = usePage().findings.filter((finding) => !affectsState(finding));
+  if (findings.length === 0) return null;
+  const accepted = findings.filter(({ acceptedUntilMs }) => acceptedUntilMs !== undefined).length;
+  const counts = [
+    ...(accepted > 0 ? [plural(accepted, 'accepted fault')] : []),
+    ...(findings.length > accepted ? [plural(findings.length - accepted, 'note')] : []),
+  ];
+  return (
+    <details class="card more" id="notes">
+      <summary>{enumerate(counts)}</summary>
+      <FindingRows findings={findings} />
+    </details>
+  );
+}

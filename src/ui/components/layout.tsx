@@ -1,0 +1,162 @@
+import { version } from '../../version.ts';
+import { type Cluster, type Content, type Section, sections, useVisit, type Visit } from '../context.ts';
+import { formatDuration } from '../format.ts';
+import { isFine, type Look, lookOf, wordOf, worstLook } from '../looks.ts';
+import { changeQuery, relativeTo, sectionOfPart } from '../urls.ts';
+import { capitalized, joined, Link, Mark } from './basics.tsx';
+import { DemoBanner } from './demo-banner.tsx';
+
+const AUTO_REFRESH_SECONDS = 5;
+
+/** Whether nobody has read the targets for so long that the last result says nothing about the present. */
+export function isOutdated({ app, nowMs }: Visit, { atMs }: Cluster): boolean {
+  return nowMs - atMs > 60_000
+    ? app.views().some((view) => view.isOutdated)
+    : app.views().every((view) => view.isOutdated);
+}
+
+export const lookOfCluster = (visit: Visit, cluster: Cluster | undefined): Look =>
+  !cluster || isOutdated(visit, cluster) ? 'unknown' : lookOf(cluster.verdict);
+
+function lookOfSection(cluster: Cluster | undefined, section: Section): Look {
+  const parts = cluster?.verdict.parts.filter(({ part }) => sectionOfPart[part] === section) ?? [];
+  return worstLook(parts.map(lookOf));
+}
+
+interface LayoutProps {
+  readonly content: Content;
+  readonly cluster: Cluster | undefined;
+}
+
+function Head({ cluster, content }: LayoutProps) {
+  const visit = useVisit();
+  const look = lookOfCluster(visit, cluster);
+  const asset = (name: string) => relativeTo(visit, `assets/${name}`);
+  const names = [wordOf(look), content.title, visit.app.config.links.cluster, 'rackwatch'];
+  return (
+    <head>
+      <meta charset="utf-8" />
+      <meta name="viewport" content="width=device-width,initial-scale=1" />
+      {visit.query.has('follow') && <meta http-equiv="refresh" content={String(AUTO_REFRESH_SECONDS)} />}
+      <title>{names.filter(Boolean).join(' · ')}</title>
+      <link rel="icon" type="image/svg+xml" href={asset(`${look}.svg`)} />
+      <link rel="stylesheet" href={asset('style.css')} />
+      <script defer src={asset('idiomorph.js')} />
+      <script type="module" src={asset('browser/main.js')} />
+    </head>
+  );
+}
+
+function Header({ cluster, content }: LayoutProps) {
+  const visit = useVisit();
+  const name = visit.app.config.links.cluster;
+  return (
+    <header>
+      <Link to="" class="brand">
+        rackwatch{name && <span class="soft"> / {name}</span>}
+      </Link>
+      <nav id="sections" aria-label="Sections" data-live>
+        {sections.map((section) => {
+          const look = lookOfSection(cluster, section);
+          return (
+            <Link
+              to={section === 'overview' ? '' : section}
+              aria-current={section === content.section ? 'page' : undefined}
+            >
+              {capitalized(section)}
+              {!isFine(look) && <Mark look={look} />}
+            </Link>
+          );
+        })}
+      </nav>
+      <search>
+        <form action={relativeTo(visit, 'search')}>
+          <input
+            type="search"
+            name="q"
+            id="search"
+            placeholder="Find anything"
+            aria-label="Find by name or address"
+            autocomplete="off"
+          />
+          <kbd class="with-script">/</kbd>
+        </form>
+        <div id="suggestions" class="popup" hidden />
+      </search>
+    </header>
+  );
+}
+
+/** The script lets the age grow between updates. */
+export function Age({ atMs }: { readonly atMs: number }) {
+  const ageMs = Math.max(0, useVisit().nowMs - atMs);
+  return <span data-age={Math.round(ageMs)}>{formatDuration(ageMs)}</span>;
+}
+
+function Footer() {
+  const visit = useVisit();
+  const isFollowing = visit.query.has('follow');
+  const links = {
+    Monitoring: 'monitoring',
+    Runbooks: 'runbooks/README',
+    Metrics: 'metrics',
+    JSON: 'api/verdict',
+    Configuration: 'config',
+  };
+  return (
+    <footer>
+      {joined(
+        [
+          `rackwatch ${version}`,
+          ...Object.entries(links).map(([text, url]) => <Link to={url}>{text}</Link>),
+          <Link to={changeQuery(visit, { kiosk: '' })}>Kiosk</Link>,
+        ],
+        ' · ',
+      )}
+      <noscript>
+        {' · '}
+        <Link to={changeQuery(visit, { follow: isFollowing ? undefined : '' })}>
+          {isFollowing ? 'Stop' : 'Start'} auto-refresh
+        </Link>
+        {' · Times are in UTC.'}
+      </noscript>
+    </footer>
+  );
+}
+
+/** The part of a page that changes with each result. */
+export function Live({ cluster, content }: LayoutProps) {
+  const visit = useVisit();
+  return (
+    <>
+      {cluster && isOutdated(visit, cluster) && (
+        <p class="warning">
+          This is the state of <Age atMs={cluster.atMs} /> ago. Nothing has read the cluster since.
+        </p>
+      )}
+      {content.body}
+    </>
+  );
+}
+
+export function Layout(props: LayoutProps) {
+  const visit = useVisit();
+  const { demo } = visit.app;
+  const isKiosk = visit.query.has('kiosk');
+  return (
+    <html lang="en" class={isKiosk ? 'kiosk' : undefined}>
+      <Head {...props} />
+      <body data-root={relativeTo(visit, '')}>
+        {demo && <DemoBanner demo={demo} />}
+        {!isKiosk && <Header {...props} />}
+        <p id="disconnected" class="warning" role="alert" hidden>
+          No connection to rackwatch: this page is out of date.
+        </p>
+        <main id="live" data-live>
+          <Live {...props} />
+        </main>
+        {!isKiosk && <Footer />}
+      </body>
+    </html>
+  );
+}

@@ -1,0 +1,103 @@
+import { type ThingKind, thingId } from '../../checks/things.ts';
+import { cutOf, type Path, type PathFaults, type Step, type StepKind, type StepState } from '../../model/paths/path.ts';
+import { type Page, usePage } from '../context.ts';
+import { type Look, lookOf } from '../looks.ts';
+import { urlOf } from '../urls.ts';
+import { Card, Link, Mark, State } from './basics.tsx';
+
+const kinds: Readonly<Record<StepKind, readonly [title: string, page: (keys: readonly string[]) => string]>> = {
+  server: ['server', (keys) => urlOf('servers', ...keys)],
+  port: ['port', () => ''],
+  network: ['network', (keys) => urlOf('networks', ...keys)],
+  tunnel: ['tunnel', () => 'network'],
+  gateway: ['gateway', ([member]) => (member ? urlOf('servers', member) : 'network')],
+  uplink: ['uplink', ([member]) => (member ? `${urlOf('servers', member)}#links` : '')],
+  switch: ['switch', ([name = '']) => urlOf('switches', name)],
+  route: ['return route', () => 'network#routers'],
+  providers: ['providers', () => 'network#routers'],
+  pool: ['pool', (keys) => urlOf('pools', ...keys)],
+  monitors: ['monitors', () => 'storage#daemons'],
+  cephPool: ['Ceph pool', ([name]) => (name ? urlOf('ceph-pools', name) : '')],
+  osds: ['OSDs', () => 'storage#osds'],
+};
+
+const stepLooks: Readonly<Record<StepState, Look>> = {
+  up: 'ok',
+  degraded: 'degraded',
+  down: 'broken',
+  idle: 'off',
+  unknown: 'unknown',
+};
+
+/** Gives the model of paths the findings that it asks for. An accepted fault still cuts a path. */
+export function faultsForPaths({ findings }: Page, instance = ''): PathFaults {
+  const worstOf = (matching: typeof findings) => matching.find(({ state }) => state === 'broken') ?? matching[0];
+  const faults = findings.filter(({ state }) => state === 'broken' || state === 'degraded');
+  const outages = faults.filter(({ part, state }) => part === 'storage' && state === 'broken');
+  return {
+    about: (kind: ThingKind, ...keys) => worstOf(faults.filter(({ thing }) => thing === thingId(kind, ...keys))),
+    ofStorage: outages.find(({ affects }) => affects?.some(({ thing }) => thing === instance)),
+  };
+}
+
+function StepBox({
+  isBeyondCut,
+  isCut,
+  step,
+}: {
+  readonly step: Step;
+  readonly isCut: boolean;
+  readonly isBeyondCut: boolean;
+}) {
+  const { findings } = usePage();
+  const [title, pageOf] = kinds[step.kind];
+  const url = pageOf(step.keys ?? []);
+  const absence = step.kind === 'server' && findings.find(({ thing }) => thing === thingId('server', step.name));
+  const isPlanned = absence && lookOf(absence) === 'maintenance';
+  const look = isPlanned ? 'maintenance' : stepLooks[step.state];
+  const content = (
+    <>
+      <small>{title}</small>
+      <b>
+        <Mark look={look} />
+        {step.name}
+      </b>
+      <small>{step.status}</small>
+    </>
+  );
+  return (
+    <li class={`${look}${isCut ? ' cut' : ''}${isBeyondCut ? ' beyond' : ''}`} title={step.fault}>
+      {url === '' ? <span>{content}</span> : <Link to={url}>{content}</Link>}
+    </li>
+  );
+}
+
+function summarize(path: Path) {
+  const cut = cutOf(path);
+  const weak = path.steps.find(({ state }) => state === 'degraded');
+  const unknown = path.steps.find(({ state }) => state === 'unknown');
+  const describe = ({ fault, kind, name, status }: Step) => `the ${kinds[kind][0]}: ${fault ?? `${name}, ${status}`}`;
+  if (cut) return <State look="broken">Cut at {describe(cut)}</State>;
+  if (path.steps.some(({ state }) => state === 'idle')) return <State look="off">Not in use</State>;
+  if (weak) return <State look="degraded">Weak at {describe(weak)}</State>;
+  if (unknown) return <State look="unknown">Not verified at the {kinds[unknown.kind][0]}</State>;
+  return <State look="ok">No link is cut</State>;
+}
+
+/** A card for each path, link by link, with the place at which it is cut. */
+export const Paths = ({ paths, title }: { readonly title: string; readonly paths: readonly Path[] }) => (
+  <>
+    {paths.map((path) => {
+      const cutIndex = path.steps.findIndex(({ state }) => state === 'down');
+      return (
+        <Card title={paths.length > 1 ? `${title}: ${path.name}` : title} aside={summarize(path)}>
+          <ol class="path">
+            {path.steps.map((step, index) => (
+              <StepBox step={step} isCut={index === cutIndex} isBeyondCut={cutIndex >= 0 && index > cutIndex} />
+            ))}
+          </ol>
+        </Card>
+      );
+    })}
+  </>
+);

@@ -1,0 +1,161 @@
+import type { ComponentChildren } from 'preact';
+import { useVisit, type Visit } from '../context.ts';
+import { formatCount } from '../format.ts';
+import { changeQuery } from '../urls.ts';
+import { Card, Link, Unknown } from './basics.tsx';
+
+export interface Column<Row> {
+  /** Also names the column in the parameter `sort`. */
+  readonly title: string;
+  /** What the column is sorted by. It is left out if no row has a value. */
+  readonly value: (row: Row) => number | string | undefined;
+  /** By default, the value. */
+  readonly cell?: (row: Row) => ComponentChildren;
+  /** `number` is aligned to the right. It and `graph` are first sorted from high to low. `prose` wraps. */
+  readonly kind?: 'number' | 'graph' | 'text' | 'prose';
+  /** Only shown on wide screens. */
+  readonly isExtra?: boolean;
+  readonly help?: string;
+}
+
+interface TableProps<Row> {
+  readonly title: string;
+  readonly rows: readonly Row[];
+  readonly columns: readonly Column<Row>[];
+  /** Prefix of its parameters. The main table of a page has none. */
+  readonly id?: string;
+  /** The text in which the filter of the page searches. */
+  readonly textOf?: (row: Row) => string;
+  /** The page has this title already. */
+  readonly hidesTitle?: boolean;
+  /** Shows only this many rows, without controls. */
+  readonly limit?: number;
+  readonly aside?: ComponentChildren;
+}
+
+const PAGE_SIZE = 50;
+
+export const searchWords = ({ query }: Visit): readonly string[] =>
+  (query.get('q') ?? '').toLowerCase().split(/\s+/).filter(Boolean);
+
+export function containsAll(text: string, words: readonly string[]): boolean {
+  const lower = text.toLowerCase();
+  return words.every((word) => lower.includes(word));
+}
+
+/** A card with a table. Its filter, order and page are in the address. Nothing is rendered without rows. */
+export function Table<Row>({ aside, hidesTitle, id = '', limit, textOf, title, ...table }: TableProps<Row>) {
+  const visit = useVisit();
+  if (table.rows.length === 0) return null;
+  const words = searchWords(visit);
+  const matching =
+    textOf && words.length > 0 ? table.rows.filter((row) => containsAll(textOf(row), words)) : table.rows;
+  const columns = table.columns.filter(({ value }) => table.rows.some((row) => value(row) !== undefined));
+  const controls = controlsOf(visit, id);
+  const sorted = limit === undefined ? sortRows(matching, columns, controls.order) : matching;
+  const first = limit === undefined ? controls.firstRow(sorted.length) : 0;
+  const content = (
+    <>
+      <div class="scroll">
+        <table aria-label={title}>
+          <thead>
+            <tr>{columns.map((column) => headerCell(column, limit === undefined ? controls : undefined))}</tr>
+          </thead>
+          <tbody>{sorted.slice(first, first + (limit ?? PAGE_SIZE)).map((row) => bodyRow(row, columns))}</tbody>
+        </table>
+      </div>
+      {sorted.length === 0 && <p class="empty">Nothing matches the filter.</p>}
+      {limit === undefined && sorted.length > PAGE_SIZE && pager(controls, first, sorted.length)}
+    </>
+  );
+  if (hidesTitle) return <div class="card">{content}</div>;
+  return (
+    <Card title={title} id={id || undefined} aside={aside}>
+      {content}
+    </Card>
+  );
+}
+
+/** The parameters of one table, and the addresses that change them. */
+function controlsOf(visit: Visit, id: string) {
+  const [sort, page, anchor] = id === '' ? ['sort', 'page', ''] : [`${id}-sort`, `${id}-page`, `#${id}`];
+  return {
+    /** The key of a column, with `-` for a descending order. */
+    order: visit.query.get(sort) ?? '',
+    firstRow(count: number): number {
+      const wanted = Number.parseInt(visit.query.get(page) ?? '', 10) || 1;
+      return PAGE_SIZE * Math.max(0, Math.min(wanted, Math.ceil(count / PAGE_SIZE)) - 1);
+    },
+    sortUrl: (order: string) => changeQuery(visit, { [sort]: order, [page]: undefined }) + anchor,
+    pageUrl: (firstRow: number) => changeQuery(visit, { [page]: String(firstRow / PAGE_SIZE + 1) }) + anchor,
+  };
+}
+type Controls = ReturnType<typeof controlsOf>;
+
+const keyOf = ({ title }: { readonly title: string }): string =>
+  title.toLowerCase().replaceAll(/\W+/g, '-').replace(/-$/, '');
+
+/** Sorts `web2` before `web10`. */
+export const naturalKey = (text: string): string =>
+  text.toLowerCase().replaceAll(/\d+/g, (digits) => digits.padStart(8, '0'));
+
+/** Rows without a value come last in both directions. */
+function sortRows<Row>(rows: readonly Row[], columns: readonly Column<Row>[], order: string): readonly Row[] {
+  const column = columns.find((candidate) => keyOf(candidate) === order.replace(/^-/, ''));
+  if (!column) return rows;
+  const sign = order.startsWith('-') ? -1 : 1;
+  const known: { readonly row: Row; readonly key: number | string }[] = [];
+  const unknown: Row[] = [];
+  for (const row of rows) {
+    const value = column.value(row);
+    if (value === undefined) unknown.push(row);
+    else known.push({ row, key: typeof value === 'string' ? naturalKey(value) : value });
+  }
+  known.sort((a, b) => (a.key < b.key ? -sign : a.key > b.key ? sign : 0));
+  return known.map(({ row }) => row).concat(unknown);
+}
+
+const classOf = ({ isExtra, kind }: Pick<Column<never>, 'isExtra' | 'kind'>): string | undefined =>
+  isExtra ? `${kind ?? ''} extra`.trim() : kind;
+
+function headerCell<Row>(column: Column<Row>, controls: Controls | undefined) {
+  const [ascending, descending] = [keyOf(column), `-${keyOf(column)}`];
+  const direction =
+    controls?.order === ascending ? 'ascending' : controls?.order === descending ? 'descending' : undefined;
+  const isDescendingNext = direction ? direction === 'ascending' : column.kind === 'number' || column.kind === 'graph';
+  return (
+    <th scope="col" class={classOf(column)} title={column.help} aria-sort={direction}>
+      {controls ? (
+        <Link to={controls.sortUrl(isDescendingNext ? descending : ascending)}>{column.title}</Link>
+      ) : (
+        column.title
+      )}
+    </th>
+  );
+}
+
+const bodyRow = <Row,>(row: Row, columns: readonly Column<Row>[]) => (
+  <tr>
+    {columns.map((column) => (
+      <td class={classOf(column)}>{(column.cell ?? column.value)(row) ?? <Unknown />}</td>
+    ))}
+  </tr>
+);
+
+const pager = ({ pageUrl }: Controls, first: number, count: number) => (
+  <div class="pager">
+    <span class="soft">
+      {formatCount(first + 1)} to {formatCount(Math.min(count, first + PAGE_SIZE))} of {formatCount(count)}
+    </span>
+    {first > 0 && (
+      <Link class="button" to={pageUrl(first - PAGE_SIZE)}>
+        Previous
+      </Link>
+    )}
+    {first + PAGE_SIZE < count && (
+      <Link class="button" to={pageUrl(first + PAGE_SIZE)}>
+        Next
+      </Link>
+    )}
+  </div>
+);

@@ -1,0 +1,122 @@
+import { plural } from '../../checks/finding.ts';
+import { hostsByMember } from '../../model/index-of-members.ts';
+import { type Measure, units, WHOLE } from '../../usage/measures.ts';
+import { type Page, usePage } from '../context.ts';
+import { formatCount, formatValue, splitValue } from '../format.ts';
+import { Link, Unknown } from './basics.tsx';
+import { readLine } from './chart.tsx';
+import { sparkline } from './sparkline.tsx';
+
+interface Tile {
+  readonly title: string;
+  readonly measure: Measure;
+  readonly url: string;
+  /** Follows the unit. */
+  readonly suffix?: string;
+  /** The second line. */
+  readonly describe: (page: Page, value: number) => string;
+  /** The value at the top of its graph. */
+  readonly limit?: (page: Page) => number | undefined;
+  /** The measure whose values it adds up. */
+  readonly summand?: Measure;
+}
+
+/** The hosts for which a value is known. */
+const hostsWith = ({ facts, usage }: Page, measure: Measure) =>
+  [...hostsByMember(facts).values()].filter(({ member }) => usage.now(measure, member) !== undefined);
+
+const sumOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0);
+
+function describeOther(page: Page, measure: Measure, describe: (text: string, value: number) => string): string {
+  const { current } = readLine(page, [measure, WHOLE]);
+  return current === undefined ? '' : describe(formatValue(units[measure], current), current);
+}
+
+const memoryOf = (page: Page): number => sumOf(hostsWith(page, 'serverMemory').map((host) => host.memoryTotalBytes));
+
+const tiles: readonly Tile[] = [
+  {
+    title: 'CPU',
+    measure: 'totalCpu',
+    summand: 'serverCpu',
+    limit: () => 1,
+    url: 'servers',
+    describe(page, ratio) {
+      const cores = sumOf(hostsWith(page, 'serverCpu').map(({ cpus }) => cpus));
+      return `${formatValue('cores', ratio * cores)} of ${plural(cores, 'core')}`;
+    },
+  },
+  {
+    title: 'Memory',
+    measure: 'totalMemory',
+    summand: 'serverMemory',
+    url: 'servers',
+    describe: (page) => `of ${formatValue('bytes', memoryOf(page))}`,
+    limit: memoryOf,
+  },
+  {
+    title: 'WAN',
+    measure: 'wanReceive',
+    suffix: 'in',
+    url: 'network',
+    describe: (page) => describeOther(page, 'wanSend', (text) => `${text} out`),
+  },
+  {
+    title: 'Ceph used',
+    measure: 'osdUsed',
+    limit: ({ usage }) => usage.now('osdSize', WHOLE),
+    url: 'storage',
+    describe: (page) => describeOther(page, 'osdSize', (text) => `of ${text}`),
+  },
+  {
+    title: 'Ceph latency',
+    measure: 'osdLatency',
+    url: 'storage',
+    describe: (page) => describeOther(page, 'osdOperations', (_, rate) => `${formatCount(rate)} IOPS`),
+  },
+  {
+    title: 'Power',
+    measure: 'totalPower',
+    summand: 'serverPower',
+    url: 'servers',
+    describe: (_, watts) => `${formatValue('number', (watts * 24) / 1000)} kWh a day`,
+  },
+  {
+    title: 'Hottest sensor',
+    measure: 'totalTemperature',
+    limit: () => 100,
+    url: 'servers?sort=-hottest',
+    describe: ({ usage }) => `in ${usage.top('serverTemperature', 1)[0] ?? 'a server'}`,
+  },
+];
+
+function describeTile(page: Page, { describe, summand }: Tile, value: number, isPartial: boolean): string {
+  if (!isPartial) return describe(page, value);
+  if (!summand) return `${describe(page, value)}, incomplete`;
+  const known = [...page.usage.ids(summand)].filter((id) => page.usage.now(summand, id) !== undefined);
+  return `only ${plural(known.length, 'server')}`;
+}
+
+/** The main values of the cluster. Those that no source reports are left out. */
+export function Tiles() {
+  const page = usePage();
+  const shown = tiles.flatMap((tile) => {
+    const { current, isPartial, traces } = readLine(page, [tile.measure, WHOLE]);
+    if (!traces.some(Boolean)) return [];
+    const [number, symbol] = current === undefined ? [] : splitValue(units[tile.measure], current);
+    return (
+      <Link to={tile.url} class="card tile">
+        <span class="soft">{tile.title}</span>
+        <strong>
+          {number ?? <Unknown reason="not known at present" />}{' '}
+          <small>{symbol && `${symbol} ${tile.suffix ?? ''}`}</small>
+        </strong>
+        <span class="soft">
+          {current === undefined ? 'not known at present' : describeTile(page, tile, current, isPartial)}
+        </span>
+        {sparkline(traces, tile.limit?.(page))}
+      </Link>
+    );
+  });
+  return shown.length === 0 ? null : <div class="tiles">{shown}</div>;
+}

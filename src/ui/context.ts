@@ -1,0 +1,93 @@
+import { type ComponentChildren, createContext } from 'preact';
+import { useContext } from 'preact/hooks';
+import type { App } from '../app.ts';
+import type { DatedFinding } from '../checks/finding.ts';
+import type { FactsView } from '../engine/insight.ts';
+import type { FiringAlert } from '../protocols/prometheus/api.ts';
+import type { RangeName } from '../usage/ring.ts';
+import type { Usage } from '../usage/usage.ts';
+import type { HistoryScope, Span } from '../verdict/history.ts';
+import type { AnswersByMember } from '../verdict/reboot-answers.ts';
+import type { Result } from '../verdict/records.ts';
+import { causesFirst, findingsOf, type Verdict } from '../verdict/verdict.ts';
+import { indexLooks, type LookOfThing } from './looks.ts';
+
+/** Data from Prometheus and Alertmanager, if their addresses are configured. */
+export interface MonitoringData {
+  /** States of the last 24 hours, including the time before this process was started. */
+  readonly history?: ReadonlyMap<HistoryScope, readonly Span[]>;
+  readonly alerts?: readonly FiringAlert[];
+}
+
+/** A request for a page. */
+export interface Visit {
+  readonly app: Pick<App, 'assessment' | 'config' | 'configFile' | 'dashboards' | 'demo' | 'views'>;
+  /** Without the leading slash: `servers/abydos`. */
+  readonly path: string;
+  readonly query: URLSearchParams;
+  readonly params: Readonly<Record<string, string | undefined>>;
+  readonly nowMs: number;
+  readonly monitoring: MonitoringData;
+  /** Absent for pages that do not show them, and while they are being computed. */
+  readonly reboots?: AnswersByMember | undefined;
+  /** Set if the pages may accept faults. Their forms send it back. */
+  readonly acceptToken?: string | undefined;
+}
+
+/** The last result, prepared for the pages. */
+export interface Cluster {
+  readonly result: Result;
+  readonly facts: FactsView;
+  readonly verdict: Verdict;
+  /** Causes first. */
+  readonly findings: readonly DatedFinding[];
+  readonly lookOf: LookOfThing;
+  readonly usage: Usage;
+  /** The time of the result, at which graphs end. */
+  readonly atMs: number;
+}
+
+export interface Page extends Visit, Cluster {}
+
+export const sections = ['overview', 'servers', 'instances', 'storage', 'network', 'services', 'history'] as const;
+export type Section = (typeof sections)[number];
+
+export interface Content {
+  readonly title: string;
+  readonly section?: Section;
+  readonly body: ComponentChildren;
+}
+
+/** Returns undefined if the thing in the address does not exist. */
+export type View = (page: Page) => Content | undefined;
+
+const clusters = new WeakMap<Result, Cluster>();
+
+export function clusterOf({ app }: Pick<Visit, 'app'>): Cluster | undefined {
+  const { latest: result, usage } = app.assessment.records;
+  if (!result) return undefined;
+  const known = clusters.get(result);
+  if (known) return known;
+  const { input, verdict } = result;
+  const findings = findingsOf(verdict).toSorted(causesFirst);
+  const cluster = {
+    result,
+    facts: input.facts,
+    verdict,
+    findings,
+    lookOf: indexLooks(findings),
+    usage,
+    atMs: input.nowMs,
+  };
+  clusters.set(result, cluster);
+  return cluster;
+}
+
+export const VisitContext = createContext<Visit | Page | undefined>(undefined);
+
+export const useVisit = (): Visit => useContext(VisitContext) as Visit;
+
+/** Only below a `View`, which is not rendered before the first result. */
+export const usePage = (): Page => useContext(VisitContext) as Page;
+
+export const rangeOf = ({ query }: Visit): RangeName => (query.get('range') === 'day' ? 'day' : 'hour');

@@ -1,0 +1,148 @@
+import { plural } from '../../checks/finding.ts';
+import { instanceId } from '../../checks/ids.ts';
+import { thingId } from '../../checks/things.ts';
+import { isRunning, viewCluster } from '../../model/cluster-view.ts';
+import { instanceName } from '../../model/index-of-instances.ts';
+import { pathsToDisks } from '../../model/paths/to-disks.ts';
+import { pathsToInternet } from '../../model/paths/to-internet.ts';
+import type { InstanceFacts } from '../../sources/lxd/facts.ts';
+import { Alerts } from '../components/alerts.tsx';
+import { Empty, Link } from '../components/basics.tsx';
+import { Chart, Charts, trafficLines } from '../components/chart.tsx';
+import { Faults } from '../components/findings.tsx';
+import { Filter, Heading, Ranges } from '../components/heading.tsx';
+import { faultsForPaths, Paths } from '../components/path.tsx';
+import { Table } from '../components/table.tsx';
+import type { Page, View } from '../context.ts';
+import { formatCount, formatDuration, formatValue } from '../format.ts';
+import { isAbout } from '../looks.ts';
+import {
+  addressesOfInstance,
+  faultyFirst,
+  instanceColumns,
+  instanceRows,
+  instanceStatus,
+  textOfInstance,
+} from '../tables/instances.tsx';
+import { programRows, serviceColumns } from '../tables/services.tsx';
+import { urlOf } from '../urls.ts';
+
+export const instances: View = (page) => {
+  const all = instanceRows(page);
+  const [projects, members] = [new Set<string>(), new Set<string>()];
+  let running = 0;
+  for (const { instance } of all) {
+    projects.add(instance.project);
+    members.add(instance.member);
+    if (isRunning(instance)) running++;
+  }
+  const [project, member] = [page.query.get('project'), page.query.get('server')];
+  const rows = all.filter(
+    ({ instance }) => (!project || instance.project === project) && (!member || instance.member === member),
+  );
+  const selections = [
+    { name: 'project', all: 'All projects', values: [...projects].sort() },
+    { name: 'server', all: 'All servers', values: [...members].sort() },
+  ];
+  const body = (
+    <>
+      <Heading title="Instances" note={`${formatCount(running)} of ${formatCount(all.length)} running`}>
+        <Filter hint="Name or address" selections={selections.filter(({ values }) => values.length > 1)} />
+      </Heading>
+      {rows.length === 0 && (
+        <Empty>{all.length === 0 ? 'No source reports an instance.' : 'Nothing matches the filter.'}</Empty>
+      )}
+      <Table
+        title="Instances"
+        hidesTitle
+        rows={faultyFirst(page, rows)}
+        columns={Object.values(instanceColumns(page))}
+        textOf={textOfInstance}
+      />
+    </>
+  );
+  return { title: 'Instances', section: 'instances', body };
+};
+
+function describeInstance(page: Page, instance: InstanceFacts) {
+  const { evacuateOrigin, kind, lastUsedAt, member } = instance;
+  const id = instanceName(instance);
+  const [used, size] = [page.usage.now('instanceDiskUsed', id), page.usage.now('instanceDiskSize', id)];
+  const { word } = instanceStatus(page, instance);
+  const uptime = word === 'running' && lastUsedAt ? ` for ${formatDuration(page.atMs - 1000 * lastUsedAt)}` : '';
+  return [
+    kind === 'container' ? 'Container' : 'Virtual machine',
+    [word, uptime, ' on ', <Link to={urlOf('servers', member)}>{member}</Link>],
+    evacuateOrigin !== undefined && evacuateOrigin !== member && `evacuated from ${evacuateOrigin}`,
+    addressesOfInstance(instance).slice(0, 4).join(', '),
+    used !== undefined && size !== undefined && `disk ${formatValue('bytes', used)} of ${formatValue('bytes', size)}`,
+  ];
+}
+
+function instanceCharts(instance: InstanceFacts) {
+  const { cpuLimit, memoryLimitBytes } = instance;
+  const id = instanceName(instance);
+  return (
+    <Charts>
+      <Chart
+        title="CPU"
+        lines={[['instanceCpu', id]]}
+        limit={cpuLimit}
+        note={cpuLimit ? `of ${plural(cpuLimit, 'core')}` : 'cores'}
+      />
+      <Chart
+        title="Memory"
+        lines={[['instanceMemory', id]]}
+        limit={memoryLimitBytes}
+        note={memoryLimitBytes ? `of ${formatValue('bytes', memoryLimitBytes)}` : undefined}
+      />
+      <Chart title="Network" lines={trafficLines('instance', id)} />
+      <Chart
+        title="Disk"
+        lines={[
+          ['instanceRead', id, 'read'],
+          ['instanceWrite', id, 'write'],
+        ]}
+      />
+      <Chart title="Disk latency" lines={[['instanceLatency', id]]} />
+    </Charts>
+  );
+}
+
+export const instance: View = (page) => {
+  const { facts, params } = page;
+  const found = viewCluster(facts).instances?.find(
+    ({ name, project }) => name === params['name'] && project === params['project'],
+  );
+  if (!found) return undefined;
+  const { name, project } = found;
+  const id = instanceId(found);
+  const faults = faultsForPaths(page, id);
+  const programs = programRows(page).filter(({ service }) => service.name === name && service.project === project);
+  const body = (
+    <>
+      <Heading
+        look={instanceStatus(page, found).look}
+        title={name}
+        note={project}
+        facts={describeInstance(page, found)}
+      >
+        <Ranges dashboard={{ kind: 'instance', variables: { project, name } }} />
+      </Heading>
+      <Faults
+        of={(finding) =>
+          isAbout(finding, id) ||
+          isAbout(finding, thingId('nic', project, name)) ||
+          (finding.part === 'services' && finding.thing.endsWith(`.${project}.${name}`)) ||
+          finding.affects?.some(({ thing }) => thing === id) === true
+        }
+      />
+      <Alerts labels={{ project, name }} />
+      <Paths title="Path to the internet" paths={pathsToInternet(facts, found, faults)} />
+      <Paths title="Path to the disks" paths={pathsToDisks(facts, found, faults)} />
+      {instanceCharts(found)}
+      <Table id="programs" title="Programs" rows={programs} columns={serviceColumns(page)} />
+    </>
+  );
+  return { title: instanceName(found), section: 'instances', body };
+};

@@ -1,0 +1,171 @@
+import { plural } from '../../checks/finding.ts';
+import { pathOfNetwork } from '../../model/paths/to-internet.ts';
+import { WHOLE } from '../../usage/measures.ts';
+import { Empty, Link } from '../components/basics.tsx';
+import { Chart, Charts, trafficLines } from '../components/chart.tsx';
+import { Faults } from '../components/findings.tsx';
+import { Filter, Heading, Ranges } from '../components/heading.tsx';
+import { faultsForPaths, Paths } from '../components/path.tsx';
+import { Table } from '../components/table.tsx';
+import type { View } from '../context.ts';
+import { isAbout } from '../looks.ts';
+import { networkItems } from '../rack/network-items.ts';
+import { virtualRouterItem } from '../rack/router-cards.ts';
+import { componentItem } from '../rack/switch-cards.ts';
+import {
+  portColumns,
+  portRows,
+  routerColumns,
+  routerRows,
+  sessionColumns,
+  sessionRows,
+  switchColumns,
+  switchRows,
+} from '../tables/devices.tsx';
+import { InstancesOf, instanceRows } from '../tables/instances.tsx';
+import { ItemTable } from '../tables/items.tsx';
+import {
+  linkColumns,
+  linkRows,
+  networkColumns,
+  networkRows,
+  networksOf,
+  subnetsOf,
+  textOfNetwork,
+  thingsOfNetwork,
+} from '../tables/network.tsx';
+import { instanceUrl } from '../urls.ts';
+
+export const networks: View = (page) => {
+  const [rows, routers, switches, links] = [networkRows(page), routerRows(page), switchRows(page), linkRows(page)];
+  const ovn = networkItems(page.facts, page.app.assessment.serverMembers).filter(({ item }) => item.kind !== 'gateway');
+  const body = (
+    <>
+      <Heading title="Network" note={plural(rows.length, 'network')}>
+        <Filter hint="Name or address" />
+        <Ranges dashboard={{ kind: 'link' }} />
+      </Heading>
+      <Faults of={({ part }) => part === 'network' || part === 'routing'} />
+      {[rows, routers, switches, links, ovn].every(({ length }) => length === 0) && (
+        <Empty>No source reports a network.</Empty>
+      )}
+      <Charts>
+        <Chart title="WAN traffic" lines={trafficLines('wan', WHOLE)} />
+      </Charts>
+      <Table title="Networks" rows={rows} columns={networkColumns(page)} textOf={textOfNetwork} />
+      <Table id="routers" title="Routers" rows={routers} columns={routerColumns(page)} textOf={({ id }) => id} />
+      <Table id="switches" title="Switches" rows={switches} columns={switchColumns(page)} textOf={({ id }) => id} />
+      <Table
+        id="links"
+        title="Links of the servers"
+        rows={links}
+        columns={linkColumns(page)}
+        textOf={({ id, link }) => [id, link.role, ...(link.addresses ?? [])].join(' ')}
+      />
+      <ItemTable id="ovn" title="OVN" items={ovn} />
+    </>
+  );
+  return { title: 'Network', section: 'network', body };
+};
+
+export const network: View = (page) => {
+  const row = networkRows(page).find(({ id }) => id === `${page.params['project']}/${page.params['name']}`);
+  if (!row) return undefined;
+  const { gateway, id, network: facts, status } = row;
+  const listeners = [...facts.forwards, ...facts.loadBalancers].map(({ address }) => address);
+  const description = [
+    facts.kind,
+    subnetsOf(facts).join(', '),
+    facts.uplink && `uplink ${facts.uplink}`,
+    listeners.length > 0 && `listens on ${listeners.slice(0, 6).join(', ')}`,
+    gateway && `${gateway.network} in OVN`,
+  ];
+  const paths =
+    facts.kind === 'ovn' ? [{ name: id, steps: pathOfNetwork(page.facts, facts, faultsForPaths(page)) }] : [];
+  const body = (
+    <>
+      <Heading look={status.look} title={facts.name} note={facts.project} facts={description}>
+        <Ranges dashboard={gateway ? { kind: 'gateway', variables: { network: gateway.network } } : { kind: 'link' }} />
+      </Heading>
+      <Faults of={(finding) => thingsOfNetwork(row).some((thing) => isAbout(finding, thing))} />
+      <Paths title="Path to the internet" paths={paths} />
+      <Charts>
+        <Chart title="Traffic of its instances" lines={trafficLines('network', id)} />
+      </Charts>
+      <InstancesOf that={(instance) => networksOf(page.facts, instance).includes(id)} />
+    </>
+  );
+  return { title: id, section: 'network', body };
+};
+
+export const router: View = (page) => {
+  const row = routerRows(page).find(({ id }) => id === page.params['name']);
+  if (!row) return undefined;
+  const { facts, id, status } = row;
+  const [namesake, other] = instanceRows(page).filter(({ instance }) => instance.name === id);
+  const description = [
+    status.word,
+    facts.version && `FRR ${facts.version}`,
+    facts.daemons?.map(({ name, up }) => (up ? name : `${name} (down)`)).join(', '),
+    namesake && !other && ['instance ', <Link to={instanceUrl(namesake.instance)}>{namesake.id}</Link>],
+  ];
+  const virtualRouters = (facts.vrrp ?? []).map((one) => ({ item: virtualRouterItem(one, id, ''), member: '' }));
+  const body = (
+    <>
+      <Heading look={status.look} title={id} note="router" facts={description}>
+        <Ranges dashboard={{ kind: 'router', variables: { router: id } }} />
+      </Heading>
+      <Faults of={row.isAbout} />
+      <Charts>
+        <Chart
+          title="Established sessions"
+          lines={[['routerSessions', id]]}
+          note={facts.peers && `of ${facts.peers.length}`}
+        />
+        <Chart title="Routes" lines={[['routerRoutes', id]]} />
+      </Charts>
+      <Table title="BGP sessions" rows={sessionRows(row)} columns={sessionColumns(page)} />
+      <ItemTable id="vrrp" title="VRRP" items={virtualRouters} />
+    </>
+  );
+  return { title: id, section: 'network', body };
+};
+
+/** The ports with a role that is worth a graph. */
+const MAX_PORT_CHARTS = 4;
+
+export const networkSwitch: View = (page) => {
+  const row = switchRows(page).find(({ id }) => id === page.params['name']);
+  if (!row) return undefined;
+  const { facts, id, status } = row;
+  const ports = portRows(page, row);
+  const components = (facts.components ?? []).filter(({ health }) => health !== 'absent');
+  const outer = ports.filter(({ port }) => port.role === 'wan' || port.role === 'uplink').slice(0, MAX_PORT_CHARTS);
+  const upCount = ports.filter(({ port }) => port.isUp).length;
+  const body = (
+    <>
+      <Heading
+        look={status.look}
+        title={id}
+        note="switch"
+        facts={[status.word, facts.ports && `${upCount} of ${ports.length} ports up`]}
+      >
+        <Ranges dashboard={{ kind: 'port', variables: { switch: id } }} />
+      </Heading>
+      <Faults of={row.isAbout} />
+      <Charts>
+        {outer.map(({ id: portKey, port }) => (
+          <Chart title={port.ifAlias || port.ifName} lines={trafficLines('port', portKey)} />
+        ))}
+        <Chart title="CPU" lines={[['switchCpu', id]]} />
+      </Charts>
+      <Table title="Ports" rows={ports} columns={portColumns(page)} />
+      <ItemTable
+        id="components"
+        title="Components"
+        items={components.map((one) => ({ item: componentItem(one, id), member: '' }))}
+      />
+    </>
+  );
+  return { title: id, section: 'network', body };
+};

@@ -1,0 +1,117 @@
+import { plural } from '../../checks/finding.ts';
+import { viewCluster } from '../../model/cluster-view.ts';
+import { instanceName } from '../../model/index-of-instances.ts';
+import { toleratedFailures } from '../../model/redundancy/row.ts';
+import { Alerts } from '../components/alerts.tsx';
+import { Link, More, Since } from '../components/basics.tsx';
+import { Chart, Charts, trafficLines } from '../components/chart.tsx';
+import { usageColumn } from '../components/columns.tsx';
+import { Heading, Ranges } from '../components/heading.tsx';
+import { Incidents, QuietFindings } from '../components/incidents.tsx';
+import { Age, isOutdated, lookOfCluster } from '../components/layout.tsx';
+import { Table } from '../components/table.tsx';
+import { Tiles } from '../components/tiles.tsx';
+import type { Page, View } from '../context.ts';
+import { formatCount } from '../format.ts';
+import { lookOf, rankOfLook, wordOf } from '../looks.ts';
+import { type InstanceRow, instanceColumns, toInstanceRow } from '../tables/instances.tsx';
+import { serverColumns, serverRows } from '../tables/servers.tsx';
+import { requestLines } from '../tables/services.tsx';
+import { poolColumns, poolRows } from '../tables/storage.tsx';
+import { lastReadMs, listGaps } from './monitoring.tsx';
+
+const MAX_SERVERS = 8;
+const MAX_ROWS = 5;
+
+/** What the next failure or reboot would mean. */
+function describeReserve({ reboots, result }: Page) {
+  const exhausted = result.input.rows.filter((row) => row.current < row.expected && toleratedFailures(row) === 0);
+  if (exhausted.length > 0)
+    return <Link to="monitoring#next-failure">No spare is left for {plural(exhausted.length, 'component')}</Link>;
+  const answers = [...(reboots?.values() ?? [])];
+  return answers.length > 1 && answers.every(({ answer }) => answer === 'yes') && 'Any one server can be rebooted';
+}
+
+export function headline(page: Page) {
+  const { verdict } = page;
+  const look = lookOfCluster(page, page);
+  const gapCount = listGaps(page).length;
+  const text = verdict.headline.replace(/\.$/, '');
+  const facts = [
+    look !== 'ok' && look === lookOf(verdict) && [wordOf(look), ' ', <Since atMs={verdict.sinceMs} />],
+    describeReserve(page),
+    <Link to="monitoring#verified">What was verified</Link>,
+    gapCount > 0 && <Link to="monitoring#gaps">What is not monitored ({gapCount})</Link>,
+    ['read ', <Age atMs={lastReadMs(page)} />, ' ago'],
+  ];
+  return { look, title: isOutdated(page, page) ? `Last known: ${text}` : text, facts };
+}
+
+function busiestInstances({ facts, usage }: Page): readonly InstanceRow[] {
+  const { instances = [] } = viewCluster(facts);
+  // CPU time needs two reads.
+  const byCpu = usage.top('instanceCpu', MAX_ROWS);
+  const ids = byCpu.length > 0 ? byCpu : usage.top('instanceMemory', MAX_ROWS);
+  const busiest = ids.flatMap((id) => instances.find((one) => id.endsWith(one.name) && id === instanceName(one)) ?? []);
+  return (busiest.length > 0 ? busiest : instances.slice(0, MAX_ROWS)).map(toInstanceRow);
+}
+
+function tables(page: Page) {
+  const servers = serverRows(page).toSorted((a, b) => rankOfLook(a.status.look) - rankOfLook(b.status.look));
+  const instances = instanceColumns(page);
+  const pools = poolColumns(page);
+  const instanceCount = viewCluster(page.facts).instances?.length ?? 0;
+  const allServers = servers.length > MAX_SERVERS && <More to="servers">All {servers.length}</More>;
+  return (
+    <>
+      <Table
+        title="Servers"
+        rows={servers.length > MAX_SERVERS ? servers : serverRows(page)}
+        columns={serverColumns(page)}
+        limit={MAX_SERVERS}
+        aside={[allServers, <More to="rack">Rack view</More>]}
+      />
+      <div class="columns">
+        <Table
+          title="Busiest instances"
+          rows={busiestInstances(page)}
+          columns={[instances.name, instances.cpu, usageColumn(page, 'Memory', ['instanceMemory']), instances.network]}
+          limit={MAX_ROWS}
+          aside={<More to="instances">All {formatCount(instanceCount)}</More>}
+        />
+        <Table
+          title="Storage pools"
+          rows={poolRows(page)}
+          columns={[pools.name, pools.used, pools.free, pools.spare]}
+          limit={MAX_ROWS}
+          aside={
+            <More to="storage">
+              {poolRows(page).length > MAX_ROWS ? `All ${plural(poolRows(page).length, 'pool')}` : 'Storage'}
+            </More>
+          }
+        />
+      </div>
+    </>
+  );
+}
+
+export const overview: View = (page) => ({
+  title: 'Overview',
+  section: 'overview',
+  body: (
+    <>
+      <Heading {...headline(page)}>
+        <Ranges dashboard={{ kind: 'finding' }} />
+      </Heading>
+      <Incidents />
+      <QuietFindings />
+      <Tiles />
+      <Alerts />
+      {tables(page)}
+      <Charts>
+        <Chart title="WAN traffic" lines={trafficLines('wan', '')} />
+        <Chart title="Service requests" lines={requestLines} />
+      </Charts>
+    </>
+  ),
+});

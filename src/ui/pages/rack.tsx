@@ -1,0 +1,83 @@
+import { thingId } from '../../checks/things.ts';
+import { Alerts } from '../components/alerts.tsx';
+import { Card, capitalized, Empty, joined, Link, State } from '../components/basics.tsx';
+import { Faults } from '../components/findings.tsx';
+import { Heading } from '../components/heading.tsx';
+import { Reboot } from '../components/reboot.tsx';
+import type { Page, View } from '../context.ts';
+import { isAbout } from '../looks.ts';
+import { allItems, type Rack } from '../rack/item.ts';
+import { buildRack } from '../rack/model.ts';
+import { Legend, RackPicture } from '../rack/picture.tsx';
+import { dashboardUrl, linksOf, urlOfThing, withQuery } from '../urls.ts';
+import { headline } from './overview.tsx';
+
+function findItem(rack: Rack, id: string) {
+  const server = rack.servers.find(({ name }) => thingId('server', name) === id);
+  if (server)
+    return { ...server, kind: 'server', name: `server ${server.name}`, member: server.name, variables: undefined };
+  const item = allItems(rack).find((candidate) => candidate.id === id);
+  return item && { ...item, member: rack.servers.find(({ items }) => items.includes(item))?.name };
+}
+
+const kindsWithPage = ['server', 'instance', 'osd', 'gateway'];
+
+/** The details of the item that `?part=` names. */
+function panel(page: Page, rack: Rack, id: string) {
+  const item = findItem(rack, id);
+  if (!item) return <Empty>There is no data for {id}.</Empty>;
+  const { details, kind, member, name, state, status, variables } = item;
+  const grafana = dashboardUrl(
+    { kind, variables: variables ?? (member === undefined ? {} : { member }) },
+    linksOf(page),
+  );
+  const aside = [
+    kindsWithPage.includes(kind) && <Link to={urlOfThing(page.facts, { thing: id, part: 'network' })}>Its page →</Link>,
+    grafana && (
+      <a href={grafana} rel="noreferrer">
+        Grafana ↗
+      </a>
+    ),
+    <Link to="rack">Close</Link>,
+  ];
+  const rows = [
+    ['State', <State look={state}>{status}</State>],
+    ...(member && kind !== 'server' ? [['Server', member]] : []),
+    ...details,
+  ];
+  return (
+    <>
+      <Card title={capitalized(name)} id="part" aside={aside}>
+        <dl>{rows.map(([label, value]) => [<dt>{label}</dt>, <dd>{value}</dd>])}</dl>
+      </Card>
+      <Faults of={(finding) => (kind === 'server' ? finding.member === member : isAbout(finding, id))} />
+      {member !== undefined && <Alerts labels={{ member }} />}
+    </>
+  );
+}
+
+export const rack: View = (page) => {
+  const { app, facts, query, verdict } = page;
+  const picture = buildRack(facts, verdict, app.assessment.serverMembers);
+  const [part, without] = [query.get('part'), query.get('without')];
+  const members = [...(page.reboots?.keys() ?? [])];
+  const choices = members.map((name) => (
+    <Link
+      to={withQuery('rack', { without: name === without ? undefined : name })}
+      aria-current={name === without ? 'true' : undefined}
+    >
+      {name}
+    </Link>
+  ));
+  const body = (
+    <>
+      <Heading {...headline(page)} />
+      {part !== null && panel(page, picture, part)}
+      {members.length > 1 && <p class="choices">Impact of losing {joined(choices, ' · ')}</p>}
+      {without !== null && <Reboot member={without} />}
+      <RackPicture rack={picture} without={without} />
+      <Legend />
+    </>
+  );
+  return { title: 'Rack', section: 'servers', body };
+};

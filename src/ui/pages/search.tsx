@@ -1,0 +1,186 @@
+import { plural } from '../../checks/finding.ts';
+import { faults } from '../../checks/index.ts';
+import { Empty, Link, State } from '../components/basics.tsx';
+import type { Status } from '../components/columns.tsx';
+import { Filter, Heading } from '../components/heading.tsx';
+import { containsAll, searchWords } from '../components/table.tsx';
+import type { Page, View } from '../context.ts';
+import { isFine } from '../looks.ts';
+import { hardwareItems } from '../rack/hardware-items.ts';
+import { portRows, routerRows, sessionRows, switchRows } from '../tables/devices.tsx';
+import { addressesOfInstance, instanceRows, instanceStatus } from '../tables/instances.tsx';
+import { linkRows, networkRows, textOfNetwork } from '../tables/network.tsx';
+import { addressesOf, serverRows } from '../tables/servers.tsx';
+import { backendRows, dnsRows, programRows } from '../tables/services.tsx';
+import { cephPoolRows, osdRows, poolRows } from '../tables/storage.tsx';
+import { instanceUrl, urlOf, withQuery } from '../urls.ts';
+
+interface Match {
+  readonly kind: string;
+  readonly name: string;
+  readonly url: string;
+  /** Addresses and other names by which it is found. */
+  readonly aliases?: readonly string[];
+  readonly status?: Status;
+}
+
+const MAX_MATCHES = 50;
+
+/** Avoids an object for each of thousands of instances. */
+function findInstances(page: Page, words: readonly string[]): readonly Match[] {
+  const isMatch = ({ id, instance }: ReturnType<typeof instanceRows>[number]) =>
+    containsAll(
+      instance.nics.reduce((text, nic) => `${text} ${nic.addresses} ${nic.hwaddr ?? ''}`, `instance ${id}`),
+      words,
+    );
+  const all = instanceRows(page).filter(isMatch);
+  const exact = all.filter(({ instance }) =>
+    words.some((word) => word === instance.name || addressesOfInstance(instance).includes(word)),
+  );
+  return [...new Set([...exact, ...all.slice(0, MAX_MATCHES + 1)])].map(({ id, instance }) => ({
+    kind: 'instance',
+    name: id,
+    url: instanceUrl(instance),
+    aliases: [...addressesOfInstance(instance), ...instance.nics.flatMap(({ hwaddr }) => hwaddr ?? [])],
+    status: instanceStatus(page, instance),
+  }));
+}
+
+const listServers = (page: Page): readonly Match[] => [
+  ...serverRows(page).map(({ id, status }) => ({
+    kind: 'server',
+    name: id,
+    url: urlOf('servers', id),
+    aliases: addressesOf(page.facts, id),
+    status,
+  })),
+];
+
+const listStorage = (page: Page): readonly Match[] => [
+  ...poolRows(page).map(({ pool: { name }, status }) => ({
+    kind: 'storage pool',
+    name,
+    url: urlOf('pools', name),
+    status,
+  })),
+  ...cephPoolRows(page).map(({ id, status }) => ({
+    kind: 'Ceph pool',
+    name: id,
+    url: urlOf('ceph-pools', id),
+    status,
+  })),
+  ...osdRows(page).map(({ id, status }) => ({ kind: 'OSD', name: `osd.${id}`, url: urlOf('osds', id), status })),
+];
+
+const listNetworks = (page: Page): readonly Match[] => [
+  ...networkRows(page).map((row) => ({
+    kind: 'network',
+    name: row.id,
+    url: urlOf('networks', row.network.project, row.network.name),
+    aliases: textOfNetwork(row).split(' ').slice(2),
+    status: row.status,
+  })),
+  ...routerRows(page).flatMap((row) => {
+    const url = urlOf('routers', row.id);
+    const sessions = sessionRows(row).map(({ peer }) => ({
+      kind: `BGP session of ${row.id}`,
+      name: peer.description ?? peer.name,
+      url,
+      aliases: [peer.name],
+    }));
+    return [
+      {
+        kind: 'router',
+        name: row.id,
+        url,
+        aliases: row.facts.vrrp?.flatMap(({ addresses }) => addresses) ?? [],
+        status: row.status,
+      },
+      ...sessions,
+    ];
+  }),
+  ...switchRows(page).flatMap((row) => {
+    const url = urlOf('switches', row.id);
+    const ports = portRows(page, row).map(({ port }) => ({
+      kind: `port of ${row.id}`,
+      name: port.ifName,
+      url,
+      aliases: [port.ifAlias],
+    }));
+    return [{ kind: 'switch', name: row.id, url, status: row.status }, ...ports];
+  }),
+  ...linkRows(page).map(({ link, status }) => ({
+    kind: `link of ${link.member}`,
+    name: link.device,
+    url: `${urlOf('servers', link.member)}#links`,
+    status,
+  })),
+];
+
+const listRest = (page: Page): readonly Match[] => [
+  ...[...programRows(page), ...dnsRows(page)].map(({ kind, service: { name }, status }) => ({
+    kind: 'service',
+    name: `${kind} ${name}`,
+    url: withQuery('services', { q: name }),
+    status,
+  })),
+  ...backendRows(page).map(({ name }) => ({ kind: 'backend', name, url: withQuery('services', { q: name }) })),
+  ...[...hardwareItems(page.facts)].flatMap(([member, items]) =>
+    items.map(({ kind, label }) => ({ kind: `${kind} of ${member}`, name: label, url: urlOf('servers', member) })),
+  ),
+  ...faults.map(({ name }) => ({ kind: 'runbook', name, url: urlOf('runbooks', name) })),
+];
+
+/** Exact names and addresses first, then names that start with a word, then the others. */
+function find(page: Page, words: readonly string[]): readonly Match[] {
+  const matching = (list: readonly Match[]) =>
+    list.filter(({ aliases = [], kind, name }) => containsAll(`${kind} ${name} ${aliases}`, words));
+  const rankOf = ({ aliases = [], kind, name }: Match) => {
+    const names = [name, name.slice(name.indexOf('/') + 1), ...aliases].map((one) => one.toLowerCase());
+    if (words.some((word) => names.includes(word))) return 0;
+    return kind !== 'runbook' && words.some((word) => names.some((one) => one.startsWith(word))) ? 1 : 2;
+  };
+  const others = [listStorage, listNetworks, listRest].flatMap((list) => matching(list(page)));
+  return [...matching(listServers(page)), ...findInstances(page, words), ...others]
+    .map((match) => ({ match, rank: rankOf(match) }))
+    .sort((a, b) => a.rank - b.rank)
+    .map(({ match }) => match);
+}
+
+export const search: View = (page) => {
+  const words = searchWords(page);
+  const matches = words.length === 0 ? [] : find(page, words);
+  const note = matches.length > MAX_MATCHES ? `the first ${MAX_MATCHES} results` : plural(matches.length, 'result');
+  const body = (
+    <>
+      <Heading title="Search" note={words.length > 0 ? note : undefined}>
+        <Filter hint="Name or address" />
+      </Heading>
+      <div id="results">
+        {matches.length === 0 ? (
+          <Empty>
+            {words.length === 0 ? 'Enter a name, an IP address or a MAC address.' : 'Nothing has this name or address.'}
+          </Empty>
+        ) : (
+          <ul class="card results">
+            {matches.slice(0, MAX_MATCHES).map(({ aliases = [], kind, name, status, url }) => (
+              <li>
+                <Link to={url}>
+                  <b>{name}</b>
+                  <span class="soft">
+                    {kind}{' '}
+                    {aliases.find(
+                      (alias) => alias !== name && words.some((word) => alias.toLowerCase().includes(word)),
+                    )}
+                  </span>
+                  {status && !isFine(status.look) && <State look={status.look}>{status.word}</State>}
+                </Link>
+              </li>
+            ))}
+          </ul>
+        )}
+      </div>
+    </>
+  );
+  return { title: 'Search', body };
+};

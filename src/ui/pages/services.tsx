@@ -1,0 +1,50 @@
+import { Empty, Link } from '../components/basics.tsx';
+import { Chart, Charts } from '../components/chart.tsx';
+import { Faults } from '../components/findings.tsx';
+import { Filter, Heading, Ranges } from '../components/heading.tsx';
+import { Table } from '../components/table.tsx';
+import type { View } from '../context.ts';
+import {
+  backendColumns,
+  backendRows,
+  dnsRows,
+  programRows,
+  requestLines,
+  serviceColumns,
+  textOfBackend,
+  textOfService,
+} from '../tables/services.tsx';
+
+export const services: View = (page) => {
+  const [programs, dns, backends] = [programRows(page), dnsRows(page), backendRows(page)];
+  const body = (
+    <>
+      <Heading title="Services">
+        <Filter hint="Name" />
+        <Ranges dashboard={{ kind: backends.length > 0 ? 'balancer' : 'dns' }} />
+      </Heading>
+      <Faults of={({ part }) => part === 'services'} />
+      {programs.length + dns.length === 0 && (
+        <Empty>
+          No service is monitored. The sources dns, haproxy, nginx, nsd and unbound would appear here.{' '}
+          <Link to="monitoring">What is monitored</Link>
+        </Empty>
+      )}
+      <Charts>
+        <Chart title="Requests" lines={requestLines} />
+      </Charts>
+      <Table
+        id="backends"
+        title="Backends of the load balancers"
+        rows={backends}
+        columns={backendColumns(page)}
+        textOf={textOfBackend}
+      />
+      <div class="columns">
+        <Table title="Programs" rows={programs} columns={serviceColumns(page)} textOf={textOfService} />
+        <Table id="dns" title="DNS queries" rows={dns} columns={serviceColumns(page)} textOf={textOfService} />
+      </div>
+    </>
+  );
+  return { title: 'Services', section: 'services', body };
+};

@@ -1,0 +1,189 @@
+import { plural } from '../../checks/finding.ts';
+import { thingId } from '../../checks/things.ts';
+import { mayHoldData } from '../../model/redundancy/ceph-pools.ts';
+import { WHOLE } from '../../usage/measures.ts';
+import { Empty, Link } from '../components/basics.tsx';
+import { Chart, Charts } from '../components/chart.tsx';
+import { Faults } from '../components/findings.tsx';
+import { Filter, Heading, Ranges } from '../components/heading.tsx';
+import { Table } from '../components/table.tsx';
+import type { View } from '../context.ts';
+import { formatValue } from '../format.ts';
+import { storageItems } from '../rack/storage-items.ts';
+import { InstancesOf } from '../tables/instances.tsx';
+import { ItemTable } from '../tables/items.tsx';
+import {
+  cephPoolColumns,
+  cephPoolRows,
+  describeCopies,
+  isOfPool,
+  osdColumns,
+  osdRows,
+  poolColumns,
+  poolRows,
+} from '../tables/storage.tsx';
+import { urlOf } from '../urls.ts';
+
+const ofBytes = (bytes: number | undefined) => (bytes ? `of ${formatValue('bytes', bytes)}` : undefined);
+
+export const storage: View = (page) => {
+  const [pools, osds] = [poolRows(page), osdRows(page)];
+  const size = page.usage.now('osdSize', WHOLE);
+  const body = (
+    <>
+      <Heading
+        title="Storage"
+        note={[plural(pools.length, 'pool'), ...(osds.length > 0 ? [plural(osds.length, 'OSD')] : [])].join(', ')}
+      >
+        <Filter hint="Name" />
+        <Ranges dashboard={{ kind: 'monitor' }} />
+      </Heading>
+      <Faults of={({ part, thing }) => part === 'storage' || thing.startsWith('pool.')} />
+      {pools.length + osds.length === 0 && <Empty>No source reports a storage pool.</Empty>}
+      <Table
+        title="Storage pools"
+        rows={pools}
+        columns={Object.values(poolColumns(page))}
+        textOf={({ pool }) => `${pool.name} ${pool.driver}`}
+      />
+      <Charts>
+        <Chart title="Ceph latency" lines={[['osdLatency', WHOLE]]} />
+        <Chart title="Ceph operations" lines={[['osdOperations', WHOLE]]} />
+        <Chart title="Ceph used" lines={[['osdUsed', WHOLE]]} limit={size} note={ofBytes(size)} />
+      </Charts>
+      <Table
+        id="ceph-pools"
+        title="Ceph pools"
+        rows={cephPoolRows(page)}
+        columns={cephPoolColumns(page)}
+        textOf={({ id }) => id}
+      />
+      <Table
+        id="osds"
+        title="OSDs"
+        rows={osds}
+        columns={osdColumns(page)}
+        textOf={({ facts, id, status }) => `osd.${id} ${facts.member} ${facts.deviceClass} ${status.word}`}
+      />
+      <ItemTable
+        id="daemons"
+        title="Ceph daemons"
+        items={storageItems(page.facts).filter(({ item }) => item.kind !== 'osd')}
+      />
+    </>
+  );
+  return { title: 'Storage', section: 'storage', body };
+};
+
+const cephPoolCharts = (name: string) => (
+  <>
+    <Chart title="Operations" lines={[['cephPoolOperations', name]]} />
+    <Chart
+      title="Throughput"
+      lines={[
+        ['cephPoolRead', name, 'read'],
+        ['cephPoolWrite', name, 'write'],
+      ]}
+    />
+  </>
+);
+
+/** A local pool has a graph for each member. */
+const MAX_CHARTS = 12;
+
+export const pool: View = (page) => {
+  const row = poolRows(page).find((candidate) => candidate.pool.name === page.params['name']);
+  if (!row) return undefined;
+  const { cephPool = '', ids, pool: facts, status } = row;
+  const isInCeph = cephPoolRows(page).some(({ id }) => id === cephPool);
+  const description = [
+    status.word,
+    `${facts.shared ? 'shared' : 'local'} pool with the driver ${facts.driver}`,
+    isInCeph && ['Ceph pool ', <Link to={urlOf('ceph-pools', cephPool)}>{cephPool}</Link>],
+  ];
+  const usedCharts = ids.slice(0, MAX_CHARTS).map((id) => {
+    const [size, member] = [page.usage.now('poolSize', id), id.slice(facts.name.length + 1)];
+    return (
+      <Chart
+        title={member ? `Used on ${member}` : 'Used'}
+        lines={[['poolUsed', id]]}
+        limit={size}
+        note={ofBytes(size)}
+      />
+    );
+  });
+  const body = (
+    <>
+      <Heading look={status.look} title={facts.name} note="storage pool" facts={description}>
+        <Ranges dashboard={{ kind: 'monitor' }} />
+      </Heading>
+      <Faults of={(finding) => isOfPool(finding, facts.name) || finding.thing === thingId('cephpool', cephPool)} />
+      <Charts>
+        {usedCharts}
+        {cephPoolCharts(cephPool)}
+      </Charts>
+      <InstancesOf that={({ pools }) => pools.includes(facts.name)} />
+    </>
+  );
+  return { title: facts.name, section: 'storage', body };
+};
+
+export const cephPool: View = (page) => {
+  const row = cephPoolRows(page).find(({ id }) => id === page.params['name']);
+  if (!row) return undefined;
+  const { facts, id, status } = row;
+  const users = poolRows(page).filter((candidate) => candidate.cephPool === id);
+  const description = [
+    status.word,
+    describeCopies(facts),
+    facts.deviceClass,
+    facts.pgs !== undefined && plural(facts.pgs, 'placement group'),
+    facts.availableBytes !== undefined && `${formatValue('bytes', facts.availableBytes)} free`,
+    ...users.map(({ pool: { name } }) => ['storage pool ', <Link to={urlOf('pools', name)}>{name}</Link>]),
+  ];
+  const body = (
+    <>
+      <Heading look={status.look} title={id} note="Ceph pool" facts={description}>
+        <Ranges dashboard={{ kind: 'osd' }} />
+      </Heading>
+      <Faults of={({ thing }) => thing === thingId('cephpool', id)} />
+      <Charts>
+        <Chart title="Stored" lines={[['cephPoolStored', id]]} />
+        {cephPoolCharts(id)}
+      </Charts>
+      <Table
+        id="osds"
+        title="OSDs"
+        rows={osdRows(page).filter((one) => mayHoldData(facts, one.facts))}
+        columns={osdColumns(page)}
+      />
+    </>
+  );
+  return { title: id, section: 'storage', body };
+};
+
+export const osd: View = (page) => {
+  const row = osdRows(page).find(({ id }) => id === page.params['name']);
+  if (!row) return undefined;
+  const { facts, id, status } = row;
+  const description = [
+    [status.word, facts.member && [' on ', <Link to={urlOf('servers', facts.member)}>{facts.member}</Link>]],
+    facts.pgs !== undefined && plural(facts.pgs, 'placement group'),
+  ];
+  const pools = cephPoolRows(page).filter((one) => mayHoldData(one.facts, facts));
+  const body = (
+    <>
+      <Heading look={status.look} title={`osd.${id}`} note={facts.deviceClass} facts={description}>
+        <Ranges dashboard={{ kind: 'osd', variables: facts.deviceClass ? { device_class: facts.deviceClass } : {} }} />
+      </Heading>
+      <Faults of={({ thing }) => thing === thingId('osd', id)} />
+      <Charts>
+        <Chart title="Latency" lines={[['osdLatency', id]]} />
+        <Chart title="Operations" lines={[['osdOperations', id]]} />
+        <Chart title="Used" lines={[['osdUsed', id]]} limit={facts.sizeBytes} note={ofBytes(facts.sizeBytes)} />
+      </Charts>
+      <Table id="ceph-pools" title="Ceph pools that may use it" rows={pools} columns={cephPoolColumns(page)} />
+    </>
+  );
+  return { title: `osd.${id}`, section: 'storage', body };
+};

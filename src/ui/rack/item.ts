@@ -1,0 +1,98 @@
+import type { Look } from '../looks.ts';
+
+/** Kinds of items in the rack diagram on the status page, in the order in which they are drawn. */
+export const itemKinds = [
+  'supply',
+  'fan',
+  'component',
+  'osd',
+  'monitor',
+  'manager',
+  'mds',
+  'voter',
+  'northbound',
+  'southbound',
+  'link',
+  'tunnel',
+  'gateway',
+  'instance',
+  'router',
+  'virtual-router',
+  'session',
+  'switch-component',
+  'port',
+  'dns',
+  'name-server',
+  'balancer',
+  'backend',
+  'finding',
+] as const;
+export type ItemKind = (typeof itemKinds)[number];
+
+/** A clickable element of the rack diagram, such as an OSD or a fan. */
+export interface Item {
+  /** Equals the `thing` of findings about this item: `osd.5`, `supply.abydos.PS1`. */
+  readonly id: string;
+  readonly kind: ItemKind;
+  /** Short text that is shown in the diagram. */
+  readonly label: string;
+  /** Full name for screen readers and tooltips: `power supply PS1 of abydos`. */
+  readonly name: string;
+  readonly state: Look;
+  /** Status text from the monitored system: `up`, `evacuated`, `leader`. */
+  readonly status: string;
+  /** Used space of an OSD, as a ratio. */
+  readonly usedRatio?: number;
+  readonly details: readonly (readonly [label: string, value: string])[];
+  /** Grafana variables for the link to the dashboard. If this is undefined, the link only sets `member`. */
+  readonly variables?: Readonly<Record<string, string>>;
+}
+
+export interface Server {
+  readonly name: string;
+  readonly state: Look;
+  readonly status: string;
+  /** Undefined if its BMC does not report it. */
+  readonly powered: boolean | undefined;
+  readonly memoryRatio: number | undefined;
+  readonly loadPerCpu: number | undefined;
+  /** Inlet or internal air temperature. */
+  readonly airCelsius: number | undefined;
+  readonly details: readonly (readonly [label: string, value: string])[];
+  readonly items: readonly Item[];
+}
+
+/** An item before `AddState` has derived its `state` from the verdict. */
+export type StatelessItem = Omit<Item, 'state' | 'details'> & {
+  /** Rows without a value are omitted. */
+  readonly details?: readonly (readonly [label: string, value: string | undefined])[];
+  /** Id of the target that reports the item. If the target does not answer, the state of the item is unknown. */
+  readonly target: string;
+  /** It does not run. Without a finding, that is intended. */
+  readonly isOff?: boolean;
+};
+
+/** A box beside the servers: a switch, a router, or services. */
+export interface Card {
+  readonly title: string;
+  /** Text in the upper right corner. */
+  readonly status: string;
+  readonly state: Look;
+  readonly rows: readonly ItemRow[];
+}
+
+export interface ItemRow {
+  /** Empty if the title of the card is enough. */
+  readonly title: string;
+  readonly items: readonly Item[];
+}
+
+export interface Rack {
+  readonly servers: readonly Server[];
+  readonly cards: readonly Card[];
+}
+
+export const allItems = ({ cards, servers }: Rack): readonly Item[] => [
+  ...servers.flatMap(({ items }) => items),
+  ...cards.flatMap(({ rows }) => rows).flatMap(({ items }) => items),
+];

@@ -1,0 +1,112 @@
+import { thingId } from '../../checks/things.ts';
+import type { FactsView } from '../../engine/insight.ts';
+import { listAt } from '../../engine/list-at.ts';
+import { type Egress, egressPaths } from '../../model/egress.ts';
+import { networkTitle } from '../../model/index-of-networks.ts';
+import { createMemberLookup, type ServerMembers } from '../../model/survival/server-members.ts';
+import {
+  type DatabaseFacts,
+  type DatabaseServerFacts,
+  type GatewayFacts,
+  ovnFacts,
+  type TunnelFacts,
+} from '../../sources/ovn/facts.ts';
+import type { PlacedItem } from './storage-items.ts';
+
+export function networkItems(facts: FactsView, serverMembers: ServerMembers): PlacedItem[] {
+  const memberOf = createMemberLookup(facts, serverMembers);
+  const paths = new Map(egressPaths(facts).map((egress) => [egress.network, egress]));
+  return facts.of(ovnFacts).flatMap(({ facts: { databases = [], gateways = [], tunnels = [] }, target: name }) => {
+    const target = thingId('target', 'ovn', name);
+    return [
+      ...databases.flatMap((database) => databaseItems(database, memberOf, target)),
+      ...gateways.map((gateway) =>
+        gatewayItem(gateway, networkTitle(facts, gateway.network), target, paths.get(gateway.network)),
+      ),
+      ...tunnelItems(tunnels, target),
+    ];
+  });
+}
+
+const databaseLabels = { northbound: 'NB', southbound: 'SB' } as const;
+
+const databaseItems = (
+  { db, servers }: DatabaseFacts,
+  memberOf: (server: string) => string | undefined,
+  target: string,
+): PlacedItem[] =>
+  servers.map((server) => ({
+    member: memberOf(server.server) ?? '',
+    item: {
+      id: thingId(db, server.server),
+      kind: db,
+      name: `${db} database ${server.server}`,
+      target,
+      label: `${databaseLabels[db]}${server.leader ? ' ★' : ''}`,
+      status: databaseStatus(server),
+      details: [['Server', server.server]],
+    },
+  }));
+
+function databaseStatus({ connected, leader, model, up }: DatabaseServerFacts): string {
+  if (!up) return 'does not answer';
+  if (connected === false) return 'out of quorum';
+  return leader ? 'leader' : (model ?? 'up');
+}
+
+const segmentNames: Readonly<Record<NonNullable<Egress['cutAt']>, string>> = {
+  gateway: 'the gateway',
+  member: 'the member',
+  uplink_port: 'the uplink port',
+  switch_port: 'the switch port',
+  route: 'the return route',
+  provider: 'the provider',
+};
+
+const describePath = ({ cutAt, path }: Egress): string =>
+  cutAt === undefined ? path : [path, `cut at ${segmentNames[cutAt]}`].filter(Boolean).join(', ');
+
+const gatewayItem = (
+  { active, network }: GatewayFacts,
+  title: string,
+  target: string,
+  egress: Egress | undefined,
+): PlacedItem => ({
+  member: active?.member ?? '',
+  item: {
+    id: thingId('gateway', network),
+    kind: 'gateway',
+    variables: { network },
+    name: `gateway of ${title}`,
+    target,
+    label: `gw ${title}`,
+    status: active ? `on ${active.member}` : 'not active on any member',
+    details: [
+      ['Network', title],
+      ['Name in OVN', title === network ? undefined : network],
+      ['Path to the internet', egress && describePath(egress)],
+    ],
+  },
+});
+
+/** One item for all tunnels of a member. Tunnels without BFD have no state and are left out. */
+function tunnelItems(tunnels: readonly TunnelFacts[], target: string): PlacedItem[] {
+  const byMember = new Map<string, TunnelFacts[]>();
+  for (const tunnel of tunnels) if (tunnel.up !== undefined) listAt(byMember, tunnel.member).push(tunnel);
+  return [...byMember].map(([member, memberTunnels]) => {
+    const unreachable = memberTunnels.filter(({ up }) => !up).map(({ peer }) => peer);
+    const upOfTotal = `${memberTunnels.length - unreachable.length}/${memberTunnels.length}`;
+    return {
+      member,
+      item: {
+        id: thingId('tunnel', member),
+        kind: 'tunnel',
+        label: `tunnels ${upOfTotal}`,
+        name: `tunnels of ${member}`,
+        status: `${upOfTotal} up`,
+        details: [['Unreachable peers', unreachable.join(', ')]],
+        target,
+      },
+    };
+  });
+}

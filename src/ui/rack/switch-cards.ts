@@ -1,0 +1,90 @@
+import { portId, switchComponentId } from '../../checks/ids.ts';
+import { thingId } from '../../checks/things.ts';
+import type { FactsView } from '../../engine/insight.ts';
+import { listAt } from '../../engine/list-at.ts';
+import { type Cable, findCables } from '../../model/cables.ts';
+import { type SwitchFacts, type SwitchPortFacts, switchFacts } from '../../sources/switch/facts.ts';
+import { worstLook } from '../looks.ts';
+import type { Card, Item, ItemRow, StatelessItem } from './item.ts';
+import type { AddState } from './states.ts';
+
+/** A card for each switch with its power supplies, fans, and ports grouped by connected member. */
+export function switchCards(facts: FactsView, addState: AddState): readonly Card[] {
+  const switchesByTarget = new Map(facts.of(switchFacts).map((entry) => [entry.target, entry]));
+  return facts.reachability(switchFacts).map(({ target, up }) => {
+    const { lagPorts = [], components = [], ports = [] } = switchesByTarget.get(target)?.facts ?? {};
+    const cables = new Map(
+      findCables(facts).flatMap((cable) => (cable.switch === target ? [[cable.ifName, cable]] : [])),
+    );
+    const rows = [
+      {
+        title: 'power, fans and temperature',
+        items: components
+          .filter(({ health }) => health !== 'absent')
+          .map((component) => addState(componentItem(component, target))),
+      },
+      ...portRows(ports, cables, (port) => addState(portItem(port, cables.get(port.ifName), target))),
+    ];
+    const lagNames = new Set(lagPorts.map(({ bundle }) => bundle));
+    const physicalPorts = ports.filter(({ ifName }) => !lagNames.has(ifName));
+    return {
+      title: target,
+      status: up
+        ? `switch, ${physicalPorts.filter(({ isUp }) => isUp).length} of ${physicalPorts.length} ports up`
+        : 'does not answer',
+      state: up ? worstLook(rows.flatMap((row) => row.items.map(({ state }) => state))) : 'unknown',
+      rows,
+    };
+  });
+}
+
+const componentNouns = { supply: 'power supply', fan: 'fan', temperature: 'sensor' } as const;
+
+export const componentItem = (component: SwitchFacts['components'][number], target: string): StatelessItem => ({
+  id: switchComponentId(target, component),
+  kind: 'switch-component',
+  details: [],
+  variables: { switch: target },
+  label: component.name,
+  name: `${componentNouns[component.kind]} ${component.name} of ${target}`,
+  status: component.health,
+  target: thingId('target', 'switch', target),
+});
+
+/** Leaves out unused ports, which are only counted at the top of the card. */
+function portRows(
+  ports: readonly SwitchPortFacts[],
+  cables: ReadonlyMap<string, Cable>,
+  toItem: (port: SwitchPortFacts) => Item,
+): readonly ItemRow[] {
+  const itemsByTitle = new Map<string, Item[]>();
+  for (const port of ports) {
+    const member = cables.get(port.ifName)?.member;
+    if (port.isUp || member !== undefined || port.role !== undefined)
+      listAt(itemsByTitle, member === undefined ? 'other ports' : `to ${member}`).push(toItem(port));
+  }
+  return [...itemsByTitle].map(([title, items]) => ({ title, items }));
+}
+
+export const portStatus = ({ isEnabled, isUp }: SwitchPortFacts): string =>
+  isUp ? 'up' : isEnabled ? 'no link' : 'disabled';
+
+const portItem = (port: SwitchPortFacts, cable: Cable | undefined, target: string): StatelessItem => ({
+  id: portId(target, port.ifName),
+  kind: 'port',
+  name: `port ${port.ifName} of ${target}`,
+  variables: { switch: target },
+  target: thingId('target', 'switch', target),
+  label: cable?.device || withoutMemberName(port.ifAlias, cable?.member) || port.ifName,
+  status: portStatus(port),
+  isOff: !port.isUp,
+  details: [
+    ['Description', port.ifAlias || 'none'],
+    ['Connected to', cable ? `${cable.device} ${cable.member}`.trim() : 'unknown'],
+    ['Role', port.role],
+  ],
+});
+
+/** Removes the member name from the start of a port description, because the title of the row shows it. */
+const withoutMemberName = (text: string, member: string | undefined): string =>
+  member !== undefined && text.startsWith(`${member} `) ? text.slice(member.length + 1) : text;

@@ -1,0 +1,59 @@
+import { renderToString } from 'preact-render-to-string';
+import { Link } from './components/basics.tsx';
+import { Heading } from './components/heading.tsx';
+import { Layout, Live } from './components/layout.tsx';
+import { type Content, clusterOf, type View, type Visit, VisitContext } from './context.ts';
+
+const notFound = ({ params }: Visit): Content => ({
+  title: 'Not found',
+  body: (
+    <Heading
+      look="unknown"
+      title={`There is no ${Object.values(params).join('/')}`}
+      facts={['It may have been deleted, or its source does not answer.', <Link to="">Overview</Link>]}
+    />
+  ),
+});
+
+const waiting = ({ app }: Visit): Content => ({
+  title: 'Starting',
+  body: (
+    <Heading
+      look="unknown"
+      title="The cluster has not been read yet"
+      facts={[
+        app.config.read_interval === false
+          ? 'Only scrapes update this page, because read_interval is false.'
+          : 'The first results take a few seconds.',
+      ]}
+    />
+  ),
+});
+
+export interface Rendered {
+  readonly html: string;
+  readonly isFound: boolean;
+}
+
+/**
+ * @param source a view of the last result, or content that needs none
+ * @param Frame the whole document, or only its part that changes
+ */
+function render(visit: Visit, source: View | Content | undefined, Frame: typeof Layout): Rendered {
+  const cluster = clusterOf(visit);
+  const page = cluster && { ...visit, ...cluster };
+  const content = typeof source !== 'function' ? source : page ? source(page) : waiting(visit);
+  const html = renderToString(
+    <VisitContext.Provider value={page ?? visit}>
+      <Frame cluster={cluster} content={content ?? notFound(visit)} />
+    </VisitContext.Provider>,
+  );
+  return { html, isFound: content !== undefined };
+}
+
+export function renderPage(visit: Visit, source: View | Content | undefined): Rendered {
+  const { html, isFound } = render(visit, source, Layout);
+  return { html: `<!doctype html>${html}`, isFound };
+}
+
+export const renderLive = (visit: Visit, view: View): string => render(visit, view, Live).html;

@@ -1,0 +1,35 @@
+import type { View } from './context.ts';
+import { history } from './pages/history.tsx';
+import { instance, instances } from './pages/instances.tsx';
+import { monitoring } from './pages/monitoring.tsx';
+import { network, networkSwitch, networks, router } from './pages/network.tsx';
+import { overview } from './pages/overview.tsx';
+import { rack } from './pages/rack.tsx';
+import { search } from './pages/search.tsx';
+import { server, servers } from './pages/servers.tsx';
+import { services } from './pages/services.tsx';
+import { cephPool, osd, pool, storage } from './pages/storage.tsx';
+
+export const views = {
+  '/': (page) => (page.query.has('part') || page.query.has('without') ? rack : overview)(page),
+  '/rack': rack,
+  '/servers': servers,
+  '/servers/:name': server,
+  '/instances': instances,
+  '/instances/:project/:name': instance,
+  '/storage': storage,
+  '/pools/:name': pool,
+  '/ceph-pools/:name': cephPool,
+  '/osds/:name': osd,
+  '/network': networks,
+  '/networks/:project/:name': network,
+  '/routers/:name': router,
+  '/switches/:name': networkSwitch,
+  '/services': services,
+  '/history': history,
+  '/monitoring': monitoring,
+  '/search': search,
+} satisfies Record<string, View>;
+
+/** The pages that show whether servers can be rebooted. */
+export const showsReboots = (route: string): boolean => ['/', '/rack', '/servers', '/servers/:name'].includes(route);

@@ -1,0 +1,36 @@
+import { capitalized } from '../components/basics.tsx';
+import { nameColumn, serverColumn, stateColumn } from '../components/columns.tsx';
+import { Table } from '../components/table.tsx';
+import { usePage } from '../context.ts';
+import { createStateAdder } from '../rack/states.ts';
+import type { PlacedItem } from '../rack/storage-items.ts';
+import { withQuery } from '../urls.ts';
+
+export const itemUrl = (id: string): string => withQuery('rack', { part: id });
+
+/** Daemons and components that have a state, but no values. */
+export function ItemTable({
+  id,
+  items,
+  title,
+}: {
+  readonly id: string;
+  readonly title: string;
+  readonly items: readonly PlacedItem[];
+}) {
+  const addState = createStateAdder(usePage().lookOf);
+  const rows = items.map(({ item, member }) => ({ ...addState(item), member }));
+  return (
+    <Table<(typeof rows)[number]>
+      id={id}
+      title={title}
+      rows={rows}
+      textOf={({ member, name }) => `${name} ${member}`}
+      columns={[
+        nameColumn(({ id: thing, name }) => ({ name: capitalized(name), url: itemUrl(thing) })),
+        stateColumn(({ state, status }) => ({ look: state, word: state === 'unknown' ? 'unknown' : status })),
+        serverColumn(({ member }) => member),
+      ]}
+    />
+  );
+}

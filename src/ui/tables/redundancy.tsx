@@ -1,0 +1,103 @@
+import {
+  type FailureImpact,
+  listRedundancy,
+  predictNextFailure,
+  type Redundancy,
+} from '../../model/next-failure/next-failure.ts';
+import { describeMemberLoss, describeOsdLoss } from '../../model/next-failure/next-failure-text.ts';
+import type { Component } from '../../model/redundancy/row.ts';
+import { Card, Mark, State } from '../components/basics.tsx';
+import { countColumn } from '../components/columns.tsx';
+import { type Column, Table } from '../components/table.tsx';
+import { type Page, usePage } from '../context.ts';
+
+const titles: Readonly<Record<Component, string>> = {
+  psu: 'Power supplies',
+  fan: 'Fans',
+  bond_leg: 'Links of a bond',
+  mesh_link: 'Links of the mesh',
+  switch: 'Switches',
+  ceph_mon: 'Ceph monitors',
+  ceph_mgr: 'Ceph managers',
+  ceph_mds: 'Ceph metadata servers',
+  ceph_osd_host: 'Servers with OSDs',
+  ovn_nb: 'OVN northbound servers',
+  ovn_sb: 'OVN southbound servers',
+  ovn_northd: 'ovn-northd',
+  ovn_gateway: 'Gateways',
+  lxd_voter: 'Database voters',
+  vrrp_backup: 'VRRP routers',
+  bgp_transit: 'Providers',
+  anycast_origin: 'Anycast origins',
+  backend: 'Servers of a backend',
+};
+
+const titleOf = ({ component }: Redundancy): string => titles[component as Component];
+
+const columns: readonly Column<Redundancy>[] = [
+  {
+    title: 'Component',
+    kind: 'prose',
+    value: titleOf,
+    cell: (row) => [
+      titleOf(row),
+      <span class="soft"> {[row.member, row.title ?? row.name].filter(Boolean).join(' ')}</span>,
+    ],
+  },
+  {
+    title: 'May fail',
+    value: (row) => row.faults_tolerated,
+    cell: ({ faults_tolerated: spare }) =>
+      spare > 0 ? (
+        <State look="ok">{spare}</State>
+      ) : spare < 0 ? (
+        <State look="broken">outage</State>
+      ) : (
+        <State look="degraded">none</State>
+      ),
+  },
+  countColumn('Working', ({ current, expected }) => [current, expected], {}),
+  { title: 'Needed', kind: 'number', isExtra: true, value: ({ minimum }) => minimum },
+];
+
+const impacts = new WeakMap<Page['result'], FailureImpact>();
+const MAX_LOSSES = 40;
+
+/** How many failures each component tolerates, and what the loss of a server or an OSD would break. */
+export function RedundancyTables() {
+  const { app, result } = usePage();
+  const impact = impacts.get(result) ?? app.assessment.failureImpact(result.input);
+  impacts.set(result, impact);
+  const rows = listRedundancy(impact.rows);
+  const { known, member_loss: members, osd_loss: osds, redundancy: atRisk } = predictNextFailure(impact);
+  if (!known) return null;
+  const losses = [...members.map(describeMemberLoss), ...osds.map(describeOsdLoss)];
+  const summary =
+    atRisk.length === 0
+      ? `Each of ${rows.length} components tolerates a failure.`
+      : `Of ${rows.length} components, ${atRisk.length} ${atRisk.length === 1 ? 'tolerates' : 'tolerate'} no further failure.`;
+  return (
+    <>
+      <Card title="The next failure" id="next-failure">
+        <ul class="rows compact">
+          {losses.slice(0, MAX_LOSSES).map((text) => (
+            <li>
+              <Mark look="degraded" />
+              {text}
+            </li>
+          ))}
+          {losses.length > MAX_LOSSES && <li class="soft">and {losses.length - MAX_LOSSES} more</li>}
+          {losses.length === 0 && (
+            <li>
+              <Mark look={impact.losses.length === 0 ? 'unknown' : 'ok'} />
+              {impact.losses.length === 0
+                ? 'The effect of losing a server is not known.'
+                : 'The cluster tolerates the loss of any one server and any one OSD.'}
+            </li>
+          )}
+        </ul>
+      </Card>
+      <Table id="redundancy" title="Redundancy" aside={summary} rows={rows} columns={columns} />
+    </>
+  );
+}

@@ -1,0 +1,101 @@
+import { fanId, sensorId } from '../../checks/hardware/servers.ts';
+import { bmcFacts } from '../../sources/bmc/facts.ts';
+import { listSamples } from '../../usage/samples.ts';
+import { Bar } from '../components/basics.tsx';
+import { type Status, stateColumn } from '../components/columns.tsx';
+import { type Column, Table } from '../components/table.tsx';
+import { type Page, usePage } from '../context.ts';
+import { formatCount } from '../format.ts';
+import { rankOfLook } from '../looks.ts';
+
+const quantities = [
+  { family: 'bmc_temperature_celsius', format: (value: number) => `${Math.round(value)} °C` },
+  { family: 'bmc_fan_speed_rpm', format: (value: number) => `${formatCount(value)} rpm`, isFan: true },
+  { family: 'bmc_fan_speed_ratio', format: (value: number) => `${Math.round(100 * value)} %`, isFan: true },
+  { family: 'bmc_power_watts', format: (value: number) => `${formatCount(value)} W` },
+  { family: 'bmc_current_amperes', format: (value: number) => `${value.toFixed(1)} A` },
+  { family: 'bmc_voltage_volts', format: (value: number) => `${value.toFixed(2)} V` },
+];
+
+interface SensorRow {
+  readonly name: string;
+  readonly value: number;
+  readonly format: (value: number) => string;
+  readonly status: Status;
+  /** The limits that the reading reaches first. */
+  readonly lower: number | undefined;
+  readonly upper: number | undefined;
+}
+
+export const bmcOf = ({ facts }: Page, member: string) =>
+  facts.of(bmcFacts).find((bmc) => bmc.up && (bmc.facts.member || bmc.target) === member);
+
+export const snapshotOf = ({ result }: Page, source: string | undefined, target: string | undefined) =>
+  result.views.find((view) => view.source === source && view.target === target)?.snapshot ?? { texts: [] };
+
+function sensorRows(page: Page, member: string): readonly SensorRow[] {
+  const bmc = bmcOf(page, member);
+  const snapshot = snapshotOf(page, 'bmc', bmc?.target);
+  const thresholds = listSamples(snapshot, 'bmc_sensor_threshold', ['sensor', 'number', 'threshold']);
+  const rows = quantities.flatMap(({ family, format, isFan }) =>
+    listSamples(snapshot, family, ['sensor', 'number']).map(({ labels: { number, sensor: name }, value }) => {
+      const own = thresholds.filter(({ labels }) => labels.sensor === name && labels.number === number);
+      const limits = (side: string) =>
+        own.filter(({ labels }) => labels.threshold.startsWith(side)).map((one) => one.value);
+      const [lower, upper] = [Math.max(...limits('lower')), Math.min(...limits('upper'))].map((limit) =>
+        Number.isFinite(limit) ? limit : undefined,
+      );
+      const id = isFan
+        ? fanId({ bmc: bmc?.facts ?? {}, owner: member }, { name, number })
+        : sensorId(member, { name, number });
+      const word = bmc?.facts.faultySensors?.find((one) => one.name === name && one.number === number)?.health;
+      const look = page.lookOf(id);
+      return {
+        name,
+        value,
+        format,
+        lower,
+        upper,
+        status: { look: word && look === 'ok' ? 'info' : look, word: word ?? 'ok' },
+      };
+    }),
+  );
+  return rows.toSorted((a, b) => rankOfLook(a.status.look) - rankOfLook(b.status.look));
+}
+
+const limitColumn = (title: string, side: 'lower' | 'upper'): Column<SensorRow> => ({
+  title,
+  kind: 'number',
+  value: (row) => row[side],
+  cell: (row) => (row[side] !== undefined ? <span class="soft">{row.format(row[side])}</span> : undefined),
+});
+
+const marginColumn: Column<SensorRow> = {
+  title: 'Between the limits',
+  isExtra: true,
+  value: ({ lower = 0, upper, value }) =>
+    upper === undefined || upper <= lower ? undefined : (value - lower) / (upper - lower),
+  cell(row) {
+    const ratio = marginColumn.value(row);
+    return typeof ratio === 'number' ? (
+      <Bar ratio={Math.max(0, ratio)} label={`${row.name} between its limits`} />
+    ) : undefined;
+  },
+};
+
+/** The readings of a BMC beside their limits. */
+export const Sensors = ({ member }: { readonly member: string }) => (
+  <Table
+    id="sensors"
+    title="Sensors"
+    rows={sensorRows(usePage(), member)}
+    columns={[
+      { title: 'Name', value: ({ name }) => name },
+      { ...stateColumn<SensorRow>(({ status }) => status), isExtra: true },
+      { title: 'Reading', kind: 'number', value: ({ value }) => value, cell: ({ format, value }) => format(value) },
+      limitColumn('Lower limit', 'lower'),
+      limitColumn('Upper limit', 'upper'),
+      marginColumn,
+    ]}
+  />
+);

@@ -1,0 +1,138 @@
+import { dnsId } from '../../checks/services/dns-servers.ts';
+import { programId } from '../../checks/services/programs.ts';
+import { thingId } from '../../checks/things.ts';
+import type { Service } from '../../config/services.ts';
+import { type Backend, backendsOf } from '../../model/backends.ts';
+import { dnsFacts } from '../../sources/dns/facts.ts';
+import { type ServiceSource, serviceSources, WHOLE } from '../../usage/measures.ts';
+import { listSamples } from '../../usage/samples.ts';
+import { joined, Link, Name, State, showValue } from '../components/basics.tsx';
+import type { Line } from '../components/chart.tsx';
+import { countColumn, graphColumn, type Status, serverColumn, stateColumn } from '../components/columns.tsx';
+import type { Column } from '../components/table.tsx';
+import type { Page } from '../context.ts';
+import { isFine, type Look, worstLook } from '../looks.ts';
+import { instanceUrl } from '../urls.ts';
+import { instanceRows } from './instances.tsx';
+import { snapshotOf } from './sensors.tsx';
+
+const programNames: Readonly<Record<ServiceSource, string>> = {
+  haproxy: 'HAProxy',
+  nginx: 'nginx',
+  unbound: 'unbound',
+  nsd: 'NSD',
+};
+
+export const requestLines: readonly Line[] = serviceSources.map((source) => [
+  `${source}Requests`,
+  WHOLE,
+  programNames[source],
+]);
+
+export interface ServiceRow {
+  /** `SOURCE/TARGET` */
+  readonly id: string;
+  readonly kind: string;
+  readonly service: Service;
+  readonly status: Status;
+  readonly seconds?: number | undefined;
+  readonly reason?: undefined;
+}
+
+function statusOf(look: Look, answers: boolean): Status {
+  if (!answers) return { look: look === 'ok' ? 'unknown' : look, word: 'does not answer' };
+  return { look, word: isFine(look) ? 'answers' : 'has a fault' };
+}
+
+export const programRows = ({ facts, lookOf }: Page): readonly ServiceRow[] =>
+  serviceSources.flatMap((source) =>
+    facts
+      .of<{ service: Service; answers: boolean }>({ source })
+      .flatMap(({ facts: { answers, service }, target, up }) => {
+        if (!service) return [];
+        const look = lookOf(programId(programNames[source], service), thingId('target', source, target));
+        return {
+          id: `${source}/${target}`,
+          kind: programNames[source],
+          service,
+          status: statusOf(look, up && answers !== false),
+        };
+      }),
+  );
+
+export const dnsRows = (page: Page): readonly ServiceRow[] =>
+  page.facts.of(dnsFacts).flatMap(({ facts: { server }, target }) => {
+    if (!server) return [];
+    const look = page.lookOf(dnsId(server), thingId('target', 'dns', target));
+    const times = listSamples(snapshotOf(page, 'dns', target), 'dns_response_seconds', []).map(({ value }) => value);
+    const seconds = times.length === 0 ? undefined : Math.max(...times);
+    return {
+      id: `dns/${target}`,
+      kind: server.role,
+      service: server,
+      status: statusOf(look, server.hasAnswered),
+      seconds,
+    };
+  });
+
+export const textOfService = ({ kind, service }: ServiceRow): string =>
+  `${kind} ${service.project}/${service.name} ${service.member}`;
+
+export function serviceColumns(page: Page): readonly Column<ServiceRow>[] {
+  const isInstance = ({ name, project }: Service) =>
+    instanceRows(page).some(({ instance }) => instance.name === name && instance.project === project);
+  return [
+    {
+      title: 'Name',
+      value: ({ service }) => service.name,
+      cell: ({ kind, service }) =>
+        isInstance(service) ? (
+          <Name to={instanceUrl(service)} note={kind}>
+            {service.name}
+          </Name>
+        ) : (
+          [service.name, <span class="soft"> {kind}</span>]
+        ),
+    },
+    stateColumn(({ status }) => status),
+    serverColumn(({ service }) => service.member),
+    graphColumn(page, 'Requests', 'serviceRequests'),
+    {
+      title: 'Slowest answer',
+      kind: 'number',
+      value: ({ seconds }) => seconds,
+      cell: ({ seconds }) => showValue('seconds', seconds),
+    },
+  ];
+}
+
+export const backendRows = ({ facts }: Page): readonly Backend[] => backendsOf(facts);
+
+export const textOfBackend = ({ name, servers }: Backend): string =>
+  [name, ...servers.map((server) => server.name)].join(' ');
+
+const MAX_BACKEND_SERVERS = 8;
+
+function listServers({ servers }: Backend) {
+  const shown = servers.toSorted((a, b) => Number(a.isUp) - Number(b.isUp)).slice(0, MAX_BACKEND_SERVERS);
+  const names = shown.map(({ instance, isAdminDown, isUp, name }) => {
+    const state = (
+      <State look={isUp ? 'ok' : isAdminDown ? 'off' : 'broken'}>
+        {isUp ? name : `${name} ${isAdminDown ? 'drained' : 'down'}`}
+      </State>
+    );
+    return instance ? <Link to={instanceUrl(instance)}>{state}</Link> : state;
+  });
+  return <span class="list">{joined([...names, servers.length > shown.length && '…'], ' ')}</span>;
+}
+
+export const backendColumns = ({ lookOf }: Page): readonly Column<Backend>[] => [
+  { title: 'Name', value: ({ name }) => name },
+  stateColumn(({ name, servers }) => {
+    const works = servers.some(({ isUp }) => isUp);
+    const look = worstLook([lookOf(thingId('backend', name)), works ? 'ok' : 'off']);
+    return { look: works || look !== 'ok' ? look : 'off', word: works ? 'up' : 'down' };
+  }),
+  countColumn('In use', ({ servers }) => [servers.filter(({ isUp }) => isUp).length, servers.length], {}),
+  { title: 'Servers', isExtra: true, value: ({ servers }) => servers[0]?.name, cell: listServers },
+];

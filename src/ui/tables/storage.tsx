@@ -1,0 +1,172 @@
+import { thingId } from '../../checks/things.ts';
+import { groupBy } from '../../engine/list-at.ts';
+import { knownList } from '../../model/known-list.ts';
+import { isFresh, poolRedundancies } from '../../model/redundancy/ceph-pools.ts';
+import { type CephOsdFacts, type CephPoolFacts, cephFacts } from '../../sources/ceph/facts.ts';
+import { lxdFacts, type StoragePoolFacts } from '../../sources/lxd/facts.ts';
+import { State, showValue } from '../components/basics.tsx';
+import {
+  graphColumn,
+  nameColumn,
+  type Status,
+  serverColumn,
+  shareColumn,
+  stateColumn,
+  usageColumn,
+} from '../components/columns.tsx';
+import type { Column } from '../components/table.tsx';
+import type { Page } from '../context.ts';
+import { isFine, type Look, wordOf, worstLook } from '../looks.ts';
+import { osdStatus } from '../rack/storage-items.ts';
+import { urlOf } from '../urls.ts';
+
+const statusOfLook = (look: Look, healthy: string): Status => ({
+  look,
+  word: isFine(look) ? healthy : wordOf(look).toLowerCase(),
+});
+
+export interface PoolRow {
+  readonly pool: StoragePoolFacts;
+  /** The ids of its sizes in `Usage`: one for a shared pool, and one for each member otherwise. */
+  readonly ids: readonly string[];
+  /** Those of the fullest member for a local pool. */
+  readonly used: number | undefined;
+  readonly size: number | undefined;
+  readonly status: Status;
+  readonly cephPool: string | undefined;
+  readonly reason?: undefined;
+}
+
+export function poolRows(page: Page): readonly PoolRow[] {
+  const { facts, findings, lookOf, usage } = page;
+  const idsByPool = groupBy(usage.ids('poolUsed'), (id) => id.split('/')[0]);
+  return (knownList(facts, lxdFacts, 'pools') ?? []).map((pool) => {
+    const ids = idsByPool.get(pool.name) ?? [];
+    const sizes = ids.map((id) => ({ used: usage.now('poolUsed', id), size: usage.now('poolSize', id) }));
+    const ratioOf = ({ size, used }: (typeof sizes)[number]) => (used === undefined || !size ? -1 : used / size);
+    const [fullest = { used: undefined, size: undefined }] = sizes.toSorted((a, b) => ratioOf(b) - ratioOf(a));
+    const cephPool = pool.driver === 'ceph' ? (pool.cephPool ?? pool.name) : undefined;
+    const things = findings.filter((finding) => isOfPool(finding, pool.name)).map(({ thing }) => thing);
+    const look = worstLook([...things, thingId('cephpool', cephPool ?? '')].map((thing) => lookOf(thing)));
+    const status =
+      isFine(look) && fullest.used === undefined ? statusOfLook('unknown', '') : statusOfLook(look, 'available');
+    return { pool, ids, ...fullest, status, cephPool };
+  });
+}
+
+export const isOfPool = ({ member, thing }: Page['findings'][number], name: string): boolean =>
+  thing === thingId('pool', name) || thing === thingId('pool', member ?? '', name);
+
+export const describePool = ({ ids, pool: { driver, shared } }: PoolRow): string =>
+  shared || ids.length < 2 ? driver : `${driver}, fullest of ${ids.length} servers`;
+
+/** How many more hosts a Ceph pool can lose without interrupting IO. */
+const spareColumn = <Row,>({ facts }: Page, nameOf: (row: Row) => string | undefined): Column<Row> => {
+  const value = (row: Row) => {
+    const { tolerances = [] } = poolRedundancies(facts).find(({ name }) => name === nameOf(row)) ?? {};
+    return tolerances.length === 0
+      ? undefined
+      : Math.min(...tolerances.map(({ minimum, serving }) => serving - minimum));
+  };
+  const cell = (row: Row) => {
+    const spare = value(row);
+    if (spare === undefined || spare > 0) return spare;
+    return <State look={spare < 0 ? 'broken' : 'degraded'}>none</State>;
+  };
+  return {
+    title: 'Spare servers',
+    kind: 'number',
+    isExtra: true,
+    value,
+    cell,
+    help: 'Servers that may fail before IO stops',
+  };
+};
+
+const bytesColumn = <Row,>(title: string, value: (row: Row) => number | undefined, isExtra = true): Column<Row> => ({
+  title,
+  kind: 'number',
+  isExtra,
+  value,
+  cell: (row) => showValue('bytes', value(row)),
+});
+
+const warningOf = ({ look }: Status): Look | undefined => (look === 'broken' || look === 'degraded' ? look : undefined);
+
+export const poolColumns = (page: Page) => ({
+  name: nameColumn<PoolRow>((row) => ({
+    name: row.pool.name,
+    note: describePool(row),
+    url: urlOf('pools', row.pool.name),
+  })),
+  state: stateColumn<PoolRow>(({ status }) => status),
+  used: shareColumn<PoolRow>('Used', (row) => ({ ...row, look: warningOf(row.status) })),
+  free: bytesColumn<PoolRow>(
+    'Free',
+    ({ size, used }) => (size === undefined || used === undefined ? undefined : size - used),
+    false,
+  ),
+  size: bytesColumn<PoolRow>('Size', ({ size }) => size),
+  spare: spareColumn<PoolRow>(page, ({ cephPool }) => cephPool),
+});
+
+interface CephRow<Facts> {
+  readonly id: string;
+  readonly facts: Facts;
+  readonly status: Status;
+  readonly reason?: string | undefined;
+}
+export type CephPoolRow = CephRow<CephPoolFacts>;
+export type OsdRow = CephRow<CephOsdFacts>;
+
+export const cephPoolRows = ({ facts, lookOf }: Page): readonly CephPoolRow[] =>
+  facts.of(cephFacts).flatMap(({ facts: ceph, target }) =>
+    (ceph.pools ?? []).map((pool) => {
+      const look = lookOf(thingId('cephpool', pool.name), thingId('target', 'ceph', target));
+      const status = isFresh(ceph) || !isFine(look) ? statusOfLook(look, 'active') : statusOfLook('unknown', '');
+      return { id: pool.name, facts: pool, status };
+    }),
+  );
+
+export const describeCopies = (pool: CephPoolFacts): string | undefined =>
+  pool.size === undefined
+    ? undefined
+    : `size ${pool.size}${pool.minSize === undefined ? '' : `, min_size ${pool.minSize}`}`;
+
+export const cephPoolColumns = (page: Page): readonly Column<CephPoolRow>[] => [
+  nameColumn(({ facts, id }) => ({ name: id, note: facts.deviceClass, url: urlOf('ceph-pools', id) })),
+  stateColumn(({ status }) => status),
+  bytesColumn('Stored', ({ facts }) => facts.storedBytes, false),
+  bytesColumn('Free', ({ facts }) => facts.availableBytes),
+  graphColumn(page, 'Operations', 'cephPoolOperations', { isExtra: true }),
+  usageColumn(page, 'Read', ['cephPoolRead'], { isExtra: true }),
+  usageColumn(page, 'Write', ['cephPoolWrite'], { isExtra: true }),
+  { title: 'Copies', kind: 'number', isExtra: true, value: ({ facts }) => facts.size },
+  spareColumn(page, ({ id }) => id),
+];
+
+export const osdRows = ({ facts, lookOf }: Page): readonly OsdRow[] =>
+  facts.of(cephFacts).flatMap(({ facts: ceph, target }) =>
+    (ceph.osds ?? []).map((osd) => {
+      const look = lookOf(thingId('osd', osd.id), thingId('target', 'ceph', target));
+      const isKnown = look !== 'unknown' && (isFresh(ceph) || !isFine(look));
+      const word = osd.up && !isFine(look) ? 'has a fault' : osdStatus(osd);
+      const status: Status = isKnown ? { look, word } : { look: 'unknown', word: 'unknown' };
+      return { id: osd.id, facts: osd, status, reason: osd.up ? undefined : word };
+    }),
+  );
+
+export const osdColumns = (page: Page): readonly Column<OsdRow>[] => [
+  nameColumn(({ facts, id }) => ({ name: `osd.${id}`, note: facts.deviceClass, url: urlOf('osds', id) })),
+  stateColumn(({ status }) => status),
+  serverColumn(({ facts }) => facts.member),
+  shareColumn('Used', ({ facts, status }) => ({
+    used: facts.usedBytes,
+    size: facts.sizeBytes,
+    look: warningOf(status),
+  })),
+  bytesColumn('Size', ({ facts }) => facts.sizeBytes || undefined),
+  graphColumn(page, 'Latency', 'osdLatency'),
+  usageColumn(page, 'Operations', ['osdOperations'], { isExtra: true }),
+  { title: 'PGs', kind: 'number', isExtra: true, value: ({ facts }) => facts.pgs, help: 'Placement groups' },
+];

@@ -1,0 +1,67 @@
+import { plural } from '../../checks/finding.ts';
+import { groupBy } from '../../engine/list-at.ts';
+import { countSeries } from '../../engine/snapshot.ts';
+import type { TargetView } from '../../engine/target.ts';
+import { showValue } from '../components/basics.tsx';
+import { type Status, stateColumn } from '../components/columns.tsx';
+import { type Column, Table } from '../components/table.tsx';
+import { formatCount, formatDuration } from '../format.ts';
+import { rankOfLook } from '../looks.ts';
+
+function statusOf({ isOutdated, lastCycle, up }: TargetView): Status {
+  if (!lastCycle) return { look: 'unknown', word: 'not read yet' };
+  if (isOutdated) return { look: 'unknown', word: 'not read recently' };
+  if (!up) return { look: 'broken', word: 'down' };
+  return lastCycle.outcomes.some(({ failure }) => failure)
+    ? { look: 'degraded', word: 'partly read' }
+    : { look: 'ok', word: 'up' };
+}
+
+/** Groups the failed collectors by error, because they often all fail with the same one. */
+function listFailures({ lastCycle }: TargetView) {
+  const failed = (lastCycle?.outcomes ?? []).filter(({ failure }) => failure);
+  return [...groupBy(failed, ({ failure }) => `${failure?.message} (${failure?.code})`)].map(([reason, outcomes]) => (
+    <p>
+      <b>{outcomes.map(({ collector }) => collector).join(', ')}</b> {reason}
+    </p>
+  ));
+}
+
+const columns: readonly Column<TargetView>[] = [
+  {
+    title: 'Target',
+    value: ({ source, target }) => `${source} ${target}`,
+    cell: ({ source, target }) => [target, <span class="soft"> {source}</span>],
+  },
+  stateColumn(statusOf),
+  {
+    title: 'Age',
+    kind: 'number',
+    value: ({ ageSeconds }) => ageSeconds,
+    cell: ({ ageSeconds }) => (ageSeconds === undefined ? undefined : formatDuration(1000 * ageSeconds)),
+  },
+  {
+    title: 'Duration',
+    kind: 'number',
+    isExtra: true,
+    value: ({ lastCycle }) => lastCycle?.durationSeconds,
+    cell: ({ lastCycle }) => showValue('seconds', lastCycle?.durationSeconds),
+  },
+  {
+    title: 'Series',
+    kind: 'number',
+    isExtra: true,
+    value: ({ snapshot }) => snapshot && countSeries(snapshot),
+    cell: ({ snapshot }) => snapshot && formatCount(countSeries(snapshot)),
+  },
+  { title: 'Errors', kind: 'prose', value: (view) => listFailures(view).length || undefined, cell: listFailures },
+];
+
+/** The systems that rackwatch reads, those with errors first. */
+export function Targets({ views }: { readonly views: readonly TargetView[] }) {
+  const down = views.filter((view) => statusOf(view).word === 'down').length;
+  const all = plural(views.length, 'target');
+  const summary = down > 0 ? `${down} of ${all} ${down === 1 ? 'does' : 'do'} not answer.` : `${all}, none down.`;
+  const rows = views.toSorted((a, b) => rankOfLook(statusOf(a).look) - rankOfLook(statusOf(b).look));
+  return <Table id="targets" title="Targets" aside={summary} rows={rows} columns={columns} />;
+}

@@ -1,0 +1,125 @@
+import type { Finding } from '../checks/finding.ts';
+import type { ClusterPart } from '../engine/cluster-part.ts';
+import type { FactsView } from '../engine/insight.ts';
+import { networkNames } from '../model/index-of-networks.ts';
+import { frrFacts } from '../sources/frr/facts.ts';
+import { switchFacts } from '../sources/switch/facts.ts';
+import type { Section, Visit } from './context.ts';
+
+// Addresses have no leading slash. `relativeTo` makes them relative, so that they also work below a reverse proxy.
+
+/** `encodeURIComponent` throws for half of a surrogate pair, which a Buffer replaces. */
+const encode = (name: string): string =>
+  /^[\w.-]*$/.test(name) ? name : encodeURIComponent(Buffer.from(name).toString());
+
+type Folder =
+  | 'servers'
+  | 'instances'
+  | 'pools'
+  | 'ceph-pools'
+  | 'osds'
+  | 'networks'
+  | 'routers'
+  | 'switches'
+  | 'runbooks';
+
+export const urlOf = (folder: Folder, ...names: readonly string[]): string =>
+  `${folder}/${names.map(encode).join('/')}`;
+
+export const instanceUrl = ({ name, project }: { readonly name: string; readonly project: string }): string =>
+  urlOf('instances', project, name);
+
+export function relativeTo({ path }: Pick<Visit, 'path'>, url: string): string {
+  const root = path.includes('/') ? '../'.repeat(path.split('/').length - 1) : './';
+  return root + url;
+}
+
+type Parameters = Readonly<Record<string, string | undefined>>;
+
+/** @param parameters an undefined value removes its parameter from `base` */
+export function withQuery(path: string, parameters: Parameters, base?: URLSearchParams): string {
+  const query = new URLSearchParams(base);
+  for (const [name, value] of Object.entries(parameters))
+    value === undefined ? query.delete(name) : query.set(name, value);
+  return query.size === 0 ? path : `${path}?${query}`;
+}
+
+/** The current page with other parameters. */
+export const changeQuery = ({ path, query }: Visit, parameters: Parameters): string =>
+  withQuery(path, parameters, query);
+
+export const sectionOfPart: Readonly<Record<ClusterPart, Section | 'monitoring'>> = {
+  members: 'servers',
+  hardware: 'servers',
+  instances: 'instances',
+  storage: 'storage',
+  network: 'network',
+  routing: 'network',
+  services: 'services',
+  watching: 'monitoring',
+};
+
+/** The kinds of things whose id is the name of their page. */
+const folders = new Map<string | undefined, Folder>([
+  ['server', 'servers'],
+  ['osd', 'osds'],
+  ['cephpool', 'ceph-pools'],
+]);
+
+/** The page that shows a thing, or else the table of its part. */
+export function urlOfThing(
+  facts: FactsView,
+  { member, part, thing }: Pick<Finding, 'thing' | 'member' | 'part'>,
+): string {
+  const [, kind, rest = ''] = /^([^.]*)\.(.*)$/s.exec(thing) ?? [];
+  const ownerAmong = (targets: readonly { readonly target: string }[]) =>
+    targets.find(({ target }) => `${rest}.`.startsWith(`${target}.`))?.target;
+  // Projects can have dots in their names, instances cannot.
+  const dot = rest.lastIndexOf('.');
+  if (kind === 'instance') return urlOf('instances', rest.slice(0, dot), rest.slice(dot + 1));
+  const folder = folders.get(kind);
+  if (folder) return urlOf(folder, rest);
+  if (kind === 'pool') return urlOf('pools', member === undefined ? rest : rest.slice(member.length + 1));
+  const network = kind === 'gateway' ? networkNames(facts).get(rest) : undefined;
+  if (network) return urlOf('networks', network.project, network.lxdNetwork);
+  const router = part === 'routing' ? ownerAmong(facts.reachability(frrFacts)) : undefined;
+  if (router !== undefined) return urlOf('routers', router);
+  const switchName = ownerAmong(facts.reachability(switchFacts));
+  if (switchName !== undefined) return urlOf('switches', switchName);
+  const section = sectionOfPart[part];
+  return member !== undefined && (section === 'servers' || kind === 'link') ? urlOf('servers', member) : section;
+}
+
+/** Settings for the links to Grafana and Alertmanager. */
+interface ExternalLinks {
+  /** Dashboard UIDs by kind of thing. */
+  readonly dashboards: Readonly<Record<string, string>>;
+  readonly grafana?: string | undefined;
+  readonly alertmanager?: string | undefined;
+  /** Value of the label `cluster`, if Prometheus monitors several clusters. */
+  readonly cluster?: string | undefined;
+}
+
+export const linksOf = ({ app }: Visit): ExternalLinks => ({ ...app.config.links, dashboards: app.dashboards });
+
+export interface Dashboard {
+  readonly kind: string;
+  readonly variables?: Readonly<Record<string, string>> | undefined;
+}
+
+const withoutTrailingSlash = (url: string): string => url.replace(/\/+$/, '');
+
+export function dashboardUrl({ kind, variables }: Dashboard, { cluster, dashboards, grafana }: ExternalLinks) {
+  if (grafana === undefined || dashboards[kind] === undefined) return undefined;
+  const values = Object.entries({ cluster, ...variables }).map(([name, value]) => [`var-${name}`, value]);
+  return withQuery(`${withoutTrailingSlash(grafana)}/d/${dashboards[kind]}`, Object.fromEntries(values));
+}
+
+export function alertsUrl(member: string | undefined, { alertmanager, cluster }: ExternalLinks) {
+  if (alertmanager === undefined) return undefined;
+  const matchers = Object.entries({ cluster, member }).flatMap(([label, value]) =>
+    value === undefined ? [] : `${label}=${JSON.stringify(value)}`,
+  );
+  const filter = matchers.length === 0 ? '' : `?filter=${encode(`{${matchers.join(',')}}`)}`;
+  return `${withoutTrailingSlash(alertmanager)}/#/alerts${filter}`;
+}

@@ -1,0 +1,81 @@
+import type { Logger } from 'pino';
+import { z } from 'zod';
+import { verdictStates } from '../checks/finding.ts';
+import { clusterParts } from '../engine/cluster-part.ts';
+import { describeError } from '../engine/errors.ts';
+import type { Past } from './history.ts';
+import { MAX_ENTRIES } from './incident-log.ts';
+import { readIfExists, replaceFile } from './line-file.ts';
+
+/** The times that `Date` can represent. */
+const time = z.number().min(0).max(8.64e15);
+const state = z.enum(verdictStates);
+
+const entrySchema = z.object({
+  check: z.string(),
+  thing: z.string(),
+  cause: z.string(),
+  worstEffect: z.string().optional(),
+  state,
+  isMaintenance: z.boolean(),
+  size: z.number(),
+  fromMs: time,
+  toMs: time.optional(),
+  causeKeys: z.array(z.string()).optional(),
+});
+const spanSchema = z.object({ state, isMaintenance: z.literal(true).optional(), fromMs: time });
+const fileSchema = z.object({
+  atMs: time,
+  entries: z.array(entrySchema).max(MAX_ENTRIES),
+  spans: z.partialRecord(z.enum(['cluster', ...clusterParts]), z.array(spanSchema)),
+});
+
+/** After a crash, the history lacks at most this much of the time in which nothing changed. */
+const WRITE_INTERVAL_MS = 300_000;
+
+const historyFile = (stateFile: string): string => `${stateFile}.history`;
+
+/** Keeps the history across restarts. No error of the file is thrown. */
+export class HistoryFile {
+  readonly #log: Logger;
+  #writtenChanges = '';
+  #writtenAtMs = 0;
+  #isFailing = false;
+
+  constructor(log: Logger) {
+    this.#log = log;
+  }
+
+  read(stateFile: string): Past | undefined {
+    try {
+      const text = readIfExists(historyFile(stateFile));
+      return text === '' ? undefined : fileSchema.parse(JSON.parse(text));
+    } catch (error) {
+      this.#log.warn({ reason: describeError(error) }, 'cannot read the history');
+      return undefined;
+    }
+  }
+
+  /** Writes the history if an incident or a state has changed, and every five minutes. */
+  update(stateFile: string, past: Past): void {
+    const open = past.entries.filter(({ toMs }) => toMs === undefined);
+    const changes = JSON.stringify([
+      open.map(({ fromMs, size, state, thing }) => [thing, fromMs, state, size]),
+      Object.values(past.spans).map((spans) => spans.at(-1)),
+    ]);
+    if (changes === this.#writtenChanges && Math.abs(past.atMs - this.#writtenAtMs) < WRITE_INTERVAL_MS) return;
+    this.#writtenChanges = changes;
+    this.write(stateFile, past);
+  }
+
+  write(stateFile: string, past: Past): void {
+    this.#writtenAtMs = past.atMs;
+    try {
+      replaceFile(historyFile(stateFile), JSON.stringify(past));
+      this.#isFailing = false;
+    } catch (error) {
+      if (!this.#isFailing) this.#log.warn({ reason: describeError(error) }, 'cannot write the history');
+      this.#isFailing = true;
+    }
+  }
+}

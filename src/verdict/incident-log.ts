@@ -1,0 +1,137 @@
+import { isWorse, type VerdictState } from '../checks/finding.ts';
+import { describeIncident } from './describe.ts';
+import type { Incident } from './incidents.ts';
+
+/** An incident or a maintenance, as it was at its worst. */
+export interface LogEntry {
+  /** The check and the thing of its cause. */
+  readonly check: string;
+  readonly thing: string;
+  readonly cause: string;
+  readonly worstEffect?: string | undefined;
+  readonly state: VerdictState;
+  readonly isMaintenance: boolean;
+  /** Number of its findings. */
+  readonly size: number;
+  readonly fromMs: number;
+  /** Absent while it lasts. */
+  readonly toMs?: number | undefined;
+  /** While it lasts: the keys of its causes, by which a restarted process recognises it. */
+  readonly causeKeys?: readonly string[] | undefined;
+}
+
+interface OpenEntry {
+  entry: LogEntry;
+  /** Keys of all its findings at the last update. */
+  keys: ReadonlySet<string>;
+}
+
+export const MAX_ENTRIES = 500;
+const MAX_AGE_MS = 30 * 86_400_000;
+const MAX_TEXT_LENGTH = 300;
+const MAX_CAUSE_KEYS = 50;
+
+/** Sources notice one event at different times. Faults that start within this time can become one entry. */
+const SAME_EVENT_MS = 180_000;
+
+/**
+ * One entry per incident. An incident stays the same one while its cause becomes known, and while its effects outlast
+ * that cause.
+ */
+export class IncidentLog {
+  #open: OpenEntry[] = [];
+  #ended: readonly LogEntry[] = [];
+
+  /** The newest first. */
+  get entries(): readonly LogEntry[] {
+    return [...this.#open.map(({ entry }) => entry), ...this.#ended]
+      .sort((a, b) => b.fromMs - a.fromMs)
+      .slice(0, MAX_ENTRIES);
+  }
+
+  restore(entries: readonly LogEntry[]): void {
+    this.#ended = [...this.#ended, ...entries.filter(({ toMs }) => toMs !== undefined)];
+    for (const entry of entries)
+      if (entry.toMs === undefined) this.#open.push({ entry, keys: new Set(entry.causeKeys) });
+  }
+
+  /** @param endMs the end of the incidents that are gone. Undefined while unread targets may still report them. */
+  update(incidents: readonly Incident[], endMs: number | undefined): void {
+    const assigned = this.#assign(incidents.filter(({ cause }) => !cause.isPending));
+    const effectOf = new Map(incidents.flatMap((incident) => incident.effects.map(({ key }) => [key, incident])));
+    this.#open = this.#open.filter((open) => {
+      const own = assigned.get(open);
+      if (own) return continueEntry(open, own);
+      const { causeKeys = [], fromMs } = open.entry;
+      const explaining = causeKeys.map((key) => effectOf.get(key)).find((incident) => incident !== undefined);
+      // An effect that was seen before its cause leaves no entry. An older fault keeps its own.
+      if (explaining) return !isSameEvent(fromMs, explaining);
+      if (endMs !== undefined) this.#end(open.entry, endMs);
+      return endMs === undefined;
+    });
+  }
+
+  /** Finds or opens the entry of each incident. */
+  #assign(incidents: readonly Incident[]): ReadonlyMap<OpenEntry, readonly Incident[]> {
+    const owners = new Map(this.#open.flatMap((open) => [...open.keys].map((key) => [key, open] as const)));
+    for (const open of this.#open) for (const key of open.entry.causeKeys ?? []) owners.set(key, open);
+    const assigned = new Map<OpenEntry, Incident[]>();
+    for (const incident of incidents) {
+      const open =
+        owners.get(incident.key) ?? this.#open.find(({ entry }) => continues(entry, incident)) ?? this.#begin(incident);
+      assigned.set(open, [...(assigned.get(open) ?? []), incident]);
+    }
+    return assigned;
+  }
+
+  #begin(incident: Incident): OpenEntry {
+    const open = { entry: { ...summarize([incident]), fromMs: incident.cause.sinceMs }, keys: new Set<string>() };
+    this.#open.push(open);
+    return open;
+  }
+
+  #end({ causeKeys: _, ...entry }: LogEntry, toMs: number): void {
+    const recent = this.#ended.filter((other) => (other.toMs ?? 0) > toMs - MAX_AGE_MS);
+    this.#ended = [{ ...entry, toMs: Math.max(toMs, entry.fromMs) }, ...recent].slice(0, MAX_ENTRIES);
+  }
+}
+
+const isSameEvent = (fromMs: number, { cause }: Incident): boolean => Math.abs(cause.sinceMs - fromMs) <= SAME_EVENT_MS;
+
+/** Whether an incident with a new cause belongs to an entry: a server that was silent and is now known to be off. */
+function continues(entry: LogEntry, incident: Incident): boolean {
+  const { cause, effects, isMaintenance } = incident;
+  if (cause.thing === entry.thing && (isMaintenance || cause.isOutOfService)) return true;
+  if (!isSameEvent(entry.fromMs, incident)) return false;
+  const isSameFault = cause.check === entry.check && cause.plural !== undefined;
+  return isSameFault || effects.some(({ key }) => entry.causeKeys?.includes(key));
+}
+
+function continueEntry(open: OpenEntry, incidents: readonly Incident[]): true {
+  const now = summarize(incidents);
+  const { entry } = open;
+  // Effects that outlast their cause are fewer than before, and do not replace its text.
+  const isPeak = isWorse(now.state, entry.state) || (now.state === entry.state && now.size >= entry.size);
+  const isPlanned = now.isMaintenance && entry.state === 'unknown';
+  const causeKeys = incidents.slice(0, MAX_CAUSE_KEYS).map(({ key }) => key);
+  open.entry = { ...(isPeak || isPlanned ? now : entry), fromMs: entry.fromMs, causeKeys };
+  open.keys = new Set(incidents.flatMap(({ effects, key }) => [key, ...effects.map((effect) => effect.key)]));
+  return true;
+}
+
+/** @param incidents at least one, the worst first */
+function summarize(incidents: readonly Incident[]): Omit<LogEntry, 'fromMs'> {
+  const [{ cause, isMaintenance, state }] = incidents as readonly [Incident];
+  const causes = incidents.map((incident) => incident.cause).filter(({ check }) => check === cause.check);
+  const effects = incidents.flatMap((incident) => incident.effects);
+  return {
+    check: cause.check,
+    thing: cause.thing,
+    cause: describeIncident(causes, []).title.slice(0, MAX_TEXT_LENGTH),
+    worstEffect: describeIncident(causes, effects).worstEffect?.slice(0, MAX_TEXT_LENGTH),
+    state,
+    isMaintenance,
+    size: incidents.length + effects.length,
+    causeKeys: [incidents[0]?.key ?? ''],
+  };
+}

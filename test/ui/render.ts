@@ -1,0 +1,64 @@
+import type { CheckInput } from '../../src/checks/check.ts';
+import type { TargetView } from '../../src/engine/target.ts';
+import type { FailureImpact } from '../../src/model/next-failure/next-failure.ts';
+import { createLogger } from '../../src/telemetry/logger.ts';
+import type { View, Visit } from '../../src/ui/context.ts';
+import { renderLive } from '../../src/ui/render.tsx';
+import { views } from '../../src/ui/routes.ts';
+import { Records } from '../../src/verdict/records.ts';
+import { computeVerdict, type Verdict } from '../../src/verdict/verdict.ts';
+import { inputOf } from '../checks/judging.ts';
+import type { ObservedCluster } from '../insights/targets.ts';
+
+export interface Given {
+  readonly verdict?: Verdict;
+  readonly input?: Partial<CheckInput>;
+  readonly targets?: readonly TargetView[];
+  readonly impact?: FailureImpact;
+  readonly records?: Records;
+  readonly monitoring?: Visit['monitoring'];
+}
+
+function findRoute(path: string): { readonly view: View; readonly params: Visit['params'] } {
+  for (const [route, view] of Object.entries(views)) {
+    const match = new RegExp(`^${route.replaceAll(/:(\w+)/g, '(?<$1>[^/]+)')}$`).exec(path);
+    const params = Object.entries(match?.groups ?? {}).map(([name, value]) => [name, decodeURIComponent(value)]);
+    if (match) return { view, params: Object.fromEntries(params) };
+  }
+  throw new Error(`there is no page ${path}`);
+}
+
+/** The content of a page for a cluster with these facts. */
+export function renderAt(url: string, observed: ObservedCluster, given: Given = {}): string {
+  const input = inputOf(observed, given.input);
+  const { impact = { rows: [], losses: [], osds: [] }, monitoring = {}, targets = [] } = given;
+  const { records = new Records(createLogger('silent')), verdict = computeVerdict(input) } = given;
+  records.add({ input, verdict, views: targets }, undefined);
+  const app = {
+    assessment: { records, serverMembers: {}, failureImpact: () => impact },
+    config: { links: {}, expectations: {} },
+    dashboards: {},
+    views: () => targets,
+  } as unknown as Visit['app'];
+  const { pathname, searchParams: query } = new URL(url, 'http://localhost');
+  const { params, view } = findRoute(pathname);
+  return renderLive({ app, path: pathname.slice(1), query, params, nowMs: input.nowMs, monitoring }, view);
+}
+
+const entities: Readonly<Record<string, string>> = { lt: '<', gt: '>', quot: '"', amp: '&' };
+const decode = (html: string): string => html.replaceAll(/&(lt|gt|quot|amp);/g, (_, name) => entities[name] ?? '');
+
+/** The text that a reader sees, with single spaces. */
+export const textOf = (html: string): string =>
+  decode(html.replaceAll(/<[^>]*>/g, ' '))
+    .replaceAll(/\s+/g, ' ')
+    .trim();
+
+export const linksOf = (html: string): string[] =>
+  [...html.matchAll(/ href="([^"]*)"/g)].map(([, href = '']) => decode(href));
+
+/** The texts of the cells of the table with this title. */
+export function rowsOf(html: string, title: string): string[][] {
+  const [, body = ''] = new RegExp(`<table aria-label="${title}">.*?<tbody>(.*?)</tbody>`, 's').exec(html) ?? [];
+  return [...body.matchAll(/<tr>(.*?)<\/tr>/gs)].map(([, row = '']) => row.split('</td>').slice(0, -1).map(textOf));
+}
