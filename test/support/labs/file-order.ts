@@ -4,11 +4,11 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
  * The longest files of test/system, in the order in which they start. Those that need all labs come first.
  */
 const FIRST = [
-  ...['e2e/rolling-reboot', 'e2e/rack', 'incus/cluster', 'ceph/releases', 'services/servers'],
+  ...['e2e/rolling-reboot', 'e2e/rack', 'ceph/preflight', 'incus/cluster', 'ceph/releases', 'services/servers'],
   ...['first-steps/lxd', 'first-steps/incus', 'agreement/first-half', 'agreement/second-half'],
   ...['packaging/debian-package', 'ceph/drills', 'lxd/cluster', 'frr/newer', 'incus/rights', 'frr/cluster'],
   ...['insights/redundancy', 'ovn/failover', 'packaging/lxd-instance', 'frr/large-router', 'lxd/maintenance'],
-  ...['ceph/preflight', 'http/browser', 'ovn/ordinary-work', 'ovn/incus-daemons'],
+  ...['e2e/preflight', 'http/browser', 'ovn/ordinary-work', 'ovn/incus-daemons'],
   ...['rolling-reboot', 'real-faults', 'every-alert', 'live', 'newest-delivery', 'delivery'].map(
     (name) => `scenarios/${name}`,
   ),

@@ -1,95 +1,151 @@
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { fileURLToPath } from 'node:url';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import type { App } from '../../../src/app.ts';
+import { type DemoRack, startDemoRack } from '../../../src/demo/index.ts';
 import { requiredCapabilities } from '../../../src/protocols/ceph-monitor/commands.ts';
-import type { Preflight } from '../../../src/verdict/preflight/preflight.ts';
-import {
-  adminSockets,
-  cephCommand,
-  killDaemon,
-  managerUrls,
-  monitors,
-  startCeph,
-  startDaemon,
-  stopCeph,
-} from '../../support/labs/ceph.ts';
-import { describeLab } from '../../support/labs/lab.ts';
-import { type Rackwatch, startRackwatch } from '../../support/labs/rackwatch.ts';
+import * as lab from '../../support/labs/ceph.ts';
+import { describeLab, run, until } from '../../support/labs/lab.ts';
 import { slowdown } from '../../support/labs/slowdown.ts';
+import { askAfterRead, openApp } from '../../verdict/preflight/watching.ts';
+import { RandomStates, setCopies, untilClean, untilPeered } from './random-states.ts';
 
-/** The lab's OSDs and monitors by host. */
 const hosts = {
   abydos: { osds: ['0', '2'], mon: 'a' },
   langara: { osds: ['1', '3'], mon: 'b' },
-  orilla: { osds: [], mon: 'c' },
+  orilla: { osds: ['4', '5'], mon: 'c' },
 } as const;
-type Host = keyof typeof hosts;
+const names = Object.keys(hosts);
 
-const succeeds = (...args: string[]): Promise<boolean> =>
-  cephCommand(...args).then(
-    () => true,
-    () => false,
-  );
+const ROUNDS = 7;
+const CHANGES_PER_ROUND = 4;
+
+/** Whether Ceph allows to stop the OSDs and the monitor of each host. */
+async function askCeph(): Promise<readonly boolean[]> {
+  const program = fileURLToPath(new URL('../../support/labs/ceph/ok-to-stop.py', import.meta.url));
+  const output = await run('/usr/bin/python3', [program, lab.cephConf, JSON.stringify(hosts)]);
+  return Object.values(JSON.parse(output.trim().split('\n').at(-1) ?? '') as Record<string, boolean>);
+}
+
+const listPools = async () =>
+  (await lab.cephJson<{ pools: { pool_name: string; min_size: number }[] }>('osd', 'dump')).pools;
+
+const askAll = (app: App) => Promise.all(names.map((name) => askAfterRead(app, name)));
 
 describeLab('ceph', () => {
-  let rackwatch: Rackwatch;
+  const keyring = join(lab.adminSockets, 'rackwatch.keyring');
+  let rack: DemoRack;
+  let withKey: App;
+
+  /** The members come from the simulated LXD, which has the same names. */
+  const watch = (settings: object): App =>
+    openApp({
+      not_monitored: ['ovn', 'bgp'],
+      sources: {
+        lxd: { ...rack.sources['lxd'], collectors: { native: false } },
+        ceph: { managers: Object.values(lab.managerUrls), monitors: lab.monitors, ...settings },
+      },
+    });
+
+  /** Without a keyring, the configuration has the true `min_size` of each pool. */
+  async function watchWithoutKey(): Promise<App> {
+    const pools = (await listPools()).map(({ min_size, pool_name }) => [pool_name, { min_size }]);
+    return watch({ pools: Object.fromEntries(pools), pool_defaults: { failure_domain: 'host' } });
+  }
 
   beforeAll(async () => {
-    await startCeph();
-    // Only the monitors report which OSDs a pool uses.
-    const keyring = join(adminSockets, 'rackwatch.keyring');
-    await cephCommand('auth', 'get-or-create', 'client.rackwatch', 'mon', requiredCapabilities, '-o', keyring);
-    const ceph = { managers: Object.values(managerUrls), monitors, monitor_keyring: keyring, min_age: '0s' };
-    rackwatch = await startRackwatch({ sources: { ceph } });
-  }, 300_000);
+    // A slow recovery lasts long enough to be asked about.
+    const settings = { CEPH_THIRD_HOST: '1', CEPH_SCRAPE_INTERVAL: '2', CEPH_RECOVERY_SLEEP: '0.2' };
+    for (const [name, value] of Object.entries(settings)) vi.stubEnv(name, value);
+    await lab.startCeph();
+    await lab.cephCommand('auth', 'get-or-create', 'client.rackwatch', 'mon', requiredCapabilities, '-o', keyring);
+    for (const { pool_name: pool } of await listPools()) await setCopies(pool, 3, 1);
+    await untilClean();
+    rack = await startDemoRack();
+    // The monitors correct this value.
+    withKey = watch({ monitor_keyring: keyring, pools: { rbd_ssd: { min_size: 1 } }, min_age: '0s' });
+  }, 300_000 * slowdown);
 
   afterAll(async () => {
-    await rackwatch?.stop();
-    await stopCeph();
+    await withKey?.close();
+    await rack?.close();
+    await lab.stopCeph();
+    vi.unstubAllEnvs();
   });
 
-  /** Whether Ceph's daemons on a host can be stopped, according to Ceph. */
-  async function askCeph(host: Host): Promise<readonly [osds: boolean, mon: boolean]> {
-    const { mon, osds } = hosts[host];
-    const isMonReady = await succeeds('mon', 'ok-to-stop', mon);
-    return [osds.length === 0 || (await succeeds('osd', 'ok-to-stop', ...osds)), isMonReady];
+  const untilAllYes = (app: App) =>
+    until(async () => (await askAll(app)).every(({ answer }) => answer === 'yes'), { what: 'every host gets a yes' });
+
+  test('a healthy cluster gets a yes, unless min_size is unknown', async () => {
+    await untilAllYes(withKey);
+    const guessing = watch({ pool_defaults: { failure_domain: 'host' } });
+    const { answer, reasons } = await askAfterRead(guessing, 'abydos').finally(() => guessing.close());
+    expect([answer, reasons[0]?.remedy]).toEqual(['unknown', expect.stringContaining('min_size')]);
+  });
+
+  test('an OSD that has just stopped is seen behind the caches of rackwatch and of the manager', async () => {
+    const cached = watch({ pool_defaults: { failure_domain: 'host', min_size: 2 }, min_age: '60s' });
+    await askAfterRead(cached, 'abydos');
+    await until(async () => (await cached.confirmedPreflight('abydos')).answer === 'yes', { what: 'yes' });
+    await lab.killDaemon('osd.1', 'SIGTERM');
+    expect(cached.preflight('abydos').answer).toBe('yes');
+    expect((await cached.confirmedPreflight('abydos').finally(() => cached.close())).answer).toBe('no');
+    await lab.startDaemon('osd.1');
+    await untilAllYes(withKey);
+  });
+
+  /** Ceph is asked before and after rackwatch. If its answer has changed in between, all are asked again. */
+  async function askBoth() {
+    const withoutKey = await watchWithoutKey();
+    const ask = async () => {
+      const before = await askCeph();
+      const results = await Promise.all([withKey, withoutKey].map(askAll));
+      const pairs = results.flatMap((all) => all.map((result, index) => ({ result, isAllowed: before[index] })));
+      return String(before) === String(await askCeph()) && pairs;
+    };
+    return until(ask, { what: 'Ceph keeps its answer', timeoutMs: 120_000 }).finally(() => withoutKey.close());
   }
 
-  async function askRackwatch(host: Host): Promise<readonly [osds: boolean, mon: boolean]> {
-    const response = await fetch(`${rackwatch.url}/api/preflight?member=${host}`);
-    const { reasons } = (await response.json()) as Preflight;
-    const checks = reasons.filter(({ when }) => when === 'then').map(({ check }) => check);
-    return [!checks.includes('CephPgsInactive'), !checks.includes('CephQuorumLost')];
+  /** Fails for an unsafe yes. @param history the changes that have led to this state */
+  async function compare(history: readonly string[]) {
+    return (await askBoth()).map(({ isAllowed, result }) => {
+      if (!isAllowed) expect(result, history.join('; ')).not.toMatchObject({ answer: 'yes' });
+      process.stderr.write(
+        `DEBUG ${history.length} ${history.at(-1)} ${result.member} ${isAllowed} ${result.answer} ${result.reasons[0]?.text ?? ''}\n`,
+      );
+      return result.answer === 'yes' ? 'yes' : isAllowed ? 'needless' : 'refused';
+    });
   }
 
-  /** Expects the same result from both, after they have detected the change. */
-  async function expectAnswers(answers: Readonly<Record<Host, readonly [osds: boolean, mon: boolean]>>) {
-    for (const ask of [askCeph, askRackwatch]) {
-      const all = async () => {
-        const names = Object.keys(hosts) as Host[];
-        return Object.fromEntries(await Promise.all(names.map(async (host) => [host, await ask(host)] as const)));
-      };
-      await expect.poll(all, { timeout: 60_000 * slowdown, interval: 500, message: ask.name }).toEqual(answers);
+  test('in random states, rackwatch never says yes where Ceph refuses', { timeout: 1_200_000 * slowdown }, async () => {
+    const steps: string[] = [];
+    const outcomes: string[] = [];
+    for await (const step of walk()) {
+      steps.push(step);
+      const atOnce = await compare(steps);
+      // Right after a change, a no can come from a page that still shows the peering, and would hide an unsafe yes.
+      outcomes.push(...(atOnce.includes('needless') ? await untilPeered().then(() => compare(steps)) : atOnce));
     }
-  }
-
-  test('if one of two copies is sufficient, every host can be stopped', () =>
-    expectAnswers({ abydos: [true, true], langara: [true, true], orilla: [true, true] }));
-
-  test('a host whose OSD is down can be stopped, and the one with the other copy cannot', async () => {
-    await killDaemon('osd.0', 'SIGTERM');
-    await expectAnswers({ abydos: [true, true], langara: [false, true], orilla: [true, true] });
-    await startDaemon('osd.0');
-    await expectAnswers({ abydos: [true, true], langara: [true, true], orilla: [true, true] });
-  });
-
-  test('no host with OSDs can be stopped if a pool needs all its copies', async () => {
-    await cephCommand('osd', 'pool', 'set', 'rbd_ssd', 'min_size', '2');
-    await expectAnswers({ abydos: [false, true], langara: [false, true], orilla: [true, true] });
-    await cephCommand('osd', 'pool', 'set', 'rbd_ssd', 'min_size', '1');
-  });
-
-  test('the host of a monitor that is down can be stopped, and the others cannot', async () => {
-    await killDaemon('mon.c', 'SIGTERM');
-    await expectAnswers({ abydos: [true, false], langara: [true, false], orilla: [true, true] });
+    const [yes = 0, refused = 0, needless] = ['yes', 'refused', 'needless'].map(
+      (kind) => outcomes.filter((outcome) => outcome === kind).length,
+    );
+    process.stdout.write(`${steps.length} states: ${yes} yes, ${refused} refused by both, ${needless} needless noes\n`);
+    expect(Math.min(yes, refused)).toBeGreaterThan(outcomes.length / 10);
   });
 });
+
+/** Makes one change at a time, and yields its description. Each round ends with a repair. */
+async function* walk(): AsyncGenerator<string> {
+  const states = new RandomStates();
+  for (let round = 0; round < ROUNDS; round++) {
+    // This pool allows no second fault, so it only exists in the last rounds.
+    if (round === ROUNDS - 2) await addErasureCodedPool();
+    for (let change = 0; change < CHANGES_PER_ROUND; change++) yield await states.change();
+    yield await states.repair();
+  }
+}
+
+async function addErasureCodedPool(): Promise<void> {
+  await lab.cephCommand('osd', 'erasure-code-profile', 'set', 'small', 'k=2', 'm=1', 'crush-failure-domain=host');
+  await lab.cephCommand('osd', 'pool', 'create', 'archive', '8', '8', 'erasure', 'small');
+}

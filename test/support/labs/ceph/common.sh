@@ -24,6 +24,11 @@ declare -A HOST=(
   [mon.a]=abydos [mon.b]=langara [mon.c]=orilla [mgr.x]=abydos [mgr.y]=langara [mds.m]=orilla [mds.n]=langara
   [osd.0]=abydos [osd.1]=langara [osd.2]=abydos [osd.3]=langara
 )
+# CEPH_THIRD_HOST=1 adds an hdd and an ssd on orilla, for pools with three copies.
+if [ -n "${CEPH_THIRD_HOST:-}" ]; then
+  OSD_IDS+=(4 5)
+  HOST+=([osd.4]=orilla [osd.5]=orilla)
+fi
 # Each release has its own addresses and ports.
 declare -A MGR_ADDRESS=([x]=127.0.${RELEASE:-0}.11 [y]=127.0.${RELEASE:-0}.12)
 FIRST_PORT=$((10100 + ${RELEASE:-0} * 10))

@@ -70,7 +70,7 @@ osd_op_complaint_time = 2
 osd_heartbeat_grace = 20
 osd_heartbeat_interval = 2
 # By default, recovery sleeps for 0.1 s after each object on an hdd, which takes minutes.
-osd_recovery_sleep = 0
+osd_recovery_sleep = ${CEPH_RECOVERY_SLEEP:-0}
 osd_recovery_sleep_hdd = 0
 osd_recovery_max_active = 20
 C

@@ -39,7 +39,7 @@ for id in "${OSD_IDS[@]}"; do uuids[id]=$(cat /proc/sys/kernel/random/uuid); don
 # Runs many commands in one client process, because each start takes 0.4 s.
 {
   for id in "${MGR_IDS[@]}"; do echo "config set mgr mgr/prometheus/$id/server_addr ${MGR_ADDRESS[$id]} --force"; done
-  echo 'config set mgr mgr/prometheus/scrape_interval 4 --force'
+  echo "config set mgr mgr/prometheus/scrape_interval ${CEPH_SCRAPE_INTERVAL:-4} --force"
   echo 'config set mgr mgr/prometheus/rbd_stats_pools rbd_hdd,rbd_ssd --force'
   for id in "${OSD_IDS[@]}"; do echo "osd new ${uuids[id]} $id"; done
 } | ceph >>"$LAB/log/commands.log" 2>&1
@@ -65,7 +65,7 @@ start_daemon mgr y
 {
   for id in "${OSD_IDS[@]}"; do
     echo "osd crush rm-device-class osd.$id"
-    echo "osd crush set-device-class $([ "$id" -lt 2 ] && echo hdd || echo ssd) osd.$id"
+    echo "osd crush set-device-class $([[ $id == [014] ]] && echo hdd || echo ssd) osd.$id"
   done
   for class in hdd ssd; do
     echo "osd crush rule create-replicated r_$class default host $class"
