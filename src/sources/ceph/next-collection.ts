@@ -4,8 +4,10 @@ import { SourceError } from '../../engine/errors.ts';
 /** Collection counter of each manager that serves metrics; undefined if its page has no counter. */
 export type Counters = ReadonlyMap<string, number | undefined>;
 
-/** OSDs report their placement groups every 5 s (mgr_stats_period), and a collection takes less time than that. */
-const SETTLE_MS = 5000;
+/** OSDs report their placement groups to the manager every 5 s (mgr_stats_period). */
+const SETTLE_MS = 6000;
+/** This many collections take longer than `SETTLE_MS` even with a `scrape_interval` of one second. */
+const SETTLE_COLLECTIONS = 8;
 /** Default `scrape_interval` of the prometheus module, for managers without a collection counter. */
 const DEFAULT_INTERVAL_MS = 15_000;
 const MIN_POLL_MS = 250;
@@ -19,27 +21,36 @@ interface WaitOptions {
 }
 
 /**
- * Waits until the managers serve metrics whose collection began after this call. The first new page may have been begun
- * earlier, so it only counts if the old one was still served after `SETTLE_MS`.
+ * Waits until a manager serves metrics that it has collected after the OSDs have reported again. An earlier page can
+ * show the new size of a pool together with the old states of its placement groups.
  * @throws SourceError `timeout` if there is no such page within `limitMs`
  */
 export async function awaitNextCollection({ limitMs, now, readCounters, signal }: WaitOptions): Promise<void> {
   const startMs = now();
-  const required = new Map<string, { readonly first: number; readonly next: number }>();
+  const progress = new Map<string, Progress>();
   for (let pollMs = MIN_POLL_MS; now() - startMs < limitMs; pollMs = Math.min(1.5 * pollMs, MAX_POLL_MS)) {
     const elapsedMs = now() - startMs;
     const states = [...(await readCounters())].map(([manager, count]) => {
       if (count === undefined) return elapsedMs >= DEFAULT_INTERVAL_MS + SETTLE_MS;
-      const known = required.get(manager);
-      // A lower count means that the manager has restarted.
-      const first = Math.min(known?.first ?? count, count);
-      if (known && first === known.first && count > first) return count >= known.next;
-      required.set(manager, { first, next: first + (elapsedMs >= SETTLE_MS ? 1 : 2) });
-      return false;
+      const next = advance(progress.get(manager), count, elapsedMs);
+      progress.set(manager, next);
+      return count >= next.required;
     });
     // A manager that is cut off keeps serving its last page. The next cycle selects the one that collects.
     if (states.includes(true)) return;
     await sleep(pollMs, undefined, { signal });
   }
   throw new SourceError('timeout', `the managers have not collected new metrics within ${limitMs / 1000} s`);
+}
+
+interface Progress {
+  readonly count: number;
+  /** The first count whose page is new enough. */
+  readonly required: number;
+}
+
+function advance(last: Progress | undefined, count: number, elapsedMs: number): Progress {
+  // A lower count means that the manager has restarted.
+  const required = last && count >= last.count ? last.required : count + SETTLE_COLLECTIONS;
+  return { count, required: elapsedMs >= SETTLE_MS ? Math.min(required, count + 1) : required };
 }

@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 import { awaitNextCollection } from '../../../src/sources/ceph/next-collection.ts';
 
 /** Returns the simulated time at which the wait ends. Each poll takes `stepSeconds`. */
-async function wait(countersAt: (seconds: number) => Record<string, number | undefined>, stepSeconds = 5) {
+async function wait(countersAt: (seconds: number) => Record<string, number | undefined>, stepSeconds = 6) {
   let seconds = 0;
   const readCounters = vi.fn(async () => {
     const counters = new Map(Object.entries(countersAt(seconds)));
@@ -19,19 +19,16 @@ async function wait(countersAt: (seconds: number) => Record<string, number | und
 }
 
 test.concurrent.each([
-  [
-    'a collection that may have begun before the question does not count',
-    (at: number) => ({ x: Math.ceil(at / 15) }),
-    20,
-  ],
-  ['a later one does', (at: number) => ({ x: at < 10 ? 7 : 8 }), 10],
-  ['a manager that is cut off does not delay the other', (at: number) => ({ x: 7, y: at }), 5],
-  ['after a restart, the counter starts again', (at: number) => ({ x: at === 0 ? 100 : at }), 10],
-  ['without a counter, the default interval must pass', () => ({ x: undefined }), 20],
+  ['a collection before the OSDs have reported does not count', (at: number) => ({ x: Math.ceil(at / 15) }), 18],
+  ['a later one does', (at: number) => ({ x: at < 10 ? 7 : 8 }), 12],
+  ['two quick collections are not enough', (at: number) => ({ x: at / 3 }), 12],
+  ['a manager that is cut off does not delay the other', (at: number) => ({ x: 7, y: 2 * at }), 6],
+  ['after a restart, the counter starts again', (at: number) => ({ x: at === 0 ? 100 : at }), 12],
+  ['without a counter, the default interval must pass', () => ({ x: undefined }), 24],
 ])('%s', async (_, countersAt, seconds) => {
   expect(await wait(countersAt)).toBe(seconds);
 });
 
 test.concurrent.each([[{ x: 7 }], [{}]])('fails at the limit if the counters stay %j', async (counters) => {
-  await expect(wait(() => counters, 10)).rejects.toThrow('have not collected new metrics within 25 s');
+  await expect(wait(() => counters, 13)).rejects.toThrow('have not collected new metrics within 25 s');
 });
