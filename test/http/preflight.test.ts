@@ -58,5 +58,7 @@ test.each([
 test('`rackwatch preflight --config` returns the same without a running rackwatch', async () => {
   const { code, stderr, stdout } = await runCommand('preflight', 'langara', '--json', '--config', configFile(text));
   expect([code, stderr]).toEqual([0, '']);
-  expect(JSON.parse(stdout)).toEqual((await ask('?member=langara')).json());
+  // The free memory of the demo changes all the time.
+  const parse = (json: string): unknown => JSON.parse(json.replace(/[\d.]+ GiB/, ''));
+  expect(parse(stdout)).toEqual(parse((await ask('?member=langara')).body));
 });

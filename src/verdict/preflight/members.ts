@@ -2,7 +2,7 @@ import { plural } from '../../checks/finding.ts';
 import { thingId } from '../../checks/things.ts';
 import { viewCluster } from '../../model/cluster-view.ts';
 import { type KnownMember, membersByName } from '../../model/index-of-members.ts';
-import { currentList } from '../../model/known-list.ts';
+import { knownList } from '../../model/known-list.ts';
 import { reportedPhase } from '../../model/maintenance.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { isOff, type Reboot, remainingMembers } from './reboot.ts';
@@ -31,11 +31,16 @@ function judgeMember({ facts, member: rebooted }: Reboot, member: KnownMember): 
 }
 
 /** The operations that a reboot would abort. */
-export const listOperations = ({ facts, member, nowMs }: Reboot): readonly Outcome[] =>
-  currentList(facts, lxdFacts, 'operations')
-    // The operations of a standalone server have no member.
-    .filter((operation) => operation.member === member || operation.member === '')
-    .map(({ description, startedAt }) => {
-      const minutes = Math.max(0, Math.round((nowMs / 1000 - startedAt) / 60));
-      return note(`the operation "${description}" has been running on ${member} for ${plural(minutes, 'minute')}`);
-    });
+export function listOperations({ facts, member, nowMs }: Reboot): readonly Outcome[] {
+  const operations = knownList(facts, lxdFacts, 'operations');
+  if (!operations) return [note('the running operations are unknown')];
+  return (
+    operations
+      // The operations of a standalone server have no member.
+      .filter((operation) => operation.member === member || operation.member === '')
+      .map(({ description, startedAt }) => {
+        const minutes = Math.max(0, Math.round((nowMs / 1000 - startedAt) / 60));
+        return note(`the operation "${description}" has been running on ${member} for ${plural(minutes, 'minute')}`);
+      })
+  );
+}

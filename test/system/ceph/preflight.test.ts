@@ -110,9 +110,6 @@ describeLab('ceph', () => {
   async function compare(history: readonly string[]) {
     return (await askBoth()).map(({ isAllowed, result }) => {
       if (!isAllowed) expect(result, history.join('; ')).not.toMatchObject({ answer: 'yes' });
-      process.stderr.write(
-        `DEBUG ${history.length} ${history.at(-1)} ${result.member} ${isAllowed} ${result.answer} ${result.reasons[0]?.text ?? ''}\n`,
-      );
       return result.answer === 'yes' ? 'yes' : isAllowed ? 'needless' : 'refused';
     });
   }

@@ -62,7 +62,16 @@ export function lxd({ hosts, instances = [], members = names.map((name) => membe
     { name: 'local', driver: 'zfs', shared: false },
   ];
   const memoryUsedBytes = instances.map(() => GiB);
-  const lists = { members, maintenance: [], histories: [], networks: [], instances, memoryUsedBytes, pools };
+  const lists = {
+    members,
+    maintenance: [],
+    histories: [],
+    operations: [],
+    networks: [],
+    instances,
+    memoryUsedBytes,
+    pools,
+  };
   return [
     { target: 'cluster', facts: { clustered: true, ...lists, ...more } },
     ...(hosts ?? members.map(({ name }) => host(name))),

@@ -50,6 +50,9 @@ describe('notes', () => {
     const { answer, notes } = ask({ lxd: lxd({ operations }) });
     const text = 'the operation "Backup on a" has been running on a for 2 minutes';
     expect([answer, notes]).toEqual(['yes', [{ text }]]);
+    expect(ask({ lxd: lxd({ operations: undefined }) }).notes).toEqual([
+      { text: 'the running operations are unknown' },
+    ]);
   });
 });
 
