@@ -989,6 +989,9 @@ sources:
   # Used space of a local storage pool at which its instances may stop, as a ratio.
   # StoragePoolFull: 0.97
 
+  # Used memory of an instance without its page cache, as a ratio of its limit.
+  # InstanceMemoryExhausted: 0.97
+
   # Used memory of a host without caches, as a ratio.
   # MemberMemoryFull: 0.95
 
@@ -1049,6 +1052,9 @@ sources:
 
   # Latency of a slow OSD, as a multiple of the median of its device class.
   # CephOsdSlow.factor: 5
+
+  # Maximum time for which operations of Ceph are blocked, in seconds.
+  # CephWritesStalled: 120
 
   # Used part of the quota of a Ceph pool, as a ratio.
   # CephPoolNearQuota: 0.9
@@ -1151,6 +1157,9 @@ sources:
 
   # Number of these failures up to which they are ignored.
   # AlertmanagerNotificationsFailing.count: 1.5
+
+  # Maximum number of reads within ten minutes that find a new leader or term in a quorum.
+  # LeaderUnstable: 4
 
   # Part of the last day in which the loss of the member must have been survivable, as a ratio.
   # MemberLossNotSurvivable: 0.5

@@ -18,8 +18,9 @@ templates:
 route:
   # Default for alerts without a known severity, which is a mistake in a rule.
   receiver: mail
-  # Groups alerts with a common cause, such as a failed PDU or disk shelf, in one notification.
-  group_by: [cluster, component]
+  # Groups alerts with a common cause, such as a failed PDU or disk shelf, in one notification. Alerts that are muted
+  # separately get separate groups, or Alertmanager would send the end of alerts that it has never announced.
+  group_by: [cluster, alertname, absent, maintenance]
   group_wait: 30s # long enough to group the alerts about the OSDs of a member, and for the alerts that mute them to arrive
   group_interval: 5m
   repeat_interval: 12h

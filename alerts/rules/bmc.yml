@@ -73,14 +73,13 @@ groups:
           dashboard_panel: "49860" # Power state
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
-            {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
-            {{ reReplaceAll "[.]" " " .Labels.cause_thing }} ({{ .Labels.cause_check }}) explains {{ .Value }} other fault{{ if ne .Value 1.0 }}s{{ end }}
-            {{- range $index, $kind := printf "topk(5, count by (kind) (label_replace(max by (thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q, cause_thing=%q, thing=~'(instance|link|mon|network|osd|session|tunnel)[.].+'}[5m])), 'kind', '$1', 'thing', '([a-z]+).*')))" $labels.cluster .Labels.cause_thing | query -}}
-            {{ if $index }},{{ else }}, including those of{{ end }} {{ .Value }} {{ .Labels.kind | reReplaceAll "osd" "OSD" | reReplaceAll "mon" "monitor" }}{{ if ne .Value 1.0 }}s{{ end }}{{ end }}.{{ " " }}
-            {{- end -}}
-            {{ range $index, $part := printf "max by (part, state) (last_over_time(rackwatch_verdict{cluster=%q, part!='cluster', state!='ok'}[5m])) == 1" $labels.cluster | query | sortByLabel "part" -}}
-            {{ if $index }}, {{ else }}State of the cluster: {{ end }}{{ .Labels.part }} {{ .Labels.state }}
+            {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
+            {{ if eq .Labels.state "ok" }}rackwatch finds no outage in the cluster{{ else if eq .Labels.state "unknown" }}The state of the cluster is unknown{{ else }}The cluster is {{ .Labels.state }}
+            {{- range printf "count(max by (thing) (rackwatch_finding{cluster=%q, check='InstanceDown', state='broken'}))" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
+            {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
+            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: BmcPsuFailed
         expr: >-
@@ -98,6 +97,7 @@ groups:
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "82999" # Power supplies
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: BmcPsuInputLost
         expr: >-
@@ -115,6 +115,7 @@ groups:
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "82999" # Power supplies
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: BmcPsuFailurePredicted
         expr: >-
@@ -130,6 +131,7 @@ groups:
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "82999" # Power supplies
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # A bay that was always empty is not a fault. The alert keeps itself firing until the power supply is back,
       # because a query over the whole absence would read weeks of samples at each evaluation.
@@ -152,6 +154,7 @@ groups:
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "82999" # Power supplies
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Aggregated over the two states that are not healthy.
       - alert: BmcDriveUnhealthy
@@ -171,6 +174,7 @@ groups:
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "63641" # Drives
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Aggregated over the two states that are not healthy.
       - alert: BmcPartUnhealthy
@@ -190,6 +194,7 @@ groups:
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "69712" # Unhealthy parts
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # The overall health that the BMC reports, which includes parts that rackwatch cannot read. Aggregated over
       # the two states.
@@ -209,6 +214,7 @@ groups:
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "69712" # Unhealthy parts
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # If a sensor reports that the chassis is open, BmcSensorFault fires instead.
       - alert: BmcChassisFault
@@ -229,6 +235,7 @@ groups:
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "54513" # Faults by chassis
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Aggregated over the servers of one product, which should have equal versions of the BMC, and of the BIOS if
       # it is reported. Versions are compared per protocol, because IPMI and Redfish format the same version
@@ -250,6 +257,7 @@ groups:
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "86530" # Firmware
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Covers threshold sensors, including those without a current reading, because a failed fan may have none.
       # States of power supplies, drives and memory have their own alerts: a BMC reports a failed power supply as
@@ -273,6 +281,7 @@ groups:
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "97201" # Sensors beyond their limits
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: BmcSensorWarning
         expr: >-
@@ -292,6 +301,7 @@ groups:
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "97201" # Sensors beyond their limits
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # States of discrete sensors, except those of power supplies and drives, which have their own alerts. Power
       # units and cables share the states failure_detected and configuration_error with power supplies and
@@ -315,6 +325,7 @@ groups:
           dashboard_url: /d/rackwatch-server
           dashboard_panel: "53656" # States of discrete sensors
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Aggregated over the logs of one BMC, because many BMCs write the same event to two logs. Over IPMI, the
       # alert only covers events that can end before their sensor is read again: machine checks and bus errors. The
@@ -338,6 +349,7 @@ groups:
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "64913" # Event log entries
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Avoids increase(), like BmcLogCritical. All events of the counter are new if it was reset, or if it appeared
       # with the first error and therefore has fewer samples than the counters of other kinds. Aggregated over the
@@ -362,6 +374,7 @@ groups:
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "45680" # New entries by kind
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # 1 KiB is sufficient for 64 events of 16 bytes. Most boards record no new events when the log is full.
       - alert: BmcEventLogNearlyFull
@@ -378,3 +391,4 @@ groups:
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "26147" # Free space in the event log
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'

@@ -135,20 +135,18 @@ groups:
           description: >-
             No majority of the monitors responds, or they do not agree. Clients hang as soon as they need a monitor, and with
             them every instance on Ceph. Start the monitors that are down with systemctl start ceph-mon@HOST.
-            With rackwatch's inhibition rules, this mutes 11 kinds of alert about its effects.
           runbook_url: /runbooks/CephQuorumLost.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "89539" # Quorum
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
-            {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
-            {{ reReplaceAll "[.]" " " .Labels.cause_thing }} ({{ .Labels.cause_check }}) explains {{ .Value }} other fault{{ if ne .Value 1.0 }}s{{ end }}
-            {{- range $index, $kind := printf "topk(5, count by (kind) (label_replace(max by (thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q, cause_thing=%q, thing=~'(instance|link|mon|network|osd|session|tunnel)[.].+'}[5m])), 'kind', '$1', 'thing', '([a-z]+).*')))" $labels.cluster .Labels.cause_thing | query -}}
-            {{ if $index }},{{ else }}, including those of{{ end }} {{ .Value }} {{ .Labels.kind | reReplaceAll "osd" "OSD" | reReplaceAll "mon" "monitor" }}{{ if ne .Value 1.0 }}s{{ end }}{{ end }}.{{ " " }}
-            {{- end -}}
-            {{ range $index, $part := printf "max by (part, state) (last_over_time(rackwatch_verdict{cluster=%q, part!='cluster', state!='ok'}[5m])) == 1" $labels.cluster | query | sortByLabel "part" -}}
-            {{ if $index }}, {{ else }}State of the cluster: {{ end }}{{ .Labels.part }} {{ .Labels.state }}
+            {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
+            {{ if eq .Labels.state "ok" }}rackwatch finds no outage in the cluster{{ else if eq .Labels.state "unknown" }}The state of the cluster is unknown{{ else }}The cluster is {{ .Labels.state }}
+            {{- range printf "count(max by (thing) (rackwatch_finding{cluster=%q, check='InstanceDown', state='broken'}))" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
+            {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
+            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: CephDataStale
         expr: >-
@@ -167,6 +165,7 @@ groups:
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "62348" # Manager data
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # The cluster's own list decides: it also has monitors that are not configured, and those that answer but
       # cannot join the quorum. Whether rackwatch reaches a monitor only counts while the quorum is unknown.
@@ -187,6 +186,7 @@ groups:
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "74731" # Monitors
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: CephFilesystemDown
         expr: >-
@@ -204,6 +204,7 @@ groups:
           dashboard_url: /d/rackwatch-ceph
           dashboard_panel: "66429" # File systems
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: CephManagersConflict
         expr: rackwatch_scrapes:ceph_finding{check="CephManagersConflict"} == 1
@@ -219,6 +220,7 @@ groups:
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "59633" # Faults
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # One alert per health check, so that a permanent error does not hide others. Since 19.2.6 and 20.2.4, Ceph
       # reports old keys of clients and daemons as errors; CephHealthWarning covers them. Aggregated over `level`,
@@ -240,6 +242,7 @@ groups:
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "66619" # Health checks
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # The table in the runbook describes each check, and shows whether the absence of a member explains it.
       # Managers before 16.2.8 only report that there is a warning, without its name.
@@ -321,6 +324,7 @@ groups:
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "66619" # Health checks
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: CephWritesRefused
         expr: >-
@@ -344,6 +348,7 @@ groups:
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "66619" # Health checks
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # After `ceph osd pause`, all clients hang, and Ceph reports a warning. Managers omit the pause flags. Without
       # a key for the monitors, the rule assumes a pause if Ceph raises OSDMAP_FLAGS, no reported flag explains it,
@@ -370,6 +375,7 @@ groups:
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "61038" # Flags
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # CephScrubDisabled and CephPaused cover the flags that disable scrubs or pause the cluster. nosnaptrim,
       # notieragent and noautoscale do not prevent recovery; CephHealthWarning reports them.
@@ -389,6 +395,7 @@ groups:
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "61038" # Flags
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: CephScrubDisabled
         expr: rackwatch_scrapes:ceph_flag_set{flag=~"noscrub|nodeep_scrub"} == 1
@@ -404,6 +411,7 @@ groups:
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "61038" # Flags
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # An OSD that was destroyed or has never started has no member and device class.
       - alert: CephOsdDown
@@ -423,6 +431,7 @@ groups:
           dashboard_url: /d/rackwatch-ceph
           dashboard_panel: "43945" # OSDs
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # A reboot or an upgrade stops an OSD once, not twice in half an hour. Each time that the OSD stops, Ceph
       # starts to move its data.
@@ -444,6 +453,7 @@ groups:
           dashboard_url: /d/rackwatch-ceph
           dashboard_panel: "43945" # OSDs
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Aggregated like in CephOsdNearlyFull.
       - alert: CephOsdFull
@@ -464,6 +474,7 @@ groups:
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "32467" # Usage by OSD
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Ceph does not move data to an OSD above 0.9 (backfillfull), and stops all writes at 0.95 (full). One full
       # OSD stops its pools. If Ceph reports lower ratios, the rule uses them. Aggregated over all labels of the
@@ -486,6 +497,7 @@ groups:
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "32467" # Usage by OSD
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # A daemon reports an operation as slow after 30 s. With a failing disk, slow operations persist.
       - alert: CephSlowOps
@@ -508,6 +520,7 @@ groups:
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "65009" # Daemons with slow operations
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # A disk with five times the median latency of its class slows all its placement groups down. Any latency
       # below 10 ms is fine. Idle OSDs report 0 and are ignored. The latency of reads comes from the performance
@@ -530,6 +543,24 @@ groups:
           dashboard_url: /d/rackwatch-ceph
           dashboard_panel: "50295" # Commit latency by OSD
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+
+      - alert: CephWritesStalled
+        expr: rackwatch_scrapes:ceph_finding{check="CephWritesStalled"} == 1
+        for: 3m # peering after a reboot blocks some operations for a minute
+        keep_firing_for: 5m
+        labels: { severity: critical, component: ceph }
+        annotations:
+          summary: Ceph does not complete writes
+          description: >-
+            OSDs are up, but their operations are blocked, so the disks of instances hang. ceph health detail names the OSDs.
+            If they are on several servers, check the network between them first, also with large packets. If it is a single
+            one, check its disk.
+          runbook_url: /runbooks/CephWritesStalled.md
+          dashboard_url: /d/rackwatch-storage
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: CephObjectsUnfound
         expr: >-
@@ -547,6 +578,7 @@ groups:
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "99343" # Objects
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Inactive placement groups can block the managers, and with them these metrics: since Ceph 20.2, a manager
       # waits for the list of images of each RBD pool. The alert therefore keeps the last known state of a pool
@@ -577,6 +609,7 @@ groups:
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "47241" # PGs by state
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: CephPgsInconsistent
         expr: >-
@@ -594,6 +627,7 @@ groups:
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "47241" # PGs by state
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Ceph does not warn before a quota is reached, because mon_pool_quota_warn_threshold is 0. At the quota,
       # clients that write hang.
@@ -614,6 +648,7 @@ groups:
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "29635" # Pools
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Two weeks are sufficient to order disks. The growth of the last day must also fill the pool, so the
       # condition ends a day after a restore, before `for` does. 26 hours always contain a nightly backup, even a
@@ -636,3 +671,4 @@ groups:
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "29635" # Pools
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'

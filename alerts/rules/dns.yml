@@ -54,14 +54,13 @@ groups:
           dashboard_panel: "60459" # Servers
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
-            {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
-            {{ reReplaceAll "[.]" " " .Labels.cause_thing }} ({{ .Labels.cause_check }}) explains {{ .Value }} other fault{{ if ne .Value 1.0 }}s{{ end }}
-            {{- range $index, $kind := printf "topk(5, count by (kind) (label_replace(max by (thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q, cause_thing=%q, thing=~'(instance|link|mon|network|osd|session|tunnel)[.].+'}[5m])), 'kind', '$1', 'thing', '([a-z]+).*')))" $labels.cluster .Labels.cause_thing | query -}}
-            {{ if $index }},{{ else }}, including those of{{ end }} {{ .Value }} {{ .Labels.kind | reReplaceAll "osd" "OSD" | reReplaceAll "mon" "monitor" }}{{ if ne .Value 1.0 }}s{{ end }}{{ end }}.{{ " " }}
-            {{- end -}}
-            {{ range $index, $part := printf "max by (part, state) (last_over_time(rackwatch_verdict{cluster=%q, part!='cluster', state!='ok'}[5m])) == 1" $labels.cluster | query | sortByLabel "part" -}}
-            {{ if $index }}, {{ else }}State of the cluster: {{ end }}{{ .Labels.part }} {{ .Labels.state }}
+            {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
+            {{ if eq .Labels.state "ok" }}rackwatch finds no outage in the cluster{{ else if eq .Labels.state "unknown" }}The state of the cluster is unknown{{ else }}The cluster is {{ .Labels.state }}
+            {{- range printf "count(max by (thing) (rackwatch_finding{cluster=%q, check='InstanceDown', state='broken'}))" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
+            {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
+            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: DnsOriginDown
         expr: >-
@@ -80,6 +79,7 @@ groups:
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "60459" # Servers
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Queries to the anycast address reach different servers, so an unknown server answers only some of them.
       - alert: DnsOriginMismatch
@@ -98,6 +98,7 @@ groups:
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "93072" # Servers behind the anycast address
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: DnsTcpFailing
         expr: rackwatch_scrapes:dns_finding{check="DnsTcpFailing"} == 1
@@ -113,6 +114,7 @@ groups:
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "59633" # Faults
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: DnsRecursionFailing
         expr: rackwatch_scrapes:dns_finding{check="DnsRecursionFailing"} == 1
@@ -128,6 +130,7 @@ groups:
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "59633" # Faults
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: DnsAnswerWrong
         expr: >-
@@ -148,6 +151,7 @@ groups:
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "57435" # Zones and names
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Ignores a server whose lag has decreased within ten minutes, because it still transfers the zone. Some zones
       # never have the same serial on all servers: LXD and Incus use the current time as the serial of a network
@@ -168,6 +172,7 @@ groups:
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "57435" # Zones and names
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: DnsSerialWentBack
         expr: rackwatch_scrapes:dns_finding{check="DnsSerialWentBack"} == 1
@@ -183,6 +188,7 @@ groups:
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "59633" # Faults
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: DnsSignatureExpiring
         expr: rackwatch_scrapes:dns_finding{check="DnsSignatureExpiring"} == 1
@@ -198,6 +204,7 @@ groups:
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "59633" # Faults
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: DnsDelegationBroken
         expr: rackwatch_scrapes:dns_finding{check="DnsDelegationBroken"} == 1
@@ -213,3 +220,4 @@ groups:
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "59633" # Faults
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'

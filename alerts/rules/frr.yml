@@ -87,14 +87,13 @@ groups:
           dashboard_panel: "29945" # Daemons and RPKI caches
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
-            {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
-            {{ reReplaceAll "[.]" " " .Labels.cause_thing }} ({{ .Labels.cause_check }}) explains {{ .Value }} other fault{{ if ne .Value 1.0 }}s{{ end }}
-            {{- range $index, $kind := printf "topk(5, count by (kind) (label_replace(max by (thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q, cause_thing=%q, thing=~'(instance|link|mon|network|osd|session|tunnel)[.].+'}[5m])), 'kind', '$1', 'thing', '([a-z]+).*')))" $labels.cluster .Labels.cause_thing | query -}}
-            {{ if $index }},{{ else }}, including those of{{ end }} {{ .Value }} {{ .Labels.kind | reReplaceAll "osd" "OSD" | reReplaceAll "mon" "monitor" }}{{ if ne .Value 1.0 }}s{{ end }}{{ end }}.{{ " " }}
-            {{- end -}}
-            {{ range $index, $part := printf "max by (part, state) (last_over_time(rackwatch_verdict{cluster=%q, part!='cluster', state!='ok'}[5m])) == 1" $labels.cluster | query | sortByLabel "part" -}}
-            {{ if $index }}, {{ else }}State of the cluster: {{ end }}{{ .Labels.part }} {{ .Labels.state }}
+            {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
+            {{ if eq .Labels.state "ok" }}rackwatch finds no outage in the cluster{{ else if eq .Labels.state "unknown" }}The state of the cluster is unknown{{ else }}The cluster is {{ .Labels.state }}
+            {{- range printf "count(max by (thing) (rackwatch_finding{cluster=%q, check='InstanceDown', state='broken'}))" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
+            {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
+            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Aggregated over peers. watchfrr restarts bgpd within seconds, so scrapes may not detect that it was down.
       # FRR before 10 does not report the start time of bgpd, so the rule counts a restart when the message counters
@@ -115,6 +114,7 @@ groups:
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "56961" # Flaps and restarts
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Aggregated over caches, because one connected cache is sufficient.
       - alert: RpkiCachesGone
@@ -131,6 +131,7 @@ groups:
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "29945" # Daemons and RPKI caches
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: BgpTransitLost
         expr: >-
@@ -149,6 +150,7 @@ groups:
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "71525" # Sessions
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # If bgpd is disabled or has lost its configuration, no session is reported as down. Aggregated over routers
       # and peers, because one configured session is sufficient, whether it is up or down. The rule uses the roles
@@ -171,6 +173,7 @@ groups:
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "71525" # Sessions
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Aggregated over our routers, because one session is sufficient. BgpShutDownForgotten reports a peer that is
       # shut down on all routers.
@@ -192,6 +195,7 @@ groups:
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "71525" # Sessions
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: BgpTransitSessionDown
         expr: >-
@@ -210,6 +214,7 @@ groups:
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "71525" # Sessions
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Sessions with hosts and other routers, which end when a member reboots. FRR learns the AS number of some
       # peers with their first session, which starts a new series. The last `unless` ignores the old series.
@@ -232,6 +237,7 @@ groups:
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "71525" # Sessions
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Maintenance of either side drops the session fewer than three times in half an hour.
       - alert: BgpSessionFlapping
@@ -251,6 +257,7 @@ groups:
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "77393" # Sessions lost
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: BgpPolicyMissing
         expr: rackwatch_scrapes:frr_finding{check="BgpPolicyMissing"} == 1
@@ -266,6 +273,7 @@ groups:
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "59633" # Faults
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: BgpPrefixLimitHit
         expr: >-
@@ -284,6 +292,7 @@ groups:
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "71525" # Sessions
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: BgpShutDownForgotten
         expr: rackwatch_scrapes:frr_bgp_peer_admin_down == 1
@@ -299,6 +308,55 @@ groups:
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "10667" # Sessions shut down
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+
+      - alert: BgpTransitWithoutRoutes
+        expr: rackwatch_scrapes:frr_finding{check="BgpTransitWithoutRoutes"} == 1
+        for: 3m # a new session gets its routes within a minute
+        keep_firing_for: 5m
+        labels: { severity: critical, component: frr }
+        annotations:
+          summary: Sessions with providers are up, but no {{ $labels.name }}
+          description: >-
+            These routes were exchanged before. Without them, traffic between the cluster and the internet stops. vtysh -c
+            'show bgp summary' shows the numbers of prefixes. Check the route-maps and prefix lists, then call the provider.
+          runbook_url: /runbooks/BgpTransitWithoutRoutes.md
+          dashboard_url: /d/rackwatch-routing
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+
+      - alert: BgpRoutesGone
+        expr: rackwatch_scrapes:frr_finding{check="BgpRoutesGone"} == 1
+        for: 10m # an operator may be draining the router
+        keep_firing_for: 5m
+        labels: { severity: warning, component: frr }
+        annotations:
+          summary: There are no more {{ $labels.name }}
+          description: >-
+            The session with the provider is up, but no longer carries routes in this direction. vtysh -c 'show bgp summary'
+            shows the numbers of prefixes. Check the route-maps and prefix lists of the session.
+          runbook_url: /runbooks/BgpRoutesGone.md
+          dashboard_url: /d/rackwatch-routing
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+
+      - alert: BgpRoutesNotInstalled
+        expr: rackwatch_scrapes:frr_finding{check="BgpRoutesNotInstalled"} == 1
+        for: 3m # the kernel's table is read once a minute
+        keep_firing_for: 5m
+        labels: { severity: critical, component: frr }
+        annotations:
+          summary: The {{ $labels.name }} are not installed
+          description: >-
+            The router receives routes by BGP, but its kernel has none of them. It still attracts traffic, and drops it.
+            Compare vtysh -c 'show bgp summary' with vtysh -c 'show ip route summary', and read the log of zebra.
+          runbook_url: /runbooks/BgpRoutesNotInstalled.md
+          dashboard_url: /d/rackwatch-routing
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: BfdSessionDown
         expr: >-
@@ -317,6 +375,7 @@ groups:
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "62390" # BFD
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Maintenance of either side drops the session fewer than three times in half an hour.
       - alert: BfdSessionFlapping
@@ -336,6 +395,7 @@ groups:
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "56961" # Flaps and restarts
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: VrrpMasterCount
         expr: >-
@@ -354,6 +414,7 @@ groups:
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "76644" # VRRP masters
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # VrrpMasterCount misses an address that moves between two scrapes, because each scrape finds one master.
       - alert: VrrpFlapping
@@ -371,3 +432,4 @@ groups:
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "56961" # Flaps and restarts
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'

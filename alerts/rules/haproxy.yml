@@ -60,14 +60,13 @@ groups:
           dashboard_panel: "87020" # Load balancers
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
-            {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
-            {{ reReplaceAll "[.]" " " .Labels.cause_thing }} ({{ .Labels.cause_check }}) explains {{ .Value }} other fault{{ if ne .Value 1.0 }}s{{ end }}
-            {{- range $index, $kind := printf "topk(5, count by (kind) (label_replace(max by (thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q, cause_thing=%q, thing=~'(instance|link|mon|network|osd|session|tunnel)[.].+'}[5m])), 'kind', '$1', 'thing', '([a-z]+).*')))" $labels.cluster .Labels.cause_thing | query -}}
-            {{ if $index }},{{ else }}, including those of{{ end }} {{ .Value }} {{ .Labels.kind | reReplaceAll "osd" "OSD" | reReplaceAll "mon" "monitor" }}{{ if ne .Value 1.0 }}s{{ end }}{{ end }}.{{ " " }}
-            {{- end -}}
-            {{ range $index, $part := printf "max by (part, state) (last_over_time(rackwatch_verdict{cluster=%q, part!='cluster', state!='ok'}[5m])) == 1" $labels.cluster | query | sortByLabel "part" -}}
-            {{ if $index }}, {{ else }}State of the cluster: {{ end }}{{ .Labels.part }} {{ .Labels.state }}
+            {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
+            {{ if eq .Labels.state "ok" }}rackwatch finds no outage in the cluster{{ else if eq .Labels.state "unknown" }}The state of the cluster is unknown{{ else }}The cluster is {{ .Labels.state }}
+            {{- range printf "count(max by (thing) (rackwatch_finding{cluster=%q, check='InstanceDown', state='broken'}))" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
+            {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
+            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: HaproxyFrontendStopped
         expr: rackwatch_scrapes:haproxy_finding{check="HaproxyFrontendStopped"} == 1
@@ -83,6 +82,7 @@ groups:
           dashboard_url: /d/rackwatch-haproxy
           dashboard_panel: "59633" # Faults
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: HaproxySessionsNearLimit
         expr: >-
@@ -101,6 +101,7 @@ groups:
           dashboard_url: /d/rackwatch-haproxy
           dashboard_panel: "71525" # Sessions
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: HaproxyReloadFailed
         expr: >-
@@ -118,6 +119,7 @@ groups:
           dashboard_url: /d/rackwatch-haproxy
           dashboard_panel: "46391" # Failed reloads
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: HaproxyOldWorkers
         expr: rackwatch_scrapes:haproxy_finding{check="HaproxyOldWorkers"} == 1
@@ -133,6 +135,7 @@ groups:
           dashboard_url: /d/rackwatch-haproxy
           dashboard_panel: "59633" # Faults
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # A backend without configured servers is not down. Aggregated over load balancers, because one that reaches a
       # server is sufficient. Backends with the same name are independent if their load balancers have no common
@@ -155,6 +158,7 @@ groups:
           dashboard_url: /d/rackwatch-haproxy
           dashboard_panel: "31682" # Backends down
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Ignores servers that an operator has drained or set to maintenance. HAProxy's own count is used if the
       # insights are disabled. Aggregated over load balancers: the one that reports the most servers as down counts.
@@ -177,6 +181,7 @@ groups:
           dashboard_url: /d/rackwatch-haproxy
           dashboard_panel: "90238" # Backends
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: HaproxyAgentSilent
         expr: rackwatch_scrapes:haproxy_finding{check="HaproxyAgentSilent"} == 1
@@ -192,6 +197,7 @@ groups:
           dashboard_url: /d/rackwatch-haproxy
           dashboard_panel: "59633" # Faults
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Aggregated over load balancers and response codes, for the ratio. Requires more than 0.2 requests per
       # second, because with less traffic a single error gives a high ratio.
@@ -212,6 +218,7 @@ groups:
           dashboard_url: /d/rackwatch-haproxy
           dashboard_panel: "88411" # 5xx rate
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Aggregated over load balancers, which have the same servers.
       - alert: HaproxyQueue
@@ -228,3 +235,4 @@ groups:
           dashboard_url: /d/rackwatch-haproxy
           dashboard_panel: "10887" # Queued requests
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'

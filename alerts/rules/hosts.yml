@@ -6,6 +6,18 @@
 groups:
   - name: hosts
     rules:
+      - record: host:node_zfs_zpool_state:not_online
+        expr: max without (replica, job, state) (node_zfs_zpool_state{state!="online"}) or host:node_zfs_zpool_state:not_online and on (cluster, instance) max_over_time(up[5m]) > up
+      # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
+      # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
+      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
+      - record: hosts:rackwatch_scrapes:lost
+        expr: group by (cluster) (last_over_time({__name__=~"rackwatch_(build_info|target_up)"}[5m])) unless on (cluster) {__name__=~"rackwatch_(build_info|target_up)"}
+      - record: hosts:rackwatch_scrapes:down
+        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) last_over_time(rackwatch_build_info[1d])) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(hosts:rackwatch_scrapes:down[4m]))
+      # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
+      - record: rackwatch_scrapes:hosts_accepted
+        expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:hosts_accepted and on (cluster) hosts:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:hosts_accepted[5m]) and on (cluster) hosts:rackwatch_scrapes:down
       - record: host:node_filesystem_used:ratio
         expr: max without (replica, job) (1 - node_filesystem_avail_bytes{mountpoint=~"/|/var(/log|/lib|/lib/ceph)?", fstype!="tmpfs"} / (node_filesystem_size_bytes > 0)) or host:node_filesystem_used:ratio and on (cluster, instance) max_over_time(up[5m]) > up
       - record: host:node_timex_sync_status:newest
@@ -15,9 +27,37 @@ groups:
       - record: host:node_md_disks:missing
         expr: max without (replica, job) (node_md_disks_required - ignoring (state) node_md_disks{state="active"}) or host:node_md_disks:missing and on (cluster, instance) max_over_time(up[5m]) > up
 
+      # Aggregated over the states, so that a pool that gets worse remains one alert.
+      - alert: HostZfsPoolUnhealthy
+        expr: >-
+          (host:node_zfs_zpool_state:not_online == 1)
+          unless on (cluster, member, zpool) rackwatch_scrapes:hosts_accepted{alert="HostZfsPoolUnhealthy"}
+        for: 5m # ignores a disk that returns after a reset
+        keep_firing_for: 5m
+        labels: { severity: warning, component: hardware }
+        annotations:
+          summary: The ZFS pool {{ $labels.zpool }} of {{ or $labels.member $labels.instance }} is not online
+          description: >-
+            The pool has lost a disk, and may not survive the loss of another one, or it serves no data at all. zpool status
+            {{ $labels.zpool }} shows the disks.
+          runbook_url: /runbooks/HostZfsPoolUnhealthy.md
+          dashboard_url: /d/rackwatch-server
+          dashboard_panel: "25210" # ZFS pools
+          # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
+          verdict: &verdict >-
+            {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
+            {{ if eq .Labels.state "ok" }}rackwatch finds no outage in the cluster{{ else if eq .Labels.state "unknown" }}The state of the cluster is unknown{{ else }}The cluster is {{ .Labels.state }}
+            {{- range printf "count(max by (thing) (rackwatch_finding{cluster=%q, check='InstanceDown', state='broken'}))" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
+            {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
+            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
+            {{- end }}
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+
       # File systems of the operating system and of Ceph's monitors. Instances have their own disks and alerts.
       - alert: HostDiskNearlyFull
-        expr: host:node_filesystem_used:ratio > 0.9
+        expr: >-
+          (host:node_filesystem_used:ratio > 0.9)
+          unless on (cluster, member, mountpoint) rackwatch_scrapes:hosts_accepted{alert="HostDiskNearlyFull"}
         for: 5m # unpacking a package temporarily needs space
         keep_firing_for: 5m
         labels: { severity: warning, component: lxd }
@@ -30,16 +70,8 @@ groups:
           runbook_url: /runbooks/HostDiskNearlyFull.md
           dashboard_url: /d/rackwatch-server
           dashboard_panel: "66429" # File systems
-          # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
-          verdict: &verdict >-
-            {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
-            {{ reReplaceAll "[.]" " " .Labels.cause_thing }} ({{ .Labels.cause_check }}) explains {{ .Value }} other fault{{ if ne .Value 1.0 }}s{{ end }}
-            {{- range $index, $kind := printf "topk(5, count by (kind) (label_replace(max by (thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q, cause_thing=%q, thing=~'(instance|link|mon|network|osd|session|tunnel)[.].+'}[5m])), 'kind', '$1', 'thing', '([a-z]+).*')))" $labels.cluster .Labels.cause_thing | query -}}
-            {{ if $index }},{{ else }}, including those of{{ end }} {{ .Value }} {{ .Labels.kind | reReplaceAll "osd" "OSD" | reReplaceAll "mon" "monitor" }}{{ if ne .Value 1.0 }}s{{ end }}{{ end }}.{{ " " }}
-            {{- end -}}
-            {{ range $index, $part := printf "max by (part, state) (last_over_time(rackwatch_verdict{cluster=%q, part!='cluster', state!='ok'}[5m])) == 1" $labels.cluster | query | sortByLabel "part" -}}
-            {{ if $index }}, {{ else }}State of the cluster: {{ end }}{{ .Labels.part }} {{ .Labels.state }}
-            {{- end }}
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Without `rtcsync`, chrony does not set the kernel's sync status, so the rule also checks the maximum error.
       # That reaches 16 s, the limit of the kernel, only if nothing adjusts the clock.
@@ -58,6 +90,7 @@ groups:
           dashboard_url: /d/rackwatch-server
           dashboard_panel: "92003" # NTP sync
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: HostArrayDegraded
         expr: host:node_md_disks:missing > 0
@@ -74,3 +107,4 @@ groups:
           dashboard_url: /d/rackwatch-server
           dashboard_panel: "58320" # Software RAID
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'

@@ -23,6 +23,8 @@ groups:
         expr: max without (instance, replica, job) (rackwatch_route_received) or rackwatch_scrapes:route_received and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:route_received[5m]) and on (cluster) insights:rackwatch_scrapes:down
       - record: rackwatch_scrapes:route_unexpected
         expr: max without (instance, replica, job) (rackwatch_route_unexpected) or rackwatch_scrapes:route_unexpected and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:route_unexpected[5m]) and on (cluster) insights:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:insights_finding
+        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:insights_finding and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:insights_finding[5m]) and on (cluster) insights:rackwatch_scrapes:down
       - record: rackwatch_scrapes:survives_member_loss
         expr: max without (instance, replica, job) (rackwatch_survives_member_loss unless rackwatch_member_loss_by_design_info) or rackwatch_scrapes:survives_member_loss and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:survives_member_loss[5m]) and on (cluster) insights:rackwatch_scrapes:down
       - record: rackwatch_scrapes:survives_osd_loss
@@ -48,14 +50,13 @@ groups:
           dashboard_panel: "61108" # Names matched between sources
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
-            {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
-            {{ reReplaceAll "[.]" " " .Labels.cause_thing }} ({{ .Labels.cause_check }}) explains {{ .Value }} other fault{{ if ne .Value 1.0 }}s{{ end }}
-            {{- range $index, $kind := printf "topk(5, count by (kind) (label_replace(max by (thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q, cause_thing=%q, thing=~'(instance|link|mon|network|osd|session|tunnel)[.].+'}[5m])), 'kind', '$1', 'thing', '([a-z]+).*')))" $labels.cluster .Labels.cause_thing | query -}}
-            {{ if $index }},{{ else }}, including those of{{ end }} {{ .Value }} {{ .Labels.kind | reReplaceAll "osd" "OSD" | reReplaceAll "mon" "monitor" }}{{ if ne .Value 1.0 }}s{{ end }}{{ end }}.{{ " " }}
-            {{- end -}}
-            {{ range $index, $part := printf "max by (part, state) (last_over_time(rackwatch_verdict{cluster=%q, part!='cluster', state!='ok'}[5m])) == 1" $labels.cluster | query | sortByLabel "part" -}}
-            {{ if $index }}, {{ else }}State of the cluster: {{ end }}{{ .Labels.part }} {{ .Labels.state }}
+            {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
+            {{ if eq .Labels.state "ok" }}rackwatch finds no outage in the cluster{{ else if eq .Labels.state "unknown" }}The state of the cluster is unknown{{ else }}The cluster is {{ .Labels.state }}
+            {{- range printf "count(max by (thing) (rackwatch_finding{cluster=%q, check='InstanceDown', state='broken'}))" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
+            {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
+            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Aggregated over routers, because a route that all of them lack is one fault, at the peer that announces it.
       - alert: RouteMissing
@@ -76,6 +77,7 @@ groups:
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "24079" # Missing routes
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Aggregated over routers and next hops, because one route is sufficient.
       - alert: PrefixUnreachable
@@ -95,6 +97,7 @@ groups:
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "44667" # Routers by prefix
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Aggregated over routers, because a route that all of them have is one fault, at the peer that announces it.
       - alert: RouteUnexpected
@@ -115,6 +118,23 @@ groups:
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "63086" # Unexpected routes
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+
+      - alert: LeaderUnstable
+        expr: rackwatch_scrapes:insights_finding{check="LeaderUnstable"} == 1
+        for: 5m # a restart of all servers causes several elections
+        keep_firing_for: 5m
+        labels: { severity: warning, component: redundancy }
+        annotations:
+          summary: There are constant elections in {{ $labels.name }}
+          description: >-
+            Changes wait or fail during each election, and clients have to reconnect. The usual causes are a slow disk, a
+            busy server, or packet loss between the servers. The log of the last leader shows why it was replaced.
+          runbook_url: /runbooks/LeaderUnstable.md
+          dashboard_url: /d/rackwatch-cluster
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Ignores storage_recovery: if a pool has as many copies as hosts, Ceph can never restore the copies of a lost
       # host. The alert fires only if the loss was survivable for most of the last day, or if the alert was already
@@ -137,6 +157,7 @@ groups:
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "33827" # Loss of a server
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Aggregated over OSDs, to count them.
       - alert: OsdLossNotSurvivable
@@ -154,6 +175,7 @@ groups:
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "54717" # Space after the loss of an OSD
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Quorums, gateways, VRRP and providers have their own alerts, which describe the effect on users. The label
       # `component` of the metric is renamed to `part`, because alerts have their own label `component`.
@@ -174,6 +196,7 @@ groups:
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "30050" # Redundancy
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Power supplies, fans, bonds and links have their own alerts, which name the faulty unit. The label
       # `component` of the metric is renamed to `part`, because alerts have their own label `component`. The name of
@@ -196,3 +219,4 @@ groups:
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "30050" # Redundancy
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'

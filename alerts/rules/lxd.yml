@@ -131,20 +131,18 @@ groups:
             {{ $labels.member }} has not responded to the other members for over a minute, and was not evacuated. Its
             instances are down or disconnected, and the cluster has less redundancy. Check ipmitool chassis status first, then
             the console of the server.
-            With rackwatch's inhibition rules, this mutes 62 kinds of alert about its effects.
           runbook_url: /runbooks/MemberOffline.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "86611" # Members
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
-            {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
-            {{ reReplaceAll "[.]" " " .Labels.cause_thing }} ({{ .Labels.cause_check }}) explains {{ .Value }} other fault{{ if ne .Value 1.0 }}s{{ end }}
-            {{- range $index, $kind := printf "topk(5, count by (kind) (label_replace(max by (thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q, cause_thing=%q, thing=~'(instance|link|mon|network|osd|session|tunnel)[.].+'}[5m])), 'kind', '$1', 'thing', '([a-z]+).*')))" $labels.cluster .Labels.cause_thing | query -}}
-            {{ if $index }},{{ else }}, including those of{{ end }} {{ .Value }} {{ .Labels.kind | reReplaceAll "osd" "OSD" | reReplaceAll "mon" "monitor" }}{{ if ne .Value 1.0 }}s{{ end }}{{ end }}.{{ " " }}
-            {{- end -}}
-            {{ range $index, $part := printf "max by (part, state) (last_over_time(rackwatch_verdict{cluster=%q, part!='cluster', state!='ok'}[5m])) == 1" $labels.cluster | query | sortByLabel "part" -}}
-            {{ if $index }}, {{ else }}State of the cluster: {{ end }}{{ .Labels.part }} {{ .Labels.state }}
+            {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
+            {{ if eq .Labels.state "ok" }}rackwatch finds no outage in the cluster{{ else if eq .Labels.state "unknown" }}The state of the cluster is unknown{{ else }}The cluster is {{ .Labels.state }}
+            {{- range printf "count(max by (thing) (rackwatch_finding{cluster=%q, check='InstanceDown', state='broken'}))" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
+            {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
+            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Immediate, because two writers on one RBD image destroy it.
       - alert: HealedMemberStillPowered
@@ -163,6 +161,7 @@ groups:
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "86611" # Members
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # MemberOffline ends after healing, because LXD then reports the member as evacuated. The cluster still lacks
       # a member. Immediate, because LXD has already waited for cluster.healing_threshold.
@@ -178,11 +177,11 @@ groups:
             The cluster has started the instances of {{ $labels.member }} on other members. Until this member is repaired and
             restored, the cluster has less redundancy. Check through its BMC that it is off. After the repair, run lxc (or
             incus) cluster restore {{ $labels.member }}.
-            With rackwatch's inhibition rules, this mutes 62 kinds of alert about its effects.
           runbook_url: /runbooks/MemberHealedAway.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "86611" # Members
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: MemberBlocked
         expr: >-
@@ -201,6 +200,7 @@ groups:
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "86611" # Members
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # LXD still reports an evacuated member that has failed as "evacuated", so this uses rackwatch's own
       # connection.
@@ -220,6 +220,7 @@ groups:
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "86611" # Members
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Sends no notification, but mutes the expected alerts of a reboot. The state in LXD is not sufficient: it is
       # "online" as soon as a restore starts, and remains "evacuated" if the member does not return. Immediate, so
@@ -241,6 +242,7 @@ groups:
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "86611" # Members
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: MaintenanceOverrun
         expr: >-
@@ -259,6 +261,7 @@ groups:
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "86611" # Members
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Two of forty members in maintenance are not a problem. The alert fires if at least half of all members are
       # in maintenance, or if a quorum, pool or gateway lacks two members and has no redundancy left. Aggregated
@@ -281,6 +284,7 @@ groups:
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "86611" # Members
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: StoragePoolUnavailable
         expr: >-
@@ -298,6 +302,7 @@ groups:
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "11430" # Storage pools
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # 0.85 leaves time to react. Pools on Ceph have their own alerts, which use Ceph's values and account for
       # replication.
@@ -318,6 +323,7 @@ groups:
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "99688" # Storage pools over time
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # 0.97, because file systems such as btrfs and ZFS reject writes before they are completely full.
       - alert: StoragePoolFull
@@ -337,6 +343,7 @@ groups:
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "99688" # Storage pools over time
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: InstanceDown
         expr: >-
@@ -354,6 +361,7 @@ groups:
           dashboard_url: /d/rackwatch-instance
           dashboard_panel: "57250" # Expected state
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: InstanceDisplaced
         expr: >-
@@ -372,6 +380,7 @@ groups:
           dashboard_url: /d/rackwatch-instances
           dashboard_panel: "16763" # Displaced instances
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: InstanceWithoutDestination
         expr: rackwatch_scrapes:lxd_finding{check="InstanceWithoutDestination"} == 1
@@ -387,6 +396,7 @@ groups:
           dashboard_url: /d/rackwatch-instances
           dashboard_panel: "59633" # Faults
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # If an instance is expected to run, InstanceDown fires instead.
       - alert: InstanceEndedByItself
@@ -406,6 +416,7 @@ groups:
           dashboard_url: /d/rackwatch-instance
           dashboard_panel: "54048" # OOM kills and crashes
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Ignores virtual machines that never had an agent, such as those with another operating system. The recording
       # rule `instance_agent_seen` queries the metrics of LXD and Incus separately, because max_over_time() removes
@@ -426,6 +437,39 @@ groups:
           dashboard_url: /d/rackwatch-instance
           dashboard_panel: "38982" # VM agent
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+
+      - alert: InstanceAddressLost
+        expr: rackwatch_scrapes:lxd_finding{check="InstanceAddressLost"} == 1
+        for: 7m # the addresses of an instance are read every five minutes
+        keep_firing_for: 5m
+        labels: { severity: warning, component: instances, absent: "{{ $labels.member }}", scope: member }
+        annotations:
+          summary: "A running instance has lost its address: {{ $labels.name }}"
+          description: >-
+            The instance had such an address before, and is not reachable by it now. If other instances of the network are
+            affected after their next start, its DHCP server does not run. Otherwise check the network service in the instance.
+          runbook_url: /runbooks/InstanceAddressLost.md
+          dashboard_url: /d/rackwatch-instances
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+
+      - alert: InstanceMemoryExhausted
+        expr: rackwatch_scrapes:lxd_finding{check="InstanceMemoryExhausted"} == 1
+        for: 5m # a short peak ends by itself, or the kernel kills a process
+        keep_firing_for: 5m
+        labels: { severity: warning, component: instances }
+        annotations:
+          summary: "{{ $labels.name }} is at its memory limit"
+          description: >-
+            No memory is left for the page cache, so the kernel keeps dropping and rereading the programs of the instance.
+            It can stall like this for hours without an OOM kill. Raise limits.memory, or restart the service that has grown.
+          runbook_url: /runbooks/InstanceMemoryExhausted.md
+          dashboard_url: /d/rackwatch-instances
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # The ratio excludes caches. At 0.95, the kernel has already freed them and is about to kill processes.
       - alert: MemberMemoryFull
@@ -444,6 +488,7 @@ groups:
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "22308" # Memory by member
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Compared with the median of all members, because the clock of rackwatch's host may be wrong too. The limit
       # is 3 s, because other members treat a member with a difference of 5 s as offline. Aggregated over members,
@@ -465,6 +510,7 @@ groups:
           dashboard_url: /d/rackwatch-maintenance
           dashboard_panel: "89763" # Versions and clocks
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Only compares members with the same architecture, because others have other kernels. Uses one architecture
       # per member, because two rackwatch replicas may report different labels. Aggregated over members, to count
@@ -489,6 +535,7 @@ groups:
           dashboard_url: /d/rackwatch-maintenance
           dashboard_panel: "89763" # Versions and clocks
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # An expired certificate can stop the whole cluster. LXD and Incus renew ACME certificates 18 to 30 days
       # before they expire. If they have less than 14 days left, the renewal has failed.
@@ -511,6 +558,7 @@ groups:
           dashboard_url: /d/rackwatch-maintenance
           dashboard_panel: "50871" # Certificates
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: CertificateExpiresSoon
         expr: >-
@@ -529,6 +577,7 @@ groups:
           dashboard_url: /d/rackwatch-maintenance
           dashboard_panel: "50871" # Certificates
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Even copying a large volume takes less than 6 h. Commands and consoles are ignored: they last as long as
       # they are used.
@@ -548,6 +597,7 @@ groups:
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "13108" # Operations in progress
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Selected by name, because LXD's severities are not useful: a failed autostart, a wrong clock and a
       # certificate that cannot be updated all are "low". Warnings about missing features of the kernel or the host
@@ -569,6 +619,7 @@ groups:
           dashboard_url: /d/rackwatch-maintenance
           dashboard_panel: "40740" # Server warnings
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Image servers have a new version every day, or at least every two or three weeks, so 45 days without one
       # indicate a fault.
@@ -588,6 +639,7 @@ groups:
           dashboard_url: /d/rackwatch-instances
           dashboard_panel: "92477" # Newest image by project
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Above 0.9, LXD may reject the next instance or volume.
       - alert: ProjectQuotaNear
@@ -606,6 +658,7 @@ groups:
           dashboard_url: /d/rackwatch-instances
           dashboard_panel: "66827" # Limits of the projects
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # The deadline is two intervals of the schedule after the last snapshot, so a single failed snapshot is not
       # reported.
@@ -626,6 +679,7 @@ groups:
           dashboard_url: /d/rackwatch-instances
           dashboard_panel: "95012" # Snapshots by schedule
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # 0.9 leaves time to react. Uses the file systems that the kernel of the instance reports. If the root disk
       # has no file system of its own, the rule uses the disk devices and their quotas. This applies to containers
@@ -653,6 +707,7 @@ groups:
           dashboard_url: /d/rackwatch-instance
           dashboard_panel: "66429" # File systems
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Aggregated over members, because a moved instance has series on two members.
       - alert: InstanceOutOfMemory
@@ -669,6 +724,7 @@ groups:
           dashboard_url: /d/rackwatch-instance
           dashboard_panel: "54048" # OOM kills and crashes
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: NetworkUnavailable
         expr: >-
@@ -688,6 +744,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "19541" # Path to the internet
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Networks with at most eight addresses are ignored, because they are usually created for a fixed number of
       # instances.
@@ -708,6 +765,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "61773" # Networks
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: NetworkPeerDown
         expr: >-
@@ -727,6 +785,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "19541" # Path to the internet
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Excludes mesh links, which are down while the member at the other end reboots. MeshLinkDown covers them.
       - alert: LinkDown
@@ -745,6 +804,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "40867" # Links by member
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: MeshLinkDown
         expr: >-
@@ -763,6 +823,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "40867" # Links by member
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: BondLegLost
         expr: >-
@@ -780,6 +841,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "40867" # Links by member
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: MeshBondLegLost
         expr: >-
@@ -798,6 +860,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "40867" # Links by member
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Above 0.8, queues and latency grow, and the average hides peaks that are already too high.
       - alert: LinkBusy
@@ -814,3 +877,4 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "12045" # Busiest links
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'

@@ -118,14 +118,13 @@ groups:
           dashboard_panel: "61773" # Networks
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
-            {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
-            {{ reReplaceAll "[.]" " " .Labels.cause_thing }} ({{ .Labels.cause_check }}) explains {{ .Value }} other fault{{ if ne .Value 1.0 }}s{{ end }}
-            {{- range $index, $kind := printf "topk(5, count by (kind) (label_replace(max by (thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q, cause_thing=%q, thing=~'(instance|link|mon|network|osd|session|tunnel)[.].+'}[5m])), 'kind', '$1', 'thing', '([a-z]+).*')))" $labels.cluster .Labels.cause_thing | query -}}
-            {{ if $index }},{{ else }}, including those of{{ end }} {{ .Value }} {{ .Labels.kind | reReplaceAll "osd" "OSD" | reReplaceAll "mon" "monitor" }}{{ if ne .Value 1.0 }}s{{ end }}{{ end }}.{{ " " }}
-            {{- end -}}
-            {{ range $index, $part := printf "max by (part, state) (last_over_time(rackwatch_verdict{cluster=%q, part!='cluster', state!='ok'}[5m])) == 1" $labels.cluster | query | sortByLabel "part" -}}
-            {{ if $index }}, {{ else }}State of the cluster: {{ end }}{{ .Labels.part }} {{ .Labels.state }}
+            {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
+            {{ if eq .Labels.state "ok" }}rackwatch finds no outage in the cluster{{ else if eq .Labels.state "unknown" }}The state of the cluster is unknown{{ else }}The cluster is {{ .Labels.state }}
+            {{- range printf "count(max by (thing) (rackwatch_finding{cluster=%q, check='InstanceDown', state='broken'}))" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
+            {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
+            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: OvnGatewayNotPreferred
         expr: >-
@@ -143,6 +142,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "61773" # Networks
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # A reboot moves a gateway twice: to another chassis and back.
       - alert: OvnGatewayMoving
@@ -159,6 +159,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "24555" # Gateway moves
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: OvnNextHopDown
         expr: rackwatch_scrapes:ovn_finding{check="OvnNextHopDown"} == 1
@@ -174,6 +175,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "59633" # Faults
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: OvnUplinkDown
         expr: rackwatch_scrapes:ovn_finding{check="OvnUplinkDown"} == 1
@@ -189,6 +191,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "59633" # Faults
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: OvnPortMisplaced
         expr: >-
@@ -207,6 +210,7 @@ groups:
           dashboard_url: /d/rackwatch-instance
           dashboard_panel: "95417" # Ports
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: OvnPortDown
         expr: >-
@@ -224,6 +228,23 @@ groups:
           dashboard_url: /d/rackwatch-instance
           dashboard_panel: "95417" # Ports
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+
+      - alert: OvnPortMissing
+        expr: rackwatch_scrapes:ovn_finding{check="OvnPortMissing"} == 1
+        for: 5m # a port exists within seconds after an instance has started
+        keep_firing_for: 5m
+        labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
+        annotations:
+          summary: OVN has no port for {{ $labels.name }}
+          description: >-
+            The instance runs, but the southbound database has no port for this interface, so it gets no traffic. If ovn-nbctl
+            show lists the port, check ovn-northd. Otherwise restart the instance, which creates the port again.
+          runbook_url: /runbooks/OvnPortMissing.md
+          dashboard_url: /d/rackwatch-network
+          dashboard_panel: "59633" # Faults
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: OvnDatabaseServerDown
         expr: >-
@@ -242,6 +263,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "72470" # Database servers
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: OvnDatabaseServerCutOff
         expr: >-
@@ -260,6 +282,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "72470" # Database servers
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: OvnDatabaseMemberDead
         expr: rackwatch_scrapes:ovn_finding{check="OvnDatabaseMemberDead"} == 1
@@ -276,6 +299,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "59633" # Faults
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: OvnDatabaseNoQuorum
         expr: >-
@@ -289,11 +313,11 @@ groups:
           description: >-
             No server of OVN's {{ $labels.db }} database is connected to a majority. Existing traffic continues, but no change
             has an effect, including new instances and failovers. Run ovs-appctl cluster/status on each member.
-            With rackwatch's inhibition rules, this mutes 16 kinds of alert about its effects.
           runbook_url: /runbooks/OvnDatabaseNoQuorum.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "72470" # Database servers
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: OvnDatabaseNoLeader
         expr: >-
@@ -311,6 +335,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "35025" # Leader
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Aggregated over servers, to count the different cluster ids of a database.
       - alert: OvnDatabaseSplit
@@ -330,6 +355,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "72470" # Database servers
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # In a busy network, northd is always one or two changes behind. It is only stuck if it is behind and makes no
       # progress. Incus never increments nb_cfg, so rackwatch also compares the contents of the two databases.
@@ -350,6 +376,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "84718" # Pending changes
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: OvnNorthdCutOff
         expr: rackwatch_scrapes:ovn_finding{check="OvnNorthdCutOff"} == 1
@@ -366,6 +393,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "59633" # Faults
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # After each crash, a new northd process takes over and responds, so no other alert detects the crashes.
       - alert: OvnNorthdCrashing
@@ -383,6 +411,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "99916" # Restarts, recomputations and flaps
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Muted while the member at either end is offline or in maintenance.
       - alert: OvnTunnelDown
@@ -402,6 +431,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "10482" # Tunnels
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # BFD counts both the loss and the return, so a reboot counts as two.
       - alert: OvnTunnelFlapping
@@ -421,6 +451,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "99916" # Restarts, recomputations and flaps
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # A stopped ovn-controller is only detected at the next change of a network. A chassis is not stuck if it
       # remains equally far behind while the configuration changes. Aggregated over all labels of ovn_sb_cfg,
@@ -447,6 +478,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "84718" # Pending changes
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: OvnChassisStale
         expr: rackwatch_scrapes:ovn_finding{check="OvnChassisStale"} == 1
@@ -462,6 +494,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "59633" # Faults
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: OvnSystemIdShared
         expr: rackwatch_scrapes:ovn_finding{check="OvnSystemIdShared"} == 1
@@ -477,6 +510,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "59633" # Faults
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: OvnControllerCutOff
         expr: rackwatch_scrapes:ovn_finding{check="OvnControllerCutOff"} == 1
@@ -493,6 +527,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "59633" # Faults
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Normally, ovn-controller computes flows incrementally. A full computation takes seconds of CPU time in a
       # large network.
@@ -511,6 +546,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "99916" # Restarts, recomputations and flaps
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: OvnVswitchPortFailed
         expr: rackwatch_scrapes:ovn_finding{check="OvnVswitchPortFailed"} == 1
@@ -526,6 +562,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "59633" # Faults
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # node_exporter reports the kernel's connection tracking table, if prometheus.yml scrapes it. Open vSwitch
       # reports the table of a userspace datapath.
@@ -546,6 +583,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "21820" # Tracked connections
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Packets of new flows wait for ovs-vswitchd. If the queue is full, they are dropped.
       - alert: OvnPacketsLost
@@ -563,6 +601,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "84137" # Flow misses
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Counts dropped packets whose connection would have the same addresses and ports after NAT as another one.
       # Two simultaneous packets of a new connection sometimes cause such a drop. More than one drop a second for
@@ -583,6 +622,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "10162" # Exhausted NAT ports
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Without access to OVN, this uses the states that LXD or Incus report.
       - alert: OvnLoadBalancerDown
@@ -604,6 +644,7 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "49528" # Backends up
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Without access to OVN, this uses the states that LXD or Incus report.
       - alert: OvnBackendDown
@@ -626,3 +667,4 @@ groups:
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "32947" # Backends down
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'

@@ -79,20 +79,18 @@ groups:
           description: >-
             No source has responded to rackwatch for two minutes. The cluster is down, or rackwatch has no connection to it. Try
             to reach a member from another host, then the switch, then the BMCs.
-            With rackwatch's inhibition rules, this mutes 8 kinds of alert about its effects.
           runbook_url: /runbooks/AllSourcesSilent.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
-            {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
-            {{ reReplaceAll "[.]" " " .Labels.cause_thing }} ({{ .Labels.cause_check }}) explains {{ .Value }} other fault{{ if ne .Value 1.0 }}s{{ end }}
-            {{- range $index, $kind := printf "topk(5, count by (kind) (label_replace(max by (thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q, cause_thing=%q, thing=~'(instance|link|mon|network|osd|session|tunnel)[.].+'}[5m])), 'kind', '$1', 'thing', '([a-z]+).*')))" $labels.cluster .Labels.cause_thing | query -}}
-            {{ if $index }},{{ else }}, including those of{{ end }} {{ .Value }} {{ .Labels.kind | reReplaceAll "osd" "OSD" | reReplaceAll "mon" "monitor" }}{{ if ne .Value 1.0 }}s{{ end }}{{ end }}.{{ " " }}
-            {{- end -}}
-            {{ range $index, $part := printf "max by (part, state) (last_over_time(rackwatch_verdict{cluster=%q, part!='cluster', state!='ok'}[5m])) == 1" $labels.cluster | query | sortByLabel "part" -}}
-            {{ if $index }}, {{ else }}State of the cluster: {{ end }}{{ .Labels.part }} {{ .Labels.state }}
+            {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
+            {{ if eq .Labels.state "ok" }}rackwatch finds no outage in the cluster{{ else if eq .Labels.state "unknown" }}The state of the cluster is unknown{{ else }}The cluster is {{ .Labels.state }}
+            {{- range printf "count(max by (thing) (rackwatch_finding{cluster=%q, check='InstanceDown', state='broken'}))" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
+            {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
+            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Targets of all sources that none of the following alerts covers.
       - alert: TargetSilent
@@ -113,6 +111,7 @@ groups:
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: ClusterSilent
         expr: >-
@@ -130,6 +129,7 @@ groups:
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Aggregated over source and target, because the label `member` has the name of the target.
       - alert: MemberSilent
@@ -148,6 +148,7 @@ groups:
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # If managers do not respond but a monitor does, CephDataStale fires instead. Aggregated over the Ceph
       # clusters of one configuration.
@@ -163,11 +164,11 @@ groups:
           description: >-
             No manager and no monitor has responded for three minutes. The storage is down, or rackwatch has no connection to it.
             Run ceph -s on a member.
-            With rackwatch's inhibition rules, this mutes 11 kinds of alert about its effects.
           runbook_url: /runbooks/CephSilent.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Aggregated over target, because the databases form a single one.
       - alert: OvnSilent
@@ -182,11 +183,11 @@ groups:
           description: >-
             No server of the OVN databases has responded for three minutes. Existing traffic continues, but no change of a network
             has an effect. Run ovn-nbctl show on a member.
-            With rackwatch's inhibition rules, this mutes 16 kinds of alert about its effects.
           runbook_url: /runbooks/OvnSilent.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Aggregated over source and target, because the label `member` has the name of the target.
       - alert: OvnVswitchSilent
@@ -205,6 +206,7 @@ groups:
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Aggregated over the routers, because the alert fires only if all of them are silent.
       - alert: FrrAllRoutersSilent
@@ -223,6 +225,7 @@ groups:
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: FrrRouterSilent
         expr: >-
@@ -241,6 +244,7 @@ groups:
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # A BMC has standby power, so a reboot of its server does not explain this alert. Aggregated over the
       # protocols with which rackwatch reads the BMC.
@@ -261,6 +265,7 @@ groups:
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "89174" # BMCs unreachable
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: RackwatchCollectorFailing
         expr: >-
@@ -279,6 +284,7 @@ groups:
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "96015" # Failing collectors
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: RackwatchSeriesRepeated
         expr: rackwatch_scrapes:collector_repeated_series > 0
@@ -294,6 +300,7 @@ groups:
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "72549" # Duplicate series
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: RackwatchSamplesRefused
         expr: rackwatch_scrapes:samples_refused > 0
@@ -310,6 +317,7 @@ groups:
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "15686" # Dropped series and samples
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: RackwatchSeriesLeftOut
         expr: rackwatch_scrapes:series_left_out > 0
@@ -325,6 +333,7 @@ groups:
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "15686" # Dropped series and samples
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: RackwatchInsightFailing
         expr: rackwatch_scrapes:insight_success == 0
@@ -340,6 +349,7 @@ groups:
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "62497" # Errors of the process
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Things that depend on a missing thing get no alert of their own. Discovered targets, such as DNS servers,
       # are missing while an evacuation has stopped their instances, so they get the label `maintenance: expected`.
@@ -361,6 +371,7 @@ groups:
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "85681" # Expected but missing
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Aggregated over replicas, because one that responds is sufficient. The threshold is 25 %: an occasional
       # successful scrape is not enough to monitor the cluster, and a restart fails only two to four scrapes.
@@ -379,6 +390,7 @@ groups:
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "10963" # Successful scrapes
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Per replica, because each is scraped separately. A restart causes a single lost scrape; continuous losses
       # delay all alerts. An outage lowers the average for 15 minutes after its end. RackwatchDown has reported it,
@@ -400,6 +412,7 @@ groups:
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "10963" # Successful scrapes
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Per replica, because RackwatchDown covers the loss of all replicas.
       - alert: RackwatchReplicaDown
@@ -416,6 +429,7 @@ groups:
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "10963" # Successful scrapes
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Per replica, because each has its own configuration file.
       - alert: RackwatchConfigReloadFailed
@@ -432,6 +446,7 @@ groups:
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "62497" # Errors of the process
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Per replica, because each process has its own log.
       - alert: RackwatchFaultCaught
@@ -446,6 +461,7 @@ groups:
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "62497" # Errors of the process
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Per replica, because each process has its own log.
       - alert: RackwatchLogLost
@@ -460,6 +476,7 @@ groups:
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "62497" # Errors of the process
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Per replica, because each has its own state file.
       - alert: RackwatchStateNotSaved
@@ -476,6 +493,7 @@ groups:
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "62497" # Errors of the process
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Immediate and permanent. A dead man's switch outside of the cluster raises an alarm if it no longer receives
       # this alert.
@@ -504,6 +522,7 @@ groups:
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "85944" # Dropped alerts and failed rules
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Alertmanager repeats a failed notification with the next one of its group, so only repeated failures in more
       # than half of all attempts count. Aggregated over the reasons, and over the Alertmanagers, which use the same
@@ -528,6 +547,7 @@ groups:
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "91344" # Failed notifications
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Per replica, because each Prometheus has its own connections to the Alertmanagers. Aggregated over the known
       # Alertmanagers.
@@ -546,6 +566,7 @@ groups:
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "85944" # Dropped alerts and failed rules
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Per replica, because each has its own configuration file.
       - alert: AlertingReloadFailed
@@ -563,6 +584,7 @@ groups:
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "11738" # Configuration and mesh
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Aggregated over the scraped Alertmanagers, each of which should know all others.
       - alert: AlertmanagerMeshBroken
@@ -580,3 +602,4 @@ groups:
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "11738" # Configuration and mesh
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'

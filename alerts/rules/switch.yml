@@ -70,14 +70,13 @@ groups:
           dashboard_panel: "35084" # Switches unreachable
           # The causes of faults and the state of the alert's cluster, as on the status page. Notifications start with this text.
           verdict: &verdict >-
-            {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q}[5m]))))" $labels.cluster | query -}}
-            {{ reReplaceAll "[.]" " " .Labels.cause_thing }} ({{ .Labels.cause_check }}) explains {{ .Value }} other fault{{ if ne .Value 1.0 }}s{{ end }}
-            {{- range $index, $kind := printf "topk(5, count by (kind) (label_replace(max by (thing) (last_over_time(rackwatch_finding_cause_info{cluster=%q, cause_thing=%q, thing=~'(instance|link|mon|network|osd|session|tunnel)[.].+'}[5m])), 'kind', '$1', 'thing', '([a-z]+).*')))" $labels.cluster .Labels.cause_thing | query -}}
-            {{ if $index }},{{ else }}, including those of{{ end }} {{ .Value }} {{ .Labels.kind | reReplaceAll "osd" "OSD" | reReplaceAll "mon" "monitor" }}{{ if ne .Value 1.0 }}s{{ end }}{{ end }}.{{ " " }}
-            {{- end -}}
-            {{ range $index, $part := printf "max by (part, state) (last_over_time(rackwatch_verdict{cluster=%q, part!='cluster', state!='ok'}[5m])) == 1" $labels.cluster | query | sortByLabel "part" -}}
-            {{ if $index }}, {{ else }}State of the cluster: {{ end }}{{ .Labels.part }} {{ .Labels.state }}
+            {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
+            {{ if eq .Labels.state "ok" }}rackwatch finds no outage in the cluster{{ else if eq .Labels.state "unknown" }}The state of the cluster is unknown{{ else }}The cluster is {{ .Labels.state }}
+            {{- range printf "count(max by (thing) (rackwatch_finding{cluster=%q, check='InstanceDown', state='broken'}))" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
+            {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
+            {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # The alerts for supplies, fans and temperature ignore the state 5 (notPresent), which is an empty bay.
       # Switches without CISCO-ENVMON-MIB only have switch_part_healthy.
@@ -99,6 +98,7 @@ groups:
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "81498" # Parts
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: SwitchFanFailed
         expr: >-
@@ -118,6 +118,7 @@ groups:
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "81498" # Parts
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: SwitchTooWarm
         expr: >-
@@ -138,6 +139,7 @@ groups:
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "81498" # Parts
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Only stacks of two or more switches have this series.
       - alert: SwitchStackRingOpen
@@ -156,6 +158,7 @@ groups:
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "81498" # Parts
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # A port that never had a link during the last week counts as unused, and is ignored.
       - alert: SwitchPortDown
@@ -175,6 +178,7 @@ groups:
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "25936" # Ports of the switch
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: SwitchHalfDuplex
         expr: >-
@@ -192,6 +196,7 @@ groups:
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "25936" # Ports of the switch
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # The series exists while the port is disabled.
       - alert: SwitchPortErrDisabled
@@ -210,6 +215,7 @@ groups:
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "82737" # Error-disabled ports
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Ignores ports without a link: either the server is off, or LinkDown fires. While a server starts, its port
       # has a link but is not in the bundle.
@@ -231,6 +237,7 @@ groups:
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "84829" # Unbundled ports
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: SwitchFcsErrors
         expr: rackwatch_scrapes:dot3StatsFCSErrors_rate15m > 1 / 60
@@ -246,6 +253,7 @@ groups:
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "25334" # Lost frames
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: SwitchDiscards
         expr: rackwatch_scrapes:ifOutDiscards_rate15m > 10
@@ -261,6 +269,7 @@ groups:
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "25334" # Lost frames
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # The switch is read once a minute and the member at each scrape, so they can disagree briefly after a change.
       - alert: SwitchCableWrong
@@ -284,6 +293,7 @@ groups:
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "47011" # Cables to members
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # Fires if a neighbour that the port had during the last hour is gone, and the port now has a different one.
       - alert: SwitchNeighborChanged
@@ -303,6 +313,7 @@ groups:
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "50899" # Neighbours
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: SwitchLightOutOfRange
         expr: rackwatch_scrapes:switch_finding{check="SwitchLightOutOfRange"} == 1
@@ -318,6 +329,7 @@ groups:
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "59633" # Faults
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       - alert: SwitchTransceiverFailing
         expr: rackwatch_scrapes:switch_finding{check="SwitchTransceiverFailing"} == 1
@@ -333,3 +345,4 @@ groups:
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "59633" # Faults
           verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'

@@ -23,3 +23,24 @@ tests:
       - expr: *CephManagersConflict
         eval_time: 49m # in maintenance
         exp_samples: [{ value: 1, labels: '{check="CephManagersConflict", member="abydos", thing="t.1", name="THING", severity="warning", component="ceph", absent="abydos", scope="member"}' }]
+
+  - name: CephWritesStalled
+    interval: 1m
+    input_series:
+      - series: 'rackwatch_finding{check="CephWritesStalled",part="storage",member="abydos",thing="t.1",name="THING",state="degraded"}'
+        values: '_x10 1x4 _x15 1x8'
+      - series: 'rackwatch_member_maintenance{member="abydos"}'
+        values: '0x29 1x8'
+    promql_expr_test:
+      - expr: &CephWritesStalled sum without (alertname, alertstate) (ALERTS{alertname="CephWritesStalled", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *CephWritesStalled
+        eval_time: 14m # fires
+        exp_samples: [{ value: 1, labels: '{check="CephWritesStalled", member="abydos", thing="t.1", name="THING", severity="critical", component="ceph", absent="abydos", scope="member"}' }]
+      - expr: *CephWritesStalled
+        eval_time: 27m # recovers
+        exp_samples: []
+      - expr: *CephWritesStalled
+        eval_time: 35m # in maintenance
+        exp_samples: [{ value: 1, labels: '{check="CephWritesStalled", member="abydos", thing="t.1", name="THING", severity="critical", component="ceph", absent="abydos", scope="member"}' }]

@@ -45,6 +45,27 @@ tests:
         eval_time: 33m # in maintenance
         exp_samples: [{ value: 1, labels: '{check="OvnUplinkDown", member="abydos", thing="t.1", name="THING", severity="critical", component="ovn", absent="abydos", scope="member"}' }]
 
+  - name: OvnPortMissing
+    interval: 1m
+    input_series:
+      - series: 'rackwatch_finding{check="OvnPortMissing",part="network",member="abydos",thing="t.1",name="THING",state="degraded"}'
+        values: '_x10 1x6 _x15 1x10'
+      - series: 'rackwatch_member_maintenance{member="abydos"}'
+        values: '0x31 1x10'
+    promql_expr_test:
+      - expr: &OvnPortMissing sum without (alertname, alertstate) (ALERTS{alertname="OvnPortMissing", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *OvnPortMissing
+        eval_time: 16m # fires
+        exp_samples: [{ value: 1, labels: '{check="OvnPortMissing", member="abydos", thing="t.1", name="THING", severity="warning", component="ovn", absent="abydos", scope="member"}' }]
+      - expr: *OvnPortMissing
+        eval_time: 29m # recovers
+        exp_samples: []
+      - expr: *OvnPortMissing
+        eval_time: 39m # in maintenance
+        exp_samples: [{ value: 1, labels: '{check="OvnPortMissing", member="abydos", thing="t.1", name="THING", severity="warning", component="ovn", absent="abydos", scope="member"}' }]
+
   - name: OvnDatabaseMemberDead
     interval: 1m
     input_series:

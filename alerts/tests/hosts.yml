@@ -81,3 +81,28 @@ tests:
       - expr: *HostArrayDegraded
         eval_time: 85m # in maintenance
         exp_samples: [{ value: 1, labels: '{component="hardware", device="md0", member="abydos", severity="warning"}' }]
+
+  - name: HostZfsPoolUnhealthy
+    interval: 1m
+    input_series:
+      - series: 'node_zfs_zpool_state{member="abydos",zpool="local",state="online"}'
+        values: '1x9 0x20 1x29 0x30'
+      - series: 'node_zfs_zpool_state{member="abydos",zpool="local",state="degraded"}'
+        values: '0x9 1x4 0x45 1x30'
+      - series: 'node_zfs_zpool_state{member="abydos",zpool="local",state="faulted"}'
+        values: '0x14 1x15 0x60'
+      - series: 'rackwatch_member_maintenance{member="abydos"}'
+        values: '0x59 1x31'
+    promql_expr_test:
+      - expr: &HostZfsPoolUnhealthy sum without (alertname, alertstate) (ALERTS{alertname="HostZfsPoolUnhealthy", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *HostZfsPoolUnhealthy
+        eval_time: 17m # fires
+        exp_samples: [{ value: 1, labels: '{component="hardware", member="abydos", severity="warning", zpool="local"}' }]
+      - expr: *HostZfsPoolUnhealthy
+        eval_time: 58m # recovers
+        exp_samples: []
+      - expr: *HostZfsPoolUnhealthy
+        eval_time: 85m # in maintenance
+        exp_samples: [{ value: 1, labels: '{component="hardware", member="abydos", severity="warning", zpool="local"}' }]

@@ -41,7 +41,8 @@ export const server = defineDashboard({
     ),
     collapsed(
       'File systems, RAID and clock',
-      line(7, [host.fileSystems, 9], [host.softwareRaid, 6], [host.clockError, 5], host.ntpSync),
+      line(7, [host.fileSystems, 12], [host.softwareRaid, 6], host.zfsPools),
+      line(7, [host.clockError, 12], host.ntpSync),
     ),
     collapsed(
       'Power supplies, drives and sensors',

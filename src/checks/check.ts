@@ -2,6 +2,7 @@ import type { ClusterPart, SourceProfile } from '../engine/cluster-part.ts';
 import type { FactsOf, FactsView, HasSeen, TargetFacts } from '../engine/insight.ts';
 import type { KnownThing } from '../model/inventories/things.ts';
 import type { Layer } from '../model/layers.ts';
+import type { Progress } from '../model/progress.ts';
 import type { RedundancyRow } from '../model/redundancy/row.ts';
 import type { ServerMembers } from '../model/survival/server-members.ts';
 import type { LxdFacts } from '../sources/lxd/facts.ts';
@@ -25,6 +26,12 @@ export interface WatchedTarget {
   readonly failed: readonly string[];
   /** Collectors that could not read some of their items. */
   readonly partial: readonly string[];
+  /** The collectors in `failed` and `partial` whose error is a timeout. */
+  readonly timedOut: readonly string[];
+  /** The collectors in `failed` and `partial` that the rights or the release do not allow. */
+  readonly refused: readonly string[];
+  /** Age of the target's data. */
+  readonly ageSeconds: number;
 }
 
 export interface CheckInput {
@@ -33,6 +40,7 @@ export interface CheckInput {
   readonly targets: readonly WatchedTarget[];
   /** The layers that the cluster uses, and whether a source reads them. */
   readonly layers: readonly Layer[];
+  readonly progress: Progress;
   /** Working, expected and required units of each redundant component. */
   readonly rows: readonly RedundancyRow[];
   /** Expected routes that are missing on a router. */
@@ -81,6 +89,8 @@ export interface Check {
 
 export interface TargetInput extends CheckContext {
   readonly target: string;
+  /** Age of the target's facts. */
+  readonly ageSeconds: number;
 }
 
 export type FindOnTarget<F> = (facts: Partial<F>, input: TargetInput) => readonly Fault[];
@@ -99,7 +109,7 @@ export const forEachTarget =
     context.facts
       .of(source)
       .filter(isChecked)
-      .flatMap(({ facts, target }) => find(facts, { ...context, target }));
+      .flatMap(({ ageSeconds, facts, target }) => find(facts, { ...context, target, ageSeconds }));
 
 /** For a fault that can be detected in several ways. */
 export const allOf =

@@ -55,6 +55,14 @@ export interface Fault {
   readonly isOutOfService?: boolean;
   /** The absence of a member in maintenance. With `running`, its server still runs, and only its instances are gone. */
   readonly planned?: 'running' | 'absent';
+  /** Set it with a function of confirmation.ts. */
+  readonly confirmation?: {
+    readonly afterMs: number;
+    readonly state: 'unknown' | 'info';
+    readonly ageSeconds?: number;
+  };
+  /** Set while the fault has a lower state, until it is confirmed (confirmation.ts, verdict/work-in-progress.ts). */
+  readonly isUnconfirmed?: true;
   /** True if the finding only means that the target has not been read yet. */
   readonly isPending?: boolean;
   /** Start of the fault as the system reports it, in milliseconds since the epoch. */
@@ -88,8 +96,6 @@ export interface DatedFinding extends Finding {
   readonly isMaintenance?: true;
   /** When an operator's acceptance expires, in milliseconds since the epoch. Accepted faults affect no part's state. */
   readonly acceptedUntilMs?: number;
-  /** Set while a fault that has begun during ordinary work is only `info` (work-in-progress.ts). */
-  readonly isUnconfirmed?: true;
 }
 
 export const labelSetsOf = ({ labels = {} }: Fault): readonly Labels[] =>

@@ -1,10 +1,13 @@
 import { type CheckInput, runCheck } from './check.ts';
+import { confirm } from './confirmation.ts';
 import type { FaultDefinition } from './definition.ts';
-import type { Finding } from './finding.ts';
+import { type Finding, findingKey } from './finding.ts';
 import { componentFaults } from './hardware/components.ts';
 import { eventLogFaults } from './hardware/event-log.ts';
 import { sensorFaults } from './hardware/sensors.ts';
 import { supplieFaults } from './hardware/supplies.ts';
+import { addressFaults } from './instances/addresses.ts';
+import { memoryFaults } from './instances/memory.ts';
 import { resourceFaults } from './instances/resources.ts';
 import { stateFaults } from './instances/state.ts';
 import { absenceFaults } from './members/absence.ts';
@@ -30,11 +33,13 @@ import { switchHardwareFaults } from './network/switch-hardware.ts';
 import { switchPortFaults } from './network/switch-ports.ts';
 import { transceiverFaults } from './network/transceivers.ts';
 import { fromFindings } from './recordings.ts';
+import { electionFaults } from './redundancy/elections.ts';
 import { survivalFaults } from './redundancy/survival.ts';
 import { redundancyFaults } from './redundancy/units.ts';
 import { bfdFaults } from './routing/bfd.ts';
 import { bgpFaults } from './routing/bgp.ts';
 import { frrDaemonFaults } from './routing/daemons.ts';
+import { exchangeFaults } from './routing/exchange.ts';
 import { routeFaults } from './routing/routes.ts';
 import { transitFaults } from './routing/transit.ts';
 import { vrrpFaults } from './routing/vrrp.ts';
@@ -53,6 +58,7 @@ import { latencyFaults } from './storage/latency.ts';
 import { osdFaults } from './storage/osds.ts';
 import { placementGroupFaults } from './storage/placement-groups.ts';
 import { cephPoolFaults } from './storage/pools.ts';
+import { stallFaults } from './storage/stalled.ts';
 import { alertingFaults } from './watching/alerting.ts';
 import { collectorFaults } from './watching/collectors.ts';
 import { expectationFaults } from './watching/expectations.ts';
@@ -70,6 +76,8 @@ export const faults: readonly FaultDefinition[] = [
   ...maintenanceFaults,
   ...localPoolFaults,
   ...stateFaults,
+  ...addressFaults,
+  ...memoryFaults,
   ...hostFaults,
   ...nodeExporterFaults,
   ...certificateFaults,
@@ -84,6 +92,7 @@ export const faults: readonly FaultDefinition[] = [
   ...flagFaults,
   ...osdFaults,
   ...latencyFaults,
+  ...stallFaults,
   ...placementGroupFaults,
   ...cephPoolFaults,
   ...networkFaults,
@@ -104,6 +113,7 @@ export const faults: readonly FaultDefinition[] = [
   ...frrDaemonFaults,
   ...transitFaults,
   ...bgpFaults,
+  ...exchangeFaults,
   ...bfdFaults,
   ...vrrpFaults,
   ...routeFaults,
@@ -119,6 +129,7 @@ export const faults: readonly FaultDefinition[] = [
   ...scrapeFaults,
   ...processFaults,
   ...alertingFaults,
+  ...electionFaults,
   ...survivalFaults,
   ...redundancyFaults,
 ];
@@ -131,10 +142,15 @@ export const checkNames: readonly string[] = faults.flatMap(({ check, name }) =>
 /** Runs all checks. */
 export function findFaults(input: CheckInput): readonly Finding[] {
   const findings: Finding[] = [];
+  const previous = new Map(input.previousFindings?.map((finding) => [finding.key, finding]));
   for (const { check, name, supersededBy } of faults) {
     if (!check) continue;
-    for (const finding of runCheck(check, { ...input, check: name, findings }))
-      findings.push(supersededBy ? { ...finding, supersededBy } : finding);
+    for (const finding of runCheck(check, { ...input, check: name, findings })) {
+      const confirmed = finding.confirmation
+        ? confirm(finding, previous.get(findingKey(finding)), input.nowMs)
+        : finding;
+      findings.push(supersededBy ? { ...confirmed, supersededBy } : confirmed);
+    }
   }
   return findings;
 }

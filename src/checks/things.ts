@@ -13,6 +13,8 @@ const nouns = {
   instance: ['instance', 'instances'],
   nic: ['port of an instance', 'ports of instances'],
   pool: ['storage pool', 'storage pools'],
+  /** A file system or ZFS pool of a host. */
+  disk: ['disk of a server', 'disks of servers'],
   project: ['project', 'projects'],
   volume: ['volume', 'volumes'],
   certificate: ['certificate', 'certificates'],

@@ -1,6 +1,9 @@
+/** The server may have read its clock at any time during a request. */
+const MAX_RESPONSE_MS = 2000;
+
 /**
  * Returns how far a remote clock is ahead of the local one. The reported time is truncated to whole seconds, so the
- * result is accurate to half a second plus half the response time.
+ * result is accurate to half a second plus half the response time. Undefined if a slow response could explain the offset.
  * @param reportedMs reported time in milliseconds since the epoch; NaN gives undefined
  */
 export function clockOffsetSeconds(
@@ -8,5 +11,8 @@ export function clockOffsetSeconds(
   requestedAtMs: number,
   respondedAtMs: number,
 ): number | undefined {
-  return Number.isNaN(reportedMs) ? undefined : (reportedMs + 500 - (requestedAtMs + respondedAtMs) / 2) / 1000;
+  const offsetMs = reportedMs + 500 - (requestedAtMs + respondedAtMs) / 2;
+  const responseMs = respondedAtMs - requestedAtMs;
+  const isUncertain = responseMs > MAX_RESPONSE_MS && Math.abs(offsetMs) <= responseMs;
+  return Number.isNaN(offsetMs) || isUncertain ? undefined : offsetMs / 1000;
 }

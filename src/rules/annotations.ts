@@ -8,26 +8,22 @@ export interface Links {
   readonly dashboards?: string | undefined;
 }
 
-/** @param mutedKinds number of kinds of alert that this one mutes, if the description should state it */
 export function renderAnnotations(
   { alert, name }: FaultDefinition,
   { dashboards, runbooks = '' }: Links,
-  mutedKinds: number | undefined,
   context: RenderContext,
 ): Readonly<Record<string, string>> {
   const [uid, title, id] = alert.dashboard;
   const panel = title === undefined ? undefined : String(id ?? panelId(title));
-  const description = render(alert.description, context);
-  const muting = `With rackwatch's inhibition rules, this mutes ${mutedKinds} kinds of alert about its effects.`;
   return {
     summary: render(alert.summary, context),
-    description: mutedKinds === undefined ? description : `${description}\n${muting}`,
+    description: render(alert.description, context),
     runbook_url: `${withoutTrailingSlash(runbooks)}/runbooks/${name}.md`,
     dashboard_url: dashboards
       ? `${withoutTrailingSlash(dashboards)}/d/${uid}?${dashboardQuery(panel, context.clusterLabel)}`
       : `/d/${uid}`,
     ...(panel && { dashboard_panel: panel }),
-    ...(alert.hasVerdict !== false && { verdict: verdict.render(context) }),
+    ...(alert.hasVerdict !== false && { verdict: verdict.render(context), last_seen: lastSeen }),
   };
 }
 
@@ -55,14 +51,18 @@ function dashboardQuery(panel: string | undefined, clusterLabel: string): string
   return `from=${linkStart}&to=now${panel ? `&viewPanel=${panel}` : ''}${parameters.join('')}`;
 }
 
-/** The causes of the current faults and the state of the cluster. */
+/**
+ * The minute of the evaluation in UTC. Prometheus keeps the annotations during `keep_firing_for`, so in a resolved
+ * alert this is the time of the repair.
+ */
+const lastSeen = '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}';
+
+/** One sentence: `The cluster is broken, with 19 instances down, mainly because of langara.` */
 const verdict = template`
-  {{ range printf "topk(3, count by (cause_check, cause_thing) (max by (check, thing, cause_check, cause_thing) (last_over_time(rackwatch_finding_cause_info{${cluster}=%q}[5m]))))" $labels.${cluster} | query -}}
-  {{ reReplaceAll "[.]" " " .Labels.cause_thing }} ({{ .Labels.cause_check }}) explains {{ .Value }} other fault{{ if ne .Value 1.0 }}s{{ end }}
-  {{- range $index, $kind := printf "topk(5, count by (kind) (label_replace(max by (thing) (last_over_time(rackwatch_finding_cause_info{${cluster}=%q, cause_thing=%q, thing=~'(instance|link|mon|network|osd|session|tunnel)[.].+'}[5m])), 'kind', '$1', 'thing', '([a-z]+).*')))" $labels.${cluster} .Labels.cause_thing | query -}}
-  {{ if $index }},{{ else }}, including those of{{ end }} {{ .Value }} {{ .Labels.kind | reReplaceAll "osd" "OSD" | reReplaceAll "mon" "monitor" }}{{ if ne .Value 1.0 }}s{{ end }}{{ end }}.{{ " " }}
-  {{- end -}}
-  {{ range $index, $part := printf "max by (part, state) (last_over_time(rackwatch_verdict{${cluster}=%q, part!='cluster', state!='ok'}[5m])) == 1" $labels.${cluster} | query | sortByLabel "part" -}}
-  {{ if $index }}, {{ else }}State of the cluster: {{ end }}{{ .Labels.part }} {{ .Labels.state }}
+  {{ $cluster := $labels.${cluster} }}{{ range printf "topk(1, rackwatch_verdict{${cluster}=%q, part='cluster'} == 1)" $cluster | query -}}
+  {{ if eq .Labels.state "ok" }}rackwatch finds no outage in the cluster{{ else if eq .Labels.state "unknown" }}The state of the cluster is unknown{{ else }}The cluster is {{ .Labels.state }}
+  {{- range printf "count(max by (thing) (rackwatch_finding{${cluster}=%q, check='InstanceDown', state='broken'}))" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
+  {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{${cluster}=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (${cluster}, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
+  {{- range printf "topk(1, rackwatch_finding{${cluster}=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ .Labels.name }}{{ end }}{{ end }}{{ end }}.
   {{- end }}
 `;

@@ -6,15 +6,12 @@ import type { Limits } from '../checks/template.ts';
 import { type Recording, type RenderContext, render } from '../checks/template.ts';
 import { type Links, renderAnnotations } from './annotations.ts';
 import { alertFiles, type RecordingFile } from './files.ts';
-import { mutedKinds as shippedMutedKinds } from './muted-kinds.ts';
 import { dashboardRecordings } from './recording.ts';
 import { type CommentedRule, groupsOf, type Rule, type RuleFile } from './rule.ts';
 
 export interface RuleSettings extends Links {
   readonly limits?: Limits;
   readonly clusterLabel?: string | undefined;
-  /** For the generator, which computes these numbers. */
-  readonly mutedKinds?: Readonly<Record<string, number>>;
 }
 
 /** The files that `alerts/prometheus.yml` loads, sorted by name. */
@@ -76,7 +73,6 @@ function renderAlert(fault: FaultDefinition, settings: RuleSettings, fileContext
   const delay = fileContext.limits.delayOf(name) ?? alert.for?.[0];
   const context = { ...fileContext, alert: name, delay: delay ?? '' };
   const [keepFiring, keepFiringReason] = keepFiringFor || [];
-  const mutedKinds = (settings.mutedKinds ?? shippedMutedKinds)[name];
   return {
     comment: comment.map((line) => render(line, context)),
     notes: { for: alert.for?.[1], keep_firing_for: keepFiringReason, dashboard_panel: alert.dashboard[1] },
@@ -86,7 +82,7 @@ function renderAlert(fault: FaultDefinition, settings: RuleSettings, fileContext
       ...(delay && { for: delay }),
       ...(keepFiring && { keep_firing_for: keepFiring }),
       labels: { severity, component, ...labels },
-      annotations: renderAnnotations(fault, settings, mutedKinds, context),
+      annotations: renderAnnotations(fault, settings, context),
     },
   };
 }

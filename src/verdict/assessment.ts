@@ -18,6 +18,7 @@ import { survival } from '../insights/survival.ts';
 import { membersByName } from '../model/index-of-members.ts';
 import { listLayers } from '../model/layers.ts';
 import type { FailureImpact } from '../model/next-failure/next-failure.ts';
+import { type Progress, trackProgress } from '../model/progress.ts';
 import type { RedundancyRow } from '../model/redundancy/row.ts';
 import { redundancyRows } from '../model/redundancy.ts';
 import { routeFaults } from '../model/routes.ts';
@@ -70,6 +71,7 @@ export class Assessment {
   readonly #writesStateFile: boolean;
   #settings: AssessmentSettings;
   #previousVerdict: Verdict | undefined;
+  #progress: Progress = new Map();
 
   constructor(settings: AssessmentSettings, options: AssessmentOptions) {
     this.#settings = settings;
@@ -103,6 +105,7 @@ export class Assessment {
     const input = this.#createInput(views, nowMs, known);
     const { state_file } = this.#settings.expectations;
     const { added, previous, verdict } = this.#judge(input);
+    this.#progress = input.progress;
     this.#acceptances.add(state_file, added, nowMs);
     // After a restart, keep using the verdict from the file as `previous` until all targets have been read.
     const isRestarting = previous !== this.#previousVerdict && input.targets.some(({ isPending }) => isPending);
@@ -152,6 +155,7 @@ export class Assessment {
         sources: views.map(({ source }) => source),
         notMonitored: this.#settings.notMonitored,
       }),
+      progress: trackProgress(this.#progress, facts, nowMs),
       rows: this.#redundancyRows(facts, nowMs, known.hasSeen),
       servers: this.serverMembers,
       ...(this.#withConfig(routes, (config) => routeFaults(facts, config)) ?? { missingRoutes: [] }),

@@ -87,6 +87,7 @@ function groupEffects(causes: Findings, effects: Findings): readonly Findings[] 
   const telling = effects.filter(
     (effect) =>
       !things.has(effect.thing) &&
+      (isOutage(effect) || !causes.some(({ affectsAll }) => affectsAll)) &&
       effect.part !== 'watching' &&
       !effect.check.startsWith('CephHealth') &&
       (effect.state !== 'unknown' || isOfInstance(effect)),

@@ -18,13 +18,12 @@ import { findEarlierFaults } from '../checks/members/earlier-faults.ts';
 import { partsOfSource } from '../checks/watching/targets.ts';
 import { type ClusterPart, clusterParts } from '../engine/cluster-part.ts';
 import type { Layer } from '../model/layers.ts';
-import type { NotVerified } from '../model/not-verified/item.ts';
-import { listNotVerified } from '../model/not-verified.ts';
 import { listVerified } from '../model/verified.ts';
 import { type AcceptanceList, covers } from './acceptances/acceptance.ts';
 import { findCauses } from './causes.ts';
 import { describeIncidents, stateWord } from './describe.ts';
 import { type Incident, listIncidents } from './incidents.ts';
+import { listAllNotVerified, type NotVerifiedItem } from './not-verified.ts';
 import { awaitConfirmation } from './work-in-progress.ts';
 
 export interface PartVerdict {
@@ -54,7 +53,7 @@ export interface Verdict {
   readonly layers: readonly Layer[];
   /** What was compared, with its numbers: `12 of 12 OSDs are up`. */
   readonly verified: readonly string[];
-  readonly notVerified: readonly NotVerified[];
+  readonly notVerified: readonly NotVerifiedItem[];
   /** The parts that a configured source covers or that have a finding, in the order of `clusterParts`. */
   readonly parts: readonly PartVerdict[];
   /** The parts that no configured source covers. */
@@ -103,7 +102,7 @@ export function computeVerdict(
     incidents,
     layers: input.layers,
     verified: listVerified(input.facts),
-    notVerified: listNotVerified(input.facts),
+    notVerified: listAllNotVerified(input),
     parts,
     unwatched: clusterParts.filter((part) => !monitoredParts.has(part)),
   };

@@ -61,7 +61,7 @@ describe.each(alerts)('$alert', (alert) => {
   });
 
   test('describes the fault, its severity and the first step', () => {
-    const { summary = '', description = '', verdict, ...links } = alert.annotations;
+    const { summary = '', description = '', verdict, last_seen, ...links } = alert.annotations;
     expect(summary.length).toBeGreaterThan(10);
     // If the text has alternatives, the first one counts.
     expect(description.length).toBeGreaterThan((summary.split('{{- else')[0] ?? '').length);
@@ -73,6 +73,7 @@ describe.each(alerts)('$alert', (alert) => {
     expect(dashboards).toContain(/^\/d\/([a-z-]+)/.exec(links['dashboard_url'] ?? '')?.[1]);
     expect(existsSync(`${alertsFolder}runbooks/${alert.alert}.md`)).toBe(true);
     expect(verdict).toBe(alert.alert === WATCHDOG ? undefined : alerts[0]?.annotations['verdict']);
+    expect(last_seen).toBe(alert.alert === WATCHDOG ? undefined : alerts[0]?.annotations['last_seen']);
     const used = Object.values({ summary, description, ...links }).flatMap((text) => [
       ...text.matchAll(/\$labels\.(\w+)/g),
     ]);

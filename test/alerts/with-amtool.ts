@@ -21,7 +21,7 @@ const ofOsd = {
   runbook_url: '/runbooks/CephOsdDown.md',
   dashboard_url: '/d/rackwatch-storage',
   dashboard_panel: '4711',
-  verdict: 'State of the cluster: storage degraded',
+  verdict: 'The cluster is degraded.',
 };
 const osd = { alertname: 'CephOsdDown', member: 'abydos', severity: 'warning' };
 const severalAlerts = {
@@ -44,7 +44,11 @@ const severalAlerts = {
       { alertname: 'Own', severity: 'critical' },
       { summary: 'An own alert', runbook_url: 'https://wiki.example.net/own' },
     ),
-    alert('resolved', { alertname: 'BmcPsuFailed' }, { summary: 'Power supply PS2 of abydos has failed' }),
+    alert(
+      'resolved',
+      { alertname: 'BmcPsuFailed' },
+      { summary: 'Power supply PS2 of abydos has failed', last_seen: '2026-12-18 10:25' },
+    ),
   ],
 };
 
@@ -85,10 +89,9 @@ export function testAlertmanagerFiles(lab: AlertLab): void {
 
   test('several alerts of one kind are a list, with a link to a prefilled silence', async () => {
     expect((await render('mail.text')).trim().split('\n')).toEqual([
-      'State of the cluster: storage degraded',
-      '',
       'WARNING: OSD 3 of abydos is down',
       'Its data is copied.',
+      'The cluster is degraded.',
       'since 2026-12-18 10:00 UTC',
       'runbook: https://git.example.net/rackwatch/alerts/runbooks/CephOsdDown.md',
       `dashboard: https://grafana.example.net/d/rackwatch-storage?from=${Date.UTC(2026, 11, 18, 9)}&to=now&viewPanel=4711&var-cluster=rack+1&var-member=abydos`,
@@ -100,7 +103,7 @@ export function testAlertmanagerFiles(lab: AlertLab): void {
       'runbook: https://wiki.example.net/own',
       '',
       'Resolved: Power supply PS2 of abydos has failed',
-      '2026-12-18 10:00 to 10:30 UTC',
+      'Reported 2026-12-18 10:00, repaired at about 10:25 UTC',
       '',
       'Silence: http://alertmanager/#/silences/new?filter=%7Bcluster%3D%22rack%201%22%7D',
     ]);
@@ -113,6 +116,14 @@ export function testAlertmanagerFiles(lab: AlertLab): void {
     const text = await render('mail.text');
     for (const link of links) expect(text).toContain(link.replaceAll('&amp;', '&'));
     expect(links).toHaveLength(5);
+  });
+
+  test('a page starts with its alert, and is not valid YAML', async () => {
+    const page = await render('page');
+    expect(page).toMatch(/^OSD 3 of abydos is down\nIts data is copied.\nThe cluster is degraded.\n/);
+    const resolved = await render('page', 'text', { ...severalAlerts, alerts: severalAlerts.alerts.slice(-1) });
+    expect(resolved).toMatch(/^Resolved: Power supply .*\n.* repaired at about 10:25 UTC/);
+    for (const text of [page, resolved]) expect(() => parse(text)).toThrow();
   });
 
   test('an alert without a summary and severity is named', async () => {

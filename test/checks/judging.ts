@@ -25,6 +25,7 @@ export const inputOf = (observed: ObservedCluster, given: Partial<CheckInput> = 
   facts: viewOf(observed),
   targets: targetsOf(observed),
   layers: listLayers(viewOf(observed), { sources: Object.keys(observed), notMonitored: [] }),
+  progress: new Map(),
   rows: [],
   missingRoutes: [],
   missing: [],

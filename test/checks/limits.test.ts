@@ -34,6 +34,8 @@ const server = {
   hasAnswered: true,
 };
 
+const progress = new Map([['ceph', { value: 9, sinceMs: 0, changesAtMs: [1, 2, 3] }] as const]);
+
 /** For each check with a threshold: facts that are fine by default, and a value that makes them a fault. */
 const cases: Readonly<Record<string, readonly [facts: object, limit: number]>> = {
   StoragePoolNearlyFull: [pool, 0.5],
@@ -67,12 +69,31 @@ const cases: Readonly<Record<string, readonly [facts: object, limit: number]>> =
     5,
   ],
   HaproxySessionsNearLimit: [haproxy({ frontends: [{ name: 'www', sessions: 60, limit: 100 }] }), 0.5],
+  InstanceMemoryExhausted: [
+    lxd({ memoryWithoutCache: [{ project: 'p', name: 'i', bytes: 60, totalBytes: 100 }] }),
+    0.5,
+  ],
+  HostDiskNearlyFull: [
+    lxd({ hostStorage: { member: 'a', zpools: [], filesystems: [{ mountpoint: '/', usedRatio: 0.6 }] } }),
+    0.5,
+  ],
+  CephWritesStalled: [
+    ceph({
+      osds: [{ id: '1', up: true }],
+      health: {
+        flags: [],
+        checks: [{ name: 'SLOW_OPS', summary: 'oldest one blocked for 60 sec, osd.1 has slow ops' }],
+      },
+    }),
+    50,
+  ],
+  LeaderUnstable: [{}, 2],
   HaproxyOldWorkers: [haproxy({ oldWorkers: 3 }), 2],
 };
 
 test.each(Object.entries(cases))('the limit %s applies to its check', (name, [facts, limit]) => {
   const isFound = (settings: Record<string, number>) =>
-    findingsOf(facts as ObservedCluster, { nowMs: now * 1000, limits: createLimits(settings) }).some(
+    findingsOf(facts as ObservedCluster, { nowMs: now * 1000, progress, limits: createLimits(settings) }).some(
       ({ check }) => check === name,
     );
   expect([isFound({}), isFound({ [name]: limit })]).toEqual([false, true]);

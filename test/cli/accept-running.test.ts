@@ -75,7 +75,7 @@ test('refuses a fault that the process has not seen, and lists commands for thos
   const { code, stderr } = await accept('BmcPsuFailed', 'supply.a.1', ...until);
   expect([code, readAcceptances(stateFile).size]).toEqual([1, 0]);
   expect(stderr).toBe(`rackwatch: no fault BmcPsuFailed supply.a.1 was seen within the last day; these were:
-  PS3 of a: broken
+  PS3 of a: degraded
     rackwatch accept --config ${config} BmcPsuFailed supply.a.3 --until 2999-01-31
 `);
 });

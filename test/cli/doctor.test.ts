@@ -176,7 +176,7 @@ test('the keys of --json do not change', async () => {
   const { report } = await doctor(oneBmc({}));
   expect(Object.keys(report)).toEqual([
     ...['version', 'verdict', 'targets', 'missing', 'idle_alerts', 'unmatched', 'limits', 'without_input'],
-    ...['health_checks', 'untold', 'not_verified', 'not_configured'],
+    ...['health_checks', 'untold', 'layers', 'not_verified', 'not_configured'],
     ...['joins', 'series', 'next_failure', 'ok'],
   ]);
   expect(Object.keys(report.targets[0] ?? {})).toEqual([

@@ -68,7 +68,7 @@ test('limits, durations, links and the cluster label can be changed', async () =
   expect(unquoted).not.toMatch(/\bcluster\b/);
   // Queries in annotations select the same cluster.
   expect(find(rules, 'CephOsdNearlyFull')?.annotations?.['verdict']).toContain(
-    "rackwatch_verdict{rack=%q, part!='cluster'",
+    "rackwatch_verdict{rack=%q, part='cluster'",
   );
   expect(JSON.stringify(rules)).not.toMatch(/\bcluster=%q/);
   // Only the threshold changes, not the expression that is compared.

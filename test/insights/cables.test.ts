@@ -181,7 +181,7 @@ test('the redundancy ledger contains power supplies and fans of the switch, and 
       .filter(({ check }) => check.startsWith('Switch'))
       .map(({ state, text }) => `${state}: ${text}`),
   ).toEqual([
-    'broken: power supply PS2 of sw01 has failed',
+    'degraded: power supply PS2 of sw01 has failed',
     'degraded: fan Fan2 of sw01 has a warning',
     'degraded: sensor Sensor1 of sw01 is too warm',
     'degraded: port Gi1 of sw01 (WAN core1) has no link',

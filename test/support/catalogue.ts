@@ -46,6 +46,7 @@ const nodeFamilies: Readonly<Record<string, readonly string[]>> = {
   node_filesystem_size_bytes: ['member', 'device', 'fstype', 'mountpoint'],
   node_timex_maxerror_seconds: ['member'],
   node_timex_sync_status: ['member'],
+  node_zfs_zpool_state: ['member', 'zpool', 'state'],
   node_md_disks: ['member', 'device', 'state'],
   node_md_disks_required: ['member', 'device'],
   node_network_receive_errs_total: ['member', 'device'],

@@ -5,6 +5,7 @@ import type { TargetView } from '../../src/engine/target.ts';
 import { insights } from '../../src/insights/index.ts';
 import { sources } from '../../src/sources/index.ts';
 import { Assessment, type AssessmentSettings } from '../../src/verdict/assessment.ts';
+import type { Verdict } from '../../src/verdict/verdict.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
 
 /** The assessment of a `serve` that has just started. */
@@ -34,3 +35,16 @@ export const viewsOf = (observed: ObservedCluster, isPending = false): TargetVie
       return view as unknown as TargetView;
     }),
   );
+
+/** Returns a function that lets minutes pass, with a read of the cluster in each, and returns the last verdict. */
+export function watch(assessment = start()): (observed: ObservedCluster, minutes?: number) => Verdict {
+  let nowMs = 0;
+  const read = (observed: ObservedCluster) => {
+    nowMs += 60_000;
+    return assessment.update(viewsOf(structuredClone(observed)), nowMs).verdict;
+  };
+  return (observed, minutes = 1) => {
+    for (let minute = 1; minute < minutes; minute++) read(observed);
+    return read(observed);
+  };
+}

@@ -17,7 +17,7 @@ export const monitoringFaults = {
   'alertmanager-stops': 'The only Alertmanager stops.',
   'mesh-split': 'Prometheus scrapes two Alertmanagers that are not in the same cluster.',
   'host-suffers':
-    'The test serves metrics of node_exporter with a full disk, an unsynchronised clock, a degraded RAID array and exhausted NAT ports, rising error counters of OVN and FRR, and findings of checks.',
+    'The test serves metrics of node_exporter with a full disk, an unsynchronised clock, a degraded RAID array and ZFS pool, exhausted NAT ports, rising error counters of OVN and FRR, and findings of checks.',
   'way-out-dead': 'The mail server, the pager and the dead man’s switch refuse connections.',
 } as const;
 
@@ -170,6 +170,7 @@ const hosts: readonly Row[] = [
   ['RackwatchStateNotSaved', 'host-suffers'],
   ['HostDiskNearlyFull', 'host-suffers', { member: 'abydos', mountpoint: '/' }],
   ['HostClockFree', 'host-suffers', { member: 'langara' }],
+  ['HostZfsPoolUnhealthy', 'host-suffers', { member: 'orilla', zpool: 'local' }],
   ['HostArrayDegraded', 'host-suffers', { member: 'orilla', device: 'md0' }],
 ];
 

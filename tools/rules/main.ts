@@ -11,15 +11,11 @@ import { withRunbookTables } from './runbook-index.ts';
 const COMMAND = 'npm run rules';
 const INDEX = 'alerts/runbooks/README.md';
 
-updateFiles([...generateFindingTests(), [INDEX, withRunbookTables(readFileSync(root + INDEX, 'utf8'))]], COMMAND);
-
-// This module reads the tests, so it is loaded after they were written.
-const { countMutedKinds, describeMutedKinds } = await import('./muted-kinds.ts');
-const mutedKinds = countMutedKinds();
-const files = [...renderRuleFiles({ mutedKinds }), renderRecordingFile(ipmiExporterRecordings)];
+const files = [...renderRuleFiles({}), renderRecordingFile(ipmiExporterRecordings)];
 updateFiles(
   [
-    ['src/rules/muted-kinds.ts', describeMutedKinds(mutedKinds)],
+    ...generateFindingTests(),
+    [INDEX, withRunbookTables(readFileSync(root + INDEX, 'utf8'))],
     ...files.map((file) => [`alerts/rules/${file.name}.yml`, toYaml(file)] as const),
   ],
   COMMAND,

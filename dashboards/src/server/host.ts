@@ -33,6 +33,17 @@ export const softwareRaid = table({
   ],
 });
 
+export const zfsPools = table({
+  title: 'ZFS pools',
+  needs: 'ZFS and node_exporter',
+  description: 'State of each ZFS pool of the host. A pool that is not online has lost a disk, or serves no data.',
+  queries: [`max by (zpool, state) (node_zfs_zpool_state{${host}} == 1)`],
+  columns: [
+    { field: 'zpool', title: 'Pool' },
+    { field: 'state', title: 'State' },
+  ],
+});
+
 export const clockError = graph({
   title: 'Clock error',
   description: 'Maximum error of the clock as estimated by the kernel. It increases without a time server.',

@@ -1,18 +1,49 @@
+import { type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
+import { type CheckInput, type Find, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
+import type { Fault } from '../finding.ts';
 import { amountLimit, ratioLimit } from '../limit.ts';
+import { oneOf } from '../pattern.ts';
 import { heldPerInstance } from '../recordings.ts';
 import { delay, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
+import { percent } from '../units.ts';
+
+/** Only for servers that relay node_exporter, as IncusOS does. The alerts also work if Prometheus scrapes one. */
+const forEachHost = (find: (host: LxdFacts['hostStorage'], input: CheckInput) => readonly Fault[]): Find =>
+  forEachTarget(lxdFacts, ({ hostStorage }, input) => (hostStorage ? find(hostStorage, input) : []));
 
 const maxDiskUsed = ratioLimit(0.9, 'Used space of a file system of a host, as a ratio.');
 
+/** File systems of the operating system and of Ceph's monitors. */
+const systemMountpoints = oneOf('/', '/var(/log|/lib|/lib/ceph)?');
+
 const hostDiskUsed = heldPerInstance(
   'host:node_filesystem_used:ratio',
-  'max without (replica, job) (1 - node_filesystem_avail_bytes{mountpoint=~"/|/var(/log|/lib|/lib/ceph)?", fstype!="tmpfs"} / (node_filesystem_size_bytes > 0))',
+  promql`max without (replica, job) (1 - node_filesystem_avail_bytes{mountpoint=~"${systemMountpoints}", fstype!="tmpfs"} / (node_filesystem_size_bytes > 0))`,
 );
 
 const hostDiskNearlyFull = defineFault({
   name: 'HostDiskNearlyFull',
   limit: maxDiskUsed,
+  check: {
+    part: 'members',
+    find: forEachHost(({ filesystems, member }, { limits }) =>
+      filesystems
+        .filter(
+          ({ fstype, mountpoint, usedRatio }) =>
+            systemMountpoints.matches(mountpoint) && fstype !== 'tmpfs' && usedRatio > limits.of(maxDiskUsed),
+        )
+        .map(({ mountpoint, usedRatio }) => ({
+          state: 'degraded',
+          thing: thingId('disk', member, mountpoint),
+          name: `${mountpoint} of ${member}`,
+          member,
+          labels: { mountpoint },
+          text: `the system disk of ${member} is ${percent(usedRatio)} full (${mountpoint})`,
+        })),
+    ),
+  },
   alert: {
     file: 'hosts',
     component: 'lxd',
@@ -22,6 +53,7 @@ const hostDiskNearlyFull = defineFault({
     ],
     expr: promql`${hostDiskUsed} > ${maxDiskUsed}`,
     for: ['5m', 'unpacking a package temporarily needs space'],
+    thingLabels: ['member', 'mountpoint'],
     summary:
       '{{ $labels.mountpoint }} of {{ or $labels.member $labels.instance }} is {{ $value | humanizePercentage }} full',
     description: template`
@@ -94,4 +126,49 @@ const hostArrayDegraded = defineFault({
   },
 });
 
-export const nodeExporterFaults: readonly FaultDefinition[] = [hostDiskNearlyFull, hostClockFree, hostArrayDegraded];
+const zpoolNotOnline = heldPerInstance(
+  'host:node_zfs_zpool_state:not_online',
+  'max without (replica, job, state) (node_zfs_zpool_state{state!="online"})',
+);
+
+const hostZfsPoolUnhealthy = defineFault({
+  name: 'HostZfsPoolUnhealthy',
+  check: {
+    part: 'members',
+    find: forEachHost(({ member, zpools }) =>
+      zpools
+        .filter(({ state }) => state !== 'online')
+        .map(({ name, state }) => ({
+          // A degraded pool has lost a disk, and still serves all data.
+          state: state === 'degraded' ? 'degraded' : 'broken',
+          thing: thingId('disk', member, 'zpool', name),
+          name: `${name} of ${member}`,
+          member,
+          labels: { zpool: name },
+          text: `the ZFS pool ${name} of ${member} is ${state === 'unavail' ? 'unavailable' : state}`,
+        })),
+    ),
+  },
+  alert: {
+    file: 'hosts',
+    component: 'hardware',
+    severity: 'warning',
+    comment: ['Aggregated over the states, so that a pool that gets worse remains one alert.'],
+    expr: promql`${zpoolNotOnline} == 1`,
+    for: ['5m', 'ignores a disk that returns after a reset'],
+    thingLabels: ['member', 'zpool'],
+    summary: 'The ZFS pool {{ $labels.zpool }} of {{ or $labels.member $labels.instance }} is not online',
+    description: template`
+      The pool has lost a disk, and may not survive the loss of another one, or it serves no data at all. zpool status
+      {{ $labels.zpool }} shows the disks.
+    `,
+    dashboard: ['rackwatch-server', 'ZFS pools'],
+  },
+});
+
+export const nodeExporterFaults: readonly FaultDefinition[] = [
+  hostZfsPoolUnhealthy,
+  hostDiskNearlyFull,
+  hostClockFree,
+  hostArrayDegraded,
+];

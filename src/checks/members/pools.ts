@@ -2,6 +2,7 @@ import { knownList } from '../../model/known-list.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import { type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import { type FindOnTarget, forEachTarget } from '../check.ts';
+import { ifItRepeats } from '../confirmation.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { dependingOn, type Fault, ofMember } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
@@ -27,7 +28,7 @@ const storagePoolUnavailable = defineFault({
       collectors: ['shared-storage', 'local-storage'],
       subject: 'the state of the storage pools',
     },
-    find: forEachTarget(lxdFacts, ({ failedPools = [] }, { facts }) =>
+    find: forEachTarget(lxdFacts, ({ failedPools = [] }, { ageSeconds, facts }) =>
       failedPools.map((pool) => {
         const fields = poolFields(pool);
         const isOnCeph = knownList(facts, lxdFacts, 'pools')?.some(
@@ -41,6 +42,7 @@ const storagePoolUnavailable = defineFault({
           state: 'broken',
           text: `the storage pool ${fields.name} cannot be used`,
           isOutOfService: true,
+          ...(pool.timeoutCachedMs !== undefined && ifItRepeats(ageSeconds, pool.timeoutCachedMs)),
         };
       }),
     ),

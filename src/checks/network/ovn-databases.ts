@@ -1,7 +1,8 @@
 import { listDatabases, unconfiguredMembers } from '../../model/ovn-voters.ts';
 import { createMemberLookup } from '../../model/survival/server-members.ts';
 import { type DatabaseServerFacts, type OvnFacts, ovnFacts } from '../../sources/ovn/facts.ts';
-import { type CheckInput, forEachTarget } from '../check.ts';
+import { type CheckInput, forEachTarget, type TargetInput } from '../check.ts';
+import { ifItRepeats } from '../confirmation.ts';
 import {
   defineFault,
   type FaultDefinition,
@@ -73,14 +74,15 @@ interface ServerFaultRule {
 
 function findServerFaults(
   { databases = [] }: Partial<OvnFacts>,
-  { facts, servers: serverMembers = {} }: CheckInput,
+  { ageSeconds, facts, servers: serverMembers = {} }: TargetInput,
   rule: ServerFaultRule,
 ): readonly Fault[] {
   const memberOf = createMemberLookup(facts, serverMembers);
   return databases.flatMap(({ db, servers }) => {
     // If the database has no majority, the stopped servers count as the cause for the running, disconnected ones.
     const stopped = servers.some(({ connected }) => connected) ? [] : servers.filter(({ up }) => !up);
-    return servers.filter(rule.isFaulty).map(({ server, up }) => ({
+    return servers.filter(rule.isFaulty).map(({ hasTimedOut, server, up }) => ({
+      ...(hasTimedOut && ifItRepeats(ageSeconds)),
       state: 'degraded',
       thing: thingId(db, server),
       name: `${server} (${db})`,

@@ -1,11 +1,15 @@
 import { isRunning } from '../../model/cluster-view.ts';
 import { instanceName, instancesByUuid } from '../../model/index-of-instances.ts';
-import { isMisplaced, ovnFacts, type PortFacts } from '../../sources/ovn/facts.ts';
+import { networkNames, networkProjectLookup } from '../../model/index-of-networks.ts';
+import { currentList } from '../../model/known-list.ts';
+import { lxdFacts } from '../../sources/lxd/facts.ts';
+import { isMisplaced, type OvnFacts, ovnFacts, type PortFacts } from '../../sources/ovn/facts.ts';
 import { type CheckInput, forEachTarget } from '../check.ts';
+import { ifItLasts } from '../confirmation.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { missingThingId } from '../ids.ts';
-import { held, heldAs } from '../recordings.ts';
+import { fromFindings, held, heldAs } from '../recordings.ts';
 import { dependenciesOf } from '../services/programs.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
@@ -105,4 +109,54 @@ const ovnPortDown = defineFault({
   },
 });
 
-export const ovnPortFaults: readonly FaultDefinition[] = [ovnPortMisplaced, ovnPortDown];
+/** Interfaces of running instances on networks that this OVN has, for which it has no port. */
+function findMissingPorts({ ports }: Partial<OvnFacts>, { facts }: CheckInput): readonly Fault[] {
+  if (!ports) return [];
+  const known = new Set(ports.map(({ device, instanceUuid }) => `${instanceUuid} ${device}`));
+  const networks = new Set(
+    [...networkNames(facts).values()].map(({ lxdNetwork, project }) => `${project}/${lxdNetwork}`),
+  );
+  return currentList(facts, lxdFacts, 'instances')
+    .filter((instance) => isRunning(instance) && instance.uuid)
+    .flatMap((instance) =>
+      instance.nics
+        .filter(
+          ({ device, network }) =>
+            !known.has(`${instance.uuid} ${device}`) &&
+            networks.has(`${networkProjectLookup(facts)(instance.project)}/${network}`),
+        )
+        .map(({ device }) => ({
+          state: 'broken',
+          thing: thingId('nic', instance.project, instance.name, device),
+          name: `${device} of ${instanceName(instance)}`,
+          member: instance.member,
+          text: `${instanceName(instance)} runs, but OVN has no port for its ${device}`,
+          plural: 'interfaces of running instances have no port in OVN',
+          dependsOn: dependenciesOf(instance),
+          possibleCauses: [thingId('northd', 'active')],
+          // The list of instances may be a minute older than the ports.
+          ...ifItLasts(2 * 60_000),
+        })),
+    );
+}
+
+const ovnPortMissing = defineFault({
+  name: 'OvnPortMissing',
+  check: { part: 'network', find: forEachTarget(ovnFacts, findMissingPorts) },
+  alert: {
+    file: 'ovn',
+    component: 'ovn',
+    severity: 'warning',
+    expr: fromFindings,
+    for: ['5m', 'a port exists within seconds after an instance has started'],
+    labels: mutedWithMember,
+    summary: 'OVN has no port for {{ $labels.name }}',
+    description: template`
+      The instance runs, but the southbound database has no port for this interface, so it gets no traffic. If ovn-nbctl
+      show lists the port, check ovn-northd. Otherwise restart the instance, which creates the port again.
+    `,
+    dashboard: ['rackwatch-network', 'Faults'],
+  },
+});
+
+export const ovnPortFaults: readonly FaultDefinition[] = [ovnPortMisplaced, ovnPortDown, ovnPortMissing];

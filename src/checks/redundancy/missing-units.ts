@@ -5,6 +5,7 @@ import type { SelectFindings } from '../definition.ts';
 import { enumerate, type Fault, type Finding, findingKey, type Labels, labelSetsOf, memberSuffix } from '../finding.ts';
 import { oneOf } from '../pattern.ts';
 import { thingId } from '../things.ts';
+import { familyTitle } from '../units.ts';
 
 /** Components that each server has for itself. */
 export const perServerComponents = oneOf('psu', 'fan', 'bond_leg', 'mesh_link');
@@ -99,7 +100,7 @@ const profiles: Readonly<Record<Component, ComponentProfile>> = {
     part: 'routing',
     unit: 'transit peer',
     outage: (names) => ({
-      brief: `the cluster has no internet access (${names.replaceAll('ipv', 'IPv')})`,
+      brief: `the cluster has no internet access (${familyTitle(names)})`,
       affectsAll: true,
     }),
     causePrefixes: () => 'session.',

@@ -2,6 +2,7 @@ import type { Service } from '../../config/services.ts';
 import { anycastAnswers, type DnsServerFacts, dnsServers } from '../../model/dns.ts';
 import { dnsFacts } from '../../sources/dns/facts.ts';
 import { allOf, type CheckContext, forEachTarget } from '../check.ts';
+import { ifItRepeats } from '../confirmation.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks, mutedWithMember } from '../definition.ts';
 import { dependingOn, type Fault, rankOf } from '../finding.ts';
 import { fromFindings, held, heldAs, heldFindings, readTwice, recorded } from '../recordings.ts';
@@ -66,7 +67,8 @@ function findUnresponsiveServers({ check, facts }: CheckContext): readonly Fault
     .filter(({ fault }) => fault.state === state)
     .map(({ fault, server }) => {
       const cause = worstFirst.find(({ thing }) => dnsIdsOf(server).includes(thing));
-      return dependingOn(fault, cause ? [cause.thing] : []);
+      const { ageSeconds } = facts.of(dnsFacts).find((target) => target.facts.server === server) ?? {};
+      return { ...dependingOn(fault, cause ? [cause.thing] : []), ...(server.hasTimedOut && ifItRepeats(ageSeconds)) };
     });
 }
 

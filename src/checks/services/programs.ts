@@ -1,6 +1,7 @@
 import type { DiscoveryFacts, Service } from '../../config/services.ts';
 import type { FactsOf } from '../../engine/insight.ts';
 import { allOf, type Check, forEachTarget } from '../check.ts';
+import { ifItRepeats } from '../confirmation.ts';
 import { dependingOn, type Fault, ofMember } from '../finding.ts';
 import { thingId } from '../things.ts';
 import { findUnreachableTargets } from '../watching/unreachable.ts';
@@ -31,6 +32,7 @@ export const findUnmatchedRules = (serviceTitle: string, instanceCount: number |
 interface ProgramFacts extends DiscoveryFacts {
   readonly service: Service;
   readonly answers: boolean;
+  readonly hasTimedOut?: true;
 }
 
 export const programId = (program: string, { name, project }: Service): string =>
@@ -49,7 +51,7 @@ export function checkControlChannel(
 ): Check {
   // unbound and NSD have the collector `statistics`, HAProxy has `proxies`, and all three have `instances`.
   const needs = { source, collectors: ['statistics', 'proxies', 'instances'], subject: `the state of ${program}` };
-  const find = forEachTarget(source, ({ answers, found, service }) => {
+  const find = forEachTarget(source, ({ answers, found, hasTimedOut, service }, { ageSeconds }) => {
     // The target `discovery` has no service.
     if (!service) return findUnmatchedRules(program, found);
     if (answers !== false) return [];
@@ -64,6 +66,7 @@ export function checkControlChannel(
         labels: { project: service.project, name: service.name },
         text,
         ...location,
+        ...(hasTimedOut && ifItRepeats(ageSeconds)),
       },
     ];
   });

@@ -70,7 +70,7 @@ function listIndependentCauses({ name }: CephCheckFacts, input: TargetInput): re
 const alertsByStatus = { ok: undefined, warn: 'CephHealthWarning', error: 'CephHealthError' } as const;
 
 /** Warnings that can stand for weeks, and neither affect clients nor use up redundancy. */
-export const harmlessChecks = oneOf(
+const harmlessChecks = oneOf(
   ...[
     'RECENT_(MGR_MODULE_)?CRASH',
     'PG_NOT_(DEEP_)?SCRUBBED',
@@ -201,7 +201,14 @@ const relatedThings: readonly (readonly [
   [/^MON_DOWN$/, ({ mons }) => (mons?.mons ?? []).map(({ name }) => thingId('mon', name))],
   [/^(FS|MDS)_/, ({ filesystems = [] }) => filesystems.map((name) => thingId('filesystem', name))],
   // Ceph keeps counting the slow operations of an OSD that has died.
-  [/^SLOW_OPS$/, (ceph) => [...(ceph.health?.slowOps?.keys() ?? []), ...listDownOsds(ceph)]],
+  [
+    /^SLOW_OPS$/,
+    (ceph, { target }) => [
+      thingId('ceph', target, 'writes'),
+      ...(ceph.health?.slowOps?.keys() ?? []),
+      ...listDownOsds(ceph),
+    ],
+  ],
   [/^(OBJECT_UNFOUND|PG_DAMAGED)$/, (_, { target }) => [thingId('ceph', target, 'unfound')]],
   [/^OSDMAP_FLAGS$/, ({ health }, { target }) => (health?.flags ?? []).map((flag) => thingId('ceph', target, flag))],
   [

@@ -1,11 +1,12 @@
 import { mayHoldData } from '../../model/redundancy/ceph-pools.ts';
 import type { CephFacts } from '../../sources/ceph/facts.ts';
-import type { CheckInput } from '../check.ts';
+import type { TargetInput } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { type Fault, plural } from '../finding.ts';
 import { amountLimit, inWords } from '../limit.ts';
 import { held, heldAs, recorded } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
 import { listAffectedPools } from './affected-clients.ts';
 import { ifFresh } from './freshness.ts';
 import { identifyOsd } from './osds.ts';
@@ -38,7 +39,7 @@ const cephSlowOps = defineFault({
   },
 });
 
-function findSlowOps({ health, osds = [], pools = [] }: Partial<CephFacts>, { facts }: CheckInput) {
+function findSlowOps({ health, osds = [], pools = [] }: Partial<CephFacts>, { facts, target }: TargetInput) {
   return [...(health?.slowOps ?? [])]
     .filter(([, count]) => count > 0)
     .map(([daemon, count]): Fault => {
@@ -48,6 +49,7 @@ function findSlowOps({ health, osds = [], pools = [] }: Partial<CephFacts>, { fa
         ...identity,
         labels: { daemon },
         state: 'degraded',
+        possibleCauses: [thingId('ceph', target, 'writes')],
         plural: 'Ceph daemons have slow operations',
         text: `${identity.name} has ${plural(count, 'slow operation')}`,
         ...(osd ? listAffectedPools(facts, namesOf(pools.filter((pool) => mayHoldData(pool, osd)))) : {}),

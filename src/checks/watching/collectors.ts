@@ -1,4 +1,6 @@
+import { bmcFacts } from '../../sources/bmc/facts.ts';
 import type { WatchedTarget } from '../check.ts';
+import { ifItRepeats } from '../confirmation.ts';
 import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
 import type { Fault } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
@@ -7,14 +9,25 @@ import { cluster, delay, promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
 
 /** A check that needs a failed collector reports `unknown` itself. */
-const describeFailedCollectors = ({ failed, partial, profile, source, target }: WatchedTarget): readonly Fault[] =>
+const describeFailedCollectors = ({
+  ageSeconds,
+  failed,
+  partial,
+  profile,
+  refused,
+  source,
+  target,
+  timedOut,
+}: WatchedTarget): readonly Fault[] =>
   [...failed, ...partial].map((collector) => ({
-    state: 'degraded',
+    // A check that needs a refused collector reports `unknown` itself. A BMC that refuses a part must not look healthy.
+    state: refused.includes(collector) && source !== bmcFacts.source ? 'info' : 'degraded',
     isOutOfService: true,
     thing: thingId('collector', source, target, collector),
     name: `${source} ${target} ${collector}`,
     labels: { source, target, collector },
     text: `${profile.title} ${target}: the collector "${collector}" failed`,
+    ...(timedOut.includes(collector) && ifItRepeats(ageSeconds)),
   }));
 
 const rackwatchCollectorFailing = defineFault({

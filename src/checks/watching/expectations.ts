@@ -1,5 +1,6 @@
 import type { ClusterPart } from '../../engine/cluster-part.ts';
 import type { FactsView } from '../../engine/insight.ts';
+import { isConnectivity } from '../../model/inventories/connectivity-things.ts';
 import { instanceOfTarget } from '../../model/inventories/deleted-things.ts';
 import type { KnownThing } from '../../model/inventories/things.ts';
 import { currentList } from '../../model/known-list.ts';
@@ -18,13 +19,15 @@ const expectedMissing = defineFault({
   check: {
     part: 'watching',
     find: ({ facts, missing, targets }) =>
-      missing.map((thing) => {
-        const profile = targets.find(({ source }) => source === thing.source)?.profile;
-        return {
-          ...describeMissing(thing, profile && partsOfSource(profile)[0]),
-          ...findCausesOfMissing(thing, facts),
-        };
-      }),
+      missing
+        .filter((thing) => !isConnectivity(thing))
+        .map((thing) => {
+          const profile = targets.find(({ source }) => source === thing.source)?.profile;
+          return {
+            ...describeMissing(thing, profile && partsOfSource(profile)[0]),
+            ...findCausesOfMissing(thing, facts),
+          };
+        }),
   },
   alert: {
     file: 'rackwatch',

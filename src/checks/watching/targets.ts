@@ -12,10 +12,12 @@ const unknownSource: SourceProfile = {
 /** @param profiles the profiles of all sources, by source name */
 export const toWatchedTarget =
   (profiles: ReadonlyMap<string, SourceProfile>) =>
-  ({ isOutdated, lastCycle, snapshot, source, target, up }: TargetView): WatchedTarget => {
+  ({ ageSeconds = 0, isOutdated, lastCycle, snapshot, source, target, up }: TargetView): WatchedTarget => {
     const failures = lastCycle?.outcomes.filter(({ failure }) => failure) ?? [];
     const failedCollectors = (isPartial: boolean) =>
       failures.filter(({ partial = false }) => partial === isPartial).map(({ collector }) => collector);
+    const withCode = (...codes: readonly string[]) =>
+      failures.flatMap(({ collector, failure }) => (codes.includes(failure?.code ?? '') ? collector : []));
     const profile = profiles.get(source) ?? unknownSource;
     return {
       source,
@@ -27,6 +29,9 @@ export const toWatchedTarget =
       up: up && snapshot !== undefined,
       failed: failedCollectors(false),
       partial: failedCollectors(true),
+      timedOut: withCode('timeout'),
+      refused: withCode('forbidden', 'unsupported'),
+      ageSeconds,
     };
   };
 

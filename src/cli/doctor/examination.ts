@@ -49,7 +49,7 @@ export async function examine(
   const alerts = readShippedAlerts();
   const panels = readShippedPanels();
   const usedMetrics = unionOfNames([...alerts, ...panels].map(({ metrics }) => metrics));
-  const { sentence, state } = app.verdict();
+  const { layers, sentence, state } = app.verdict();
   const input: DoctorInput = { config, sources, insights, views, facts, alerts, nowMs: Date.now() };
   const alertsThatCannotFire = [...listAlertsThatCannotFire(input), ...alertsOnDroppedFamilies(input)];
   const unreported = listUnreported(facts).map(({ metrics, remedy, source, subject, target, what }) => ({
@@ -68,6 +68,13 @@ export async function examine(
     without_input: listWithoutInput(input, insightResults, panels, listedAlerts),
     health_checks: listHealthChecks(facts),
     untold: unreported,
+    layers: layers.map(({ coverage, evidence, layer, source = null, title }) => ({
+      layer,
+      title,
+      evidence,
+      coverage,
+      source,
+    })),
     not_verified: listNotVerified(facts).map(reportNotVerified),
     not_configured: listUnconfiguredSources(config, sources, alerts, panels),
     joins: measureJoins(facts).map(({ join, missed, names, total }) => ({ join, total, missed, names })),

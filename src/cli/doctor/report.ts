@@ -1,6 +1,7 @@
 import type { VerdictState } from '../../checks/finding.ts';
 import type { ErrorCode } from '../../engine/errors.ts';
 import type { JoinName } from '../../model/joins/misses.ts';
+import type { Layer } from '../../model/layers.ts';
 import type { NextFailure } from '../../model/next-failure/next-failure.ts';
 import type { UnconfiguredSource } from '../alerts/not-configured.ts';
 import type { LimitDifference } from './rule-limits.ts';
@@ -22,6 +23,8 @@ export interface Report {
   readonly missing: readonly Missing[];
   /** Values that a monitored system does not report with its current settings; informational. */
   readonly untold: readonly UnreportedValues[];
+  /** The layers that the cluster uses, and the source that can read each; informational. */
+  readonly layers: readonly (Omit<Layer, 'source'> & { readonly source: string | null })[];
   /** What rackwatch cannot check on this cluster; informational. */
   readonly not_verified: readonly NotVerifiedReport[];
   /** Active health checks of Ceph; informational. */

@@ -37,6 +37,7 @@ export function renderReport(report: Report, { colour: hasColour }: { readonly c
   const sections = [
     [summarize(report), describeVerdict(report)],
     describeTargets(report.targets),
+    section('Layers in use that rackwatch does not read', report.layers.flatMap(describeLayer)),
     section('Not configured', report.not_configured.map(describeNotConfigured)),
     section('Lines of the configuration that match nothing', report.unmatched.flatMap(describeUnmatchedLine)),
     section(
@@ -83,7 +84,10 @@ function section(title: string, lines: readonly Line[], sentenceIfEmpty?: string
 function summarize(report: Report): Line {
   const { idle_alerts, joins, missing, not_configured, ok, targets, unmatched, untold } = report;
   const sources = not_configured.map(({ source }) => source);
-  const suffix = sources.length === 0 ? '' : ` Not configured: ${sources.join(', ')}.`;
+  const unread = report.layers.flatMap(({ coverage, title }) => (coverage === 'unread' ? title : []));
+  const suffix = [...listSentence('In use and not monitored', unread), ...listSentence('Not configured', sources)].join(
+    '',
+  );
   const alertNames = new Set([...idle_alerts, ...untold].flatMap(({ alerts }) => alerts));
   const cannotFirePhrase = countPhrase(alertNames.size, 'alert cannot fire', 'alerts cannot fire');
   if (ok) {
@@ -106,6 +110,9 @@ function summarize(report: Report): Line {
   return red(`NOT OK: ${problems.join(', ')}.${suffix}`);
 }
 
+const listSentence = (title: string, names: readonly string[]): string[] =>
+  names.length === 0 ? [] : [` ${title}: ${names.join(', ')}.`];
+
 /** Returns `['2 alerts']`, or an empty list for 0. */
 const countPhrase = (number: number, singular: string, plural = singular): string[] =>
   number === 0 ? [] : [`${number} ${number === 1 ? singular : plural}`];
@@ -114,6 +121,13 @@ const describeVerdict = ({ verdict: { sentence, state } }: Report): Line => ({
   colour: state === 'ok' ? 'green' : 'red',
   text: `The cluster: ${sentence}`,
 });
+
+function describeLayer({ coverage, evidence, layer, source, title }: Report['layers'][number]): readonly Line[] {
+  if (coverage === 'read') return [];
+  if (coverage === 'declared') return [`  ${title}, used by ${evidence}: listed in \`not_monitored\``];
+  const configure = source === null ? 'rackwatch has no source for it:' : `configure the source \`${source}\`, or`;
+  return [red(`  ${title}, used by ${evidence}: ${configure} add ${layer} to \`not_monitored\``)];
+}
 
 function describeTargets(targets: readonly TargetReport[]): readonly Line[] {
   if (targets.length === 0) return ['The configuration has no source.'];

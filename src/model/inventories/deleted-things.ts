@@ -7,6 +7,7 @@ import { networkNames, networksByName, unnamedNetworks } from '../index-of-netwo
 import { isStoppedOnPurpose } from '../instances.ts';
 import { knownList } from '../known-list.ts';
 import { oncePerView } from '../once-per-view.ts';
+import { ADDRESS, isAddressRemoved } from './connectivity-things.ts';
 import type { KnownThing } from './things.ts';
 
 /** Whether a missing thing is gone because a user has deleted or stopped it, or its owner, in LXD or Incus. */
@@ -14,6 +15,7 @@ export function isDeleted(thing: KnownThing, facts: FactsView): boolean {
   const { kind, name, of: owner } = thing;
   // The server lists pools from its database, also those that do not work.
   if (kind === 'storage_pool') return true;
+  if (kind === ADDRESS) return isAddressRemoved(thing, facts);
   if (kind === 'link')
     return owner !== undefined && hasAllNetworks(facts) && !networksByName(facts).has(`default/${owner.name}`);
   if (kind === 'gateway') return networkOfExternalPort(name) !== undefined && isNetworkDeleted(owner?.name, facts);

@@ -1,14 +1,16 @@
 import { type FrrBfdSession, type FrrFacts, frrFacts } from '../../sources/frr/facts.ts';
 import { isLinkLocal } from '../vrrp.ts';
+import { listRoutes } from './connectivity-things.ts';
 import { createLister, type Inventory, type Thing, type ThingId } from './things.ts';
 
 const daemonId = (name: string): ThingId => ({ kind: 'daemon', name });
 const instanceId = (vrf: string): ThingId => ({ kind: 'bgp_instance', name: vrf });
 
-/** A router's daemons, BGP instances, address families, peers, virtual addresses, BFD sessions and OSPF neighbours. */
+/** A router's daemons, BGP instances, address families, peers, routes, virtual addresses, BFD sessions and OSPF neighbours. */
 export const frrThings = createLister(frrFacts, (facts) => [
   facts.daemons && { kind: 'daemon', things: facts.daemons.map(({ name }) => ({ name })) },
   ...bgpThings(facts),
+  ...listRoutes(facts),
   facts.vrrp && facts.vrrpComplete && { kind: 'vrrp_address', things: vrrpThings(facts.vrrp) },
   facts.ospfAdjacentInterfaces && {
     kind: 'ospf_adjacency',

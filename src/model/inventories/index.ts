@@ -5,12 +5,14 @@ import { type GatewayFacts, ovnFacts } from '../../sources/ovn/facts.ts';
 import { networkNames, networksByName, networkTitle } from '../index-of-networks.ts';
 import { bmcThings } from './bmc-things.ts';
 import { cephThings } from './ceph-things.ts';
+import { listAddresses } from './connectivity-things.ts';
 import { frrThings } from './frr-things.ts';
 import { switchThings } from './switch-things.ts';
 import { createLister, type Lister, type Thing } from './things.ts';
 
-/** Members, storage pools and configured network links. */
-export const lxdThings = createLister(lxdFacts, ({ links, linksComplete, members, pools }, view) => [
+/** Members, storage pools, configured network links, and addresses of instances. */
+export const lxdThings = createLister(lxdFacts, ({ links, linksComplete, members, pools, ...others }, view) => [
+  listAddresses(others),
   members && { kind: 'member', things: members.map(({ name }) => ({ name })) },
   pools && { kind: 'storage_pool', things: pools.map(({ name }) => ({ name })) },
   links && linksComplete && { kind: 'link', things: links.map((link) => toLinkThing(link, view)) },

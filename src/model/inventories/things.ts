@@ -27,8 +27,8 @@ export interface ThingId {
 export interface Inventory {
   readonly kind: string;
   readonly things: readonly Thing[];
-  /** Names of things without current data, which do not count as missing. `others`: all names not in `things`. */
-  readonly unread?: readonly string[] | 'others';
+  /** Names of things without current data, which do not count as missing, or a test for them. `others`: all names not in `things`. */
+  readonly unread?: readonly string[] | 'others' | ((name: string) => boolean);
   /** Output: `Expectations` adds the names of all known things of this kind, so the source has them after a restart. */
   readonly restoredNames?: Set<string>;
   /** Things in the configuration of the target. They are expected even if they were never seen. */

@@ -2,8 +2,8 @@ import type { Identity } from '../tls/identity.ts';
 
 /** The daemon's response in `text`, or the reason why it did not respond in `silence`. */
 export type Reply =
-  | { readonly text: string; readonly silence?: never }
-  | { readonly text?: never; readonly silence: string };
+  | { readonly text: string; readonly silence?: never; readonly hasTimedOut?: never }
+  | { readonly text?: never; readonly silence: string; readonly hasTimedOut?: true };
 
 /** The administration interface of a daemon such as unbound, NSD or HAProxy. */
 export interface ControlChannel {

@@ -44,7 +44,7 @@ export class ControlProgram implements ControlChannel {
     const output = stderr.trim() || stdout.trim();
     if (/control-enable is 'no'/.test(output))
       throw new SourceError('unsupported', 'its control channel is disabled: set control-enable: yes');
-    if (timeoutExitCodes.includes(code)) return { silence: `no answer in ${TIMEOUT_SECONDS} s` };
+    if (timeoutExitCodes.includes(code)) return { silence: `no answer in ${TIMEOUT_SECONDS} s`, hasTimedOut: true };
     if (/\bconnect\b/.test(output)) return { silence: output };
     throw new SourceError(code === EXIT_NOT_FOUND ? 'not_found' : 'unavailable', output || `exit status ${code}`);
   }

@@ -32,7 +32,7 @@ export class ControlSocket implements ControlChannel {
     } catch (error) {
       // Other errors, such as missing permissions, do not mean that the daemon is unresponsive.
       if (signal.aborted || !['connect', 'timeout'].includes(codeOf(error))) throw error;
-      return { silence: describeError(error) };
+      return { silence: describeError(error), ...(codeOf(error) === 'timeout' && { hasTimedOut: true }) };
     }
     return { text: responses.join('\n') };
   }

@@ -31,7 +31,15 @@ export interface CephFacts {
     readonly unfoundObjects?: number | undefined;
     /** Number of inactive placement groups of all pools according to the monitors. */
     readonly inactivePgs?: number | undefined;
+    /** Number of placement groups that block operations because their OSDs do not answer each other. */
+    readonly laggyPgs?: number | undefined;
+    /** Whether the monitors have reported these values. */
+    readonly isFromMonitors?: boolean;
   };
+  /** Grows with each election of the monitors. Only known from them. */
+  readonly electionEpoch: number | undefined;
+  /** Write operations that clients have completed in all pools. */
+  readonly completedWrites: number | undefined;
   readonly osds: readonly CephOsdFacts[];
   /** Fill levels at which Ceph warns about an OSD, and at which it refuses writes. */
   readonly fullRatios: { readonly nearfull?: number | undefined; readonly full?: number | undefined };

@@ -63,6 +63,8 @@ export interface ServerFacts {
   readonly group: string;
   /** Whether it has answered any query in this cycle. */
   readonly hasAnswered: boolean;
+  /** Set if it has not answered because all queries have timed out. */
+  readonly hasTimedOut?: true;
   /** Whether it answers over TCP. */
   readonly answersTcp?: boolean;
   /** Only for resolvers: whether it resolves names that are not cached. */

@@ -28,6 +28,10 @@ export interface FrrFacts {
   /** VRF and name of each interface with a full OSPF adjacency: `default eth1`. */
   readonly ospfAdjacentInterfaces: readonly string[];
   readonly routes: FrrRoutes;
+  /** The peers to which each prefix of the key `prefixes` is advertised. Omits prefixes that the router lacks. */
+  readonly advertisedTo: ReadonlyMap<string, readonly string[]>;
+  /** Number of routes from BGP in each table of the kernel that was read. */
+  readonly installedRoutes: readonly { readonly vrf: string; readonly afi: Afi; readonly count: number }[];
 }
 
 export type PeerRole = 'transit' | 'host' | 'internal' | 'other';

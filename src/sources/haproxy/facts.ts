@@ -5,6 +5,8 @@ export interface HaproxyFacts extends DiscoveryFacts {
   readonly service: Service;
   /** Whether HAProxy responded in this cycle. */
   readonly answers: boolean;
+  /** Set if it has not answered because the request has timed out. */
+  readonly hasTimedOut?: true;
   readonly servers: readonly BackendServer[];
   /** While HAProxy does not answer: the servers of its last response, whose states are out of date. */
   readonly formerServers?: readonly BackendServer[];

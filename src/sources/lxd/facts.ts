@@ -145,6 +145,8 @@ export interface FailedPoolFacts {
   readonly name: string;
   /** Missing for shared pools. */
   readonly member?: string;
+  /** Set if the request has timed out: the time for which that result is reused, in milliseconds. */
+  readonly timeoutCachedMs?: number;
 }
 
 /** A managed network. Subnets include the host part, as in the configuration of LXD: 10.100.0.1/24. */
@@ -268,6 +270,8 @@ export interface MemoryFacts {
   readonly name: string;
   /** Excluding the page cache. */
   readonly bytes: number;
+  /** The limit, or the memory of the host. */
+  readonly totalBytes: number;
 }
 
 export interface NicFacts {

@@ -17,6 +17,8 @@ export interface LimitFacts {
   readonly filesystems: readonly FilesystemFacts[];
   /** Container disk devices that have a quota. */
   readonly disks: readonly FilesystemFacts[];
+  /** Only if the member relays node_exporter. */
+  readonly hostStorage: HostStorageFacts;
   /** Offset of a member's clock; positive if it is ahead of the clock of rackwatch. */
   readonly clock: { readonly member: string; readonly offsetSeconds: number };
 }
@@ -54,4 +56,11 @@ export interface FilesystemFacts {
   readonly usedRatio: number;
   /** Whether the file system reports the size of the whole storage pool as its own size. */
   readonly hasPoolSize?: boolean;
+}
+
+export interface HostStorageFacts {
+  readonly member: string;
+  readonly filesystems: readonly { readonly mountpoint: string; readonly fstype: string; readonly usedRatio: number }[];
+  /** `state` is `online`, `degraded`, `faulted`, `offline`, `removed`, `unavail` or `suspended`. */
+  readonly zpools: readonly { readonly name: string; readonly state: string }[];
 }

@@ -5,6 +5,8 @@ export interface NsdFacts extends DiscoveryFacts {
   readonly service: Service;
   /** Whether NSD's control channel answered in this cycle. */
   readonly answers: boolean;
+  /** Set if it has not answered because the request has timed out. */
+  readonly hasTimedOut?: true;
   /** All zones from the configuration and from the catalog zone. */
   readonly zones: readonly string[];
   /** Catalog zones that NSD rejects. */

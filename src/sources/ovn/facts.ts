@@ -135,6 +135,8 @@ export interface RaftServerFacts {
   readonly server: string;
   /** Membership state: `member`, `joining`, `leaving`, `left`, `failed` or `disconnected`. */
   readonly status: string;
+  /** Grows with each election. */
+  readonly term?: number | undefined;
   /** The servers that its cluster lists, which all count in the majority. Absent if it is not one of them. */
   readonly members?: readonly RaftMemberFacts[];
 }
@@ -160,6 +162,8 @@ export interface DatabaseServerFacts {
   readonly server: string;
   /** Whether the server answered. If not, the fields below are absent, except the model of a known relay. */
   readonly up: boolean;
+  /** Set if it is not up because a request has timed out. */
+  readonly hasTimedOut?: true;
   /** Whether it is connected to the majority of its cluster. */
   readonly connected?: boolean;
   readonly leader?: boolean | undefined;

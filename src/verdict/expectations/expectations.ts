@@ -4,6 +4,7 @@ import type { Clock } from '../../engine/clock.ts';
 import { describeError } from '../../engine/errors.ts';
 import type { FactsView, HasSeen } from '../../engine/insight.ts';
 import { type Emit, gauge } from '../../engine/metric.ts';
+import { isConnectivity } from '../../model/inventories/connectivity-things.ts';
 import { isDeleted } from '../../model/inventories/deleted-things.ts';
 import { listers as allListers } from '../../model/inventories/index.ts';
 import type { KnownThing, Lister } from '../../model/inventories/things.ts';
@@ -116,7 +117,9 @@ export class Expectations {
       for (const { kind, source, target } of things.slice(0, 1))
         emit(expectedGauge, { source, target, kind }, things.length);
     }
-    for (const { kind, member = '', missingSinceMs = 0, name, source, target } of this.missing()) {
+    for (const { kind, member = '', missingSinceMs = 0, name, source, target } of this.missing().filter(
+      (thing) => !isConnectivity(thing),
+    )) {
       emit(missingGauge, { source, target, kind, name, member }, 1);
       emit(missingSinceGauge, { source, target, kind, name, member }, Math.round(missingSinceMs / 1000));
     }
@@ -156,7 +159,7 @@ export class Expectations {
       this.#learner,
       (thing) =>
         isDeleted(thing, facts) ||
-        this.#missingTimer.observedMsOf(thing) >= forget_after ||
+        (!isConnectivity(thing) && this.#missingTimer.observedMsOf(thing) >= forget_after) ||
         acceptances.some((pattern) => matches(pattern, thing)),
     );
   }

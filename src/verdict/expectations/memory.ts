@@ -91,7 +91,9 @@ export class ThingMemory {
     unread: NonNullable<Inventory['unread']>,
     nowMs: number,
   ): void {
-    const unreadNames = new Set(unread === 'others' ? group.keys() : unread);
+    const unreadNames = new Set(
+      unread === 'others' ? group.keys() : typeof unread === 'function' ? [...group.keys()].filter(unread) : unread,
+    );
     for (const known of group.values()) {
       const isMissing = !unreadNames.has(known.name);
       if (present.has(known.name) || isMissing === (known.missingSinceMs !== undefined)) continue;

@@ -103,6 +103,7 @@ test('shows version and clock of a working target', async () => {
     unmatched: [],
     health_checks: [],
     untold: [],
+    layers: [],
     not_verified: [],
     not_configured: [],
     without_input: { alerts: [], panels: {} },

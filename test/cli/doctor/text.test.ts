@@ -32,6 +32,7 @@ const healthy: Report = {
   targets: [well],
   missing: [],
   untold: [],
+  layers: [],
   not_verified: [],
   health_checks: [],
   idle_alerts: [],
@@ -250,6 +251,17 @@ test.each([
   [{ isTTY: false }, {}, false],
 ])('colour on %j with %j: %j', (stream, env, expected) => {
   expect(shouldUseColour(stream, env)).toBe(expected);
+});
+
+test('names a layer that no source reads in the first line, and says what to do', () => {
+  const layer = { layer: 'ceph', title: 'Ceph', evidence: 'the storage pool remote', source: 'ceph' } as const;
+  const render = (coverage: 'unread' | 'declared') =>
+    renderReport({ ...healthy, layers: [{ ...layer, coverage }] }, { colour: false });
+  expect(render('unread')).toMatch(/^OK: .* In use and not monitored: Ceph\./);
+  expect(render('unread')).toContain(
+    'Ceph, used by the storage pool remote: configure the source `ceph`, or add ceph to `not_monitored`',
+  );
+  expect(render('declared')).not.toContain('In use and not monitored');
 });
 
 test('lists what is not verified, and stays OK', () => {

@@ -51,7 +51,7 @@ test('a silent service times out, and its connection is closed', async () => {
     closed = once(connection, 'close');
     connection.on('end', () => connection.end());
   });
-  expect(await ask(socket, 'x')).toEqual({ silence: 'timed out' });
+  expect(await ask(socket, 'x')).toEqual({ silence: 'timed out', hasTimedOut: true });
   await closed;
 });
 
@@ -84,8 +84,8 @@ test.each<[code: number, stderr: string, expected: unknown]>([
   [0, '', { text: 'a=1\n' }],
   [1, 'error: connect (/run/nsd/nsd.ctl): No such file or directory', { silence: expect.stringContaining('connect') }],
   [1, 'error: connect: Connection refused for 127.0.0.1 port 8953', { silence: expect.stringContaining('refused') }],
-  [124, '', { silence: 'no answer in 5 s' }],
-  [143, 'Terminated', { silence: 'no answer in 5 s' }],
+  [124, '', { silence: 'no answer in 5 s', hasTimedOut: true }],
+  [143, 'Terminated', { silence: 'no answer in 5 s', hasTimedOut: true }],
   [1, "warning: control-enable is 'no' in the config file.\nerror: connect: No such file", 'unsupported'],
   [127, 'timeout: failed to run command ‘nsd-control’: No such file or directory', 'not_found'],
   [1, 'error: Could not open nix.conf: No such file or directory', 'unavailable'],

@@ -22,7 +22,10 @@ function answer(command: string): VtyAnswer {
   const [, vrf = '', peer = ''] = /^show bgp vrf (\S+) neighbors (\S+) json$/.exec(command) ?? [];
   const neighbors = JSON.parse(read('bgp-neighbors')) as Record<string, Record<string, unknown>>;
   if (neighbors[vrf]?.[peer]) return [JSON.stringify({ [peer]: neighbors[vrf][peer] }), 0];
-  return command.includes('ipv6 unicast') ? ['{}', 0] : [`% Unknown command: ${command}\n`, 2];
+  // The peers to which the prefix is advertised were not recorded.
+  return command.includes('ipv6 unicast') || command.includes('198.18.3.0/24')
+    ? ['{}', 0]
+    : [`% Unknown command: ${command}\n`, 2];
 }
 
 let bgpd: FakeVty;

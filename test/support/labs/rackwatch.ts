@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Report } from '../../../src/cli/doctor/report.ts';
+import type { VerdictResponse } from '../../../src/http/responses/verdict.ts';
 import { freePort } from '../free-port.ts';
 import { shortRunFlags } from '../node-flags.ts';
 import { until } from './lab.ts';
@@ -30,6 +31,8 @@ export interface Rackwatch {
   scrape(options?: ScrapeOptions): Promise<Page>;
   /** Repeats scrapes until the page matches a condition, and returns it. */
   scrapeUntil(what: string, satisfies: (page: Page) => boolean, timeoutMs?: number): Promise<Page>;
+  /** Repeats scrapes until the sentence of the verdict matches, and returns the verdict. */
+  verdictUntil(sentence: RegExp, timeoutMs?: number): Promise<VerdictResponse>;
   /** Replaces the configuration file; takes effect after `reload`. */
   configure(config: unknown): void;
   /** POST /-/reload; resolves to status and text. */
@@ -74,6 +77,7 @@ export async function startRackwatch(initialConfig: object, namespace?: string):
     configure,
     scrape: (options) => scrape(url, options),
     scrapeUntil: (what, satisfies, timeoutMs = 60_000) => scrapeUntil(url, what, satisfies, timeoutMs),
+    verdictUntil: (sentence, timeoutMs = 60_000) => verdictUntil(url, sentence, timeoutMs),
     reload: async () => {
       const response = await fetch(`${url}/-/reload`, { method: 'POST' });
       return { status: response.status, text: await response.text() };
@@ -81,6 +85,18 @@ export async function startRackwatch(initialConfig: object, namespace?: string):
     log: child.output,
     stop: () => child.stop().finally(() => rmSync(folder, { recursive: true, force: true })),
   };
+}
+
+async function verdictUntil(url: string, sentence: RegExp, timeoutMs: number): Promise<VerdictResponse> {
+  let last: VerdictResponse | undefined;
+  const read = async () => {
+    await scrape(url);
+    last = (await (await fetch(`${url}/api/verdict`)).json()) as VerdictResponse;
+    return sentence.test(last.sentence) ? last : undefined;
+  };
+  return until(read, { what: `the verdict matches ${sentence}`, everyMs: 2000, timeoutMs }).catch((error: Error) => {
+    throw new Error(`${error.message}. ${last?.sentence}`, { cause: error });
+  });
 }
 
 export interface Dump {

@@ -7,6 +7,7 @@ export function decodeQuorum(answer: unknown) {
     /** Names of the monitors in the quorum; empty during an election. */
     members: textsAt(status, 'quorum_names'),
     leader: textAt(status, 'quorum_leader_name'),
+    electionEpoch: numberAt(status, 'election_epoch'),
     /** Time since the last election. */
     ageSeconds: numberAt(status, 'quorum_age'),
     mons: itemsAt(itemAt(status, 'monmap'), 'mons').flatMap((mon) => {

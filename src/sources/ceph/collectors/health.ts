@@ -69,10 +69,17 @@ export const health: CephCollector = {
         ...(hasHealth ? { slowOps: cluster.health.slowOps } : {}),
         unfoundObjects,
         inactivePgs: inactivePgsOf(reading.monitorData)?.total,
+        laggyPgs: reading.monitorData?.answers.status
+          ? reading.monitorData.answers.status.byState.get('laggy')
+          : countLaggyPgs(cluster),
+        isFromMonitors: monitorHealth !== undefined,
       },
     };
   },
 };
+
+const countLaggyPgs = ({ pools }: Cluster): number =>
+  pools.reduce((sum, { pgStates }) => sum + (pgStates.get('laggy') ?? 0), 0);
 
 function emitHealth(emit: Emit, reported: Health, checks: readonly CephCheckFacts[]): void {
   if (reported.status) emitState(emit, healthState, {}, 'state', ['ok', 'warn', 'error'], reported.status);

@@ -66,7 +66,9 @@ export const pools: CephCollector = {
     const layouts = reportedLayouts(reading.monitorData);
     const isFresh = reading.freshness.reasons.size === 0;
     const inactivePgs = inactivePgsOf(reading.monitorData);
+    const writes = cluster.pools.flatMap((pool) => pool.writes ?? []);
     return {
+      completedWrites: writes.length > 0 ? writes.reduce((sum, count) => sum + count) : undefined,
       pools: cluster.pools.map((pool) => {
         emitPool(emit, pool);
         const { name, redundancy, storedBytes, usedBytes, availableBytes, pgs } = pool;

@@ -54,6 +54,7 @@ export const answers: Collector<DnsClient, DnsFacts> = {
     ]);
     const responses = replies.flatMap(({ answer }) => answer ?? []);
     const isUp = responses.length > 0;
+    const hasTimedOut = !isUp && replies.every(({ error }) => codeOf(error) === 'timeout');
     const nsid = responses.find((answer) => answer.nsid !== undefined)?.nsid;
     const labels = { project, name, member, role };
     emit(up, labels, isUp ? 1 : 0);
@@ -67,7 +68,14 @@ export const answers: Collector<DnsClient, DnsFacts> = {
         : [[domain, { ...client.recordSerial(domain, answer.serial, clock.now()), primary: answer.primary }] as const],
     );
     return {
-      server: { ...labels, group, ...capabilities, hasAnswered: isUp, ...(nsid === undefined ? {} : { nsid }) },
+      server: {
+        ...labels,
+        group,
+        ...capabilities,
+        hasAnswered: isUp,
+        ...(hasTimedOut && { hasTimedOut }),
+        ...(nsid === undefined ? {} : { nsid }),
+      },
       serials: new Map(serials),
       signatures: new Map(
         replies.flatMap(({ answer, domain }) => {

@@ -1,7 +1,8 @@
 import { emitKnown, gauge } from '../../../engine/metric.ts';
 import { normalizePrefix } from '../../../protocols/address.ts';
-import { afiOf } from '../../../protocols/vty/commands.ts';
-import type { FrrCollector } from '../router/client.ts';
+import { afiOf, showBgpPrefix } from '../../../protocols/vty/commands.ts';
+import { parseReceivers } from '../router/bgp-routes.ts';
+import type { FrrCollector, RouterClient } from '../router/client.ts';
 
 const paths = gauge('frr_bgp_prefix_paths', {
   labels: ['router', 'prefix'],
@@ -20,7 +21,18 @@ export const prefixes: FrrCollector = {
       const prefixPaths = routes.get(normalizePrefix(prefix)) ?? (completeFamilies.has(afiOf(prefix)) ? [] : undefined);
       emitKnown(emit, paths, { router: client.name, prefix }, prefixPaths?.filter(({ valid }) => valid).length);
     }
+    const present = config.prefixes
+      .map(normalizePrefix)
+      .filter((prefix) => routes.get(prefix)?.some(({ valid }) => valid));
+    const advertisedTo = new Map(
+      await Promise.all(present.map(async (prefix) => [prefix, await readReceivers(client, prefix, signal)] as const)),
+    );
     // The route audit (src/model/routes/) calls `request` to set the prefixes that later cycles read.
-    return { routes: { complete: [...completeFamilies], paths: routes, request: client.routes.request } };
+    return { advertisedTo, routes: { complete: [...completeFamilies], paths: routes, request: client.routes.request } };
   },
 };
+
+const readReceivers = ({ router }: RouterClient, prefix: string, signal: AbortSignal) =>
+  router.readCached('bgpd', `receivers of ${prefix}`, signal, async () =>
+    parseReceivers(await router.readJson(showBgpPrefix(prefix), signal)),
+  );

@@ -1,6 +1,7 @@
 import { emitValues, gauge } from '../../../engine/metric.ts';
 import { type Afi, afis, showAllRouteSummaries, showRouteSummary, showVrfs } from '../../../protocols/vty/commands.ts';
 import { countIn, readList, readObject, textIn } from '../../../protocols/vty/json.ts';
+import type { FrrFacts } from '../facts.ts';
 import type { FrrCollector, RouterClient } from '../router/client.ts';
 import { frrExporterGauge } from './labels.ts';
 import { readItem } from './read-part.ts';
@@ -30,6 +31,7 @@ export const routes: FrrCollector = {
   metrics: [...Object.values(tableMetrics), ...Object.values(protocolMetrics)],
   async collect({ client, signal, emit, reportItemError }) {
     if (!(await client.router.isEnabled('zebra', signal))) return undefined;
+    const installedRoutes: FrrFacts['installedRoutes'][number][] = [];
     for (const afi of afis) {
       const tables = await readItem(afi, reportItemError, () => listTables(client, afi, signal));
       for (const [vrf, read] of tables ?? []) {
@@ -39,11 +41,15 @@ export const routes: FrrCollector = {
         emitValues(emit, tableMetrics, labels, table);
         for (const counts of table.protocols)
           emitValues(emit, protocolMetrics, { ...labels, route_type: counts.protocol }, counts);
+        installedRoutes.push({ vrf, afi, count: countBgpRoutes(table) });
       }
     }
-    return undefined;
+    return { installedRoutes };
   },
 };
+
+const countBgpRoutes = ({ protocols }: RouteSummary): number =>
+  protocols.reduce((sum, { fib = 0, protocol }) => (/^[ei]?bgp$/.test(protocol) ? sum + fib : sum), 0);
 
 /** Routes of a VRF and address family in zebra's table. */
 type RouteSummary = ReturnType<typeof parseRouteSummary>;

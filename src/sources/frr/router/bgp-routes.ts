@@ -36,6 +36,10 @@ function parseNexthops(nexthops: readonly unknown[]): string[] {
 export const parsePrefixPaths = (json: unknown): BgpPath[] =>
   readList(readObject(json, 'the reply')['paths'], 'paths').map(parsePath);
 
+/** The peers to which the prefix of `show bgp … PREFIX json` is advertised. With ADD-PATH, each path has its own list. */
+export const parseReceivers = (json: unknown): string[] =>
+  [json, ...listIn(json, 'paths')].flatMap((item) => Object.keys(objectIn(item, 'advertisedTo') ?? {}));
+
 /** Parses the complete table of `show bgp … unicast json`. @throws SourceError protocol */
 export const parseTable = (json: unknown): Map<string, BgpPath[]> =>
   new Map(

@@ -50,11 +50,16 @@ export const proxies: Collector<ServiceClient, HaproxyFacts> = {
     ...columnFamilies.map(({ metric }) => metric),
   ],
   async collect({ client: { channel, service }, emit, log, signal }) {
-    const { silence, text } = await channel.ask(signal);
+    const { hasTimedOut, silence, text } = await channel.ask(signal);
     emit(up, service, text === undefined ? 0 : 1);
     if (text === undefined) {
       log.info({ reason: silence }, 'HAProxy does not answer');
-      return { service, answers: false, formerServers: lastServers.get(channel) ?? [] };
+      return {
+        service,
+        answers: false,
+        ...(hasTimedOut && { hasTimedOut }),
+        formerServers: lastServers.get(channel) ?? [],
+      };
     }
     const status = isMetricsText(text) ? await readMetricsText(text) : readHaproxyStatus(text);
     emitProcess(status, service, emit);

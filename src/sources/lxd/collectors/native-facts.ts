@@ -12,7 +12,7 @@ export function readInstanceMemory(text: Buffer, metricPrefix: string): MemoryFa
     // Cached memory includes shared memory, which is in use.
     const cache = Math.max(0, findValue(cached) - findValue(shared));
     // If the kernel does not report the cache, Incus reports more free than total memory. The usage is then unknown.
-    return used >= 0 && cache >= 0 ? [{ project, name, bytes: Math.max(0, used - cache) }] : [];
+    return used >= 0 && cache >= 0 ? [{ project, name, bytes: Math.max(0, used - cache), totalBytes: total }] : [];
   });
 }
 
@@ -66,7 +66,7 @@ function readSamples(text: Buffer, family: string): ReadonlyMap<string, Instance
  * lines through names that it controls, such as disk names. If there are two `# TYPE` lines, one of them is injected,
  * and the family is ignored.
  */
-function readGauge(text: Buffer, family: string): readonly Sample[] {
+export function readGauge(text: Buffer, family: string): readonly Sample[] {
   const samples: Sample[] = [];
   const typeLine = `# TYPE ${family} gauge\n`;
   const typeLineIndex = text.indexOf(typeLine);

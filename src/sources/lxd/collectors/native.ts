@@ -7,8 +7,9 @@ import type { LxdMember } from '../../../protocols/lxd/member.ts';
 import { withTimeout } from '../../../protocols/with-timeout.ts';
 import type { LxdConfig } from '../config.ts';
 import type { MemoryFacts } from '../facts.ts';
-import type { FilesystemFacts } from '../limit-facts.ts';
+import type { FilesystemFacts, HostStorageFacts } from '../limit-facts.ts';
 import { itemTimeoutMs, type MemberCollector } from './collector.ts';
+import { readHostStorage } from './host-facts.ts';
 import { readCarriers, readInstanceFilesystems, readInstanceMemory } from './native-facts.ts';
 import { allowedLabelsOf, type FamilyScope, type NativeRules, scopeOfFamily } from './native-families.ts';
 
@@ -51,8 +52,13 @@ export const native: MemberCollector = {
     emit(refusedSamples, labels, relay.refused);
     emit(trimmedSamples, labels, relay.trimmed);
     client.sampleFaults = { refused: relay.refused, trimmed: relay.trimmed, impossible: relay.impossible };
-    const { carriers, filesystems, memory } = relay;
-    return { filesystems, memoryWithoutCache: memory, ...(carriers.size > 0 && { relayedCarriers: carriers }) };
+    const { carriers, filesystems, hostStorage, memory } = relay;
+    return {
+      filesystems,
+      memoryWithoutCache: memory,
+      ...(hostStorage && { hostStorage }),
+      ...(carriers.size > 0 && { relayedCarriers: carriers }),
+    };
   },
 };
 
@@ -88,6 +94,7 @@ class NativeRelay {
   readonly memory: MemoryFacts[] = [];
   readonly filesystems: FilesystemFacts[] = [];
   carriers: ReadonlyMap<string, boolean> = new Map();
+  hostStorage: HostStorageFacts | undefined;
   readonly #input: CollectInput<LxdMember, LxdConfig>;
 
   constructor(input: CollectInput<LxdMember, LxdConfig>) {
@@ -127,6 +134,7 @@ class NativeRelay {
     if (text.includes('\nnode_')) {
       await this.#emit(text, { ...memberOptions, keep: isHostFamily });
       this.carriers = readCarriers(text);
+      this.hostStorage = readHostStorage(text, member);
     }
     // Only samples of instances have another label before `project`.
     this.hasInstances ||= text.includes('",project="');

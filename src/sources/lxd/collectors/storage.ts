@@ -154,7 +154,11 @@ async function emitUsage(
     onFailure({ driver, name: pool }, error) {
       if (isPoolError(error)) {
         emit(up, { pool, driver, member }, 0);
-        failedPools.push({ name: pool, ...memberField });
+        failedPools.push({
+          name: pool,
+          ...memberField,
+          ...(codeOf(error) === 'timeout' && { timeoutCachedMs: poolErrorTtlMs(error) }),
+        });
       }
       reportItemError(`storage pool ${pool}`, error);
     },

@@ -56,11 +56,11 @@ export const statistics: Collector<ServiceClient, NsdFacts> = {
   help: 'Statistics of NSD and state of its zones: `nsd-control stats_noreset` and `zonestatus`.',
   metrics: [up, zoneState, zoneSerial, validCatalog, ...families.map(({ metric }) => metric)],
   async collect({ client: { channel, service }, emit, log, signal }) {
-    const { silence, text } = await channel.ask(signal);
+    const { hasTimedOut, silence, text } = await channel.ask(signal);
     emit(up, service, text === undefined ? 0 : 1);
     if (text === undefined) {
       log.info({ reason: silence }, 'NSD does not answer');
-      return { service, answers: false };
+      return { service, answers: false, ...(hasTimedOut && { hasTimedOut }) };
     }
     for (const { labels, metric, value } of statisticsToSamples(families, readStatistics(text)))
       emit(metric, { ...service, ...labels }, value);

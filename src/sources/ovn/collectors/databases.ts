@@ -114,8 +114,14 @@ function emitServer(emit: Emit, db: DatabaseName, view: ServerView): void {
   emit(serverInfo, { ...labels, cid, model, schema_version: schemaVersion }, 1);
 }
 
-function toFacts({ answer, server }: ServerView, isKnownRelay: boolean): DatabaseServerFacts {
-  if (!answer) return { server, up: false, ...(isKnownRelay && { model: RELAY }) };
+function toFacts({ answer, failure, server }: ServerView, isKnownRelay: boolean): DatabaseServerFacts {
+  if (!answer)
+    return {
+      server,
+      up: false,
+      ...(failure?.code === 'timeout' && { hasTimedOut: true }),
+      ...(isKnownRelay && { model: RELAY }),
+    };
   const { connected, leader, model, sid } = answer.state;
   const facts = { server, up: true, connected, model, index: answer.index };
   return model === RELAY ? facts : { ...facts, leader, id: sid?.slice(0, 4) };

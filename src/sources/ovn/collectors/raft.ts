@@ -87,7 +87,7 @@ export const raft: OvnCollector = {
       const connection = client[db]?.connections.find(({ state }) => state?.sid === status.serverId);
       const labels = { db, server: connection?.server ?? status.address };
       emitCluster(emit, labels, status);
-      return [{ ...labels, status: membershipOf(status), ...listMembers(status) }];
+      return [{ ...labels, status: membershipOf(status), term: status.term, ...listMembers(status) }];
     });
     if (northd) emitNorthd(emit, northd);
     return {

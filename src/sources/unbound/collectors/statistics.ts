@@ -34,11 +34,11 @@ export const statistics: Collector<ServiceClient, UnboundFacts> = {
   help: 'Statistics of unbound: `unbound-control stats_noreset`.',
   metrics: [up, responseTime, ...families.map(({ metric }) => metric)],
   async collect({ client: { channel, service }, emit, family, log, signal }) {
-    const { silence, text } = await channel.ask(signal);
+    const { hasTimedOut, silence, text } = await channel.ask(signal);
     emit(up, service, text === undefined ? 0 : 1);
     if (text === undefined) {
       log.info({ reason: silence }, 'unbound does not answer');
-      return { service, answers: false };
+      return { service, answers: false, ...(hasTimedOut && { hasTimedOut }) };
     }
     const values = readStatistics(text);
     for (const { labels, metric, value } of statisticsToSamples(families, values))

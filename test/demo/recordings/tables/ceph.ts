@@ -22,4 +22,9 @@ export const unfoundObjects = fault('objects-unfound', 'unfound.prom', ['CephObj
 export const deadMonitor = fault('member-dies', 'monitor-down.prom', ['CephMonitorDown']);
 export const lostQuorum = fault('quorum-lost', 'quorum-lost.json', ['CephQuorumLost'], 'quorum.json');
 
-export const cephFaults: FaultTable = { recorded: [...pageFaults, unfoundObjects, deadMonitor, lostQuorum] };
+export const cephFaults: FaultTable = {
+  recorded: [...pageFaults, unfoundObjects, deadMonitor, lostQuorum],
+  unrecorded: {
+    CephWritesStalled: 'the demo does not play it; test/system/ceph/stall.test.ts causes it in a real cluster',
+  },
+};

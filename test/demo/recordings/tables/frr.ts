@@ -14,4 +14,8 @@ export const frrFaults: FaultTable = {
     fault('vrrp-conflict', 'two-masters.json', ['VrrpMasterCount']),
     fault('route-missing', 'withdrawn.json', ['PrefixUnreachable']),
   ],
+  unrecorded: {
+    BgpTransitWithoutRoutes: 'the demo does not play it; test/system/frr/exchange.test.ts causes it in real routers',
+    BgpRoutesNotInstalled: 'the same',
+  },
 };

@@ -101,8 +101,8 @@ test('the facts contain the memory of each instance without page cache, but with
     }),
   );
   expect(facts['m1']?.memoryWithoutCache).toEqual([
-    { project: 'a', name: 'x', bytes: 550 },
-    { project: 'a', name: 'y\\"z', bytes: 30 },
+    { project: 'a', name: 'x', bytes: 550, totalBytes: 1000 },
+    { project: 'a', name: 'y\\"z', bytes: 30, totalBytes: 1000 },
   ]);
 });
 
@@ -116,7 +116,7 @@ test('a name in an instance cannot forge the memory of another one', async () =>
   const forge = (text: string) => `# TYPE lxd_disk_reads gauge\nlxd_disk_reads{device="y"} 1\n${text}${honest}`;
   const readMemory = async (text: string) => (await collectPage(forge(text))).facts['m1']?.memoryWithoutCache;
   const line = 'lxd_memory_MemTotal_bytes{name="victim",project="a",type="container"} 9000\n';
-  expect(await readMemory(line)).toEqual([{ project: 'a', name: 'x', bytes: 800 }]);
+  expect(await readMemory(line)).toEqual([{ project: 'a', name: 'x', bytes: 800, totalBytes: 1000 }]);
   expect(await readMemory(`# TYPE lxd_memory_MemTotal_bytes gauge\n${line}`)).toEqual([]);
 });
 

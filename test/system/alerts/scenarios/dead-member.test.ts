@@ -28,7 +28,7 @@ describeLab('alertmanager', () => {
     return until(() => stack.inbox.pings() >= expected, { what: 'pending mails had enough time to be sent' });
   };
 
-  test('a dead member causes one page and one mail, which start with the cause', async () => {
+  test('a dead member causes one page and one mail, which start with the alert', async () => {
     stack.state.kill('langara');
     for (const alertname of ['CephOsdDown', 'OvnDatabaseServerDown', 'BmcPoweredOff'])
       await until(async () => (await firing(`alertname="${alertname}"`)).length > 0, { what: `${alertname} fires` });
@@ -36,8 +36,8 @@ describeLab('alertmanager', () => {
     expect(subjects()).toEqual(['Member langara is offline [rack1]']);
     expect(stack.inbox.pages).toMatchObject([{ event_action: 'trigger', payload: { class: 'MemberOffline' } }]);
     const { text = '' } = stack.inbox.mails[0] ?? {};
-    expect(text).toMatch(/^server langara \(\w+\) explains \d+ other faults, including those of \d+ instances/);
-    expect(text).toMatch(/ mutes \d+ kinds of alert/);
+    expect(text).toMatch(/^CRITICAL: Member langara is offline\n/);
+    expect(text).toMatch(/^The cluster is broken, with \d+ instances down, mainly because of langara\.$/m);
   });
 
   test('its healing updates the incident of the pager, and opens no other', async () => {
@@ -60,5 +60,7 @@ describeLab('alertmanager', () => {
     expect(incidents().size).toBe(1);
     expect(subjects().filter((subject) => !/langara (is offline|has failed)/.test(subject))).toEqual([]);
     expect(subjects().at(-1)).toMatch(/^Resolved: /);
+    const resolved = stack.inbox.mails.flatMap(({ text = '' }) => text.match(/(?<=^Resolved: ).*/gm) ?? []);
+    expect(resolved.filter((summary) => !/langara (is offline|has failed)/.test(summary))).toEqual([]);
   });
 });

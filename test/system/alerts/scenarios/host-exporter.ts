@@ -34,6 +34,9 @@ const page = (faultSeconds: number | undefined): string => {
 node_filesystem_avail_bytes{device="/dev/md0",fstype="ext4",mountpoint="/"} ${isFaulty ? 1e9 : 6e10}
 # TYPE node_filesystem_size_bytes gauge
 node_filesystem_size_bytes{device="/dev/md0",fstype="ext4",mountpoint="/"} 1e+11
+# TYPE node_zfs_zpool_state gauge
+node_zfs_zpool_state{state="degraded",zpool="local"} ${isFaulty ? 1 : 0}
+node_zfs_zpool_state{state="online",zpool="local"} ${isFaulty ? 0 : 1}
 # TYPE node_md_disks gauge
 node_md_disks{device="md0",state="active"} ${isFaulty ? 1 : 2}
 node_md_disks{device="md0",state="failed"} ${isFaulty ? 1 : 0}

@@ -1,0 +1,186 @@
+import { groupBy } from '../../engine/list-at.ts';
+import {
+  ADVERTISED_PREFIX,
+  INSTALLED_ROUTES,
+  sessionRoutes,
+  sessionRoutesName,
+} from '../../model/inventories/connectivity-things.ts';
+import { families } from '../../model/routes/announcements.ts';
+import { type Direction, directions, frrFacts } from '../../sources/frr/facts.ts';
+import { allOf, type CheckInput } from '../check.ts';
+import { ifItLasts } from '../confirmation.ts';
+import { defineFault, type FaultDefinition } from '../definition.ts';
+import { enumerate, type Fault } from '../finding.ts';
+import { sessionId } from '../ids.ts';
+import { fromFindings } from '../recordings.ts';
+import { template } from '../template.ts';
+import { thingId } from '../things.ts';
+import { familyTitle } from '../units.ts';
+import { titleOf } from './sessions.ts';
+
+/** A new session gets its routes within seconds, and the kernel's table is read once a minute. */
+const whenConverged = ifItLasts(2 * 60_000);
+
+/** Each working session with a provider, once per address family and direction. */
+function listExchanges({ facts, missing }: CheckInput) {
+  const lost = new Set(missing.map(({ kind, name, target }) => `${target} ${kind} ${name}`));
+  const sessions = facts
+    .of(frrFacts)
+    .flatMap(({ facts: { peers = [] }, target: router, up }) =>
+      up ? peers.filter(({ role }) => role === 'transit').map((peer) => ({ router, peer })) : [],
+    );
+  return sessions.flatMap(({ peer, router }) =>
+    families
+      .filter((family) => peer.families[family])
+      .flatMap((family) =>
+        directions.map((direction) => ({
+          ...{ router, peer, family, direction },
+          thing: `${sessionId(router, peer)}.${direction}.${family}`,
+          hasRoutes: peer.withRoutes?.[direction].includes(family) !== false,
+          isLost: lost.has(`${router} ${sessionRoutes[direction]} ${sessionRoutesName(peer, family)}`),
+        })),
+      ),
+  );
+}
+
+const outageId = (vrf: string, direction: Direction, family: string) =>
+  thingId('route', 'providers', vrf, direction, family);
+
+const bgpRoutesGone = defineFault({
+  name: 'BgpRoutesGone',
+  check: {
+    part: 'routing',
+    find: (input) =>
+      listExchanges(input)
+        .filter(({ isLost }) => isLost)
+        .map(({ direction, family, peer, router, thing }) => {
+          const routes = `${familyTitle(family)} routes`;
+          const change = direction === 'received' ? `receives ${routes} from` : `advertises ${routes} to`;
+          return {
+            state: 'degraded',
+            thing,
+            name: `${routes} ${direction} by ${router} with ${titleOf(peer)}`,
+            text: `${router} no longer ${change} ${titleOf(peer)}`,
+            plural: `sessions with providers have no ${direction} routes`,
+            possibleCauses: [sessionId(router, peer), outageId(peer.vrf, direction, family)],
+            ...whenConverged,
+          };
+        }),
+  },
+  alert: {
+    file: 'frr',
+    component: 'frr',
+    severity: 'warning',
+    expr: fromFindings,
+    for: ['10m', 'an operator may be draining the router'],
+    summary: 'There are no more {{ $labels.name }}',
+    description: template`
+      The session with the provider is up, but no longer carries routes in this direction. vtysh -c 'show bgp summary'
+      shows the numbers of prefixes. Check the route-maps and prefix lists of the session.
+    `,
+    dashboard: ['rackwatch-routing', 'Faults'],
+  },
+});
+
+function findEmptyDirections(input: CheckInput): readonly Fault[] {
+  const groups = groupBy(listExchanges(input), ({ direction, family, peer }) => outageId(peer.vrf, direction, family));
+  return [...groups].flatMap(([thing, exchanges]): Fault[] => {
+    const lost = exchanges.find(({ isLost }) => isLost);
+    if (!lost || exchanges.some(({ hasRoutes }) => hasRoutes)) return [];
+    const routes = `${familyTitle(lost.family)} routes${lost.peer.vrf === 'default' ? '' : ` in VRF ${lost.peer.vrf}`}`;
+    const text =
+      lost.direction === 'received'
+        ? `no provider sends ${routes}, so the cluster does not reach the internet`
+        : `no router advertises ${routes} to a provider, so the internet does not reach the cluster`;
+    return [
+      { state: 'broken', thing, name: `${routes} are ${lost.direction}`, text, affectsAll: true, ...whenConverged },
+    ];
+  });
+}
+
+/** Reports a prefix of the key `prefixes` that a router has advertised to a provider, and none advertises now. */
+function findWithdrawnPrefixes({ facts, missing }: CheckInput): readonly Fault[] {
+  const routers = facts.of(frrFacts).filter(({ up }) => up);
+  const isAdvertised = (prefix: string) =>
+    routers.some(({ facts: { advertisedTo, peers = [] } }) =>
+      peers.some(({ name, role }) => role === 'transit' && advertisedTo?.get(prefix)?.includes(name)),
+    );
+  const lost = missing.filter(
+    ({ kind, target }) => kind === ADVERTISED_PREFIX && routers.some((router) => router.target === target),
+  );
+  return [...groupBy(lost, ({ name }) => name)]
+    .filter(([prefix]) => !isAdvertised(prefix))
+    .map(([prefix, things]) => ({
+      state: 'broken',
+      thing: thingId('prefix', prefix, 'advertised'),
+      name: `routes to ${prefix} are advertised`,
+      text: `${prefix} is no longer advertised to any provider`,
+      plural: 'prefixes are no longer advertised to any provider',
+      details: [`${enumerate(things.map(({ target }) => target))} advertised it before.`],
+      possibleCauses: [outageId('default', 'advertised', prefix.includes(':') ? 'ipv6' : 'ipv4')],
+      ...whenConverged,
+    }));
+}
+
+const bgpTransitWithoutRoutes = defineFault({
+  name: 'BgpTransitWithoutRoutes',
+  check: { part: 'routing', find: allOf(findEmptyDirections, findWithdrawnPrefixes) },
+  alert: {
+    file: 'frr',
+    component: 'frr',
+    severity: 'critical',
+    expr: fromFindings,
+    for: ['3m', 'a new session gets its routes within a minute'],
+    summary: 'Sessions with providers are up, but no {{ $labels.name }}',
+    description: template`
+      These routes were exchanged before. Without them, traffic between the cluster and the internet stops. vtysh -c
+      'show bgp summary' shows the numbers of prefixes. Check the route-maps and prefix lists, then call the provider.
+    `,
+    dashboard: ['rackwatch-routing', 'Faults'],
+  },
+});
+
+const bgpRoutesNotInstalled = defineFault({
+  name: 'BgpRoutesNotInstalled',
+  check: {
+    part: 'routing',
+    find: ({ missing, targets }) =>
+      missing
+        .filter(
+          ({ kind, source, target }) =>
+            kind === INSTALLED_ROUTES &&
+            targets.some((other) => other.up && other.source === source && other.target === target),
+        )
+        .map(({ name, target: router }) => {
+          const [vrf = '', family = ''] = name.split(' ');
+          const routes = `${familyTitle(family)} routes${vrf === 'default' ? '' : ` in VRF ${vrf}`}`;
+          return {
+            state: 'broken',
+            thing: thingId('route', router, 'kernel', vrf, family),
+            name: `${routes} of ${router}`,
+            text: `${router} receives ${routes}, but has installed none of them in its kernel`,
+            dependsOn: [thingId('daemon', router, 'zebra')],
+            ...whenConverged,
+          };
+        }),
+  },
+  alert: {
+    file: 'frr',
+    component: 'frr',
+    severity: 'critical',
+    expr: fromFindings,
+    for: ['3m', "the kernel's table is read once a minute"],
+    summary: 'The {{ $labels.name }} are not installed',
+    description: template`
+      The router receives routes by BGP, but its kernel has none of them. It still attracts traffic, and drops it.
+      Compare vtysh -c 'show bgp summary' with vtysh -c 'show ip route summary', and read the log of zebra.
+    `,
+    dashboard: ['rackwatch-routing', 'Faults'],
+  },
+});
+
+export const exchangeFaults: readonly FaultDefinition[] = [
+  bgpTransitWithoutRoutes,
+  bgpRoutesGone,
+  bgpRoutesNotInstalled,
+];

@@ -1,0 +1,111 @@
+import { isFresh } from '../../model/redundancy/ceph-pools.ts';
+import type { CephFacts } from '../../sources/ceph/facts.ts';
+import type { TargetInput } from '../check.ts';
+import { ifItLasts } from '../confirmation.ts';
+import { defineFault, type FaultDefinition } from '../definition.ts';
+import { type Fault, plural } from '../finding.ts';
+import { amountLimit } from '../limit.ts';
+import { fromFindings } from '../recordings.ts';
+import { template } from '../template.ts';
+import { thingId } from '../things.ts';
+import { evenIfStale } from './freshness.ts';
+
+/** Linux reports a task as hung after this time. */
+const maxBlockedSeconds = amountLimit(120, 'Maximum time for which operations of Ceph are blocked, in seconds.');
+
+const cephWritesStalled = defineFault({
+  name: 'CephWritesStalled',
+  limit: maxBlockedSeconds,
+  check: { part: 'storage', find: evenIfStale(findStall) },
+  alert: {
+    file: 'ceph',
+    component: 'ceph',
+    severity: 'critical',
+    expr: fromFindings,
+    for: ['3m', 'peering after a reboot blocks some operations for a minute'],
+    summary: 'Ceph does not complete writes',
+    description: template`
+      OSDs are up, but their operations are blocked, so the disks of instances hang. ceph health detail names the OSDs.
+      If they are on several servers, check the network between them first, also with large packets. If it is a single
+      one, check its disk.
+    `,
+    dashboard: ['rackwatch-storage', 'Faults'],
+  },
+});
+
+function findStall(ceph: Partial<CephFacts>, input: TargetInput): readonly Fault[] {
+  const { limits, target } = input;
+  const limitMs = 1000 * limits.of(maxBlockedSeconds);
+  const evidence = findEvidence(ceph, input, limitMs);
+  if (!evidence) return [];
+  return [
+    {
+      state: 'broken',
+      thing: thingId('ceph', target, 'writes'),
+      name: 'Ceph',
+      text: `Ceph does not complete writes: ${evidence.text}`,
+      brief: 'Ceph does not complete writes',
+      affectsAll: true,
+      // These faults block operations as well.
+      possibleCauses: [
+        ...['', 'pgs', 'pauserd', 'pausewr', 'OSD_FULL', 'POOL_FULL'].map((name) =>
+          thingId('ceph', target, ...(name ? [name] : [])),
+        ),
+        ...(ceph.pools ?? []).flatMap(({ inactivePgs, name }) => (inactivePgs ? thingId('cephpool', name) : [])),
+      ],
+      ...(!evidence.hasLasted && ifItLasts(limitMs)),
+    },
+  ];
+}
+
+/** @returns `hasLasted` if the evidence itself shows that the limit is exceeded */
+function findEvidence(
+  ceph: Partial<CephFacts>,
+  input: TargetInput,
+  limitMs: number,
+): { text: string; hasLasted?: true } | undefined {
+  const { health } = ceph;
+  // The data of managers may be old. Only the monitors provide current data then.
+  if (!isFresh(ceph) && !health?.isFromMonitors) return findBlockedManager(ceph, input);
+  const slowOsds = listSlowOsds(ceph);
+  const { summary = '' } =
+    [...(health?.checks ?? []), ...(health?.muted ?? [])].find(({ name }) => name === 'SLOW_OPS') ?? {};
+  const blockedSeconds = Number(/blocked for (\d+) sec/.exec(summary)?.[1] ?? 0);
+  // A monitor can keep an operation for ever without any effect, and the age is that of the oldest of all daemons.
+  if (slowOsds.length > 0 && !summary.includes('mon.') && 1000 * blockedSeconds > limitMs)
+    return { text: `an operation has been blocked for ${blockedSeconds} s`, hasLasted: true };
+  if (health?.laggyPgs)
+    return { text: `OSDs do not answer each other in ${plural(health.laggyPgs, 'placement group')}` };
+  const writes = input.progress.get('cephWrites');
+  if (
+    slowOsds.length > 0 &&
+    writes &&
+    ceph.completedWrites === writes.value &&
+    input.nowMs - writes.sinceMs > limitMs / 2
+  )
+    return { text: 'operations are waiting, and none has been completed' };
+  return undefined;
+}
+
+/** Ceph keeps counting the slow operations of an OSD that has died. */
+function listSlowOsds({ health, osds = [] }: Partial<CephFacts>): readonly string[] {
+  const { summary = '' } = health?.checks.find(({ name }) => name === 'SLOW_OPS') ?? {};
+  const named = new Set(summary.match(/osd\.\d+/g));
+  return osds.flatMap(({ id, up }) => (up && (health?.slowOps?.get(`osd.${id}`) || named.has(`osd.${id}`)) ? id : []));
+}
+
+/** Since Ceph 20.2, a manager waits for its own requests to the pools, so the stall blocks its metrics. */
+function findBlockedManager(
+  { staleReasons = [] }: Partial<CephFacts>,
+  { check, previousFindings = [], target }: TargetInput,
+) {
+  if (!staleReasons.every((reason) => reason === 'frozen' || reason === 'no_manager')) return undefined;
+  const wasBlocked = previousFindings.some(
+    (finding) =>
+      finding.check === check ||
+      (finding.thing === thingId('ceph', target, 'SLOW_OPS') && !finding.cause?.thing.startsWith('mon.')),
+  );
+  return wasBlocked ? { text: 'operations were blocked, and then the manager stopped reporting' } : undefined;
+}
+
+export const stallFaults: readonly FaultDefinition[] = [cephWritesStalled];

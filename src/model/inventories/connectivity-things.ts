@@ -1,0 +1,131 @@
+import { isIPv4 } from 'node:net';
+import type { FactsView } from '../../engine/insight.ts';
+import type { Direction, FrrFacts, FrrPeer } from '../../sources/frr/facts.ts';
+import type { InstanceFacts, LxdFacts, NicFacts } from '../../sources/lxd/facts.ts';
+import { isRunning, viewCluster } from '../cluster-view.ts';
+import { instanceName, instancesByUuid } from '../index-of-instances.ts';
+import { networkProjectLookup, networksByName } from '../index-of-networks.ts';
+import { families } from '../routes/announcements.ts';
+import type { Inventory, KnownThing } from './things.ts';
+
+type Family = (typeof families)[number];
+
+export const ADDRESS = 'instance_address';
+export const ADVERTISED_PREFIX = 'advertised_prefix';
+export const INSTALLED_ROUTES = 'installed_routes';
+export const sessionRoutes = { received: 'received_routes', advertised: 'advertised_routes' } as const;
+
+const kinds: ReadonlySet<string> = new Set([
+  ADDRESS,
+  ADVERTISED_PREFIX,
+  INSTALLED_ROUTES,
+  ...Object.values(sessionRoutes),
+]);
+
+/** Clients need these things, so their loss has its own checks, and is reported until it is repaired or accepted. */
+export const isConnectivity = ({ kind }: Pick<KnownThing, 'kind'>): boolean => kinds.has(kind);
+
+const addressName = (instance: InstanceFacts, { device }: NicFacts, family: Family): string =>
+  `${instanceName(instance)} ${device} ${family}`;
+
+/** Each address family of each interface of an instance. */
+export const addressSlots = (instance: InstanceFacts) =>
+  instance.nics.flatMap((nic) => families.map((family) => ({ nic, family, name: addressName(instance, nic, family) })));
+
+/** The address families that running instances have on their interfaces. */
+export function listAddresses({ instances, instancesPartial }: Partial<LxdFacts>): Inventory | undefined {
+  if (!instances) return undefined;
+  const isRead = (instance: InstanceFacts) => isRunning(instance) && instance.reportsAddresses === true;
+  const things = instances.filter(isRead).flatMap((instance) =>
+    addressSlots(instance)
+      .filter(({ family, nic }) => nic.addresses.some((address) => isIPv4(address) === (family === 'ipv4')))
+      .map(({ name }) => ({ name, of: { kind: 'instance', name: instance.uuid ?? '' } })),
+  );
+  const namesOf = (list: readonly InstanceFacts[]) =>
+    list.flatMap((instance) => addressSlots(instance).map(({ name }) => name));
+  // The interfaces of an instance on a silent member may be unknown.
+  if (!instancesPartial && !instances.some(({ configUnknown }) => configUnknown))
+    return { kind: ADDRESS, things, unread: namesOf(instances.filter((instance) => !isRead(instance))) };
+  const read = new Set(namesOf(instances.filter(isRead)));
+  return { kind: ADDRESS, things, unread: (name) => !read.has(name) };
+}
+
+/** Whether the instance or its interface was deleted or replaced, or its network no longer has the address family. */
+export function isAddressRemoved({ name, of: owner }: KnownThing, facts: FactsView): boolean {
+  const { instances } = viewCluster(facts);
+  const instance = owner?.name
+    ? instancesByUuid(facts).get(owner.name)
+    : instances?.find((other) => name.startsWith(`${instanceName(other)} `));
+  const slot = instance && addressSlots(instance).find((candidate) => candidate.name === name);
+  if (!slot) return instances !== undefined && !instance?.configUnknown;
+  const network = networksByName(facts).get(`${networkProjectLookup(facts)(instance.project)}/${slot.nic.network}`);
+  return (
+    network !== undefined && ['bridge', 'ovn'].includes(network.kind) && network[slot.family].address === undefined
+  );
+}
+
+export const sessionRoutesName = ({ name, vrf }: FrrPeer, family: string): string => `${vrf} ${name} ${family}`;
+
+/** The routes that a router exchanges with its providers, and installs in its kernel. */
+export function listRoutes(router: Partial<FrrFacts>): readonly Inventory[] {
+  const { peers } = router;
+  if (!peers || !router.peersComplete) return [];
+  return [
+    listSessionRoutes(peers, 'received'),
+    listSessionRoutes(peers, 'advertised'),
+    listInstalled(router),
+    listAdvertised(router),
+  ];
+}
+
+/** Only a working session with a provider can lack routes. Other checks report the rest. */
+function listSessionRoutes(peers: readonly FrrPeer[], direction: Direction): Inventory {
+  const working = peers
+    .filter(({ role, withRoutes }) => role === 'transit' && withRoutes)
+    .flatMap((peer) =>
+      families
+        .filter((family) => peer.families[family])
+        .map((family) => ({
+          name: sessionRoutesName(peer, family),
+          hasRoutes: peer.withRoutes?.[direction].includes(family),
+        })),
+    );
+  return toInventory(sessionRoutes[direction], working);
+}
+
+/** A table only needs routes from BGP if a peer sends some. */
+function listInstalled({ installedRoutes = [], peers = [] }: Partial<FrrFacts>): Inventory {
+  const expected = installedRoutes.filter(({ afi, vrf }) =>
+    peers.some((peer) => peer.vrf === vrf && peer.withRoutes?.received.includes(afi)),
+  );
+  return toInventory(
+    INSTALLED_ROUTES,
+    expected.map(({ afi, count, vrf }) => ({ name: `${vrf} ${afi}`, hasRoutes: count > 0 })),
+  );
+}
+
+/** A prefix of the key `prefixes` can only be advertised while the router has it, and a session with a provider. */
+function listAdvertised({ advertisedTo = new Map(), peers = [] }: Partial<FrrFacts>): Inventory {
+  const prefixes = [...advertisedTo].flatMap(([prefix, receivers]) => {
+    const providers = peers.filter(
+      ({ families: up, role, vrf }) =>
+        role === 'transit' && vrf === 'default' && up[prefix.includes(':') ? 'ipv6' : 'ipv4'],
+    );
+    return providers.length > 0
+      ? [{ name: prefix, hasRoutes: providers.some(({ name }) => receivers.includes(name)) }]
+      : [];
+  });
+  return toInventory(ADVERTISED_PREFIX, prefixes);
+}
+
+function toInventory(
+  kind: string,
+  checked: readonly { readonly name: string; readonly hasRoutes: boolean | undefined }[],
+): Inventory {
+  const names = new Set(checked.map(({ name }) => name));
+  return {
+    kind,
+    things: checked.flatMap(({ hasRoutes, name }) => (hasRoutes ? { name } : [])),
+    unread: (name) => !names.has(name),
+  };
+}

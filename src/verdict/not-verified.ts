@@ -1,0 +1,31 @@
+import type { CheckInput } from '../checks/check.ts';
+import { enumerate } from '../checks/finding.ts';
+import { groupBy } from '../engine/list-at.ts';
+import type { NotVerified } from '../model/not-verified/item.ts';
+import { listNotVerified } from '../model/not-verified.ts';
+import { listUnreported } from '../model/unreported.ts';
+
+export type NotVerifiedItem = Omit<NotVerified, 'alerts'>;
+
+/** What cannot be checked on this release, with these rights, or with these settings of the monitored system. */
+export function listAllNotVerified({ facts, targets }: CheckInput): readonly NotVerifiedItem[] {
+  const refusing = targets.filter(({ refused, up }) => up && refused.length > 0);
+  return [
+    ...listNotVerified(facts),
+    ...[...groupBy(refusing, ({ source }) => source)].map(([source, group]) => {
+      const collectors = [...new Set(group.flatMap(({ refused }) => refused))];
+      return {
+        source,
+        subject: `the data of ${enumerate(collectors, collectors.length)}`,
+        reason: 'the rights of rackwatch or the release do not allow reading them',
+        remedy: '`rackwatch doctor` shows the error of each collector',
+      };
+    }),
+    ...listUnreported(facts).map(({ remedy, source, target, what }) => ({
+      source,
+      subject: what,
+      reason: `${target === 'cluster' ? source : target} does not report it with its settings`,
+      remedy,
+    })),
+  ];
+}
