@@ -37,10 +37,10 @@ tests:
         exp_samples: []
       - expr: *CephWritesStalled
         eval_time: 14m # fires
-        exp_samples: [{ value: 1, labels: '{check="CephWritesStalled", member="abydos", thing="t.1", name="THING", severity="critical", component="ceph", absent="abydos", scope="member"}' }]
+        exp_samples: [{ value: 1, labels: '{check="CephWritesStalled", member="abydos", thing="t.1", name="THING", severity="critical", component="ceph"}' }]
       - expr: *CephWritesStalled
         eval_time: 27m # recovers
         exp_samples: []
       - expr: *CephWritesStalled
         eval_time: 35m # in maintenance
-        exp_samples: [{ value: 1, labels: '{check="CephWritesStalled", member="abydos", thing="t.1", name="THING", severity="critical", component="ceph", absent="abydos", scope="member"}' }]
+        exp_samples: [{ value: 1, labels: '{check="CephWritesStalled", member="abydos", thing="t.1", name="THING", severity="critical", component="ceph"}' }]

@@ -37,13 +37,13 @@ tests:
         exp_samples: []
       - expr: *BgpTransitWithoutRoutes
         eval_time: 14m # fires
-        exp_samples: [{ value: 1, labels: '{check="BgpTransitWithoutRoutes", member="abydos", thing="t.1", name="THING", severity="critical", component="frr", absent="abydos", scope="member"}' }]
+        exp_samples: [{ value: 1, labels: '{check="BgpTransitWithoutRoutes", member="abydos", thing="t.1", name="THING", severity="critical", component="frr"}' }]
       - expr: *BgpTransitWithoutRoutes
         eval_time: 27m # recovers
         exp_samples: []
       - expr: *BgpTransitWithoutRoutes
         eval_time: 35m # in maintenance
-        exp_samples: [{ value: 1, labels: '{check="BgpTransitWithoutRoutes", member="abydos", thing="t.1", name="THING", severity="critical", component="frr", absent="abydos", scope="member"}' }]
+        exp_samples: [{ value: 1, labels: '{check="BgpTransitWithoutRoutes", member="abydos", thing="t.1", name="THING", severity="critical", component="frr"}' }]
 
   - name: BgpRoutesGone
     interval: 1m
@@ -58,13 +58,13 @@ tests:
         exp_samples: []
       - expr: *BgpRoutesGone
         eval_time: 21m # fires
-        exp_samples: [{ value: 1, labels: '{check="BgpRoutesGone", member="abydos", thing="t.1", name="THING", severity="warning", component="frr", absent="abydos", scope="member"}' }]
+        exp_samples: [{ value: 1, labels: '{check="BgpRoutesGone", member="abydos", thing="t.1", name="THING", severity="warning", component="frr"}' }]
       - expr: *BgpRoutesGone
         eval_time: 34m # recovers
         exp_samples: []
       - expr: *BgpRoutesGone
         eval_time: 49m # in maintenance
-        exp_samples: [{ value: 1, labels: '{check="BgpRoutesGone", member="abydos", thing="t.1", name="THING", severity="warning", component="frr", absent="abydos", scope="member"}' }]
+        exp_samples: [{ value: 1, labels: '{check="BgpRoutesGone", member="abydos", thing="t.1", name="THING", severity="warning", component="frr"}' }]
 
   - name: BgpRoutesNotInstalled
     interval: 1m
@@ -79,10 +79,10 @@ tests:
         exp_samples: []
       - expr: *BgpRoutesNotInstalled
         eval_time: 14m # fires
-        exp_samples: [{ value: 1, labels: '{check="BgpRoutesNotInstalled", member="abydos", thing="t.1", name="THING", severity="critical", component="frr", absent="abydos", scope="member"}' }]
+        exp_samples: [{ value: 1, labels: '{check="BgpRoutesNotInstalled", member="abydos", thing="t.1", name="THING", severity="critical", component="frr"}' }]
       - expr: *BgpRoutesNotInstalled
         eval_time: 27m # recovers
         exp_samples: []
       - expr: *BgpRoutesNotInstalled
         eval_time: 35m # in maintenance
-        exp_samples: [{ value: 1, labels: '{check="BgpRoutesNotInstalled", member="abydos", thing="t.1", name="THING", severity="critical", component="frr", absent="abydos", scope="member"}' }]
+        exp_samples: [{ value: 1, labels: '{check="BgpRoutesNotInstalled", member="abydos", thing="t.1", name="THING", severity="critical", component="frr"}' }]

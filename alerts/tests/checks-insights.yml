@@ -16,10 +16,10 @@ tests:
         exp_samples: []
       - expr: *LeaderUnstable
         eval_time: 16m # fires
-        exp_samples: [{ value: 1, labels: '{check="LeaderUnstable", member="abydos", thing="t.1", name="THING", severity="warning", component="redundancy", absent="abydos", scope="member"}' }]
+        exp_samples: [{ value: 1, labels: '{check="LeaderUnstable", member="abydos", thing="t.1", name="THING", severity="warning", component="redundancy"}' }]
       - expr: *LeaderUnstable
         eval_time: 29m # recovers
         exp_samples: []
       - expr: *LeaderUnstable
         eval_time: 39m # in maintenance
-        exp_samples: [{ value: 1, labels: '{check="LeaderUnstable", member="abydos", thing="t.1", name="THING", severity="warning", component="redundancy", absent="abydos", scope="member"}' }]
+        exp_samples: [{ value: 1, labels: '{check="LeaderUnstable", member="abydos", thing="t.1", name="THING", severity="warning", component="redundancy"}' }]

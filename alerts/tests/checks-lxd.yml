@@ -58,10 +58,10 @@ tests:
         exp_samples: []
       - expr: *InstanceMemoryExhausted
         eval_time: 16m # fires
-        exp_samples: [{ value: 1, labels: '{check="InstanceMemoryExhausted", member="abydos", thing="t.1", name="THING", severity="warning", component="instances", absent="abydos", scope="member"}' }]
+        exp_samples: [{ value: 1, labels: '{check="InstanceMemoryExhausted", member="abydos", thing="t.1", name="THING", severity="warning", component="instances"}' }]
       - expr: *InstanceMemoryExhausted
         eval_time: 29m # recovers
         exp_samples: []
       - expr: *InstanceMemoryExhausted
         eval_time: 39m # in maintenance
-        exp_samples: [{ value: 1, labels: '{check="InstanceMemoryExhausted", member="abydos", thing="t.1", name="THING", severity="warning", component="instances", absent="abydos", scope="member"}' }]
+        exp_samples: [{ value: 1, labels: '{check="InstanceMemoryExhausted", member="abydos", thing="t.1", name="THING", severity="warning", component="instances"}' }]

@@ -60,7 +60,11 @@ tests:
         values: '1x10'
       - series: 'rackwatch_finding_cause_info{cluster="c",check="CephHealthWarning",thing="ceph.OSD_DOWN",cause_check="MemberOffline",cause_thing="server.abydos"}'
         values: '1x10'
-      - series: 'rackwatch_verdict{cluster="c",part="members",state="broken"}'
+      - series: 'rackwatch_finding{cluster="c",check="MemberOffline",thing="server.abydos",name="abydos",state="broken"}'
+        values: '1x10'
+      - series: 'rackwatch_finding{cluster="c",check="InstanceDown",thing="instance.default.www1",name="default/www1",state="broken"}'
+        values: '1x10'
+      - series: 'rackwatch_verdict{cluster="c",part="cluster",state="broken"}'
         values: '1x10'
     promql_expr_test:
       - expr: *MemberOffline

@@ -26,7 +26,8 @@ function testOf({ alert, check, name }: FaultDefinition): string {
   const faultEnd = 10 + waitMinutes + 2;
   const secondFault = faultEnd + RESOLVE_MINUTES + 5;
   const finding = `check="${name}", member="abydos", thing="t.1", name="THING"`;
-  const labels = `${finding}, severity="${alert.severity}", component="${alert.component}", absent="abydos", scope="member"`;
+  const muting = alert.labels?.absent ? ', absent="abydos", scope="member"' : '';
+  const labels = `${finding}, severity="${alert.severity}", component="${alert.component}"${muting}`;
   const firing = `[{ value: 1, labels: '{${labels}}' }]`;
   return `  - name: ${name}
     interval: 1m

@@ -21,6 +21,8 @@ export interface CephLab {
   /** Runs Ceph's own client to get expected values. */
   command(...args: string[]): Promise<string>;
   json<T>(...args: string[]): Promise<T>;
+  /** Writes small objects for this time, and resolves when the last write is complete. */
+  write(pool: string, seconds: number): Promise<string>;
   pid(daemon: string): number;
   kill(daemon: string, signal: NodeJS.Signals): Promise<void>;
   /** @param aheadBy clock offset in seconds, which requires libfaketime */
@@ -45,6 +47,8 @@ export function cephLab(release?: NewerCeph): CephLab {
     adminSockets,
     managers,
     command,
+    write: (pool, seconds) =>
+      bash('cli.sh', ['rados', 'bench', '-p', pool, String(seconds), 'write', '-b', '4096', '-t', '8'], 400_000),
     pid,
     monitors: ['a', 'b', 'c'].map((name, i) => ({
       name,

@@ -120,6 +120,8 @@ HostClockFree:
 HostDiskNearlyFull:
   - summary=/ of abydos is 95% full
   - description=/ on abydos is 95% full. When it is full, the log, the database of LXD and upgrades stop. Ceph's monitor stops at 95 %. du -xh -d2 / shows the large directories.
+HostZfsPoolUnhealthy:
+  - summary=The ZFS pool local of abydos is not online
 ImagesNotUpdated:
   - value=46d 7h 20m 40s
 InstanceDiskNearlyFull:
@@ -138,8 +140,6 @@ MemberLossNotSurvivable:
   - "description=If langara failed now, the other members could not replace it: memory would not be sufficient. rackwatch_member_loss_margin_bytes and _ratio show how much is missing. Free or add capacity, or accept the risk."
 MemberMemoryFull:
   - value=95.32%
-MemberOffline:
-  - "verdict=server abydos (MemberOffline) explains 4 other faults, including those of 2 OSDs, 1 instance. State of the cluster: members broken"
 MemberVersionsDiffer:
   - value=2
 MeshBondLegLost:

@@ -1,0 +1,49 @@
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { requiredCapabilities } from '../../../src/protocols/ceph-monitor/commands.ts';
+import { cephLab } from '../../support/labs/ceph.ts';
+import { describeLab } from '../../support/labs/lab.ts';
+import { type Rackwatch, startRackwatch } from '../../support/labs/rackwatch.ts';
+
+/** In this release, a stall also blocks the manager. */
+describeLab('ceph20', () => {
+  const lab = cephLab('20');
+  let watchers: readonly Rackwatch[] = [];
+
+  beforeAll(async () => {
+    await lab.start();
+    const keyring = join(lab.adminSockets, 'rackwatch.keyring');
+    await lab.command('auth', 'get-or-create', 'client.rackwatch', 'mon', requiredCapabilities, '-o', keyring);
+    const ceph = { managers: Object.values(lab.managers), monitors: lab.monitors };
+    watchers = await Promise.all(
+      [{ ...ceph, monitor_keyring: keyring }, ceph].map((source) =>
+        startRackwatch({ sources: { ceph: source }, limits: { CephWritesStalled: 40 } }),
+      ),
+    );
+  }, 600_000);
+
+  afterAll(async () => {
+    await Promise.all(watchers.map((rackwatch) => rackwatch.stop()));
+    await lab.stop();
+  });
+
+  const statesAt = async (sentence: RegExp) =>
+    (await Promise.all(watchers.map((rackwatch) => rackwatch.verdictUntil(sentence, 180_000)))).map(
+      ({ state }) => state,
+    );
+
+  test('an OSD that hangs and stays up is an outage, with and without a key', { timeout: 500_000 }, async () => {
+    await lab.command('osd', 'set', 'nodown');
+    await statesAt(/^Degraded: .*nodown/);
+    const pid = lab.pid('osd.0');
+    const writing = lab.write('rbd_hdd', 20);
+    process.kill(pid, 'SIGSTOP');
+    try {
+      expect(await statesAt(/Ceph does not complete writes/)).toEqual(['broken', 'broken']);
+    } finally {
+      process.kill(pid, 'SIGCONT');
+    }
+    await writing;
+    expect(await statesAt(/^Degraded: /)).toEqual(['degraded', 'degraded']);
+  });
+});
