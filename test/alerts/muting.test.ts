@@ -23,7 +23,9 @@ const ofMember = [
   ...['MemberClockOff', 'MemberSilent', 'NsdDown', 'OvnBackendDown', 'OvnChassisBehind', 'OvnDatabaseServerCutOff'],
   ...['OvnDatabaseServerDown', 'OvnGatewayNotPreferred', 'OvnPortDown', 'OvnTunnelDown', 'SwitchLagLegMissing'],
   ...['FrrRouterSilent', 'OvnVswitchSilent', 'UnboundDown'],
-  ...faultsWithoutPromql.flatMap(({ alert, name }) => (alert.severity !== 'critical' ? [name] : [])),
+  ...faultsWithoutPromql.flatMap(({ alert, name }) =>
+    alert.severity !== 'critical' && alert.labels?.absent ? [name] : [],
+  ),
 ];
 
 /** Alerts on connections with two ends. Either end can be absent. */

@@ -100,9 +100,10 @@ describe('Ceph that completes no writes', () => {
   test.each([
     ['laggy placement groups', times(3, () => ceph([], [], { health: { laggyPgs: 20 } }))],
     ['a write counter that stands still', times(5, () => ceph([], ['SLOW_OPS'], { ...slow, completedWrites: 7 }))],
+    ['an operation that has been blocked for minutes', [ceph([], [blocked('osd.1 has')])]],
     [
-      'an old operation, while the manager hangs',
-      [ceph([], [blocked('osd.1 has')], { ...blockedManager, health: { isFromMonitors: true } })],
+      'a manager that waits for the pools',
+      times(3, () => ceph([], [], { ...blockedManager, managerReadsPools: true })),
     ],
     [
       'a manager that hangs after slow operations',

@@ -65,8 +65,7 @@ function findEvidence(
   limitMs: number,
 ): { text: string; hasLasted?: true } | undefined {
   const { health } = ceph;
-  // The data of managers may be old. Only the monitors provide current data then.
-  if (!isFresh(ceph) && !health?.isFromMonitors) return findBlockedManager(ceph, input);
+  if (!isFresh(ceph)) return findBlockedManager(ceph, input);
   const slowOsds = listSlowOsds(ceph);
   const { summary = '' } =
     [...(health?.checks ?? []), ...(health?.muted ?? [])].find(({ name }) => name === 'SLOW_OPS') ?? {};
@@ -96,10 +95,11 @@ function listSlowOsds({ health, osds = [] }: Partial<CephFacts>): readonly strin
 
 /** Since Ceph 20.2, a manager waits for its own requests to the pools, so the stall blocks its metrics. */
 function findBlockedManager(
-  { staleReasons = [] }: Partial<CephFacts>,
+  { managerReadsPools, staleReasons = [] }: Partial<CephFacts>,
   { check, previousFindings = [], target }: TargetInput,
 ) {
   if (!staleReasons.every((reason) => reason === 'frozen' || reason === 'no_manager')) return undefined;
+  if (managerReadsPools && staleReasons.join() === 'frozen') return { text: 'the manager is waiting for the pools' };
   const wasBlocked = previousFindings.some(
     (finding) =>
       finding.check === check ||

@@ -33,9 +33,9 @@ export interface CephFacts {
     readonly inactivePgs?: number | undefined;
     /** Number of placement groups that block operations because their OSDs do not answer each other. */
     readonly laggyPgs?: number | undefined;
-    /** Whether the monitors have reported these values. */
-    readonly isFromMonitors?: boolean;
   };
+  /** Whether the manager reads the pools in each collection, as it does since 20.2. Blocked pools then freeze its metrics. */
+  readonly managerReadsPools: boolean;
   /** Grows with each election of the monitors. Only known from them. */
   readonly electionEpoch: number | undefined;
   /** Write operations that clients have completed in all pools. */

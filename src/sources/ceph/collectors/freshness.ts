@@ -66,6 +66,7 @@ export const freshness: CephCollector = {
     return {
       certificates,
       staleReasons: isCurrent ? [] : [...reasons],
+      managerReadsPools: readsPools(reading),
       quorum,
       conflicts: [...foundConflicts],
       managers: reading.managers.map(({ manager, state }) => ({ manager: addressOf(manager), state })),
@@ -73,6 +74,11 @@ export const freshness: CephCollector = {
     };
   },
 };
+
+function readsPools({ lastCluster }: Reading): boolean {
+  const version = lastCluster?.daemons.mgrs.find(({ active }) => active)?.version ?? '';
+  return Number.parseFloat(version) >= 20.2;
+}
 
 function emitStates(emit: Emit, metric: Metric<'state'>, states: readonly string[], current: ReadonlySet<string>) {
   for (const state of states) emit(metric, { state }, current.has(state) ? 1 : 0);

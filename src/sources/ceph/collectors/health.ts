@@ -72,7 +72,6 @@ export const health: CephCollector = {
         laggyPgs: reading.monitorData?.answers.status
           ? reading.monitorData.answers.status.byState.get('laggy')
           : countLaggyPgs(cluster),
-        isFromMonitors: monitorHealth !== undefined,
       },
     };
   },

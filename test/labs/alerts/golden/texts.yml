@@ -71,6 +71,7 @@ CertificateExpiresSoon:
   - value=6d 23h 10m 0s
 CertificateExpiring:
   - summary=Certificate client deploy (0a1b2c3d4e5f) expires in 29d 22h 20m 0s
+  - summary=Certificate own sources.ovn.tls (2c3d4e5f6a7b) expires in 13d 22h 20m 0s
   - summary=Certificate cluster acme (9f8e7d6c5b4a) expires in 13d 22h 20m 0s
 ConnectionsNearlyFull:
   - summary=abydos uses 95% of its connection tracking table
@@ -140,6 +141,8 @@ MemberLossNotSurvivable:
   - "description=If langara failed now, the other members could not replace it: memory would not be sufficient. rackwatch_member_loss_margin_bytes and _ratio show how much is missing. Free or add capacity, or accept the risk."
 MemberMemoryFull:
   - value=95.32%
+MemberOffline:
+  - verdict=The cluster is broken, with 1 instance down, mainly because of abydos.
 MemberVersionsDiffer:
   - value=2
 MeshBondLegLost:
