@@ -9,11 +9,13 @@ import { yieldIfNeeded } from './engine/event-loop.ts';
 import { type AnyInsight, type FactsView, factsView } from './engine/insight.ts';
 import type { Emit } from './engine/metric.ts';
 import type { AnySource, DiscoveredAddress } from './engine/source.ts';
+import type { DescribedTarget } from './engine/source-runtime.ts';
 import type { TargetView } from './engine/target.ts';
-import { allTargets, type DescribedTarget, type TargetFilter, TargetPool } from './engine/target-pool.ts';
+import { allTargets, type PoolOptions, type TargetFilter, TargetPool } from './engine/target-pool.ts';
 import { expose } from './engine/text/exposition.ts';
 import { SampleBuffer } from './engine/text/sample-buffer.ts';
 import type { InsightResult } from './insights/run-insight.ts';
+import { matchMembers } from './model/joins/match-members.ts';
 import type { FailureImpact } from './model/next-failure/next-failure.ts';
 import { createProcessRegistry } from './telemetry/process-metrics.ts';
 import { emitTarget, type ProcessErrors, type ReloadState, renderSelfMetrics } from './telemetry/self-metrics.ts';
@@ -284,7 +286,12 @@ export class App {
   #openPool(config: Config, previous?: TargetPool): TargetPool {
     // The level of the main logger changes only after a successful reload, so the new pool gets its own logger.
     const log = previous ? this.log.child({}, { level: config.log.level }) : this.log;
-    return new TargetPool(configuredSources(config, this.#options.sources), { log, clock: this.#clock }, previous);
+    const options: PoolOptions = {
+      log,
+      clock: this.#clock,
+      matchMembers: (views, earlier) => matchMembers(factsView(views), earlier),
+    };
+    return new TargetPool(configuredSources(config, this.#options.sources), options, previous);
   }
 
   /**

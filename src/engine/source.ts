@@ -116,9 +116,12 @@ export interface TargetSettings {
   readonly timeout: number;
   readonly stale_after: number;
   readonly collectors: Readonly<Record<string, boolean | undefined>>;
-  /** Maps host names as this source reports them to the names of the configured members. */
+  /** Maps host names as this source reports them to members. A new map replaces it when further hosts are matched. */
   readonly members: ReadonlyMap<string, string>;
 }
+
+/** For each source, the members of its hosts. */
+export type MemberNames = ReadonlyMap<string, ReadonlyMap<string, string>>;
 
 /** The common settings and the source's own configuration keys. */
 export type SourceSettings = Omit<TargetSettings, 'members'> & Record<string, unknown>;

@@ -1,15 +1,8 @@
 import type { Clock } from './clock.ts';
 import { describeError, SourceError } from './errors.ts';
-import type {
-  AnySource,
-  DiscoveredAddress,
-  Io,
-  OpenSource,
-  SourceSettings,
-  TargetDescription,
-  TargetSpec,
-} from './source.ts';
-import { Target, type TargetInput, type TargetView } from './target.ts';
+import type { AnySource, DiscoveredAddress, Io, MemberNames, SourceSettings } from './source.ts';
+import { type DescribedTarget, SourceRuntime } from './source-runtime.ts';
+import type { Target, TargetView } from './target.ts';
 
 /** A configured source before it is opened. */
 export interface ConfiguredSource {
@@ -29,11 +22,6 @@ export interface TargetFilter {
 
 export const allTargets: TargetFilter = { sources: [], targets: [] };
 
-export interface DescribedTarget extends TargetDescription {
-  readonly source: string;
-  readonly target: string;
-}
-
 export interface FreshRead {
   /** The results of all targets, also of the sources that were not read. */
   readonly views: readonly TargetView[];
@@ -41,80 +29,23 @@ export interface FreshRead {
   readonly failures: ReadonlyMap<string, string>;
 }
 
-/** An opened source with a Target for each of its current specs. */
-class SourceRuntime {
-  readonly source: AnySource;
-  readonly fingerprint: string | undefined;
-  readonly #settings: TargetInput['settings'];
-  readonly #io: Io;
-  readonly #openSource: OpenSource<unknown>;
-  #targets = new Map<TargetSpec<unknown>, Target>();
-  readonly #probeTargets = new WeakMap<TargetSpec<unknown>, Target>();
-
-  constructor(source: AnySource, settings: TargetInput['settings'], io: Io, fingerprint?: string) {
-    this.source = source;
-    this.fingerprint = fingerprint;
-    this.#settings = settings;
-    this.#io = { ...io, log: io.log.child({ source: source.name }) };
-    this.#openSource = source.open(settings, this.#io);
-  }
-
-  targets(): readonly Target[] {
-    const specs = this.#openSource.targets();
-    if (specs.length !== this.#targets.size || !specs.every((spec) => this.#targets.has(spec)))
-      this.#targets = new Map(specs.map((spec) => [spec, this.#targets.get(spec) ?? this.#createTarget(spec)]));
-    return [...this.#targets.values()];
-  }
-
-  probe(address: string, module: string): Target {
-    if (!this.#openSource.probe)
-      throw new SourceError('not_found', `source ${this.source.name} does not support probes`);
-    const spec = this.#openSource.probe(address, module);
-    const target = this.#probeTargets.get(spec) ?? this.#createTarget(spec);
-    this.#probeTargets.set(spec, target);
-    return target;
-  }
-
-  discover(): readonly DiscoveredAddress[] {
-    if (!this.#openSource.discover)
-      throw new SourceError('not_found', `source ${this.source.name} does not support service discovery`);
-    return this.#openSource.discover();
-  }
-
-  async describe(): Promise<readonly DescribedTarget[]> {
-    this.targets();
-    const descriptions = [...this.#targets].map(async ([{ client, name, scope }, target]) => {
-      const signal = AbortSignal.timeout(this.#settings.timeout);
-      const request = target.view().up ? this.source.describe?.({ client, scope, signal }) : undefined;
-      const description = await request?.catch(() => undefined);
-      return description ? [{ ...description, source: this.source.name, target: name }] : [];
-    });
-    return (await Promise.all(descriptions)).flat();
-  }
-
-  async expireCaches(): Promise<void> {
-    await this.#openSource.expireCaches?.();
-  }
-
-  close(): Promise<void> {
-    return this.#openSource.close();
-  }
-
-  #createTarget(spec: TargetSpec<unknown>): Target {
-    return new Target({ ...this.#io, source: this.source, spec, settings: this.#settings });
-  }
+export interface PoolOptions extends Io {
+  /** Matches hosts to members by the facts of several sources. It gets its earlier results. */
+  readonly matchMembers?: (views: readonly TargetView[], earlier: MemberNames) => MemberNames;
 }
 
 /** The opened sources and their current targets. */
 export class TargetPool {
   readonly #runtimes: SourceRuntime[] = [];
   readonly #clock: Clock;
+  readonly #matchMembers: PoolOptions['matchMembers'];
   readonly #pendingReads = new Set<Promise<unknown>>();
   #isClosed = false;
 
   /** @param previous the pool before a reload; its open sources are reused if their fingerprint is unchanged */
-  constructor(configured: readonly ConfiguredSource[], io: Io, previous?: TargetPool) {
+  constructor(configured: readonly ConfiguredSource[], { matchMembers, ...io }: PoolOptions, previous?: TargetPool) {
     this.#clock = io.clock;
+    this.#matchMembers = matchMembers;
     const oldRuntimes = previous ? previous.#runtimes : [];
     try {
       for (const { source, settings, members = new Map<string, string>(), fingerprint } of configured) {
@@ -206,11 +137,25 @@ export class TargetPool {
     await Promise.allSettled(unusedRuntimes.map((runtime) => runtime.close()));
   }
 
+  /** Reads a source once more if hosts of it were matched to members, so that its labels have their names. */
   async #readAll(
     deadline: number,
     filter: TargetFilter,
     read: (target: Target) => Promise<void>,
   ): Promise<readonly TargetView[]> {
+    await this.#readTargets(deadline, filter, read);
+    const earlier = new Map(this.#runtimes.map(({ matchedMembers, source }) => [source.name, matchedMembers]));
+    const matches = this.#isClosed ? undefined : this.#matchMembers?.(this.views(), earlier);
+    const sources = this.#runtimes
+      .filter((runtime) => runtime.addMatches(matches?.get(runtime.source.name)))
+      .map(({ source }) => source.name)
+      .filter((name) => filter.sources.length === 0 || filter.sources.includes(name));
+    if (sources.length > 0)
+      await this.#readTargets(deadline, { ...filter, sources }, (target) => target.read(deadline));
+    return this.views(filter);
+  }
+
+  async #readTargets(deadline: number, filter: TargetFilter, read: (target: Target) => Promise<void>): Promise<void> {
     const startedTargets = new Set<Target>();
     let pendingRead: Promise<void> | undefined;
     // A cycle can discover new targets. If many cycles end at the same time, look for new targets only once.
@@ -223,7 +168,6 @@ export class TargetPool {
       await Promise.all(newTargets.map((target) => read(target).then(scheduleRead)));
     };
     await readNewTargets();
-    return this.views(filter);
   }
 
   async #readAfresh(sources: readonly string[]): Promise<FreshRead> {

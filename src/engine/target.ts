@@ -72,6 +72,11 @@ export class Target {
     await this.#runningCycle;
   }
 
+  /** Makes the next read start a cycle, regardless of `min_age`. */
+  expire(): void {
+    this.#startedAt = Number.NEGATIVE_INFINITY;
+  }
+
   view(): TargetView {
     const { clock, settings, source } = this.#input;
     const view: TargetView = {

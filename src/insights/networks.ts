@@ -1,6 +1,7 @@
 import { defineInsight, type FactsView } from '../engine/insight.ts';
 import { gauge, info } from '../engine/metric.ts';
 import { isRunning } from '../model/cluster-view.ts';
+import { membersByName } from '../model/index-of-members.ts';
 import { knownInstancePorts, networkNames, portsByNetwork } from '../model/index-of-networks.ts';
 import { knownList } from '../model/known-list.ts';
 import type { InstanceFacts } from '../sources/lxd/facts.ts';
@@ -55,9 +56,10 @@ export const ports = defineInsight({
     for (const { instance, port } of knownInstancePorts(facts)) {
       const labels = labelsOf(port, instance, names.get(port.network)?.lxdNetwork);
       if (port.state !== undefined) emit(portUp, labels, port.state === 'up' ? 1 : 0);
-      if (instance && port.member !== undefined)
-        // The location `none` means a standalone server. It is the only member, whatever its name in Open vSwitch.
-        emit(portMismatch, labels, port.location === 'none' || port.member === instance.member ? 0 : 1);
+      if (!instance || port.member === undefined) continue;
+      // The location `none` means a standalone server. It is the only member, whatever its name in Open vSwitch.
+      if (port.location === 'none' || port.member === instance.member) emit(portMismatch, labels, 0);
+      else if (membersByName(facts).has(port.member)) emit(portMismatch, labels, 1);
     }
   },
 });

@@ -63,12 +63,17 @@ test('without a northbound database, ports and gateways show the networks', () =
 });
 
 test('a port is up or down, and on the member that LXD reports or not; unknown values have no sample', () => {
-  expect(derive(ports, { lxd, ovn })).toEqual([
+  expect(derive(ports, { lxd: { ...lxd, members: [{ name: 'abydos' }] }, ovn })).toEqual([
     'ovn_port_location_mismatch{project="infra",name="dns1",device="eth0",network="anycast",member="abydos"} 0',
     'ovn_port_location_mismatch{project="web",name="www1",device="eth0",network="shared",member="abydos"} 1',
     'ovn_port_up{project="infra",name="dns1",device="eth0",network="anycast",member="abydos"} 1',
     'ovn_port_up{project="web",name="www1",device="eth0",network="shared",member="abydos"} 0',
   ]);
+});
+
+test('a port on a chassis that matches no member is not misplaced', () => {
+  const lines = derive(ports, { lxd: { ...lxd, members: [{ name: 'langara' }] }, ovn });
+  expect(lines.filter((line) => /^ovn_port_location_mismatch.* 1$/.test(line))).toEqual([]);
 });
 
 test('a port of a standalone server is never misplaced', () => {

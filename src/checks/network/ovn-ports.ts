@@ -1,5 +1,6 @@
 import { isRunning } from '../../model/cluster-view.ts';
 import { instanceName, instancesByUuid } from '../../model/index-of-instances.ts';
+import { membersByName } from '../../model/index-of-members.ts';
 import { networkNames, networkProjectLookup } from '../../model/index-of-networks.ts';
 import { currentList } from '../../model/known-list.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
@@ -19,10 +20,14 @@ const ovnPortMisplaced = defineFault({
   check: {
     part: 'network',
     find: forEachTarget(ovnFacts, ({ ports = [] }, input) =>
-      describePorts(ports.filter(isMisplaced), input, {
-        status: 'bound to another member than its instance',
-        pluralText: 'ports are bound to another member than their instance',
-      }),
+      describePorts(
+        ports.filter((port) => isMisplaced(port, membersByName(input.facts))),
+        input,
+        {
+          status: 'bound to another member than its instance',
+          pluralText: 'ports are bound to another member than their instance',
+        },
+      ),
     ),
   },
   alert: {

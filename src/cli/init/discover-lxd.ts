@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { codeOf } from '../../engine/errors.ts';
 import type { LayerUsers } from '../../model/layers.ts';
-import type { Instance, ServerName, StoragePool } from '../../protocols/lxd/api.ts';
+import type { Instance, Resources, ServerName, StoragePool } from '../../protocols/lxd/api.ts';
 import type { LxdCluster, Topology } from '../../protocols/lxd/cluster.ts';
 import { listInstances } from '../../protocols/lxd/instance-list.ts';
 import { hasBgpPeers, type Network, type NetworkState, type ProjectNetwork } from '../../protocols/lxd/network-api.ts';
@@ -188,9 +188,7 @@ async function readBoardUuids(
 ): Promise<ReadonlyMap<string, string>> {
   const readUuid = async (member: string) => {
     const query = clustered ? { target: member } : {};
-    const resources = await cluster
-      .get<{ readonly system?: { readonly uuid?: string } }>('/1.0/resources', signal, query)
-      .catch(() => undefined);
+    const resources = await cluster.get<Resources>('/1.0/resources', signal, query).catch(() => undefined);
     return [resources?.system?.uuid?.toLowerCase() ?? '', member] as const;
   };
   const boards = await Promise.all(members.map(({ server_name: name }) => readUuid(name)));

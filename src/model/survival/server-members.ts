@@ -1,3 +1,4 @@
+import { isIPv6 } from 'node:net';
 import type { FactsView } from '../../engine/insight.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
@@ -30,14 +31,24 @@ const membersByAddress = oncePerView((facts): ReadonlyMap<string, string | undef
   return members;
 });
 
-function knownAddresses(facts: FactsView): readonly { readonly address: string; readonly member: string }[] {
+interface MemberAddress {
+  readonly address: string;
+  readonly member: string;
+}
+
+/** The addresses of the members according to LXD: those of the API and of the configured links. */
+export const listMemberAddresses = oncePerView((facts): readonly MemberAddress[] => [
+  ...[...membersByName(facts).values()]
+    .map((member) => ({ address: apiHostOf(member), member: member.name }))
+    .filter(({ address }) => address !== ''),
+  ...(knownList(facts, lxdFacts, 'links') ?? []).flatMap(({ addresses = [], member }) =>
+    addresses.map((address) => ({ address: address.replace(/\/.*/, ''), member })),
+  ),
+]);
+
+function knownAddresses(facts: FactsView): readonly MemberAddress[] {
   return [
-    ...[...membersByName(facts).values()]
-      .map((member) => ({ address: apiHostOf(member), member: member.name }))
-      .filter(({ address }) => address !== ''),
-    ...(knownList(facts, lxdFacts, 'links') ?? []).flatMap(({ addresses = [], member }) =>
-      addresses.map((address) => ({ address: address.replace(/\/.*/, ''), member })),
-    ),
+    ...listMemberAddresses(facts),
     ...(knownList(facts, ovnFacts, 'chassis') ?? []).flatMap(({ encapAddresses, hostname, member }) =>
       [...encapAddresses, ...(hostname ? [hostname] : [])].map((address) => ({ address, member })),
     ),
@@ -45,4 +56,5 @@ function knownAddresses(facts: FactsView): readonly { readonly address: string; 
 }
 
 /** Removes the port from `10.0.0.11:6641` and `[2001:db8::11]:6641`. */
-export const hostOf = (server: string): string => server.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1');
+export const hostOf = (server: string): string =>
+  isIPv6(server) ? server : server.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1');

@@ -51,6 +51,7 @@ export interface MemberState {
 }
 
 export interface Resources {
+  readonly system?: { readonly uuid?: string } | null;
   readonly cpu: { readonly total: number };
   readonly memory: { readonly total: number; readonly used: number };
   readonly load?: { readonly Average1Min: number; readonly Average5Min: number; readonly Average10Min: number } | null;

@@ -159,7 +159,8 @@ export class LxdServer implements LxdApi {
         `${path}: ${this.endpoint} returned ${text.length} characters that are not JSON: is it ${this.#title}?`,
       );
     }
-    if (typeof envelope?.type === 'string' && 'metadata' in envelope) return envelope as Envelope;
+    if (typeof envelope?.type === 'string' && ('metadata' in envelope || 'error_code' in envelope))
+      return envelope as Envelope;
     throw new SourceError(
       'protocol',
       `${path}: ${this.endpoint} returned JSON, but not in the format of ${this.#title}`,

@@ -65,6 +65,8 @@ export interface LxdFacts extends LimitFacts, HostNetworkFacts {
   readonly networkPeers: readonly NetworkPeerFacts[];
   /** Only on member targets. */
   readonly host: HostFacts;
+  /** Only on member targets. In lower case. */
+  readonly boardUuid: string;
   /** Only on member targets. LXD 5.0 does not report it. */
   readonly boot: BootFacts;
 }

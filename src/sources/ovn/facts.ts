@@ -240,9 +240,13 @@ export const ovnFacts = defineFacts<OvnFacts>('ovn');
 
 /**
  * Whether a port is bound to a different member than its instance. A standalone LXD reports the location `none`.
+ * A chassis whose name is not among `members` may belong to any of them.
  */
-export const isMisplaced = ({ location, member }: Pick<PortFacts, 'location' | 'member'>): boolean =>
-  location !== undefined && location !== 'none' && member !== undefined && location !== member;
+export const isMisplaced = (
+  { location, member }: Pick<PortFacts, 'location' | 'member'>,
+  members: { has(name: string): boolean },
+): boolean =>
+  location !== undefined && location !== 'none' && member !== undefined && location !== member && members.has(member);
 
 /** The network whose external router port or gateway has this name. Undefined unless LXD or Incus has created it. */
 export const networkOfExternalPort = (port: string): string | undefined =>

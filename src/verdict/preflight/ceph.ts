@@ -16,9 +16,15 @@ type Ceph = Partial<CephFacts>;
 export const currentCeph = ({ facts }: Cluster): Ceph | undefined =>
   facts.of(cephFacts).find((target) => target.up && isFresh(target.facts))?.facts;
 
-/** `member` is Ceph's host name, unless `ceph_host` maps it. It can also be the name of an instance. */
-const locateDaemon = ({ locate }: Cluster, daemon: { member: string; address?: string | undefined }): Host =>
-  locate({ name: daemon.member, address: daemon.address });
+/** `member` is Ceph's host name, unless it was matched to a member. The host can also be an instance on that member. */
+function locateDaemon(
+  { locate }: Cluster,
+  daemon: { member: string; host?: string | undefined; address?: string | undefined },
+): Host {
+  const { address, member, host = member } = daemon;
+  const byHost = locate({ name: host, address });
+  return byHost.instance?.member === member ? byHost : locate({ name: member, address });
+}
 
 export interface OsdUnit extends Unit {
   readonly osd: CephOsdFacts;

@@ -10,11 +10,13 @@ import type { Rows } from './replicas.ts';
 
 type Members = ReadonlyMap<string, string>;
 
+const noMembers: Members = new Map();
+
 /**
  * Runs a collector, and checks that it succeeds without duplicate series.
  * @param members members of LXD by chassis or host name
  */
-export async function collect(name: string, client: OvnClient, members: Members = new Map(), clock = systemClock) {
+export async function collect(name: string, client: OvnClient, members = noMembers, clock = systemClock) {
   const { facts, lines, outcome } = await collectPartly(name, client, members, clock);
   const { collector, failure, duplicates } = outcome ?? {};
   expect({ collector, failure, duplicates }).toEqual({ collector: name, failure: undefined, duplicates: 0 });
@@ -22,12 +24,7 @@ export async function collect(name: string, client: OvnClient, members: Members 
 }
 
 /** Runs a collector that may fail or lack some data, and also returns its outcome. */
-export async function collectPartly(
-  name: string,
-  client: OvnClient,
-  members: Members = new Map(),
-  clock = systemClock,
-) {
+export async function collectPartly(name: string, client: OvnClient, members = noMembers, clock = systemClock) {
   const snapshot = await runCycle({
     source: { name: 'ovn', collectors: ovn.collectors.filter((collector) => collector.name === name) },
     spec: { name: 'ovn', client },

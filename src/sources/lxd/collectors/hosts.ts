@@ -61,6 +61,7 @@ export const hosts: MemberCollector = {
       ...(isComplete(host)
         ? { host: { ...host, ...knownFacts({ memoryUsedBytes }), ...loadPerCpu(loads[0], host.cpus) } }
         : {}),
+      ...knownFacts({ boardUuid: boardUuidOf(resources) }),
       ...(state?.uptime === undefined ? {} : { boot: { member, at: clock.now() / 1000 - state.uptime } }),
     };
   },
@@ -72,6 +73,9 @@ const readHost = (member: string, state: SystemState | undefined, resources: Res
   // The total in `/1.0/resources` includes memory that the kernel reserves at boot.
   memoryTotalBytes: state?.total_ram ?? resources?.memory.total,
 });
+
+const boardUuidOf = (resources: Resources | undefined) =>
+  String(resources?.system?.uuid ?? '').toLowerCase() || undefined;
 
 const isComplete = (host: ReturnType<typeof readHost>): host is HostFacts =>
   Object.values(host).every((value) => value !== undefined);

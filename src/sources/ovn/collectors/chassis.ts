@@ -89,7 +89,9 @@ export function findStaleChassis(southbound: Southbound, members: ReadonlyMap<st
   const tables = (['Chassis', 'Chassis_Private', 'SB_Global', 'Port_Binding'] as const).map((name) =>
     southbound.table(name),
   );
-  return readCached(southbound, tables, () => selectStale(readRows(southbound, members), southbound));
+  return readCached(southbound, [...tables, { revision: members }], () =>
+    selectStale(readRows(southbound, members), southbound),
+  );
 }
 
 /**

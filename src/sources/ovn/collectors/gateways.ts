@@ -48,7 +48,7 @@ export const gateways: OvnCollector = {
     const tables = (['Port_Binding', 'HA_Chassis_Group', 'HA_Chassis', 'Chassis'] as const).map((name) =>
       southbound.table(name),
     );
-    const facts = readCached(client, tables, () => ({
+    const facts = readCached(client, [...tables, { revision: members }], () => ({
       gateways: readGateways(southbound, members),
       routers: readRouters(southbound),
     }));

@@ -65,7 +65,7 @@ function readWork(client: OvnClient, { members, northbound, southbound }: Databa
       southbound.table(name),
     ),
   ];
-  return readCached(client, tables, () => ({
+  return readCached(client, [...tables, { revision: members }], () => ({
     changes: listWaitingChanges(northbound, southbound),
     requests: listPortRequests(northbound, southbound, members),
   }));

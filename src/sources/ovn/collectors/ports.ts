@@ -28,7 +28,7 @@ export const ports: OvnCollector = {
     if (!southbound) return undefined;
     const switchPorts = northbound?.table('Logical_Switch_Port');
     const tables = [southbound.table('Port_Binding'), southbound.table('Chassis'), switchPorts ?? { revision: 0 }];
-    const { countsByNetwork, portFacts } = readCached(client, tables, () => {
+    const { countsByNetwork, portFacts } = readCached(client, [...tables, { revision: config.members }], () => {
       const disabledPorts = [...(switchPorts?.rows.values() ?? [])].filter(({ enabled }) => enabled === false);
       const disabledNames = new Set(disabledPorts.map(({ name }) => name));
       return readPorts(southbound, disabledNames, withFqdnMembers(southbound, config.members));
@@ -60,7 +60,13 @@ function readPorts(southbound: Southbound, disabled: ReadonlySet<string>, member
     const counts = countsByNetwork.get(facts.network) ?? { up: 0, down: 0, disabled: 0, misplaced: 0 };
     countsByNetwork.set(facts.network, counts);
     if (facts.state) counts[facts.state]++;
-    if (isMisplaced(facts)) counts.misplaced++;
+  }
+  // This source has no list of members. It only knows that a port is misplaced if its own member has a chassis.
+  const withChassis = new Set([...southbound.table('Chassis').rows.values()].map((row) => memberOf(members, row)));
+  const isKnownMisplaced = (port: PortFacts) => withChassis.has(port.location ?? '') && isMisplaced(port, withChassis);
+  for (const { network } of portFacts.filter(isKnownMisplaced)) {
+    const counts = countsByNetwork.get(network);
+    if (counts) counts.misplaced++;
   }
   return { portFacts, countsByNetwork };
 }
