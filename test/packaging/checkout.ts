@@ -16,11 +16,12 @@ export const listFiles = (folder: string, ...args: readonly string[]): readonly 
 export function secretPaths(): readonly string[] {
   const alertmanager = [...read('alerts/alertmanager.yml').matchAll(/_file: \/etc\/alertmanager\/(\S+)/g)];
   const example = [...read('rackwatch.example.yaml').matchAll(/_file: \/etc\/rackwatch\/(\S+)/g)];
-  const commands = [...read('docs/first-cluster.md').matchAll(/(?:-keyout|-out|--config) (\S+)/g)];
+  const ofInit = [...read('docs/deployment.md').matchAll(/^\| `(rackwatch\.yaml|lxd\.crt)`(?:, `(\S+)`)? \|/gm)];
   const paths = [
     ...alertmanager.flatMap(([, name = '']) => [`alerts/${name}`, `alerts/secrets/${name}`]),
     ...example.flatMap(([, name = '']) => [name, `rackwatch/${name}`, `rackwatch/secrets/${name}`]),
-    ...commands.map(([, name = '']) => name),
+    ...ofInit.flatMap(([, ...names]) => names.filter(Boolean)),
+    'state/state.json',
     'rackwatch/rackwatch.yaml',
     '.env',
   ];

@@ -12,6 +12,7 @@ const menu: readonly (readonly [title: string, file: string])[] = [
   ['rackwatch', 'README.md'],
   ['First cluster', 'docs/first-cluster.md'],
   ['Pages', 'docs/pages.md'],
+  ['Notifications', 'docs/notifications.md'],
   ['Sources', 'docs/sources.md'],
   ['Rolling reboot', 'docs/rolling-reboot.md'],
   ['Deployment', 'docs/deployment.md'],

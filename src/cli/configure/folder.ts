@@ -11,6 +11,7 @@ import { describeSite } from './site.ts';
 import { type Outcomes, writeFiles } from './written-files.ts';
 
 const CHECKSUM_FILE = '.checksums.json';
+const SET_GROUP_ID = 0o2000;
 
 /** Where the containers mount `alerts/`, and where the manual copies it to. */
 export const ALERTMANAGER_FOLDER = '/etc/alertmanager';
@@ -44,8 +45,11 @@ export function configureFolder(configFile: string, config: Config): Outcomes {
   return writeFiles(files, { folder, checksumFile: CHECKSUM_FILE, group });
 }
 
-/** The group of the folder, so that the result is the same with and without sudo, unless this user is not in it. */
+/** The group of the folder, so that the result is the same with and without sudo, unless this user cannot assign it. */
 function chooseGroup(folder: string): number {
-  const { gid } = statSync(folder);
-  return process.getuid?.() === 0 || process.getgroups?.().includes(gid) ? gid : (process.getegid?.() ?? gid);
+  const { gid, mode } = statSync(folder);
+  const isInherited = (mode & SET_GROUP_ID) !== 0;
+  return isInherited || process.getuid?.() === 0 || process.getgroups?.().includes(gid)
+    ? gid
+    : (process.getegid?.() ?? gid);
 }

@@ -93,7 +93,9 @@ function createFolder(folder: string): void {
   if (existsSync(folder)) return;
   createFolder(dirname(folder));
   mkdirSync(folder);
-  chmodSync(folder, statSync(folder).mode | 0o755);
+  const { mode } = statSync(folder);
+  // A needless chmod would drop the setgid bit if this user is not in the group.
+  if ((mode & 0o755) !== 0o755) chmodSync(folder, mode | 0o755);
 }
 
 export function describeOutcomes(outcomes: Outcomes, folder: string): readonly string[] {

@@ -215,6 +215,24 @@ test('the reference cluster has its API on a routed mesh, and its uplink on a VL
   ]);
 });
 
+test.each<readonly [string, Platform, RegExp]>([
+  ['microcloud.md', { config: { 'user.microcloud': '2.1' } }, /^(ssh|sudo) .*/gm],
+  [
+    'incusos.md',
+    { server: 'incus', instances: [{ name: 'ceph-central01', location: 'm1', address: 'fd00::1/64' }] },
+    /^incus (exec|config device) .*/gm,
+  ],
+])('docs/%s has the commands that init prints', async (page, platform, pattern) => {
+  const layers = { pools: [{ name: 'remote', driver: 'ceph' }], networks: [{ name: 'default', type: 'ovn' }] };
+  const { folder, output } = await initOn({ ...platform, ...layers }, { databases: databasesOn(apiHosts) });
+  const commands = readFileSync(new URL(`../../../docs/${page}`, import.meta.url), 'utf8').match(pattern) ?? [];
+  expect(commands.length).toBeGreaterThan(1);
+  for (const command of commands)
+    expect(output.replaceAll(`${folder}/`, '').replaceAll("'", '')).toContain(
+      command.replace(/MEMBER|ADDRESS/, '192.0.2.11'),
+    );
+});
+
 test('names from the server stay text', async () => {
   const name = 'a\nlisten: 0.0.0.0:1\u001b[2J';
   const { config, output } = await initOn({ pools: [{ name, driver: 'ceph' }] });

@@ -47,7 +47,7 @@ export async function bootMonitoringHost({ address, bridge, namespace }: Network
     home: hostPath(HOME),
     hostPath,
     asRoot,
-    run: (commands: string, cwd = HOME) => run('nsenter', asUser(commands, cwd)),
+    run: (commands: string, cwd = HOME) => run('nsenter', asUser(commands, cwd), { timeoutMs: 600_000 }),
     /** Runs commands until the host stops. */
     start: (commands: string, cwd = HOME) => void spawn('nsenter', asUser(commands, cwd), { stdio: 'ignore' }),
     /** Runs commands in a terminal, and returns all that it has shown. */

@@ -75,7 +75,7 @@ export async function walkThrough({ network, onCluster, ownAddress, start, stopC
   await until(async () => /InstanceDown instance\.default\.canary\n.*exit 1\n$/s.test(await status()), {
     what: 'status',
   });
-  expect(await host.run(block('sh', /^rackwatch rehearse InstanceDown$/m), cwd)).toContain('email accepted');
+  expect(await host.run(block('sh', /^rackwatch rehearse MemberOffline$/m), cwd)).toContain('email accepted');
   expect(await host.run('rackwatch upgrade-check', cwd)).not.toContain('InstanceDown');
 
   const mail = await until(() => inbox.mails.find(({ text }) => text.includes('canary')), {

@@ -12,6 +12,7 @@ export interface ComposedService {
   readonly image?: string;
   readonly command: readonly string[] | null;
   readonly user: string;
+  readonly group_add?: readonly string[];
   readonly environment?: Readonly<Record<string, string>>;
   readonly healthcheck?: { readonly test: readonly string[] };
   readonly volumes?: readonly {
@@ -26,9 +27,13 @@ const root = fileURLToPath(new URL('../../../..', import.meta.url));
 const labFile = (name: string): string =>
   fileURLToPath(new URL(`../../../support/labs/bundle/${name}`, import.meta.url));
 
-/** Validates and resolves a profile with Docker Compose. */
-export async function compose(profile: string, env: Readonly<Record<string, string>> = {}) {
-  const args = ['-f', join(root, 'docker-compose.yml'), '--profile', profile, 'config', '--format', 'json'];
+/** Validates and resolves a profile of the shipped file with Docker Compose. */
+export const compose = (profile: string, env: Readonly<Record<string, string>> = {}) =>
+  resolveServices(['-f', join(root, 'docker-compose.yml'), '--profile', profile], env);
+
+/** @param options select the file and its services */
+export async function resolveServices(options: readonly string[], env: Readonly<Record<string, string>> = {}) {
+  const args = [...options, 'config', '--format', 'json'];
   const text = await run(join(newestPrograms, 'docker-compose'), args, { env });
   return (JSON.parse(text) as { services: Readonly<Record<string, ComposedService>> }).services;
 }
@@ -41,6 +46,7 @@ const inDockerfile = (pattern: RegExp): readonly string[] =>
 const entrypoints: Readonly<Record<string, readonly string[]>> = {
   'prom/prometheus': ['prometheus'],
   'prom/alertmanager': ['prometheus-alertmanager'],
+  node: [],
   rackwatch: inDockerfile(/^ENTRYPOINT (.+)$/m),
 };
 
@@ -117,9 +123,17 @@ export async function startHost(): Promise<Host> {
 }
 
 /** Runs a command with the user, permissions and environment of the container. */
-function asUser({ environment = {}, user }: ComposedService, command: readonly string[]): readonly string[] {
+function asUser(
+  { environment = {}, group_add: groups, user }: ComposedService,
+  command: readonly string[],
+): readonly string[] {
   const [uid = '', gid = ''] = user.split(':');
-  const restrictions = ['--clear-groups', '--inh-caps=-all', '--bounding-set=-all', '--no-new-privs'];
+  const restrictions = [
+    groups ? `--groups=${groups.join()}` : '--clear-groups',
+    '--inh-caps=-all',
+    '--bounding-set=-all',
+    '--no-new-privs',
+  ];
   const env = Object.entries(environment).map(([name, value]) => `${name}=${value}`);
   const commandWithEnvironment = ['env', '-i', 'PATH=/opt/newest/bin:/opt/node:/usr/bin', ...env, ...command];
   return ['setpriv', `--reuid=${uid}`, `--regid=${gid}`, ...restrictions, ...commandWithEnvironment];
