@@ -13,12 +13,18 @@ import { type Destination, type GeneratedFile, readChecksums, writeFiles } from 
 export const installCommand = 'sudo apt install --yes prometheus prometheus-alertmanager';
 export const restartCommand = 'sudo systemctl restart prometheus prometheus-alertmanager';
 
+const OLDEST_MINOR_VERSION = 25;
+
 const packages = { prometheus: 'prometheus', alertmanager: 'prometheus-alertmanager' } as const;
 
 /** Writes the configuration of Debian's Prometheus and Alertmanager to /etc. @param root `/`, except in tests */
 export function configureDebian(config: Config, root = '/') {
   const records = Object.values(packages).map((name) => readPackage(root, name));
   const minorVersion = Number(/^Version: (?:\d+:)?0\.(\d+)/m.exec(records[1] ?? '')?.[1] ?? Number.POSITIVE_INFINITY);
+  if (minorVersion < OLDEST_MINOR_VERSION)
+    throw new Error(
+      `Alertmanager 0.${minorVersion} is older than 0.${OLDEST_MINOR_VERSION}: use Docker or a newer system`,
+    );
   const folder = join(root, 'etc');
   const destination: Destination = {
     folder,

@@ -6,7 +6,7 @@ import { normalizeFingerprint } from '../../protocols/tls/fingerprint.ts';
 /** What the client certificate may do on the server. */
 export interface Rights {
   readonly fingerprint: string;
-  readonly scope: 'full' | 'projects' | 'read-only' | 'permissions' | 'unknown';
+  readonly scope: 'full' | 'projects' | 'read-only' | 'permissions' | 'scriptlet' | 'unknown';
   /** The projects, or the permissions. */
   readonly names: readonly string[];
   /** How the server can limit an identity to reading. */
@@ -41,7 +41,9 @@ export async function readRights(cluster: LxdCluster, signal: AbortSignal): Prom
   }
   const trusted = await read<TrustedCertificate>(`/1.0/certificates/${fingerprint}`);
   if (trusted?.restricted === undefined) return { ...common, scope: 'unknown', names: [] };
-  return { ...common, scope: trusted.restricted ? 'projects' : 'full', names: trusted.projects ?? [] };
+  if (trusted.restricted) return { ...common, scope: 'projects', names: trusted.projects ?? [] };
+  const { info } = await cluster.topology(signal);
+  return { ...common, scope: info.config?.['authorization.scriptlet'] ? 'scriptlet' : 'full', names: [] };
 }
 
 /** @param initCommand the command that takes a new token */
@@ -55,10 +57,11 @@ export function describeRights(rights: Rights | undefined, server: ServerName, i
     projects: `can change everything in its projects (${list}). rackwatch does not see other projects, warnings or links`,
     'read-only': `can only read (${list})`,
     permissions: `can change things, although rackwatch only reads (${list})`,
+    scriptlet: 'has the rights that the authorization scriptlet of the server grants',
     unknown: 'is trusted, but may not read its own rights',
   };
   const sentence = `Rights: the certificate ${id} ${abilities[scope]}.`;
-  if (scope === 'read-only' || scope === 'unknown') return [sentence];
+  if (['read-only', 'scriptlet', 'unknown'].includes(scope)) return [sentence];
   if (readOnlyBy === 'group')
     return [
       `${sentence} To replace it with one that can only read:`,

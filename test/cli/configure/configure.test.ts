@@ -170,7 +170,8 @@ describe('the packages of Debian', () => {
     expect(listFiles(root)).toEqual(before);
   });
 
-  test('names the command that installs them', () => {
+  test('must be installed, and new enough', () => {
+    expect(() => configureDebian(config(), createDebianRoot('0.23.0-4'))).toThrow('0.23 is older than 0.25');
     expect(() => configureDebian(config(), '/nowhere')).toThrow('not installed: sudo apt install');
   });
 });

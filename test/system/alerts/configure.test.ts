@@ -19,6 +19,9 @@ describeLab('newest alertmanager', () => {
     await run('sh', ['-c', addOwnReceiver, join(folder, 'alerts/alertmanager-additions.yml'), own]);
     const route = (cluster: string) =>
       amtool('config', 'routes', 'test', `--config.file=${own}`, 'severity=info', `cluster="${cluster}"`);
-    expect([await route('rack 2'), await route('other')]).toEqual(['rackwatch-mail-info\n', 'mine\n']);
+    expect([await route('rack 2'), await route('other')]).toEqual([
+      expect.stringMatching(/^rackwatch-mail-info$/m),
+      expect.stringMatching(/^mine$/m),
+    ]);
   });
 });

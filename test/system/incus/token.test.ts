@@ -9,5 +9,5 @@ for (const release of ['6', '75'] as const)
     beforeAll(lab.start, 400_000);
     afterAll(lab.stop);
 
-    testTokens('incus', (...args) => lab.incus('m2', ...args));
+    testTokens('incus', (...args) => lab.incus('m2', ...args), release === '75');
   });

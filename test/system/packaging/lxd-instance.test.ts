@@ -26,7 +26,7 @@ const ADDRESS = '10.199.0.30';
 const recipe = block('sh', /lxc launch/);
 const [identity = ''] = /^openssl [\s\S]+? -out \S+$/m.exec(block('sh', /openssl req/)) ?? [];
 
-/** The configuration of "Five minutes" for this cluster, with the changes of the recipe. */
+/** The configuration of the manual for this cluster, with the changes of the recipe. */
 const configuration = adapt(block('yaml', /^listen:[\s\S]*lxd:[\s\S]*links:/), {
   '127.0.0.1:9947': fromDocs(/such as `(0\.0\.0\.0:\d+)`/),
   'https://10.0.0.11:8443, https://10.0.0.12:8443': `${endpoint('m1')}, ${endpoint('m2')}`,

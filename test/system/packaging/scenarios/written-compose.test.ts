@@ -10,12 +10,12 @@ describeLab(['newest compose', 'newest alertmanager', 'bundle'], () => {
     const host = await startHost();
     onTestFinished(host.stop);
     const [file, state] = [join(host.folder, 'rackwatch.yaml'), join(host.folder, 'state')];
-    const cluster = JSON.parse(readFileSync(file, 'utf8').replaceAll('/etc/rackwatch/', ''));
+    const { bmc } = JSON.parse(readFileSync(file, 'utf8').replaceAll('/etc/rackwatch/', '')).sources;
     const settings = {
       notify: [{ heartbeat: { url_file: 'ping' } }],
       expectations: { state_file: 'state/state.json' },
     };
-    writeFileSync(file, JSON.stringify({ ...cluster, ...settings }));
+    writeFileSync(file, JSON.stringify({ sources: { bmc }, ...settings }));
     writeFileSync(join(host.folder, 'ping'), 'http://127.0.0.1:8080/ping\n', { mode: 0o600 });
     mkdirSync(state);
     expect(await runCommand('configure', '--config', file)).toMatchObject({ code: 0, stderr: '' });
