@@ -25,7 +25,8 @@ export async function demo(options: CliOptions): Promise<number> {
   try {
     const configYaml = stringify({
       read_interval: '5s',
-      log: { level: 'warn' },
+      // Scenarios would fill the terminal with warnings about failed reads, which the pages show.
+      log: { level: 'error' },
       sources: rack.sources,
       insights: rack.insights,
     });
@@ -35,7 +36,7 @@ export async function demo(options: CliOptions): Promise<number> {
     const { history, usage } = app.assessment.records;
     const past = simulatePast(rack.state);
     usage.restore(past.valuesOf);
-    history.restore(past.history);
+    history.restore(past.history());
     app.update();
     const server = await listenOn(app, listen === undefined ? config.listen : parseListen(listen), config);
     const membersText = members.length > 3 ? `${members.length} members` : 'abydos, langara and orilla';

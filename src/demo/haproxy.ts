@@ -3,7 +3,8 @@ import { type DemoInstance, instances } from './rack.ts';
 import type { RackState } from './state.ts';
 import type { SimulatedSystem } from './system.ts';
 
-/** Request rate of each frontend. */
+/** Request rate of each frontend. */ import { busySecondsToday } from './wave.ts';
+
 const REQUESTS_PER_SECOND = 25;
 const DAY_SECONDS = 86_400;
 /** For each backend, a pattern that matches the names of the instances that serve it. */
@@ -16,7 +17,8 @@ export async function startHaproxy(state: RackState): Promise<SimulatedSystem> {
     instanceNames: /^haproxy\d$/,
     answer: ({ name }, command) => {
       if (state.faults.deadBalancers.has(name)) return undefined;
-      if (command.startsWith('show info;show stat;')) return `${describeProcess(state)}\n${describeProxies(state)}\n`;
+      if (command.startsWith('show info;show stat;'))
+        return `${describeProcess(state)}\n${describeProxies(state, name)}\n`;
       const failedReloads = state.faults.failedReloads.get(name) ?? 0;
       return `#<PID> <type> <reloads> <uptime> <version>\n7 master 3 [failed: ${failedReloads}] 0d01h00m00s 2.6.12\n`;
     },
@@ -27,7 +29,6 @@ export async function startHaproxy(state: RackState): Promise<SimulatedSystem> {
 }
 
 const uptimeSecondsAt = (ms: number): number => (ms / 1000) % DAY_SECONDS;
-const requestsAt = (ms: number): number => Math.floor(uptimeSecondsAt(ms) * REQUESTS_PER_SECOND);
 
 function describeProcess({ clock }: RackState): string {
   const startedAt = Math.floor(clock.now() / 1000 - uptimeSecondsAt(clock.now()));
@@ -42,13 +43,16 @@ const columns = [
   ...['type', 'hrsp_2xx', 'hrsp_4xx', 'hrsp_5xx', 'req_tot', 'qtime', 'rtime', 'addr'],
 ];
 
-function describeProxies(state: RackState): string {
-  const lines = Object.entries(serverPatterns).flatMap(([proxy, pattern]) => proxyLines(state, proxy, pattern));
+function describeProxies(state: RackState, balancer: string): string {
+  const lines = Object.entries(serverPatterns).flatMap(([proxy, pattern]) =>
+    proxyLines(state, balancer, proxy, pattern),
+  );
   const rows = lines.map((line) => `${columns.map((column) => line[column] ?? '').join()},\n`);
   return `# ${columns.join()},\n${rows.join('')}`;
 }
 
-function proxyLines(state: RackState, proxy: string, serverPattern: RegExp): readonly Line[] {
+function proxyLines(state: RackState, balancer: string, proxy: string, serverPattern: RegExp): readonly Line[] {
+  const requestsAt = (ms: number) => Math.floor(busySecondsToday(`${balancer}/${proxy}`, ms) * REQUESTS_PER_SECOND);
   const servers = instances.filter(({ name, project }) => project === 'web' && serverPattern.test(name));
   const isUp = (server: DemoInstance) => state.isRunning(server) && !state.faults.deadWebServers.has(server.name);
   const serversUp = servers.filter(isUp).length;

@@ -2,9 +2,9 @@ import { formatStatistics, startControlSockets } from './control-sockets.ts';
 import { zoneSerial, zones } from './dns/zones.ts';
 import type { RackState } from './state.ts';
 import type { SimulatedSystem } from './system.ts';
+import { busySecondsToday } from './wave.ts';
 
 const QUERIES_PER_SECOND = 40;
-const DAY_SECONDS = 86_400;
 
 /** Simulates NSD in the instances dns1 to dns3. Their counters restart at midnight. */
 export const startNsd = (state: RackState): Promise<SimulatedSystem> =>
@@ -12,7 +12,7 @@ export const startNsd = (state: RackState): Promise<SimulatedSystem> =>
     instanceNames: /^dns\d$/,
     answer: ({ key }, command) => {
       if (state.faults.deadDnsServers.has(key)) return undefined;
-      if (command === 'NSDCT1 stats_noreset') return describeQueries((state.clock.now() / 1000) % DAY_SECONDS);
+      if (command === 'NSDCT1 stats_noreset') return describeQueries(busySecondsToday(`${key}/nsd`, state.clock.now()));
       if (command === 'NSDCT1 zonestatus') return describeZones(state, key);
       return `error unknown command '${command}'\n`;
     },
@@ -26,8 +26,8 @@ function describeZones(state: RackState, server: string): string {
   return zones.map((zone) => `zone:\t${zone}\n${details}`).join('');
 }
 
-function describeQueries(uptimeSeconds: number): string {
-  const queries = Math.floor(uptimeSeconds * QUERIES_PER_SECOND);
+function describeQueries(loadSeconds: number): string {
+  const queries = Math.floor(loadSeconds * QUERIES_PER_SECOND);
   return formatStatistics({
     'server0.queries': queries,
     'num.queries': queries,

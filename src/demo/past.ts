@@ -122,5 +122,5 @@ export function simulatePast(state: RackState) {
       if (gap?.[1] === id && measure.startsWith(gap[0])) values.fill(Number.NaN, -minutesAgo, minutes - minutesAgo);
     return values;
   };
-  return { valuesOf, history: simulateHistory(state, faults) };
+  return { valuesOf, history: () => simulateHistory(state, faults) };
 }

@@ -1,6 +1,7 @@
 import { formatStatistics, startControlSockets } from './control-sockets.ts';
 import type { RackState } from './state.ts';
 import type { SimulatedSystem } from './system.ts';
+import { busySeconds, busySecondsToday } from './wave.ts';
 
 const QUERIES_PER_SECOND = 120;
 /** Fraction of queries that miss the cache and need recursion. */
@@ -17,13 +18,13 @@ export const startUnbound = (state: RackState): Promise<SimulatedSystem> =>
       if (command !== 'UBCT1 stats_noreset') return `error unknown command '${command}'\n`;
       const now = state.clock.now();
       const cutOffAt = state.faults.cutOffResolvers.get(key) ?? now;
-      return renderStatistics((now / 1000) % DAY_SECONDS, (now - cutOffAt) / 1000);
+      return renderStatistics((now / 1000) % DAY_SECONDS, busySecondsToday(key, now), busySeconds(key, cutOffAt, now));
     },
   });
 
 /** @param cutOffSeconds time since the upstream servers stopped answering */
-function renderStatistics(uptimeSeconds: number, cutOffSeconds: number): string {
-  const queries = Math.floor(uptimeSeconds * QUERIES_PER_SECOND);
+function renderStatistics(uptimeSeconds: number, loadSeconds: number, cutOffSeconds: number): string {
+  const queries = Math.floor(loadSeconds * QUERIES_PER_SECOND);
   const misses = Math.floor(queries * MISS_RATIO);
   const failures = Math.floor(cutOffSeconds * QUERIES_PER_SECOND * MISS_RATIO);
   return formatStatistics({

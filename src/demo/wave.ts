@@ -37,6 +37,16 @@ export function totalOver({ mean, phase }: Wave, fromMs: number, toMs: number): 
   return mean * (antiderivative(toMs) - antiderivative(fromMs));
 }
 
+/** The seconds of a period, weighted by the load of a service: about one per second, and different for each name. */
+export function busySeconds(name: string, fromMs: number, toMs: number): number {
+  const wave = { mean: 0.2 + 0.4 * fractionOf(`${name}/requests`), phase: fractionOf(name) };
+  return (0.7 * Math.max(0, toMs - fromMs)) / 1000 + totalOver(wave, fromMs, toMs);
+}
+
+/** The same since midnight, when the simulated services restart. */
+export const busySecondsToday = (name: string, nowMs: number): number =>
+  busySeconds(name, nowMs - (nowMs % (1000 * DAY_SECONDS)), nowMs);
+
 /** Hashes a name (FNV-1a) to a number from 0 to 1, for values that look random but never change. */
 export function fractionOf(name: string): number {
   let hash = 0x811c9dc5;

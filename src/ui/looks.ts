@@ -1,4 +1,5 @@
 import type { DatedFinding, FindingState, VerdictState } from '../checks/finding.ts';
+import type { ClusterPart } from '../engine/cluster-part.ts';
 
 /** How a state is drawn, the worst first. Each look has a colour, a symbol and a word. */
 const lookWords = {
@@ -31,6 +32,17 @@ export function lookOf(subject: {
   if (subject.acceptedUntilMs !== undefined) return 'accepted';
   return subject.isMaintenance && subject.state !== 'info' ? 'maintenance' : subject.state;
 }
+
+export const partNames: Readonly<Record<ClusterPart, string>> = {
+  members: 'servers',
+  hardware: 'hardware',
+  storage: 'storage',
+  network: 'network',
+  routing: 'routing',
+  instances: 'instances',
+  services: 'services',
+  watching: 'monitoring',
+};
 
 /** Whether a finding is about a thing or one of its components (`ID.*`). */
 export const isAbout = ({ thing }: Pick<DatedFinding, 'thing'>, id: string): boolean =>

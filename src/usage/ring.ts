@@ -49,6 +49,8 @@ export class Ring {
       if (step > newest) values[i] = current;
       else values[i] = step > newest - steps ? (this.#values[offset + (step % steps)] as number) : Number.NaN;
     }
+    // The step in which a value became unknown would hide that until it ends.
+    if (Number.isNaN(current)) values[steps - 1] = current;
     return { values, breaks: range === 'day' ? (this.#breaks ?? []).map((step) => step - first) : [] };
   }
 

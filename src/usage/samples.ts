@@ -65,7 +65,8 @@ export interface Sample<L extends string> {
 export function listSamples<const L extends string>(snapshot: Texts, family: string, names: readonly L[]): Sample<L>[] {
   const samples: Sample<L>[] = [];
   forEachSample(snapshot, family, names, (values, value) => {
-    const labels = Object.fromEntries(names.map((name, i) => [name, values[i]])) as Record<L, string>;
+    const labels = {} as Record<L, string>;
+    for (const [i, name] of names.entries()) labels[name] = values[i] as string;
     samples.push({ labels, value });
   });
   return samples;

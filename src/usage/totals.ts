@@ -1,6 +1,6 @@
 import type { FactsView } from '../engine/insight.ts';
 import { instanceName, knownInstances } from '../model/index-of-instances.ts';
-import { hostsByMember, membersByName } from '../model/index-of-members.ts';
+import { hostsByMember, membersByName, powerByMember } from '../model/index-of-members.ts';
 import { networkProjectLookup } from '../model/index-of-networks.ts';
 import { knownList } from '../model/known-list.ts';
 import { lxdFacts } from '../sources/lxd/facts.ts';
@@ -29,7 +29,8 @@ export function recordTotals(facts: FactsView, usage: CurrentValues, recording: 
   record('totalCpu', 'serverCpu', members, (ratios) => sum(ratios.map((r, i) => r * (cpus[i] ?? 0))) / sum(cpus));
   record('totalMemory', 'serverMemory', members);
   record('totalPower', 'serverPower', [...usage.ids('serverPower')]);
-  record('totalTemperature', 'serverTemperature', [...usage.ids('serverTemperature')], (all) => Math.max(...all));
+  const running = [...usage.ids('serverTemperature')].filter((member) => powerByMember(facts).get(member) !== false);
+  record('totalTemperature', 'serverTemperature', running, (all) => Math.max(...all));
   const { ids, receive, send } = findWan(facts, members);
   record('wanReceive', receive, ids);
   record('wanSend', send, ids);

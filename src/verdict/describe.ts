@@ -1,11 +1,4 @@
-import {
-  type DatedFinding,
-  enumerate,
-  type Finding,
-  type FindingState,
-  plural,
-  type VerdictState,
-} from '../checks/finding.ts';
+import { enumerate, type Finding, type FindingState, plural, type VerdictState } from '../checks/finding.ts';
 import { groupBy } from '../engine/list-at.ts';
 
 /** The states as words at the start of a sentence. */
@@ -118,7 +111,3 @@ function describeGroup(findings: Findings, hasNames: boolean): string {
     ? texts.join(' and ')
     : `${first.text} (likewise ${names(findings.slice(1))})`;
 }
-
-/** Returns the findings that this finding causes, except those about the same thing. */
-export const explainedBy = ({ check, thing }: Finding, all: readonly DatedFinding[]): readonly DatedFinding[] =>
-  all.filter((finding) => finding.cause?.check === check && finding.cause.thing === thing && finding.thing !== thing);

@@ -18,6 +18,9 @@ export const HISTORY_MS = 24 * 60 * 60_000;
 /** Maximum number of spans for each part, and for the cluster. */
 const MAX_SPANS = 500;
 
+/** A shorter time between a restored past and the next verdict is no gap. */
+const MIN_GAP_MS = 1000;
+
 /** A history up to a moment. */
 export interface Past {
   readonly atMs: number;
@@ -31,6 +34,8 @@ export class VerdictHistory {
   readonly #log = new IncidentLog();
   /** The end of a restored past, until all targets have been read. */
   #restoredAtMs: number | undefined;
+  /** The same, until the next verdict. */
+  #gapFromMs: number | undefined;
 
   /** The newest first. */
   get entries(): readonly LogEntry[] {
@@ -38,9 +43,12 @@ export class VerdictHistory {
   }
 
   add(verdict: Verdict, nowMs: number): void {
+    if (this.#gapFromMs !== undefined && nowMs - this.#gapFromMs > MIN_GAP_MS)
+      for (const scope of this.#spans.keys()) this.#addState(scope, { state: 'unknown' }, this.#gapFromMs);
+    this.#gapFromMs = undefined;
     const isReading = findingsOf(verdict).some(({ isPending }) => isPending);
     // An incident that is gone after a restart was last seen before it.
-    this.#log.update(verdict.incidents, isReading ? undefined : (this.#restoredAtMs ?? nowMs));
+    this.#log.update(verdict.incidents, nowMs, isReading ? undefined : (this.#restoredAtMs ?? nowMs));
     if (!isReading) this.#restoredAtMs = undefined;
     this.#addState('cluster', verdict, nowMs);
     for (const part of verdict.parts) this.#addState(part.part, part, nowMs);
@@ -61,10 +69,9 @@ export class VerdictHistory {
   restore({ atMs, entries, spans }: Past): void {
     this.#restoredAtMs = atMs;
     this.#log.restore(entries);
-    for (const [scope, earlier] of Object.entries(spans) as [HistoryScope, readonly Span[]][]) {
+    for (const [scope, earlier] of Object.entries(spans) as [HistoryScope, readonly Span[]][])
       this.#spans.set(scope, [...earlier]);
-      this.#addState(scope, { state: 'unknown' }, atMs);
-    }
+    this.#gapFromMs = atMs;
   }
 
   #addState(subject: HistoryScope, now: { state: VerdictState; isMaintenance?: boolean }, nowMs: number): void {

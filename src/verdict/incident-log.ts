@@ -41,6 +41,8 @@ const SAME_EVENT_MS = 180_000;
 export class IncidentLog {
   #open: OpenEntry[] = [];
   #ended: readonly LogEntry[] = [];
+  /** The incidents of whole servers, and when they last changed. */
+  #absences = { servers: '', changedAtMs: Number.NEGATIVE_INFINITY };
 
   /** The newest first. */
   get entries(): readonly LogEntry[] {
@@ -56,7 +58,12 @@ export class IncidentLog {
   }
 
   /** @param endMs the end of the incidents that are gone. Undefined while unread targets may still report them. */
-  update(incidents: readonly Incident[], endMs: number | undefined): void {
+  update(incidents: readonly Incident[], nowMs: number, endMs: number | undefined): void {
+    const servers = incidents
+      .flatMap(({ cause, key }) => (isServer(cause) ? key : []))
+      .sort()
+      .join();
+    if (servers !== this.#absences.servers) this.#absences = { servers, changedAtMs: nowMs };
     const assigned = this.#assign(incidents.filter(({ cause }) => !cause.isPending));
     const effectOf = new Map(incidents.flatMap((incident) => incident.effects.map(({ key }) => [key, incident])));
     this.#open = this.#open.filter((open) => {
@@ -66,9 +73,16 @@ export class IncidentLog {
       const explaining = causeKeys.map((key) => effectOf.get(key)).find((incident) => incident !== undefined);
       // An effect that was seen before its cause leaves no entry. An older fault keeps its own.
       if (explaining) return !isSameEvent(fromMs, explaining);
-      if (endMs !== undefined) this.#end(open.entry, endMs);
+      if (endMs !== undefined && !this.#isRipple(open.entry, endMs)) this.#end(open.entry, endMs);
       return endMs === undefined;
     });
+  }
+
+  /** While a server leaves or returns, the sources disagree for a moment. That is part of the server's own entry. */
+  #isRipple(entry: LogEntry, endMs: number): boolean {
+    const isBrief = endMs - entry.fromMs <= SAME_EVENT_MS;
+    const isNearby = Math.abs(entry.fromMs - this.#absences.changedAtMs) <= SAME_EVENT_MS;
+    return isBrief && isNearby && entry.state !== 'broken' && !isServer(entry);
   }
 
   /** Finds or opens the entry of each incident. */
@@ -78,7 +92,11 @@ export class IncidentLog {
     const assigned = new Map<OpenEntry, Incident[]>();
     for (const incident of incidents) {
       const open =
-        owners.get(incident.key) ?? this.#open.find(({ entry }) => continues(entry, incident)) ?? this.#begin(incident);
+        // A server that was silent and is now known to be off, or that was evacuated and now reboots.
+        (isServer(incident.cause) ? this.#open.find(({ entry }) => entry.thing === incident.cause.thing) : undefined) ??
+        owners.get(incident.key) ??
+        this.#open.find(({ entry }) => continues(entry, incident)) ??
+        this.#begin(incident);
       assigned.set(open, [...(assigned.get(open) ?? []), incident]);
     }
     return assigned;
@@ -96,14 +114,15 @@ export class IncidentLog {
   }
 }
 
+const isServer = ({ thing }: { readonly thing: string }): boolean => thing.startsWith('server.');
+
 const isSameEvent = (fromMs: number, { cause }: Incident): boolean => Math.abs(cause.sinceMs - fromMs) <= SAME_EVENT_MS;
 
-/** Whether an incident with a new cause belongs to an entry: a server that was silent and is now known to be off. */
+/** Whether an incident explains an entry that has just begun, or is the same fault of another thing. */
 function continues(entry: LogEntry, incident: Incident): boolean {
-  const { cause, effects, isMaintenance } = incident;
-  if (cause.thing === entry.thing && (isMaintenance || cause.isOutOfService)) return true;
+  const { cause, effects } = incident;
   if (!isSameEvent(entry.fromMs, incident)) return false;
-  const isSameFault = cause.check === entry.check && cause.plural !== undefined;
+  const isSameFault = cause.check === entry.check && cause.plural !== undefined && !isServer(cause);
   return isSameFault || effects.some(({ key }) => entry.causeKeys?.includes(key));
 }
 

@@ -1,53 +1,57 @@
-import { factsView } from '../../dist/engine/insight.js';
-import { buildRack } from '../../dist/ui/model.js';
-import { renderRack } from '../../dist/ui/rack-picture.js';
-import { cpuMsSince, median } from './cost.mjs';
-import { createRack } from './insights-rack.mjs';
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { scaled } from './short.mjs';
 
-const WARM_UP = scaled(8, 1);
-const ROUNDS = scaled(8, 1);
-const MEMBERS = 40;
+const root = join(import.meta.dirname, '../..');
+const RELEASE = 'aac7411';
+const INSTANCES = scaled(3000, 63);
+const MAX_BYTES_PER_INSTANCE = 20_000;
 
-/**
- * Renders the overview of 40 servers and 1,000 instances. Compares the CPU time with serialising its facts as JSON, and
- * checks that it grows linearly.
- */
+const paths = [
+  ...['/', '/instances', '/instances?sort=-cpu', '/instances?q=web', '/instances/web/blog', '/servers/abydos'],
+  ...['/storage', '/network', '/services', '/history', '/search?q=web', '/rack'],
+];
+
+/** Compares the CPU time of each page of a large cluster with that of the page of the last release for 63 instances. */
 export async function run(report) {
-  const [one, two] = [measure(1), measure(2)];
-  report('the picture, 40 servers and 1,000 instances', one.cpuMs, 'ms CPU', `${Math.round(one.bytes / 1000)} kB`);
-  report(
-    '  relative to serialising its facts as JSON',
-    one.cpuMs / one.jsonMs,
-    'of CPU',
-    `${one.jsonMs.toFixed(1)} ms`,
-    2,
-  );
-  report('  CPU with twice the rack', two.cpuMs / one.cpuMs, 'ratio', `${two.cpuMs.toFixed(1)} ms`, 2.6);
-}
-
-function measure(size) {
-  const rack = createRack(size, { members: MEMBERS * size });
-  const [renderCosts, jsonCosts] = [[], []];
-  let bytes = 0;
-  for (let round = 0; round < WARM_UP + ROUNDS; round++) {
-    const sources = rack.read();
-    // Collects earlier garbage first.
-    globalThis.gc?.({ type: 'minor' });
-    const beforeRender = process.cpuUsage();
-    bytes = renderRack(buildRack(factsView(viewsOf(sources)), { parts: [] }, {})).length;
-    renderCosts.push(cpuMsSince(beforeRender));
-    const beforeJson = process.cpuUsage();
-    JSON.stringify(sources);
-    jsonCosts.push(cpuMsSince(beforeJson));
+  const released = buildRelease();
+  const baseMs = released && measure(released, 63, ['/']).pages['/'];
+  if (baseMs) report(`the page of ${RELEASE}, 63 instances`, baseMs, 'ms CPU');
+  else console.log(`  the history of this checkout lacks ${RELEASE}, so the pages are not compared with it`);
+  const { pages, recordMs, ringBytes, scrapeMs } = measure(root, INSTANCES, paths);
+  for (const [path, ms] of Object.entries(pages)) {
+    const name = `${path}, ${INSTANCES} instances`;
+    if (baseMs) report(name, ms / baseMs, 'of CPU', `${ms.toFixed(1)} ms`, 1);
+    else report(name, ms, 'ms CPU');
   }
-  return { cpuMs: median(renderCosts.slice(WARM_UP)), jsonMs: median(jsonCosts.slice(WARM_UP)), bytes };
+  report('ring buffers, per instance', ringBytes / INSTANCES, 'bytes', '', MAX_BYTES_PER_INSTANCE);
+  report(
+    'recording one read',
+    recordMs,
+    'ms CPU',
+    `${Math.round(scrapeMs)} ms for the read with the simulated servers`,
+  );
 }
 
-const viewsOf = (sources) =>
-  Object.entries(sources).flatMap(([source, targets]) =>
-    targets.map((snapshot) => ({
-      ...{ source, target: snapshot.target, up: true, ageSeconds: 1 },
-      ...{ snapshot, lastCycle: snapshot },
-    })),
-  );
+function measure(folder, instances, urls) {
+  const args = ['--expose-gc', join(import.meta.dirname, 'page-viewer.mjs'), folder, String(instances), ...urls];
+  return JSON.parse(execFileSync(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] }));
+}
+
+/** Compiles the release once, in a folder from which it finds the dependencies of this checkout. */
+function buildRelease() {
+  const folder = join(root, 'node_modules/.cache', RELEASE);
+  if (existsSync(join(folder, 'dist/main.js'))) return folder;
+  let input;
+  try {
+    const archive = ['archive', RELEASE, 'src', 'package.json', 'tsconfig.json'];
+    input = execFileSync('git', archive, { cwd: root, maxBuffer: 2 ** 28, stdio: ['ignore', 'pipe', 'ignore'] });
+  } catch {
+    return undefined;
+  }
+  mkdirSync(folder, { recursive: true });
+  execFileSync('tar', ['x'], { cwd: folder, input });
+  execFileSync(process.execPath, [join(root, 'node_modules/typescript/bin/tsc'), '--noCheck'], { cwd: folder });
+  return folder;
+}

@@ -40,15 +40,18 @@ export function Chart({ limit, lines, note, title }: ChartProps) {
   const top = limit !== undefined && limit > 0 && limit >= highest ? limit : roundUp(unit, highest);
   const legend = known.map(({ color, current, isPartial, label, traces }) => (
     <span class={label ? `key ${color}` : undefined}>
-      {label} <b data-values={listValues(traces)}>{showValue(unit, current, 'not known at present')}</b>
-      {isPartial && ' (incomplete)'}
+      {label}{' '}
+      <b data-values={listValues(traces)} title={isPartial ? 'Some values of this total are unknown' : undefined}>
+        {showValue(unit, current, 'not known at present')}
+        {isPartial && '*'}
+      </b>
     </span>
   ));
   const aside = (
     <>
       <span class="pointed" />
       {legend}
-      {note}
+      {known.some(({ isPartial }) => isPartial) ? '* incomplete' : note}
     </>
   );
   return (

@@ -4,7 +4,7 @@ import { formatValue } from '../format.ts';
 import { type Look, rankOfLook } from '../looks.ts';
 import { urlOf } from '../urls.ts';
 import { Bar, Link, Name, State, showValue, Unknown } from './basics.tsx';
-import { sparkline } from './sparkline.tsx';
+import { halved, sparkline } from './sparkline.tsx';
 import type { Column } from './table.tsx';
 
 // Kinds of columns that several tables have.
@@ -92,7 +92,7 @@ export function graphColumn<Row extends Measured>(
   const top = usage.now(measure, busiest);
   const cell = (row: Row) => (
     <>
-      {sparkline([usage.trace(measure, row.id, 'hour', atMs)], top)}
+      {sparkline([halved(usage.trace(measure, row.id, 'hour', atMs))], top)}
       <span class="value">{column.cell?.(row)}</span>
     </>
   );

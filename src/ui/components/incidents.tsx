@@ -1,10 +1,9 @@
 import { affectsState, enumerate, plural } from '../../checks/finding.ts';
-import { countByKind } from '../../checks/things.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { describeIncident } from '../../verdict/describe.ts';
 import type { Incident } from '../../verdict/incidents.ts';
 import { usePage } from '../context.ts';
-import { lookOf } from '../looks.ts';
+import { lookOf, partNames } from '../looks.ts';
 import { urlOfThing } from '../urls.ts';
 import { Link, Since, State } from './basics.tsx';
 import { Accept, Details, Effects, FindingRows, RunbookLink } from './findings.tsx';
@@ -12,12 +11,18 @@ import { Accept, Details, Effects, FindingRows, RunbookLink } from './findings.t
 /** An id that is stable and safe for any key, so that an update keeps a card and what is open in it. */
 const idOf = (key: string): string => `incident-${Buffer.from(key).toString('base64url')}`;
 
+/** A target that does not answer is a finding of its part, and one about the monitoring with the same text. */
+function withoutRepeats(effects: Incident['effects']): Incident['effects'] {
+  const texts = new Set(effects.flatMap(({ part, text }) => (part === 'watching' ? [] : text)));
+  return effects.filter(({ part, text }) => part !== 'watching' || !texts.has(text));
+}
+
 /** @param group incidents with the same fault of different things */
 function IncidentCard({ group }: { readonly group: readonly Incident[] }) {
   const { facts } = usePage();
   const [first] = group as readonly [Incident];
   const causes = group.map(({ cause }) => cause);
-  const effects = group.flatMap((incident) => incident.effects);
+  const effects = withoutRepeats(group.flatMap((incident) => incident.effects));
   const { worstEffect } = describeIncident(causes, effects);
   const look = lookOf(first);
   return (
@@ -49,7 +54,8 @@ function IncidentCard({ group }: { readonly group: readonly Incident[] }) {
       {effects.length > 0 && (
         <details class="more">
           <summary>
-            {plural(effects.length, 'effect')}: {enumerate(countByKind(effects.map(({ thing }) => thing)), 4)}
+            {plural(effects.length, 'effect')} on{' '}
+            {enumerate([...new Set(effects.map(({ part }) => partNames[part]))], 9)}
           </summary>
           <Effects findings={effects} />
         </details>

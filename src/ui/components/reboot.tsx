@@ -47,15 +47,11 @@ export function Reboot({ member }: { readonly member: string }) {
   const aside = <State look={rebootLooks[answer]}>{answer}</State>;
   return (
     <Card title={`${member} ${answers[answer]}`} id="reboot" aside={aside}>
-      <ul class="rows compact">
+      <ul class="rows compact spread">
         {reasons
           .slice(0, MAX_LINES)
-          .map(({ isUnknown, remedy, text, when }) =>
-            line(
-              isUnknown ? 'unknown' : 'broken',
-              `${when === 'now' ? 'Already' : 'During the reboot'}: ${text}`,
-              remedy && capitalized(remedy),
-            ),
+          .map(({ isUnknown, remedy, text }) =>
+            line(isUnknown ? 'unknown' : 'broken', text, remedy && capitalized(remedy)),
           )}
         {reasons.length > MAX_LINES && line('broken', plural(reasons.length - MAX_LINES, 'more reason'))}
         {moves.length > 0 && line('ok', `${plural(moves.length, 'instance')} can move`)}

@@ -30,6 +30,7 @@ interface TableProps<Row> {
   readonly hidesTitle?: boolean;
   /** Shows only this many rows, without controls. */
   readonly limit?: number;
+  readonly pageSize?: number;
   readonly aside?: ComponentChildren;
 }
 
@@ -51,7 +52,7 @@ export function Table<Row>({ aside, hidesTitle, id = '', limit, textOf, title, .
   const matching =
     textOf && words.length > 0 ? table.rows.filter((row) => containsAll(textOf(row), words)) : table.rows;
   const columns = table.columns.filter(({ value }) => table.rows.some((row) => value(row) !== undefined));
-  const controls = controlsOf(visit, id);
+  const controls = controlsOf(visit, id, table.pageSize ?? PAGE_SIZE);
   const sorted = limit === undefined ? sortRows(matching, columns, controls.order) : matching;
   const first = limit === undefined ? controls.firstRow(sorted.length) : 0;
   const content = (
@@ -61,11 +62,11 @@ export function Table<Row>({ aside, hidesTitle, id = '', limit, textOf, title, .
           <thead>
             <tr>{columns.map((column) => headerCell(column, limit === undefined ? controls : undefined))}</tr>
           </thead>
-          <tbody>{sorted.slice(first, first + (limit ?? PAGE_SIZE)).map((row) => bodyRow(row, columns))}</tbody>
+          <tbody>{sorted.slice(first, first + (limit ?? controls.size)).map((row) => bodyRow(row, columns))}</tbody>
         </table>
       </div>
       {sorted.length === 0 && <p class="empty">Nothing matches the filter.</p>}
-      {limit === undefined && sorted.length > PAGE_SIZE && pager(controls, first, sorted.length)}
+      {limit === undefined && sorted.length > controls.size && pager(controls, first, sorted.length)}
     </>
   );
   if (hidesTitle) return <div class="card">{content}</div>;
@@ -77,17 +78,18 @@ export function Table<Row>({ aside, hidesTitle, id = '', limit, textOf, title, .
 }
 
 /** The parameters of one table, and the addresses that change them. */
-function controlsOf(visit: Visit, id: string) {
+function controlsOf(visit: Visit, id: string, size: number) {
   const [sort, page, anchor] = id === '' ? ['sort', 'page', ''] : [`${id}-sort`, `${id}-page`, `#${id}`];
   return {
+    size,
     /** The key of a column, with `-` for a descending order. */
     order: visit.query.get(sort) ?? '',
     firstRow(count: number): number {
       const wanted = Number.parseInt(visit.query.get(page) ?? '', 10) || 1;
-      return PAGE_SIZE * Math.max(0, Math.min(wanted, Math.ceil(count / PAGE_SIZE)) - 1);
+      return size * Math.max(0, Math.min(wanted, Math.ceil(count / size)) - 1);
     },
     sortUrl: (order: string) => changeQuery(visit, { [sort]: order, [page]: undefined }) + anchor,
-    pageUrl: (firstRow: number) => changeQuery(visit, { [page]: String(firstRow / PAGE_SIZE + 1) }) + anchor,
+    pageUrl: (firstRow: number) => changeQuery(visit, { [page]: String(firstRow / size + 1) }) + anchor,
   };
 }
 type Controls = ReturnType<typeof controlsOf>;
@@ -142,18 +144,18 @@ const bodyRow = <Row,>(row: Row, columns: readonly Column<Row>[]) => (
   </tr>
 );
 
-const pager = ({ pageUrl }: Controls, first: number, count: number) => (
+const pager = ({ pageUrl, size }: Controls, first: number, count: number) => (
   <div class="pager">
     <span class="soft">
-      {formatCount(first + 1)} to {formatCount(Math.min(count, first + PAGE_SIZE))} of {formatCount(count)}
+      {formatCount(first + 1)} to {formatCount(Math.min(count, first + size))} of {formatCount(count)}
     </span>
     {first > 0 && (
-      <Link class="button" to={pageUrl(first - PAGE_SIZE)}>
+      <Link class="button" to={pageUrl(first - size)}>
         Previous
       </Link>
     )}
-    {first + PAGE_SIZE < count && (
-      <Link class="button" to={pageUrl(first + PAGE_SIZE)}>
+    {first + size < count && (
+      <Link class="button" to={pageUrl(first + size)}>
         Next
       </Link>
     )}

@@ -10,7 +10,7 @@ import { Filter, Heading } from '../components/heading.tsx';
 import { type Column, Table } from '../components/table.tsx';
 import type { Page, View } from '../context.ts';
 import { formatDuration, formatTime } from '../format.ts';
-import { lookOf, rankOfLook, wordOf } from '../looks.ts';
+import { lookOf, partNames, rankOfLook, wordOf } from '../looks.ts';
 import { urlOf } from '../urls.ts';
 
 interface Period extends Span {
@@ -62,13 +62,12 @@ function bar(periods: readonly Period[], nowMs: number) {
 
 function bars(page: Page) {
   const scopes: readonly HistoryScope[] = ['cluster', ...page.verdict.parts.map(({ part }) => part)];
-  const titles: Readonly<Partial<Record<HistoryScope, string>>> = { members: 'Servers', watching: 'Monitoring' };
   const legend = (['ok', 'maintenance', 'degraded', 'broken', 'unknown'] as const).map((look) => <State look={look} />);
   return (
     <Card title="The last 24 hours" aside={legend}>
       <div class="bars">
         {scopes.map((scope) => [
-          <span>{titles[scope] ?? capitalized(scope)}</span>,
+          <span>{capitalized(scope === 'cluster' ? scope : partNames[scope])}</span>,
           bar(periodsOf(page, scope), page.atMs),
         ])}
         <svg class="axis" aria-hidden="true">

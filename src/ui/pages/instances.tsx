@@ -12,33 +12,35 @@ import { Chart, Charts, trafficLines } from '../components/chart.tsx';
 import { Faults } from '../components/findings.tsx';
 import { Filter, Heading, Ranges } from '../components/heading.tsx';
 import { faultsForPaths, Paths } from '../components/path.tsx';
-import { Table } from '../components/table.tsx';
+import { searchWords, Table } from '../components/table.tsx';
 import type { Page, View } from '../context.ts';
 import { formatCount, formatDuration, formatValue } from '../format.ts';
 import { isAbout } from '../looks.ts';
 import {
   addressesOfInstance,
-  faultyFirst,
+  hasWords,
   instanceColumns,
   instanceRows,
   instanceStatus,
-  textOfInstance,
+  listInstances,
 } from '../tables/instances.tsx';
 import { programRows, serviceColumns } from '../tables/services.tsx';
 import { urlOf } from '../urls.ts';
 
 export const instances: View = (page) => {
-  const all = instanceRows(page);
+  const all = listInstances(page);
   const [projects, members] = [new Set<string>(), new Set<string>()];
   let running = 0;
-  for (const { instance } of all) {
+  for (const instance of all) {
     projects.add(instance.project);
     members.add(instance.member);
     if (isRunning(instance)) running++;
   }
   const [project, member] = [page.query.get('project'), page.query.get('server')];
-  const rows = all.filter(
-    ({ instance }) => (!project || instance.project === project) && (!member || instance.member === member),
+  const words = searchWords(page);
+  const rows = instanceRows(
+    page,
+    (one) => (!project || one.project === project) && (!member || one.member === member) && hasWords(one, words),
   );
   const selections = [
     { name: 'project', all: 'All projects', values: [...projects].sort() },
@@ -52,13 +54,7 @@ export const instances: View = (page) => {
       {rows.length === 0 && (
         <Empty>{all.length === 0 ? 'No source reports an instance.' : 'Nothing matches the filter.'}</Empty>
       )}
-      <Table
-        title="Instances"
-        hidesTitle
-        rows={faultyFirst(page, rows)}
-        columns={Object.values(instanceColumns(page))}
-        textOf={textOfInstance}
-      />
+      <Table title="Instances" hidesTitle rows={rows} columns={Object.values(instanceColumns(page))} />
     </>
   );
   return { title: 'Instances', section: 'instances', body };

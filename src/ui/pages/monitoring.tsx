@@ -91,8 +91,8 @@ export const monitoring: View = (page) => {
           )}
         </Card>
       </div>
-      <RedundancyTables />
       <Targets views={page.app.views()} />
+      <RedundancyTables />
     </>
   );
   return { title: 'Monitoring', body };

@@ -9,7 +9,7 @@ import { faultsForPaths, Paths } from '../components/path.tsx';
 import { Table } from '../components/table.tsx';
 import type { View } from '../context.ts';
 import { isAbout } from '../looks.ts';
-import { networkItems } from '../rack/network-items.ts';
+import { ovnItems } from '../rack/network-items.ts';
 import { virtualRouterItem } from '../rack/router-cards.ts';
 import { componentItem } from '../rack/switch-cards.ts';
 import {
@@ -53,8 +53,10 @@ export const networks: View = (page) => {
         <Chart title="WAN traffic" lines={trafficLines('wan', WHOLE)} />
       </Charts>
       <Table title="Networks" rows={rows} columns={networkColumns(page)} textOf={textOfNetwork} />
-      <Table id="routers" title="Routers" rows={routers} columns={routerColumns(page)} textOf={({ id }) => id} />
-      <Table id="switches" title="Switches" rows={switches} columns={switchColumns(page)} textOf={({ id }) => id} />
+      <div class="columns">
+        <Table id="routers" title="Routers" rows={routers} columns={routerColumns(page)} textOf={({ id }) => id} />
+        <Table id="switches" title="Switches" rows={switches} columns={switchColumns(page)} textOf={({ id }) => id} />
+      </div>
       <Table
         id="links"
         title="Links of the servers"
@@ -102,7 +104,7 @@ export const router: View = (page) => {
   const row = routerRows(page).find(({ id }) => id === page.params['name']);
   if (!row) return undefined;
   const { facts, id, status } = row;
-  const [namesake, other] = instanceRows(page).filter(({ instance }) => instance.name === id);
+  const [namesake, other] = instanceRows(page, ({ name }) => name === id);
   const description = [
     status.word,
     facts.version && `FRR ${facts.version}`,

@@ -42,7 +42,9 @@ export function headline(page: Page) {
     describeReserve(page),
     <Link to="monitoring#verified">What was verified</Link>,
     gapCount > 0 && <Link to="monitoring#gaps">What is not monitored ({gapCount})</Link>,
-    ['read ', <Age atMs={lastReadMs(page)} />, ' ago'],
+    <span class="since">
+      read <Age atMs={lastReadMs(page)} /> ago
+    </span>,
   ];
   return { look, title: isOutdated(page, page) ? `Last known: ${text}` : text, facts };
 }

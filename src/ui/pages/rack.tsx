@@ -58,8 +58,8 @@ function panel(page: Page, rack: Rack, id: string) {
 
 export const rack: View = (page) => {
   const { app, facts, query, verdict } = page;
-  const picture = buildRack(facts, verdict, app.assessment.serverMembers);
   const [part, without] = [query.get('part'), query.get('without')];
+  const picture = buildRack(facts, verdict, app.assessment.serverMembers, part ?? '');
   const members = [...(page.reboots?.keys() ?? [])];
   const choices = members.map((name) => (
     <Link

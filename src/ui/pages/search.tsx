@@ -1,5 +1,7 @@
 import { plural } from '../../checks/finding.ts';
 import { faults } from '../../checks/index.ts';
+import { instanceName } from '../../model/index-of-instances.ts';
+import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { Empty, Link, State } from '../components/basics.tsx';
 import type { Status } from '../components/columns.tsx';
 import { Filter, Heading } from '../components/heading.tsx';
@@ -8,7 +10,7 @@ import type { Page, View } from '../context.ts';
 import { isFine } from '../looks.ts';
 import { hardwareItems } from '../rack/hardware-items.ts';
 import { portRows, routerRows, sessionRows, switchRows } from '../tables/devices.tsx';
-import { addressesOfInstance, instanceRows, instanceStatus } from '../tables/instances.tsx';
+import { addressesOfInstance, hasWords, instanceStatus, listInstances } from '../tables/instances.tsx';
 import { linkRows, networkRows, textOfNetwork } from '../tables/network.tsx';
 import { addressesOf, serverRows } from '../tables/servers.tsx';
 import { backendRows, dnsRows, programRows } from '../tables/services.tsx';
@@ -26,20 +28,15 @@ interface Match {
 
 const MAX_MATCHES = 50;
 
-/** Avoids an object for each of thousands of instances. */
+/** Only the exact matches and the first others, because there can be thousands. */
 function findInstances(page: Page, words: readonly string[]): readonly Match[] {
-  const isMatch = ({ id, instance }: ReturnType<typeof instanceRows>[number]) =>
-    containsAll(
-      instance.nics.reduce((text, nic) => `${text} ${nic.addresses} ${nic.hwaddr ?? ''}`, `instance ${id}`),
-      words,
-    );
-  const all = instanceRows(page).filter(isMatch);
-  const exact = all.filter(({ instance }) =>
-    words.some((word) => word === instance.name || addressesOfInstance(instance).includes(word)),
-  );
-  return [...new Set([...exact, ...all.slice(0, MAX_MATCHES + 1)])].map(({ id, instance }) => ({
+  const wanted = words.filter((word) => word !== 'instance');
+  const all = listInstances(page).filter((instance) => hasWords(instance, wanted));
+  const isExact = ({ name, nics }: InstanceFacts) =>
+    words.includes(name.toLowerCase()) || nics.some(({ addresses }) => addresses.some((one) => words.includes(one)));
+  return [...new Set([...all.filter(isExact), ...all.slice(0, MAX_MATCHES + 1)])].map((instance) => ({
     kind: 'instance',
-    name: id,
+    name: instanceName(instance),
     url: instanceUrl(instance),
     aliases: [...addressesOfInstance(instance), ...instance.nics.flatMap(({ hwaddr }) => hwaddr ?? [])],
     status: instanceStatus(page, instance),

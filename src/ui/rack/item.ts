@@ -60,6 +60,8 @@ export interface Server {
   readonly airCelsius: number | undefined;
   readonly details: readonly (readonly [label: string, value: string])[];
   readonly items: readonly Item[];
+  /** Number of its instances that are not among the items. */
+  readonly omittedInstances: number;
 }
 
 /** An item before `AddState` has derived its `state` from the verdict. */

@@ -1,7 +1,7 @@
 import { instanceId, linkId } from '../../checks/ids.ts';
 import { thingId } from '../../checks/things.ts';
 import type { FactsView } from '../../engine/insight.ts';
-import { isRunning, viewCluster } from '../../model/cluster-view.ts';
+import { isRunning } from '../../model/cluster-view.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
 import { membersByName } from '../../model/index-of-members.ts';
 import { linksAndBonds } from '../../model/links.ts';
@@ -9,7 +9,7 @@ import { type InstanceFacts, type LinkFacts, lxdFacts } from '../../sources/lxd/
 import type { StatelessItem } from './item.ts';
 import type { PlacedItem } from './storage-items.ts';
 
-export const memberItems = (facts: FactsView): PlacedItem[] => {
+export const memberItems = (facts: FactsView, instances: readonly InstanceFacts[]): PlacedItem[] => {
   const source = facts.of(lxdFacts)[0]?.source ?? lxdFacts.source;
   return [
     ...voterItems(facts, source),
@@ -17,7 +17,7 @@ export const memberItems = (facts: FactsView): PlacedItem[] => {
       member: link.member,
       item: linkItem(link, thingId('target', source, link.member)),
     })),
-    ...(viewCluster(facts).instances ?? []).map((instance) => ({
+    ...instances.map((instance) => ({
       member: instance.member,
       item: instanceItem(instance, thingId('target', source, 'instances')),
     })),
@@ -42,7 +42,8 @@ const voterItems = (facts: FactsView, source: string): PlacedItem[] =>
       label: isLeader ? 'DB ★' : 'DB',
       name: `database voter ${name}`,
       status: answers ? (isLeader ? 'leader' : 'voter') : 'does not answer',
-      target: thingId('target', source, 'cluster'),
+      target: thingId('target', source, answers ? 'cluster' : name),
+      isOff: !answers,
     };
     return [{ member: name, item }];
   });

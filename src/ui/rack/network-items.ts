@@ -1,7 +1,6 @@
 import { thingId } from '../../checks/things.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { listAt } from '../../engine/list-at.ts';
-import { type Egress, egressPaths } from '../../model/egress.ts';
 import { networkTitle } from '../../model/index-of-networks.ts';
 import { createMemberLookup, type ServerMembers } from '../../model/survival/server-members.ts';
 import {
@@ -13,20 +12,26 @@ import {
 } from '../../sources/ovn/facts.ts';
 import type { PlacedItem } from './storage-items.ts';
 
-export function networkItems(facts: FactsView, serverMembers: ServerMembers): PlacedItem[] {
+/** The database servers and the tunnels. */
+export function ovnItems(facts: FactsView, serverMembers: ServerMembers): PlacedItem[] {
   const memberOf = createMemberLookup(facts, serverMembers);
-  const paths = new Map(egressPaths(facts).map((egress) => [egress.network, egress]));
-  return facts.of(ovnFacts).flatMap(({ facts: { databases = [], gateways = [], tunnels = [] }, target: name }) => {
+  return facts.of(ovnFacts).flatMap(({ facts: { databases = [], tunnels = [] }, target: name }) => {
     const target = thingId('target', 'ovn', name);
     return [
       ...databases.flatMap((database) => databaseItems(database, memberOf, target)),
-      ...gateways.map((gateway) =>
-        gatewayItem(gateway, networkTitle(facts, gateway.network), target, paths.get(gateway.network)),
-      ),
       ...tunnelItems(tunnels, target),
     ];
   });
 }
+
+export const gatewayItems = (facts: FactsView): PlacedItem[] =>
+  facts
+    .of(ovnFacts)
+    .flatMap(({ facts: { gateways = [] }, target }) =>
+      gateways.map((gateway) =>
+        gatewayItem(gateway, networkTitle(facts, gateway.network), thingId('target', 'ovn', target)),
+      ),
+    );
 
 const databaseLabels = { northbound: 'NB', southbound: 'SB' } as const;
 
@@ -54,24 +59,7 @@ function databaseStatus({ connected, leader, model, up }: DatabaseServerFacts): 
   return leader ? 'leader' : (model ?? 'up');
 }
 
-const segmentNames: Readonly<Record<NonNullable<Egress['cutAt']>, string>> = {
-  gateway: 'the gateway',
-  member: 'the member',
-  uplink_port: 'the uplink port',
-  switch_port: 'the switch port',
-  route: 'the return route',
-  provider: 'the provider',
-};
-
-const describePath = ({ cutAt, path }: Egress): string =>
-  cutAt === undefined ? path : [path, `cut at ${segmentNames[cutAt]}`].filter(Boolean).join(', ');
-
-const gatewayItem = (
-  { active, network }: GatewayFacts,
-  title: string,
-  target: string,
-  egress: Egress | undefined,
-): PlacedItem => ({
+const gatewayItem = ({ active, network }: GatewayFacts, title: string, target: string): PlacedItem => ({
   member: active?.member ?? '',
   item: {
     id: thingId('gateway', network),
@@ -84,7 +72,6 @@ const gatewayItem = (
     details: [
       ['Network', title],
       ['Name in OVN', title === network ? undefined : network],
-      ['Path to the internet', egress && describePath(egress)],
     ],
   },
 });

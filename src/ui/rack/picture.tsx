@@ -30,9 +30,10 @@ const chip = ({ id, kind, label, name, state, status, usedRatio }: Item) => (
   </li>
 );
 
-function row({ items, title }: ItemRow, restUrl: string) {
+function row({ items, title }: ItemRow, restUrl: string, omitted = 0) {
   if (items.length === 0) return undefined;
   const faulty = items.filter(({ state }) => !isFine(state));
+  const restCount = omitted + Math.max(0, items.length - MAX_ITEMS);
   const shown =
     items.length <= MAX_ITEMS
       ? items
@@ -44,16 +45,16 @@ function row({ items, title }: ItemRow, restUrl: string) {
     <>
       {title !== '' && (
         <h3>
-          {title} {items.length}
-          {faulty.length > 0 && `, not ok ${faulty.length}`}
+          {title} {items.length + omitted}
+          {faulty.length > 0 && omitted === 0 && `, not ok ${faulty.length}`}
         </h3>
       )}
       <ul class="items">
         {shown.slice(0, MAX_ITEMS).map(chip)}
-        {items.length > MAX_ITEMS && (
+        {restCount > 0 && (
           <li>
             <Link to={restUrl} class="item">
-              {items.length - MAX_ITEMS} more
+              {restCount} more
             </Link>
           </li>
         )}
@@ -62,10 +63,8 @@ function row({ items, title }: ItemRow, restUrl: string) {
   );
 }
 
-function drawServer(
-  { airCelsius, items, loadPerCpu, memoryRatio, name, powered, state, status }: Server,
-  isLost: boolean,
-) {
+function drawServer(server: Server, isLost: boolean) {
+  const { airCelsius, items, loadPerCpu, memoryRatio, name, powered, state, status } = server;
   const readings = [
     powered !== undefined && `power ${powered ? 'on' : 'off'}`,
     memoryRatio !== undefined && `memory ${formatValue('ratio', memoryRatio)}`,
@@ -81,7 +80,11 @@ function drawServer(
       </h2>
       <p class="soft">{readings.filter(Boolean).join(' · ')}</p>
       {serverRows.map(([title, kinds]) =>
-        row({ title, items: items.filter(({ kind }) => kinds.includes(kind)) }, restUrl(kinds[0])),
+        row(
+          { title, items: items.filter(({ kind }) => kinds.includes(kind)) },
+          restUrl(kinds[0]),
+          kinds[0] === 'instance' ? server.omittedInstances : 0,
+        ),
       )}
     </section>
   );

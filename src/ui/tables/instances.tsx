@@ -30,18 +30,18 @@ export const toInstanceRow = (instance: InstanceFacts): InstanceRow => ({
   instance,
 });
 
-const rowsByList = new WeakMap<readonly InstanceFacts[], readonly InstanceRow[]>();
+const byName = (a: InstanceFacts, b: InstanceFacts): number => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0);
 
-/** Sorted by name. */
-export function instanceRows({ facts }: Page): readonly InstanceRow[] {
-  const { instances = [] } = viewCluster(facts);
-  const rows =
-    rowsByList.get(instances) ??
-    instances
-      .map(toInstanceRow)
-      .sort(({ instance: a }, { instance: b }) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0));
-  rowsByList.set(instances, rows);
-  return rows;
+export const listInstances = ({ facts }: Page): readonly InstanceFacts[] => viewCluster(facts).instances ?? [];
+
+/** The instances with a fault first, then by name. */
+export function instanceRows(page: Page, isWanted: (instance: InstanceFacts) => boolean): readonly InstanceRow[] {
+  const rows = listInstances(page).filter(isWanted).sort(byName).map(toInstanceRow);
+  const faulty = new Set(
+    page.findings.flatMap(({ name, state, thing }) => (thing.startsWith('instance.') && state !== 'info' ? name : [])),
+  );
+  if (faulty.size === 0) return rows;
+  return [...rows.filter(({ id }) => faulty.has(id)), ...rows.filter(({ id }) => !faulty.has(id))];
 }
 
 export function instanceStatus({ facts, lookOf }: Page, instance: InstanceFacts): Status {
@@ -57,10 +57,17 @@ export function instanceStatus({ facts, lookOf }: Page, instance: InstanceFacts)
 export const addressesOfInstance = ({ nics }: InstanceFacts): readonly string[] =>
   nics.flatMap(({ addresses }) => addresses);
 
-export function textOfInstance({ id, instance }: InstanceRow): string {
-  let text = `${id} ${instance.member} ${instance.state}`;
-  for (const { addresses, hwaddr = '' } of instance.nics) text += ` ${addresses.join(' ')} ${hwaddr}`;
-  return text;
+/** Whether each word is part of the name or of an address. It joins no text, because there can be thousands. */
+export function hasWords(instance: InstanceFacts, words: readonly string[]): boolean {
+  const { name, nics, project } = instance;
+  const has = (word: string) =>
+    (word.includes('/') ? instanceName(instance) : name).toLowerCase().includes(word) ||
+    project.toLowerCase().includes(word) ||
+    (/^[\da-f.:]+$/.test(word) &&
+      nics.some(
+        ({ addresses, hwaddr }) => hwaddr?.toLowerCase().includes(word) || addresses.some((one) => one.includes(word)),
+      ));
+  return words.every(has);
 }
 
 export function instanceColumns(page: Page) {
@@ -94,15 +101,6 @@ export function instanceColumns(page: Page) {
   } satisfies Record<string, Column<InstanceRow>>;
 }
 
-/** Puts the instances with a fault first. */
-export function faultyFirst({ findings }: Page, rows: readonly InstanceRow[]): readonly InstanceRow[] {
-  const faulty = new Set(
-    findings.flatMap(({ name, state, thing }) => (thing.startsWith('instance.') && state !== 'info' ? name : [])),
-  );
-  if (faulty.size === 0) return rows;
-  return [...rows.filter(({ id }) => faulty.has(id)), ...rows.filter(({ id }) => !faulty.has(id))];
-}
-
 /** The instances of a server, a pool or a network. */
 export function InstancesOf({
   that,
@@ -113,9 +111,6 @@ export function InstancesOf({
 }) {
   const page = usePage();
   const columns = Object.entries(instanceColumns(page)).flatMap(([key, column]) => (key === without ? [] : column));
-  const rows = faultyFirst(
-    page,
-    instanceRows(page).filter(({ instance }) => that(instance)),
-  );
-  return <Table id="instances" title="Instances" rows={rows} columns={columns} />;
+  const rows = instanceRows(page, that);
+  return <Table id="instances" title="Instances" rows={rows} columns={columns} pageSize={12} />;
 }

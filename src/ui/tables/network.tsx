@@ -34,10 +34,15 @@ export interface NetworkRow {
 export const networksOf = (facts: FactsView, { nics, project }: InstanceFacts): readonly string[] =>
   nics.flatMap(({ network }) => (network === undefined ? [] : `${networkProjectLookup(facts)(project)}/${network}`));
 
+/** By project and name of the network. */
 const instanceCounts = oncePerView((facts) => {
-  const counts = new Map<string, number>();
-  for (const instance of viewCluster(facts).instances ?? [])
-    for (const id of networksOf(facts, instance)) counts.set(id, (counts.get(id) ?? 0) + 1);
+  const counts = new Map<string, Map<string | undefined, number>>();
+  const projectOf = networkProjectLookup(facts);
+  for (const { nics, project } of viewCluster(facts).instances ?? []) {
+    const ofProject = counts.get(projectOf(project)) ?? new Map<string | undefined, number>();
+    counts.set(projectOf(project), ofProject);
+    for (const { network } of nics) ofProject.set(network, (ofProject.get(network) ?? 0) + 1);
+  }
   return counts;
 });
 
@@ -54,7 +59,15 @@ export function networkRows({ facts, lookOf }: Page): readonly NetworkRow[] {
   return [...networksByName(facts)].map(([id, network]) => {
     const gateway = gateways.get(id)?.[0];
     const look: Look = worstLook(thingsOfNetwork({ gateway, network }).map((thing) => lookOf(thing)));
-    return { id, network, gateway, status: { look, word: isFine(look) ? 'created' : wordOf(look).toLowerCase() } };
+    return {
+      id,
+      network,
+      gateway,
+      status: {
+        look,
+        word: isFine(look) ? (gateway?.active ? 'has a gateway' : 'created') : wordOf(look).toLowerCase(),
+      },
+    };
   });
 }
 
@@ -75,7 +88,12 @@ export const networkColumns = (page: Page): readonly Column<NetworkRow>[] => [
   { title: 'Type', kind: 'text', isExtra: true, value: ({ network }) => network.kind },
   { title: 'Subnet', kind: 'text', isExtra: true, value: ({ network }) => subnetsOf(network)[0] },
   serverColumn(({ gateway }) => gateway?.active?.member, 'Gateway'),
-  { title: 'Instances', kind: 'number', isExtra: true, value: ({ id }) => instanceCounts(page.facts).get(id) ?? 0 },
+  {
+    title: 'Instances',
+    kind: 'number',
+    isExtra: true,
+    value: ({ network }) => instanceCounts(page.facts).get(network.project)?.get(network.name) ?? 0,
+  },
   graphColumn(page, 'In', 'networkReceive', { help: 'What the instances with only this network receive' }),
   usageColumn(page, 'Out', ['networkSend'], { isExtra: true }),
 ];

@@ -47,16 +47,16 @@ const columns: readonly Column<Redundancy>[] = [
   {
     title: 'May fail',
     value: (row) => row.faults_tolerated,
-    cell: ({ faults_tolerated: spare }) =>
+    cell: ({ current, expected, faults_tolerated: spare }) =>
       spare > 0 ? (
         <State look="ok">{spare}</State>
       ) : spare < 0 ? (
         <State look="broken">outage</State>
       ) : (
-        <State look="degraded">none</State>
+        <State look={current < expected ? 'degraded' : 'info'}>none</State>
       ),
   },
-  countColumn('Working', ({ current, expected }) => [current, expected], {}),
+  countColumn('Working', ({ current, expected }) => [current, Math.max(current, expected)], {}),
   { title: 'Needed', kind: 'number', isExtra: true, value: ({ minimum }) => minimum },
 ];
 
@@ -79,10 +79,10 @@ export function RedundancyTables() {
   return (
     <>
       <Card title="The next failure" id="next-failure">
-        <ul class="rows compact">
+        <ul class="rows compact spread">
           {losses.slice(0, MAX_LOSSES).map((text) => (
             <li>
-              <Mark look="degraded" />
+              <Mark look="info" />
               {text}
             </li>
           ))}

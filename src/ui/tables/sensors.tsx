@@ -1,4 +1,5 @@
 import { fanId, sensorId } from '../../checks/hardware/servers.ts';
+import { groupBy } from '../../engine/list-at.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import { listSamples } from '../../usage/samples.ts';
 import { Bar } from '../components/basics.tsx';
@@ -36,10 +37,13 @@ export const snapshotOf = ({ result }: Page, source: string | undefined, target:
 function sensorRows(page: Page, member: string): readonly SensorRow[] {
   const bmc = bmcOf(page, member);
   const snapshot = snapshotOf(page, 'bmc', bmc?.target);
-  const thresholds = listSamples(snapshot, 'bmc_sensor_threshold', ['sensor', 'number', 'threshold']);
+  const thresholds = groupBy(
+    listSamples(snapshot, 'bmc_sensor_threshold', ['sensor', 'number', 'threshold']),
+    ({ labels }) => `${labels.number} ${labels.sensor}`,
+  );
   const rows = quantities.flatMap(({ family, format, isFan }) =>
     listSamples(snapshot, family, ['sensor', 'number']).map(({ labels: { number, sensor: name }, value }) => {
-      const own = thresholds.filter(({ labels }) => labels.sensor === name && labels.number === number);
+      const own = thresholds.get(`${number} ${name}`) ?? [];
       const limits = (side: string) =>
         own.filter(({ labels }) => labels.threshold.startsWith(side)).map((one) => one.value);
       const [lower, upper] = [Math.max(...limits('lower')), Math.min(...limits('upper'))].map((limit) =>

@@ -123,10 +123,17 @@ export function serverColumns(page: Page): readonly Column<ServerRow>[] {
     graphColumn(page, 'CPU', 'serverCpu', { help: cpuHelp }),
     shareColumn('Memory', ({ host, id }) => ({ used: usage.now('serverMemory', id), size: host?.memoryTotalBytes })),
     usageColumn(page, 'Load', ['serverLoad'], extra),
-    countColumn('Instances', ({ id }) => instanceCounts(facts).get(id) ?? (hasInstances ? [0, 0] : undefined), {
-      ...extra,
-      help: 'Running instances of all instances',
-    }),
+    countColumn(
+      'Instances',
+      ({ id, reason }) =>
+        reason === undefined || reason === 'powered off'
+          ? (instanceCounts(facts).get(id) ?? (hasInstances ? [0, 0] : undefined))
+          : undefined,
+      {
+        ...extra,
+        help: 'Running instances of all instances',
+      },
+    ),
     countColumn('OSDs', ({ id }) => osdCounts(facts).get(id)),
     usageColumn(page, 'Hottest', ['serverTemperature'], extra),
     usageColumn(page, 'Fans', ['serverFans'], { ...extra, help: 'The fastest fan' }),

@@ -13,7 +13,7 @@ import type { Column } from '../components/table.tsx';
 import type { Page } from '../context.ts';
 import { isFine, type Look, worstLook } from '../looks.ts';
 import { instanceUrl } from '../urls.ts';
-import { instanceRows } from './instances.tsx';
+import { listInstances } from './instances.tsx';
 import { snapshotOf } from './sensors.tsx';
 
 const programNames: Readonly<Record<ServiceSource, string>> = {
@@ -44,20 +44,22 @@ function statusOf(look: Look, answers: boolean): Status {
   return { look, word: isFine(look) ? 'answers' : 'has a fault' };
 }
 
+/** nginx has no facts. Its target is named `PROJECT/NAME/MEMBER`, without the parts that are not configured. */
+function serviceOfTarget(target: string): Service {
+  const [first = '', name, member = ''] = target.split('/');
+  return name === undefined ? { project: '', name: first, member } : { project: first, name, member };
+}
+
 export const programRows = ({ facts, lookOf }: Page): readonly ServiceRow[] =>
   serviceSources.flatMap((source) =>
-    facts
-      .of<{ service: Service; answers: boolean }>({ source })
-      .flatMap(({ facts: { answers, service }, target, up }) => {
-        if (!service) return [];
-        const look = lookOf(programId(programNames[source], service), thingId('target', source, target));
-        return {
-          id: `${source}/${target}`,
-          kind: programNames[source],
-          service,
-          status: statusOf(look, up && answers !== false),
-        };
-      }),
+    facts.reachability({ source }).flatMap(({ target, up }) => {
+      const known = facts.of<{ service: Service; answers: boolean }>({ source }).find((one) => one.target === target);
+      const service = source === 'nginx' ? serviceOfTarget(target) : known?.facts.service;
+      if (!service) return [];
+      const kind = programNames[source];
+      const look = lookOf(programId(kind, service), thingId('target', source, target));
+      return { id: `${source}/${target}`, kind, service, status: statusOf(look, up && known?.facts.answers !== false) };
+    }),
   );
 
 export const dnsRows = (page: Page): readonly ServiceRow[] =>
@@ -80,7 +82,7 @@ export const textOfService = ({ kind, service }: ServiceRow): string =>
 
 export function serviceColumns(page: Page): readonly Column<ServiceRow>[] {
   const isInstance = ({ name, project }: Service) =>
-    instanceRows(page).some(({ instance }) => instance.name === name && instance.project === project);
+    listInstances(page).some((instance) => instance.name === name && instance.project === project);
   return [
     {
       title: 'Name',
