@@ -2,14 +2,14 @@ import { createServer } from 'node:http';
 import { listen } from './server.ts';
 import type { RackState } from './state.ts';
 import type { SimulatedSystem } from './system.ts';
+import { busySecondsToday } from './wave.ts';
 
 const REQUESTS_PER_SECOND = 25;
-const DAY_SECONDS = 86_400;
 
 /** Simulates nginx in the instance www1. Its counters start at midnight. */
 export async function startNginx({ clock }: RackState): Promise<SimulatedSystem> {
   const server = createServer((_request, response) => {
-    const requests = Math.floor(((clock.now() / 1000) % DAY_SECONDS) * REQUESTS_PER_SECOND);
+    const requests = Math.floor(busySecondsToday('nginx', clock.now()) * REQUESTS_PER_SECOND);
     const accepted = Math.ceil(requests / 4);
     response.end(
       `Active connections: 9 \nserver accepts handled requests\n ${accepted} ${accepted} ${requests} \nReading: 0 Writing: 2 Waiting: 7 \n`,

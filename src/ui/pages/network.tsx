@@ -38,7 +38,7 @@ import { instanceUrl } from '../urls.ts';
 
 export const networks: View = (page) => {
   const [rows, routers, switches, links] = [networkRows(page), routerRows(page), switchRows(page), linkRows(page)];
-  const ovn = networkItems(page.facts, page.app.assessment.serverMembers).filter(({ item }) => item.kind !== 'gateway');
+  const ovn = ovnItems(page.facts, page.app.assessment.serverMembers);
   const body = (
     <>
       <Heading title="Network" note={plural(rows.length, 'network')}>
