@@ -65,9 +65,10 @@ test('an interruption of seconds is a gap in the hour and in the day', () => {
 test('old values leave the ring', () => {
   const series = new Series(true);
   for (let minute = 0; minute < 3000; minute++) series.set(at(minute), minute);
-  series.interrupt();
   expect(lastMinutes(series, 2999, 60)).toEqual(Array.from({ length: 60 }, (_, i) => 2940 + i));
   expect(series.trace('day', at(2999))?.values[0]).toBe(1564.5);
+  series.interrupt();
+  expect(lastMinutes(series, 2999, 2)).toEqual([2998, NONE]);
   expect(lastMinutes(series, 3100, 60)).toEqual(Array(60).fill(NONE));
 });
 

@@ -19,10 +19,12 @@ const fault = (check: string, thing: string, minute: number, more: Partial<Dated
 const osd = (id: number, minute: number, cause?: DatedFinding) =>
   fault('CephOsdDown', `osd.${id}`, minute, { plural: 'OSDs are down', ...(cause && { cause }) });
 
+const empty = verdictOf({});
+
 function verdict(...findings: readonly DatedFinding[]): Verdict {
   const summary = { state: stateOf(findings), isMaintenance: false, sentence: '', sinceMs: 0 };
   const parts = [{ part: 'storage' as const, ...summary, findings }];
-  return { ...verdictOf({}), ...summary, parts, incidents: listIncidents(findings), unwatched: [] };
+  return { ...empty, ...summary, parts, incidents: listIncidents(findings), unwatched: [] };
 }
 
 /** The findings at some minutes. */
@@ -66,6 +68,13 @@ test('a dead server is one line, from its first effect to the end of its last', 
     45: [],
   };
   expect(linesOf(play(story))).toEqual([[10, 45, 'server.a: BmcPoweredOff', '2 OSDs are down (osd.1 and osd.2)']]);
+});
+
+test('a brief fault beside a server that leaves has no line, unless it is an outage', () => {
+  const offline = fault('MemberOffline', 'server.a', 10, { state: 'broken' });
+  const brief = [fault('RouteMissing', 'route.a', 10), fault('InstanceDown', 'instance.p.a', 10, { state: 'broken' })];
+  const story = { 10: [offline, ...brief], 11: [offline], 60: [offline, osd(1, 60)], 61: [offline] };
+  expect(play(story).history.entries.map(({ thing }) => thing)).toEqual(['osd.1', 'server.a', 'instance.p.a']);
 });
 
 test('an older fault that a dead server explains keeps its own line', () => {

@@ -10,7 +10,7 @@ import { auditTable } from '../routes/audit.ts';
 import { planRoutes } from '../routes/plan.ts';
 import { routesOf } from '../routes.ts';
 import { uplinkOf } from '../uplinks.ts';
-import { type Step, stateOfUnits } from './path.ts';
+import { type PathFaults, type Step, stateOfUnits, withFaults } from './path.ts';
 
 /** The uplink of an OVN network on the member of its gateway, and the switch behind it. */
 export function uplinkSteps(facts: FactsView, network: string, member: string): readonly Step[] {
@@ -70,7 +70,7 @@ const auditNetworks = oncePerView((facts) => {
 });
 
 /** The return route of a network on the routers, and their providers. Empty without routers. */
-export function routingSteps(facts: FactsView, network: NetworkFacts): readonly Step[] {
+export function routingSteps(facts: FactsView, network: NetworkFacts, faults: PathFaults): readonly Step[] {
   const routerCount = facts.reachability(frrFacts).length;
   if (routerCount === 0) return [];
   const nexthops = [network.ipv4.nexthop, network.ipv6.nexthop];
@@ -87,7 +87,12 @@ export function routingSteps(facts: FactsView, network: NetworkFacts): readonly 
     state: lost ? 'down' : complete < routerCount ? 'degraded' : 'up',
     status: lost ? 'on no router' : `on ${complete} of ${routerCount} routers`,
   };
-  return [...(prefixes.length > 0 ? [route] : []), ...providerSteps(facts)];
+  const outage = faults.outage('routers');
+  return [
+    ...(outage ? [withFaults({ kind: 'routers', name: 'FRR', state: 'up', status: '' }, outage)] : []),
+    ...(prefixes.length > 0 ? [route] : []),
+    ...providerSteps(facts).map((step) => withFaults(step, faults.outage('providers'))),
+  ];
 }
 
 function providerSteps(facts: FactsView): readonly Step[] {

@@ -12,6 +12,7 @@ export type StepKind =
   | 'gateway'
   | 'uplink'
   | 'switch'
+  | 'routers'
   | 'route'
   | 'providers'
   | 'pool'
@@ -49,8 +50,8 @@ export interface PathFault {
 /** The findings, which the model does not know itself. Each function returns the worst one. */
 export interface PathFaults {
   about(kind: 'nic' | 'network' | 'gateway' | 'pool' | 'cephpool', ...keys: readonly string[]): PathFault | undefined;
-  /** A fault of Ceph that names the instance among those that it affects. */
-  readonly ofStorage: PathFault | undefined;
+  /** An outage of something that many paths share. @param cephPool for `writes`, which may only fail in some pools */
+  outage(of: 'quorum' | 'writes' | 'filesystem' | 'routers' | 'providers', cephPool?: string): PathFault | undefined;
 }
 
 /** A finding can make a step worse than its facts say, but never better. */
@@ -59,7 +60,12 @@ export function withFaults(step: Step, ...faults: readonly (PathFault | undefine
   const fault = outage ?? faults.find((candidate) => candidate?.state === 'degraded');
   if (!fault) return step;
   const state = outage || step.state === 'down' ? 'down' : 'degraded';
-  return { ...step, state, status: step.state === 'up' ? 'has a fault' : step.status, fault: fault.text };
+  return {
+    ...step,
+    state,
+    status: step.state === 'up' || step.state === 'unknown' ? 'has a fault' : step.status,
+    fault: fault.text,
+  };
 }
 
 /** The state of a group of which one unit suffices. */

@@ -42,8 +42,13 @@ function cephSteps(
   const pool = driver === 'ceph' ? ceph.pools?.find((candidate) => candidate.name === (cephPool ?? name)) : undefined;
   const poolFault = pool && faults.about('cephpool', pool.name);
   return [
-    monitorsStep(ceph),
-    withFaults(cephPoolStep(ceph, pool, cephPool ?? driver), poolFault, faults.ofStorage),
+    withFaults(monitorsStep(ceph), faults.outage('quorum')),
+    withFaults(
+      cephPoolStep(ceph, pool, cephPool ?? (driver === 'cephfs' ? 'CephFS' : name)),
+      poolFault,
+      faults.outage('writes', pool?.name),
+      driver === 'cephfs' ? faults.outage('filesystem') : undefined,
+    ),
     osdsStep(ceph, pool),
   ];
 }

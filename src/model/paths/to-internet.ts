@@ -89,20 +89,21 @@ function ovnSteps(facts: FactsView, network: NetworkFacts, faults: PathFaults, m
   }
   const fault = faults.about('gateway', gateway.network);
   const host = gateway.active?.member;
+  const routing = routingSteps(facts, network, faults);
   if (host === undefined) {
     const unbound: Step = { kind: 'gateway', name: 'none', state: 'down', status: 'on no server' };
-    return [withFaults(unbound, fault), ...routingSteps(facts, network)];
+    return [withFaults(unbound, fault), ...routing];
   }
   const server = serverStep(facts, host);
   const active: Step = { ...server, kind: 'gateway', ...(server.state === 'up' && { status: 'active' }) };
   const outside = uplinkSteps(facts, gateway.network, host);
   // A finding about the gateway also reports a cut further out, which has a step of its own.
-  const isCutOutside = [...outside, ...routingSteps(facts, network)].some(({ state }) => state === 'down');
+  const isCutOutside = [...outside, ...routing].some(({ state }) => state === 'down');
   return [
     ...(member === '' || member === host ? [] : [tunnelStep(facts, member, host)]),
     isCutOutside ? active : withFaults(active, fault),
     ...outside,
-    ...routingSteps(facts, network),
+    ...routing,
   ];
 }
 

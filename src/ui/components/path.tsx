@@ -1,7 +1,8 @@
-import { type ThingKind, thingId } from '../../checks/things.ts';
+import type { Finding } from '../../checks/finding.ts';
+import { thingId } from '../../checks/things.ts';
 import { cutOf, type Path, type PathFaults, type Step, type StepKind, type StepState } from '../../model/paths/path.ts';
 import { type Page, usePage } from '../context.ts';
-import { type Look, lookOf } from '../looks.ts';
+import { isAbout, type Look, lookOf } from '../looks.ts';
 import { urlOf } from '../urls.ts';
 import { Card, Link, Mark, State } from './basics.tsx';
 
@@ -13,6 +14,7 @@ const kinds: Readonly<Record<StepKind, readonly [title: string, page: (keys: rea
   gateway: ['gateway', ([member]) => (member ? urlOf('servers', member) : 'network')],
   uplink: ['uplink', ([member]) => (member ? `${urlOf('servers', member)}#links` : '')],
   switch: ['switch', ([name = '']) => urlOf('switches', name)],
+  routers: ['routers', () => 'network#routers'],
   route: ['return route', () => 'network#routers'],
   providers: ['providers', () => 'network#routers'],
   pool: ['pool', (keys) => urlOf('pools', ...keys)],
@@ -29,14 +31,32 @@ const stepLooks: Readonly<Record<StepState, Look>> = {
   unknown: 'unknown',
 };
 
+type Outage = Parameters<PathFaults['outage']>[0];
+
+/** Which findings of the state `broken` report each outage. */
+const outages: Readonly<Record<Outage, (finding: Finding, cephPool: string | undefined) => boolean>> = {
+  quorum: ({ check }) => check === 'CephQuorumLost',
+  writes: ({ affects = [], affectsAll = false, check, thing }, cephPool = '') =>
+    thing.startsWith('ceph.') &&
+    affectsAll &&
+    check !== 'CephQuorumLost' &&
+    (affects.length === 0 || affects.some((one) => one.thing === thingId('cephpool', cephPool))),
+  filesystem: ({ thing }) => thing.startsWith('filesystem.'),
+  routers: ({ check }) => check === 'VrrpMasterCount' || check === 'BgpRoutesNotInstalled',
+  providers: ({ check }) => check === 'BgpTransitLost' || check === 'BgpTransitWithoutRoutes',
+};
+
 /** Gives the model of paths the findings that it asks for. An accepted fault still cuts a path. */
-export function faultsForPaths({ findings }: Page, instance = ''): PathFaults {
-  const worstOf = (matching: typeof findings) => matching.find(({ state }) => state === 'broken') ?? matching[0];
-  const faults = findings.filter(({ state }) => state === 'broken' || state === 'degraded');
-  const outages = faults.filter(({ part, state }) => part === 'storage' && state === 'broken');
+export function faultsForPaths({ findings }: Pick<Page, 'findings'>): PathFaults {
+  const broken = findings.filter(({ state }) => state === 'broken');
+  const worstFirst = [...broken, ...findings.filter(({ state }) => state === 'degraded')];
   return {
-    about: (kind: ThingKind, ...keys) => worstOf(faults.filter(({ thing }) => thing === thingId(kind, ...keys))),
-    ofStorage: outages.find(({ affects }) => affects?.some(({ thing }) => thing === instance)),
+    about(kind, ...keys) {
+      const id = thingId(kind, ...keys);
+      // The address families of a port are its components. Those of a network are other members.
+      return worstFirst.find((finding) => (kind === 'nic' ? isAbout(finding, id) : finding.thing === id));
+    },
+    outage: (of, cephPool) => broken.find((finding) => outages[of](finding, cephPool)),
   };
 }
 

@@ -113,7 +113,7 @@ export const instance: View = (page) => {
   if (!found) return undefined;
   const { name, project } = found;
   const id = instanceId(found);
-  const faults = faultsForPaths(page, id);
+  const faults = faultsForPaths(page);
   const programs = programRows(page).filter(({ service }) => service.name === name && service.project === project);
   const body = (
     <>

@@ -7,6 +7,7 @@ import { oneSource } from '../../cli/program.ts';
 import { copyWithSecrets, secretPaths } from '../../packaging/checkout.ts';
 import { describeLab, run, script, until } from '../../support/labs/lab.ts';
 import { newerFolder } from '../../support/labs/needs.ts';
+import { expectPagesWithFiles } from '../../support/page-files.ts';
 
 const cleanEnvironment = ['env', '-i', 'PATH=/usr/sbin:/usr/bin', 'DEBIAN_FRONTEND=noninteractive'];
 /** By default the mail domain is the host name, which lintian may reject. */
@@ -70,6 +71,7 @@ describeLab('debian package', () => {
       what: 'the process of the service',
     });
     await until(() => inside('curl -fsS http://127.0.0.1:9947/-/healthy'), { what: 'rackwatch answers' });
+    await expectPagesWithFiles((path) => inside(`curl -fsS http://127.0.0.1:9947${path}`));
     expect(await inside('systemd-analyze verify --man=no /usr/lib/systemd/system/rackwatch.service')).toBe('');
   });
 

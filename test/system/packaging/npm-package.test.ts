@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expectPagesWithFiles } from '../../support/page-files.ts';
 import { temporaryFolder } from '../../support/temporary.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
@@ -61,7 +62,7 @@ test('the package installs the reboot script', () => {
   expect(execFileSync(script, ['--help'], { encoding: 'utf8' })).toMatch(/^usage: rackwatch-reboot/);
 });
 
-test('the demo starts from the package', async () => {
+test('the demo starts from the package, and serves its pages', async () => {
   const demo = spawn(process.execPath, [program, 'demo', '--listen', '127.0.0.1:0'], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
@@ -71,7 +72,11 @@ test('the demo starts from the package', async () => {
     output += String(chunk);
     if (output.includes('http://127.0.0.1:')) break;
   }
-  demo.kill('SIGTERM');
-  expect(output).toMatch(/http:\/\/127\.0\.0\.1:\d+/);
+  const [url] = /http:\/\/127\.0\.0\.1:\d+/.exec(output) ?? [];
+  await expectPagesWithFiles(async (path) => {
+    const response = await fetch(url + path);
+    expect(response.status, path).toBe(200);
+    return response.text();
+  }).finally(() => demo.kill('SIGTERM'));
   expect(await ended).toBe(0);
 });

@@ -1,0 +1,18 @@
+import { posix } from 'node:path';
+import { expect } from 'vitest';
+
+/**
+ * Requests the overview, a runbook, and every file that a browser would load for them.
+ * @param get returns the body of a path, and fails unless the status is 200
+ */
+export async function expectPagesWithFiles(get: (path: string) => Promise<string>): Promise<void> {
+  expect(await get('/runbooks/InstanceDown')).toContain('Diagnosis');
+  const page = await get('/');
+  const files = new Set([...page.matchAll(/="\.(\/assets\/[^"]+)"/g)].map(([, path = '']) => path));
+  for (const file of files)
+    for (const [, imported = ''] of (await get(file)).matchAll(/^import .* from '(.+)';$/gm))
+      files.add(posix.join(posix.dirname(file), imported));
+  expect([...files]).toEqual(
+    expect.arrayContaining(['/assets/style.css', '/assets/idiomorph.js', '/assets/ui/format.js']),
+  );
+}
