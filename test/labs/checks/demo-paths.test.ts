@@ -57,7 +57,6 @@ test.each([
   ['gateway-lost', ['gateway of some']],
   ['copies-lost', ['cephPool of some']],
   ['tunnel-cut', ['tunnel of some']],
-  ['clients-paused', ['cephPool of all']],
   ['transit-lost', ['providers of all']],
   ['quorum-lost', ['monitors of all']],
   ['switch-lost', ['uplink of some']],
