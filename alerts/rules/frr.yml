@@ -157,9 +157,10 @@ groups:
       # of the last day, because rackwatch reads the role of a peer later than its state.
       - alert: BgpTransitGone
         expr: >-
-          max by (cluster, vrf, afi) (max_over_time(frr_bgp_peer_state{safi="unicast"}[1d]) and on (cluster, router, vrf, local_as, peer, peer_as) max_over_time(frr_bgp_peer_info{role="transit"}[1d])) == 1
+          (max by (cluster, vrf, afi) (max_over_time(frr_bgp_peer_state{safi="unicast"}[1d]) and on (cluster, router, vrf, local_as, peer, peer_as) max_over_time(frr_bgp_peer_info{role="transit"}[1d])) == 1
           unless max by (cluster, vrf, afi) (rackwatch_scrapes:frr_bgp_peer_state{safi="unicast"} and on (cluster, router, vrf, local_as, peer, peer_as) max_over_time(frr_bgp_peer_info{role="transit"}[1d]))
-          and on (cluster) rackwatch_scrapes:frr_router_up == 1
+          and on (cluster) rackwatch_scrapes:frr_router_up == 1)
+          unless on (cluster) rackwatch_scrapes:frr_accepted{alert="BgpTransitGone"}
         for: 2m # a restarted bgpd lists its sessions immediately
         keep_firing_for: 5m
         labels: { severity: critical, component: frr }

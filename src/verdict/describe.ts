@@ -39,11 +39,15 @@ export function describeIncidents(incidents: readonly CauseAndEffects[]): { head
     group.some(({ cause, effects }) => isOutage(cause) || effects.some(isOutage));
   const isBroken = hasOutage(first);
   const named = isBroken ? others.filter(hasOutage) : others.slice(0, MAX_OTHER_FAULTS);
-  const clauses = [...outages, ...named.flatMap(describeWithOutages)];
-  const omittedCount = incidents.length - first.length - named.flat().length;
+  const clauses = [...new Set([...outages, ...named.flatMap(describeWithOutages)])].filter(
+    (clause) => !lead?.endsWith(clause),
+  );
+  const omitted = others.filter((group) => !named.includes(group)).flat();
+  const omittedCount = omitted.filter(({ cause }) => cause.state !== 'unknown').length;
   const rest = [
     ...(clauses.length > 0 ? [`Also: ${clauses.join('; ')}.`] : []),
     ...(omittedCount > 0 ? [`${plural(omittedCount, 'more fault')}.`] : []),
+    ...(omitted.length > omittedCount ? ['Some data are missing.'] : []),
   ];
   return { headline: `${lead}.`, rest: rest.join(' ') };
 }
@@ -60,41 +64,45 @@ function describeWithOutages(incidents: readonly CauseAndEffects[]): readonly st
 
 /** @param effects the worst first */
 export function describeIncident(causes: Findings, effects: Findings): { title: string; worstEffect?: string } {
-  const cause = describeGroup(causes, true);
   const [worst] = groupEffects(causes, effects);
-  if (!worst) return { title: cause };
+  if (!worst) return { title: describeGroup(causes, true) };
   const worstEffect = describeGroup(worst, false);
-  return { title: `${cause}, and ${worstEffect}`, worstEffect };
+  return { title: `${describeGroup(causes, false)}, and ${worstEffect}`, worstEffect };
 }
 
 const isOutage = ({ state }: Finding): boolean => state === 'broken';
 
-/**
- * The effects that add something to their causes, by kind of fault: outages, then instances, then the rest. Missing
- * data and Ceph's health checks only repeat their cause.
- */
+/** The effects worth naming, by kind of fault: outages, then instances, then the redundancy that a server takes along. */
 function groupEffects(causes: Findings, effects: Findings): readonly Findings[] {
-  const things = new Set(causes.map(({ thing }) => thing));
-  const isOfInstance = ({ check }: Finding) => check === 'InstanceDown';
+  const clauseOf = ({ brief, text }: Finding) => brief ?? text;
+  const repeatsCause = (effect: Finding) =>
+    effect.check === 'CephHealthError' ||
+    (effect.check === 'RedundancyBelowMinimum' &&
+      !effect.brief &&
+      [...causes, ...effects].some((other) => isOutage(other) && other.check !== effect.check)) ||
+    causes.some((cause) => cause.thing === effect.thing || clauseOf(cause) === clauseOf(effect));
+  // The instances of an evacuated server that is rebooting are unknown, but not in doubt.
+  const isOfInstance = ({ check, state }: Finding) =>
+    check === 'InstanceDown' && (state !== 'unknown' || !causes[0]?.planned);
   const rank = (effect: Finding) => (isOutage(effect) ? Number(!effect.affectsAll) : isOfInstance(effect) ? 2 : 3);
-  const telling = effects.filter(
-    (effect) =>
-      !things.has(effect.thing) &&
-      (isOutage(effect) || !causes.some(({ affectsAll }) => affectsAll)) &&
-      effect.part !== 'watching' &&
-      !effect.check.startsWith('CephHealth') &&
-      (effect.state !== 'unknown' || isOfInstance(effect)),
+  const isLostWithServer = ({ check, part, state }: Finding) =>
+    causes[0]?.thing.startsWith('server.') &&
+    state === 'degraded' &&
+    part !== 'watching' &&
+    check !== 'CephHealthWarning';
+  const noticed = effects.filter(
+    (effect) => (isOutage(effect) || isOfInstance(effect) || isLostWithServer(effect)) && !repeatsCause(effect),
   );
   return [
     ...groupBy(
-      telling.toSorted((a, b) => rank(a) - rank(b)),
+      noticed.toSorted((a, b) => rank(a) - rank(b)),
       faultKey,
     ).values(),
   ];
 }
 
 /** The same for findings that report the same fault of several things. One clause describes them. */
-const faultKey = ({ brief, check, plural, state }: Finding): string => `${check} ${state} ${brief ?? plural ?? ''}`;
+const faultKey = ({ brief, check, plural, state }: Finding): string => brief ?? `${check} ${state} ${plural ?? ''}`;
 
 /** Number of findings without a plural that a clause describes one by one. */
 const MAX_SINGLE_TEXTS = 2;

@@ -16,7 +16,7 @@ export interface Incident {
   readonly isMaintenance: boolean;
   /** The cause and its worst effect, without a full stop: `langara is powered off, and 19 instances are down`. */
   readonly title: string;
-  /** The second half of `title`. Absent if the effects only repeat the cause. */
+  /** The second half of `title`. Absent if no effect adds to the cause. */
   readonly worstEffect?: string;
   /** Start of the first of its findings, in milliseconds since the epoch. */
   readonly sinceMs: number;

@@ -157,7 +157,7 @@ test.each([
   [
     'a flag that stops neither clients nor recovery',
     health('warn', [['OSDMAP_FLAGS']], { flags: ['nosnaptrim'] }),
-    ['degraded CephHealthWarning ceph.ceph.OSDMAP_FLAGS'],
+    ['info CephHealthWarning ceph.ceph.OSDMAP_FLAGS'],
   ],
   [
     'slow operations',

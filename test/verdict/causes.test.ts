@@ -320,9 +320,7 @@ test('a critical sensor explains the new entry in the event log, as long as this
   const HOUR_MS = 3_600_000;
   const first = verdictOf(observed, { nowMs: HOUR_MS / 4, previous: verdictOf(before) });
   const last = verdictOf(observed, { nowMs: 1.2 * HOUR_MS, previous: first });
-  expect(last.sentence).toBe(
-    'Degraded: sensor Temp of a is critical (no reading), and the BMC of a logged a critical event within the last hour.',
-  );
+  expect(last.sentence).toBe('Degraded: sensor Temp of a is critical (no reading).');
 });
 
 test('members in maintenance explain that there are several', () => {

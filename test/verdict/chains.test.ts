@@ -57,6 +57,18 @@ describe('routes', () => {
   const advertisedTo = (...peers: string[]) => ({ advertisedTo: new Map([['203.0.113.0/24', peers]]) });
   const healthy = (name: string) => router(name, {}, { ...installed(3), ...advertisedTo('192.0.2.1') });
 
+  test('are gone with the last provider', () => {
+    const pass = watch();
+    const complete = { rolesComplete: true, bgpInstances: [{ vrf: 'default', families: [] }] };
+    pass({ frr: [router('r1', {}, complete), router('r2', {}, complete)] });
+    const shutDown = (name: string) =>
+      router(name, { adminDown: true, established: false, families: { ipv4: false } }, complete);
+    expect(pass({ frr: [shutDown('r1'), router('r2', {}, complete)] }).sentence).toBe(WELL);
+    expect(pass({ frr: [shutDown('r1'), shutDown('r2')] }).sentence).toBe(
+      'Broken: the cluster has no internet access.',
+    );
+  });
+
   test.each([
     [[router('r1', only('received')), healthy('r2')], 'Degraded: r1 no longer advertises IPv4 routes to 192.0.2.1.'],
     [
@@ -126,6 +138,17 @@ describe('Ceph that completes no writes', () => {
   ])('is not reported for %s', (_name, steps) => {
     expect(stateAfter(...steps)).not.toContain('complete writes');
   });
+});
+
+test('a flag that the managers do not name is a pause if clients stop writing', () => {
+  const unreported = [{ subject: 'monitors_word', what: '', metrics: [], remedy: '' }];
+  const flagged = (completedWrites: number) => ceph([], ['OSDMAP_FLAGS'], { completedWrites, unreported });
+  const pass = watch();
+  const sentences = [pass(flagged(1), 5), pass(flagged(2)), pass(flagged(2), 30)].map(({ sentence }) => sentence);
+  expect(sentences).toEqual([
+    ...Array(2).fill('Degraded: Ceph reports OSDMAP_FLAGS.'),
+    'Broken: Ceph seems to be paused.',
+  ]);
 });
 
 describe('elections', () => {

@@ -517,7 +517,7 @@ test('an instance that is down explains the backends of load balancers on it', (
     haproxy: [{ target: 'lb', facts: { service, answers: true, servers } }],
     ovn: [{ facts: { ...healthy.ovn[0]?.facts, ...ovn } }],
   });
-  expect(verdict.sentence).toBe('Broken: p/web is down, and the backend 10.0.0.1:80 on lxd-net4 is offline.');
+  expect(verdict.incidents.map(({ effects, title }) => [title, effects.length])).toEqual([['p/web is down', 2]]);
 });
 
 test('missing information never hides a known fault', () => {

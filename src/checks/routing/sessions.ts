@@ -65,7 +65,7 @@ function describeSession(peer: FrrPeer, router: string, member?: string): Fault 
   return {
     ...session,
     state: 'degraded',
-    plural: 'sessions are down',
+    plural: 'BGP sessions are down',
     text: `${router} ${problem} with ${titleOf(peer)}`,
     // Includes the session itself, so that BgpPrefixLimitHit or BgpPolicyMissing can be the cause.
     dependsOn: [thingId('daemon', router, 'bgpd'), ...(ofMember(member).dependsOn ?? []), session.thing],

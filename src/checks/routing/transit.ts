@@ -1,8 +1,12 @@
-import { frrFacts } from '../../sources/frr/facts.ts';
+import { type FrrFacts, frrFacts } from '../../sources/frr/facts.ts';
+import type { CheckInput } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks } from '../definition.ts';
+import type { Fault } from '../finding.ts';
+import { missingThingId } from '../ids.ts';
 import { held, heldAs, readTwice, recorded } from '../recordings.ts';
 import { belowMinimum } from '../redundancy/missing-units.ts';
 import { cluster, delay, promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
 import { findFailedSessions } from './sessions.ts';
 
 const routerUp = heldAs(
@@ -48,8 +52,38 @@ const bgpTransitLost = defineFault({
   },
 });
 
+/** Routers had providers, and now none has one: bgpd does not run, has lost its configuration, or shuts them all down. */
+function findNoProviders({ facts, hasSeen, missing }: CheckInput): readonly Fault[] {
+  const routers = facts.of(frrFacts);
+  const hasNoProvider = ({ daemons, peers, peersComplete, rolesComplete }: Partial<FrrFacts>) =>
+    daemons?.some(({ name, up }) => name === 'bgpd' && !up) ||
+    (peersComplete && rolesComplete && !peers?.some(({ adminDown, role }) => role === 'transit' && !adminDown));
+  const hadProviders = facts
+    .reachability(frrFacts)
+    .filter(({ target }) => hasSeen({ source: 'frr', target, kind: 'bgp_role', name: 'default transit' }));
+  // A router that does not answer may still have its providers.
+  const isGone = ({ target }: { readonly target: string }) =>
+    routers.some((router) => router.target === target && router.up && hasNoProvider(router.facts));
+  if (hadProviders.length === 0 || !hadProviders.every(isGone) || !routers.every(isGone)) return [];
+  return [
+    {
+      state: 'broken',
+      thing: thingId('redundancy', 'providers'),
+      name: 'providers',
+      text: 'no router has a session with a provider any more',
+      brief: 'the cluster has no internet access',
+      affectsAll: true,
+      possibleCauses: [
+        ...routers.map(({ target }) => thingId('daemon', target, 'bgpd')),
+        ...missing.filter(({ kind, name }) => kind.startsWith('bgp_') || name === 'bgpd').map(missingThingId),
+      ],
+    },
+  ];
+}
+
 const bgpTransitGone = defineFault({
   name: 'BgpTransitGone',
+  check: { part: 'routing', find: findNoProviders },
   alert: {
     file: 'frr',
     component: 'frr',
@@ -65,6 +99,7 @@ const bgpTransitGone = defineFault({
       and on (${cluster}) ${routerUp} == 1
     `,
     for: ['2m', 'a restarted bgpd lists its sessions immediately'],
+    thingLabels: [],
     summary: 'No router has a configured session with a provider any more ({{ $labels.afi }})',
     description: template`
       There were sessions with providers for {{ $labels.afi }} within the last day, and now no router lists any, up or

@@ -66,6 +66,7 @@ function findLostQuorum(ceph: Partial<CephFacts>, { facts, target }: TargetInput
       thing: thingId('ceph', target),
       name: 'Ceph',
       text,
+      brief: text,
       affectsAll: true,
       isOutOfService: true,
       dependsOn,

@@ -25,6 +25,27 @@ const findPausingFlags = ({ health }: Partial<CephFacts>, { target }: TargetInpu
       possibleCauses: flag === 'pausewr' ? [thingId('ceph', target, 'pauserd')] : [],
     }));
 
+/** Time without a completed write after which a flag that the managers do not name counts as a pause. */
+const PAUSE_MS = 120_000;
+
+/** Without a key for the monitors: Ceph has an unnamed flag, and clients that have been writing have stopped. */
+function inferPause(
+  { completedWrites, health, unreported = [] }: Partial<CephFacts>,
+  input: TargetInput,
+): readonly Fault[] {
+  const { nowMs, previousFindings = [], progress, target } = input;
+  const hasUnnamedFlag =
+    unreported.some(({ subject }) => subject === 'monitors_word') &&
+    health?.flags.length === 0 &&
+    health.checks.some(({ name }) => name === 'OSDMAP_FLAGS');
+  const writes = progress.get('cephWrites');
+  if (!hasUnnamedFlag || !writes || writes.value !== completedWrites || nowMs - writes.sinceMs < PAUSE_MS) return [];
+  const thing = thingId('ceph', target, 'pause');
+  if (writes.changesAtMs.length === 0 && !previousFindings.some((finding) => finding.thing === thing)) return [];
+  const text = 'Ceph seems to be paused: a flag is set, and no client writes any more';
+  return [{ state: 'broken', thing, name: 'pause', text, brief: 'Ceph seems to be paused', affectsAll: true }];
+}
+
 const cephOperations = recorded(
   'rackwatch_scrapes:ceph_operations',
   promql`sum by (${cluster}) (increase(rackwatch_ceph_pool_operations_total[5m]))`,
@@ -36,7 +57,7 @@ const cephPaused = defineFault({
   name: 'CephPaused',
   check: {
     part: 'storage',
-    find: ifFresh(findPausingFlags),
+    find: ifFresh((ceph, input) => [...findPausingFlags(ceph, input), ...inferPause(ceph, input)]),
   },
   alert: {
     file: 'ceph',
@@ -68,7 +89,7 @@ const cephPaused = defineFault({
 });
 
 /** These flags do not stop recovery. CephHealthWarning reports them instead of CephFlagLeftSet. */
-const harmlessFlags = oneOf('noscrub', 'nodeep_scrub', 'nosnaptrim', 'notieragent', 'noautoscale');
+export const harmlessFlags = oneOf('noscrub', 'nodeep_scrub', 'nosnaptrim', 'notieragent', 'noautoscale');
 
 /** Operators set these flags for a reboot. */
 const maintenanceFlags = oneOf('noout', 'norebalance', 'nobackfill', 'norecover');

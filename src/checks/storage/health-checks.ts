@@ -8,6 +8,7 @@ import { findWrongClocks } from '../members/hosts.ts';
 import { serversInMaintenance } from '../members/worst-fault.ts';
 import { oneOf } from '../pattern.ts';
 import { thingId } from '../things.ts';
+import { harmlessFlags } from './flags.ts';
 import { osdLimits, usedRatio } from './osds.ts';
 
 type Ceph = Partial<CephFacts>;
@@ -51,6 +52,7 @@ export const findHealthFaults =
           ...describeHealthFault(alert, check.name),
           thing,
           ...(oldKeyChecks.matches(check.name) ? { text: describeOldKeys(check) } : {}),
+          ...(check.name === 'OSDMAP_FLAGS' && hasOnlyHarmlessFlags(ceph) && { state: 'info' as const }),
           ...(check.name === 'POOL_FULL' ? describeQuotas(ceph) : {}),
           possibleCauses: [...listRelatedThings(check, ceph, input), ...listIndependentCauses(check, input)],
           dependsOn: listExplainingServers(check, thing, ceph, input),
@@ -97,6 +99,9 @@ const harmlessChecks = oneOf(
   ],
   ...['MON_(MSGR2_NOT_ENABLED|DISK_BIG)', 'OLD_CRUSH_.*', 'TELEMETRY_CHANGED', 'DASHBOARD_DEBUG', 'CEPHADM_STRAY_.*'],
 );
+
+const hasOnlyHarmlessFlags = ({ health }: Ceph): boolean =>
+  health !== undefined && health.flags.length > 0 && health.flags.every((flag) => harmlessFlags.matches(flag));
 
 /** Errors that use up redundancy or margin, while clients are still served. */
 const errorsWithoutOutage = oneOf(
@@ -210,7 +215,10 @@ const relatedThings: readonly (readonly [
     ],
   ],
   [/^(OBJECT_UNFOUND|PG_DAMAGED)$/, (_, { target }) => [thingId('ceph', target, 'unfound')]],
-  [/^OSDMAP_FLAGS$/, ({ health }, { target }) => (health?.flags ?? []).map((flag) => thingId('ceph', target, flag))],
+  [
+    /^OSDMAP_FLAGS$/,
+    ({ health }, { target }) => ['pause', ...(health?.flags ?? [])].map((flag) => thingId('ceph', target, flag)),
+  ],
   [
     /^(OSD_FULL|(OSD|POOL)_(NEARFULL|BACKFILLFULL)|PG_(BACKFILL|RECOVERY)_FULL)$/,
     (ceph, { limits }) => listOsdsAbove(ceph, osdLimits(ceph, limits).nearlyFull),

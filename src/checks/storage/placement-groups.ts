@@ -121,6 +121,9 @@ function findInactivePgs(
   const dependsOn = downOsdHosts.some((host) => onlineHosts.has(host))
     ? []
     : downOsdHosts.map((host) => thingId('server', host));
+  const failedOsds = osds.flatMap(({ id, member, up }) =>
+    up === false && (onlineHosts.size === 0 || onlineHosts.has(member)) ? thingId('osd', id) : [],
+  );
   const faults = pools
     .filter(({ inactivePgs = 0 }) => inactivePgs > 0)
     .map(
@@ -133,6 +136,7 @@ function findInactivePgs(
         affectsAll: true,
         plural: 'pools do not serve all data',
         dependsOn,
+        possibleCauses: dependsOn.length > 0 ? [] : failedOsds,
         ...listAffectedClients(facts, name),
       }),
     );

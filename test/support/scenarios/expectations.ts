@@ -11,7 +11,7 @@ type Expectation = readonly [alert: string, states?: PartStates];
 
 export const expectations: Readonly<Record<string, Expectation>> = {
   // Servers
-  'rolling-reboot': ['MemberInMaintenance', { members: 'degraded' }],
+  'rolling-reboot': ['MemberInMaintenance', { members: 'degraded', instances: 'degraded' }],
   'member-dies': ['MemberOffline', { members: 'broken', instances: 'broken', storage: 'degraded' }],
   'evacuated-member-dies': ['EvacuatedMemberUnreachable', { members: 'degraded' }],
   'healed-alive': ['HealedMemberStillPowered', { instances: 'unknown' }],
@@ -48,8 +48,8 @@ export const expectations: Readonly<Record<string, Expectation>> = {
   'pool-fills-up': ['CephPoolFillingUp'],
   'pool-near-quota': ['CephPoolNearQuota', { storage: 'degraded' }],
   'flag-left': ['CephFlagLeftSet', { storage: 'degraded' }],
-  'clients-paused': ['CephPaused', { storage: 'degraded' }],
-  'scrub-paused': ['CephScrubDisabled', { storage: 'degraded' }],
+  'clients-paused': ['CephPaused', { storage: 'broken' }],
+  'scrub-paused': ['CephScrubDisabled'],
   // OVN
   'raft-lost': ['OvnDatabaseNoQuorum', { network: 'broken' }],
   'database-split': ['OvnDatabaseSplit', { network: 'broken' }],
@@ -62,9 +62,9 @@ export const expectations: Readonly<Record<string, Expectation>> = {
   'balanced-lost': ['OvnLoadBalancerDown', { services: 'broken', instances: 'broken' }],
   'addresses-reserved': ['NetworkAddressesFew', { network: 'degraded' }],
   'connections-full': ['ConnectionsNearlyFull', { network: 'degraded' }],
-  'port-down': ['OvnPortDown', { network: 'degraded' }],
-  'port-unbound': ['OvnPortDown', { network: 'degraded' }],
-  'port-misplaced': ['OvnPortMisplaced', { network: 'degraded' }],
+  'port-down': ['OvnPortDown', { network: 'broken' }],
+  'port-unbound': ['OvnPortDown', { network: 'broken' }],
+  'port-misplaced': ['OvnPortMisplaced', { network: 'broken' }],
   // Routing
   'session-lost': ['BgpTransitSessionDown', { routing: 'degraded' }],
   'transit-lost': ['BgpTransitLost', { routing: 'broken' }],
@@ -73,7 +73,7 @@ export const expectations: Readonly<Record<string, Expectation>> = {
   'prefix-limit': ['BgpPrefixLimitHit', { routing: 'degraded' }],
   'router-session-lost': ['BgpSessionDown', { routing: 'degraded' }],
   'router-daemon-dies': ['FrrDaemonDown', { routing: 'degraded' }],
-  'bgp-gone': ['BgpTransitGone', { routing: 'degraded' }],
+  'bgp-gone': ['BgpTransitGone', { routing: 'broken' }],
   'vrrp-conflict': ['VrrpMasterCount', { routing: 'broken' }],
   'route-missing': ['PrefixUnreachable', { routing: 'broken' }],
   'route-unexpected': ['RouteUnexpected', { routing: 'degraded' }],
