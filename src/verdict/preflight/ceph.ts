@@ -39,7 +39,13 @@ export const listOsds = (cluster: Cluster): readonly OsdUnit[] =>
   });
 
 const common = { services: 'Ceph clusters', hasOnePerHost: true } as const;
-const monitors: ServiceKind = { ...common, kind: 'quorum', units: 'monitors', check: 'CephQuorumLost' };
+const monitors: ServiceKind = {
+  ...common,
+  kind: 'quorum',
+  units: 'monitors',
+  check: 'CephQuorumLost',
+  isNeededToStart: true,
+};
 const managers: ServiceKind = { ...common, kind: 'storage', units: 'managers', check: 'CephSilent' };
 const filesystems: ServiceKind = {
   ...common,
@@ -47,6 +53,7 @@ const filesystems: ServiceKind = {
   services: 'file systems',
   units: 'MDS daemons',
   check: 'CephFilesystemDown',
+  isNeededToStart: true,
 };
 
 /** The monitors, the managers, and the MDS daemons of each file system. */
@@ -108,10 +115,10 @@ export function judgeCephState(reboot: Reboot, osds: readonly OsdUnit[]): readon
   const [target] = reboot.facts.of(cephFacts);
   const ceph = currentCeph(reboot);
   if (!ceph) return target ? judgeStaleData(reboot, target.facts) : [];
-  const unread = (['osds', 'pools', 'mons', 'health'] as const).filter((key) => ceph[key] === undefined);
+  const unread = (['osds', 'pools', 'mons', 'filesystems', 'health'] as const).filter((key) => ceph[key] === undefined);
   if (unread.length > 0) {
-    const text = `Ceph did not return ${enumerate(unread, 4)}`;
-    const remedy = 'enable or repair its collectors osds, pools, monitors and health';
+    const text = `Ceph did not return ${enumerate(unread, 5)}`;
+    const remedy = 'enable or repair its collectors osds, pools, monitors, daemons and health';
     return [unknown({ check: 'RackwatchCollectorFailing', thing: thingId('ceph', 'data'), text, remedy })];
   }
   const isAffected =

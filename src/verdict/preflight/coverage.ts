@@ -1,9 +1,13 @@
 import type { WatchedTarget } from '../../checks/check.ts';
 import { enumerate } from '../../checks/finding.ts';
 import { thingId } from '../../checks/things.ts';
+import type { FactsView } from '../../engine/insight.ts';
 import { membersByName } from '../../model/index-of-members.ts';
 import { knownList } from '../../model/known-list.ts';
+import type { Layer } from '../../model/layers.ts';
+import { frrFacts } from '../../sources/frr/facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
+import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { fateOf, isHostDown, isOff, type Reboot } from './reboot.ts';
 import { note, type Outcome, unknown } from './result.ts';
 import type { RouterUnit } from './routing.ts';
@@ -54,14 +58,25 @@ function judgeLists({ facts, member, targets }: Reboot): readonly Outcome[] {
     : [note('the certificate of rackwatch is restricted, so instances of other projects are not considered')];
 }
 
-const judgeLayers = ({ layers }: Reboot): readonly Outcome[] =>
+/** A configured source can still lack these facts: a collector is disabled, or a database is not listed. */
+const hasFacts: Partial<Record<Layer['layer'], (facts: FactsView) => boolean>> = {
+  ovn: (facts) => Boolean(knownList(facts, ovnFacts, 'databases') && knownList(facts, ovnFacts, 'gateways')),
+  bgp: (facts) => knownList(facts, frrFacts, 'peers') !== undefined,
+};
+
+const judgeLayers = ({ facts, layers }: Reboot): readonly Outcome[] =>
   layers.flatMap(({ coverage, evidence, layer, source, title }) => {
-    if (coverage === 'read') return [];
+    const common = { check: 'TargetSilent', thing: thingId('target', layer) };
+    if (coverage === 'read') {
+      const remedy = `make sure that the source ${source} answers, and reads all of its databases and collectors`;
+      return hasFacts[layer]?.(facts) === false
+        ? [unknown({ ...common, text: `the state of ${title} is unknown`, remedy })]
+        : [];
+    }
     if (coverage === 'declared') return [note(`${title} is not checked: not_monitored lists ${layer}`)];
     return [
       unknown({
-        check: 'TargetSilent',
-        thing: thingId('target', layer),
+        ...common,
         text: `rackwatch does not read ${title}, which is used by ${evidence}`,
         remedy: `${source ? `configure the source ${source}, or ` : ''}add ${layer} to not_monitored`,
       }),

@@ -8,7 +8,13 @@ import { type Cluster, isOff, type Reboot } from './reboot.ts';
 import { note, type Outcome, unknown } from './result.ts';
 import type { Service, ServiceKind } from './service.ts';
 
-const clusterDatabase: ServiceKind = { kind: 'quorum', services: 'databases', units: 'voters', check: 'ClusterSilent' };
+const clusterDatabase: ServiceKind = {
+  kind: 'quorum',
+  services: 'databases',
+  units: 'voters',
+  check: 'ClusterSilent',
+  isNeededToStart: true,
+};
 
 /** Before LXD stops, it hands its voter role over to an online member that is not a voter yet, if there is one. */
 export function listClusterDatabase({ facts, member }: Reboot): readonly Service[] {
@@ -37,6 +43,7 @@ const ovnDatabase: ServiceKind = {
   units: 'servers',
   check: 'OvnDatabaseNoQuorum',
   hasOnePerHost: true,
+  isNeededToStart: true,
 };
 
 export const listOvnDatabases = ({ facts, locate }: Cluster): readonly Service[] =>

@@ -1,8 +1,8 @@
 import { enumerate } from '../../checks/finding.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import type { Host } from '../../model/survival/hosts.ts';
-import { fateOf, isHostDown, type Reboot } from './reboot.ts';
-import { type Condition, hasReason, holds, note, type Outcome, unknown, wouldFail } from './result.ts';
+import { fateOf, isHostDown, isOff, type Reboot } from './reboot.ts';
+import { already, type Condition, hasReason, holds, note, type Outcome, unknown, wouldFail } from './result.ts';
 
 /** One of the interchangeable daemons of a service. */
 export interface Unit {
@@ -25,6 +25,8 @@ export interface ServiceKind {
   readonly check: string;
   /** Set if each unit has a host name or address of its own, so that a server runs at most one of unknown location. */
   readonly hasOnePerHost?: true;
+  /** Set if instances cannot start without such a service, so that a reboot makes its outage worse. */
+  readonly isNeededToStart?: true;
 }
 
 /** Something that needs a number of working units: a quorum, a gateway, a DNS zone. */
@@ -61,10 +63,11 @@ interface Count {
 export function judgeServices(reboot: Reboot, services: readonly Service[]): readonly Outcome[] {
   const relevant = services.filter(({ servedMember }) => servedMember !== reboot.member);
   return [...groupBy(relevant, ({ of }) => of)].flatMap(([kind, ofKind]) => {
-    // The reboot cannot make a service worse that has failed without a unit on this member.
+    const isNeeded = kind.isNeededToStart && !isOff(reboot.facts, reboot.member);
+    // The reboot cannot make another service worse that has failed without a unit on this member.
     const counts = ofKind
       .map((service) => countUnits(reboot, service))
-      .filter((count) => count.remaining >= count.minimum || isAffected(reboot, count));
+      .filter((count) => isNeeded || count.remaining >= count.minimum || isAffected(reboot, count));
     const outcomes = counts.flatMap(judgeCount);
     const [weakest] = counts.toSorted((a, b) => a.remaining - a.minimum - (b.remaining - b.minimum));
     if (!weakest || hasReason(outcomes)) return outcomes;
@@ -110,8 +113,10 @@ function judgeCount(count: Count): readonly Outcome[] {
   const { of, thing, title } = service;
   const common = { check: of.check, thing };
   if (remaining + uncertain.length < minimum) {
-    const text = `${title} would have ${describeCount(count)}`;
-    return [wouldFail({ ...common, text, remedy: service.remedy ?? adviseOnLoss(count) })];
+    const remedy = service.remedy ?? adviseOnLoss(count);
+    return count.stopping.length > 0
+      ? [wouldFail({ ...common, remedy, text: `${title} would have ${describeCount(count)}` })]
+      : [already({ ...common, remedy, text: `${title} has ${describeCount(count)}` })];
   }
   if (remaining < minimum) {
     const text = `${title} may have only ${describeCount(count)}`;
@@ -126,7 +131,7 @@ function judgeCount(count: Count): readonly Outcome[] {
 
 function adviseOnLoss({ down, stopping }: Count): string {
   if (down.length > 0) return `bring back ${namesOf(down)}`;
-  return stopping.every(({ host }) => host.instance)
+  return stopping.length > 0 && stopping.every(({ host }) => host.instance)
     ? `add one on another member, let ${namesOf(stopping)} move (cluster.evacuate), or stop it yourself`
     : 'add one on another server';
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Pool } from '../../../src/protocols/ceph/manager/pools.ts';
 import { cephConfig } from '../../../src/sources/ceph/config.ts';
-import { resolveLayout } from '../../../src/sources/ceph/pool-layout.ts';
+import { knownLayout, resolveLayout } from '../../../src/sources/ceph/pool-layout.ts';
 
 const replicas = (size: number) => ({ kind: 'replicated', size }) as const;
 const erasure = (data: number, coding: number) => ({ kind: 'erasure', data, coding }) as const;
@@ -63,4 +63,25 @@ test('defaults apply if the manager does not report the size', () => {
     minSize: 1,
     failureDomain: 'host',
   });
+});
+
+test.each([
+  ['nothing is assumed', replicas(3), {}, undefined],
+  ['a default counts', replicas(3), { pool_defaults: { min_size: 2 } }, 2],
+  [
+    'the entry of the pool comes first',
+    replicas(3),
+    { pool_defaults: { min_size: 2 }, pools: { ssd: { min_size: 3 } } },
+    3,
+  ],
+  ['a default for replicas does not fit chunks', erasure(4, 2), { pool_defaults: { min_size: 2 } }, undefined],
+])('the known min_size: %s', (_, redundancy, config, minSize) => {
+  const pool = { name: 'ssd', redundancy } as Pool;
+  expect(knownLayout(pool, cephConfig.parse({ managers, ...config })).minSize).toBe(minSize);
+});
+
+test('in the known layout, the monitors have precedence over the configuration', () => {
+  const config = cephConfig.parse({ managers, pools: { ssd: { size: 4, min_size: 1, failure_domain: 'host' } } });
+  const reported = { size: 3, minSize: 3, rule: 'by-osd', deviceClass: 'ssd', failureDomain: 'osd' };
+  expect(knownLayout({ name: 'ssd', redundancy: replicas(3) } as Pool, config, reported)).toEqual(reported);
 });

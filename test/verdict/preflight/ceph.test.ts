@@ -53,6 +53,15 @@ test('a recovery does not matter for a member without OSDs of the pool', () => {
   expect(askCeph({ osds, pools: [pool({}, { degraded: 8 })] }).answer).toBe('yes');
 });
 
+test('neither an evacuation nor a muted warning hides a recovery', () => {
+  const members = names.map((name) => member(name, name === 'a' ? { status: 'evacuated' } : {}));
+  const recovering = ceph({ pools: [pool({}, { degraded: 40 })], ...health({ muted: [{ name: 'PG_DEGRADED' }] }) });
+  expect(texts(ask({ lxd: lxd({ members }), ceph: recovering }))).toEqual([
+    'no',
+    'the pool vms has 40 degraded placement groups',
+  ]);
+});
+
 test('only the pool that would stop is named', () => {
   expect(texts(askCeph({ pools: [pool(), pool({ name: 'scratch', size: 2 })] }))).toEqual([
     'no',

@@ -142,6 +142,21 @@ describe('OVN', () => {
     expect(texts(southbound(...names.map((name) => server(`${name}:6642`)), ...relays))).toEqual(['yes']);
   });
 
+  test('instances could not start again while a database has no quorum', () => {
+    const cutOff = names.map((name) => ({ ...server(`${name}:6642`), connected: false }));
+    expect(southbound(...cutOff).reasons).toMatchObject([
+      { when: 'now', text: 'the southbound database has 0 of 3 servers, and needs 2' },
+    ]);
+  });
+
+  test('a source that returns no gateways has not read OVN', () => {
+    const networks = [{ project: 'default', name: 'lan', kind: 'ovn' }];
+    expect(texts(ask({ lxd: lxd({ networks }), ovn: [{ facts: { databases: [] } }] }))).toEqual([
+      'unknown',
+      'the state of OVN is unknown',
+    ]);
+  });
+
   test('one configured server does not show the majority of its cluster', () => {
     expect(texts(southbound(server('b:6642')))).toEqual([
       'unknown',
