@@ -1,7 +1,5 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { cephFacts } from '../../sources/ceph/facts.ts';
 import { deriveForDomains } from '../failure-domains.ts';
-import { knownList } from '../known-list.ts';
 import { type PoolRedundancy, poolRedundancies } from '../redundancy/ceph-pools.ts';
 import { type DeviceClass, deviceClasses, type ServingOsd } from './device-classes.ts';
 import { type Loss, marginOf } from './loss.ts';
@@ -29,20 +27,6 @@ const availabilityLosses = ({ name, tolerances }: PoolRedundancy): Loss[] =>
 
 const survivesWithout = (member: string, tolerances: PoolRedundancy['tolerances']): boolean =>
   tolerances.every(({ survives }) => survives.get(member) ?? true);
-
-/** Pools for which it is unknown whether they keep working without the member. */
-export function poolsWithUnknownAvailability(facts: FactsView, member: string): readonly string[] {
-  if (!knownList(facts, cephFacts, 'osds')?.some((osd) => osd.member === member)) return [];
-  const knownPools = deriveForDomains(
-    facts,
-    (assumedFacts) =>
-      poolRedundancies(assumedFacts).flatMap(({ name, tolerances }) =>
-        tolerances.length === 0 ? [] : [{ name, survives: survivesWithout(member, tolerances) }],
-      ),
-    ({ name, survives }) => JSON.stringify([name, survives]),
-  );
-  return poolRedundancies(facts).flatMap(({ name }) => (knownPools.some((pool) => pool.name === name) ? [] : [name]));
-}
 
 /**
  * Whether Ceph could restore all copies on the remaining hosts, each on a different host or rack, without exceeding
