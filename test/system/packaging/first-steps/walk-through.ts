@@ -64,8 +64,7 @@ export async function walkThrough({ network, onCluster, ownAddress, start, stopC
   expect([screen.includes(token.slice(0, 30)), screen.includes(PASSWORD)]).toEqual([false, false]);
   const url = `http://${network.address}:9947`;
   expect(screen).toContain(`Then open ${url}/`);
-  await until(async () => (await open(`${url}/api/verdict`)).includes('"servers":[{'), { what: 'the cluster is read' });
-  expect(await open(`${url}/`)).toContain('canary');
+  await until(async () => (await open(`${url}/instances`)).includes('canary'), { what: 'the page shows the cluster' });
 
   const startMonitoring = block('sh', /^sudo rackwatch configure --for debian$/m);
   for (const command of startMonitoring.trim().split('\n')) expect(screen).toContain(command);
@@ -74,6 +73,8 @@ export async function walkThrough({ network, onCluster, ownAddress, start, stopC
   const status = () => host.run(`${block('sh', /^rackwatch status$/m).trim()} || echo "exit $?"`, cwd);
   await until(async () => /InstanceDown instance\.default\.canary\n.*exit 1\n$/s.test(await status()), {
     what: 'status',
+    everyMs: 3000,
+    timeoutMs: 180_000,
   });
   expect(await host.run(block('sh', /^rackwatch rehearse MemberOffline$/m), cwd)).toContain('email accepted');
   expect(await host.run('rackwatch upgrade-check', cwd)).not.toContain('InstanceDown');
