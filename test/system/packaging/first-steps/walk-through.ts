@@ -77,7 +77,7 @@ export async function walkThrough({ network, onCluster, ownAddress, start, stopC
     timeoutMs: 180_000,
   });
   expect(await host.run(block('sh', /^rackwatch rehearse MemberOffline$/m), cwd)).toContain('email accepted');
-  expect(await host.run('rackwatch upgrade-check', cwd)).not.toContain('InstanceDown');
+  expect(await host.run('rackwatch upgrade-check', cwd)).toContain('Nothing to change');
 
   const mail = await until(() => inbox.mails.find(({ text }) => text.includes('canary')), {
     what: 'a mail',
