@@ -47,7 +47,10 @@ export interface Cluster {
   readonly atMs: number;
 }
 
-export interface Page extends Visit, Cluster {}
+export interface Page extends Visit, Cluster {
+  /** Nobody has read the targets for so long that the result says nothing about the present. */
+  readonly isOutdated: boolean;
+}
 
 export const sections = ['overview', 'servers', 'instances', 'storage', 'network', 'services', 'history'] as const;
 export type Section = (typeof sections)[number];

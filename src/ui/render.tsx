@@ -2,7 +2,7 @@ import { renderToString } from 'preact-render-to-string';
 import { Link } from './components/basics.tsx';
 import { Heading } from './components/heading.tsx';
 import { Layout, Live } from './components/layout.tsx';
-import { type Content, clusterOf, type View, type Visit, VisitContext } from './context.ts';
+import { type Cluster, type Content, clusterOf, type View, type Visit, VisitContext } from './context.ts';
 
 const notFound = ({ params }: Visit): Content => ({
   title: 'Not found',
@@ -30,6 +30,14 @@ const waiting = ({ app }: Visit): Content => ({
   ),
 });
 
+function isOutdated({ app, nowMs }: Visit, { atMs }: Cluster): boolean {
+  const ageMs = nowMs - atMs;
+  // Listing the targets takes time in a large cluster, and most pages are requested just after a result.
+  if (ageMs < 5000) return false;
+  const views = app.views();
+  return ageMs > 60_000 ? views.some((view) => view.isOutdated) : views.every((view) => view.isOutdated);
+}
+
 export interface Rendered {
   readonly html: string;
   readonly isFound: boolean;
@@ -41,11 +49,11 @@ export interface Rendered {
  */
 function render(visit: Visit, source: View | Content | undefined, Frame: typeof Layout): Rendered {
   const cluster = clusterOf(visit);
-  const page = cluster && { ...visit, ...cluster };
+  const page = cluster && { ...visit, ...cluster, isOutdated: isOutdated(visit, cluster) };
   const content = typeof source !== 'function' ? source : page ? source(page) : waiting(visit);
   const html = renderToString(
     <VisitContext.Provider value={page ?? visit}>
-      <Frame cluster={cluster} content={content ?? notFound(visit)} />
+      <Frame page={page} content={content ?? notFound(visit)} />
     </VisitContext.Provider>,
   );
   return { html, isFound: content !== undefined };

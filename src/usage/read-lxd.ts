@@ -60,16 +60,15 @@ function readInstances(snapshot: Snapshot, recording: Recording): void {
   }
 }
 
+const countInstances = ({ source, texts }: Snapshot): number =>
+  texts.reduce((sum, families) => sum + (families.get(`${source}_memory_MemTotal_bytes`)?.series ?? 0), 0);
+
 function readMemory(snapshot: Snapshot, recording: Recording): void {
   const { host, memoryWithoutCache = [] } = snapshot.facts as Partial<LxdFacts>;
   if (host) recording.gauge('serverMemory', host.member, host.memoryUsedBytes);
   for (const memory of memoryWithoutCache) recording.gauge('instanceMemory', instanceName(memory), memory.bytes);
   const ofInstances = (field: string) => sumByInstance(snapshot, `memory_${field}_bytes`, '', () => true);
-  const count = snapshot.texts.reduce(
-    (sum, families) => sum + (families.get(`${snapshot.source}_memory_MemTotal_bytes`)?.series ?? 0),
-    0,
-  );
-  if (count <= memoryWithoutCache.length) return;
+  if (countInstances(snapshot) <= memoryWithoutCache.length) return;
   // Some instances do not report their page cache.
   const known = new Set(memoryWithoutCache.map(instanceName));
   const available = ofInstances('MemAvailable');
@@ -90,7 +89,7 @@ function readCpu(snapshot: Snapshot, recording: Recording): void {
   ).get('');
   if (busy) return void recording.counter('serverCpu', host.member, { ...busy, total: busy.total / host.cpus });
   const known = rates.filter((rate) => !Number.isNaN(rate));
-  const hasNoInstance = rates.length === 0 && memoryWithoutCache?.length === 0;
+  const hasNoInstance = rates.length === 0 && memoryWithoutCache?.length === 0 && countInstances(snapshot) === 0;
   if (known.length > 0 || hasNoInstance)
     recording.gauge('serverCpu', host.member, known.reduce((sum, rate) => sum + rate, 0) / host.cpus);
 }

@@ -23,6 +23,8 @@ const TOTALS = 'totals';
 
 /** The current values that the pages show, and their last hour and day. */
 export class Usage {
+  /** The start of the oldest values. */
+  startedAtMs: number | undefined;
   readonly #series = new Map<Measure, Map<string, Series>>();
   /** By source and target. */
   #rounds = new Map<string, Round>();
@@ -31,6 +33,7 @@ export class Usage {
 
   /** Takes the values of the snapshots that are new. Those of targets that do not answer become unknown. */
   record(views: readonly TargetView[], nowMs: number): void {
+    this.startedAtMs ??= nowMs;
     const previous = this.#rounds;
     this.#rounds = new Map();
     for (const { ageSeconds = 0, snapshot, source, target, up } of views) {
@@ -79,6 +82,7 @@ export class Usage {
 
   /** Replaces the past of every known value. @param pastOf returns one value per minute up to now, NaN for gaps */
   restore(pastOf: (measure: Measure, id: string, current: number) => ArrayLike<number>): void {
+    this.startedAtMs = 0;
     for (const [measure, byId] of this.#series)
       for (const [id, series] of hasGraph(measure) ? byId : [])
         if (!Number.isNaN(series.current)) series.restore(pastOf(measure, id, series.current));

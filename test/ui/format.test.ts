@@ -40,7 +40,7 @@ test('"yesterday" depends on the time zone', () => {
   expect(formatTime('moment', atMs, nowMs + 86_400_000)).toBe('5 Jan 22:30');
 });
 
-test('a line ends at each gap, and a single value is a dot', () => {
+test('a line ends at each gap, and a single value is a short line', () => {
   const values = Float32Array.of(1, 1, Number.NaN, 0, Number.NaN, 1, 1, 1, 1);
-  expect(shapesOf({ values, breaks: [7] }, 1).line).toBe('M0 0 1 0M3 99h0M5 0 6 0M7 0 8 0');
+  expect(shapesOf({ values, breaks: [7] }, 1).line).toBe('M0 0 1 0M2.4 99 3 99M5 0 6 0M7 0 8 0');
 });

@@ -81,6 +81,7 @@ interface Plot {
 function plot(page: Page, { lines, title, top, unit }: Plot) {
   const range = rangeOf(page);
   const { stepMs, steps } = ranges[range];
+  const { startedAtMs = 0 } = page.usage;
   const fromMs = (Math.floor(page.atMs / stepMs) - steps + 1) * stepMs;
   return (
     <svg
@@ -100,6 +101,19 @@ function plot(page: Page, { lines, title, top, unit }: Plot) {
         </g>
       ))}
       {timeAxis(fromMs, (steps - 1) * stepMs)}
+      {startedAtMs > fromMs + 0.6 * steps * stepMs && (
+        <text
+          x="30%"
+          y="75%"
+          dy="4"
+          text-anchor="middle"
+          data-time={startedAtMs}
+          data-style="moment"
+          data-prefix="recorded since "
+        >
+          recorded since {formatTime('moment', startedAtMs, page.nowMs)} UTC
+        </text>
+      )}
       <svg viewBox={`0 0 ${steps - 1} ${HEIGHT}`} preserveAspectRatio="none" aria-hidden="true">
         {lines.map(({ color, traces: [trace, partial] }) => {
           const whole = trace && shapesOf(trace, top);

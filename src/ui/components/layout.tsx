@@ -1,5 +1,5 @@
 import { version } from '../../version.ts';
-import { type Cluster, type Content, type Section, sections, useVisit, type Visit } from '../context.ts';
+import { type Content, type Page, type Section, sections, useVisit } from '../context.ts';
 import { formatDuration } from '../format.ts';
 import { isFine, type Look, lookOf, wordOf, worstLook } from '../looks.ts';
 import { changeQuery, relativeTo, sectionOfPart } from '../urls.ts';
@@ -8,29 +8,22 @@ import { DemoBanner } from './demo-banner.tsx';
 
 const AUTO_REFRESH_SECONDS = 5;
 
-/** Whether nobody has read the targets for so long that the last result says nothing about the present. */
-export function isOutdated({ app, nowMs }: Visit, { atMs }: Cluster): boolean {
-  return nowMs - atMs > 60_000
-    ? app.views().some((view) => view.isOutdated)
-    : app.views().every((view) => view.isOutdated);
-}
+export const lookOfCluster = (page: Page | undefined): Look =>
+  !page || page.isOutdated ? 'unknown' : lookOf(page.verdict);
 
-export const lookOfCluster = (visit: Visit, cluster: Cluster | undefined): Look =>
-  !cluster || isOutdated(visit, cluster) ? 'unknown' : lookOf(cluster.verdict);
-
-function lookOfSection(cluster: Cluster | undefined, section: Section): Look {
-  const parts = cluster?.verdict.parts.filter(({ part }) => sectionOfPart[part] === section) ?? [];
+function lookOfSection(page: Page | undefined, section: Section): Look {
+  const parts = page?.verdict.parts.filter(({ part }) => sectionOfPart[part] === section) ?? [];
   return worstLook(parts.map(lookOf));
 }
 
 interface LayoutProps {
   readonly content: Content;
-  readonly cluster: Cluster | undefined;
+  readonly page: Page | undefined;
 }
 
-function Head({ cluster, content }: LayoutProps) {
+function Head({ content, page }: LayoutProps) {
   const visit = useVisit();
-  const look = lookOfCluster(visit, cluster);
+  const look = lookOfCluster(page);
   const asset = (name: string) => relativeTo(visit, `assets/${name}`);
   const names = [wordOf(look), content.title, visit.app.config.links.cluster, 'rackwatch'];
   return (
@@ -47,7 +40,7 @@ function Head({ cluster, content }: LayoutProps) {
   );
 }
 
-function Header({ cluster, content }: LayoutProps) {
+function Header({ content, page }: LayoutProps) {
   const visit = useVisit();
   const name = visit.app.config.links.cluster;
   return (
@@ -57,7 +50,7 @@ function Header({ cluster, content }: LayoutProps) {
       </Link>
       <nav id="sections" aria-label="Sections" data-live>
         {sections.map((section) => {
-          const look = lookOfSection(cluster, section);
+          const look = lookOfSection(page, section);
           return (
             <Link
               to={section === 'overview' ? '' : section}
@@ -125,13 +118,12 @@ function Footer() {
 }
 
 /** The part of a page that changes with each result. */
-export function Live({ cluster, content }: LayoutProps) {
-  const visit = useVisit();
+export function Live({ content, page }: LayoutProps) {
   return (
     <>
-      {cluster && isOutdated(visit, cluster) && (
+      {page?.isOutdated && (
         <p class="warning">
-          This is the state of <Age atMs={cluster.atMs} /> ago. Nothing has read the cluster since.
+          This is the state of <Age atMs={page.atMs} /> ago. Nothing has read the cluster since.
         </p>
       )}
       {content.body}

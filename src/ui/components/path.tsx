@@ -101,7 +101,13 @@ function summarize(path: Path) {
   if (path.steps.some(({ state }) => state === 'idle')) return <State look="off">Not in use</State>;
   if (weak) return <State look="degraded">Weak at {describe(weak)}</State>;
   if (unknown) return <State look="unknown">Not verified at the {kinds[unknown.kind][0]}</State>;
-  return <State look="ok">No link is cut</State>;
+  const { kind = 'server' } = path.steps.at(-1) ?? {};
+  const isComplete = kind === 'providers' || kind === 'osds' || kind === 'pool';
+  return (
+    <State look="ok">
+      No link is cut{!isComplete && ` as far as the ${kinds[kind][0]}, the last one that is monitored`}
+    </State>
+  );
 }
 
 /** A card for each path, link by link, with the place at which it is cut. */

@@ -13,8 +13,9 @@ export function shapesOf({ breaks, values }: Trace, top: number): Shapes {
   let [line, area, run, start] = ['', '', '', 0];
   const endRun = (end: number) => {
     if (run === '') return;
-    // A line of no length is drawn as a dot.
-    line += end === start ? `M${run}h0` : `M${run}`;
+    // A single value gets a short line of its own.
+    if (end === start) [run, start] = [`${start - 0.6}${run.slice(run.indexOf(' '))} ${run}`, start - 0.6];
+    line += `M${run}`;
     area += `M${start} ${HEIGHT} ${run}V${HEIGHT}z`;
     run = '';
   };

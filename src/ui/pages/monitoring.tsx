@@ -1,10 +1,11 @@
 import type { ComponentChildren } from 'preact';
+import { enumerate } from '../../checks/finding.ts';
 import { listUnreported } from '../../model/unreported.ts';
 import { Card, capitalized, Mark } from '../components/basics.tsx';
 import { Faults } from '../components/findings.tsx';
 import { Heading } from '../components/heading.tsx';
 import type { Page, View } from '../context.ts';
-import type { Look } from '../looks.ts';
+import { type Look, partNames } from '../looks.ts';
 import { RedundancyTables } from '../tables/redundancy.tsx';
 import { Targets } from '../tables/targets.tsx';
 
@@ -16,6 +17,7 @@ interface Gap {
 
 export function listGaps({ facts, verdict }: Page): readonly Gap[] {
   const layers = verdict.layers.filter(({ coverage }) => coverage !== 'read');
+  const unwatched = verdict.unwatched.map((part) => partNames[part]);
   return [
     ...layers.map(({ coverage, evidence, source, title }) => ({
       subject: `${capitalized(title)}, which is used by ${evidence}`,
@@ -26,7 +28,9 @@ export function listGaps({ facts, verdict }: Page): readonly Gap[] {
             ? `Configure sources.${source}.`
             : 'rackwatch cannot read it.',
     })),
-    ...verdict.unwatched.map((part) => ({ subject: capitalized(part), remedy: 'No source is configured for it.' })),
+    ...(unwatched.length === 0
+      ? []
+      : [{ subject: capitalized(enumerate(unwatched, 9)), remedy: 'No source is configured.' }]),
     ...verdict.notVerified.map(({ reason, remedy, subject }) => ({
       subject: capitalized(subject),
       remedy: `${reason}. ${capitalized(remedy)}`,

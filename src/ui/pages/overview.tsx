@@ -8,7 +8,7 @@ import { Chart, Charts, trafficLines } from '../components/chart.tsx';
 import { usageColumn } from '../components/columns.tsx';
 import { Heading, Ranges } from '../components/heading.tsx';
 import { Incidents, QuietFindings } from '../components/incidents.tsx';
-import { Age, isOutdated, lookOfCluster } from '../components/layout.tsx';
+import { Age, lookOfCluster } from '../components/layout.tsx';
 import { Table } from '../components/table.tsx';
 import { Tiles } from '../components/tiles.tsx';
 import type { Page, View } from '../context.ts';
@@ -34,7 +34,7 @@ function describeReserve({ reboots, result }: Page) {
 
 export function headline(page: Page) {
   const { verdict } = page;
-  const look = lookOfCluster(page, page);
+  const look = lookOfCluster(page);
   const gapCount = listGaps(page).length;
   const text = verdict.headline.replace(/\.$/, '');
   const facts = [
@@ -46,7 +46,7 @@ export function headline(page: Page) {
       read <Age atMs={lastReadMs(page)} /> ago
     </span>,
   ];
-  return { look, title: isOutdated(page, page) ? `Last known: ${text}` : text, facts };
+  return { look, title: page.isOutdated ? `Last known: ${text}` : text, facts };
 }
 
 function busiestInstances({ facts, usage }: Page): readonly InstanceRow[] {

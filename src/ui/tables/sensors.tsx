@@ -92,6 +92,7 @@ export const Sensors = ({ member }: { readonly member: string }) => (
   <Table
     id="sensors"
     title="Sensors"
+    pageSize={25}
     rows={sensorRows(usePage(), member)}
     columns={[
       { title: 'Name', value: ({ name }) => name },
