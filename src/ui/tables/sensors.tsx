@@ -2,12 +2,12 @@ import { fanId, sensorId } from '../../checks/hardware/servers.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import { listSamples } from '../../usage/samples.ts';
-import { Bar } from '../components/basics.tsx';
+import { Bar, State } from '../components/basics.tsx';
 import { type Status, stateColumn } from '../components/columns.tsx';
 import { type Column, Table } from '../components/table.tsx';
 import { type Page, usePage } from '../context.ts';
 import { formatCount } from '../format.ts';
-import { rankOfLook } from '../looks.ts';
+import { isFine, rankOfLook } from '../looks.ts';
 
 const quantities = [
   { family: 'bmc_temperature_celsius', format: (value: number) => `${Math.round(value)} °C` },
@@ -95,7 +95,11 @@ export const Sensors = ({ member }: { readonly member: string }) => (
     pageSize={25}
     rows={sensorRows(usePage(), member)}
     columns={[
-      { title: 'Name', value: ({ name }) => name },
+      {
+        title: 'Name',
+        value: ({ name }) => name,
+        cell: ({ name, status }) => (isFine(status.look) ? name : <State look={status.look}>{name}</State>),
+      },
       { ...stateColumn<SensorRow>(({ status }) => status), isExtra: true },
       { title: 'Reading', kind: 'number', value: ({ value }) => value, cell: ({ format, value }) => format(value) },
       limitColumn('Lower limit', 'lower'),
