@@ -61,9 +61,11 @@ function readPorts(southbound: Southbound, disabled: ReadonlySet<string>, member
     countsByNetwork.set(facts.network, counts);
     if (facts.state) counts[facts.state]++;
   }
-  // This source has no list of members. It only knows that a port is misplaced if its own member has a chassis.
+  // This source has no list of members. The names of LXD and OVN agree if one of the two occurs in both systems.
+  const locations = new Set(portFacts.map(({ location }) => location));
   const withChassis = new Set([...southbound.table('Chassis').rows.values()].map((row) => memberOf(members, row)));
-  const isKnownMisplaced = (port: PortFacts) => withChassis.has(port.location ?? '') && isMisplaced(port, withChassis);
+  const isKnownMisplaced = (port: PortFacts) =>
+    isMisplaced(port, withChassis.has(port.location ?? '') ? withChassis : locations);
   for (const { network } of portFacts.filter(isKnownMisplaced)) {
     const counts = countsByNetwork.get(network);
     if (counts) counts.misplaced++;
