@@ -66,9 +66,11 @@ async function withServer<T>(
 const readInfo = (server: LxdServer) => server.get<ServerInfo>('/1.0', AbortSignal.timeout(TIMEOUT_MS));
 
 async function redeem(token: TrustToken, server: LxdServer): Promise<ServerInfo> {
-  const { api_extensions: extensions } = await readInfo(server);
+  // Incus 7.5 shows no extensions to an untrusted client.
+  const extensions = (await readInfo(server)).api_extensions ?? [];
   // Incus has always used `trust_token`, and has no extension for it. LXD 5.0 takes the token as the password.
-  const keys = extensions.includes('explicit_trust_token') ? ['trust_token'] : ['trust_token', 'password'];
+  const mayBeOldLxd = extensions.length > 0 && !extensions.includes('explicit_trust_token');
+  const keys = mayBeOldLxd ? ['trust_token', 'password'] : ['trust_token'];
   const request = token.isForIdentity
     ? { path: '/1.0/auth/identities/tls', body: { trust_token: token.text } }
     : {
