@@ -3,6 +3,7 @@ import { stringify } from 'yaml';
 import { App } from '../app.ts';
 import { parseConfig } from '../config/problems.ts';
 import { configSchema } from '../config/schema.ts';
+import type { DemoRack } from '../demo/index.ts';
 import { chooseRackSize, type RackSize } from '../demo/size.ts';
 import { type Clock, systemClock } from '../engine/clock.ts';
 import type { TargetView } from '../engine/target.ts';
@@ -23,14 +24,7 @@ export async function demo(options: CliOptions): Promise<number> {
     process.stdout.write(`${new Date().toISOString()} ${line}\n`),
   );
   try {
-    const configYaml = stringify({
-      read_interval: '5s',
-      // Scenarios would fill the terminal with warnings about failed reads, which the pages show.
-      log: { level: 'error' },
-      sources: rack.sources,
-      insights: rack.insights,
-    });
-    const config = parseConfig(configSchema(sources, insights), configYaml, 'demo');
+    const config = configOf(rack, instances.length);
     const app = new App({ config, sources, insights, log: createLogger(config.log.level), clock, demo: runner });
     await readTwice(app, clock);
     const { history, usage } = app.assessment.records;
@@ -54,8 +48,27 @@ export async function demo(options: CliOptions): Promise<number> {
   return 0;
 }
 
+function configOf(rack: DemoRack, instanceCount: number) {
+  // One process simulates and reads, so a large cluster needs more time.
+  const isLarge = instanceCount > 500;
+  const settings = Object.entries(rack.sources).map(([name, keys]) => [
+    name,
+    { ...keys, ...(isLarge && { timeout: '1m' }) },
+  ]);
+  const configYaml = stringify({
+    read_interval: isLarge ? '30s' : '5s',
+    // Scenarios would fill the terminal with warnings about failed reads, which the pages show.
+    log: { level: 'error' },
+    sources: Object.fromEntries(settings),
+    insights: rack.insights,
+  });
+  return parseConfig(configSchema(sources, insights), configYaml, 'demo');
+}
+
 /** Longer than the `min_age` of every source. */
 const HEAD_START_MS = 65_000;
+/** A large simulated cluster can time out on a slow machine. It then starts without a past. */
+const MAX_READ_MS = 30_000;
 
 function createLateClock(): Clock & { catchUp(): void } {
   let lagMs = HEAD_START_MS;
@@ -72,11 +85,12 @@ function createLateClock(): Clock & { catchUp(): void } {
 async function readTwice(app: App, clock: ReturnType<typeof createLateClock>): Promise<void> {
   const read = async () => {
     const startedAt = clock.monotonic();
-    const deadline = app.deadline();
-    const isRead = ({ lastCycle }: TargetView) => lastCycle !== undefined && lastCycle.takenAt >= startedAt;
+    const isRead = ({ lastCycle, up }: TargetView) => up && lastCycle !== undefined && lastCycle.takenAt >= startedAt;
     // BMCs and discovered targets answer after the read that has asked for them.
-    do await app.read(deadline).then(() => setTimeout(50));
-    while (!app.views().every(isRead) && clock.monotonic() < deadline);
+    for (let attempt = 0; !(attempt > 0 && app.views().every(isRead)); attempt++) {
+      if (clock.monotonic() - startedAt > MAX_READ_MS) break;
+      await (attempt % 20 === 0 ? app.read(app.deadline(MAX_READ_MS)) : setTimeout(50));
+    }
     app.assessment.records.usage.record(app.views(), clock.now());
   };
   await read();

@@ -44,6 +44,9 @@ interface LoadProfile {
 
 const lightServices = /^(alertmanager|bastion|dns|frr|irc|ldap|ntp|rackwatch|turn)/;
 
+/** Below 1 if the servers have so many instances that these must be idle to fit. */
+const intensity = Math.min(1, (30 * members.length) / instances.length);
+
 const profiles = new Map(instances.map((instance) => [instance, createProfile(instance)] as const));
 
 function createProfile(instance: DemoInstance): LoadProfile {
@@ -52,7 +55,7 @@ function createProfile(instance: DemoInstance): LoadProfile {
     low + (high - low) * fractionOf(`${instance.key}/${property}`);
   // Squaring the random number makes most instances idle and a few busy.
   const createWave = (property: string, low: number, high: number) => ({
-    mean: low + (high - low) * valueBetween(property, 0, 1) ** 2,
+    mean: intensity * (low + (high - low) * valueBetween(property, 0, 1) ** 2),
     phase: valueBetween(`${property} phase`, 0, 1),
   });
   const diskSizeBytes = Math.round(valueBetween('disk', 1, 5)) * 10 * GIB;
@@ -62,10 +65,10 @@ function createProfile(instance: DemoInstance): LoadProfile {
     send: createWave('send', 2e3, 2e6),
     read: createWave('read', 1e3, 1e6),
     write: createWave('write', 5e3, 8e5),
-    memoryShare: valueBetween('memory', 0.2, 0.75),
+    memoryShare: intensity * valueBetween('memory', 0.2, 0.75),
     processes: Math.round(valueBetween('processes', 12, 140)),
     diskSizeBytes,
-    diskUsedBytes: diskSizeBytes * valueBetween('disk used', 0.15, 0.6),
+    diskUsedBytes: intensity * diskSizeBytes * valueBetween('disk used', 0.15, 0.6),
     diskGrowthPerDay: valueBetween('disk growth', 1, 60) * MIB,
   };
 }
@@ -82,7 +85,7 @@ export function loadOf(instance: DemoInstance, state: RackState): InstanceLoad {
   return {
     cpuSeconds: totalOver(profile.cpu, since, now),
     memoryBytes: roundToPages(instance.memoryBytes * profile.memoryShare * (0.9 + 0.1 * relativeLoad)),
-    cachedBytes: roundToPages(instance.memoryBytes * 0.15),
+    cachedBytes: roundToPages(instance.memoryBytes * 0.15 * intensity),
     oomKills: state.faults.oomKills.get(instance.key) ?? 0,
     processes: Math.round(profile.processes * (0.85 + 0.15 * relativeLoad)),
     receivedBytes,

@@ -28,7 +28,7 @@ export function recordTotals(facts: FactsView, usage: CurrentValues, recording: 
   const cpus = busy.map((member) => hosts.get(member)?.cpus ?? 0);
   record('totalCpu', 'serverCpu', members, (ratios) => sum(ratios.map((r, i) => r * (cpus[i] ?? 0))) / sum(cpus));
   record('totalMemory', 'serverMemory', members);
-  record('totalPower', 'serverPower', [...usage.ids('serverPower')]);
+  record('totalPower', 'serverPower', [...new Set([...members, ...usage.ids('serverPower')])]);
   const running = [...usage.ids('serverTemperature')].filter((member) => powerByMember(facts).get(member) !== false);
   record('totalTemperature', 'serverTemperature', running, (all) => Math.max(...all));
   const { ids, receive, send } = findWan(facts, members);

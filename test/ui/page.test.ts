@@ -125,6 +125,13 @@ test.each([
   expect(linksOf(body.slice(body.indexOf('id="results"')))[0]).toBe(`./${url}`);
 });
 
+test('the light of a switch port stands beside its limits', async () => {
+  const row = rowsOf((await statusServer.inject('/switches/sw01')).body, 'Sensors').find(
+    ([name]) => name === 'Gi1/0/1 light transmitted',
+  );
+  expect(row?.slice(1, 3)).toEqual(['-5.6 dBm', '-9.5 dBm']);
+});
+
 test('a sensor stands beside its limits, and a server says why it can be rebooted', async () => {
   const { body } = await statusServer.inject('/servers/abydos');
   expect(rowsOf(body, 'Sensors')).toContainEqual([

@@ -65,13 +65,16 @@ function IncidentCard({ group }: { readonly group: readonly Incident[] }) {
 }
 
 const MAX_CARDS = 6;
+const MAX_SIMILAR_CARDS = 2;
 
 /** A card for each incident, the worst first. */
 export function Incidents() {
   const { incidents } = usePage().verdict;
-  const kindOf = ({ cause, key, state }: Incident) =>
-    cause.plural === undefined ? key : `${cause.check} ${state} ${cause.plural}`;
-  const groups = [...groupBy(incidents, kindOf).values()];
+  const groups = [...groupBy(incidents, ({ cause, state }) => `${cause.check} ${state}`).values()].flatMap((similar) =>
+    similar.length > MAX_SIMILAR_CARDS
+      ? [similar]
+      : [...groupBy(similar, ({ cause }) => cause.plural ?? cause.text).values()],
+  );
   const rest = groups.slice(MAX_CARDS).flatMap((group) => group.map(({ cause }) => cause));
   return (
     <>

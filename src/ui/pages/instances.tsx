@@ -48,9 +48,13 @@ export const instances: View = (page) => {
   ];
   const body = (
     <>
-      <Heading title="Instances" note={`${formatCount(running)} of ${formatCount(all.length)} running`}>
+      <Heading
+        title="Instances"
+        note={all.length === 0 ? undefined : `${formatCount(running)} of ${formatCount(all.length)} running`}
+      >
         <Filter hint="Name or address" selections={selections.filter(({ values }) => values.length > 1)} />
       </Heading>
+      <Faults of={({ part, thing }) => part === 'instances' && !thing.startsWith('instance.')} />
       {rows.length === 0 && (
         <Empty>{all.length === 0 ? 'No source reports an instance.' : 'Nothing matches the filter.'}</Empty>
       )}

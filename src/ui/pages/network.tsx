@@ -34,6 +34,7 @@ import {
   textOfNetwork,
   thingsOfNetwork,
 } from '../tables/network.tsx';
+import { Sensors, switchSensorRows } from '../tables/sensors.tsx';
 import { instanceUrl } from '../urls.ts';
 
 export const networks: View = (page) => {
@@ -162,6 +163,7 @@ export const networkSwitch: View = (page) => {
         <Chart title="CPU" lines={[['switchCpu', id]]} />
       </Charts>
       <Table title="Ports" rows={ports} columns={portColumns(page)} />
+      <Sensors rows={switchSensorRows(facts)} />
       <ItemTable
         id="components"
         title="Components"

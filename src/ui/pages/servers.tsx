@@ -17,7 +17,7 @@ import { hardwareItems } from '../rack/hardware-items.ts';
 import { InstancesOf } from '../tables/instances.tsx';
 import { ItemTable } from '../tables/items.tsx';
 import { linkColumns, linkRows } from '../tables/network.tsx';
-import { bmcOf, Sensors, snapshotOf } from '../tables/sensors.tsx';
+import { bmcOf, Sensors, serverSensorRows, snapshotOf } from '../tables/sensors.tsx';
 import { addressesOf, type ServerRow, serverColumns, serverRows } from '../tables/servers.tsx';
 import { osdColumns, osdRows } from '../tables/storage.tsx';
 
@@ -121,7 +121,7 @@ export const server: View = (page) => {
         columns={linkColumns(page)}
       />
       <ItemTable id="components" title="Components" items={components.map((item) => ({ item, member: '' }))} />
-      <Sensors member={name} />
+      <Sensors rows={serverSensorRows(page, name)} />
     </>
   );
   return { title: name, section: 'servers', body };

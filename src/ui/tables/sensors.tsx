@@ -1,16 +1,19 @@
 import { fanId, sensorId } from '../../checks/hardware/servers.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
+import type { SwitchFacts } from '../../sources/switch/facts.ts';
 import { listSamples } from '../../usage/samples.ts';
 import { Bar, State } from '../components/basics.tsx';
 import { type Status, stateColumn } from '../components/columns.tsx';
 import { type Column, Table } from '../components/table.tsx';
-import { type Page, usePage } from '../context.ts';
+import type { Page } from '../context.ts';
 import { formatCount } from '../format.ts';
 import { isFine, rankOfLook } from '../looks.ts';
 
+const formatCelsius = (value: number) => `${Math.round(value)} °C`;
+
 const quantities = [
-  { family: 'bmc_temperature_celsius', format: (value: number) => `${Math.round(value)} °C` },
+  { family: 'bmc_temperature_celsius', format: formatCelsius },
   { family: 'bmc_fan_speed_rpm', format: (value: number) => `${formatCount(value)} rpm`, isFan: true },
   { family: 'bmc_fan_speed_ratio', format: (value: number) => `${Math.round(100 * value)} %`, isFan: true },
   { family: 'bmc_power_watts', format: (value: number) => `${formatCount(value)} W` },
@@ -22,7 +25,8 @@ interface SensorRow {
   readonly name: string;
   readonly value: number;
   readonly format: (value: number) => string;
-  readonly status: Status;
+  /** Absent if the system reports none. */
+  readonly status?: Status;
   /** The limits that the reading reaches first. */
   readonly lower: number | undefined;
   readonly upper: number | undefined;
@@ -34,7 +38,7 @@ export const bmcOf = ({ facts }: Page, member: string) =>
 export const snapshotOf = ({ result }: Page, source: string | undefined, target: string | undefined) =>
   result.views.find((view) => view.source === source && view.target === target)?.snapshot ?? { texts: [] };
 
-function sensorRows(page: Page, member: string): readonly SensorRow[] {
+export function serverSensorRows(page: Page, member: string): readonly SensorRow[] {
   const bmc = bmcOf(page, member);
   const snapshot = snapshotOf(page, 'bmc', bmc?.target);
   const thresholds = groupBy(
@@ -87,18 +91,42 @@ const marginColumn: Column<SensorRow> = {
   },
 };
 
-/** The readings of a BMC beside their limits. */
-export const Sensors = ({ member }: { readonly member: string }) => (
+const toDbm = (watts: number) => 10 * Math.log10(Math.max(watts, 1e-7) * 1000);
+
+export const switchSensorRows = ({
+  components = [],
+  transceivers = [],
+}: Partial<SwitchFacts>): readonly SensorRow[] => [
+  ...components.flatMap(({ name, reading: value }) =>
+    value === undefined ? [] : { name, value, format: formatCelsius, lower: undefined, upper: undefined },
+  ),
+  ...transceivers.map(({ ifName, kind, lane, maximum, minimum, value }) => {
+    const isLight = kind !== 'temperature';
+    const convert = (reading: number) => (isLight ? toDbm(reading) : reading);
+    const [lower, upper] = [minimum, maximum].map((limit) => (limit === undefined ? undefined : convert(limit)));
+    const name = `${ifName}${lane && ` lane ${lane}`} ${isLight ? `light ${kind}` : kind}`;
+    return {
+      name,
+      value: convert(value),
+      lower,
+      upper,
+      format: isLight ? (dbm: number) => `${dbm.toFixed(1)} dBm` : formatCelsius,
+    };
+  }),
+];
+
+/** Readings beside their limits. */
+export const Sensors = ({ rows }: { readonly rows: readonly SensorRow[] }) => (
   <Table
     id="sensors"
     title="Sensors"
     pageSize={25}
-    rows={sensorRows(usePage(), member)}
+    rows={rows}
     columns={[
       {
         title: 'Name',
         value: ({ name }) => name,
-        cell: ({ name, status }) => (isFine(status.look) ? name : <State look={status.look}>{name}</State>),
+        cell: ({ name, status }) => (!status || isFine(status.look) ? name : <State look={status.look}>{name}</State>),
       },
       { ...stateColumn<SensorRow>(({ status }) => status), isExtra: true },
       { title: 'Reading', kind: 'number', value: ({ value }) => value, cell: ({ format, value }) => format(value) },
