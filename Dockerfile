@@ -16,8 +16,8 @@ ENV NODE_ENV=production
 WORKDIR /app
 COPY --from=build /app/node_modules node_modules
 COPY --from=build /app/dist dist
+COPY --from=build /app/src/ui/assets src/ui/assets
 COPY package.json LICENSE docker-compose.yml ./
-COPY src/ui/assets src/ui/assets
 # For `configure`, `rules` and `doctor`. Other files of this folder may contain secrets of Alertmanager.
 COPY alerts/alertmanager-demo.yml alerts/alertmanager.yml alerts/prometheus-ha.yml alerts/prometheus.yml alerts/
 COPY alerts/rules alerts/rules

@@ -3,8 +3,9 @@ import { type DemoInstance, instances } from './rack.ts';
 import type { RackState } from './state.ts';
 import type { SimulatedSystem } from './system.ts';
 
-/** Request rate of each frontend. */ import { busySecondsToday } from './wave.ts';
+import { busySecondsToday } from './wave.ts';
 
+/** Request rate of each frontend. */
 const REQUESTS_PER_SECOND = 25;
 const DAY_SECONDS = 86_400;
 /** For each backend, a pattern that matches the names of the instances that serve it. */

@@ -1,7 +1,7 @@
 import { Marked } from 'marked';
 
 /** The same anchors as on GitHub, where the texts are read as well. */
-const anchorOf = (heading: string): string =>
+export const anchorOf = (heading: string): string =>
   heading
     .toLowerCase()
     .replaceAll(/[^\p{L}\p{N}\s_-]/gu, '')

@@ -24,19 +24,31 @@ const situationOf = ({ input, verdict }: Evaluation): string =>
 /** Whether each member can be rebooted, for the metrics and the pages. */
 export class RebootAnswers {
   #run: Run | undefined;
+  #finished: Run | undefined;
 
   /** Answers that are at most a minute old. */
   recent(evaluation: Evaluation): Promise<AnswersByMember> {
     const { nowMs } = evaluation.input;
-    if (!this.#run || nowMs - this.#run.atMs >= MAX_AGE_MS)
-      this.#run = { answers: this.#askAll(evaluation), atMs: nowMs, situation: situationOf(evaluation) };
-    return this.#run.answers;
+    if (this.#run && nowMs - this.#run.atMs < MAX_AGE_MS) return this.#run.answers;
+    const run = { answers: this.#askAll(evaluation), atMs: nowMs, situation: situationOf(evaluation) };
+    this.#run = run;
+    // The callers handle a failure.
+    run.answers
+      .then(() => {
+        this.#finished = run;
+      })
+      .catch(() => undefined);
+    return run.answers;
   }
 
-  /** Recent answers that were also given for the same findings. */
+  /** Answers for the same findings. While they are renewed, those from the minute before are returned. */
   matching(evaluation: Evaluation): Promise<AnswersByMember> {
-    if (this.#run?.situation !== situationOf(evaluation)) this.#run = undefined;
-    return this.recent(evaluation);
+    const situation = situationOf(evaluation);
+    if (this.#run?.situation !== situation) this.#run = undefined;
+    const answers = this.recent(evaluation);
+    const earlier = this.#finished;
+    const isUsable = earlier?.situation === situation && evaluation.input.nowMs - earlier.atMs < 2 * MAX_AGE_MS;
+    return isUsable ? earlier.answers : answers;
   }
 
   async #askAll({ input, verdict }: Evaluation): Promise<AnswersByMember> {

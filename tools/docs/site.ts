@@ -5,6 +5,7 @@ import type { MetricNames } from '../../src/cli/alerts/metric-names.ts';
 import { readShippedAlerts } from '../../src/cli/alerts/shipped-alerts.ts';
 import { readShippedPanels } from '../../src/cli/alerts/shipped-panels.ts';
 import { sources } from '../../src/sources/index.ts';
+import { anchorOf } from '../../src/ui/markdown.ts';
 import { root } from './generated-files.ts';
 
 /** Entries of the menu. Other pages are reached by links. */
@@ -112,13 +113,6 @@ const createMarkdown = (convertLink: (href: string) => string) =>
       if (token.type === 'link' || token.type === 'image') token['href'] = convertLink(String(token['href']));
     },
   });
-
-/** The same anchors as on GitHub, where the pages are read as well. */
-const anchorOf = (heading: string): string =>
-  heading
-    .toLowerCase()
-    .replaceAll(/[^\p{L}\p{N}\s_-]/gu, '')
-    .replaceAll(' ', '-');
 
 const style = `:root{color-scheme:light dark}body{font:16px/1.55 system-ui,sans-serif;margin:0;display:grid;grid-template-columns:13rem minmax(0,56rem);gap:2rem}
 nav{padding:1rem;border-right:1px solid #8884}nav ul{list-style:none;padding:0}nav a[aria-current]{font-weight:700}main{padding:1rem}

@@ -42,8 +42,8 @@ export function Chart({ limit, lines, note, title }: ChartProps) {
     <span class={label ? `key ${color}` : undefined}>
       {label}{' '}
       <b data-values={listValues(traces)} title={isPartial ? 'Some values of this total are unknown' : undefined}>
+        {isPartial && (unit === 'ratio' ? '≈ ' : '≥ ')}
         {showValue(unit, current, 'not known at present')}
-        {isPartial && '*'}
       </b>
     </span>
   ));
@@ -51,7 +51,7 @@ export function Chart({ limit, lines, note, title }: ChartProps) {
     <>
       <span class="pointed" />
       {legend}
-      {known.some(({ isPartial }) => isPartial) ? '* incomplete' : note}
+      {note}
     </>
   );
   return (

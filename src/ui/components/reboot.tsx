@@ -68,8 +68,8 @@ export function Reboot({ member }: { readonly member: string }) {
         </details>
       )}
       <p class="foot">
-        This answer can be a minute old. Before a reboot, run <code>rackwatch preflight {member}</code>, which reads the
-        cluster again.
+        This answer can be two minutes old. Before a reboot, run <code>rackwatch preflight {member}</code>, which reads
+        the cluster again.
       </p>
     </Card>
   );

@@ -3,7 +3,7 @@ import { viewCluster } from '../../model/cluster-view.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
 import { toleratedFailures } from '../../model/redundancy/row.ts';
 import { Alerts } from '../components/alerts.tsx';
-import { Link, More, Since } from '../components/basics.tsx';
+import { Link, More, Time } from '../components/basics.tsx';
 import { Chart, Charts, trafficLines } from '../components/chart.tsx';
 import { usageColumn } from '../components/columns.tsx';
 import { Heading, Ranges } from '../components/heading.tsx';
@@ -38,7 +38,7 @@ export function headline(page: Page) {
   const gapCount = listGaps(page).length;
   const text = verdict.headline.replace(/\.$/, '');
   const facts = [
-    look !== 'ok' && look === lookOf(verdict) && [wordOf(look), ' ', <Since atMs={verdict.sinceMs} />],
+    look !== 'ok' && look === lookOf(verdict) && [wordOf(look), ' since ', <Time atMs={verdict.sinceMs} />],
     describeReserve(page),
     <Link to="monitoring#verified">What was verified</Link>,
     gapCount > 0 && <Link to="monitoring#gaps">What is not monitored ({gapCount})</Link>,
