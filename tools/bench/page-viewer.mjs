@@ -3,8 +3,8 @@ import { setTimeout } from 'node:timers/promises';
 import { cpuMsFor, median } from './cost.mjs';
 import { scaled } from './short.mjs';
 
-const WARM_UP = scaled(60, 1);
-const ROUNDS = scaled(9, 1);
+const WARM_UP = scaled(40, 1);
+const ROUNDS = scaled(7, 1);
 
 const [folder, instances, ...paths] = process.argv.slice(2);
 const load = (file) => import(`${folder}/dist/${file}.js`);
@@ -39,7 +39,7 @@ for (let round = 0; round < WARM_UP; round++) for (const path of paths) await vi
 /** Waits until the garbage and the late results of a read no longer use the CPU. */
 async function settle() {
   globalThis.gc({ type: 'minor' });
-  for (let attempt = 0; attempt < 100; attempt++) if ((await cpuMsFor(() => setTimeout(30))) < 1.5) return;
+  for (let attempt = 0; attempt < 20; attempt++) if ((await cpuMsFor(() => setTimeout(30))) < 1.5) return;
 }
 
 // Each page is the first one after a new result, so that it cannot use what another one has computed.

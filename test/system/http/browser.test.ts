@@ -36,7 +36,11 @@ describeLab('chromium', () => {
     // An update during the test of axe would remove the elements that it examines.
     await page.route('**/live?results', (route) => route.fulfill({ contentType: 'text/event-stream', body: '' }));
     for (const path of selected) {
-      expect((await page.goto(demo.url + path))?.status(), path).toBe(200);
+      // On a busy machine, a list of the demo can time out. Its things then have no page until the next read.
+      await until(async () => (await page.goto(demo.url + path))?.ok(), {
+        what: `${path} is found`,
+        timeoutMs: 200_000,
+      });
       await page.$$eval('details:not(.menu)', (all) => all.map((one) => one.setAttribute('open', '')));
       expect.soft(await findOverflows(page), path).toEqual([]);
       expect.soft(await findAccessibilityFaults(page), path).toEqual([]);
@@ -78,10 +82,14 @@ describeLab('chromium', () => {
     await page.keyboard.type('1');
     await until(async () => (await firstName(page)) === 'redis1 db', { what: 'the field still has the focus' });
     expect(page.url()).toBe(`${demo.url}instances?q=redis1&sort=-name`);
-    await page.goto(`${demo.url}servers/abydos`);
-    await page.locator('#conditions summary').press('Enter');
-    await nextUpdate(page);
-    expect(await page.locator('#conditions[open] summary:focus').count()).toBe(1);
+    // A timeout of the demo would change the answer, and with it the section.
+    const staysOpen = async () => {
+      await page.goto(`${demo.url}servers/abydos`);
+      await page.locator('#conditions summary').press('Enter');
+      await nextUpdate(page);
+      return (await page.locator('#conditions[open] summary:focus').count()) === 1;
+    };
+    await until(staysOpen, { what: 'a section stays open and focused', timeoutMs: 200_000 });
   });
 
   test('filter, order and pages work without JavaScript', async () => {

@@ -59,7 +59,11 @@ export async function startDemoInBrowser() {
 async function openPage(browser: Browser, url: string, options: BrowserContextOptions): Promise<Page> {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, ...options });
   const problems: string[] = [];
-  page.on('console', (message) => message.text().includes('net::ERR_FAILED') || problems.push(message.text()));
+  page.on('console', (message) => {
+    // The tests themselves check whether a page is found, and interrupt its updates.
+    const isAboutPage = message.text().startsWith('Failed to load') && !message.location().url.includes('/assets/');
+    if (!isAboutPage) problems.push(message.text());
+  });
   page.on('pageerror', (error) => problems.push(error.message));
   page.setDefaultTimeout(120_000);
   onTestFinished(async () => {
