@@ -53,8 +53,12 @@ groups:
         expr: max without (instance, replica, job) (bmc_log_entries) or rackwatch_scrapes:bmc_log_entries and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_log_entries[5m]) and on (cluster) bmc:rackwatch_scrapes:down
       - record: rackwatch_scrapes:bmc_sel_events
         expr: max without (instance, replica, job) (bmc_sel_events_total) or rackwatch_scrapes:bmc_sel_events and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_sel_events[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:bmc_finding
+        expr: max without (instance, replica, job) (max without (part, state) (rackwatch_finding{state!~"unknown|accepted"})) or rackwatch_scrapes:bmc_finding and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_finding[5m]) and on (cluster) bmc:rackwatch_scrapes:down
       - record: rackwatch_scrapes:bmc_sel_free_bytes
         expr: max without (instance, replica, job) (bmc_sel_free_bytes) or rackwatch_scrapes:bmc_sel_free_bytes and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_sel_free_bytes[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:bmc_sel_overwrites
+        expr: max without (instance, replica, job) (bmc_sel_overwrites) or rackwatch_scrapes:bmc_sel_overwrites and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_sel_overwrites[5m]) and on (cluster) bmc:rackwatch_scrapes:down
 
       - alert: BmcPoweredOff
         expr: >-
@@ -304,14 +308,15 @@ groups:
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # States of discrete sensors, except those of power supplies and drives, which have their own alerts. Power
-      # units and cables share the states failure_detected and configuration_error with power supplies and
-      # processors. For these two states, the rule excludes power supplies and processors, which it recognises by
-      # their state presence_detected.
+      # units and cables share states such as failure_detected with power supplies, processors and drives. For these
+      # states, the rule excludes sensors that report presence. A reset is only a fault on a watchdog.
       - alert: BmcSensorFault
         expr: >-
-          (rackwatch_scrapes:bmc_state{state=~"ierr|thermal_trip|frb1_bist_failure|frb2_hang_in_post|frb3_startup_failure|smbios_uncorrectable_error|uncorrectable_machine_check|uncorrectable_ecc|parity|scrub_failed|correctable_ecc_limit_reached|critical_overtemperature|redundancy_lost|insufficient_resources|pci_perr|pci_serr|bus_uncorrectable_error|bus_fatal_error|fatal_nmi|front_panel_nmi|software_nmi|io_channel_check_nmi|bus_timeout|eisa_fail_safe_timeout|undetermined_hardware_failure|fault_status|critical_stop_during_os_load|run_time_critical_stop|ac_lost|soft_power_control_failure|general_chassis_intrusion|drive_bay_intrusion|io_card_area_intrusion|processor_area_intrusion|fan_area_intrusion|critical_from_less_severe|critical_from_nonrecoverable|nonrecoverable_from_less_severe|nonrecoverable|battery_failed|battery_low|limit_exceeded|sensor_failure|fru_failure|controller_offline|controller_unavailable|post_error|post_hang"} == 1
-          or rackwatch_scrapes:bmc_state{state=~"failure_detected|configuration_error"} == 1
-          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_state{state="presence_detected"})
+          (rackwatch_scrapes:bmc_state{state=~"ierr|thermal_trip|frb1_bist_failure|frb2_hang_in_post|frb3_startup_failure|smbios_uncorrectable_error|uncorrectable_machine_check|uncorrectable_ecc|parity|scrub_failed|correctable_ecc_limit_reached|critical_overtemperature|redundancy_lost|insufficient_resources|pci_perr|pci_serr|bus_uncorrectable_error|bus_fatal_error|fatal_nmi|front_panel_nmi|software_nmi|io_channel_check_nmi|bus_timeout|eisa_fail_safe_timeout|undetermined_hardware_failure|fault_status|critical_stop_during_os_load|run_time_critical_stop|ac_lost|soft_power_control_failure|general_chassis_intrusion|drive_bay_intrusion|io_card_area_intrusion|processor_area_intrusion|fan_area_intrusion|critical_from_less_severe|critical_from_nonrecoverable|nonrecoverable_from_less_severe|nonrecoverable|battery_failed|battery_low|limit_exceeded|sensor_failure|fru_failure|controller_offline|controller_unavailable|post_error|post_hang|predictive_failure_asserted|performance_lags|degraded|install_error|noncritical_from_.+|redundancy_degraded|nonredundant_from_.+|degraded_from_.+|unauthorized_dock|bus_correctable_error|bus_degraded|timer_expired|power_down|agent_not_responding|sensor_access_degraded|controller_access_degraded"} == 1
+          or rackwatch_scrapes:bmc_state{state=~"failure_detected|configuration_error|predictive_failure|input_(lost|out_of_range).*"} == 1
+          unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_state{state=~"presence_detected|drive_presence"}
+          or rackwatch_scrapes:bmc_state{state=~"hard_reset|power_cycle"} == 1
+          and on (cluster, member, sensor, number) rackwatch_scrapes:bmc_sensor_state{state="noncritical"} == 1)
           unless on (cluster, member, sensor, number) rackwatch_scrapes:bmc_accepted{alert="BmcSensorFault"}
         for: 2m # two readings of the BMC
         keep_firing_for: 5m
@@ -331,11 +336,13 @@ groups:
       # alert only covers events that can end before their sensor is read again: machine checks and bus errors. The
       # sensor alerts cover the other events. The rule avoids increase(), which in VictoriaMetrics counts the first
       # sample of a series, and thus old events. After a reset of the counter, all its events are new.
+      # In a full Redfish log, a new entry may replace one of the same severity. Only the finding shows that.
       - alert: BmcLogCritical
         expr: >-
           (max by (cluster, member) (rackwatch_scrapes:bmc_log_entries{severity="critical"} - max without (instance, replica, job) (min_over_time(bmc_log_entries{severity="critical"}[1h]))
           or last_over_time(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) - min_over_time(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) * (resets(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) == bool 0)
-          and on (cluster, member) rackwatch_scrapes:bmc_sel_events) > 0)
+          and on (cluster, member) rackwatch_scrapes:bmc_sel_events) > 0
+          or max by (cluster, member) (rackwatch_scrapes:bmc_finding{check="BmcLogCritical"}))
           unless on (cluster, member) rackwatch_scrapes:bmc_accepted{alert="BmcLogCritical"}
         for: 1m # the range of the query already delays the alert
         keep_firing_for: 5m
@@ -377,8 +384,9 @@ groups:
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 
       # 1 KiB is sufficient for 64 events of 16 bytes. Most boards record no new events when the log is full.
+      # A ring replaces its oldest entries instead.
       - alert: BmcEventLogNearlyFull
-        expr: rackwatch_scrapes:bmc_sel_free_bytes < 1024
+        expr: rackwatch_scrapes:bmc_sel_free_bytes < 1024 unless on (cluster, member) rackwatch_scrapes:bmc_sel_overwrites == 1
         for: 1h # it is not urgent
         keep_firing_for: 5m
         labels: { severity: info, component: hardware }

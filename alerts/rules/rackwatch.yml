@@ -480,7 +480,9 @@ groups:
 
       # Per replica, because each has its own state file.
       - alert: RackwatchStateNotSaved
-        expr: instance:rackwatch_expectations_saved:newest == 0
+        expr: >-
+          (instance:rackwatch_expectations_saved:newest == 0)
+          unless on (cluster) rackwatch_scrapes:rackwatch_accepted{alert="RackwatchStateNotSaved"}
         for: 10m # rackwatch tries again at each change
         keep_firing_for: 5m
         labels: { severity: warning, component: rackwatch }

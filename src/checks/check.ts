@@ -30,6 +30,8 @@ export interface WatchedTarget {
   readonly timedOut: readonly string[];
   /** The collectors in `failed` and `partial` that the rights or the release do not allow. */
   readonly refused: readonly string[];
+  /** Those of `refused` for which a right is missing. */
+  readonly denied: readonly string[];
   /** Age of the target's data. */
   readonly ageSeconds: number;
 }
@@ -58,6 +60,8 @@ export interface CheckInput {
   readonly limits: Limits;
   /** Whether rackwatch has ever seen the thing. */
   readonly hasSeen: HasSeen;
+  /** The current errors of rackwatch's accesses to the state folder. */
+  readonly stateErrors?: readonly string[];
   /** Findings of the previous verdict. Checks use them to keep reporting a fault while a source has no new data. */
   readonly previousFindings?: readonly DatedFinding[];
 }
@@ -68,6 +72,8 @@ export interface RequiredCollectors {
   readonly collectors: readonly string[];
   /** Subject of the message if one of them fails: `the state of the OSDs`. */
   readonly subject: string;
+  /** Whether a missing right for some items counts as a failure too. */
+  readonly needsAllRights?: true;
 }
 
 /** The input of one check. */
@@ -131,17 +137,20 @@ function findFailedCollectors({ needs }: Check, targets: readonly WatchedTarget[
   const sources = [needs.source.source, needs.source.alternativeSource];
   return targets
     .filter(({ source, up }) => up && sources.includes(source))
-    .flatMap(({ failed, profile, source, target }) =>
-      failed
+    .flatMap(({ denied, failed, profile, source, target }) =>
+      [...new Set([...failed, ...(needs.needsAllRights ? denied : [])])]
         .filter((collector) => needs.collectors.includes(collector))
         .map((collector) => {
           const thing = thingId('collector', source, target, collector);
+          const system = ['cluster', 'instances', source].includes(target)
+            ? profile.title
+            : `${profile.title} ${target}`;
           return {
             state: 'unknown',
             thing,
             name: `${source} ${target} ${collector}`,
             dependsOn: [thing],
-            text: `${needs.subject} is unknown: ${profile.title} did not return ${collector.replaceAll('-', ' ')}`,
+            text: `${needs.subject} is unknown: ${system} ${denied.includes(collector) ? 'does not allow reading' : 'did not return'} ${collector.replaceAll('-', ' ')}`,
           };
         }),
     );

@@ -1,11 +1,12 @@
-import { readFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import { describeError } from '../engine/errors.ts';
-import { decodeText, type FileText } from '../protocols/text-file.ts';
+import { FileLimitError, readLimited } from '../engine/limited-file.ts';
+import { decodeText, type FileText, MAX_TEXT_BYTES } from '../protocols/text-file.ts';
 
 export function tryReadText(file: string): FileText {
   try {
-    return decodeText(readFileSync(file));
+    return decodeText(readLimited(file, MAX_TEXT_BYTES));
   } catch (error) {
     return { fault: describeFileError(error) };
   }
@@ -13,6 +14,7 @@ export function tryReadText(file: string): FileText {
 
 /** Returns the part of the message that follows the file name, such as `does not exist`. */
 export function describeFileError(error: unknown): string {
+  if (error instanceof FileLimitError) return error.fault;
   const code = error instanceof Error && 'code' in error ? String(error.code) : '';
   const messages: Readonly<Record<string, string>> = {
     ENOENT: 'does not exist',

@@ -10,6 +10,7 @@ import {
   visit,
   type YAMLError,
 } from 'yaml';
+import { findYamlExcess } from './yaml-limits.ts';
 
 export interface YamlFile {
   /** Content as plain objects. */
@@ -31,6 +32,14 @@ const zeroWidthCharacters = /[\u200b\u2060\ufeff]/g;
 export function parseYaml(fileText: string, file: string): YamlFile {
   const text = fileText.replaceAll(zeroWidthCharacters, '').replaceAll(unicodeSpaces, ' ');
   const lines = new LineCounter();
+  const excess = findYamlExcess(text);
+  if (excess)
+    return {
+      value: undefined,
+      errors: [excess],
+      offsetOf: () => 0,
+      formatPosition: (offset) => `${file}:${text.slice(0, offset).split('\n').length}`,
+    };
   const document = parseDocument(text, { lineCounter: lines, prettyErrors: false });
   const errors = withoutFollowUpErrors(document.errors).map(({ code, message, pos }) => {
     const lineOffset = text.lastIndexOf('\n', pos[0] - 1) + 1;

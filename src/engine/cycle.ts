@@ -1,5 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import { raceAbort } from './abort.ts';
+import { cleanTexts } from './clean-text.ts';
 import { codeOf, describeError, SourceError } from './errors.ts';
 import { protectReservedNames } from './reserved-names.ts';
 import type { CollectorOutcome, Snapshot } from './snapshot.ts';
@@ -91,7 +92,8 @@ async function runCollector<Client>(
       log,
       clock,
     });
-    const facts = await withinDeadline(work, signal, settings.timeout);
+    // All names of monitored systems enter here, and as labels in `emit`.
+    const facts = cleanTexts(await withinDeadline(work, signal, settings.timeout));
     for (const name of buffer.nonNumericMetrics)
       reportItemError(name, new SourceError('protocol', 'the value is not a number'));
     return { outcome: { ...baseOutcome(), ...describeFailedItems(failedItems) }, families: buffer.seal(), facts };

@@ -1,9 +1,12 @@
-import { readFileSync } from 'node:fs';
+import { MIB, readLimited } from '../engine/limited-file.ts';
 
 /** Content of a file, or an error message (`fault`) to print after the file name, such as `is not a text file`. */
 export type FileText =
   | { readonly text: string; readonly fault?: never }
   | { readonly text?: never; readonly fault: string };
+
+/** A configuration with 10,000 BMCs has less than 1 MiB, and a bundle of all public authorities a quarter of that. */
+export const MAX_TEXT_BYTES = 4 * MIB;
 
 const utf16Fault = 'is saved as UTF-16 (“Unicode” in Windows): save it as UTF-8';
 
@@ -20,7 +23,7 @@ export function decodeText(bytes: Buffer): FileText {
 
 /** Reads a certificate, key, password or configuration. @throws an error that names the file */
 export function readText(file: string): string {
-  const { fault, text } = decodeText(readFileSync(file));
+  const { fault, text } = decodeText(readLimited(file, MAX_TEXT_BYTES));
   if (fault !== undefined) throw new Error(`${file} ${fault}`);
   return text;
 }

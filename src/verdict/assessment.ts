@@ -150,6 +150,12 @@ export class Assessment {
       limits: this.#settings.limits,
       ownCertificates: this.#settings.ownCertificates ?? [],
       ...known,
+      stateErrors: [
+        ...this.#expectations.fileErrors,
+        ...[this.#acceptances, this.#seenFaults, this.#verdictFile, this.records].flatMap(
+          ({ failures }) => failures.messages,
+        ),
+      ],
       targets: views.map(toWatchedTarget(this.#settings.profiles)),
       layers: listLayers(facts, {
         sources: views.map(({ source }) => source),

@@ -64,6 +64,9 @@ function describeWithOutages(incidents: readonly CauseAndEffects[]): readonly st
 
 /** @param effects the worst first */
 export function describeIncident(causes: Findings, effects: Findings): { title: string; worstEffect?: string } {
+  // For a failed collector, the reader needs to know what is unknown.
+  const unknown = causes[0]?.part === 'watching' ? effects.find(({ part }) => part !== 'watching') : undefined;
+  if (unknown) return { title: unknown.text };
   const [worst] = groupEffects(causes, effects);
   if (!worst) return { title: describeGroup(causes, true) };
   const worstEffect = describeGroup(worst, false);

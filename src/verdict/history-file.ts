@@ -6,6 +6,7 @@ import { describeError } from '../engine/errors.ts';
 import type { Past } from './history.ts';
 import { MAX_ENTRIES } from './incident-log.ts';
 import { readIfExists, replaceFile } from './line-file.ts';
+import { FileFailures } from './stored-file.ts';
 
 /** The times that `Date` can represent. */
 const time = z.number().min(0).max(8.64e15);
@@ -40,10 +41,11 @@ export class HistoryFile {
   readonly #log: Logger;
   #writtenChanges = '';
   #writtenAtMs = 0;
-  #isFailing = false;
+  readonly failures: FileFailures;
 
   constructor(log: Logger) {
     this.#log = log;
+    this.failures = new FileFailures(log);
   }
 
   read(stateFile: string): Past | undefined {
@@ -70,12 +72,6 @@ export class HistoryFile {
 
   write(stateFile: string, past: Past): void {
     this.#writtenAtMs = past.atMs;
-    try {
-      replaceFile(historyFile(stateFile), JSON.stringify(past));
-      this.#isFailing = false;
-    } catch (error) {
-      if (!this.#isFailing) this.#log.warn({ reason: describeError(error) }, 'cannot write the history');
-      this.#isFailing = true;
-    }
+    this.failures.attempt('write the history', () => replaceFile(historyFile(stateFile), JSON.stringify(past)));
   }
 }

@@ -1,10 +1,10 @@
-import { readFileSync } from 'node:fs';
 import type { Logger } from 'pino';
 import { z } from 'zod';
 import { type DatedFinding, findingStates, verdictStates } from '../checks/finding.ts';
 import { clusterParts } from '../engine/cluster-part.ts';
 import { describeError } from '../engine/errors.ts';
 import { isNotFound, replaceFile } from './line-file.ts';
+import { FileFailures, readStored } from './stored-file.ts';
 import { findingsOf, type PreviousVerdict, type Verdict } from './verdict.ts';
 
 // The schemas only check the fields that the next verdict requires. `looseObject` keeps the others.
@@ -63,15 +63,17 @@ export class LastVerdict {
   /** Keys and states of the findings in the file. */
   #writtenFindings = '';
   #writtenAtMs = 0;
+  readonly failures: FileFailures;
 
   constructor(log: Logger) {
     this.#log = log;
+    this.failures = new FileFailures(log);
   }
 
   read(stateFile: string | undefined, nowMs: number): PreviousVerdict | undefined {
     if (stateFile === undefined) return undefined;
     try {
-      const { atMs, verdict } = fileSchema.parse(JSON.parse(readFileSync(verdictFile(stateFile), 'utf8')));
+      const { atMs, verdict } = fileSchema.parse(JSON.parse(readStored(verdictFile(stateFile))));
       if (Math.abs(nowMs - atMs) >= MAX_AGE_MS) return undefined;
       return { ...(renameFields(verdict, internalNames) as PreviousVerdict), isStored: true };
     } catch (error) {
@@ -90,10 +92,7 @@ export class LastVerdict {
     if (stateFile === undefined || !isDue) return;
     this.#writtenFindings = findings;
     this.#writtenAtMs = nowMs;
-    try {
-      replaceFile(verdictFile(stateFile), JSON.stringify({ atMs: nowMs, verdict: renameFields(verdict, storedNames) }));
-    } catch (error) {
-      this.#log.warn({ reason: describeError(error) }, 'cannot write the last verdict');
-    }
+    const text = JSON.stringify({ atMs: nowMs, verdict: renameFields(verdict, storedNames) });
+    this.failures.attempt('write the last verdict', () => replaceFile(verdictFile(stateFile), text));
   }
 }

@@ -1,16 +1,8 @@
-import {
-  closeSync,
-  constants,
-  fchownSync,
-  fsyncSync,
-  openSync,
-  readFileSync,
-  renameSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { closeSync, constants, fchownSync, fsyncSync, openSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { z } from 'zod';
+import { cleanTexts } from '../engine/clean-text.ts';
+import { readStored } from './stored-file.ts';
 
 // Files of JSON lines, to which commands append while `serve` reads and compacts them. They need no lock.
 
@@ -19,7 +11,7 @@ export const isNotFound = (error: unknown): boolean => (error as NodeJS.ErrnoExc
 /** Returns an empty text if the file does not exist. */
 export function readIfExists(file: string): string {
   try {
-    return readFileSync(file, 'utf8');
+    return readStored(file);
   } catch (error) {
     if (isNotFound(error)) return '';
     throw error;
@@ -40,7 +32,7 @@ export const splitLines = (text: string): readonly string[] => text.split('\n').
 export const parseLines = <T>(schema: z.ZodType<T>, text: string): readonly T[] =>
   splitLines(text).flatMap((line) => {
     const { data, success } = schema.safeParse(parseJson(line));
-    return success ? [data] : [];
+    return success ? [cleanTexts(data)] : [];
   });
 
 const toText = (entries: readonly object[]): string => entries.map((entry) => `${JSON.stringify(entry)}\n`).join('');
@@ -76,7 +68,7 @@ function append(file: string, text: string, stateFile: string): void {
       fchownSync(descriptor, uid, gid);
     }
     // A full disk or an editor can leave the last line without its end.
-    const existing = readFileSync(descriptor, 'utf8');
+    const existing = readStored(file, descriptor);
     writeFileSync(descriptor, existing === '' || existing.endsWith('\n') ? text : `\n${text}`);
     fsyncSync(descriptor);
   } finally {
@@ -91,11 +83,11 @@ function append(file: string, text: string, stateFile: string): void {
 export function compactLines(file: string, select: (text: string) => readonly object[]): void {
   const descriptor = openSync(file, 'r');
   try {
-    const entries = select(readFileSync(descriptor, 'utf8'));
+    const entries = select(readStored(file, descriptor));
     writeFileSync(`${file}.new`, toText(entries), { mode: 0o600, flush: true });
     renameSync(`${file}.new`, file);
     // The descriptor is at the end of what was read above.
-    const appended = readFileSync(descriptor, 'utf8');
+    const appended = readStored(file, descriptor);
     if (appended !== '') append(file, appended, file);
   } finally {
     closeSync(descriptor);

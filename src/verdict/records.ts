@@ -32,6 +32,10 @@ export class Records {
     this.#file = new HistoryFile(log);
   }
 
+  get failures(): HistoryFile['failures'] {
+    return this.#file.failures;
+  }
+
   /** @param stateFile the history is stored beside it */
   add(result: Result, stateFile: string | undefined): void {
     const { input, verdict, views } = result;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { isFaultState } from '../../src/checks/hardware/sensor-states.ts';
 import { eventStates } from '../../src/protocols/ipmi/event-states.ts';
 import { alerts } from '../alerts/shipped.ts';
-import { findingsOf, verdictOf } from './judging.ts';
+import { findingsOf, targetsOf, verdictOf } from './judging.ts';
 
 /** Every state that a discrete sensor can report. */
 const stateNames = [0x6f, ...Array(13).keys()].flatMap((type) =>
@@ -27,9 +27,11 @@ test('alert and check use the same states', () => {
   const [always = /$^/, ofOthers = /$^/] = [...expr.matchAll(/state=~"([^"]+)"/g)].map(
     ([, list]) => new RegExp(`^(?:${list})$`),
   );
-  expect(stateNames.filter((state) => always.test(state) !== isFaultState(state, true))).toEqual([]);
+  expect(stateNames.filter((state) => always.test(state) !== isFaultState(state, { reportsPresence: true }))).toEqual(
+    [],
+  );
   const either = (state: string) => always.test(state) || ofOthers.test(state);
-  expect(stateNames.filter((state) => either(state) !== isFaultState(state, false))).toEqual([]);
+  expect(stateNames.filter((state) => either(state) !== isFaultState(state, { reportsPresence: false }))).toEqual([]);
   expect(stateNames.filter(either).length).toBeGreaterThan(40);
 });
 
@@ -138,5 +140,27 @@ test('a power supply that failed earlier does not explain a new entry in the eve
   expect(hardware?.findings.map(({ cause, check }) => [check, cause])).toEqual([
     ['BmcLogCritical', undefined],
     ['BmcPsuFailed', undefined],
+  ]);
+});
+
+test.each([
+  [
+    'a missing right makes the hardware unknown',
+    ['sensors'],
+    'Unknown: the state of the hardware is unknown: BMC a does not allow reading sensors.',
+  ],
+  ['a missing licence is only not verified', [], 'All is well.'],
+])('%s', (_name, denied, sentence) => {
+  const observed = { bmc: [{ target: 'a', facts: { member: 'a', powerOn: true } }] };
+  const targets = targetsOf(observed).map((target) => ({
+    ...target,
+    partial: ['sensors'],
+    refused: ['sensors'],
+    denied,
+  }));
+  const verdict = verdictOf(observed, { targets });
+  expect([verdict.sentence, ...verdict.notVerified.map(({ subject }) => subject)]).toEqual([
+    sentence,
+    'the data of sensors',
   ]);
 });

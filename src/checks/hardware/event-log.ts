@@ -2,7 +2,7 @@ import type { BmcFacts } from '../../sources/bmc/facts.ts';
 import type { Find } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { amountLimit } from '../limit.ts';
-import { held, heldAs } from '../recordings.ts';
+import { held, heldAs, heldFindings } from '../recordings.ts';
 import { cluster, promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
 import { HOUR_MS } from '../units.ts';
@@ -51,11 +51,13 @@ const bmcLogCritical = defineFault({
       'alert only covers events that can end before their sensor is read again: machine checks and bus errors. The',
       'sensor alerts cover the other events. The rule avoids increase(), which in VictoriaMetrics counts the first',
       'sample of a series, and thus old events. After a reset of the counter, all its events are new.',
+      'In a full Redfish log, a new entry may replace one of the same severity. Only the finding shows that.',
     ],
     expr: promql`
       max by (${cluster}, member) (${held('bmc_log_entries')}{severity="critical"} - max without (instance, replica, job) (min_over_time(bmc_log_entries{severity="critical"}[1h]))
       or last_over_time(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) - min_over_time(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) * (resets(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) == bool 0)
       and on (${cluster}, member) ${selEvents}) > 0
+      or max by (${cluster}, member) (${heldFindings}{check="BmcLogCritical"})
     `,
     for: ['1m', 'the range of the query already delays the alert'],
     thingLabels: ['member'],
@@ -111,8 +113,11 @@ const bmcEventLogNearlyFull = defineFault({
     file: 'bmc',
     component: 'hardware',
     severity: 'info',
-    comment: ['1 KiB is sufficient for 64 events of 16 bytes. Most boards record no new events when the log is full.'],
-    expr: promql`${held('bmc_sel_free_bytes')} < ${minFreeBytes}`,
+    comment: [
+      '1 KiB is sufficient for 64 events of 16 bytes. Most boards record no new events when the log is full.',
+      'A ring replaces its oldest entries instead.',
+    ],
+    expr: promql`${held('bmc_sel_free_bytes')} < ${minFreeBytes} unless on (${cluster}, member) ${held('bmc_sel_overwrites')} == 1`,
     for: ['1h', 'it is not urgent'],
     summary: 'The event log of {{ $labels.member }} is nearly full',
     description: template`

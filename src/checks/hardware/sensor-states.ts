@@ -15,14 +15,36 @@ export const faultStates = oneOf(
   ...['io_card_area_intrusion', 'processor_area_intrusion', 'fan_area_intrusion', 'critical_from_less_severe'],
   ...['critical_from_nonrecoverable', 'nonrecoverable_from_less_severe', 'nonrecoverable', 'battery_failed'],
   ...['battery_low', 'limit_exceeded', 'sensor_failure', 'fru_failure', 'controller_offline', 'controller_unavailable'],
-  ...['post_error', 'post_hang'],
+  ...['post_error', 'post_hang', 'predictive_failure_asserted', 'performance_lags', 'degraded', 'install_error'],
+  ...['noncritical_from_.+', 'redundancy_degraded', 'nonredundant_from_.+', 'degraded_from_.+', 'unauthorized_dock'],
+  ...['bus_correctable_error', 'bus_degraded', 'timer_expired', 'power_down', 'agent_not_responding'],
+  ...['sensor_access_degraded', 'controller_access_degraded'],
 );
 
 /**
  * These states are faults only on sensors that do not report presence. Other checks cover the sensors that do, such
  * as those of power supplies and processors.
  */
-export const faultStatesWithoutPresence = oneOf('failure_detected', 'configuration_error');
+export const faultStatesWithoutPresence = oneOf(
+  'failure_detected',
+  'configuration_error',
+  'predictive_failure',
+  'input_(lost|out_of_range).*',
+);
 
-export const isFaultState = (state: string, hasPresence: boolean): boolean =>
-  faultStates.matches(state) || (!hasPresence && faultStatesWithoutPresence.matches(state));
+/** Faults on a watchdog. On other sensors, these states only say why the server has started. */
+export const faultStatesIfUnhealthy = oneOf('hard_reset', 'power_cycle');
+
+/** States with a severity that stay asserted on healthy servers, or that no repair ends. They are only information. */
+export const noticeStates = oneOf(
+  ...['lan_leash_lost', '.+_violation', '.+_logging_disabled', 'sel_full', 'sel_almost_full'],
+  ...['no_bootable_media', 'pxe_server_not_found', 'invalid_boot_sector'],
+);
+
+export const isFaultState = (
+  state: string,
+  { isUnhealthy = false, reportsPresence }: { readonly isUnhealthy?: boolean; readonly reportsPresence: boolean },
+): boolean =>
+  faultStates.matches(state) ||
+  (!reportsPresence && faultStatesWithoutPresence.matches(state)) ||
+  (isUnhealthy && faultStatesIfUnhealthy.matches(state));

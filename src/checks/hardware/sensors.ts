@@ -1,4 +1,4 @@
-import type { FaultySensor } from '../../sources/bmc/facts.ts';
+import type { BmcFacts, FaultySensor } from '../../sources/bmc/facts.ts';
 import type { Find } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { enumerate, type Fault } from '../finding.ts';
@@ -6,7 +6,13 @@ import { held, heldAs } from '../recordings.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
 import { describeReading } from './sensor-reading.ts';
-import { faultStates, faultStatesWithoutPresence, isFaultState } from './sensor-states.ts';
+import {
+  faultStates,
+  faultStatesIfUnhealthy,
+  faultStatesWithoutPresence,
+  isFaultState,
+  noticeStates,
+} from './sensor-states.ts';
 import { fanId, fanOrSupplyIds, forEachServer, isFan, needsBmc, type Server, sensorId } from './servers.ts';
 
 export const discreteState = heldAs('bmc_state', 'bmc_discrete_state');
@@ -48,21 +54,30 @@ function describeSensor(sensor: FaultySensor, { bmc, owner }: Server): Omit<Faul
   return { state: 'degraded', name, text: `${subject} is critical (${reading})`, items };
 }
 
+/** A redundancy sensor can also monitor memory. Fans and power supplies are not possible causes in that case. */
+function listCausesOfState({ kind, sensor }: BmcFacts['sensorStates'][number], server: Server): readonly string[] {
+  const { redundancies = [], sensorStates = [] } = server.bmc;
+  const { kind: redundantKind = '' } = redundancies.find((redundancy) => redundancy.sensor === sensor) ?? {};
+  if (kind === 'power_supply' || redundantKind.startsWith('power_')) return fanOrSupplyIds(server, false);
+  if (redundantKind !== 'fan' && redundantKind !== 'cooling_device') return [];
+  const fanStates = sensorStates.filter((other) => other.kind === 'fan' && other.sensor !== sensor);
+  return [...fanOrSupplyIds(server, true), ...fanStates.map(({ number }) => thingId('sensors', server.owner, number))];
+}
+
 const findFaultStates: Find = forEachServer((server, { check }) => {
   const { bmc, owner } = server;
-  return (bmc.sensorStates ?? []).flatMap(({ isNumberShared, number, reportsPresence, sensor, states }) => {
-    const items = states.filter((state) => isFaultState(state, reportsPresence));
+  return (bmc.sensorStates ?? []).flatMap((facts) => {
+    const { isNumberShared, number, sensor, states } = facts;
+    const faults = states.filter((state) => isFaultState(state, facts));
+    const items = faults.length > 0 ? faults : states.filter((state) => noticeStates.matches(state));
     if (items.length === 0) return [];
     const name = `${sensor} of ${owner}`;
     const text = `${name} reports ${enumerate(items).replaceAll('_', ' ')}`;
     const thing = thingId('sensors', owner, number);
     const id = isNumberShared ? { thing: `${thing}.${sensor}`, formerId: { check, thing } } : { thing };
-    // A redundancy sensor can also monitor memory. Fans and power supplies are not possible causes in that case.
-    const { kind = '' } = bmc.redundancies?.find((redundancy) => redundancy.sensor === sensor) ?? {};
-    const isCooling = kind === 'fan' || kind === 'cooling_device';
-    const possibleCauses = isCooling || kind.startsWith('power_') ? fanOrSupplyIds(server, isCooling) : [];
+    const possibleCauses = listCausesOfState(facts, server);
     const labels = { member: owner, sensor, number };
-    return [{ ...id, state: 'degraded', name, text, labels, items, possibleCauses }];
+    return [{ ...id, state: faults.length > 0 ? 'degraded' : 'info', name, text, labels, items, possibleCauses }];
   });
 });
 
@@ -138,14 +153,15 @@ const bmcSensorFault = defineFault({
     severity: 'warning',
     comment: [
       'States of discrete sensors, except those of power supplies and drives, which have their own alerts. Power',
-      'units and cables share the states failure_detected and configuration_error with power supplies and',
-      'processors. For these two states, the rule excludes power supplies and processors, which it recognises by',
-      'their state presence_detected.',
+      'units and cables share states such as failure_detected with power supplies, processors and drives. For these',
+      'states, the rule excludes sensors that report presence. A reset is only a fault on a watchdog.',
     ],
     expr: promql`
       ${discreteState}{state=~"${faultStates}"} == 1
       or ${discreteState}{state=~"${faultStatesWithoutPresence}"} == 1
-      unless on (${cluster}, member, sensor, number) ${discreteState}{state="presence_detected"}
+      unless on (${cluster}, member, sensor, number) ${discreteState}{state=~"presence_detected|drive_presence"}
+      or ${discreteState}{state=~"${faultStatesIfUnhealthy}"} == 1
+      and on (${cluster}, member, sensor, number) ${held('bmc_sensor_state')}{state="noncritical"} == 1
     `,
     for: ['2m', 'two readings of the BMC'],
     thingLabels,

@@ -86,6 +86,7 @@ export const needsBmc = (collector: string): RequiredCollectors => ({
   source: bmcFacts,
   collectors: [collector],
   subject: 'the state of the hardware',
+  needsAllRights: true,
 });
 
 export const forEachServer =

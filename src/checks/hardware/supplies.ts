@@ -21,13 +21,15 @@ const describeSupply = ({ id, name }: Supply, owner: string, state: Fault['state
 
 /** Reports power supplies whose `supplyStateText` is a key of `severities`. */
 const findSupplies = (severities: Readonly<Record<string, Fault['state']>>): Find =>
-  forEachServer(({ bmc: { powerOn, powerSupplies = [] }, owner }) =>
+  forEachServer(({ bmc: { powerOn, powerSupplies = [] }, owner }, { check }) =>
     powerSupplies.flatMap((supply) => {
       const stateText = supplyStateText(supply);
       const state = severities[stateText];
       // Many BMCs do not report the state of power supplies while the server is off.
       if (state === undefined || (state === 'unknown' && powerOn === false)) return [];
-      return [describeSupply(supply, owner, state, stateText)];
+      const formerId = supply.aliases?.find(({ id }) => id !== supply.id)?.id;
+      const former = formerId !== undefined && { formerId: { check, thing: thingId('supply', owner, formerId) } };
+      return [{ ...describeSupply(supply, owner, state, stateText), ...former }];
     }),
   );
 

@@ -11,6 +11,7 @@ import { thingId } from '../things.ts';
 /** A check that needs a failed collector reports `unknown` itself. */
 const describeFailedCollectors = ({
   ageSeconds,
+  denied,
   failed,
   partial,
   profile,
@@ -21,7 +22,8 @@ const describeFailedCollectors = ({
 }: WatchedTarget): readonly Fault[] =>
   [...failed, ...partial].map((collector) => ({
     // A check that needs a refused collector reports `unknown` itself. A BMC that refuses a part must not look healthy.
-    state: refused.includes(collector) && source !== bmcFacts.source ? 'info' : 'degraded',
+    state:
+      refused.includes(collector) && !(source === bmcFacts.source && denied.includes(collector)) ? 'info' : 'degraded',
     isOutOfService: true,
     thing: thingId('collector', source, target, collector),
     name: `${source} ${target} ${collector}`,

@@ -1,6 +1,7 @@
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { heldPerInstance } from '../recordings.ts';
 import { promql, template } from '../template.ts';
+import { thingId } from '../things.ts';
 
 const configLastReloadSuccessful = heldPerInstance(
   'instance:rackwatch_config_last_reload_successful:newest',
@@ -68,6 +69,15 @@ const expectationsSaved = heldPerInstance(
 
 const rackwatchStateNotSaved = defineFault({
   name: 'RackwatchStateNotSaved',
+  check: {
+    part: 'watching',
+    find: ({ stateErrors: details = [] }) => {
+      const text = `rackwatch cannot use its state folder: ${details[0]}`;
+      return details.length === 0
+        ? []
+        : [{ state: 'degraded', thing: thingId('program', 'rackwatch'), name: 'state folder', text, details }];
+    },
+  },
   alert: {
     file: 'rackwatch',
     component: 'rackwatch',
@@ -75,6 +85,7 @@ const rackwatchStateNotSaved = defineFault({
     comment: ['Per replica, because each has its own state file.'],
     expr: promql`${expectationsSaved} == 0`,
     for: ['10m', 'rackwatch tries again at each change'],
+    thingLabels: [],
     summary: 'rackwatch cannot write its state file',
     description: template`
       rackwatch at {{ $labels.instance }} cannot write its state file (expectations.state_file). After its next restart,

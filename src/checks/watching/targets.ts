@@ -31,6 +31,7 @@ export const toWatchedTarget =
       partial: failedCollectors(true),
       timedOut: withCode('timeout'),
       refused: withCode('forbidden', 'unsupported'),
+      denied: withCode('forbidden'),
       ageSeconds,
     };
   };

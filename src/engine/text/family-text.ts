@@ -1,3 +1,4 @@
+import { cleanText } from '../clean-text.ts';
 import type { Metric, MetricType } from '../metric.ts';
 import type { SeriesLimit } from './series-limit.ts';
 import { SeriesText } from './series-text.ts';
@@ -82,7 +83,7 @@ export function renderSeries<L extends string>(metric: Metric<L>, labels: Readon
   for (const label of metric.labels) {
     const value = labels[label];
     if (!value) continue;
-    text += `${text === '' ? '{' : ','}${label}="${escapeLabelValue(value)}"`;
+    text += `${text === '' ? '{' : ','}${label}="${escapeLabelValue(cleanText(value))}"`;
   }
   return text === '' ? metric.name : `${metric.name}${text}}`;
 }

@@ -12,7 +12,7 @@ const removableKinds: readonly ComponentKind[] = ['drive', 'memory', 'processor'
  */
 export const bmcThings = createLister(bmcFacts, (facts) => {
   const { components, componentsComplete, fans, fansComplete, member, powerOn } = facts;
-  const { powerSupplies, powerSuppliesComplete } = facts;
+  const { powerSupplies, powerSuppliesComplete, unreadComponents, unreadSensors, unreadSupplies } = facts;
   if (!powerOn) return [];
   const present = components?.filter(({ health }) => health !== 'absent') ?? [];
   const inventoryOf = (kind: ComponentKind) => ({
@@ -21,15 +21,17 @@ export const bmcThings = createLister(bmcFacts, (facts) => {
       .filter((component) => component.kind === kind)
       .map((component) => ({ name: componentName(component), member, slot: component.id })),
     // Earlier releases stored a component once for each BMC list that contains it. These duplicates are not missing.
-    unread: present
-      .filter((component) => component.kind === kind)
-      .flatMap(({ aliases = [] }) => aliases.map(componentName)),
+    unread: isAmong(
+      unreadComponents,
+      present.filter((component) => component.kind === kind),
+    ),
   });
   return [
     powerSupplies &&
       powerSuppliesComplete && {
         kind: 'power_supply',
         things: powerSupplies.map((supply) => ({ name: componentName(supply), member, slot: supply.id })),
+        unread: isAmong(unreadSupplies, powerSupplies),
       },
     powerSupplies && {
       kind: INSTALLED_SUPPLY,
@@ -46,10 +48,21 @@ export const bmcThings = createLister(bmcFacts, (facts) => {
         things: fans.flatMap(({ name, number, hasSpeed }) =>
           hasSpeed ? [{ name: componentName({ id: number, name }), member }] : [],
         ),
+        unread: isAmong(unreadSensors),
       },
     ...(components && componentsComplete ? removableKinds.map(inventoryOf) : []),
   ];
 });
+
+/** A test for the things of unread sensors, whose ids are unknown, and for the aliases of these parts. */
+function isAmong(
+  sensors: readonly string[] = [],
+  parts: readonly Pick<BmcFacts['components'][number], 'aliases'>[] = [],
+) {
+  const aliases = new Set(parts.flatMap((part) => part.aliases?.map(componentName) ?? []));
+  return (name: string): boolean =>
+    aliases.has(name) || sensors.some((sensor) => name === sensor || name.startsWith(`${sensor} (`));
+}
 
 /** Inventory kind that records which slots ever had a power supply. BMCs also list slots that were always empty. */
 export const INSTALLED_SUPPLY = 'installed_power_supply';

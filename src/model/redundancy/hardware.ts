@@ -64,15 +64,28 @@ function countRequired(supplies: readonly PowerSupply[], watts: number): number 
  * way. A fan works unless its speed is critical. Without a redundancy sensor, the loss of one fan is tolerated. Returns
  * no row while the server is off.
  */
-function countFans({ fans = [], powerOn, redundancies = [] }: Partial<BmcFacts>): RedundancyRow[] {
+function countFans({ failedFans = [], fans = [], powerOn, redundancies = [] }: Partial<BmcFacts>): RedundancyRow[] {
   const present = fans.filter(({ health }) => health !== 'absent');
   // A fan without a state counts as working if its speed is above 0.
   const isUnknown = present.some(({ health, hasSpeed }) => health === undefined && !hasSpeed);
   if (present.length === 0 || powerOn === false || isUnknown) return [];
-  const current = present.filter(({ health = 'ok' }) => health === 'ok' || health === 'noncritical').length;
-  const minimum = minimumFromSensors('fan', redundancies, current) ?? Math.max(1, present.length - 1);
-  return [{ component: 'fan', current, expected: present.length, minimum }];
+  const failed = present.filter(({ health = 'ok' }) => health !== 'ok' && health !== 'noncritical');
+  const keyOf = (fan: (typeof fans)[number]) =>
+    fans.some((other) => other !== fan && other.name === fan.name) ? fan.number : physicalFanOf(fan.name);
+  const failedKeys = new Set([...failed.map(keyOf), ...failedFans.map(physicalFanOf)]);
+  const all = [...new Set(present.map(keyOf))];
+  const current = all.filter((key) => !failedKeys.has(key)).length;
+  const minimum = minimumFromSensors('fan', redundancies, current) ?? Math.max(1, all.length - 1);
+  return [{ component: 'fan', current, expected: all.length, minimum }];
 }
+
+/** The same for the sensors of one fan: its speed, duty cycle and state, and each of its two rotors (`Fan1A RPM`). */
+const physicalFanOf = (sensor: string): string =>
+  sensor
+    .toLowerCase()
+    .replaceAll(/[ _-]+/g, ' ')
+    .replace(/ ?(rpm|speed|tach|pwm|duty ?(cycle)?|status|presence)$/, '')
+    .replace(/(?<=\d) ?([abfr]|front|rear)$/, '');
 
 /**
  * Derives the minimum from redundancy sensors (IPMI 2.0 table 42-2, type 0Bh). "Degraded" means one spare unit, "lost"

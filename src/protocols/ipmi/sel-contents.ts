@@ -25,12 +25,8 @@ export class SelContents {
     this.#olderEntries = Buffer.concat([this.#olderEntries, this.#encode(entry)]);
   }
 
-  clearOlder(): void {
-    this.#olderEntries = Buffer.alloc(0);
-  }
-
   clear(): void {
-    this.clearOlder();
+    this.#olderEntries = Buffer.alloc(0);
     this.#newerEntries = Buffer.alloc(0);
   }
 

@@ -1,8 +1,8 @@
-import { codeOf } from '../../engine/errors.ts';
+import { codeOf, SourceError } from '../../engine/errors.ts';
 import type { Ask } from './sdr-repository.ts';
-import { decodeSelEntry, decodeSelInfo, getSelEntry, getSelInfo, SEL_END, type SelEntry, type SelInfo } from './sel.ts';
+import { decodeSelInfo, getSelInfo, SEL_END, type SelInfo } from './sel.ts';
 import { SelContents } from './sel-contents.ts';
-import { CompletionError, completionCodes } from './status.ts';
+import { idAfter, SelSearch, type StoredEntry, tryEntry } from './sel-search.ts';
 
 /** If the log has more entries than this at the first read, the counters start at 0 and only count later entries. */
 const MAX_COUNTED_AT_START = 64;
@@ -10,10 +10,10 @@ const MAX_COUNTED_AT_START = 64;
 const MAX_NEWER_PER_READ = 64;
 /** Limits the older entries (see `SelReader`) per call of `read`. A log of 8,191 entries takes 64 calls. */
 const MAX_OLDER_PER_READ = 128;
-/** Number of following ids to try when searching for the entry after an unreadable one. */
-const MAX_ID_GAP = 16;
+/** Number of the newest entries that are remembered, to find the place again after some were deleted. */
+const KNOWN_ENTRIES = 4;
 
-type StoredEntry = Awaited<ReturnType<typeof readEntry>>;
+type IdRange = Readonly<Record<'next' | 'last', number>>;
 export type SelState = Awaited<ReturnType<SelReader['read']>>;
 
 /**
@@ -27,53 +27,68 @@ export class SelReader {
   #previousInfo: SelInfo | undefined;
   /** State of the log when the reader last reached its end. */
   #caughtUpInfo: SelInfo | undefined;
-  #lastId = 0;
-  #lastRecord: Buffer | undefined;
+  /** The newest entries that were read, the newest first. */
+  #known: readonly StoredEntry[] = [];
+  /** The oldest entry, if it was read. */
+  #first: StoredEntry | undefined;
+  #overwrites = false;
+  readonly #newerSearch = new SelSearch();
+  readonly #olderSearch = new SelSearch();
   /** Ids of the next and the last older entry to read. Undefined if none are left. */
-  #unreadOlder: { next: number; readonly last: number } | undefined;
+  #unreadOlder: IdRange | undefined;
 
   /**
    * In the result, `counts` is the number of events by kind since the log was cleared, excluding deassertions. It is
    * absent until the reader first reaches the end of the log. `held` is the number of entries that the log holds now,
-   * by kind and severity. It is absent while some entries are unread.
+   * by kind and severity. It is absent while some entries are unread. `overwrites` is set if the log is a ring.
    * @param createAskForOlder returns an `Ask` for older entries. If it times out, the next call continues.
    */
   async read(ask: Ask, createAskForOlder = () => ask) {
     const info = decodeSelInfo(await ask(getSelInfo));
-    if (await this.#isCleared(ask, info)) this.#reset();
+    if (this.#hasLostEntries(info)) await this.#findPlace(ask, info);
+    this.#overwrites ||= isOverwriting(info, this.#previousInfo);
     this.#previousInfo = info;
     if (!this.#caughtUpInfo && info.entries > MAX_COUNTED_AT_START) await this.#skipToEnd(ask, info);
     else if (this.#hasChanged(info) && (await this.#readNewer(ask, info))) this.#caughtUpInfo = info;
-    if (this.#unreadOlder) await this.#readOlder(createAskForOlder(), this.#unreadOlder);
+    if (this.#unreadOlder) await this.#readOlder(createAskForOlder());
     const isComplete = !this.#unreadOlder && !this.#hasChanged(info);
     return {
       info,
+      ...(this.#overwrites && { overwrites: true }),
       ...(this.#caughtUpInfo ? { counts: new Map(this.#counts) } : {}),
       ...(isComplete ? { held: this.#contents.countLatest(info.entries) } : {}),
     };
   }
 
-  /**
-   * Some boards do not store the erasure time, so fewer entries or more free space also indicate a cleared log. The
-   * exception is OpenBMC, which drops its oldest entries; in that case, the last known entry still exists.
-   */
-  async #isCleared(ask: Ask, { entries, freeBytes, lastErasure }: SelInfo): Promise<boolean> {
+  /** Some boards do not store the erasure time, so fewer entries or more free space also count. */
+  #hasLostEntries({ entries, freeBytes, lastErasure }: SelInfo): boolean {
     const previous = this.#previousInfo;
-    if (!previous) return false;
-    if (previous.lastErasure !== lastErasure) return true;
-    if (entries >= previous.entries && freeBytes <= previous.freeBytes) return false;
-    try {
-      const last = this.#lastRecord && (await this.#get(ask, this.#lastId));
-      return !last || !this.#lastRecord?.equals(last.record);
-    } catch (error) {
-      if (isEntryError(error)) return true;
-      throw error;
-    }
+    return (
+      previous !== undefined &&
+      (previous.lastErasure !== lastErasure || entries < previous.entries || freeBytes > previous.freeBytes)
+    );
   }
 
-  #reset(): void {
-    this.#lastId = 0;
-    this.#lastRecord = undefined;
+  /**
+   * Continues after the newest known entry that still exists: a ring drops its oldest entries, and a user can delete
+   * single ones. If there is none and the log has free space, it was cleared, and all its entries are new.
+   */
+  async #findPlace(ask: Ask, info: SelInfo): Promise<void> {
+    const exists = async ({ entry, record }: StoredEntry) =>
+      (await tryEntry(ask, entry.recordId))?.record.equals(record) === true;
+    for (const [index, known] of this.#known.entries()) {
+      if (!(await exists(known))) continue;
+      this.#known = this.#known.slice(index);
+      const isOldestGone = this.#first !== undefined && !(await exists(this.#first));
+      if (info.freeBytes > 0 && !isOldestGone && info.lastErasure !== this.#previousInfo?.lastErasure)
+        this.#readAgainUpTo(known);
+      return;
+    }
+    // To count nothing twice, the reader gives up the new entries if it cannot tell them from the old ones.
+    if (info.entries > 0 && (info.freeBytes === 0 || (this.#first && (await exists(this.#first)))))
+      return this.#skipToEnd(ask, info);
+    this.#known = [];
+    this.#first = undefined;
     this.#unreadOlder = undefined;
     this.#counts.clear();
     this.#contents.clear();
@@ -87,109 +102,73 @@ export class SelReader {
   /** Reads the entries after the last known one; returns whether it reached the end. */
   async #readNewer(ask: Ask, info: SelInfo): Promise<boolean> {
     if (info.entries === 0) return true;
-    let id = 0;
-    if (this.#lastId !== 0) {
-      const last = await this.#get(ask, this.#lastId);
-      if (!last) return this.#handleMissingLastEntry(ask, info);
-      if (isLast(last, this.#lastId)) return true;
-      id = last.next;
+    let id = await this.#findNextId(ask, info);
+    for (let count = 0; id !== undefined; count++) {
+      const stored = count < MAX_NEWER_PER_READ ? await this.#newerSearch.find(ask, id) : 'pending';
+      if (stored === 'pending') return false;
+      if (!stored || this.#known.some(({ record }) => record.equals(stored.record))) return true;
+      if (id === 0) this.#first = stored;
+      this.#addNewEntry(stored);
+      id = await idAfter(ask, stored);
     }
-    for (let count = 0; count < MAX_NEWER_PER_READ; count++) {
-      const stored = await this.#findReadable(ask, id);
-      if (!stored) return true;
-      this.#addNewEntry(stored.entry);
-      this.#lastId = stored.entry.recordId;
-      this.#lastRecord = stored.record;
-      if (isLast(stored, id)) return true;
-      id = stored.next;
-    }
-    return false;
+    return true;
   }
 
-  /**
-   * If the log has free space, it was cleared, and all its entries are new. If it is full, the last known entry was
-   * overwritten, and the reader skips to the end to avoid counting entries twice.
-   */
-  async #handleMissingLastEntry(ask: Ask, info: SelInfo): Promise<boolean> {
-    if (info.freeBytes > 0) {
-      this.#reset();
-      return this.#readNewer(ask, info);
-    }
-    await this.#skipToEnd(ask, info);
-    return true;
+  /** Undefined if there is no entry after the last known one. */
+  async #findNextId(ask: Ask, info: SelInfo, isRetry = false): Promise<number | undefined> {
+    const [known] = this.#known;
+    if (!known) return 0;
+    const stored = await tryEntry(ask, known.entry.recordId);
+    if (stored?.record.equals(known.record)) return idAfter(ask, stored);
+    if (isRetry) return undefined;
+    await this.#findPlace(ask, info);
+    return this.#findNextId(ask, info, true);
   }
 
   /** Skips to the end of a long log, because reading it would take minutes. `#readOlder` reads the skipped entries. */
   async #skipToEnd(ask: Ask, info: SelInfo): Promise<void> {
-    this.#contents.clear();
-    const last = await this.#get(ask, SEL_END);
-    this.#lastId = last?.entry.recordId ?? 0;
-    this.#lastRecord = last?.record;
-    this.#unreadOlder = { next: 0, last: this.#lastId };
+    const last = await tryEntry(ask, SEL_END);
+    if (!last) throw new SourceError('protocol', 'the last entry of the event log is unreadable');
+    this.#known = [last];
+    this.#readAgainUpTo(last);
     this.#caughtUpInfo = info;
   }
 
-  async #readOlder(ask: Ask, older: { next: number; readonly last: number }): Promise<void> {
+  #readAgainUpTo({ entry }: StoredEntry): void {
+    this.#contents.clear();
+    this.#unreadOlder = { next: 0, last: entry.recordId };
+  }
+
+  async #readOlder(ask: Ask): Promise<void> {
     try {
-      for (let count = 0; count < MAX_OLDER_PER_READ; count++) {
-        const stored = await this.#findReadable(ask, older.next);
-        if (!stored) {
-          // A full log has overwritten the next entry, so reading starts again at the first one.
-          older.next = 0;
-          this.#contents.clearOlder();
-          return;
-        }
-        this.#contents.addOlder(stored.entry);
-        if (stored.entry.recordId === older.last || isLast(stored, older.next)) {
-          this.#unreadOlder = undefined;
-          return;
-        }
-        older.next = stored.next;
+      for (let count = 0; count < MAX_OLDER_PER_READ && this.#unreadOlder; count++) {
+        const stored = await this.#olderSearch.find(ask, this.#unreadOlder.next);
+        if (stored === 'pending') return;
+        this.#unreadOlder = stored && (await this.#addOlderEntry(ask, stored, this.#unreadOlder));
       }
     } catch (error) {
       if (codeOf(error) !== 'timeout') throw error;
     }
   }
 
-  async #get(ask: Ask, id: number): Promise<StoredEntry | undefined> {
-    try {
-      return await readEntry(ask, id);
-    } catch (error) {
-      if (error instanceof CompletionError && error.code === 'not_found') return undefined;
-      throw error;
-    }
+  /** Returns the entries that are left. */
+  async #addOlderEntry(ask: Ask, stored: StoredEntry, { last, next: id }: IdRange): Promise<IdRange | undefined> {
+    const next = stored.entry.recordId === last ? undefined : await idAfter(ask, stored);
+    if (id === 0) this.#first = stored;
+    this.#contents.addOlder(stored.entry);
+    return next === undefined ? undefined : { next, last };
   }
 
-  /** Returns the entry with this id, or the next readable one. */
-  async #findReadable(ask: Ask, id: number): Promise<StoredEntry | undefined> {
-    let timeouts = 0;
-    for (let candidate = id; candidate <= id + MAX_ID_GAP && candidate < SEL_END; candidate++) {
-      try {
-        return await readEntry(ask, candidate);
-      } catch (error) {
-        const isFirstTimeout = codeOf(error) === 'timeout' && ++timeouts === 1;
-        if (!isFirstTimeout && !isEntryError(error)) throw error;
-      }
-    }
-    return undefined;
-  }
-
-  #addNewEntry(entry: SelEntry): void {
+  #addNewEntry(stored: StoredEntry): void {
+    const { entry } = stored;
+    this.#known = [stored, ...this.#known.slice(0, KNOWN_ENTRIES - 1)];
     this.#contents.addNewer(entry);
     if (!entry.isDeassertion) this.#counts.set(entry.kind, (this.#counts.get(entry.kind) ?? 0) + 1);
   }
 }
 
-/** Returns an entry, its undecoded record, and the id of the next entry. */
-async function readEntry(ask: Ask, id: number) {
-  const data = await ask(getSelEntry(id));
-  return { ...decodeSelEntry(data), record: data.subarray(2, 18) };
-}
-
-/** Some boards mark the last entry by returning its own id as the next id. */
-const isLast = ({ next }: StoredEntry, id: number): boolean => next === SEL_END || next === id;
-
-/** Whether the error only concerns one entry. */
-const isEntryError = (error: unknown): boolean =>
-  ['not_found', 'protocol'].includes(codeOf(error)) ||
-  (error instanceof CompletionError && error.completionCode === completionCodes.invalidField);
+/** A full log is a ring if it still takes entries, or if it has erased an entry at the time at which it added one. */
+const isOverwriting = ({ freeBytes, lastAddition, lastErasure }: SelInfo, previous: SelInfo | undefined): boolean =>
+  freeBytes === 0 &&
+  ((previous?.freeBytes === 0 && previous.lastAddition !== lastAddition) ||
+    (lastAddition === lastErasure && lastAddition > 0 && lastAddition < 0xffffffff));

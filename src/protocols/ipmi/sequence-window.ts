@@ -1,9 +1,8 @@
-const MAX_AHEAD = 15;
 const MAX_BEHIND = 16;
 
 /**
- * Accepts each session sequence number once, if it is at most 15 above or 16 below the highest one so far
- * (IPMI 2.0 §6.12.13). Other packets are old, replayed or forged.
+ * Accepts each session sequence number once, if it is at most 16 below the highest one so far. IPMI 2.0 §6.12.13
+ * also limits it to 15 above, but then no response would be accepted after 16 lost ones. Only authentic packets get here.
  */
 export class SequenceWindow {
   #highestSequence = 0;
@@ -15,7 +14,6 @@ export class SequenceWindow {
     if (sequence === 0) return false;
     const distance = sequence - this.#highestSequence;
     if (distance > 0) {
-      if (distance > MAX_AHEAD && this.#highestSequence !== 0) return false;
       this.#receivedMask = distance > 31 ? 1 : (this.#receivedMask << distance) | 1;
       this.#highestSequence = sequence;
       return true;

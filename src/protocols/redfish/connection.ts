@@ -25,9 +25,11 @@ export interface RedfishOptions extends TlsOptions {
 /** Limit for the total size of all responses. All resources of a real board add up to a few megabytes. */
 const MAX_BYTES_PER_MINUTE = 64 * 1024 * 1024;
 
+const MAX_DENIED_PATHS = 1000;
+
 const SESSIONS_PATH = '/redfish/v1/SessionService/Sessions';
-/** Status codes for a resource that does not exist, or that needs more rights or a licence. */
-const inaccessibleStatuses: readonly number[] = [401, 403, 404, 405, 501];
+/** Status codes for a resource that does not exist. */
+const missingStatuses: readonly number[] = [404, 405, 501];
 
 /** HTTPS connection to a BMC. Sends one request at a time. */
 export class RedfishConnection {
@@ -39,6 +41,7 @@ export class RedfishConnection {
   readonly #http: HttpClient;
   readonly #loginGuard: LoginGuard;
   readonly #closed = new AbortController();
+  readonly #deniedPaths = new Set<string>();
   #lastRequest: Promise<unknown> = Promise.resolve();
   #session: { token: string; location: string | undefined } | undefined;
 
@@ -62,10 +65,10 @@ export class RedfishConnection {
   }
 
   /**
-   * Reads a resource. Returns undefined if it is missing or access is denied. With `required`, it throws
+   * Reads a resource. Returns undefined if it is missing. With `required`, it throws
    * instead. Use that for resources that link to all others, such as the service root.
-   * @throws SourceError `auth`, `connect`, `tls`, `timeout`, `protocol`, `too_large`, `unavailable`; with `required`
-   * also `forbidden` and `unsupported`
+   * @throws SourceError `auth`, `connect`, `tls`, `timeout`, `protocol`, `too_large`, `unavailable`, `forbidden`,
+   * `unsupported`
    */
   get(path: string, signal: AbortSignal, { required = false } = {}): Promise<Resource | undefined> {
     // Many listeners on one signal are intended; Node would warn of a leak.
@@ -87,7 +90,8 @@ export class RedfishConnection {
   async #get(path: string, signal: AbortSignal, required: boolean): Promise<Resource | undefined> {
     this.#loginGuard.throwIfPaused();
     let response = await this.#request(path, signal);
-    if (response.status === 401 && this.#session) {
+    // A new session would not help with a resource that was denied before, and BMCs only have a few sessions.
+    if (response.status === 401 && this.#session && (required || !this.#deniedPaths.has(path))) {
       this.#session = undefined;
       response = await this.#request(path, signal);
     }
@@ -96,17 +100,29 @@ export class RedfishConnection {
     const { status, body } = response;
     if (status === 200) {
       this.#loginGuard.recordSuccess();
+      this.#deniedPaths.delete(path);
       return parse(path, body.toString('utf8'));
     }
-    if (!inaccessibleStatuses.includes(status)) {
+    if (status === 401 || status === 403) throw this.#describeDenial(path, response, required);
+    if (!missingStatuses.includes(status)) {
       const code = status >= 500 || status === 429 ? 'unavailable' : 'protocol';
       throw new SourceError(code, `GET ${path}: HTTP ${status}`);
     }
     if (!required) return undefined;
-    if (status === 401)
-      throw this.#recordRejectedLogin(`the BMC rejects the configured user or password (401 to GET ${path})`);
-    if (status === 403) throw new SourceError('forbidden', `GET ${path}: permission denied (403)`);
     throw new SourceError('unsupported', `GET ${path}: ${status === 404 ? 'not found (404)' : `HTTP ${status}`}`);
+  }
+
+  /** Some BMCs return 401 instead of 403 for single resources. Supermicro's return 403 for features without a licence. */
+  #describeDenial(path: string, { body, status }: HttpResponse, required: boolean): SourceError {
+    if (required && status === 401)
+      return this.#recordRejectedLogin(`the BMC rejects the configured user or password (401 to GET ${path})`);
+    if (this.#deniedPaths.size < MAX_DENIED_PATHS) this.#deniedPaths.add(path);
+    if (!required && /licen[sc]e/i.test(body.toString('utf8', 0, 4096)))
+      return new SourceError('unsupported', `GET ${path}: the BMC requires a licence (${status})`);
+    return new SourceError(
+      'forbidden',
+      `GET ${path}: permission denied (${status}): give the user the privilege Login, as in the role ReadOnly, or the role Operator if it has that`,
+    );
   }
 
   async #request(path: string, signal: AbortSignal): Promise<HttpResponse> {

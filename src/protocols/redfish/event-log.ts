@@ -48,7 +48,14 @@ export class EventLogs {
     const mayRequest = () => remaining-- > 0 && this.#now() - startedAt < MAX_CALL_MS;
     for (const log of this.#readableLogs) await log.continueRead(this.#reader, signal, reportError, mayRequest);
     const [first] = this.#readableLogs;
-    return first && { entries: first.entries, severities: this.#readableLogs.flatMap((log) => log.severities) };
+    const newCriticalCount = [...this.#logsByPath.values()].reduce((sum, log) => sum + log.newCriticalCount, 0);
+    return (
+      first && {
+        entries: first.entries,
+        newCriticalCount,
+        severities: this.#readableLogs.flatMap((log) => log.severities),
+      }
+    );
   }
 
   async #listLogs(owners: readonly Resource[], signal: AbortSignal, reportError: ReportError): Promise<EventLog[]> {
@@ -92,15 +99,29 @@ interface LogRead {
   readonly signature: string;
   readonly requests: PendingRequest[];
   readonly counts: Map<string, number>;
+  /** The `key` of each critical entry. */
+  readonly critical: string[];
+  /** The entries that were read one by one. */
+  readonly byPath: Map<string, EntrySummary>;
   countedEntries: number;
+}
+
+interface EntrySummary {
+  readonly severity: string;
+  /** Identifies the entry. Some BMCs renumber their entries when they drop the oldest one. */
+  readonly key: string;
 }
 
 class EventLog {
   entries = 0;
+  /** Critical entries that were added since the first complete read. */
+  newCriticalCount = 0;
   severities: readonly LogSeverity[] = [];
   readonly name: string;
-  /** Severity of entries that are read one by one. They do not change, so each is read once. */
-  readonly #severityByPath = new Map<string, string>();
+  /** Entries that are read one by one. They do not change, so each is read once. */
+  #byPath: ReadonlyMap<string, EntrySummary> = new Map();
+  /** `critical` of the last complete read. */
+  #knownCritical: readonly string[] | undefined;
   #currentRead: LogRead | undefined;
   /** `signature` of the last complete read. */
   #lastSignature = '';
@@ -121,7 +142,14 @@ class EventLog {
     const signature = JSON.stringify([entries, pageEntries[0], pageEntries.at(-1)]);
     const fitsOnFirstPage = pageEntries.length >= entries && pageEntries.every(isExpanded);
     if (!fitsOnFirstPage && (this.#currentRead || signature === this.#lastSignature)) return;
-    const current: LogRead = { signature, requests: [], counts: new Map(), countedEntries: 0 };
+    const current: LogRead = {
+      signature,
+      requests: [],
+      counts: new Map(),
+      critical: [],
+      byPath: new Map(),
+      countedEntries: 0,
+    };
     this.#currentRead = current;
     this.#addPage(current, firstPage);
     const path = pathOf(firstPage);
@@ -150,7 +178,22 @@ class EventLog {
     }
     this.#currentRead = undefined;
     this.#lastSignature = current.signature;
-    this.severities = current.countedEntries < this.entries ? [] : this.#groupBySeverity(current);
+    this.#byPath = current.byPath;
+    const isComplete = current.countedEntries >= this.entries;
+    this.severities = isComplete ? this.#groupBySeverity(current) : [];
+    if (isComplete) this.#countNewCritical(current);
+  }
+
+  /** Compares entries instead of their number, which stays the same if a full log replaces a critical entry. */
+  #countNewCritical({ critical }: LogRead): void {
+    const known = new Map<string, number>();
+    for (const key of this.#knownCritical ?? critical) known.set(key, (known.get(key) ?? 0) + 1);
+    for (const key of critical) {
+      const remaining = known.get(key) ?? 0;
+      if (remaining === 0) this.newCriticalCount++;
+      else known.set(key, remaining - 1);
+    }
+    this.#knownCritical = critical;
   }
 
   #addResponse(current: LogRead, request: PendingRequest, resource: Resource | undefined): void {
@@ -158,9 +201,9 @@ class EventLog {
     else if (request.isPage) this.#addPage(current, resource ?? {});
     else {
       // The severity of unreadable entries is unknown.
-      const severity = severityOf(resource ?? {});
-      if (resource) this.#severityByPath.set(request.path, severity);
-      countEntry(current, severity);
+      const summary = summarize(resource ?? {});
+      if (resource) current.byPath.set(request.path, summary);
+      countEntry(current, summary);
     }
   }
 
@@ -168,8 +211,9 @@ class EventLog {
     const pageEntries = listOf(page, 'Members');
     for (const entry of pageEntries) {
       const path = pathOf(entry);
-      const severity = this.#severityByPath.get(path ?? '') ?? (isExpanded(entry) ? severityOf(entry) : undefined);
-      if (severity !== undefined) countEntry(current, severity);
+      const known = isExpanded(entry) ? undefined : this.#byPath.get(path ?? '');
+      if (known) current.byPath.set(path ?? '', known);
+      if (known || isExpanded(entry)) countEntry(current, known ?? summarize(entry));
       else if (path !== undefined) current.requests.push({ path, isPage: false });
     }
     const next = nextPageOf(page);
@@ -186,14 +230,22 @@ class EventLog {
   #reset(): void {
     this.#currentRead = undefined;
     this.#lastSignature = '';
-    this.#severityByPath.clear();
+    this.#byPath = new Map();
     this.severities = [];
   }
 }
 
-function countEntry(current: LogRead, severity: string): void {
+function countEntry(current: LogRead, { key, severity }: EntrySummary): void {
+  if (severity === 'critical') current.critical.push(key);
   current.countedEntries++;
   current.counts.set(severity, (current.counts.get(severity) ?? 0) + 1);
 }
 
-const severityOf = (entry: Resource): string => textOf(entry, 'Severity', 'MessageSeverity')?.toLowerCase() ?? '';
+function summarize(entry: Resource): EntrySummary {
+  const severity = textOf(entry, 'Severity', 'MessageSeverity')?.toLowerCase() ?? '';
+  if (severity !== 'critical') return { severity, key: '' };
+  return {
+    severity,
+    key: `${textOf(entry, 'Created', 'EventTimestamp', 'Id') ?? pathOf(entry)} ${textOf(entry, 'Message', 'MessageId')}`,
+  };
+}

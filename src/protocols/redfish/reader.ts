@@ -56,7 +56,7 @@ export class RedfishReader {
     this.#usesExpand = isAdvertised && !this.#isExpansionRejected && !this.#backoff.skips(ROOT);
   }
 
-  /** Returns a resource; undefined if it is missing, not permitted or unreadable. */
+  /** Returns a resource; undefined if it is missing or unreadable. */
   async read(path: string | undefined, signal: AbortSignal, reportError: ReportError): Promise<Resource | undefined> {
     if (path === undefined) return undefined;
     try {
@@ -194,8 +194,9 @@ export class RedfishReader {
   }
 }
 
-/** Some BMCs advertise `$expand` but return 400 or too much data. A timeout is not a rejection: it can be temporary. */
-const isRejection = (error: unknown): boolean => ['protocol', 'too_large'].includes(codeOf(error));
+/** Some BMCs advertise `$expand` but return 400, 403 or too much data. A timeout is not a rejection: it can be temporary. */
+const isRejection = (error: unknown): boolean =>
+  ['protocol', 'too_large', 'forbidden', 'unsupported'].includes(codeOf(error));
 
 /** Exponential backoff for failed requests, counted in walks: retries after one walk, then two, four and so on. */
 class Backoff {

@@ -20,7 +20,14 @@ export interface BmcFacts {
   readonly powerSupplies: readonly PowerSupply[];
   /** Whether all supplies were readable. If false, a supply that is not in the list may still exist. */
   readonly powerSuppliesComplete: boolean;
+  /** Names of power supplies, sensors and components whose IPMI sensor has not answered. They may still exist. */
+  readonly unreadSupplies: readonly string[];
+  readonly unreadSensors: readonly string[];
+  readonly unreadComponents: readonly string[];
+  /** One entry for each sensor with a speed. A fan can have several. */
   readonly fans: readonly FanFacts[];
+  /** Names of the discrete sensors of fans that report a failure. */
+  readonly failedFans: readonly string[];
   /** Whether all sensors were readable. If false, a fan that is not in `fans` may still exist. */
   readonly fansComplete: boolean;
   /** Asserted states of redundancy sensors, named as in the IPMI specification, e.g. `fully_redundant`. */
@@ -59,7 +66,11 @@ interface SensorStateFacts {
   /** Set if another discrete sensor has the same number, which happens on boards with several controllers. */
   readonly isNumberShared?: true;
   readonly states: readonly string[];
-  /** Whether the sensor supports the state `presence_detected`. */
+  /** Type of the sensor: `fan`, `power_supply`, … */
+  readonly kind?: string;
+  /** Whether one of the states has a severity. Some names only have one on some types of sensor. */
+  readonly isUnhealthy?: boolean;
+  /** Whether the sensor supports the state `presence_detected` or `drive_presence`. */
   readonly reportsPresence: boolean;
 }
 

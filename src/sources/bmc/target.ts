@@ -26,12 +26,13 @@ export interface BmcTarget {
 
 export type BmcCollector = Collector<BmcTarget, BmcFacts>;
 
-/** Tracks whether a collector has read all items of a list. Both returned callbacks set `isComplete` to false. */
+/** Tracks whether a collector has read all items of a list. An error sets `isComplete` to false, and `unread` has the names of single items. */
 export function trackCompleteness(reportItemError: ReportItemError) {
   const state = {
     isComplete: true,
-    reportMissing: () => {
-      state.isComplete = false;
+    unread: [] as readonly string[],
+    reportUnread: (names: readonly string[]) => {
+      state.unread = names;
     },
     reportItemError: (item: string, error: unknown) => {
       state.isComplete = false;

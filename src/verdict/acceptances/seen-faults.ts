@@ -5,6 +5,7 @@ import { z } from 'zod';
 import { type DatedFinding, findingKey, findingStates } from '../../checks/finding.ts';
 import { describeError } from '../../engine/errors.ts';
 import { parseJson, readIfExists, replaceFile } from '../line-file.ts';
+import { FileFailures } from '../stored-file.ts';
 import type { Situation } from './settle.ts';
 
 type Observed = Omit<Situation, 'previousFindings'>;
@@ -87,10 +88,11 @@ export class SeenFaults {
   #updatedAtMs = 0;
   #writtenText = '';
   #writtenAtMs = 0;
-  #isFailing = false;
+  readonly failures: FileFailures;
 
   constructor(log: Logger) {
     this.#log = log;
+    this.failures = new FileFailures(log);
   }
 
   /** Writes the file if the faults have changed, and as a heartbeat. @param sources the sources of this process */
@@ -133,14 +135,10 @@ export class SeenFaults {
   }
 
   #write(content: SeenFile): boolean {
-    if (this.#file === undefined) return false;
-    try {
-      replaceFile(seenFile(this.#file), JSON.stringify(content));
-      this.#isFailing = false;
-    } catch (error) {
-      if (!this.#isFailing) this.#log.warn({ reason: describeError(error) }, 'cannot write the recent faults');
-      this.#isFailing = true;
-    }
-    return !this.#isFailing;
+    const file = this.#file;
+    return (
+      file !== undefined &&
+      this.failures.attempt('write the recent faults', () => replaceFile(seenFile(file), JSON.stringify(content)))
+    );
   }
 }

@@ -1,6 +1,6 @@
 import type { Logger } from 'pino';
 import { findingKey } from '../../checks/finding.ts';
-import { describeError } from '../../engine/errors.ts';
+import { FileFailures } from '../stored-file.ts';
 import type { AcceptanceList } from './acceptance.ts';
 import {
   type AcceptanceLines,
@@ -21,19 +21,19 @@ export class AcceptanceStore {
   #fingerprint: string | undefined;
   /** Lines that have taken effect, but could not be written. */
   #unsaved: AcceptanceLines = noLines;
-  /** The actions that failed last time. A repeated failure is not logged. */
-  readonly #failing = new Set<string>();
+  readonly failures: FileFailures;
 
   /** @param isWriter false for commands that only read the state */
   constructor(log: Logger, isWriter: boolean) {
     this.#log = log;
+    this.failures = new FileFailures(log);
     this.#isWriter = isWriter;
   }
 
   /** Returns the current acceptances, as they would be after `add(added)`; none without a state file. */
   read(stateFile: string | undefined, added: AcceptanceLines = noLines): AcceptanceList {
     if (stateFile === undefined) return new Map();
-    this.#attempt('read', () => this.#refresh(stateFile));
+    this.failures.attempt('read the accepted findings', () => this.#refresh(stateFile));
     return toAcceptances(concat(concat(this.#stored, this.#unsaved), added));
   }
 
@@ -43,7 +43,7 @@ export class AcceptanceStore {
     const { entries, scopes } = concat(this.#unsaved, lines);
     this.#unsaved = { entries, scopes: [...latestScopes(scopes).values()] };
     if (!this.#isWriter) return;
-    this.#attempt('write', () => {
+    this.failures.attempt('write the accepted findings', () => {
       this.#refresh(stateFile);
       writeLines(stateFile, this.#unsaved);
       this.#unsaved = noLines;
@@ -63,17 +63,6 @@ export class AcceptanceStore {
     this.#unsaved = { ...this.#unsaved, entries };
     this.#stored = lines;
     this.#fingerprint = fingerprint;
-  }
-
-  #attempt(action: 'read' | 'write', run: () => void): void {
-    try {
-      run();
-      this.#failing.delete(action);
-    } catch (error) {
-      if (!this.#failing.has(action))
-        this.#log.warn({ reason: describeError(error) }, `cannot ${action} the accepted findings`);
-      this.#failing.add(action);
-    }
   }
 }
 

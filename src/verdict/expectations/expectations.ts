@@ -101,6 +101,10 @@ export class Expectations {
     return this.#learner.memory.has;
   }
 
+  get fileErrors(): readonly string[] {
+    return this.#store.errors;
+  }
+
   /** Compares the current things with the expected ones, and learns new ones. */
   observe(observation: Observation): void {
     const { facts, nowMs } = observation;

@@ -1,10 +1,12 @@
-import { existsSync, readdirSync, readFileSync, renameSync, unlinkSync } from 'node:fs';
+import { existsSync, readdirSync, renameSync, unlinkSync } from 'node:fs';
 import { open, rename } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { z } from 'zod';
+import { cleanTexts } from '../../engine/clean-text.ts';
 import { describeError } from '../../engine/errors.ts';
 import type { KnownThing } from '../../model/inventories/things.ts';
 import { appendLines, parseJson, parseLines } from '../line-file.ts';
+import { readStored } from '../stored-file.ts';
 import type { Pattern } from './memory.ts';
 import type { MissingPeriod } from './missing-timer.ts';
 
@@ -36,7 +38,8 @@ export interface State {
 export function readState(file: string): State {
   if (!existsSync(file)) return { sources: {}, things: [] };
   try {
-    return stateSchema.parse(JSON.parse(readFileSync(file, 'utf8')));
+    // Earlier releases stored names as the systems reported them.
+    return cleanTexts(stateSchema.parse(JSON.parse(readStored(file))));
   } catch (error) {
     throw new Error(`${file}: cannot read the state file: ${describeError(error).slice(0, 200)}`, { cause: error });
   }
@@ -88,7 +91,7 @@ export async function writeMissingPeriods(file: string, missed: readonly Missing
 /** If the file is missing or invalid, the durations restart at 0, so things are reported as missing for longer. */
 export function readMissingPeriods(file: string): readonly MissingPeriod[] {
   if (!existsSync(periodFile(file))) return [];
-  return periodsSchema.safeParse(parseJson(readFileSync(periodFile(file), 'utf8'))).data?.missed ?? [];
+  return periodsSchema.safeParse(parseJson(readStored(periodFile(file)))).data?.missed ?? [];
 }
 
 /** Separate state file for a process that reads only some sources, because two processes must not share a file. */
@@ -115,7 +118,7 @@ export function takeAcceptances(file: string): readonly Pattern[] {
   // Renames the file first, so that entries written in the meantime go to a new file.
   const takenFile = `${file}.accept.taken`;
   renameSync(acceptFile(file), takenFile);
-  const text = readFileSync(takenFile, 'utf8');
+  const text = readStored(takenFile);
   unlinkSync(takenFile);
   return parseLines(thingKey.partial(), text);
 }

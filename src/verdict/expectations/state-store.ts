@@ -27,6 +27,8 @@ export interface StateContent {
 export class StateStore {
   /** Undefined before the first write. */
   lastSaveSucceeded: boolean | undefined;
+  /** The error of the last write. */
+  errors: readonly string[] = [];
   readonly #log: Logger;
   readonly #isWriter: boolean;
   #file: string | undefined;
@@ -92,10 +94,12 @@ export class StateStore {
       this.#savedChangeCount = changeCount;
       this.#savedMissingCount = missingCount;
       this.lastSaveSucceeded = true;
+      this.errors = [];
     } catch (error) {
       // Repeated failures are not logged, because a metric exposes `lastSaveSucceeded`.
       if (this.lastSaveSucceeded !== false) this.#log.warn({ reason: describeError(error) }, 'cannot write state_file');
       this.lastSaveSucceeded = false;
+      this.errors = [`cannot write state_file: ${describeError(error)}`];
     }
   }
 

@@ -7,11 +7,11 @@ const size = gauge('size_bytes', { help: 'Size.', labels: ['pool', 'disk'] });
 
 const textOf = (buffer: SampleBuffer) => Buffer.concat(expose([buffer.seal()])).toString();
 
-test('samples have the declared order of labels, with escapes', () => {
+test('samples have the declared order of labels, with escapes and without control characters', () => {
   const buffer = new SampleBuffer();
   buffer.emit(size, { disk: 'a"b\\c\nd', pool: 'größe' }, 1.5);
   expect(textOf(buffer)).toBe(
-    '# HELP size_bytes Size.\n# TYPE size_bytes gauge\nsize_bytes{pool="größe",disk="a\\"b\\\\c\\nd"} 1.5\n',
+    '# HELP size_bytes Size.\n# TYPE size_bytes gauge\nsize_bytes{pool="größe",disk="a\\"b\\\\c d"} 1.5\n',
   );
 });
 

@@ -49,9 +49,9 @@ export const components: BmcCollector = {
   metrics: [...Object.values(healthMetrics).map(({ metric }) => metric), nicLink, firmware, lifeLeft, driveInfo],
   async collect({ client: { bmc, member }, emit, reportItemError, signal }) {
     const missing = trackCompleteness(reportItemError);
-    const componentList = await bmc.components(signal, missing.reportItemError, missing.reportMissing);
+    const componentList = await bmc.components(signal, missing.reportItemError, missing.reportUnread);
     for (const component of componentList) emitComponent(emit, member, component);
-    return { components: componentList, componentsComplete: missing.isComplete };
+    return { components: componentList, componentsComplete: missing.isComplete, unreadComponents: missing.unread };
   },
 };
 

@@ -4,6 +4,10 @@ import type { BmcCollector } from '../target.ts';
 
 const entries = gauge('bmc_sel_entries', { help: 'Entries in the system event log.', labels: ['member'] });
 const freeBytes = gauge('bmc_sel_free_bytes', { help: 'Free space in the system event log.', labels: ['member'] });
+const overwrites = gauge('bmc_sel_overwrites', {
+  help: '1 if the full system event log was seen to replace its oldest entries.',
+  labels: ['member'],
+});
 const events = counter('bmc_sel_events_total', {
   help: 'New entries of the system event log by type of sensor.',
   labels: ['member', 'kind'],
@@ -25,12 +29,13 @@ const logEntries = gauge('bmc_log_entries', {
 export const eventLogs: BmcCollector = {
   name: 'event-logs',
   help: 'Fill level of the system event log, and its events by type. rackwatch does not clear the log.',
-  metrics: [entries, freeBytes, events, entriesByKind, logEntries],
+  metrics: [entries, freeBytes, overwrites, events, entriesByKind, logEntries],
   async collect({ client: { bmc, criticalEvents, member, memoryEvents }, emit, reportItemError, signal }) {
     const log = await bmc.eventLog(signal, reportItemError);
     if (!log) return undefined;
     emit(entries, { member }, log.entries);
     emitKnown(emit, freeBytes, { member }, log.freeBytes);
+    emitKnown(emit, overwrites, { member }, log.overwrites);
     for (const { entries: count, log: name, severity } of log.severities ?? [])
       emit(logEntries, { member, log: name, severity }, count);
     for (const { entries: count, kind, severity = 'unknown' } of log.held ?? [])
@@ -48,9 +53,5 @@ export const eventLogs: BmcCollector = {
 /** IPMI faults of these kinds can clear before the next sensor reading. Other faults show in the sensor state. */
 const transientKinds = ['processor', 'critical_interrupt'];
 
-function countCritical({ counts, severities }: EventLog): number | undefined {
-  if (!counts && !severities) return undefined;
-  const redfishCounts = (severities ?? []).map((group) => (group.severity === 'critical' ? group.entries : 0));
-  const ipmiCounts = transientKinds.map((kind) => counts?.get(kind) ?? 0);
-  return [...redfishCounts, ...ipmiCounts].reduce((sum, count) => sum + count, 0);
-}
+const countCritical = ({ counts, newCriticalCount }: EventLog): number | undefined =>
+  counts ? transientKinds.reduce((sum, kind) => sum + (counts.get(kind) ?? 0), 0) : newCriticalCount;

@@ -36,12 +36,12 @@ export const powerSupplies: BmcCollector = {
   metrics: Object.values(metrics),
   async collect({ client: { bmc, member }, emit, reportItemError, signal }) {
     const missing = trackCompleteness(reportItemError);
-    const supplies = await bmc.powerSupplies(signal, missing.reportItemError, missing.reportMissing);
+    const supplies = await bmc.powerSupplies(signal, missing.reportItemError, missing.reportUnread);
     for (const supply of supplies) {
       const labelValues = { member, psu: supply.name, id: supply.id };
       for (const [property, metric] of Object.entries(metrics))
         emitKnown(emit, metric, labelValues, supply[property as keyof typeof metrics]);
     }
-    return { powerSupplies: supplies, powerSuppliesComplete: missing.isComplete };
+    return { powerSupplies: supplies, powerSuppliesComplete: missing.isComplete, unreadSupplies: missing.unread };
   },
 };

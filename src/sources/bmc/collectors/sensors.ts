@@ -56,7 +56,8 @@ export const sensors: BmcCollector = {
     return {
       ...readFacts(scan.sensors),
       ...airTemperature(scan.sensors, inletValues),
-      fansComplete: missing.isComplete && !scan.skipped['failed'],
+      fansComplete: missing.isComplete,
+      unreadSensors: scan.unread ?? [],
     };
   },
 };
@@ -115,20 +116,34 @@ function readFacts(reports: readonly SensorReport[]): Partial<BmcFacts> {
       // A speed of 0 is valid if the BMC also reports a health state, because fans may stop while the server is cool.
       ({ name, number, ...(health ? { health } : {}), hasSpeed: health ? value >= 0 : value > 0 }),
     ),
+    failedFans: reports.flatMap(({ health, kind, name, quantity }) =>
+      kind === 'fan' && !quantity && (health === 'critical' || health === 'nonrecoverable') ? name : [],
+    ),
     faultySensors: listFaultySensors(reports),
     redundancies: reports.flatMap(({ kind, name, states }) =>
       states.flatMap((state) =>
         state.isAsserted && isRedundancy(state.name) ? [{ sensor: name, kind, state: state.name }] : [],
       ),
     ),
-    sensorStates: reports.flatMap(({ name: sensor, number, states }) => {
+    sensorStates: reports.flatMap(({ health, kind, name: sensor, number, states }) => {
       const asserted = states.flatMap(({ isAsserted, name }) => (isAsserted ? [name] : []));
-      const reportsPresence = states.some(({ name }) => name === 'presence_detected');
+      const reportsPresence = states.some(({ name }) => name === 'presence_detected' || name === 'drive_presence');
       if (asserted.length === 0) return [];
       const isNumberShared = reports.some(
         (other) => other.number === number && other.name !== sensor && other.states.length > 0,
       );
-      return [{ sensor, number, states: asserted, reportsPresence, ...(isNumberShared && { isNumberShared }) }];
+      const isUnhealthy = health !== undefined && health !== 'ok' && health !== 'absent';
+      return [
+        {
+          sensor,
+          number,
+          kind,
+          states: asserted,
+          reportsPresence,
+          isUnhealthy,
+          ...(isNumberShared && { isNumberShared }),
+        },
+      ];
     }),
     hasIntrusionSensor: reports.some(({ states }) => states.some(({ name }) => name === 'general_chassis_intrusion')),
     ...(worst ? { worstSensorState: worst } : {}),

@@ -4,9 +4,9 @@ import type { ServerCertificate } from '../../../protocols/tls/server-certificat
 
 /**
  * Reads the hardware state of a server in a protocol-independent format. A missing property is unknown, because the BMC
- * does not support it or the user lacks permission. Unreadable items are passed to `reportItemError`; without that
- * callback, the method throws. `reportMissing` marks a list as possibly incomplete without reporting an error, because
- * some boards have a sensor that never answers.
+ * does not support it. Unreadable items are passed to `reportItemError`; without that
+ * callback, the method throws. `reportUnread` names items that may be missing from a list without reporting an error,
+ * because some boards have a sensor that never answers.
  */
 export interface Bmc {
   readonly protocol: 'ipmi' | 'redfish';
@@ -16,14 +16,14 @@ export interface Bmc {
   powerSupplies(
     signal: AbortSignal,
     reportItemError?: ReportItemError,
-    reportMissing?: () => void,
+    reportUnread?: ReportUnread,
   ): Promise<readonly PowerSupply[]>;
   power(signal: AbortSignal, reportItemError?: ReportItemError): Promise<ServerPower>;
   eventLog(signal: AbortSignal, reportItemError?: ReportItemError): Promise<EventLog | undefined>;
   components(
     signal: AbortSignal,
     reportItemError?: ReportItemError,
-    reportMissing?: () => void,
+    reportUnread?: ReportUnread,
   ): Promise<readonly Component[]>;
   /** Clock of the BMC minus local clock in whole seconds; undefined if the BMC's clock was never set. */
   clockOffsetSeconds(signal: AbortSignal): Promise<number | undefined>;
@@ -91,10 +91,14 @@ export interface SensorReport {
   readonly states: readonly { readonly name: string; readonly isAsserted: boolean }[];
 }
 
+export type ReportUnread = (names: readonly string[]) => void;
+
 export interface SensorScan {
   readonly sensors: readonly SensorReport[];
   /** Number of sensors that are not in `sensors`, by reason. */
   readonly skipped: Readonly<Record<string, number>>;
+  /** Names of the sensors that have not answered. */
+  readonly unread?: readonly string[];
 }
 
 export interface Chassis {
@@ -110,6 +114,8 @@ export interface PowerSupply {
   readonly name: string;
   /** Unique identifier that the BMC assigns. */
   readonly id: string;
+  /** For a supply with several sensors: the supplies that earlier releases reported for them. */
+  readonly aliases?: readonly { readonly name: string; readonly id: string }[];
   readonly isPresent?: boolean;
   /** Whether it delivers no power although no fault is reported, for example because it was disabled. */
   readonly isOff?: boolean;
@@ -134,6 +140,10 @@ export const omitImplausibleAbsence = (supplies: PowerSupply[]): PowerSupply[] =
 export interface EventLog {
   readonly entries: number;
   readonly freeBytes?: number;
+  /** Whether new entries replace the oldest ones when the log is full. Missing until that has been observed. */
+  readonly overwrites?: boolean;
+  /** Number of critical entries that were added to Redfish logs since they were first read. */
+  readonly newCriticalCount?: number;
   /** Events counted by kind, reset when the log is cleared. Missing until the end of the log has been reached once. */
   readonly counts?: ReadonlyMap<string, number>;
   /** Number of entries currently in an IPMI log, by kind and severity. Missing until all entries have been read. */

@@ -26,13 +26,15 @@ import {
   omitZeroWatts,
   type PowerSupply,
   type ReportItemError,
+  type ReportUnread,
   type SensorScan,
   type ServerPower,
   type Traffic,
   withUniqueIds,
 } from './hardware.ts';
-import { isComponentSensor, isPowerSupplySensor, toComponent, toPowerSupply } from './ipmi-sensor.ts';
+import { isComponentSensor, toComponent } from './ipmi-sensor.ts';
 import { type IpmiSensorOptions, IpmiSensorReader } from './ipmi-sensor-reader.ts';
+import { isPowerSupplySensor, supplyNamesOf, toPowerSupplies } from './ipmi-supplies.ts';
 
 export interface IpmiBmcOptions extends Omit<IpmiClientOptions, keyof IpmiSensorOptions>, IpmiSensorOptions {
   /** Reads the input power of Supermicro's power supplies by PMBus. Most boards require a higher privilege for it. */
@@ -101,14 +103,13 @@ export class IpmiBmc implements Bmc {
     };
   }
 
-  async powerSupplies(signal: AbortSignal, _?: ReportItemError, reportMissing?: () => void): Promise<PowerSupply[]> {
+  async powerSupplies(signal: AbortSignal, _?: ReportItemError, reportUnread?: ReportUnread): Promise<PowerSupply[]> {
     const scan = await this.#sensors.read(signal);
-    const isComplete = scan.isComplete(isPowerSupplySensor);
-    if (!isComplete) reportMissing?.();
-    const reported = scan.reports(isPowerSupplySensor).flatMap((sensor) => toPowerSupply(sensor) ?? []);
-    const supplies = omitImplausibleAbsence(withUniqueIds(reported, ({ name }) => name));
+    const unread = scan.unread(isPowerSupplySensor);
+    reportUnread?.(unread.flatMap(supplyNamesOf));
+    const supplies = omitImplausibleAbsence(toPowerSupplies(scan.reports(isPowerSupplySensor)));
     // PMBus addresses are matched to supplies by position, which is only correct if the list is complete.
-    return this.#options.supermicroPmbus && isComplete ? this.#addInputPower(supplies, signal) : supplies;
+    return this.#options.supermicroPmbus && unread.length === 0 ? this.#addInputPower(supplies, signal) : supplies;
   }
 
   async power(signal: AbortSignal): Promise<ServerPower> {
@@ -127,11 +128,17 @@ export class IpmiBmc implements Bmc {
 
   async eventLog(signal: AbortSignal): Promise<EventLog | undefined> {
     try {
-      const { counts, held, info } = await this.#sel.read(this.#ask(signal), () =>
+      const { counts, held, info, overwrites } = await this.#sel.read(this.#ask(signal), () =>
         this.#ask(withTimeout(signal, OLD_EVENTS_TIMEOUT_MS)),
       );
       const { entries, freeBytes } = info;
-      return { entries, freeBytes, ...(counts ? { counts } : {}), ...(held ? { held } : {}) };
+      return {
+        entries,
+        freeBytes,
+        ...(overwrites && { overwrites }),
+        ...(counts ? { counts } : {}),
+        ...(held ? { held } : {}),
+      };
     } catch (error) {
       if (isUnsupported(error)) return undefined;
       throw error;
@@ -139,9 +146,9 @@ export class IpmiBmc implements Bmc {
   }
 
   /** In IPMI, drives, memory and processors only have discrete sensors. */
-  async components(signal: AbortSignal, _?: ReportItemError, reportMissing?: () => void): Promise<Component[]> {
+  async components(signal: AbortSignal, _?: ReportItemError, reportUnread?: ReportUnread): Promise<Component[]> {
     const scan = await this.#sensors.read(signal);
-    if (scan.hasLostSensor(isComponentSensor)) reportMissing?.();
+    reportUnread?.(scan.unread(isComponentSensor));
     const components = scan.reports(isComponentSensor).flatMap((sensor) => toComponent(sensor) ?? []);
     return withUniqueIds(components, ({ kind, name }) => `${kind} ${name}`);
   }

@@ -43,7 +43,6 @@ function createScanResult(
   { sensors, skipped }: Inventory,
   values: readonly (SensorValue | undefined)[],
   thresholds: ReadonlyMap<Sensor, Thresholds>,
-  answeredBefore: WeakSet<Sensor>,
 ) {
   type Matches = (sensor: Sensor) => boolean;
   const unread = sensors.filter((_, index) => !values[index]);
@@ -54,13 +53,12 @@ function createScanResult(
     });
   return {
     reports,
-    /** Whether all matching sensors have answered. */
-    isComplete: (matches: Matches) => !unread.some(matches),
-    /** Whether a matching sensor did not answer although it has answered before. Some sensors never answer. */
-    hasLostSensor: (matches: Matches) => unread.some((sensor) => answeredBefore.has(sensor) && matches(sensor)),
+    /** Names of the matching sensors that have not answered. */
+    unread: (matches: Matches) => unread.filter(matches).map(({ name }) => name),
     all: (): SensorScan => ({
       sensors: withUniqueNumbers(reports(() => true)),
       skipped: { ...skipped, failed: unread.length },
+      ...(unread.length > 0 && { unread: unread.map(({ name }) => name) }),
     }),
   };
 }
@@ -79,7 +77,6 @@ export class IpmiSensorReader {
   #lastInventoryCheck = { session: 0, time: 0 };
   #thresholds = new Map<Sensor, Thresholds>();
   #thresholdsClearedAt = 0;
-  readonly #answeredBefore = new WeakSet<Sensor>();
 
   /** @param identify returns the device id, which it requests only once per session */
   constructor(client: IpmiClient, identify: (signal: AbortSignal) => Promise<DeviceId>, options: IpmiSensorOptions) {
@@ -143,7 +140,6 @@ export class IpmiSensorReader {
         try {
           const sensor = sensors[index] as Sensor;
           values[index] = await this.#readSensor(sensor, signal);
-          this.#answeredBefore.add(sensor);
         } catch (error) {
           // A timeout of one sensor only affects that sensor. If the BMC does not answer, the scan fails.
           if (!this.#client.isOpen || signal.aborted || codeOf(error) === 'forbidden') throw error;
@@ -153,7 +149,7 @@ export class IpmiSensorReader {
     };
     await Promise.all(Array.from({ length: this.#options.window }, runWorker));
     if (failures > 0 && failures === sensors.length) throw new SourceError('unavailable', 'no sensor could be read');
-    return createScanResult(inventory, values, this.#thresholds, this.#answeredBefore);
+    return createScanResult(inventory, values, this.#thresholds);
   }
 
   async #readSensor(sensor: Sensor, signal: AbortSignal): Promise<SensorValue> {

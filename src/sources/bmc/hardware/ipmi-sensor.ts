@@ -12,7 +12,6 @@ import {
   type HealthState,
   healthStates,
   isInletName,
-  type PowerSupply,
   type Quantity,
   type SensorReport,
   type ThresholdLabel,
@@ -152,37 +151,6 @@ function statesOf(sensor: Sensor, { isAvailable, states }: SensorValue): SensorR
     const isSupported = name !== '' && (isAsserted || (sensor.readableMask >> offset) & 1);
     return isSupported ? [{ name, isAsserted }] : [];
   });
-}
-
-/**
- * Whether this is the status sensor of a power supply. Power sensors (watts) and the redundancy sensor on Dell's boards
- * have the same sensor type, but do not represent a supply.
- */
-export const isPowerSupplySensor = ({ eventReadingType, sensorType }: Sensor): boolean =>
-  sensorType === POWER_SUPPLY && eventReadingType === SENSOR_SPECIFIC;
-
-/** Converts a discrete sensor of a power supply; undefined for other sensors. */
-export function toPowerSupply(sensor: SensorReport): PowerSupply | undefined {
-  const { entity: id = '', health, kind, states } = sensor;
-  if (kind !== 'power_supply') return undefined;
-  // `PS1 Status` is the sensor of the power supply PS1.
-  const name = sensor.name.replace(/[ _-]?status$/i, '') || sensor.name;
-  const presence = states.find((state) => state.name === 'presence_detected');
-  if (!presence && health !== 'absent') return undefined;
-  if (!presence?.isAsserted) return { name, id, isPresent: false };
-  const hasState = (...names: string[]) => states.some((state) => state.isAsserted && names.includes(state.name));
-  const isInputLost = hasState('input_lost', 'input_lost_or_out_of_range');
-  return {
-    name,
-    id,
-    isPresent: true,
-    // Supermicro's boards report a failure in addition to the lost input if the power cord is unplugged.
-    hasFailed: hasState('failure_detected') && !isInputLost,
-    isFailurePredicted: hasState('predictive_failure'),
-    isInputLost,
-    isInputOutOfRange: hasState('input_out_of_range'),
-    hasConfigurationError: hasState('configuration_error'),
-  };
 }
 
 const componentHealths: Readonly<Record<HealthState, ComponentHealth>> = {

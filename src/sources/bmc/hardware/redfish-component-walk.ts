@@ -149,7 +149,7 @@ async function readCollection(
 
 /** Converts the resources of a `RedfishTree`: systems, chassis, managers and redundancy groups. */
 const treeToComponents = ({ chassis, managers, systems }: RedfishTree): Component[] => [
-  ...systems.flatMap((system) => toComponentsWithNestedFaults('system', system)),
+  ...systems.flatMap((system) => [...toComponentsWithNestedFaults('system', system), ...findBatteries(system)]),
   ...chassis.flatMap((chassisTree) => [
     ...toComponentsWithNestedFaults('chassis', chassisTree.chassis),
     ...findBatteries(chassisTree.chassis),

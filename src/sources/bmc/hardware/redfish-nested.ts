@@ -39,20 +39,31 @@ export function findNestedFaults(kind: ComponentKind, resource: Resource): Compo
   return find(resource, []);
 }
 
-const healthByStatus: Readonly<Record<string, ComponentHealth>> = { ok: 'ok', degraded: 'warning', error: 'critical' };
+const healthByStatus: Readonly<Record<string, ComponentHealth>> = {
+  ok: 'ok',
+  degraded: 'warning',
+  error: 'critical',
+  failed: 'critical',
+};
 
-/** Batteries of RAID controllers. HPE lists them in the chassis, and Dell in the controller. */
+/** Batteries of RAID controllers. HPE lists them in the chassis, iLO 4 in the system, and Dell in the controller. */
 export function findBatteries(resource: Resource): Component[] {
   const parentId = idOf(pathOf(resource) ?? '');
   const { Dell, Hp, Hpe } = objectOf(resource, 'Oem');
-  const hpeBatteries = [Hpe, Hp].filter(isResource).flatMap((oem) => listOf(oem, 'SmartStorageBattery'));
+  const hpeBatteries = [Hpe, Hp]
+    .filter(isResource)
+    .flatMap((oem) => [...listOf(oem, 'SmartStorageBattery'), ...listOf(oem, 'Battery')]);
   const dellBattery = isResource(Dell) ? objectOf(Dell, 'DellControllerBattery') : {};
   const dellHealth = healthByStatus[textOf(dellBattery, 'PrimaryStatus')?.toLowerCase() ?? ''];
   const dellName = textOf(dellBattery, 'Name') ?? 'Battery';
   return [
     ...hpeBatteries.flatMap((battery, index): Component[] => {
-      const health = healthOf(battery);
-      const name = textOf(battery, 'Name', 'Model') ?? 'Smart Storage Battery';
+      const condition =
+        textOf(battery, 'Present') === 'No'
+          ? 'absent'
+          : healthByStatus[textOf(battery, 'Condition')?.toLowerCase() ?? ''];
+      const health = healthOf(battery) ?? condition;
+      const name = textOf(battery, 'Name', 'Model', 'ProductName') ?? 'Smart Storage Battery';
       return health ? [{ kind: 'battery', name, id: `${parentId}.${index + 1}`, health }] : [];
     }),
     ...(dellHealth

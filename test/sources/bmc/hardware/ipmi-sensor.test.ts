@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { decodeInventory } from '../../../../src/protocols/ipmi/inventory.ts';
-import { isPowerSupplySensor, toSensorReport } from '../../../../src/sources/bmc/hardware/ipmi-sensor.ts';
+import { toSensorReport } from '../../../../src/sources/bmc/hardware/ipmi-sensor.ts';
+import { isPowerSupplySensor } from '../../../../src/sources/bmc/hardware/ipmi-supplies.ts';
 
 /** A compact sensor record (IPMI 2.0 §43.2) of the BMC itself, with all states readable. */
 function record(name: string, sensorType: number, eventReadingType: number): Buffer {

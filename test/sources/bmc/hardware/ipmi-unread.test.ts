@@ -56,21 +56,18 @@ function inputOf(unread: number): Input {
 }
 
 test.each([
-  ['a fan', FAN1, { powerSuppliesComplete: true, componentsComplete: true }],
-  ['a drive', HDD1, { powerSuppliesComplete: true, componentsComplete: false }],
-  ['a power supply', PS1, { powerSuppliesComplete: false, componentsComplete: true }],
-])('%s with an unreadable sensor is not missing, and no collector fails', async (_, unread, expected) => {
-  const input = inputOf(0);
-  expect(await components.collect(input)).toMatchObject({ componentsComplete: true });
-  input.unread = unread;
-  const facts = { ...(await powerSupplies.collect(input)), ...(await components.collect(input)) };
-  expect(facts).toMatchObject(expected);
-  expect(input.lost).toEqual([]);
-});
-
-test('a sensor that never responds does not hide other missing parts', async () => {
-  expect(await components.collect(inputOf(HDD1))).toMatchObject({ componentsComplete: true });
-});
+  ['a fan', FAN1, { unreadSupplies: [], unreadComponents: [] }],
+  ['a drive', HDD1, { unreadSupplies: [], unreadComponents: ['HDD1'] }],
+  ['a power supply', PS1, { unreadSupplies: ['PS1', 'PS1'], unreadComponents: [] }],
+])(
+  '%s with an unreadable sensor is named, the lists stay complete, and no collector fails',
+  async (_, unread, expected) => {
+    const input = inputOf(unread);
+    const facts = { ...(await powerSupplies.collect(input)), ...(await components.collect(input)) };
+    expect(facts).toMatchObject({ ...expected, powerSuppliesComplete: true, componentsComplete: true });
+    expect(input.lost).toEqual([]);
+  },
+);
 
 test('the power of one supply is not assigned to another while its sensor is unreadable', async () => {
   const { powerSupplies: supplies = [] } = (await powerSupplies.collect(inputOf(PS1))) ?? {};

@@ -23,9 +23,30 @@ describe('a BMC with invalid responses', () => {
   const status = (code: number) => (response: { writeHead(code: number): { end(): void } }) =>
     void response.writeHead(code).end();
 
-  test.each([401, 403, 404])('HTTP %i for a resource means that the BMC does not offer it', async (code) => {
+  test.each([401, 403])('HTTP %i for a resource is a missing right, which the error names', async (code) => {
     const { bmc, faults } = await start();
     faults.set('/redfish/v1/Chassis/1/Power', status(code));
+    expect(await failure(bmc.powerSupplies(deadline()))).toEqual({
+      code: 'forbidden',
+      text: expect.stringMatching(/Chassis\/1\/Power.*privilege Login/),
+    });
+  });
+
+  test('HTTP 403 for a feature without a licence is unsupported', async () => {
+    const { bmc, faults } = await start();
+    faults.set(
+      '/redfish/v1/Chassis/1/Power',
+      (response) => void response.writeHead(403).end('{"MessageId":"SMC.1.0.OemLicenseNotPassed"}'),
+    );
+    expect(await failure(bmc.powerSupplies(deadline()))).toEqual({
+      code: 'unsupported',
+      text: expect.stringMatching(/licence/),
+    });
+  });
+
+  test('HTTP 404 for a resource means that the BMC does not offer it', async () => {
+    const { bmc, faults } = await start();
+    faults.set('/redfish/v1/Chassis/1/Power', status(404));
     expect(await bmc.power(deadline())).toEqual({});
     expect(await bmc.powerSupplies(deadline())).toEqual([]);
     expect((await bmc.sensors(deadline())).sensors).toHaveLength(25);

@@ -141,3 +141,19 @@ test('a log is read once, although manager and system link to it in two forms', 
     'SEL critical',
   ]);
 });
+
+test('a full log that renumbers its entries counts a new critical one, although it replaces another', async () => {
+  running = await startRedfish();
+  const { bmc, clock, faults } = running;
+  const severities = ['Critical', 'Critical', 'OK', 'Critical', 'OK'];
+  const countFrom = async (first: number) => {
+    const members = [0, 1, 2].map((index) => ({
+      ...{ '@odata.id': `${ENTRIES}/${index}`, Id: String(index) },
+      ...{ Severity: severities[first + index], Created: `2026-01-0${first + index + 1}T00:00:00Z` },
+    }));
+    faults.set(ENTRIES, (response) => void response.end(JSON.stringify({ Members: members })));
+    clock.time += 300_000;
+    return (await bmc.eventLog(deadline()))?.newCriticalCount;
+  };
+  expect([await countFrom(0), await countFrom(1), await countFrom(2)]).toEqual([0, 1, 1]);
+});

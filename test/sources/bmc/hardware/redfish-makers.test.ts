@@ -233,3 +233,11 @@ test("drives of a host bus adapter with HPE's own link, and the cache of a contr
   const bad = (await bmc.components(deadline())).filter(({ health }) => health === 'critical');
   expect(bad.map(({ kind, name }) => `${kind} ${name}`).sort()).toEqual(['controller CacheSummary', 'drive Disk']);
 });
+
+test('reads the battery of an iLO 4, which is in the system and has a condition', async () => {
+  const { bmc, resources } = await start({});
+  const battery = { Index: 1, Present: 'Yes', Condition: 'Degraded', ProductName: 'HP Smart Storage Batt 96' };
+  resources[`${V}/Systems/1`] = { ...resources[`${V}/Systems/1`], Oem: { Hp: { Battery: [battery] } } };
+  const batteries = (await bmc.components(deadline())).filter(({ kind }) => kind === 'battery');
+  expect(batteries).toMatchObject([{ name: 'HP Smart Storage Batt 96', health: 'warning' }]);
+});
