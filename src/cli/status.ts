@@ -1,5 +1,5 @@
-import { parseDocument } from 'yaml';
 import { tryReadText } from '../config/configured-file.ts';
+import { parseYaml } from '../config/yaml-file.ts';
 import { describeError } from '../engine/errors.ts';
 import { findConfig } from './default-config.ts';
 import { DEFAULT_LISTEN, localAddressOf } from './listen-address.ts';
@@ -41,6 +41,6 @@ function configuredUrl(config: string | undefined): string {
   const file = config ?? findConfig();
   const { fault, text = '' } = file === undefined ? {} : tryReadText(file);
   if (config !== undefined && fault !== undefined) throw new Error(`${config} ${fault}`);
-  const listen = parseDocument(text).get('listen');
+  const { listen } = (parseYaml(text, file ?? '').value ?? {}) as { listen?: unknown };
   return `http://${localAddressOf(typeof listen === 'string' ? listen : DEFAULT_LISTEN)}`;
 }

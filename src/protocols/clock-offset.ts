@@ -3,7 +3,7 @@ const MAX_RESPONSE_MS = 2000;
 
 /**
  * Returns how far a remote clock is ahead of the local one. The reported time is truncated to whole seconds, so the
- * result is accurate to half a second plus half the response time. Undefined if a slow response could explain the offset.
+ * result is accurate to half a second plus half the response time. An offset that a slow response could explain counts as 0.
  * @param reportedMs reported time in milliseconds since the epoch; NaN gives undefined
  */
 export function clockOffsetSeconds(
@@ -14,5 +14,6 @@ export function clockOffsetSeconds(
   const offsetMs = reportedMs + 500 - (requestedAtMs + respondedAtMs) / 2;
   const responseMs = respondedAtMs - requestedAtMs;
   const isUncertain = responseMs > MAX_RESPONSE_MS && Math.abs(offsetMs) <= responseMs;
-  return Number.isNaN(offsetMs) || isUncertain ? undefined : offsetMs / 1000;
+  if (Number.isNaN(offsetMs)) return undefined;
+  return isUncertain ? 0 : offsetMs / 1000;
 }

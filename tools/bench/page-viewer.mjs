@@ -7,22 +7,22 @@ const WARM_UP = scaled(40, 1);
 const ROUNDS = scaled(7, 1);
 
 const [folder, instances, ...paths] = process.argv.slice(2);
-const load = (file) => import(`${folder}/dist/${file}.js`);
+const loadBuilt = (file) => import(`${folder}/dist/${file}.js`);
 
-(await load('demo/size')).chooseRackSize({ instances: Number(instances) });
-const rack = await (await load('demo/index')).startDemoRack();
-const [{ sources }, { insights }] = [await load('sources/index'), await load('insights/index')];
+(await loadBuilt('demo/size')).chooseRackSize({ instances: Number(instances) });
+const rack = await (await loadBuilt('demo/index')).startDemoRack();
+const [{ sources }, { insights }] = [await loadBuilt('sources/index'), await loadBuilt('insights/index')];
 const eager = { min_age: '0s', timeout: '2m', stale_after: '1h' };
 const settings = {
   sources: Object.fromEntries(Object.entries(rack.sources).map(([name, source]) => [name, { ...source, ...eager }])),
   insights: rack.insights,
   scrape_timeout: '2m',
 };
-const schema = (await load('config/schema')).configSchema(sources, insights);
-const config = (await load('config/problems')).parseConfig(schema, JSON.stringify(settings), 'bench');
-const log = (await load('telemetry/logger')).createLogger('silent');
-const app = new (await load('app')).App({ config, sources, insights, log });
-const server = (await load('http/server')).buildServer(app);
+const schema = (await loadBuilt('config/schema')).configSchema(sources, insights);
+const config = (await loadBuilt('config/problems')).parseConfig(schema, JSON.stringify(settings), 'bench');
+const log = (await loadBuilt('telemetry/logger')).createLogger('silent');
+const app = new (await loadBuilt('app')).App({ config, sources, insights, log });
+const server = (await loadBuilt('http/server')).buildServer(app);
 
 const scrape = () => app.scrape(app.deadline());
 async function view(url) {
