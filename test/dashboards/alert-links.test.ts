@@ -102,6 +102,6 @@ test.each(faultsWithoutPromql)('the panel of $name lists the findings of its par
   const panel = (dashboard ? contentPanels(dashboard) : []).find(({ id }) => id === panelId(FAULTS_TITLE));
   // The panel of the overview lists all parts.
   const [, part = check?.part] =
-    /part="(\w+)"/.exec(panel?.targets?.[0]?.expr ?? expect.unreachable('no such panel')) ?? [];
+    /rackwatch_finding\{[^}]*part="(\w+)"/.exec(panel?.targets?.[0]?.expr ?? expect.unreachable('no such panel')) ?? [];
   expect(part).toBe(check?.part);
 });
