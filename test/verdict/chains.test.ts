@@ -197,6 +197,15 @@ test('an instance that stays at its memory limit is a fault', () => {
 });
 
 test.each([
+  [995, 20, 'Broken: p/db stalls at its memory limit, and keeps rereading its files.'],
+  [995, 10, 'Degraded: p/db is at its memory limit (99 % without caches).'],
+  [500, 20, WELL],
+])('an instance that uses %i of 1000 bytes, and reads %i a second', (bytes, readBytesPerSecond, sentence) => {
+  const memoryWithoutCache = [{ project: 'p', name: 'db', bytes, totalBytes: 1000, readBytesPerSecond }];
+  expect(watch()(lxd({ memoryWithoutCache }), 4).sentence).toBe(sentence);
+});
+
+test.each([
   ['degraded', 'Degraded: the ZFS pool local of a is degraded.'],
   ['unavail', 'Broken: the ZFS pool local of a is unavailable.'],
   ['online', WELL],

@@ -1,8 +1,9 @@
 import { instanceName } from '../../model/index-of-instances.ts';
-import { lxdFacts } from '../../sources/lxd/facts.ts';
+import { lxdFacts, type MemoryFacts } from '../../sources/lxd/facts.ts';
 import { forEachTarget } from '../check.ts';
 import { ifItLasts } from '../confirmation.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
+import type { Fault } from '../finding.ts';
 import { instanceId } from '../ids.ts';
 import { ratioLimit } from '../limit.ts';
 import { fromFindings } from '../recordings.ts';
@@ -20,11 +21,9 @@ const instanceMemoryExhausted = defineFault({
       memoryWithoutCache
         .filter(({ bytes, totalBytes }) => bytes / totalBytes > limits.of(maxMemoryUsed))
         .map((memory) => ({
-          state: 'degraded',
           thing: instanceId(memory),
           name: instanceName(memory),
-          text: `${instanceName(memory)} is at its memory limit (${percent(memory.bytes / memory.totalBytes)} without caches)`,
-          plural: 'instances are at their memory limit',
+          ...describeMemory(memory),
           ...ifItLasts(3 * 60_000),
         })),
     ),
@@ -43,5 +42,17 @@ const instanceMemoryExhausted = defineFault({
     dashboard: ['rackwatch-instances', 'Faults'],
   },
 });
+
+/** An instance stalls if it has no room for a page cache, and reads more than its whole memory each minute. */
+function describeMemory(memory: MemoryFacts): Pick<Fault, 'state' | 'text' | 'plural'> {
+  const { bytes, readBytesPerSecond = 0, totalBytes } = memory;
+  const name = instanceName(memory);
+  if (60 * readBytesPerSecond > totalBytes) {
+    const text = `${name} stalls at its memory limit, and keeps rereading its files`;
+    return { state: 'broken', text, plural: 'instances stall at their memory limit' };
+  }
+  const text = `${name} is at its memory limit (${percent(bytes / totalBytes)} without caches)`;
+  return { state: 'degraded', text, plural: 'instances are at their memory limit' };
+}
 
 export const memoryFaults: readonly FaultDefinition[] = [instanceMemoryExhausted];

@@ -274,6 +274,8 @@ export interface MemoryFacts {
   readonly bytes: number;
   /** The limit, or the memory of the host. */
   readonly totalBytes: number;
+  /** Reads from its busiest disk, on average over two minutes or more. Absent until they have been measured. */
+  readonly readBytesPerSecond?: number | undefined;
 }
 
 export interface NicFacts {

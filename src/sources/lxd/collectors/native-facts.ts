@@ -4,16 +4,24 @@ import type { FilesystemFacts } from '../limit-facts.ts';
 
 /** Memory usage of running instances, from `/1.0/metrics` of their member. Omits instances with missing values. */
 export function readInstanceMemory(text: Buffer, metricPrefix: string): MemoryFacts[] {
-  const readFamily = (field: string) => readSamples(text, `${metricPrefix}memory_${field}_bytes`);
-  const [free, cached, shared] = ['MemFree', 'Cached', 'Shmem'].map(readFamily);
-  return [...readFamily('MemTotal')].flatMap(([key, { name, project, value: total }]) => {
-    const findValue = (values?: ReturnType<typeof readFamily>) => values?.get(key)?.value ?? Number.NaN;
+  const readField = (field: string) => readSamples(text, `${metricPrefix}memory_${field}_bytes`);
+  const [free, cached, shared] = ['MemFree', 'Cached', 'Shmem'].map(readField);
+  return [...readField('MemTotal')].flatMap(([key, { name, project, value: total }]) => {
+    const findValue = (values?: ReturnType<typeof readField>) => values?.get(key)?.value ?? Number.NaN;
     const used = total - findValue(free);
     // Cached memory includes shared memory, which is in use.
     const cache = Math.max(0, findValue(cached) - findValue(shared));
     // If the kernel does not report the cache, Incus reports more free than total memory. The usage is then unknown.
     return used >= 0 && cache >= 0 ? [{ project, name, bytes: Math.max(0, used - cache), totalBytes: total }] : [];
   });
+}
+
+/** Bytes that each instance has read from its busiest disk, by `PROJECT/NAME`. A sum would count stacked devices twice. */
+export function readInstanceReads(text: Buffer, metricPrefix: string): ReadonlyMap<string, number> {
+  const reads = new Map<string, number>();
+  for (const { name, project, value } of readSamples(text, `${metricPrefix}disk_read_bytes_total`, 'counter').values())
+    reads.set(`${project}/${name}`, Math.max(value, reads.get(`${project}/${name}`) ?? 0));
+  return reads;
 }
 
 /** Read-only and in-memory file systems, and views of other file systems (overlay, FUSE). */
@@ -51,9 +59,9 @@ interface InstanceSample extends Sample {
 }
 
 /** The samples of instances in a family, keyed by their labels. */
-function readSamples(text: Buffer, family: string): ReadonlyMap<string, InstanceSample> {
+function readSamples(text: Buffer, family: string, type = 'gauge'): ReadonlyMap<string, InstanceSample> {
   const samples = new Map<string, InstanceSample>();
-  for (const { labels, value } of readGauge(text, family)) {
+  for (const { labels, value } of readFamily(text, family, type)) {
     const [project, name] = [labels.get('project'), labels.get('name')];
     if (project !== undefined && name !== undefined)
       samples.set(JSON.stringify([...labels]), { labels, project, name, value });
@@ -61,14 +69,16 @@ function readSamples(text: Buffer, family: string): ReadonlyMap<string, Instance
   return samples;
 }
 
+export const readGauge = (text: Buffer, family: string): readonly Sample[] => readFamily(text, family, 'gauge');
+
 /**
  * Returns the samples that directly follow the `# TYPE` line of the family. A guest can inject
  * lines through names that it controls, such as disk names. If there are two `# TYPE` lines, one of them is injected,
  * and the family is ignored.
  */
-export function readGauge(text: Buffer, family: string): readonly Sample[] {
+function readFamily(text: Buffer, family: string, type: string): readonly Sample[] {
   const samples: Sample[] = [];
-  const typeLine = `# TYPE ${family} gauge\n`;
+  const typeLine = `# TYPE ${family} ${type}\n`;
   const typeLineIndex = text.indexOf(typeLine);
   if (typeLineIndex < 0 || text.includes(typeLine, typeLineIndex + 1)) return samples;
   const samplePrefix = Buffer.from(`${family}{`);

@@ -10,8 +10,9 @@ import type { MemoryFacts } from '../facts.ts';
 import type { FilesystemFacts, HostStorageFacts } from '../limit-facts.ts';
 import { itemTimeoutMs, type MemberCollector } from './collector.ts';
 import { readHostStorage } from './host-facts.ts';
-import { readCarriers, readInstanceFilesystems, readInstanceMemory } from './native-facts.ts';
+import { readCarriers, readInstanceFilesystems, readInstanceMemory, readInstanceReads } from './native-facts.ts';
 import { allowedLabelsOf, type FamilyScope, type NativeRules, scopeOfFamily } from './native-families.ts';
+import { ReadRates } from './read-rates.ts';
 
 const impossibleSamples = gauge('rackwatch_impossible_samples', {
   help: 'Samples of `/1.0/metrics` that were dropped in the last collection because their value was impossible.',
@@ -52,15 +53,27 @@ export const native: MemberCollector = {
     emit(refusedSamples, labels, relay.refused);
     emit(trimmedSamples, labels, relay.trimmed);
     client.sampleFaults = { refused: relay.refused, trimmed: relay.trimmed, impossible: relay.impossible };
-    const { carriers, filesystems, hostStorage, memory } = relay;
+    const { carriers, filesystems, hostStorage } = relay;
     return {
       filesystems,
-      memoryWithoutCache: memory,
+      memoryWithoutCache: withReadRates(input, relay),
       ...(hostStorage && { hostStorage }),
       ...(carriers.size > 0 && { relayedCarriers: carriers }),
     };
   },
 };
+
+const ratesByMember = new WeakMap<LxdMember, ReadRates>();
+
+function withReadRates({ client, clock }: CollectInput<LxdMember, LxdConfig>, relay: NativeRelay): MemoryFacts[] {
+  const rates = ratesByMember.get(client) ?? new ReadRates();
+  ratesByMember.set(client, rates);
+  rates.update(relay.reads, clock.monotonic());
+  return relay.memory.map((memory) => ({
+    ...memory,
+    readBytesPerSecond: rates.of(`${memory.project}/${memory.name}`),
+  }));
+}
 
 /** A metrics-only identity cannot list instances. In that case, only an empty response counts as lacking them. */
 async function lacksInstances({ cluster, name }: LxdMember, relay: NativeRelay, signal: AbortSignal): Promise<boolean> {
@@ -92,6 +105,7 @@ class NativeRelay {
   trimmed = 0;
   hasInstances = false;
   readonly memory: MemoryFacts[] = [];
+  readonly reads = new Map<string, number>();
   readonly filesystems: FilesystemFacts[] = [];
   carriers: ReadonlyMap<string, boolean> = new Map();
   hostStorage: HostStorageFacts | undefined;
@@ -139,6 +153,7 @@ class NativeRelay {
     // Only samples of instances have another label before `project`.
     this.hasInstances ||= text.includes('",project="');
     this.memory.push(...readInstanceMemory(text, prefix));
+    for (const [name, bytes] of readInstanceReads(text, prefix)) this.reads.set(name, bytes);
     this.filesystems.push(...readInstanceFilesystems(text, prefix));
   }
 
