@@ -1,13 +1,18 @@
 import { groupBy } from '../../engine/list-at.ts';
 import {
   ADVERTISED_PREFIX,
+  DEFAULT_ROUTE,
+  familyOf,
+  hasDefaultRoute,
   INSTALLED_ROUTES,
+  needsInstalledRoutes,
+  receivesRoutes,
   sessionRoutes,
   sessionRoutesName,
 } from '../../model/inventories/connectivity-things.ts';
 import { families } from '../../model/routes/announcements.ts';
-import { type Direction, directions, frrFacts } from '../../sources/frr/facts.ts';
-import { allOf, type CheckInput } from '../check.ts';
+import { type Direction, defaultRoutes, directions, frrFacts } from '../../sources/frr/facts.ts';
+import { allOf, type CheckInput, forEachTarget } from '../check.ts';
 import { ifItLasts } from '../confirmation.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { enumerate, type Fault } from '../finding.ts';
@@ -117,14 +122,39 @@ function findWithdrawnPrefixes({ facts, missing }: CheckInput): readonly Fault[]
       text: `${prefix} is no longer advertised to any provider`,
       plural: 'prefixes are no longer advertised to any provider',
       details: [`${enumerate(things.map(({ target }) => target))} advertised it before.`],
-      possibleCauses: [outageId('default', 'advertised', prefix.includes(':') ? 'ipv6' : 'ipv4')],
+      possibleCauses: [outageId('default', 'advertised', familyOf(prefix))],
       ...whenConverged,
     }));
 }
 
+/** Reports a default route that a provider has sent, and none sends now, although other routes still arrive. */
+function findLostDefaultRoutes({ facts, missing }: CheckInput): readonly Fault[] {
+  const routers = facts.of(frrFacts).filter(({ up }) => up);
+  return families.flatMap((family): Fault[] => {
+    const receivers = routers.filter((router) => receivesRoutes(router.facts, family));
+    const hasLost = ({ target: router }: { readonly target: string }) =>
+      missing.some(
+        ({ kind, name, target }) => kind === DEFAULT_ROUTE && name === defaultRoutes[family] && target === router,
+      );
+    if (!receivers.some(hasLost) || receivers.some((router) => hasDefaultRoute(router.facts, family) !== false))
+      return [];
+    const route = `${familyTitle(family)} default route`;
+    return [
+      {
+        state: 'broken',
+        thing: thingId('prefix', defaultRoutes[family], 'received'),
+        name: `${route} is received`,
+        text: `no provider sends the ${route}, so the cluster does not reach the internet`,
+        affectsAll: true,
+        ...whenConverged,
+      },
+    ];
+  });
+}
+
 const bgpTransitWithoutRoutes = defineFault({
   name: 'BgpTransitWithoutRoutes',
-  check: { part: 'routing', find: allOf(findEmptyDirections, findWithdrawnPrefixes) },
+  check: { part: 'routing', find: allOf(findEmptyDirections, findWithdrawnPrefixes, findLostDefaultRoutes) },
   alert: {
     file: 'frr',
     component: 'frr',
@@ -144,15 +174,12 @@ const bgpRoutesNotInstalled = defineFault({
   name: 'BgpRoutesNotInstalled',
   check: {
     part: 'routing',
-    find: ({ missing, targets }) =>
+    find: forEachTarget(frrFacts, (facts, { missing, target: router }) =>
       missing
-        .filter(
-          ({ kind, source, target }) =>
-            kind === INSTALLED_ROUTES &&
-            targets.some((other) => other.up && other.source === source && other.target === target),
-        )
-        .map(({ name, target: router }) => {
-          const [vrf = '', family = ''] = name.split(' ');
+        .filter(({ kind, target }) => kind === INSTALLED_ROUTES && target === router)
+        .map(({ name }) => name.split(' '))
+        .filter(([vrf = '', family = '']) => needsInstalledRoutes(facts, vrf, family))
+        .map(([vrf = '', family = '']) => {
           const routes = `${familyTitle(family)} routes${vrf === 'default' ? '' : ` in VRF ${vrf}`}`;
           return {
             state: 'broken',
@@ -163,6 +190,7 @@ const bgpRoutesNotInstalled = defineFault({
             ...whenConverged,
           };
         }),
+    ),
   },
   alert: {
     file: 'frr',

@@ -1,8 +1,8 @@
 import { App } from '../../app.ts';
 import { parseConfig } from '../../config/problems.ts';
 import { configSchema } from '../../config/schema.ts';
-import { frrFacts } from '../../sources/frr/facts.ts';
-import { defaultRoutes, type ProposedRoles, proposeRoles } from '../../sources/frr/propose-roles.ts';
+import { defaultRoutes, frrFacts } from '../../sources/frr/facts.ts';
+import { type ProposedRoles, proposeRoles } from '../../sources/frr/propose-roles.ts';
 import { sources } from '../../sources/index.ts';
 import { createLogger } from '../../telemetry/logger.ts';
 
@@ -14,7 +14,7 @@ export type FoundRoles = { readonly proposed: ProposedRoles } | { readonly reaso
 
 /** Reads the routers once with the source `frr`, which runs vtysh in them. */
 export async function readRoles(frrSettings: object): Promise<FoundRoles> {
-  const settings = { ...frrSettings, prefixes: defaultRoutes, timeout: SOURCE_TIMEOUT };
+  const settings = { ...frrSettings, prefixes: Object.values(defaultRoutes), timeout: SOURCE_TIMEOUT };
   const config = parseConfig(configSchema(sources, []), JSON.stringify({ sources: { frr: settings } }), 'frr');
   const app = new App({ config, sources, insights: [], log: createLogger('silent') });
   try {

@@ -1,6 +1,6 @@
 import { isIPv4 } from 'node:net';
 import type { FactsView } from '../../engine/insight.ts';
-import type { Direction, FrrFacts, FrrPeer } from '../../sources/frr/facts.ts';
+import { type Direction, defaultRoutes, type FrrFacts, type FrrPeer } from '../../sources/frr/facts.ts';
 import type { InstanceFacts, LxdFacts, NicFacts } from '../../sources/lxd/facts.ts';
 import { isRunning, viewCluster } from '../cluster-view.ts';
 import { instanceName, instancesByUuid } from '../index-of-instances.ts';
@@ -12,12 +12,14 @@ type Family = (typeof families)[number];
 
 export const ADDRESS = 'instance_address';
 export const ADVERTISED_PREFIX = 'advertised_prefix';
+export const DEFAULT_ROUTE = 'default_route';
 export const INSTALLED_ROUTES = 'installed_routes';
 export const sessionRoutes = { received: 'received_routes', advertised: 'advertised_routes' } as const;
 
 const kinds: ReadonlySet<string> = new Set([
   ADDRESS,
   ADVERTISED_PREFIX,
+  DEFAULT_ROUTE,
   INSTALLED_ROUTES,
   ...Object.values(sessionRoutes),
 ]);
@@ -64,6 +66,8 @@ export function isAddressRemoved({ name, of: owner }: KnownThing, facts: FactsVi
   );
 }
 
+export const familyOf = (prefix: string): Family => (prefix.includes(':') ? 'ipv6' : 'ipv4');
+
 export const sessionRoutesName = ({ name, vrf }: FrrPeer, family: string): string => `${vrf} ${name} ${family}`;
 
 /** The routes that a router exchanges with its providers, and installs in its kernel. */
@@ -75,6 +79,7 @@ export function listRoutes(router: Partial<FrrFacts>): readonly Inventory[] {
     listSessionRoutes(peers, 'advertised'),
     listInstalled(router),
     listAdvertised(router),
+    listDefaultRoutes(router),
   ];
 }
 
@@ -93,11 +98,22 @@ function listSessionRoutes(peers: readonly FrrPeer[], direction: Direction): Inv
   return toInventory(sessionRoutes[direction], working);
 }
 
-/** A table only needs routes from BGP if a peer sends some. */
-function listInstalled({ installedRoutes = [], peers = [] }: Partial<FrrFacts>): Inventory {
-  const expected = installedRoutes.filter(({ afi, vrf }) =>
-    peers.some((peer) => peer.vrf === vrf && peer.withRoutes?.received.includes(afi)),
+/** A table only needs routes from BGP if a peer sends some, and BGP does not prefer the router's own routes to all of them. */
+export function needsInstalledRoutes({ peers = [], routes }: Partial<FrrFacts>, vrf: string, family: string): boolean {
+  const isOfFamily = (other: string) => other === family;
+  if (!peers.some((peer) => peer.vrf === vrf && peer.withRoutes?.received.some(isOfFamily))) return false;
+  if (vrf !== 'default' || !routes?.complete.some(isOfFamily)) return true;
+  // A route whose next hop is unreachable has no best path, and is missing in the kernel too.
+  return [...routes.paths].some(
+    ([prefix, paths]) =>
+      familyOf(prefix) === family &&
+      paths.some(({ peer }) => peer !== '') &&
+      !paths.some(({ best, peer }) => best && peer === ''),
   );
+}
+
+function listInstalled(router: Partial<FrrFacts>): Inventory {
+  const expected = (router.installedRoutes ?? []).filter(({ afi, vrf }) => needsInstalledRoutes(router, vrf, afi));
   return toInventory(
     INSTALLED_ROUTES,
     expected.map(({ afi, count, vrf }) => ({ name: `${vrf} ${afi}`, hasRoutes: count > 0 })),
@@ -107,15 +123,39 @@ function listInstalled({ installedRoutes = [], peers = [] }: Partial<FrrFacts>):
 /** A prefix of the key `prefixes` can only be advertised while the router has it, and a session with a provider. */
 function listAdvertised({ advertisedTo = new Map(), peers = [] }: Partial<FrrFacts>): Inventory {
   const prefixes = [...advertisedTo].flatMap(([prefix, receivers]) => {
-    const providers = peers.filter(
-      ({ families: up, role, vrf }) =>
-        role === 'transit' && vrf === 'default' && up[prefix.includes(':') ? 'ipv6' : 'ipv4'],
-    );
+    const providers = peers.filter((peer) => isProvider(peer) && peer.families[familyOf(prefix)]);
     return providers.length > 0
       ? [{ name: prefix, hasRoutes: providers.some(({ name }) => receivers.includes(name)) }]
       : [];
   });
   return toInventory(ADVERTISED_PREFIX, prefixes);
+}
+
+/** A router with this many routes has a full table of the internet, which replaces a default route. */
+const FULL_TABLE_ROUTES = 100_000;
+
+/** Whether a provider sends the default route, or the router has a full table. Undefined if the route was not read. */
+export function hasDefaultRoute(router: Partial<FrrFacts>, family: Family): boolean | undefined {
+  const { installedRoutes = [], peers = [], routes } = router;
+  const table = installedRoutes.find(({ afi, vrf }) => afi === family && vrf === 'default');
+  if (table && table.count >= FULL_TABLE_ROUTES) return true;
+  const paths = routes?.paths.get(defaultRoutes[family]) ?? (routes?.complete.includes(family) ? [] : undefined);
+  return paths?.some(({ peer, valid }) => valid && peers.some((other) => other.name === peer && isProvider(other)));
+}
+
+const isProvider = ({ role, vrf }: FrrPeer): boolean => role === 'transit' && vrf === 'default';
+
+/** Whether a provider sends any routes of the family. */
+export const receivesRoutes = ({ peers = [] }: Partial<FrrFacts>, family: Family): boolean =>
+  peers.some((peer) => isProvider(peer) && peer.withRoutes?.received.includes(family));
+
+/** The default route is only expected while a provider sends other routes. Other checks report the rest. */
+function listDefaultRoutes(router: Partial<FrrFacts>): Inventory {
+  const checked = families
+    .filter((family) => receivesRoutes(router, family))
+    .map((family) => ({ name: defaultRoutes[family], hasRoutes: hasDefaultRoute(router, family) }))
+    .filter(({ hasRoutes }) => hasRoutes !== undefined);
+  return toInventory(DEFAULT_ROUTE, checked);
 }
 
 function toInventory(

@@ -84,6 +84,8 @@ export interface FrrVirtualRouter {
   readonly shutdown?: boolean | undefined;
 }
 
+export const defaultRoutes: Readonly<Record<Afi, string>> = { ipv4: '0.0.0.0/0', ipv6: '::/0' };
+
 export interface FrrRoutes {
   /** Families whose table was read completely: a prefix that is not in `paths` is not in the table. */
   readonly complete: readonly Afi[];

@@ -1,4 +1,4 @@
-import type { FrrFacts, FrrPeer } from './facts.ts';
+import { defaultRoutes, type FrrFacts, type FrrPeer } from './facts.ts';
 
 /** An AS that is proposed for a role, with the reason. */
 export interface ProposedAs {
@@ -11,8 +11,6 @@ export interface ProposedRoles {
   readonly transit: readonly ProposedAs[];
   readonly host: readonly ProposedAs[];
 }
-
-export const defaultRoutes = ['0.0.0.0/0', '::/0'];
 
 /** Private AS numbers are defined in RFC 6996. */
 const isPrivate = (as: number): boolean => (as >= 64512 && as <= 65534) || (as >= 4_200_000_000 && as <= 4_294_967_294);
@@ -46,7 +44,7 @@ export function proposeRoles(routers: readonly Partial<FrrFacts>[]): ProposedRol
 const isExternal = ({ remoteAs, role }: FrrPeer): boolean => role !== 'internal' && remoteAs > 0;
 
 function findDefaultRoutePeers(routes: FrrFacts['routes'] | undefined): ReadonlySet<string> {
-  const paths = defaultRoutes.flatMap((prefix) => routes?.paths.get(prefix) ?? []);
+  const paths = Object.values(defaultRoutes).flatMap((prefix) => routes?.paths.get(prefix) ?? []);
   return new Set(paths.filter(({ internal, valid }) => valid && !internal).map(({ peer }) => peer));
 }
 

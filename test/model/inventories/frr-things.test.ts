@@ -52,7 +52,7 @@ const router = {
 
 test('a router: a stopped daemon exists, one that is no longer monitored does not', () => {
   expect(names(listed(frrThings, 'frr', router))).toEqual({
-    ...{ received_routes: [], advertised_routes: [], advertised_prefix: [], installed_routes: [] },
+    ...{ received_routes: [], advertised_routes: [], advertised_prefix: [], default_route: [], installed_routes: [] },
     daemon: ['zebra', 'bgpd'],
     bgp_instance: ['default'],
     bgp_family: ['default ipv4/unicast', 'default l2vpn/evpn'],

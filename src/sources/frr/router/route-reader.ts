@@ -7,6 +7,7 @@ import {
   showBgpTable,
   TABLE_BYTES_PER_PATH,
 } from '../../../protocols/vty/commands.ts';
+import { defaultRoutes } from '../facts.ts';
 import { type BgpPath, parsePrefixPaths, parseTable } from './bgp-routes.ts';
 import type { BgpInstance } from './bgp-summary.ts';
 import { type BgpView, unicast } from './bgp-view.ts';
@@ -27,8 +28,8 @@ interface CachedTable {
 
 /**
  * Reads BGP paths without causing large responses. Small tables are read completely after a change, and at least every
- * five minutes. From larger tables, only the requested prefixes are read, `PREFIXES_PER_CYCLE` in each cycle. A full
- * Internet table is never read.
+ * five minutes. From larger tables, only the default route and the requested prefixes are read, `PREFIXES_PER_CYCLE` in
+ * each cycle. A full Internet table is never read.
  */
 export class RouteReader {
   readonly #router: Router;
@@ -58,17 +59,22 @@ export class RouteReader {
     /** Address families whose table was read completely: a prefix that is not in `routes` is not in the table. */
     const complete = new Set<Afi>();
     const routes = new Map<string, readonly BgpPath[]>();
+    const defaults: string[] = [];
     for (const afi of afis) {
       const instances = families.find(({ family }) => family.key === unicast(afi).key)?.instances;
       const instance = instances?.find(({ vrf }) => vrf === 'default');
       const pathCount = instance && estimatePathCount(instance);
-      if (!instance || pathCount === undefined || pathCount > SMALL_TABLE_PATHS) continue;
+      if (!instance) continue;
+      if (pathCount === undefined || pathCount > SMALL_TABLE_PATHS) {
+        defaults.push(defaultRoutes[afi]);
+        continue;
+      }
       const table = await this.#readTable(afi, instance, pathCount * TABLE_BYTES_PER_PATH, signal);
       for (const [prefix, paths] of table) routes.set(prefix, paths);
       complete.add(afi);
     }
     const remainingPrefixes = this.#requestedPrefixes.filter((prefix) => !complete.has(afiOf(prefix)));
-    await this.#readPrefixes(remainingPrefixes, signal);
+    await this.#readPrefixes([...new Set([...remainingPrefixes, ...defaults])], signal);
     for (const [prefix, paths] of this.#pathsByPrefix) routes.set(prefix, paths);
     return { complete, routes };
   }
