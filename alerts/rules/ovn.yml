@@ -521,8 +521,8 @@ groups:
           summary: ovn-controller on {{ $labels.member }} does not receive changes
           description: >-
             It has no connection to the southbound database, hangs, is not running, or waits for the version of ovn-northd.
-            Traffic on {{ $labels.member }} is not affected yet. Instances that start or move there have no network, and
-            gateways do not move to it. journalctl -u ovn-controller on {{ $labels.member }} has the reason.
+            Traffic on {{ $labels.member }} continues while its chassis exists. Instances that start or move there have no
+            network, and gateways do not move to it. journalctl -u ovn-controller on {{ $labels.member }} has the reason.
           runbook_url: /runbooks/OvnControllerCutOff.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "59633" # Faults
@@ -545,6 +545,22 @@ groups:
           runbook_url: /runbooks/OvnControllerRecomputing.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "99916" # Restarts, recomputations and flaps
+          verdict: *verdict
+          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+
+      - alert: OvnVswitchDown
+        expr: rackwatch_scrapes:ovn_finding{check="OvnVswitchDown"} == 1
+        for: 2m # an upgrade restarts ovs-vswitchd within seconds
+        keep_firing_for: 5m
+        labels: { severity: critical, component: ovn, absent: "{{ $labels.member }}", scope: member }
+        annotations:
+          summary: Open vSwitch on {{ $labels.member }} does not work
+          description: >-
+            ovs-vswitchd on {{ $labels.member }} has crashed, hangs or was stopped. Instances there cannot open connections
+            on OVN networks, although OVN still lists their ports as up. Run systemctl status ovs-vswitchd there.
+          runbook_url: /runbooks/OvnVswitchDown.md
+          dashboard_url: /d/rackwatch-network
+          dashboard_panel: "59633" # Faults
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
 

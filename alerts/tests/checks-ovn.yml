@@ -171,6 +171,27 @@ tests:
         eval_time: 39m # in maintenance
         exp_samples: [{ value: 1, labels: '{check="OvnControllerCutOff", member="abydos", thing="t.1", name="THING", severity="warning", component="ovn", absent="abydos", scope="member"}' }]
 
+  - name: OvnVswitchDown
+    interval: 1m
+    input_series:
+      - series: 'rackwatch_finding{check="OvnVswitchDown",part="network",member="abydos",thing="t.1",name="THING",state="degraded"}'
+        values: '_x10 1x3 _x15 1x7'
+      - series: 'rackwatch_member_maintenance{member="abydos"}'
+        values: '0x28 1x7'
+    promql_expr_test:
+      - expr: &OvnVswitchDown sum without (alertname, alertstate) (ALERTS{alertname="OvnVswitchDown", alertstate="firing"})
+        eval_time: 9m # silent
+        exp_samples: []
+      - expr: *OvnVswitchDown
+        eval_time: 13m # fires
+        exp_samples: [{ value: 1, labels: '{check="OvnVswitchDown", member="abydos", thing="t.1", name="THING", severity="critical", component="ovn", absent="abydos", scope="member"}' }]
+      - expr: *OvnVswitchDown
+        eval_time: 26m # recovers
+        exp_samples: []
+      - expr: *OvnVswitchDown
+        eval_time: 33m # in maintenance
+        exp_samples: [{ value: 1, labels: '{check="OvnVswitchDown", member="abydos", thing="t.1", name="THING", severity="critical", component="ovn", absent="abydos", scope="member"}' }]
+
   - name: OvnVswitchPortFailed
     interval: 1m
     input_series:

@@ -47,6 +47,7 @@ export type ThingKind =
   | 'gateway'
   | 'northd'
   | 'controller'
+  | 'vswitch'
   /** The connection tracking table of a member. */
   | 'connections'
   | 'tunnel'

@@ -1,13 +1,53 @@
 import { ovnFacts, type VswitchFacts } from '../../sources/ovn/facts.ts';
 import { forEachTarget } from '../check.ts';
+import { ifItRepeats } from '../confirmation.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
-import { ofMember } from '../finding.ts';
+import { ofMember, plural } from '../finding.ts';
 import { countLimit, ratioLimit } from '../limit.ts';
 import { fromFindings, heldAs, heldPerInstance } from '../recordings.ts';
 import { delay, promql, template } from '../template.ts';
 import { thingId } from '../things.ts';
 
 export const noVswitch: VswitchFacts = { member: '', failedInterfaces: [], uplinks: [] };
+
+const ovnVswitchDown = defineFault({
+  name: 'OvnVswitchDown',
+  check: {
+    part: 'network',
+    find: forEachTarget(ovnFacts, ({ vswitch = noVswitch }, { ageSeconds }) => {
+      const { instancePorts = 0, member, vswitchd } = vswitch;
+      if (!vswitchd) return [];
+      const problem = vswitchd === 'silent' ? 'does not answer' : 'is not running';
+      const effect = instancePorts > 0 ? `, which cuts off ${plural(instancePorts, 'interface')} of instances` : '';
+      return [
+        {
+          state: instancePorts > 0 ? 'broken' : 'degraded',
+          thing: thingId('vswitch', member),
+          name: member,
+          text: `Open vSwitch of ${member} ${problem}${effect}`,
+          plural: 'hosts have no working Open vSwitch',
+          isOutOfService: true,
+          ...ofMember(member),
+          ...(vswitchd === 'silent' && ifItRepeats(ageSeconds)),
+        },
+      ];
+    }),
+  },
+  alert: {
+    file: 'ovn',
+    component: 'ovn',
+    severity: 'critical',
+    expr: fromFindings,
+    for: ['2m', 'an upgrade restarts ovs-vswitchd within seconds'],
+    labels: mutedWithMember,
+    summary: 'Open vSwitch on {{ $labels.member }} does not work',
+    description: template`
+      ovs-vswitchd on {{ $labels.member }} has crashed, hangs or was stopped. Instances there cannot open connections
+      on OVN networks, although OVN still lists their ports as up. Run systemctl status ovs-vswitchd there.
+    `,
+    dashboard: ['rackwatch-network', 'Faults'],
+  },
+});
 
 const ovnVswitchPortFailed = defineFault({
   name: 'OvnVswitchPortFailed',
@@ -141,6 +181,7 @@ const natPortsExhausted = defineFault({
 });
 
 export const datapathFaults: readonly FaultDefinition[] = [
+  ovnVswitchDown,
   ovnVswitchPortFailed,
   connectionsNearlyFull,
   ovnPacketsLost,

@@ -1,9 +1,9 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { listAt } from '../../engine/list-at.ts';
-import { currentList } from '../../model/known-list.ts';
+import { currentList, knownList } from '../../model/known-list.ts';
 import { chassisBehind } from '../../model/redundancy/gateways.ts';
 import { currentVswitches } from '../../model/uplinks.ts';
-import { ovnFacts } from '../../sources/ovn/facts.ts';
+import { ovnFacts, type VswitchFacts } from '../../sources/ovn/facts.ts';
 import { forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
 import { enumerate, type Fault, ofMember } from '../finding.ts';
@@ -162,16 +162,27 @@ const controllerProblems = {
   mismatched: 'ignores all changes, because ovn-northd has another version',
 } as const;
 
+/** Traffic continues without ovn-controller, unless it has removed its chassis and tunnels at its exit. */
+function judgeTraffic(
+  { instancePorts = 0, systemId }: VswitchFacts,
+  facts: FactsView,
+): Pick<Fault, 'state' | 'details'> {
+  const isGone = knownList(facts, ovnFacts, 'chassis')?.every(({ chassis }) => chassis !== systemId);
+  if (!isGone || systemId === undefined || instancePorts === 0) return { state: 'degraded' };
+  return { state: 'broken', details: ['Its chassis is gone, so its instances are cut off from other hosts.'] };
+}
+
 const ovnControllerCutOff = defineFault({
   name: 'OvnControllerCutOff',
   check: {
     part: 'network',
-    find: forEachTarget(ovnFacts, ({ vswitch: { controller = 'connected', member } = noVswitch }, { facts }) => {
+    find: forEachTarget(ovnFacts, ({ vswitch = noVswitch }, { facts }) => {
+      const { controller = 'connected', member } = vswitch;
       if (controller === 'connected') return [];
       const southbound = currentList(facts, ovnFacts, 'databases').filter(({ db }) => db === 'southbound');
       return [
         {
-          state: 'degraded',
+          ...judgeTraffic(vswitch, facts),
           thing: thingId('controller', member),
           name: member,
           ...ofMember(member),
@@ -192,8 +203,8 @@ const ovnControllerCutOff = defineFault({
     summary: 'ovn-controller on {{ $labels.member }} does not receive changes',
     description: template`
       It has no connection to the southbound database, hangs, is not running, or waits for the version of ovn-northd.
-      Traffic on {{ $labels.member }} is not affected yet. Instances that start or move there have no network, and
-      gateways do not move to it. journalctl -u ovn-controller on {{ $labels.member }} has the reason.
+      Traffic on {{ $labels.member }} continues while its chassis exists. Instances that start or move there have no
+      network, and gateways do not move to it. journalctl -u ovn-controller on {{ $labels.member }} has the reason.
     `,
     dashboard: ['rackwatch-network', 'Faults'],
   },

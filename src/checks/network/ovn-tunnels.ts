@@ -27,7 +27,10 @@ const ovnTunnelDown = defineFault({
           member,
           text: `${member} does not reach ${peer} through their tunnel`,
           plural: 'tunnels are down',
-          dependsOn: [thingId('server', peer), thingId('server', member), ...meshLinksBetween(facts, member, peer)],
+          dependsOn: [
+            ...[peer, member].flatMap((end) => [thingId('server', end), thingId('vswitch', end)]),
+            ...meshLinksBetween(facts, member, peer),
+          ],
           // Both ends report the same fault. The finding of the member whose name sorts first counts as the cause.
           possibleCauses: peer < member ? [thingId('tunnel', peer, member)] : [],
         })),

@@ -65,6 +65,10 @@ export interface VswitchFacts {
    * Absent if its control socket is not configured.
    */
   readonly controller?: ControllerState | undefined;
+  /** Set if ovs-vswitchd hangs or was killed (`silent`), or has removed its control socket (`stopped`). */
+  readonly vswitchd?: 'silent' | 'stopped' | undefined;
+  /** Number of interfaces of instances that are connected to it. */
+  readonly instancePorts?: number;
   /** Usage of the connection tracking table, for the datapath with the highest usage. */
   readonly connectionsRatio?: number | undefined;
 }

@@ -56,34 +56,55 @@ Node: flow_output
   expect(parseComputations('')).toEqual({ recomputed: undefined, updated: undefined });
 });
 
-test('an ovn-controller before OVN 21.06 has no statistics, and reports its connection', async () => {
-  const path = join(mkdtempSync(join(tmpdir(), 'ctl-')), 'ovn-controller.ctl');
-  const controller = createServer((socket) =>
+async function serveControl(path: string, answer: (method: string) => object) {
+  const server = createServer((socket) =>
     socket
       .on('error', () => {})
       .on('data', (data) => {
         const { id, method } = JSON.parse(String(data)) as { id: unknown; method: string };
-        const isKnown = method === 'connection-status';
-        const error = isKnown ? null : `"${method}" is not a valid command`;
-        socket.write(JSON.stringify({ id, result: isKnown ? 'not connected' : null, error }));
+        socket.write(JSON.stringify({ id, ...answer(method) }));
       }),
   ).listen(path);
-  await once(controller, 'listening');
-  const client = new VswitchClient({
+  await once(server, 'listening');
+  return server;
+}
+
+const createClient = (path: string, sockets: { readonly vswitchd?: string; readonly controller?: string }) =>
+  new VswitchClient({
     member: 'm1',
     database: `unix:${path}`,
     tls: undefined,
     answerTimeoutMs: 5000,
     maxMessageBytes: 1000,
-    vswitchd: undefined,
-    controller: path,
+    vswitchd: sockets.vswitchd,
+    controller: sockets.controller,
     findPeer: async () => undefined,
     readNorthdVersion: async () => undefined,
   });
+
+test('an ovn-controller before OVN 21.06 has no statistics, and reports its connection', async () => {
+  const path = join(mkdtempSync(join(tmpdir(), 'ctl-')), 'ovn-controller.ctl');
+  const controller = await serveControl(path, (method) =>
+    method === 'connection-status'
+      ? { result: 'not connected', error: null }
+      : { result: null, error: `"${method}" is not a valid command` },
+  );
+  const client = createClient(path, { controller: path });
   try {
     expect(await client.readControllerStatus(generousTimeout())).toMatchObject({ state: 'disconnected' });
   } finally {
     client.close();
     controller.close();
   }
+});
+
+test('a missing socket of ovs-vswitchd only means that it has stopped if it has answered before', async () => {
+  const path = join(mkdtempSync(join(tmpdir(), 'ctl-')), 'ovs-vswitchd.ctl');
+  const client = createClient(path, { vswitchd: path });
+  await expect(client.readVswitchd(generousTimeout())).rejects.toThrow();
+  const vswitchd = await serveControl(path, () => ({ result: '', error: null }));
+  expect(await client.readVswitchd(generousTimeout())).toEqual({ datapaths: [] });
+  await once(vswitchd.close(), 'close');
+  expect(await client.readVswitchd(generousTimeout())).toEqual({ datapaths: [], problem: 'stopped' });
+  client.close();
 });

@@ -65,11 +65,12 @@ export const vswitches: VswitchCollector = {
     const failedInterfaces = findFailedInterfaces(vswitch);
     emitInterfaces(emit, member, vswitch);
     for (const { name } of failedInterfaces) emit(failedInterface, { member, interface: name }, 1);
-    const [datapaths, controller] = await Promise.all([
-      client.readDatapaths(signal).catch((error: unknown) => reportItemError('ovs-vswitchd', error)),
+    const [vswitchd, controller] = await Promise.all([
+      client.readVswitchd(signal).catch((error: unknown) => reportItemError('ovs-vswitchd', error)),
       client.readControllerStatus(signal).catch((error: unknown) => reportItemError('ovn-controller', error)),
     ]);
-    for (const datapath of datapaths ?? []) {
+    const datapaths = vswitchd?.datapaths ?? [];
+    for (const datapath of datapaths) {
       const labels = { member, datapath: datapath.name };
       for (const [result, count] of Object.entries(datapath.lookups ?? {})) emit(lookups, { ...labels, result }, count);
       emitValues(emit, datapathGauges, labels, datapath);
@@ -88,11 +89,19 @@ export const vswitches: VswitchCollector = {
         uplinks: readUplinks(vswitch),
         systemId: settings?.external_ids.get('system-id'),
         controller: controller?.state,
-        connectionsRatio: maxConnectionsRatio(datapaths ?? []),
+        vswitchd: vswitchd?.problem,
+        instancePorts: countInstancePorts(vswitch),
+        connectionsRatio: maxConnectionsRatio(datapaths),
       },
     };
   },
 };
+
+/** The interface of an instance that has crashed remains in the database, with an error. */
+const countInstancePorts = (vswitch: Vswitch): number =>
+  [...vswitch.table('Interface').rows.values()].filter(
+    ({ error, external_ids }) => external_ids.has('iface-id') && error === undefined,
+  ).length;
 
 function maxConnectionsRatio(datapaths: readonly Datapath[]): number | undefined {
   const ratios = datapaths.flatMap(({ connectionLimit: limit, connections: count }) =>

@@ -6,7 +6,7 @@ import { dictionary, maybeText, numbers, text, texts } from '../../../protocols/
 import { connect, parseRemote, serverOf, type TlsFiles } from '../../../protocols/ovsdb/transport.ts';
 import { runUnixctl, stateAfterError } from '../../../protocols/ovsdb/unixctl.ts';
 import type { OvnSettings } from '../config.ts';
-import type { ControllerState, OvnFacts } from '../facts.ts';
+import type { ControllerState, OvnFacts, VswitchFacts } from '../facts.ts';
 import { type Datapath, parseComputations, parseDatapaths, parseFlowLimits } from './status.ts';
 
 /** Monitored columns of the Open_vSwitch database (ovs-vswitchd.conf.db(5)) on each chassis. */
@@ -51,6 +51,11 @@ interface ChassisPeer {
   readonly isStale: boolean;
 }
 
+interface VswitchdStatus {
+  readonly datapaths: readonly Datapath[];
+  readonly problem?: VswitchFacts['vswitchd'];
+}
+
 export type VswitchCollector = Collector<VswitchClient, OvnFacts, OvnSettings>;
 
 /** Reads Open vSwitch and ovn-controller of one member. */
@@ -59,6 +64,7 @@ export class VswitchClient {
   readonly findPeer: VswitchOptions['findPeer'];
   readonly #options: VswitchOptions;
   readonly #database: Database<typeof vswitchTables>;
+  #hasVswitchdAnswered = false;
 
   constructor(options: VswitchOptions) {
     const { answerTimeoutMs, database, maxMessageBytes, member, tls } = options;
@@ -86,9 +92,22 @@ export class VswitchClient {
   }
 
   /** Returns undefined if the control socket of ovs-vswitchd is not configured. */
-  async readDatapaths(signal: AbortSignal): Promise<readonly Datapath[] | undefined> {
+  async readVswitchd(signal: AbortSignal): Promise<VswitchdStatus | undefined> {
     const { vswitchd } = this.#options;
     if (vswitchd === undefined) return undefined;
+    try {
+      const datapaths = await this.#readDatapaths(vswitchd, signal);
+      this.#hasVswitchdAnswered = true;
+      return { datapaths };
+    } catch (error) {
+      const problem = stateAfterError(vswitchd, error);
+      // A socket that has never existed may be a wrong path in the configuration.
+      if (problem === 'stopped' && !this.#hasVswitchdAnswered) throw error;
+      return { datapaths: [], problem };
+    }
+  }
+
+  async #readDatapaths(vswitchd: string, signal: AbortSignal): Promise<readonly Datapath[]> {
     const run = (command: string, ...args: string[]) => this.#runControl(vswitchd, command, args, signal);
     const limits = parseFlowLimits(await run('upcall/show'));
     return Promise.all(
