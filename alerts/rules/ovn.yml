@@ -552,7 +552,7 @@ groups:
         expr: rackwatch_scrapes:ovn_finding{check="OvnVswitchDown"} == 1
         for: 2m # an upgrade restarts ovs-vswitchd within seconds
         keep_firing_for: 5m
-        labels: { severity: critical, component: ovn, absent: "{{ $labels.member }}", scope: member }
+        labels: { severity: warning, component: ovn, absent: "{{ $labels.member }}", scope: member }
         annotations:
           summary: Open vSwitch on {{ $labels.member }} does not work
           description: >-

@@ -184,13 +184,13 @@ tests:
         exp_samples: []
       - expr: *OvnVswitchDown
         eval_time: 13m # fires
-        exp_samples: [{ value: 1, labels: '{check="OvnVswitchDown", member="abydos", thing="t.1", name="THING", severity="critical", component="ovn", absent="abydos", scope="member"}' }]
+        exp_samples: [{ value: 1, labels: '{check="OvnVswitchDown", member="abydos", thing="t.1", name="THING", severity="warning", component="ovn", absent="abydos", scope="member"}' }]
       - expr: *OvnVswitchDown
         eval_time: 26m # recovers
         exp_samples: []
       - expr: *OvnVswitchDown
         eval_time: 33m # in maintenance
-        exp_samples: [{ value: 1, labels: '{check="OvnVswitchDown", member="abydos", thing="t.1", name="THING", severity="critical", component="ovn", absent="abydos", scope="member"}' }]
+        exp_samples: [{ value: 1, labels: '{check="OvnVswitchDown", member="abydos", thing="t.1", name="THING", severity="warning", component="ovn", absent="abydos", scope="member"}' }]
 
   - name: OvnVswitchPortFailed
     interval: 1m

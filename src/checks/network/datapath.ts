@@ -36,7 +36,7 @@ const ovnVswitchDown = defineFault({
   alert: {
     file: 'ovn',
     component: 'ovn',
-    severity: 'critical',
+    severity: 'warning',
     expr: fromFindings,
     for: ['2m', 'an upgrade restarts ovs-vswitchd within seconds'],
     labels: mutedWithMember,
