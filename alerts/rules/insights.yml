@@ -131,7 +131,7 @@ groups:
             Changes wait or fail during each election, and clients have to reconnect. The usual causes are a slow disk, a
             busy server, or packet loss between the servers. The log of the last leader shows why it was replaced.
           runbook_url: /runbooks/LeaderUnstable.md
-          dashboard_url: /d/rackwatch-overview
+          dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "59633" # Faults
           verdict: *verdict
           last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'

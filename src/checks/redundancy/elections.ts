@@ -46,7 +46,7 @@ const leaderUnstable = defineFault({
       Changes wait or fail during each election, and clients have to reconnect. The usual causes are a slow disk, a
       busy server, or packet loss between the servers. The log of the last leader shows why it was replaced.
     `,
-    dashboard: ['rackwatch-overview', 'Faults'],
+    dashboard: ['rackwatch-cluster', 'Faults'],
   },
 });
 
