@@ -31,6 +31,7 @@ const dashboards = [
     'rackwatch-self',
     'rackwatch-switch',
     'rackwatch-ceph',
+    'rackwatch-overview',
   ],
 ];
 

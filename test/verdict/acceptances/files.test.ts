@@ -100,13 +100,14 @@ test('a state that cannot be written still limits the acceptance, and is written
   expect(readAcceptances(file).get('Hot x')?.state).toBe('degraded');
 });
 
-test('a state folder that is no folder fails no evaluation', async () => {
+test('a state folder that is no folder is one finding', async () => {
   const folder = temporaryFile('file');
   writeFileSync(folder, '');
   const { log, warnings } = openStore();
   const assessment = start(join(folder, 'state.json'), log);
   const views = viewsOf({ bmc: [{ target: 'a', facts: { powerOn: true } }] });
-  expect([assessment.update(views, 0).verdict.state, assessment.verdict(views, 0).state]).toEqual(['ok', 'ok']);
+  assessment.update(views, 0);
+  expect(assessment.verdict(views, 0).findings.map(({ check }) => check)).toEqual(['RackwatchStateNotSaved']);
   expect(warnings).toContain('cannot read the accepted findings');
   await assessment.close();
 });

@@ -18,7 +18,7 @@ export const intendedDifferences: readonly Row[] = [
   [
     /^only alert CephPaused\{/,
     'clients-paused',
-    'The managers do not export the flag. The alert infers it from the operations of the last day, the check cannot.',
+    'The managers do not export the flag. The check infers it after two minutes without a write, which is after this test.',
   ],
   [
     /^only finding \w+ collector\.\S+ \(unknown/,
