@@ -75,6 +75,7 @@ scrape_configs:
         target_label: instance
 
   # node_exporter on the members that rackwatch finds in LXD. Targets that both replicas list are deduplicated.
+  # With Incus, replace `lxd` in the URLs by `incus`.
   - job_name: node
     http_sd_configs:
       - url: http://127.0.0.1:9947/service-discovery/lxd?port=9100

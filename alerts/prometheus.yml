@@ -65,7 +65,7 @@ scrape_configs:
       - target_label: __address__
         replacement: 127.0.0.1:9947
 
-  # node_exporter on the members that rackwatch finds in LXD.
+  # node_exporter on the members that rackwatch finds in LXD. With Incus, replace `lxd` in the URL by `incus`.
   - job_name: node
     http_sd_configs:
       - url: http://127.0.0.1:9947/service-discovery/lxd?port=9100

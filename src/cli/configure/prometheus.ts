@@ -9,6 +9,7 @@ import type { GeneratedFile } from './written-files.ts';
 
 interface Job {
   readonly job_name: string;
+  readonly http_sd_configs?: readonly { readonly url: string }[];
   readonly relabel_configs?: readonly object[];
 }
 
@@ -38,11 +39,21 @@ const withClusterLabel = (job: Job, cluster: string): Job => ({
   relabel_configs: [...(job.relabel_configs ?? []), { target_label: 'cluster', replacement: escapeDollars(cluster) }],
 });
 
+/** Fits a job that asks rackwatch for its targets to the configured sources. Without its source, it is omitted. */
+function forSources(job: Job, sources: Config['sources']): readonly Job[] {
+  if (!job.http_sd_configs) return [job];
+  const isIncus = sources['incus'] && !sources['lxd'];
+  const discoveries = job.http_sd_configs
+    .map((entry) => (isIncus ? { ...entry, url: entry.url.replace('/lxd?', '/incus?') } : entry))
+    .filter(({ url }) => sources[/\/service-discovery\/(\w+)/.exec(url)?.[1] ?? '']);
+  return discoveries.length > 0 ? [{ ...job, http_sd_configs: discoveries }] : [];
+}
+
 /** Prometheus expands `$NAME` in replacements and external labels. */
 const escapeDollars = (text: string): string => text.replaceAll('$', () => '$$');
 
 /** A shipped configuration with the address of rackwatch and the name of the cluster. */
-export function renderPrometheus(name: string, { links }: Config, { address, cluster }: Site): GeneratedFile {
+export function renderPrometheus(name: string, { links, sources }: Config, { address, cluster }: Site): GeneratedFile {
   const shipped = readPrometheusConfig(name, address);
   // With `links.cluster`, the pages select series by this label, and queries do not see external labels.
   const needsLabel = ({ job_name }: Job) => links.cluster !== undefined && clusterJobs.includes(job_name);
@@ -52,7 +63,9 @@ export function renderPrometheus(name: string, { links }: Config, { address, clu
       ...shipped.global,
       external_labels: { ...shipped.global.external_labels, cluster: escapeDollars(cluster) },
     },
-    scrape_configs: shipped.scrape_configs.map((job) => (needsLabel(job) ? withClusterLabel(job, cluster) : job)),
+    scrape_configs: shipped.scrape_configs
+      .flatMap((job) => forSources(job, sources))
+      .map((job) => (needsLabel(job) ? withClusterLabel(job, cluster) : job)),
   };
   return { path: name, text: toYamlFile(config) };
 }

@@ -56,6 +56,19 @@ test('Prometheus gets the listen address, the name of the cluster and the limits
   expect(read('alerts/rules/ceph.yml')).toContain('0.6543');
 });
 
+test.each([
+  ['lxd', { lxd: { endpoints: ['unix:///run/lxd.socket'] } }],
+  ['incus', { incus: { endpoints: ['unix:///run/incus.socket'] } }],
+  [undefined, { ceph: { managers: ['http://192.0.2.1:9283'] } }],
+])('Prometheus only asks for the targets of configured sources: %s', async (name, sources) => {
+  const { file, read } = createFolder({ sources });
+  await configure(file);
+  for (const path of ['alerts/prometheus.yml', 'alerts/prometheus-ha.yml']) {
+    const asked = [...read(path).matchAll(/service-discovery\/(\w+)/g)].map(([, source]) => source);
+    expect([...new Set(asked)], path).toEqual(name ? [name] : []);
+  }
+});
+
 test('the inhibition rules and the timing of the routes are the shipped ones', async () => {
   const { file, read } = createFolder({ notify: only('mail', 'pagerduty', 'heartbeat') });
   await configure(file);
