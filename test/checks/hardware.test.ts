@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
+import { findingKey } from '../../src/checks/finding.ts';
 import { isFaultState } from '../../src/checks/hardware/sensor-states.ts';
 import { eventStates } from '../../src/protocols/ipmi/event-states.ts';
+import { computeVerdict } from '../../src/verdict/verdict.ts';
 import { alerts } from '../alerts/shipped.ts';
-import { findingsOf, targetsOf, verdictOf } from './judging.ts';
+import { findingsOf, inputOf, targetsOf, verdictOf } from './judging.ts';
 
 /** Every state that a discrete sensor can report. */
 const stateNames = [0x6f, ...Array(13).keys()].flatMap((type) =>
@@ -141,6 +143,26 @@ test('a power supply that failed earlier does not explain a new entry in the eve
     ['BmcLogCritical', undefined],
     ['BmcPsuFailed', undefined],
   ]);
+});
+
+test('an accepted power supply does not hide a new entry in the event log', () => {
+  const facts = { reachable: true, powerOn: true, member: 'a', powerSupplies: supplies, hasNewCriticalEvent: true };
+  const input = inputOf({ bmc: [{ target: 'a', facts }] });
+  const supply = { check: 'BmcPsuFailed', thing: 'supply.a.2', untilMs: Number.MAX_SAFE_INTEGER };
+  const acceptances = new Map([[findingKey(supply), supply]]);
+  const { incidents } = computeVerdict(input, computeVerdict(input, undefined, acceptances), acceptances);
+  expect(incidents.map(({ cause }) => cause.check)).toEqual(['BmcLogCritical']);
+});
+
+test('a hot processor explains the overall health, and that of the system explains that of the chassis', () => {
+  const components = ['system', 'chassis'].map((kind) => ({ kind, id: '1', name: 'Self', health: 'critical' }));
+  const causesOf = (more: object) =>
+    verdictOf({
+      bmc: [{ target: 'a', facts: { reachable: true, powerOn: true, member: 'a', components, ...more } }],
+    }).incidents.map(({ cause }) => cause.text);
+  expect(causesOf({})).toEqual(['system Self of a reports critical health']);
+  const hot = { name: 'CPU1', number: '1', quantity: 'temperature', value: 99, thresholds: {}, health: 'critical' };
+  expect(causesOf({ faultySensors: [hot] })).toEqual([expect.stringContaining('CPU1')]);
 });
 
 test.each([

@@ -10,7 +10,7 @@ import { componentId, fanIds, forEachServer, sensorId, supplyIds } from './serve
 
 /**
  * Reports a new event log entry for one hour. A hardware fault explains the entry, unless the fault began more than an
- * hour before it.
+ * hour before it, or is accepted: the entry may be about something else, which the acceptance must not hide.
  */
 const findLogEntries = (hasEntry: (bmc: Partial<BmcFacts>) => boolean | undefined, entryText: string): Find =>
   forEachServer((server, { check, nowMs, previousFindings = [] }) => {
@@ -20,8 +20,10 @@ const findLogEntries = (hasEntry: (bmc: Partial<BmcFacts>) => boolean | undefine
     const text = `the BMC of ${owner} logged ${entryText} within the last hour`;
     const previous = previousFindings.find((finding) => finding.check === check && finding.thing === thing);
     const loggedMs = previous?.sinceMs ?? nowMs;
-    const olderFaults = new Set(
-      previousFindings.flatMap((finding) => (loggedMs - finding.sinceMs > HOUR_MS ? finding.thing : [])),
+    const unrelated = new Set(
+      previousFindings
+        .filter(({ acceptedUntilMs, sinceMs }) => loggedMs - sinceMs > HOUR_MS || acceptedUntilMs !== undefined)
+        .map((finding) => finding.thing),
     );
     // Over IPMI, only events of memory, processors and buses are counted.
     const isIpmi = bmc.hasNewMemoryEvent !== undefined;
@@ -30,7 +32,7 @@ const findLogEntries = (hasEntry: (bmc: Partial<BmcFacts>) => boolean | undefine
       .map((component) => componentId(owner, component));
     const sensorIds = (bmc.faultySensors ?? []).map((sensor) => sensorId(owner, sensor));
     const redfishCauses = isIpmi ? [] : [...supplyIds(server), ...fanIds(server), ...sensorIds, thing];
-    const possibleCauses = [...redfishCauses, ...componentIds].filter((id) => !olderFaults.has(id));
+    const possibleCauses = [...redfishCauses, ...componentIds].filter((id) => !unrelated.has(id));
     return [{ state: 'degraded', thing, name: owner, text, possibleCauses }];
   });
 

@@ -44,10 +44,14 @@ export const sensorId = (owner: string, { name, number }: Sensor): string => thi
 export const fanOrSupplyIds = (server: Server, isCooling: boolean): readonly string[] =>
   isCooling ? fanIds(server) : supplyIds(server);
 
-/** Power supplies and fans whose faults also make the component unhealthy. */
+/** Things whose faults also make the component unhealthy. */
 function listCausesOf({ id, kind }: Component, server: Server): readonly string[] {
   if (kind === 'redundancy') return fanOrSupplyIds(server, id.includes('.cooling.'));
-  return isWholeSystem({ kind }) ? [...supplyIds(server), ...fanIds(server)] : [];
+  if (!isWholeSystem({ kind })) return [];
+  const { bmc, owner } = server;
+  const sensors = (bmc.faultySensors ?? []).map((sensor) => sensorId(owner, sensor));
+  const systems = kind === 'chassis' ? (bmc.components ?? []).filter((other) => other.kind === 'system') : [];
+  return [...supplyIds(server), ...fanIds(server), ...sensors, ...systems.map((system) => componentId(owner, system))];
 }
 
 /** Reports the unhealthy components that `isReported` selects. */
@@ -62,7 +66,8 @@ export const findUnhealthyComponents = (
       .map((component) => {
         const isCritical = component.health === 'critical';
         const name = `${component.name} of ${owner}`;
-        const text = `${component.kind.replaceAll('_', ' ')} ${name} ${isCritical ? 'has failed' : 'has a warning'}`;
+        const failure = isWholeSystem(component) ? 'reports critical health' : 'has failed';
+        const text = `${component.kind.replaceAll('_', ' ')} ${name} ${isCritical ? failure : 'has a warning'}`;
         return {
           state: 'degraded',
           items: severityItems(isCritical),
