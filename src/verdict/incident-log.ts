@@ -103,7 +103,13 @@ export class IncidentLog {
   }
 
   #begin(incident: Incident): OpenEntry {
-    const open = { entry: { ...summarize([incident]), fromMs: incident.cause.sinceMs }, keys: new Set<string>() };
+    const { check, sinceMs, thing } = incident.cause;
+    // A fault that was accepted or explained for a while continues its entry.
+    const isEarlierPart = (entry: LogEntry) =>
+      entry.check === check && entry.thing === thing && entry.fromMs === sinceMs;
+    const { toMs: _, ...earlier } = this.#ended.find(isEarlierPart) ?? { toMs: undefined };
+    this.#ended = this.#ended.filter((entry) => !isEarlierPart(entry));
+    const open = { entry: { ...summarize([incident]), fromMs: sinceMs, ...earlier }, keys: new Set<string>() };
     this.#open.push(open);
     return open;
   }

@@ -56,6 +56,11 @@ test('lists each incident with its start and end, the newest first', () => {
   ]);
 });
 
+test('a fault that was accepted for a while is one line', () => {
+  const story = { 10: [osd(1, 10)], 20: [], 30: [osd(1, 10)], 40: [] };
+  expect(linesOf(play(story))).toEqual([[10, 40, 'osd.1: CephOsdDown', undefined]]);
+});
+
 test('a dead server is one line, from its first effect to the end of its last', () => {
   const offline = fault('MemberOffline', 'server.a', 11, { state: 'broken', isOutOfService: true });
   const off = fault('BmcPoweredOff', 'server.a', 12, { state: 'broken', isOutOfService: true });
