@@ -5,6 +5,9 @@ import { DEFAULT_CONFIG, findConfig } from './default-config.ts';
 import { commandHelp, help, overview, showVersion } from './help.ts';
 import { type CliOptions, type OptionName, parseCommandLine } from './options.ts';
 
+/** An error of a command can list all valid values. */
+const MAX_ERROR_LENGTH = 4000;
+
 const USAGE_ERROR = 2;
 
 type CommandHandler = (values: CliOptions, ...words: string[]) => Promise<number>;
@@ -74,7 +77,7 @@ async function runCommand(name: CommandName, values: CliOptions, words: readonly
     const run = await loaders[name]();
     return await run(commands[name].needsConfig ? withConfig(values) : values, ...words);
   } catch (error) {
-    printError(`${isConfigError(error) ? error.message : `rackwatch: ${describeError(error)}`}\n`);
+    printError(`${isConfigError(error) ? error.message : `rackwatch: ${describeError(error, MAX_ERROR_LENGTH)}`}\n`);
     return 1;
   }
 }

@@ -13,11 +13,15 @@ const MAX_SERVERS = 6;
 
 export function renderStatus(status: Status, nowMs: number): string {
   const unread = status.layers.filter(({ coverage }) => coverage === 'unread').map(({ title }) => title);
+  const accepted = status.parts
+    .flatMap(({ findings }) => findings)
+    .filter(({ acceptedUntilMs, cause }) => acceptedUntilMs !== undefined && !cause).length;
+  const notes = [
+    ...(unread.length > 0 ? [`Not read: ${plainText(unread.join(', '))}`] : []),
+    ...(accepted > 0 ? [`Accepted: ${plural(accepted, 'fault')}`] : []),
+  ];
   const sections = [
-    [
-      `${stateWord(status)}: ${plainText(status.headline)}`,
-      ...(unread.length > 0 ? [`Not read: ${plainText(unread.join(', '))}`] : []),
-    ],
+    [`${stateWord(status)}: ${plainText(status.headline)}`, ...(notes.length > 0 ? [notes.join('. ')] : [])],
     renderIncidents(status.incidents, nowMs),
     renderServers(status.servers),
   ];

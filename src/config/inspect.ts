@@ -162,7 +162,8 @@ const DEFAULT_CEPH_USER = 'client.rackwatch';
 /** The state file may be missing, but its folder must be writable. The returned `text` is only a placeholder. */
 function checkStateFolder(file: string): FileText {
   try {
-    accessSync(dirname(file), constants.W_OK | constants.X_OK);
+    // With the slash, a file in place of the folder is reported as such.
+    accessSync(`${dirname(file)}/`, constants.W_OK | constants.X_OK);
     return { text: file };
   } catch (error) {
     return { fault: `cannot be written: its folder ${describeFileError(error).replace('be read', 'be written to')}` };

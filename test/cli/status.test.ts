@@ -28,6 +28,7 @@ const statusOf = (more: object) =>
     isMaintenance: false,
     headline: 'Text.',
     layers: [],
+    parts: [],
     incidents: [],
     servers: [],
     ...more,
@@ -39,6 +40,11 @@ async function serve(body: unknown): Promise<number> {
   onTestFinished(() => void http.close());
   return (http.address() as AddressInfo).port;
 }
+
+test('counts the accepted faults, without their effects', () => {
+  const findings = [{ acceptedUntilMs: NOW_MS }, { acceptedUntilMs: NOW_MS, cause: {} }];
+  expect(renderStatus(statusOf({ parts: [{ findings }] }), NOW_MS)).toBe('OK: Text.\nAccepted: 1 fault\n');
+});
 
 test('shows the headline, the incidents with the names for accept, and the servers', () => {
   const offline = { status: 'offline', answers: false, state: 'broken', instances: { running: 0, total: 2 } };

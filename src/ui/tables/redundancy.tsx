@@ -74,7 +74,7 @@ export function RedundancyTables() {
   const losses = [...members.map(describeMemberLoss), ...osds.map(describeOsdLoss)];
   const summary =
     atRisk.length === 0
-      ? `Each of ${rows.length} components tolerates a failure.`
+      ? `${rows.length === 1 ? 'The component' : `Each of ${rows.length} components`} tolerates a failure.`
       : `Of ${rows.length} components, ${atRisk.length} ${atRisk.length === 1 ? 'tolerates' : 'tolerate'} no further failure.`;
   return (
     <>
