@@ -31,7 +31,6 @@ const dashboards = [
     'rackwatch-self',
     'rackwatch-switch',
     'rackwatch-ceph',
-    'rackwatch-overview',
   ],
 ];
 

@@ -15,7 +15,7 @@ const OUTAGE_MINUTES = 40;
 
 /** The other alerts of rackwatch.yml are about a single process of rackwatch, Prometheus or Alertmanager. */
 const isAboutCluster = ({ expr, file }: Alert): boolean =>
-  file !== 'rackwatch.yml' || /(?<!:)rackwatch_scrapes:/.test(expr);
+  file !== 'rackwatch.yml' || /(?<!:)rackwatch_scrapes:(?!\w+_accepted\b)/.test(expr);
 
 /**
  * Tests for promtool: rackwatch stops answering when the alert fires. The alert keeps firing while scrapes fail, and

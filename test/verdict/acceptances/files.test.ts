@@ -107,7 +107,7 @@ test('a state folder that is no folder is one finding', async () => {
   const assessment = start(join(folder, 'state.json'), log);
   const views = viewsOf({ bmc: [{ target: 'a', facts: { powerOn: true } }] });
   assessment.update(views, 0);
-  expect(assessment.verdict(views, 0).findings.map(({ check }) => check)).toEqual(['RackwatchStateNotSaved']);
+  expect(assessment.verdict(views, 0).incidents.map(({ cause }) => cause.check)).toEqual(['RackwatchStateNotSaved']);
   expect(warnings).toContain('cannot read the accepted findings');
   await assessment.close();
 });

@@ -68,9 +68,9 @@ export function testDelivery(lab: AlertLab): void {
   test('the mail contains the fault, its severity, the first step and links', () => {
     const { html = '', text = '' } = mailsAbout('PS2')[0] ?? {};
     expect(text.split('\n').filter(Boolean)).toEqual([
-      expect.stringMatching(/^State of the cluster: hardware broken/),
       'WARNING: Power supply PS2 of abydos has failed',
       expect.stringMatching(/^abydos only has its other power supply\. ipmitool/),
+      'The cluster is degraded.',
       expect.stringMatching(/^since \d{4}-\d\d-\d\d \d\d:\d\d UTC$/),
       'runbook: https://git.example.net/rackwatch/alerts/runbooks/BmcPsuFailed.md',
       expect.stringMatching(
