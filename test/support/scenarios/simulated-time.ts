@@ -1,4 +1,5 @@
 import { Socket } from 'node:net';
+import { performance as realPerformance } from 'node:perf_hooks';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { vi } from 'vitest';
 
@@ -14,7 +15,7 @@ const RECONNECT_MS = 60_000;
 const QUIET_TURNS = 8;
 
 /** Taken before `performance` is replaced. */
-const { nodeTiming } = performance;
+const { nodeTiming } = realPerformance;
 
 /** Whether a callback is queued, a connection is being opened, or the thread pool works on a file or a name. */
 const hasPendingWork = (): boolean =>
