@@ -109,3 +109,14 @@ export const joined = (items: readonly ComponentChildren[], separator: string): 
   items.filter(Boolean).flatMap((item, index) => (index === 0 ? [item] : [separator, item]));
 
 export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+/** An item of a list, with a mark and an optional second line. */
+export const markedLine = (look: Look, text: ComponentChildren, second?: ComponentChildren) => (
+  <li>
+    <Mark look={look} />
+    <div class="text">
+      {text}
+      {second && <p class="soft">{second}</p>}
+    </div>
+  </li>
+);

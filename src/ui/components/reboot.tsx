@@ -1,12 +1,10 @@
-import type { ComponentChildren } from 'preact';
 import { enumerate, plural } from '../../checks/finding.ts';
 import { membersByName } from '../../model/index-of-members.ts';
 import type { Preflight } from '../../verdict/preflight/preflight.ts';
 import { usePage } from '../context.ts';
-import type { Look } from '../looks.ts';
 import { rebootLooks } from '../tables/servers.tsx';
 import { urlOf } from '../urls.ts';
-import { Card, capitalized, joined, Link, Mark, State } from './basics.tsx';
+import { Card, capitalized, joined, Link, markedLine, State } from './basics.tsx';
 
 const answers = { yes: 'can be rebooted now', no: 'cannot be rebooted now', unknown: 'may not be ready for a reboot' };
 const kindNames: Readonly<Record<Preflight['conditions'][number]['kind'], string>> = {
@@ -19,22 +17,14 @@ const kindNames: Readonly<Record<Preflight['conditions'][number]['kind'], string
 const MAX_LINES = 12;
 const MAX_NAMES = 30;
 
-const line = (look: Look, text: ComponentChildren, second?: ComponentChildren) => (
-  <li>
-    <Mark look={look} />
-    <div class="text">
-      {text}
-      {second && <p class="soft">{second}</p>}
-    </div>
-  </li>
-);
-
 function listStops({ stops }: Preflight) {
   const links = stops
     .slice(0, MAX_NAMES)
     .map((name) => <Link to={urlOf('instances', ...name.split('/'))}>{name}</Link>);
   const names = joined([...links, stops.length > MAX_NAMES && `${stops.length - MAX_NAMES} more`], ', ');
-  return stops.length > 0 && line('info', `${plural(stops.length, 'instance')} would stop until it is back`, names);
+  return (
+    stops.length > 0 && markedLine('info', `${plural(stops.length, 'instance')} would stop until it is back`, names)
+  );
 }
 
 /** Whether a member can be rebooted now, and why. */
@@ -51,12 +41,12 @@ export function Reboot({ member }: { readonly member: string }) {
         {reasons
           .slice(0, MAX_LINES)
           .map(({ isUnknown, remedy, text }) =>
-            line(isUnknown ? 'unknown' : 'broken', text, remedy && capitalized(remedy)),
+            markedLine(isUnknown ? 'unknown' : 'broken', text, remedy && capitalized(remedy)),
           )}
-        {reasons.length > MAX_LINES && line('broken', plural(reasons.length - MAX_LINES, 'more reason'))}
-        {moves.length > 0 && line('ok', `${plural(moves.length, 'instance')} can move`)}
+        {reasons.length > MAX_LINES && markedLine('broken', plural(reasons.length - MAX_LINES, 'more reason'))}
+        {moves.length > 0 && markedLine('ok', `${plural(moves.length, 'instance')} can move`)}
         {listStops(preflight)}
-        {notes.slice(0, MAX_LINES).map(({ text }) => line('info', text))}
+        {notes.slice(0, MAX_LINES).map(({ text }) => markedLine('info', text))}
       </ul>
       {conditions.length > 0 && (
         <details class="more" id="conditions">
@@ -64,7 +54,7 @@ export function Reboot({ member }: { readonly member: string }) {
             {plural(conditions.length, 'condition')} verified for the time without it:{' '}
             {enumerate([...new Set(conditions.map(({ kind }) => kindNames[kind]))], 9)}
           </summary>
-          <ul class="rows compact spread">{conditions.map(({ text }) => line('ok', text))}</ul>
+          <ul class="rows compact spread">{conditions.map(({ text }) => markedLine('ok', text))}</ul>
         </details>
       )}
       <p class="foot">

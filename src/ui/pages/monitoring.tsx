@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { enumerate } from '../../checks/finding.ts';
 import { listUnreported } from '../../model/unreported.ts';
-import { Card, capitalized, Mark } from '../components/basics.tsx';
+import { Card, capitalized, markedLine } from '../components/basics.tsx';
 import { Faults } from '../components/findings.tsx';
 import { Heading } from '../components/heading.tsx';
 import type { Page, View } from '../context.ts';
@@ -49,17 +49,7 @@ export function lastReadMs({ atMs, result }: Page): number {
 }
 
 const list = (look: Look, items: readonly (readonly [ComponentChildren, ComponentChildren?])[]) => (
-  <ul class="rows compact">
-    {items.map(([text, second]) => (
-      <li>
-        <Mark look={look} />
-        <div class="text">
-          {text}
-          {second && <p class="soft">{second}</p>}
-        </div>
-      </li>
-    ))}
-  </ul>
+  <ul class="rows compact">{items.map(([text, second]) => markedLine(look, text, second))}</ul>
 );
 
 export const monitoring: View = (page) => {
