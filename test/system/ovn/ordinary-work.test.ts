@@ -108,7 +108,7 @@ function describeCluster(id: OvnClusterId): void {
     expect(names.toSorted()).toEqual(['default/core', 'default/isolated', 'shop/default']);
     expect(page.value('rackwatch_network_egress', { project: 'shop', network: 'default' })).toBe(1);
     expect(page.value('rackwatch_redundancy_expected', { component: 'anycast_origin' })).toBe(2);
-    expect(await (await fetch(rackwatch.url)).text()).toContain('gw shop/default');
+    expect(await (await fetch(`${rackwatch.url}/rack`)).text()).toContain('gw shop/default');
   });
 
   test('delete: the cluster is never degraded, and nothing is missing', async () => {
