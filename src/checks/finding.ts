@@ -145,6 +145,8 @@ export const isWorse = (a: FindingState | VerdictState, b: FindingState | Verdic
 /** `1 instance`, `2 instances`. */
 export const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
+export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
 /** `a`, `a and b`, `a, b and c`, `a, b, c and 4 more`. */
 export function enumerate(names: readonly string[], max = 3): string {
   const omitted = names.length - max;

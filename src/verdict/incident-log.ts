@@ -1,4 +1,5 @@
 import { isWorse, type VerdictState } from '../checks/finding.ts';
+import { DAY_MS } from '../checks/units.ts';
 import { describeIncident } from './describe.ts';
 import type { Incident } from './incidents.ts';
 
@@ -27,7 +28,7 @@ interface OpenEntry {
 }
 
 export const MAX_ENTRIES = 500;
-const MAX_AGE_MS = 30 * 86_400_000;
+const MAX_AGE_MS = 30 * DAY_MS;
 const MAX_TEXT_LENGTH = 300;
 const MAX_CAUSE_KEYS = 50;
 

@@ -1,6 +1,7 @@
 import type { CheckInput, WatchedTarget } from '../checks/check.ts';
 import {
   affectsState,
+  capitalized,
   type DatedFinding,
   enumerate,
   type Finding,
@@ -241,6 +242,6 @@ function describeCluster(verdict: Summary & Pick<Verdict, 'incidents'>, { layers
   const { headline, sentence } = describeFaults(verdict, ofCluster.length > 0 ? ofCluster : verdict.incidents);
   return {
     headline,
-    sentence: titles.length === 0 ? sentence : `${sentence} ${unread[0]?.toUpperCase()}${unread.slice(1)}.`,
+    sentence: titles.length === 0 ? sentence : `${sentence} ${capitalized(unread)}.`,
   };
 }

@@ -1,4 +1,5 @@
 import { isIP } from 'node:net';
+import { shortName } from '../../model/joins/match-members.ts';
 import { bracketIPv6, stripBrackets } from '../listen-address.ts';
 import type { Probes } from './probes.ts';
 
@@ -92,8 +93,6 @@ function listManagers(machines: readonly Machine[], answers: readonly Answer[], 
   });
   return unique([...answers.map(({ host }) => host), ...listed]).toSorted();
 }
-
-const shortName = (name: string): string => name.toLowerCase().replace(/\..*/, '');
 
 /** The daemons in `ceph_TYPE_metadata`. Ceph writes IPv6 addresses in brackets. The public address comes first. */
 function listDaemons(text: string, type: 'mgr' | 'mon' | 'osd') {

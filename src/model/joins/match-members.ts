@@ -29,7 +29,7 @@ function unanimous(values: readonly (string | undefined)[]): string | undefined 
   return others.length === 0 ? first : undefined;
 }
 
-const shortName = (name: string): string => name.toLowerCase().replace(/\..*/, '');
+export const shortName = (name: string): string => name.toLowerCase().replace(/\..*/, '');
 
 /** IncusOS uses the UUID of the board as the host name. Some vendors give all boards the same UUID. */
 function memberByName(facts: FactsView, name: string): string | undefined {

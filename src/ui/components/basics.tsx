@@ -108,8 +108,6 @@ export const Empty = ({ children }: Children) => <p class="card empty">{children
 export const joined = (items: readonly ComponentChildren[], separator: string): ComponentChildren =>
   items.filter(Boolean).flatMap((item, index) => (index === 0 ? [item] : [separator, item]));
 
-export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
-
 /** An item of a list, with a mark and an optional second line. */
 export const markedLine = (look: Look, text: ComponentChildren, second?: ComponentChildren) => (
   <li>

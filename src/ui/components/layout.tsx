@@ -1,9 +1,10 @@
+import { capitalized } from '../../checks/finding.ts';
 import { version } from '../../version.ts';
 import { type Content, type Page, type Section, sections, useVisit } from '../context.ts';
 import { formatDuration } from '../format.ts';
 import { isFine, type Look, lookOf, wordOf, worstLook } from '../looks.ts';
 import { changeQuery, relativeTo, sectionOfPart } from '../urls.ts';
-import { capitalized, joined, Link, Mark } from './basics.tsx';
+import { joined, Link, Mark } from './basics.tsx';
 import { DemoBanner } from './demo-banner.tsx';
 
 const AUTO_REFRESH_SECONDS = 5;

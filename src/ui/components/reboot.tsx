@@ -1,10 +1,10 @@
-import { enumerate, plural } from '../../checks/finding.ts';
+import { capitalized, enumerate, plural } from '../../checks/finding.ts';
 import { membersByName } from '../../model/index-of-members.ts';
 import type { Preflight } from '../../verdict/preflight/preflight.ts';
 import { usePage } from '../context.ts';
 import { rebootLooks } from '../tables/servers.tsx';
 import { urlOf } from '../urls.ts';
-import { Card, capitalized, joined, Link, markedLine, State } from './basics.tsx';
+import { Card, joined, Link, markedLine, State } from './basics.tsx';
 
 const answers = { yes: 'can be rebooted now', no: 'cannot be rebooted now', unknown: 'may not be ready for a reboot' };
 const kindNames: Readonly<Record<Preflight['conditions'][number]['kind'], string>> = {

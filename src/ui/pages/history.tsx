@@ -1,9 +1,9 @@
-import { plural } from '../../checks/finding.ts';
+import { capitalized, plural } from '../../checks/finding.ts';
 import { knownList } from '../../model/known-list.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { HISTORY_MS, type HistoryScope, type Span } from '../../verdict/history.ts';
 import type { LogEntry } from '../../verdict/incident-log.ts';
-import { Card, capitalized, Empty, Link, State, Time } from '../components/basics.tsx';
+import { Card, Empty, Link, State, Time } from '../components/basics.tsx';
 import { timeAxis } from '../components/chart.tsx';
 import { stateColumn } from '../components/columns.tsx';
 import { Filter, Heading } from '../components/heading.tsx';

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
-import { enumerate } from '../../checks/finding.ts';
+import { capitalized, enumerate } from '../../checks/finding.ts';
 import { listUnreported } from '../../model/unreported.ts';
-import { Card, capitalized, markedLine } from '../components/basics.tsx';
+import { Card, markedLine } from '../components/basics.tsx';
 import { Faults } from '../components/findings.tsx';
 import { Heading } from '../components/heading.tsx';
 import type { Page, View } from '../context.ts';

@@ -1,6 +1,7 @@
+import { capitalized } from '../../checks/finding.ts';
 import { thingId } from '../../checks/things.ts';
 import { Alerts } from '../components/alerts.tsx';
-import { Card, capitalized, Empty, joined, Link, State } from '../components/basics.tsx';
+import { Card, Empty, joined, Link, State } from '../components/basics.tsx';
 import { Faults } from '../components/findings.tsx';
 import { Heading } from '../components/heading.tsx';
 import { Reboot } from '../components/reboot.tsx';

@@ -1,4 +1,4 @@
-import { capitalized } from '../components/basics.tsx';
+import { capitalized } from '../../checks/finding.ts';
 import { nameColumn, serverColumn, stateColumn } from '../components/columns.tsx';
 import { Table } from '../components/table.tsx';
 import { usePage } from '../context.ts';
