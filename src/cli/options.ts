@@ -29,7 +29,7 @@ export const options = {
     help: 'Docker Compose (default), the packages of Debian in /etc, or programs that you already run',
   },
   yes: { type: 'boolean', help: 'accept every proposed answer' },
-  name: { type: 'string', value: 'NAME', help: 'name of the missing thing' },
+  name: { type: 'string', value: 'NAME', help: 'name of the missing thing, such as an OSD or a BGP peer' },
   kind: { type: 'string', value: 'KIND', help: 'all missing things of a kind, such as osd' },
   target: { type: 'string', value: 'TARGET', help: 'all missing things of a target' },
   until: { type: 'string', value: 'DATE', help: 'last day on which the fault is accepted: 2027-01-31' },

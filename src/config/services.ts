@@ -104,19 +104,12 @@ export function checkServices({ instances, lxd, servers }: ServicesConfig, conte
   if (instances.length > 0 && !lxd) report('lxd', 'missing: needed to find instances');
 }
 
-export const lxdAccessExample = {
-  endpoints: ['https://10.0.0.11:8443', 'https://10.0.0.12:8443'],
-  certificate: '/etc/rackwatch/services.crt',
-  key_file: '/etc/rackwatch/services.key',
-  server_certificate: '/etc/rackwatch/cluster.crt',
-};
-
 /** Configuration schema of the sources `unbound` and `nsd`. */
 export const remoteControlConfig = (port: number, description: string) =>
   z
     .strictObject({ ...instanceKeys, servers: controlServers(port) })
     .superRefine(checkServices)
-    .meta({ description, example: { lxd: lxdAccessExample, instances: [{ project: 'infra', name: 'dns*' }] } });
+    .describe(description);
 
 type ControlServer = z.output<ReturnType<typeof controlServers>>[number];
 

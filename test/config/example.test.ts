@@ -4,7 +4,6 @@ import { parseConfig } from '../../src/config/problems.ts';
 import { configSchema } from '../../src/config/schema.ts';
 import { insights } from '../../src/insights/index.ts';
 import { sources } from '../../src/sources/index.ts';
-import { uncomment } from '../released/uncomment.ts';
 
 const file = new URL('../../rackwatch.example.yaml', import.meta.url);
 
@@ -18,10 +17,10 @@ test('the example is a valid configuration with all sources, and one of two alte
   );
 });
 
-test('commented keys of the example have their defaults', () => {
-  const text = readFileSync(file, 'utf8');
-  const defaults = uncomment(text);
-  expect(defaults).toContain('\n    min_age: 5s\n');
-  const parse = (yaml: string) => parseConfig(configSchema(sources, insights), yaml, 'example');
-  expect(parse(defaults)).toEqual(parse(text));
+test('each key of the example has a comment, beside or above it', () => {
+  const lines = readFileSync(file, 'utf8').split('\n');
+  const keys = [...lines.entries()].filter(([, line]) => /^[ -]*\w+:/.test(line));
+  const bare = keys.filter(([index, line]) => !line.includes(' # ') && !/^ *# /.test(lines[index - 1] ?? ''));
+  expect(keys.length).toBeGreaterThan(50);
+  expect(bare).toEqual([]);
 });

@@ -15,7 +15,9 @@ export const listFiles = (folder: string, ...args: readonly string[]): readonly 
 /** Paths of keys, passwords and configurations in a checkout, according to the documentation. */
 export function secretPaths(): readonly string[] {
   const alertmanager = [...read('alerts/alertmanager.yml').matchAll(/_file: \/etc\/alertmanager\/(\S+)/g)];
-  const example = [...read('rackwatch.example.yaml').matchAll(/_file: \/etc\/rackwatch\/(\S+)/g)];
+  const example = [
+    ...read('rackwatch.example.yaml').matchAll(/(?:(?:key|password|url)_file|keyring): (?:secrets\/)?(\S+)/g),
+  ];
   const ofInit = [...read('docs/deployment.md').matchAll(/^\| `(rackwatch\.yaml|lxd\.crt)`(?:, `(\S+)`)? \|/gm)];
   const paths = [
     ...alertmanager.flatMap(([, name = '']) => [`alerts/${name}`, `alerts/secrets/${name}`]),

@@ -16,7 +16,6 @@ import { parse, stringify } from 'yaml';
 import { listKeys } from './config-keys.ts';
 import { parseMetrics } from './metrics.ts';
 import { restart, watchFaults, watchHealthy } from './situations.ts';
-import { uncomment } from './uncomment.ts';
 
 /**
  * `npm run released -- COMMIT` writes the files of a released commit, as its users have them, to a folder beside this
@@ -126,7 +125,7 @@ try {
   execFileSync('node_modules/.bin/tsc', ['-p', 'tsconfig.json'], { cwd: tree, stdio: 'inherit' });
   rmSync(folder, { recursive: true, force: true });
   writeRules();
-  write('rackwatch.yaml', withoutComments(uncomment(read('rackwatch.example.yaml'))));
+  write('rackwatch.yaml', withoutComments(read('rackwatch.example.yaml')));
   write('keys.json', `${JSON.stringify(listKeys(JSON.parse(read('src/config/rackwatch.schema.json'))), null, 1)}\n`);
   for (const file of ['alertmanager.yml', 'prometheus.yml']) write(file, withoutComments(read(`alerts/${file}`)));
   const dashboards = listFiles('dashboards', '.json').map((file) => JSON.parse(read(`dashboards/${file}`)));

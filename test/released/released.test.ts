@@ -48,7 +48,7 @@ test('each released commit has its files', () => {
 });
 
 describe.each(releases)('files of %s', (release) => {
-  test('the configuration with all keys is valid', () => {
+  test('the example configuration is valid', () => {
     const warnings: string[] = [];
     const config = loadConfig(pathOf(release, 'rackwatch.yaml'), sources, insights, (line) => warnings.push(line));
     expect(Object.keys(config.sources).length).toBeGreaterThanOrEqual(5);

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { z } from 'zod';
 import { sources } from '../../src/sources/index.ts';
 import { describeCommands } from './command-reference.ts';
-import { describeConfig, exampleConfig, jsonSchema } from './config-reference.ts';
+import { describeConfig, jsonSchema } from './config-reference.ts';
 import { root, updateFiles } from './generated-files.ts';
 import { describeErrors, describeInsights, describeOwnMetrics, describeSource } from './metric-reference.ts';
 
@@ -15,7 +15,6 @@ function* generateFiles(): Generator<[file: string, text: string]> {
   yield ['src/config/rackwatch.schema.json', jsonSchema()];
   yield ['docs/command-line.md', describeCommands()];
   yield ['docs/sources.md', withSourceTable(readFileSync(`${root}docs/sources.md`, 'utf8'))];
-  yield ['rackwatch.example.yaml', exampleConfig()];
 }
 
 /** Replaces the rows of the sources in the table of docs/sources.md. */

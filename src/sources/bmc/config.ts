@@ -124,22 +124,7 @@ export const bmcConfig = z
     message: 'two targets have the same member',
     path: ['targets'],
   })
-  .meta({
-    description: 'BMCs: sensors, power supplies, chassis and event log, over IPMI 2.0 or Redfish.',
-    example: {
-      defaults: { user: 'monitor', password_file: '/etc/rackwatch/bmc.password' },
-      targets: [
-        { member: 'abydos', address: '10.0.2.11' },
-        { member: 'langara', address: '10.0.2.12' },
-        {
-          member: 'orilla',
-          address: '10.0.2.13',
-          protocol: 'redfish',
-          server_certificate: '/etc/rackwatch/orilla.crt',
-        },
-      ],
-    },
-  });
+  .describe('BMCs: sensors, power supplies, chassis and event log, over IPMI 2.0 or Redfish.');
 
 export type BmcConfig = z.output<typeof bmcConfig>;
 export type BmcTargetConfig = BmcConfig['targets'][number];

@@ -141,13 +141,7 @@ export const cephConfig = z
     ({ conf, monitor_keyring, monitors }) => monitor_keyring === undefined || conf !== undefined || monitors.length > 0,
     { message: 'monitor_keyring needs monitors, or conf', path: ['monitor_keyring'] },
   )
-  .meta({
-    description: 'Ceph: capacity, latency, health, pools, OSDs, RBD images, monitors.',
-    example: {
-      managers: ['http://10.0.0.11:9283', 'http://10.0.0.12:9283', 'http://10.0.0.13:9283'],
-      monitors: ['10.0.0.11', '10.0.0.12', '10.0.0.13'],
-    },
-  });
+  .describe('Ceph: capacity, latency, health, pools, OSDs, RBD images, monitors.');
 
 export type CephConfig = z.output<typeof cephConfig>;
 export type CephSettings = CephConfig & TargetSettings;

@@ -89,23 +89,7 @@ export const dnsConfig = z
       [...groupsOf('', authoritative), ...groupsOf('', resolvers)].every(({ instances }) => instances.length === 0),
     { message: 'required for the discovery of instances', path: ['lxd'] },
   )
-  .meta({
-    description: 'DNS: responses of each server at its own address, and which server responds at the anycast address.',
-    example: {
-      lxd: {
-        endpoints: ['https://10.0.0.11:8443', 'https://10.0.0.12:8443'],
-        certificate: '/etc/rackwatch/lxd.crt',
-        key_file: '/etc/rackwatch/lxd.key',
-        server_certificate: '/etc/rackwatch/cluster.crt',
-      },
-      authoritative: {
-        zones: ['example.net'],
-        instances: [{ project: 'infra', name: 'ns*' }],
-        anycast: ['203.0.113.53'],
-      },
-      resolvers: { names: ['www.example.net'], instances: [{ config: { 'user.service': 'resolver' } }] },
-    },
-  });
+  .describe('DNS: responses of each server at its own address, and which server responds at the anycast address.');
 
 export type DnsConfig = z.output<typeof dnsConfig>;
 export type AuthoritativeGroup = z.output<typeof authoritative>;

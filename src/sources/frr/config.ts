@@ -140,22 +140,7 @@ export const frrConfig = z
       if (!(access.endpoints ?? lxd.endpoints)) addIssue('endpoints is missing, here and in frr: lxd:');
     }
   })
-  .meta({
-    description: 'FRR: BGP, BFD, VRRP and routes of the routers, over vty sockets, LXD exec or SSH.',
-    example: {
-      lxd: {
-        endpoints: ['https://10.0.0.11:8443', 'https://10.0.0.12:8443'],
-        certificate: '/etc/rackwatch/routers.crt',
-        key_file: '/etc/rackwatch/routers.key',
-        server_certificate: '/etc/rackwatch/cluster.crt',
-      },
-      routers: [
-        { name: 'frr01', lxd: { project: 'infra', instance: 'frr01' } },
-        { name: 'edge', sockets: '/var/run/frr' },
-      ],
-      roles: { transit: ['CORE'], host: ['HOSTS'] },
-    },
-  });
+  .describe('FRR: BGP, BFD, VRRP and routes of the routers, over vty sockets, LXD exec or SSH.');
 
 /** Adds the key `collectors`, which all sources have, because the collector `bgp` checks if `neighbors` is disabled. */
 export type FrrConfig = z.output<typeof frrConfig> & {

@@ -5,7 +5,6 @@ import {
   duplicateNameMessage,
   haveUniqueNames,
   instanceKeys,
-  lxdAccessExample,
   serviceKeys,
   socketPath,
 } from '../../config/services.ts';
@@ -58,13 +57,7 @@ export const haproxyConfig = z
       .describe('Load balancers that are not discovered.'),
   })
   .superRefine(checkServices)
-  .meta({
-    description: 'HAProxy: frontends, backends and their servers, on every load balancer.',
-    example: {
-      lxd: lxdAccessExample,
-      instances: [{ project: 'web', name: 'haproxy*' }],
-    },
-  });
+  .describe('HAProxy: frontends, backends and their servers, on every load balancer.');
 
 /** Only one type of access is allowed: local sockets, a TCP port or a metrics URL. */
 function checkAccessType(server: Readonly<Record<string, unknown>>, context: z.core.$RefinementCtx): void {

@@ -6,18 +6,6 @@ import { type ServerName, serverTitles } from '../../protocols/lxd/api.ts';
 
 const path = (help: string) => z.string().min(1).describe(help);
 
-const example = {
-  endpoints: ['https://10.0.0.11:8443', 'https://10.0.0.12:8443', 'https://10.0.0.13:8443'],
-  certificate: '/etc/rackwatch/lxd.crt',
-  key_file: '/etc/rackwatch/lxd.key',
-  server_certificate: '/etc/rackwatch/cluster.crt',
-  links: [
-    { device: 'bond-sw01.50', role: 'wan' },
-    { device: 'bond-sw01.51', role: 'uplink' },
-    { device: 'bond-mesh*', role: 'mesh' },
-  ],
-};
-
 /** LXD and Incus have the same configuration keys. */
 export const serverConfig = (server: ServerName) =>
   z
@@ -62,10 +50,6 @@ export const serverConfig = (server: ServerName) =>
       message: 'an https endpoint needs certificate and key_file',
       path: ['endpoints'],
     })
-    .meta({
-      description: `${serverTitles[server]}: the cluster, its instances, storage pools, projects and the hosts’ links.`,
-      // Incus has no example, because the generated example configuration cannot contain both `lxd` and `incus`.
-      ...(server === 'lxd' ? { example } : {}),
-    });
+    .describe(`${serverTitles[server]}: the cluster, its instances, storage pools, projects and the hosts’ links.`);
 
 export type LxdConfig = z.output<ReturnType<typeof serverConfig>> & TargetSettings;

@@ -34,10 +34,7 @@ const nginxConfig = z
       .refine(haveUniqueNames, duplicateNameMessage)
       .describe('Web servers to monitor.'),
   })
-  .meta({
-    description: 'nginx: connections and requests of web servers.',
-    example: { servers: [{ name: 'www1', project: 'web', url: 'http://10.0.0.8/stub_status' }] },
-  });
+  .describe('nginx: connections and requests of web servers.');
 
 interface NginxClient {
   readonly service: Service;

@@ -106,18 +106,7 @@ export const ovnConfig = z
       ),
     { message: 'an ssl: server needs tls', path: ['tls'] },
   )
-  .meta({
-    description: 'OVN: its databases and their RAFT clusters, gateways, ports, networks and chassis.',
-    example: {
-      northbound: ['ssl:10.0.0.11:6641', 'ssl:10.0.0.12:6641', 'ssl:10.0.0.13:6641'],
-      southbound: ['ssl:10.0.0.11:6642', 'ssl:10.0.0.12:6642', 'ssl:10.0.0.13:6642'],
-      tls: {
-        authority: '/etc/rackwatch/ovn-ca.crt',
-        certificate: '/etc/rackwatch/ovn.crt',
-        key_file: '/etc/rackwatch/ovn.key',
-      },
-    },
-  });
+  .describe('OVN: its databases and their RAFT clusters, gateways, ports, networks and chassis.');
 
 export type OvnConfig = z.output<typeof ovnConfig>;
 /** The configuration of OVN plus the settings that all sources have. */

@@ -75,14 +75,7 @@ export const switchConfig = z
           'Default: `wan: "^wan\\b"`, `uplink: "^uplink\\b"` and `bmc: "\\bbmc\\b"`.',
       ),
   })
-  .meta({
-    description: 'Switches: ports, supplies, fans, temperatures, bundles and neighbours, by SNMP.',
-    example: {
-      targets: [
-        { name: 'sw01', address: '10.0.2.1', user: 'monitor', password_file: '/etc/rackwatch/switch.password' },
-      ],
-    },
-  });
+  .describe('Switches: ports, supplies, fans, temperatures, bundles and neighbours, by SNMP.');
 
 export type SwitchConfig = z.output<typeof switchConfig>;
 export type SwitchTargetConfig = SwitchConfig['targets'][number];
