@@ -13,6 +13,8 @@ const rules = fileURLToPath(new URL('../../alerts/rules/', import.meta.url));
 const MINUTE_MS = 60_000;
 const DEFAULT_MINUTES = 20;
 
+type Recording = Pick<Options, 'minutes' | 'scenario' | 'server' | 'sources' | 'speed'>;
+
 /** A Prometheus with data. */
 export interface History {
   readonly prometheus: string;
@@ -25,17 +27,22 @@ export interface History {
 
 /** Serves the history of the simulated rack in `folder`, and collects it first if the folder has none. */
 export async function openHistory(folder: string, options: Options, log: (line: string) => void): Promise<History> {
-  const rangeFile = join(folder, 'range.json');
-  mkdirSync(folder, { recursive: true });
-  if (!existsSync(rangeFile)) writeFileSync(rangeFile, JSON.stringify(await collect(folder, options, log)));
-  const { from, to } = JSON.parse(readFileSync(rangeFile, 'utf8')) as Record<'from' | 'to', number>;
+  const { from, to } = await recordHistory(folder, options, log);
   const end = options.minutes === undefined ? to : Math.min(to, from + options.minutes * MINUTE_MS);
   const { stop, url } = await startPrometheus(folder, {});
-  return { prometheus: url, minutes: Math.round((end - from) / MINUTE_MS), endMs: end, stop };
+  return { prometheus: url, minutes: options.last ?? Math.round((end - from) / MINUTE_MS), endMs: end, stop };
+}
+
+/** Collects a history in `folder` unless it has one, and returns its time range in milliseconds since the epoch. */
+export async function recordHistory(folder: string, recording: Recording, log: (line: string) => void) {
+  const rangeFile = join(folder, 'range.json');
+  mkdirSync(folder, { recursive: true });
+  if (!existsSync(rangeFile)) writeFileSync(rangeFile, JSON.stringify(await collect(folder, recording, log)));
+  return JSON.parse(readFileSync(rangeFile, 'utf8')) as Record<'from' | 'to', number>;
 }
 
 /** Scrapes the simulated rack with the shipped intervals and rules, and returns the time range. */
-async function collect(folder: string, options: Options, log: (line: string) => void) {
+async function collect(folder: string, options: Recording, log: (line: string) => void) {
   const { minutes = DEFAULT_MINUTES, scenario } = options;
   if (scenario !== undefined) findScenario(scenario);
   const rack = await startRack(options);

@@ -5,14 +5,14 @@ import { fileURLToPath } from 'node:url';
 import { dashboards } from '../../dashboards/src/index.ts';
 import { type History, openHistory } from './history.ts';
 import { type Options, readOptions, usage } from './options.ts';
-import { findProgram, runProgram } from './programs.ts';
+import { findChromium, runProgram } from './programs.ts';
 
 const folder = fileURLToPath(new URL('.', import.meta.url));
 const log = (line: string) => process.stdout.write(`${line}\n`);
 
 async function main(options: Options): Promise<void> {
   const selectedDashboards = selectDashboards(options.only);
-  const chromium = findProgram(['chromium', 'chromium-browser', 'google-chrome'], 'apt-get install chromium');
+  const chromium = findChromium();
   if (!existsSync(join(folder, 'node_modules', '@grafana', 'prometheus'))) {
     log('installing Grafana’s components, only before the first use: about 600 MB in tools/preview/node_modules');
     await runProgram('npm', ['ci'], folder);
@@ -34,8 +34,8 @@ async function main(options: Options): Promise<void> {
 }
 
 async function historyOf(options: Options): Promise<History> {
-  const { data, minutes, prometheus } = options;
-  if (prometheus !== undefined) return { prometheus, minutes, stop: async () => undefined };
+  const { data, last, minutes, prometheus } = options;
+  if (prometheus !== undefined) return { prometheus, minutes: last ?? minutes, stop: async () => undefined };
   if (data !== undefined) return openHistory(resolve(data), options, log);
   const temporary = mkdtempSync(join(tmpdir(), 'rackwatch-preview-'));
   process.on('exit', () => rmSync(temporary, { recursive: true, force: true }));

@@ -7,6 +7,7 @@ Usage: npm run dashboards:preview -- [options]
   --expand            also render the panels of collapsed rows
   --url QUERY         parameters of a link: var-member=langara, viewPanel=59633, from=now-5m
   --minutes N         minutes of history to collect and show (default: 20)
+  --last N            show only the last N of these minutes
   --data FOLDER       keep the history in this folder; if it has one already, show that, or its first minutes
   --scenario NAME     scenario to start after two thirds of the time: rolling-reboot, member-dies, …
   --speed FACTOR      speed of the scenario (default: 1)
@@ -21,6 +22,7 @@ export interface Options {
   readonly expand: boolean;
   readonly url: string;
   readonly minutes: number | undefined;
+  readonly last: number | undefined;
   readonly data: string | undefined;
   readonly scenario: string | undefined;
   readonly speed: number;
@@ -39,6 +41,7 @@ export function readOptions(args: readonly string[]): Options | undefined {
       expand: { type: 'boolean', default: false },
       url: { type: 'string', default: '' },
       minutes: { type: 'string' },
+      last: { type: 'string' },
       data: { type: 'string' },
       scenario: { type: 'string' },
       speed: { type: 'string', default: '1' },
@@ -49,7 +52,7 @@ export function readOptions(args: readonly string[]): Options | undefined {
       help: { type: 'boolean', short: 'h', default: false },
     },
   });
-  const { data, expand, help, minutes, only, out, prometheus, scenario, server, source, speed, url } = values;
+  const { data, expand, help, last, minutes, only, out, prometheus, scenario, server, source, speed, url } = values;
   if (help) return undefined;
   if (prometheus !== undefined && (scenario ?? data) !== undefined)
     throw new Error('--scenario and --data require the simulated rack, which --prometheus does not start');
@@ -57,6 +60,7 @@ export function readOptions(args: readonly string[]): Options | undefined {
   return {
     ...{ data, expand, only, out, scenario, server, url },
     minutes: minutes === undefined ? undefined : readNumber('--minutes', minutes, 1, 24 * 60),
+    last: last === undefined ? undefined : readNumber('--last', last, 1, 24 * 60),
     speed: readNumber('--speed', speed, 0.1, 1000),
     sources: source,
     prometheus: prometheus?.replace(/\/$/, ''),

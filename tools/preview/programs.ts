@@ -19,6 +19,9 @@ export function findProgram(names: readonly string[], installCommand: string): s
   return found;
 }
 
+export const findChromium = (): string =>
+  findProgram(['chromium', 'chromium-browser', 'google-chrome'], 'apt-get install chromium');
+
 function isExecutable(path: string): boolean {
   try {
     accessSync(path, constants.X_OK);
