@@ -3,9 +3,14 @@ import { fileURLToPath } from 'node:url';
 
 const unreleasedHeading = '## [Unreleased]';
 
-/** Adds a heading with the version and its date above the unreleased changes. */
+/** Adds a heading with the version and its date above the unreleased changes, unless the changelog has the version. */
 export function release(changelog: string, version: string, date: string): string {
-  if (notesOf(changelog, 'Unreleased') === '') throw new Error('CHANGELOG.md has no unreleased changes');
+  const hasUnreleased = notesOf(changelog, 'Unreleased') !== '';
+  if (notesOf(changelog, version) !== '') {
+    if (hasUnreleased) throw new Error(`CHANGELOG.md already has ${version}: move the unreleased changes there`);
+    return changelog;
+  }
+  if (!hasUnreleased) throw new Error('CHANGELOG.md has no unreleased changes');
   return changelog.replace(unreleasedHeading, `${unreleasedHeading}\n\n## [${version}] - ${date}`);
 }
 

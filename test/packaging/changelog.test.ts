@@ -14,3 +14,9 @@ test('unreleased changes become the section and notes of the version', () => {
 test('rejects a release without changes', () => {
   expect(() => release(release(before, '0.2.0', '2026-12-19'), '0.3.0', '2026-12-20')).toThrow('no unreleased changes');
 });
+
+test('keeps a section that was written before the tag, unless changes were added since', () => {
+  const after = release(before, '0.2.0', '2026-12-19');
+  expect(release(after, '0.2.0', '2026-12-20')).toBe(after);
+  expect(() => release(before, '0.1.0', '2026-12-20')).toThrow('already has 0.1.0');
+});
