@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, normalize, relative } from 'node:path';
 import { Marked, type Tokens } from 'marked';
 import type { MetricNames } from '../../src/cli/alerts/metric-names.ts';
@@ -7,35 +7,14 @@ import { readShippedPanels } from '../../src/cli/alerts/shipped-panels.ts';
 import { sources } from '../../src/sources/index.ts';
 import { anchorOf } from '../../src/ui/markdown.ts';
 import { root } from './generated-files.ts';
+import { type MenuEntry, readMenu } from './menu.ts';
 
-/** Entries of the menu. Other pages are reached by links. */
-const menu: readonly (readonly [title: string, file: string])[] = [
-  ['rackwatch', 'README.md'],
-  ['First cluster', 'docs/first-cluster.md'],
-  ['Pages', 'docs/pages.md'],
-  ['Notifications', 'docs/notifications.md'],
-  ['Sources', 'docs/sources.md'],
-  ['Rolling reboot', 'docs/rolling-reboot.md'],
-  ['Deployment', 'docs/deployment.md'],
-  ['Command line', 'docs/command-line.md'],
-  ['Configuration', 'src/config/CONFIGURATION.md'],
-  ['Alerts', 'alerts/README.md'],
-  ['Runbooks', 'alerts/runbooks/README.md'],
-  ['Dashboards', 'dashboards/README.md'],
-  ['Upgrading', 'docs/upgrading.md'],
-  ['Troubleshooting', 'docs/troubleshooting.md'],
-  ['Architecture', 'docs/architecture.md'],
-  ['Limitations', 'docs/limitations.md'],
-  ['Changes', 'CHANGELOG.md'],
-];
-const sourcePages = readdirSync(join(root, 'src/sources'))
-  .filter((name) => existsSync(join(root, 'src/sources', name, 'README.md')))
-  .map((name) => [name, `src/sources/${name}/README.md`] as const);
+const menu = readMenu();
 
 /** Files of the site by path: all pages that are linked from the menu, directly or indirectly, and all linked files. */
 export function buildSite(): ReadonlyMap<string, string | Buffer> {
   const site = new Map<string, string | Buffer>();
-  const pending = [...menu, ...sourcePages].map(([, file]) => file);
+  const pending = menu.flatMap(({ entries }) => entries.map(([, file]) => file));
   for (let file = pending.pop(); file !== undefined; file = pending.pop()) {
     if (site.has(pathOf(file))) continue;
     const content = readFileSync(join(root, file));
@@ -61,12 +40,13 @@ function renderPage(file: string, text: string, linkedFiles: string[]): string {
   const markdown = source === undefined ? text : `${text}\n${summarizeSource(source)}`;
   const body = createMarkdown(convertLink).parse(markdown);
   const [, title = 'rackwatch'] = /^# (.+)$/m.exec(text) ?? [];
-  const renderEntry = ([name, target]: readonly [string, string]) =>
+  const renderEntry = ([name, target]: MenuEntry) =>
     `<li><a href="${linkTo(file, target)}"${target === file ? ' aria-current="page"' : ''}>${name}</a></li>`;
+  const groups = menu.map(({ entries, title }) => `<b>${title}</b><ul>${entries.map(renderEntry).join('')}</ul>`);
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1">
 <title>${title.replaceAll(/[`<&]/g, '')}</title><link rel="icon" href="data:,"><style>${style}</style></head>
-<body><nav aria-label="Pages"><ul>${menu.map(renderEntry).join('')}</ul><b>Sources</b><ul>${sourcePages.map(renderEntry).join('')}</ul></nav>
+<body><nav aria-label="Pages">${groups.join('')}</nav>
 <main>${body}</main></body></html>
 `;
 }
@@ -115,7 +95,7 @@ const createMarkdown = (convertLink: (href: string) => string) =>
   });
 
 const style = `:root{color-scheme:light dark}body{font:16px/1.55 system-ui,sans-serif;margin:0;display:grid;grid-template-columns:13rem minmax(0,56rem);gap:2rem}
-nav{padding:1rem;border-right:1px solid #8884}nav ul{list-style:none;padding:0}nav a[aria-current]{font-weight:700}main{padding:1rem}
+nav{padding:1rem;border-right:1px solid #8884}nav ul{list-style:none;padding:0;margin:.2rem 0 1rem}nav a[aria-current]{font-weight:700}main{padding:1rem}
 table{border-collapse:collapse;display:block;overflow-x:auto}th,td{border:1px solid #8884;padding:.3rem .6rem;text-align:left;vertical-align:top}
 pre{overflow-x:auto;background:#8881;padding:.8rem}code{font:14px ui-monospace,monospace}img{max-width:100%}
 @media (max-width:50rem){body{display:block}nav{border:0}nav li{display:inline-block;margin-right:.8rem}}`;

@@ -2,16 +2,12 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
 const root = fileURLToPath(new URL('../../../', import.meta.url));
-const pages = [
-  'README.md',
-  ...readdirSync(`${root}docs`)
-    .filter((name) => name.endsWith('.md'))
-    .map((name) => `docs/${name}`),
-];
-const text = pages.map((page) => readFileSync(root + page, 'utf8')).join('\n');
+/** The README repeats commands of these pages, which test/docs/manual.test.ts compares. */
+const pages = readdirSync(`${root}docs`).filter((name) => name.endsWith('.md'));
+const text = pages.map((page) => readFileSync(`${root}docs/${page}`, 'utf8')).join('\n');
 
 /**
- * Returns the code block of the README or docs/ that matches the pattern, without indentation. @throws unless there is
+ * Returns the code block of docs/ that matches the pattern, without indentation. @throws unless there is
  * exactly one
  */
 export function block(language: string, pattern: RegExp): string {
@@ -25,7 +21,7 @@ export function block(language: string, pattern: RegExp): string {
   return first;
 }
 
-/** Returns the first group of a pattern in the README or a page of docs/. */
+/** Returns the first group of a pattern in a page of docs/. */
 export function fromDocs(pattern: RegExp): string {
   const [, group] = pattern.exec(text) ?? [];
   if (group === undefined) throw new Error(`no page matches ${pattern}`);
