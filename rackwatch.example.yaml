@@ -22,7 +22,7 @@ notify: # `rackwatch configure` writes the configuration of Alertmanager from th
       url_file: secrets/heartbeat.url # requested every minute
 
 expectations: # reports what was there and is gone
-  state_file: /var/lib/rackwatch/state.json # keeps this knowledge, the history and accepted faults across restarts
+  state_file: /var/lib/rackwatch/state.json # also for the history and accepted faults; its folder must exist
 
 limits: # thresholds and delays, by the name of the alert
   CephOsdNearlyFull: 0.7 # earlier than the default, to leave time for ordering disks
