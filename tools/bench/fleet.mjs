@@ -1,6 +1,6 @@
 import { fork } from 'node:child_process';
 import { on, once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { request } from 'undici';
 import { stringify } from 'yaml';
 import { cpuMsFor, median } from './cost.mjs';
-import { cpuMsOf, freePort } from './process.mjs';
+import { cpuMsOf, freePort, megabytesOf } from './process.mjs';
 import { inRenders, registryOf } from './prom-client.mjs';
 import { scaled } from './short.mjs';
 
@@ -224,8 +224,7 @@ export async function serve({ insights, sources }, { patient = true } = {}) {
     },
     watchTurns: toggleWatch,
     longestTurnMs: toggleWatch,
-    megabytes: () =>
-      (Number(/^VmHWM:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${child.pid}/status`, 'utf8'))[1]) * 1024) / 1e6,
+    megabytes: () => megabytesOf(child.pid, 'VmHWM'),
     read: (encoding = 'identity') => read(`http://127.0.0.1:${port}/metrics`, encoding, patient ? 600 : 10),
     /** Uses existing snapshots from now on. */
     async keep() {

@@ -1,10 +1,8 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { buildRelease, RELEASE, root } from './release.mjs';
 import { scaled } from './short.mjs';
 
-const root = join(import.meta.dirname, '../..');
-const RELEASE = 'aac7411';
 const INSTANCES = scaled(3000, 63);
 const MAX_BYTES_PER_INSTANCE = 20_000;
 
@@ -37,21 +35,4 @@ export async function run(report) {
 function measure(folder, instances, urls) {
   const args = ['--expose-gc', join(import.meta.dirname, 'page-viewer.mjs'), folder, String(instances), ...urls];
   return JSON.parse(execFileSync(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] }));
-}
-
-/** Compiles the release once, in a folder from which it finds the dependencies of this checkout. */
-function buildRelease() {
-  const folder = join(root, 'node_modules/.cache', RELEASE);
-  if (existsSync(join(folder, 'dist/main.js'))) return folder;
-  let input;
-  try {
-    const archive = ['archive', RELEASE, 'src', 'package.json', 'tsconfig.json'];
-    input = execFileSync('git', archive, { cwd: root, maxBuffer: 2 ** 28, stdio: ['ignore', 'pipe', 'ignore'] });
-  } catch {
-    return undefined;
-  }
-  mkdirSync(folder, { recursive: true });
-  execFileSync('tar', ['x'], { cwd: folder, input });
-  execFileSync(process.execPath, [join(root, 'node_modules/typescript/bin/tsc'), '--noCheck'], { cwd: folder });
-  return folder;
 }

@@ -48,3 +48,8 @@ export async function freePort() {
   await once(server, 'close');
   return port;
 }
+
+/** Memory of a process. @param field `VmRSS` for the current size, `VmHWM` for the peak */
+export const megabytesOf = (pid, field) =>
+  (Number(new RegExp(`^${field}:\\s+(\\d+) kB$`, 'm').exec(readFileSync(`/proc/${pid}/status`, 'utf8'))[1]) * 1024) /
+  1e6;
