@@ -1,5 +1,6 @@
 import type { ClusterPart, SourceProfile } from '../engine/cluster-part.ts';
 import type { FactsOf, FactsView, HasSeen, TargetFacts } from '../engine/insight.ts';
+import { merge } from '../engine/merge.ts';
 import type { KnownThing } from '../model/inventories/things.ts';
 import type { Layer } from '../model/layers.ts';
 import type { Progress } from '../model/progress.ts';
@@ -111,11 +112,14 @@ export const forEachTarget =
     find: FindOnTarget<F>,
     isChecked: (target: TargetFacts<F>) => boolean = ({ up }) => up,
   ): Find =>
-  (context) =>
-    context.facts
-      .of(source)
+  (context) => {
+    const targets = context.facts.of(source);
+    if (targets.length === 0) return [];
+    const input = merge(context, { target: '', ageSeconds: 0 });
+    return targets
       .filter(isChecked)
-      .flatMap(({ ageSeconds, facts, target }) => find(facts, { ...context, target, ageSeconds }));
+      .flatMap(({ ageSeconds, facts, target }) => find(facts, { ...input, target, ageSeconds }));
+  };
 
 /** For a fault that can be detected in several ways. */
 export const allOf =
@@ -133,7 +137,7 @@ export const runCheck = (check: Check, context: CheckContext): readonly Finding[
 
 /** One finding for each required collector that has failed on a target that is up. */
 function findFailedCollectors({ needs }: Check, targets: readonly WatchedTarget[]): Fault[] {
-  if (!needs) return [];
+  if (!needs || targets.every(({ denied, failed }) => failed.length + denied.length === 0)) return [];
   const sources = [needs.source.source, needs.source.alternativeSource];
   return targets
     .filter(({ source, up }) => up && sources.includes(source))

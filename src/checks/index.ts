@@ -1,3 +1,4 @@
+import { merge } from '../engine/merge.ts';
 import { type CheckInput, runCheck } from './check.ts';
 import { confirm } from './confirmation.ts';
 import type { FaultDefinition } from './definition.ts';
@@ -143,9 +144,10 @@ export const checkNames: readonly string[] = faults.flatMap(({ check, name }) =>
 export function findFaults(input: CheckInput): readonly Finding[] {
   const findings: Finding[] = [];
   const previous = new Map(input.previousFindings?.map((finding) => [finding.key, finding]));
+  const context = merge(input, { check: '', findings });
   for (const { check, name, supersededBy } of faults) {
     if (!check) continue;
-    for (const finding of runCheck(check, { ...input, check: name, findings })) {
+    for (const finding of runCheck(check, { ...context, check: name })) {
       const confirmed = finding.confirmation
         ? confirm(finding, previous.get(findingKey(finding)), input.nowMs)
         : finding;

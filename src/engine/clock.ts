@@ -27,3 +27,11 @@ export function delay(ms: number, signal?: AbortSignal): Promise<void> {
     signal?.addEventListener('abort', done, { once: true });
   });
 }
+
+/** The result of `work`, or undefined if it takes longer than `ms`. Does not stop the work or keep the process alive. */
+export function waitAtMost<T>(work: Promise<T>, ms: number): Promise<T | undefined> {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(resolve, Math.min(ms, MAX_TIMER_MS), undefined).unref();
+    work.then(resolve, reject).finally(() => clearTimeout(timer));
+  });
+}

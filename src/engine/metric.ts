@@ -68,8 +68,7 @@ export function emitValues<L extends string, K extends string>(
   labels: LabelValues<L>,
   values: Readonly<Record<NoInfer<K>, number | boolean | undefined>>,
 ): void {
-  for (const [property, metric] of Object.entries<Metric<L>>(metrics))
-    emitKnown(emit, metric, labels, values[property as K]);
+  for (const property in metrics) emitKnown(emit, metrics[property], labels, values[property]);
 }
 
 /**

@@ -1,6 +1,7 @@
-import { delay } from './clock.ts';
+import { waitAtMost } from './clock.ts';
 import { runCycle } from './cycle.ts';
 import { codeOf, describeError, type ErrorCode } from './errors.ts';
+import { merge } from './merge.ts';
 import { ScrapeHistory } from './scrape-history.ts';
 import { isExposed, type Snapshot } from './snapshot.ts';
 import type { AnySource, Collector, Io, TargetSettings, TargetSpec } from './source.ts';
@@ -89,7 +90,7 @@ export class Target {
     };
     const ageMs = clock.monotonic() - (this.#exposedSnapshot?.takenAt ?? Number.NEGATIVE_INFINITY);
     if (!this.#exposedSnapshot || ageMs >= settings.stale_after) return view;
-    return { ...view, snapshot: this.#exposedSnapshot, ageSeconds: ageMs / 1000 };
+    return merge(view, { snapshot: this.#exposedSnapshot, ageSeconds: ageMs / 1000 });
   }
 
   #isTooEarly(): boolean {
@@ -182,10 +183,4 @@ const collectorsOf = ({ settings, source, spec }: TargetInput): readonly Collect
 function hasAnswered({ outcomes }: Snapshot): boolean {
   const relevantOutcomes = outcomes.filter((outcome) => outcome.provesReachable);
   return (relevantOutcomes.length > 0 ? relevantOutcomes : outcomes).some(isExposed);
-}
-
-async function waitAtMost(work: Promise<void>, ms: number): Promise<void> {
-  const done = new AbortController();
-  await Promise.race([work, delay(ms, done.signal)]);
-  done.abort();
 }

@@ -1,6 +1,6 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { App } from '../app.ts';
-import { delay } from '../engine/clock.ts';
+import { waitAtMost } from '../engine/clock.ts';
 import type { Visit } from '../ui/context.ts';
 import { runbook } from '../ui/pages/runbook.tsx';
 import { type Rendered, renderLive, renderPage } from '../ui/render.tsx';
@@ -29,10 +29,7 @@ const MAX_WAIT_FOR_REBOOTS_MS = 500;
 
 async function rebootAnswers({ assessment }: App): Promise<Visit['reboots']> {
   const { latest } = assessment.records;
-  if (!latest) return undefined;
-  const done = new AbortController();
-  const timeout = delay(MAX_WAIT_FOR_REBOOTS_MS, done.signal).then(() => undefined);
-  return Promise.race([assessment.rebootAnswers.matching(latest), timeout]).finally(() => done.abort());
+  return latest && waitAtMost(assessment.rebootAnswers.matching(latest), MAX_WAIT_FOR_REBOOTS_MS);
 }
 
 function sendPage(request: FastifyRequest, reply: FastifyReply, { html, isFound }: Rendered): Promise<FastifyReply> {

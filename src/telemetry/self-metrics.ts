@@ -1,6 +1,7 @@
 import { thingLabelNames } from '../checks/alert-series.ts';
 import type { CheckInput } from '../checks/check.ts';
 import { verdictStates } from '../checks/finding.ts';
+import { merge } from '../engine/merge.ts';
 import { counter, type Emit, emitState, gauge, info, type Metric } from '../engine/metric.ts';
 import { countSeries } from '../engine/snapshot.ts';
 import type { TargetView } from '../engine/target.ts';
@@ -202,11 +203,11 @@ export function emitTarget(emit: Emit, view: TargetView): void {
     emit(metrics.droppedSeries, labels, view.snapshot.droppedSeries ?? 0);
   }
   for (const { collector, durationSeconds, failure, duplicates } of view.lastCycle?.outcomes ?? []) {
-    const outcomeLabels = { ...labels, collector };
+    const outcomeLabels = merge(labels, { collector });
     emit(metrics.collectorSuccess, outcomeLabels, failure ? 0 : 1);
     emit(metrics.collectorDuration, outcomeLabels, durationSeconds);
     emit(metrics.duplicateSeries, outcomeLabels, duplicates);
   }
   for (const [collector, counts] of view.errorCounts)
-    for (const [code, count] of counts) emit(metrics.collectorErrors, { ...labels, collector, code }, count);
+    for (const [code, count] of counts) emit(metrics.collectorErrors, merge(labels, { collector, code }), count);
 }

@@ -9,6 +9,7 @@ import type { SourceProfile } from '../engine/cluster-part.ts';
 import { SourceError } from '../engine/errors.ts';
 import { yieldIfNeeded } from '../engine/event-loop.ts';
 import { type FactsView, factsView, type Insight, type InsightInput } from '../engine/insight.ts';
+import { merge } from '../engine/merge.ts';
 import type { Emit } from '../engine/metric.ts';
 import type { TargetView } from '../engine/target.ts';
 import { redundancy } from '../insights/redundancy.ts';
@@ -209,7 +210,7 @@ export class Assessment {
   async deriveInsights(input: InsightFacts): Promise<InsightResult[]> {
     const results: InsightResult[] = [];
     for (const { config, insight } of this.#settings.insights) {
-      results.push(runInsight(insight, { ...input, hasSeen: this.#expectations.hasSeen, config }));
+      results.push(runInsight(insight, merge(input, { hasSeen: this.#expectations.hasSeen, config })));
       await yieldIfNeeded();
     }
     return results;

@@ -18,6 +18,7 @@ import { findFaults } from '../checks/index.ts';
 import { findEarlierFaults } from '../checks/members/earlier-faults.ts';
 import { partsOfSource } from '../checks/watching/targets.ts';
 import { type ClusterPart, clusterParts } from '../engine/cluster-part.ts';
+import { merge } from '../engine/merge.ts';
 import type { Layer } from '../model/layers.ts';
 import { listVerified } from '../model/verified.ts';
 import { type AcceptanceList, covers } from './acceptances/acceptance.ts';
@@ -123,11 +124,13 @@ function addStartTimes(
     const key = findingKey(fault);
     const existing = worstByKey.get(key);
     if (existing && !isWorse(fault.state, existing.state)) continue;
-    worstByKey.set(key, {
-      ...fault,
+    worstByKey.set(
       key,
-      sinceMs: fault.sinceMs ?? startTimes.get(key) ?? formerStart(fault) ?? nowMs,
-    });
+      merge(fault, {
+        key,
+        sinceMs: fault.sinceMs ?? startTimes.get(key) ?? formerStart(fault) ?? nowMs,
+      }),
+    );
   }
   return [...worstByKey.values()];
 }

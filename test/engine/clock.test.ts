@@ -1,6 +1,6 @@
 import { getEventListeners } from 'node:events';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { delay, systemClock } from '../../src/engine/clock.ts';
+import { delay, systemClock, waitAtMost } from '../../src/engine/clock.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -53,4 +53,21 @@ test('a delay with an aborted signal ends at once', async () => {
 
 test('a negative delay ends in the next turn', async () => {
   expect(await isSettled(delay(-5))).toBe(true);
+});
+
+test('a limited wait returns the result or the error of the work, and leaves no timer', async () => {
+  expect(await waitAtMost(Promise.resolve('done'), 1000)).toBe('done');
+  await expect(waitAtMost(Promise.reject(new Error('failed')), 1000)).rejects.toThrow('failed');
+  await vi.advanceTimersByTimeAsync(0);
+  expect(vi.getTimerCount()).toBe(0);
+});
+
+test('a limited wait ends without a result at its limit, and an infinite one does not end early', async () => {
+  const never = new Promise(() => undefined);
+  const [limited, infinite] = [waitAtMost(never, 1000), waitAtMost(never, Number.POSITIVE_INFINITY)];
+  await vi.advanceTimersByTimeAsync(999);
+  expect(await isSettled(limited)).toBe(false);
+  await vi.advanceTimersByTimeAsync(1);
+  expect(await limited).toBeUndefined();
+  expect(await isSettled(infinite)).toBe(false);
 });

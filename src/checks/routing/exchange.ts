@@ -39,7 +39,10 @@ function listExchanges({ facts, missing }: CheckInput) {
       .filter((family) => peer.families[family])
       .flatMap((family) =>
         directions.map((direction) => ({
-          ...{ router, peer, family, direction },
+          router,
+          peer,
+          family,
+          direction,
           thing: `${sessionId(router, peer)}.${direction}.${family}`,
           hasRoutes: peer.withRoutes?.[direction].includes(family) !== false,
           isLost: lost.has(`${router} ${sessionRoutes[direction]} ${sessionRoutesName(peer, family)}`),

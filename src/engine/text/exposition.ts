@@ -12,8 +12,22 @@ export function expose(texts: Iterable<Families>): Buffer[] {
       else families.set(name, { header, chunks: [...chunks] });
     }
   }
-  return [...families.values()]
-    .filter(({ chunks }) => chunks.length > 0)
-    .sort((a, b) => (a.header.name < b.header.name ? -1 : 1))
-    .flatMap(({ chunks, header }) => [Buffer.from(renderHeader(header)), ...chunks]);
+  const page: Buffer[] = [];
+  for (const name of [...families.keys()].sort()) {
+    const family = families.get(name);
+    if (family?.chunks.length) page.push(headerBytes(family.header), ...family.chunks);
+  }
+  return page;
+}
+
+const renderedHeaders = new WeakMap<FamilyHeader, Buffer>();
+
+/** A small response has as much text in its headers as in its samples. */
+function headerBytes(header: FamilyHeader): Buffer {
+  let bytes = renderedHeaders.get(header);
+  if (!bytes) {
+    bytes = Buffer.from(renderHeader(header));
+    renderedHeaders.set(header, bytes);
+  }
+  return bytes;
 }

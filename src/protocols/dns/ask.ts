@@ -1,7 +1,8 @@
 import { randomInt } from 'node:crypto';
 import { createSocket } from 'node:dgram';
-import { on, once } from 'node:events';
 import { connect, isIPv6 } from 'node:net';
+import { raceAbort } from '../../engine/abort.ts';
+import { waitAtMost } from '../../engine/clock.ts';
 import { SourceError } from '../../engine/errors.ts';
 import { withTimeout } from '../with-timeout.ts';
 import { type DnsQuestion, type DnsResponse, decodeResponse, encodeQuestion } from './message.ts';
@@ -62,37 +63,39 @@ async function askByUdpFirst(server: DnsAddress, question: DnsQuestion, signal: 
 }
 
 /** The socket is connected, so the kernel drops datagrams from other hosts and reports closed ports at once. */
-async function askByUdp(
+function askByUdp(
   { address, port }: DnsAddress,
   question: DnsQuestion,
   signal: AbortSignal,
 ): Promise<TimedAnswer | 'truncated'> {
-  const deadline = withTimeout(signal, TIMEOUT_MS);
+  if (signal.aborted) return Promise.reject(timeoutError());
   const id = randomInt(0x1_0000);
+  const bytes = encodeQuestion(id, question);
   const socket = createSocket(isIPv6(address) ? 'udp6' : 'udp4');
   let decodeError: unknown;
-  try {
-    socket.connect(port, address);
-    await once(socket, 'connect', { signal: deadline });
-    const messages = on(socket, 'message', { signal: deadline });
-    const sentAt = performance.now();
-    socket.send(encodeQuestion(id, question));
-    for await (const [bytes] of messages) {
+  let sentAt = 0;
+  const response = new Promise<TimedAnswer | 'truncated'>((resolve, reject) => {
+    // This listener stays, because a late error without one would end the process.
+    socket.on('error', reject);
+    socket.on('connect', () => {
+      sentAt = performance.now();
+      socket.send(bytes);
+    });
+    socket.on('message', (message) => {
       try {
-        const answer = decodeResponse(bytes, id, question);
-        if (answer) return answer === 'truncated' ? answer : withDuration(sentAt, answer);
+        const answer = decodeResponse(message, id, question);
+        if (answer) resolve(answer === 'truncated' ? answer : withDuration(sentAt, answer));
       } catch (error) {
         // The invalid datagram may be forged, so keep waiting for the real response.
         decodeError = error;
       }
-    }
-    throw timeoutError();
-  } catch (error) {
-    throw deadline.aborted ? (decodeError ?? timeoutError()) : error;
-  } finally {
-    // A late error without a handler would end the process.
-    socket.on('error', () => undefined).close();
-  }
+    });
+    socket.connect(port, address);
+  });
+  const failure = () => decodeError ?? timeoutError();
+  return raceAbort(waitAtMost(response, TIMEOUT_MS), signal, failure)
+    .then((answer) => answer ?? Promise.reject(failure()))
+    .finally(() => socket.close());
 }
 
 /** Over TCP, each message has a two-byte length prefix. https://www.rfc-editor.org/rfc/rfc1035#section-4.2.2 */
@@ -127,8 +130,8 @@ async function askByTcp(
 }
 
 const withDuration = (sentAt: number, answer: DnsResponse): TimedAnswer => ({
-  ...answer,
   seconds: (performance.now() - sentAt) / 1000,
+  ...answer,
 });
 
 const timeoutError = (): SourceError => new SourceError('timeout', 'timed out');

@@ -50,8 +50,8 @@ export class ResponseReader {
   }
 
   async end(): Promise<HttpResponse> {
-    const { credentials } = this.#options;
-    return { ...this.#head, body: await this.#body.join(), credentials, requestedAt: this.#requestedAt };
+    const [{ headers, respondedAt, status }, { credentials }] = [this.#head, this.#options];
+    return { status, headers, body: await this.#body.join(), credentials, requestedAt: this.#requestedAt, respondedAt };
   }
 }
 

@@ -1,4 +1,4 @@
-import { delay } from '../../engine/clock.ts';
+import { waitAtMost } from '../../engine/clock.ts';
 import { codeOf, type ErrorCode } from '../../engine/errors.ts';
 
 /** Errors that every server would return. After other errors, the next server is tried. */
@@ -27,9 +27,7 @@ export async function requestHedged<S, T>(
     const next = untried.shift();
     if (next !== undefined) pending.set(next, settle(next, send));
     const settled = Promise.race(pending.values());
-    const delayAbort = new AbortController();
-    const outcome = await (untried.length > 0 ? Promise.race([settled, delay(delayMs, delayAbort.signal)]) : settled);
-    delayAbort.abort();
+    const outcome = await (untried.length > 0 ? waitAtMost(settled, delayMs) : settled);
     if (!outcome) {
       delayMs *= 2;
       continue;

@@ -1,4 +1,5 @@
 import { codeOf } from '../../engine/errors.ts';
+import { merge } from '../../engine/merge.ts';
 import { withTimeout } from '../with-timeout.ts';
 import { maxAge } from './ages.ts';
 import type { Instance } from './api.ts';
@@ -73,7 +74,7 @@ export class InstanceReader {
       const cached = this.#details.get(keyOf(instance));
       if (cached?.revision !== revisionOf(instance)) return instance;
       if (cached.failure !== undefined) options.onStateFailure(instance, cached.failure);
-      return { ...instance, ...cached.details };
+      return merge(instance, cached.details);
     });
   }
 

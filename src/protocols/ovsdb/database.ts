@@ -120,8 +120,9 @@ export class Database<S extends TableSpecs> {
 
   /** Waits until every server has been tried once and the tables are loaded, but at most for `answerTimeoutMs`. */
   async waitUntilReady(signal: AbortSignal): Promise<void> {
-    const deadline = withTimeout(signal, this.#options.answerTimeoutMs);
     const isSettling = () => this.connections.some(isConnecting) || this.#upstream?.feed.live === false;
+    if (!isSettling()) return;
+    const deadline = withTimeout(signal, this.#options.answerTimeoutMs);
     while (!deadline.aborted && isSettling()) await this.#nextChange(deadline);
   }
 

@@ -35,6 +35,9 @@ interface PendingRequest {
 /** Timeout for responses that can contain a whole database. */
 const SLOW_REQUEST_TIMEOUT_MS = 60_000;
 
+/** Shared, because each command to a daemon has a session, and capturing a stack is slow. */
+const closedByClient = new SourceError('closed', 'the session was closed');
+
 /** A JSON-RPC session over one stream. Cannot be reopened. */
 export class Session {
   /** Resolves with the reason when the session ends; never rejects. */
@@ -60,7 +63,7 @@ export class Session {
     this.#idleTimer = setTimeout(() => void this.request('echo', []).catch(() => {}), options.idleMs).unref();
     stream.on('data', (chunk: Buffer) => this.#receive(chunk));
     stream.on('error', (error) => this.#end(toSourceError(describeStreamError(error))));
-    const onClose = () => this.#end(describeClose(stream));
+    const onClose = () => this.#endReason ?? this.#end(describeClose(stream));
     stream.on('end', onClose);
     stream.on('close', onClose);
   }
@@ -89,7 +92,7 @@ export class Session {
   }
 
   close(): void {
-    this.#end(new SourceError('closed', 'the session was closed'));
+    this.#end(closedByClient);
   }
 
   /** The server answers in order, so a request that times out while a slow one is pending does not end the session. */

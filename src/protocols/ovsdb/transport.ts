@@ -27,7 +27,7 @@ export function parseRemote(text: string): Remote {
 /** Removes `tcp:`, `ssl:` or `unix:` from an address. The result is used as the name of the database server. */
 export const serverOf = (text: string): string => text.slice(text.indexOf(':') + 1).replace(/^\/\//, '');
 
-const READ_BUFFER_BYTES = 64 * 1024;
+const readBuffer = Buffer.allocUnsafeSlow(64 * 1024);
 
 /** Files for `ssl:`. They are read for every connection, so that they can be renewed. */
 export interface TlsFiles {
@@ -48,12 +48,14 @@ export async function connect(remote: Remote, files: TlsFiles | undefined, signa
       const onAbort = () => reject(new SourceError('timeout', 'connection timed out'));
       if (signal.aborted) return onAbort();
       signal.addEventListener('abort', onAbort, { once: true });
+      const onClose = () => reject(describeClose(socket));
       socket.once(readyEvent, () => {
         signal.removeEventListener('abort', onAbort);
+        socket.off('close', onClose);
         resolve();
       });
       socket.once('error', reject);
-      socket.once('close', () => reject(describeClose(socket)));
+      socket.once('close', onClose);
     });
     return socket;
   } catch (error) {
@@ -63,7 +65,7 @@ export async function connect(remote: Remote, files: TlsFiles | undefined, signa
 }
 
 /**
- * Uses one buffer for all reads, because allocating one for each small message, as streams do by default, costs more
+ * Uses one buffer for all sockets, because allocating one for each small message, as streams do by default, costs more
  * than processing it. Listeners of `data` must therefore copy any bytes that they keep.
  */
 function openSocket(remote: Remote, files: TlsFiles | undefined): net.Socket {
@@ -71,7 +73,7 @@ function openSocket(remote: Remote, files: TlsFiles | undefined): net.Socket {
     socket.emit('data', Buffer.from(bytes.buffer, bytes.byteOffset, length));
     return true;
   };
-  const socket = createSocket(remote, files, { buffer: Buffer.allocUnsafeSlow(READ_BUFFER_BYTES), callback });
+  const socket = createSocket(remote, files, { buffer: readBuffer, callback });
   return socket;
 }
 

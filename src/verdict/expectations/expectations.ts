@@ -110,7 +110,7 @@ export class Expectations {
     const { facts, nowMs } = observation;
     this.#learner.learn(observation, this.#config.expected);
     const monotonicMs = this.#clock?.monotonic() ?? nowMs;
-    this.#missingTimer.update(this.#learner.memory.all(), monotonicMs);
+    this.#missingTimer.update(this.#learner.memory.allMissing(), monotonicMs);
     this.#forgetObsolete(facts);
     this.#store.saveIfDue(this.#config.state_file, this.#stateContent(), monotonicMs);
   }
@@ -172,7 +172,7 @@ export class Expectations {
   #forget(learner: Learner, isObsolete: (thing: KnownThing) => boolean): void {
     const isConfigured = (thing: KnownThing) =>
       this.#config.expected.some((entry) => matches(entry, thing)) || learner.isConfigured(thing);
-    learner.memory.forget((thing) => thing.missingSinceMs !== undefined && !isConfigured(thing) && isObsolete(thing));
+    learner.memory.forget(learner.memory.allMissing().filter((thing) => !isConfigured(thing) && isObsolete(thing)));
   }
 
   #takeAcceptances(file: string): ReturnType<typeof takeAcceptances> {

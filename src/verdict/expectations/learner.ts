@@ -66,7 +66,9 @@ export class Learner {
       digests[source] = isComplete ? digest : previousDigest;
       if (!isComplete) continue;
       if (previousDigest !== digest)
-        this.memory.forget((thing) => thing.source === source && isOfRemovedTarget(thing, sourceTargets));
+        this.memory.forget(
+          [...this.memory.all()].filter((thing) => thing.source === source && isOfRemovedTarget(thing, sourceTargets)),
+        );
       const things = sourceTargets.map(({ target }) => ({ name: target }));
       this.memory.learn({ source, target: '', kind: 'target' }, things, nowMs);
     }

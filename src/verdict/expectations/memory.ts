@@ -44,12 +44,16 @@ export class ThingMemory {
     return [...this.#groups.values()].map((group) => [...group.values()]);
   }
 
+  allMissing(): readonly KnownThing[] {
+    const things: KnownThing[] = [];
+    for (const group of this.#groups.values())
+      for (const thing of group.values()) if (thing.missingSinceMs !== undefined) things.push(thing);
+    return things;
+  }
+
   /** Missing things that are not part of another missing thing. */
   missing(): readonly KnownThing[] {
-    return [...this.all()].filter(
-      (thing) =>
-        thing.missingSinceMs !== undefined && this.#missingParents(thing).length === 0 && !this.#isRemovedZone(thing),
-    );
+    return this.allMissing().filter((thing) => this.#missingParents(thing).length === 0 && !this.#isRemovedZone(thing));
   }
 
   /** Adds or replaces a thing. */
@@ -74,9 +78,11 @@ export class ThingMemory {
     const { kind, source, target } = id;
     const group = this.#getOrCreateGroup(id);
     const present = new Map(things.map((thing) => [thing.name, thing]));
-    for (const [name, { formerly, slot, ...thing }] of present) {
+    for (const current of present.values()) {
+      const { formerly, name } = current;
       const known = group.get(name) ?? (formerly === undefined ? undefined : group.get(formerly));
-      if (known && isUpToDate(known, thing)) continue;
+      if (known && isUpToDate(known, current)) continue;
+      const { formerly: _, slot, ...thing } = current;
       if (known && known.name !== name) this.#delete(known);
       if (!known && slot !== undefined) this.#forgetPredecessor(group, slot, present);
       this.put({ ...thing, kind, source, target, sinceMs: known?.sinceMs ?? nowMs });
@@ -116,9 +122,9 @@ export class ThingMemory {
     }
   }
 
-  /** Forgets the matching things, and children that went missing with them. They are learned again if they return. */
-  forget(isForgotten: (thing: KnownThing) => boolean): void {
-    const forgotten = new Set([...this.all()].filter(isForgotten));
+  /** Forgets the things, and children that went missing with them. They are learned again if they return. */
+  forget(things: readonly KnownThing[]): void {
+    const forgotten = new Set(things);
     if (forgotten.size === 0) return;
     let previousSize: number;
     do {
@@ -175,4 +181,5 @@ const wentMissingTogether = (
   { missingSinceMs: childMs = parentMs }: KnownThing,
 ): boolean => childMs >= parentMs - MAX_DETECTION_DELAY_MS;
 
-const groupKey = ({ kind, source, target }: GroupId): string => JSON.stringify([source, target, kind]);
+/** Only the target is foreign text, so it comes last. */
+const groupKey = ({ kind, source, target }: GroupId): string => `${source}\n${kind}\n${target}`;

@@ -1,4 +1,5 @@
 import { yieldIfNeeded } from '../../../engine/event-loop.ts';
+import { merge } from '../../../engine/merge.ts';
 import { counter, emitKnown } from '../../../engine/metric.ts';
 import { parseLxdVolume } from '../lxd-volume.ts';
 import { type CephCollector, emitSummary, requireMetrics, summary } from './collector.ts';
@@ -21,14 +22,14 @@ export const images: CephCollector = {
   metrics: [operations, bytes, latency],
   async collect({ client, emit, family, signal }) {
     const { cluster } = requireMetrics(await client.read(signal));
-    const imagesWithVolume = cluster.images.map((image) => ({ ...image, volume: parseLxdVolume(image.image) }));
+    const imagesWithVolume = cluster.images.map((image) => merge(image, { volume: parseLxdVolume(image.image) }));
     for (const { pool, namespace, image, volume, read, write } of imagesWithVolume) {
       const name = volume && volume.kind !== 'custom' ? volume.name : '';
       const imageLabels = { pool, namespace, image, project: volume?.project ?? '', name };
       for (const [operation, io] of [['read', read] as const, ['write', write] as const]) {
-        emitKnown(emit, operations, { ...imageLabels, operation }, io.operations);
-        emitKnown(emit, bytes, { ...imageLabels, operation }, io.bytes);
-        emitSummary(family, latency, { ...imageLabels, operation }, io.latency);
+        emitKnown(emit, operations, merge(imageLabels, { operation }), io.operations);
+        emitKnown(emit, bytes, merge(imageLabels, { operation }), io.bytes);
+        emitSummary(family, latency, merge(imageLabels, { operation }), io.latency);
       }
       await yieldIfNeeded();
     }

@@ -1,4 +1,5 @@
 import { SourceError } from '../../../engine/errors.ts';
+import { merge } from '../../../engine/merge.ts';
 import { type Emit, emitKnown, gauge } from '../../../engine/metric.ts';
 import type { ClassCapacity } from '../../../protocols/ceph/manager/device-classes.ts';
 import type { Osd } from '../../../protocols/ceph/manager/osds.ts';
@@ -54,8 +55,8 @@ export const osds: CephCollector = {
         const osdLabels = { osd: id, member, device_class: deviceClass };
         emitOsd(emit, osdLabels, osd, cluster.classes.get(deviceClass));
         emitSummary(family, bluestoreLatency, osdLabels, osd.bluestoreCommitLatency);
-        emitSummary(family, operationLatency, { ...osdLabels, operation: 'read' }, osd.readLatency);
-        emitSummary(family, operationLatency, { ...osdLabels, operation: 'write' }, osd.writeLatency);
+        emitSummary(family, operationLatency, merge(osdLabels, { operation: 'read' }), osd.readLatency);
+        emitSummary(family, operationLatency, merge(osdLabels, { operation: 'write' }), osd.writeLatency);
         const place = devices?.get(Number(id))?.location;
         const lastUsedBytes = osd.up === false ? osd.lastUsage?.usedBytes : undefined;
         return {

@@ -1,4 +1,5 @@
 import { codeOf, SourceError } from '../../../engine/errors.ts';
+import { merge } from '../../../engine/merge.ts';
 import { type Emit, emitKnown, gauge, info } from '../../../engine/metric.ts';
 import type { Collector } from '../../../engine/source.ts';
 import { findFirstToExpire } from '../../../protocols/dns/message.ts';
@@ -92,7 +93,7 @@ export const answers: Collector<DnsClient, DnsFacts> = {
 
 function emitReply(reply: Reply, server: Readonly<Record<(typeof serverLabels)[number], string>>, emit: Emit): void {
   const { answer, domain, error, kind } = reply;
-  const labels = { ...server, ...(kind === 'zone' ? { zone: domain, domain: '' } : { zone: '', domain }) };
+  const labels = merge(server, kind === 'zone' ? { zone: domain, domain: '' } : { zone: '', domain });
   emit(correct, labels, isCorrect(reply) ? 1 : 0);
   if (!answer) {
     emit(unanswered, { ...labels, reason: codeOf(error) }, 1);
@@ -100,6 +101,6 @@ function emitReply(reply: Reply, server: Readonly<Record<(typeof serverLabels)[n
   }
   emit(responseTime, labels, answer.seconds);
   emit(responseCode, labels, answer.code);
-  emitKnown(emit, serial, { ...server, zone: domain }, answer.serial);
-  emitKnown(emit, signatureExpiry, { ...server, zone: domain }, answer.signature?.until);
+  emitKnown(emit, serial, merge(server, { zone: domain }), answer.serial);
+  emitKnown(emit, signatureExpiry, merge(server, { zone: domain }), answer.signature?.until);
 }

@@ -1,3 +1,4 @@
+import { merge } from '../../../engine/merge.ts';
 import { counter, emitKnown, emitValues, gauge } from '../../../engine/metric.ts';
 import { showBfdCounters, showBfdPeers } from '../../../protocols/vty/commands.ts';
 import { listOf, textIn } from '../../../protocols/vty/json.ts';
@@ -65,8 +66,8 @@ export const bfd: FrrCollector = {
       emitValues(emit, sessionMetrics, labels, session);
       if (!session.counters) continue;
       emitValues(emit, sessionCounters, labels, session.counters);
-      emitKnown(emit, packets, { ...labels, direction: 'received' }, session.counters.packetsReceived);
-      emitKnown(emit, packets, { ...labels, direction: 'sent' }, session.counters.packetsSent);
+      emitKnown(emit, packets, merge(labels, { direction: 'received' }), session.counters.packetsReceived);
+      emitKnown(emit, packets, merge(labels, { direction: 'sent' }), session.counters.packetsSent);
     }
     // Returns no facts if a session cannot be parsed. Otherwise, that session would be reported as missing.
     return unread.length === 0 ? { bfdSessions: sessions } : undefined;

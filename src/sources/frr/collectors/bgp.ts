@@ -1,5 +1,6 @@
 import { yieldIfNeeded } from '../../../engine/event-loop.ts';
 import { listAt } from '../../../engine/list-at.ts';
+import { merge } from '../../../engine/merge.ts';
 import { counter, type Emit, emitKnown, emitState, emitValues, gauge } from '../../../engine/metric.ts';
 import type { FrrFacts } from '../facts.ts';
 import { sessionStates } from '../router/bgp-summary.ts';
@@ -167,7 +168,7 @@ function emitPeer(emit: Emit, router: string, entry: PeerFamily, nowMs: number):
   if (!isFirstFamily) return;
   emitState(emit, sessionState, labels, 'state', sessionStates, peer.state);
   emitValues(emit, sessionMetrics, labels, peer);
-  emitKnown(emit, queueDepth, { ...labels, direction: 'received' }, peer.queueIn);
-  emitKnown(emit, queueDepth, { ...labels, direction: 'sent' }, peer.queueOut);
+  emitKnown(emit, queueDepth, merge(labels, { direction: 'received' }), peer.queueIn);
+  emitKnown(emit, queueDepth, merge(labels, { direction: 'sent' }), peer.queueOut);
   if (peer.uptimeSeconds !== undefined) emit(establishedAt, labels, Math.round(nowMs / 1000 - peer.uptimeSeconds));
 }

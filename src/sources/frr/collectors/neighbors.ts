@@ -1,5 +1,6 @@
 import { codeOf } from '../../../engine/errors.ts';
 import { yieldIfNeeded } from '../../../engine/event-loop.ts';
+import { merge } from '../../../engine/merge.ts';
 import { counter, type Emit, emitKnown, emitValues, gauge, info } from '../../../engine/metric.ts';
 import type { FrrConfig } from '../config.ts';
 import type { BgpNeighbor } from '../router/bgp-neighbor.ts';
@@ -89,7 +90,7 @@ export const neighbors: FrrCollector = {
       if (details) emitDetails(emit, labels, entry, details);
       // Also emitted if the details are unreadable, because name and AS are usually enough to determine the role.
       if (isFirstFamily && (details || allDetails.isUnreadable(instance.vrf, peer)))
-        emit(peerInfo, { ...labels, ...describePeer(entry, details?.neighbor, config.roles) }, 1);
+        emit(peerInfo, merge(labels, describePeer(entry, details?.neighbor, config.roles)), 1);
     }
     emitKnown(emit, detailsAge, { router: client.name }, allDetails.oldestAgeSeconds);
     emit(peersWithoutDetails, { router: client.name }, allDetails.missing);
@@ -124,11 +125,11 @@ function emitDetails(
   if (!isFirstFamily) return;
   if (isEstablished) emitValues(emit, sessionMetrics, labels, neighbor);
   for (const [kind, count] of neighbor.messages) {
-    emitKnown(emit, messages, { ...labels, direction: 'received', kind }, count.received);
-    emitKnown(emit, messages, { ...labels, direction: 'sent', kind }, count.sent);
+    emitKnown(emit, messages, merge(labels, { direction: 'received', kind }), count.received);
+    emitKnown(emit, messages, merge(labels, { direction: 'sent', kind }), count.sent);
   }
-  for (const [reason, count] of neighbor.rejected) emit(rejected, { ...labels, reason }, count);
+  for (const [reason, count] of neighbor.rejected) emit(rejected, merge(labels, { reason }), count);
   if (!neighbor.lastNotification) return;
   const { direction, code, subcode } = neighbor.lastNotification;
-  emit(lastNotification, { ...labels, direction, code: String(code), subcode: String(subcode) }, 1);
+  emit(lastNotification, merge(labels, { direction, code: String(code), subcode: String(subcode) }), 1);
 }

@@ -1,5 +1,6 @@
 import { isIPv6 } from 'node:net';
 import { listAt } from '../../../engine/list-at.ts';
+import { merge } from '../../../engine/merge.ts';
 import { type Afi, afis } from '../../../protocols/vty/commands.ts';
 import type { FrrConfig } from '../config.ts';
 import type { FrrPeer, PeerRole } from '../facts.ts';
@@ -22,22 +23,22 @@ export function listPeerFamilies(
     const { family, instance, peer } = entry;
     const { isCurrent, neighbor } = neighbors?.find(instance.vrf, peer) ?? {};
     const role = roleOf(peer, neighbor?.peerGroup, instance.localAs, roles);
-    return {
-      ...entry,
+    return merge(entry, {
       neighbor,
       role,
       /** Whether the family was negotiated in the current session; undefined without details of the session. */
       isNegotiated: isCurrent ? neighbor?.families.get(family.key)?.negotiated : undefined,
       lacksRoutesAndPolicy: lacksRoutesAndPolicy(peer, family, neighbor, role),
-    };
+    });
   });
   const isExpected = findExpectedFamilies(entries, everNegotiated);
-  return entries.map((entry) => ({
-    ...entry,
-    isExpected: isExpected(entry),
-    /** If the details are unknown, an established session counts as up. */
-    isUp: entry.peer.state === 'Established' && entry.isNegotiated !== false,
-  }));
+  return entries.map((entry) =>
+    merge(entry, {
+      isExpected: isExpected(entry),
+      /** If the details are unknown, an established session counts as up. */
+      isUp: entry.peer.state === 'Established' && entry.isNegotiated !== false,
+    }),
+  );
 }
 
 /** Returns the configured role. The default is `internal` for a peer in the same AS, and `other` for all others. */

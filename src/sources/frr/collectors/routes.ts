@@ -1,3 +1,4 @@
+import { merge } from '../../../engine/merge.ts';
 import { emitValues, gauge } from '../../../engine/metric.ts';
 import { type Afi, afis, showAllRouteSummaries, showRouteSummary, showVrfs } from '../../../protocols/vty/commands.ts';
 import { countIn, readList, readObject, textIn } from '../../../protocols/vty/json.ts';
@@ -40,7 +41,7 @@ export const routes: FrrCollector = {
         const labels = { router: client.name, afi, vrf };
         emitValues(emit, tableMetrics, labels, table);
         for (const counts of table.protocols)
-          emitValues(emit, protocolMetrics, { ...labels, route_type: counts.protocol }, counts);
+          emitValues(emit, protocolMetrics, merge(labels, { route_type: counts.protocol }), counts);
         installedRoutes.push({ vrf, afi, count: countBgpRoutes(table) });
       }
     }

@@ -1,4 +1,5 @@
 import { type Service, type ServiceClient, serviceLabels } from '../../../config/services.ts';
+import { merge } from '../../../engine/merge.ts';
 import { counter, type Emit, emitKnown, emitState, gauge, info } from '../../../engine/metric.ts';
 import type { Collector } from '../../../engine/source.ts';
 import { normalizeHost } from '../../../protocols/address.ts';
@@ -92,7 +93,7 @@ function emitProcess(status: HaproxyStatus, service: Service, emit: Emit): void 
 const toNumber = (text: string | undefined): number | undefined => (text === undefined ? undefined : Number(text));
 
 function emitProxy(row: HaproxyRow, service: Service, emit: Emit): void {
-  const labels = { ...service, proxy: row.proxy };
+  const labels = merge(service, { proxy: row.proxy });
   for (const { column, factor, kind, metric } of columnFamilies) {
     const value = row.kind === kind ? row.number(column) : undefined;
     if (value !== undefined) emit(metric, labels, value * factor);
@@ -101,7 +102,7 @@ function emitProxy(row: HaproxyRow, service: Service, emit: Emit): void {
     const isOpen = acceptsConnections(row);
     if (isOpen !== undefined) emitState(emit, frontendStatus, labels, 'state', ['UP', 'DOWN'], isOpen ? 'UP' : 'DOWN');
     for (const code of responseCodes)
-      emitKnown(emit, frontendResponses, { ...labels, code }, row.number(`hrsp_${code}`));
+      emitKnown(emit, frontendResponses, merge(labels, { code }), row.number(`hrsp_${code}`));
   }
   if (row.kind === 'backend') emitState(emit, backendStatus, labels, 'state', ['UP', 'DOWN'], row.text('status'));
 }
@@ -126,7 +127,7 @@ function emitServers(servers: readonly HaproxyRow[], service: Service, emit: Emi
     countsByProxy.set(server.proxy, state ? counts.set(state, (counts.get(state) ?? 0) + 1) : counts);
   }
   for (const [proxy, counts] of countsByProxy)
-    for (const [state, count] of counts) emit(serverStatus, { ...service, proxy, state }, count);
+    for (const [state, count] of counts) emit(serverStatus, merge(service, { proxy, state }), count);
 }
 
 /** False for `STOP`, `PAUSED` and the exporter's `DOWN`. True for `FULL`, where clients wait but are not refused. */

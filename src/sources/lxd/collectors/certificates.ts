@@ -15,6 +15,11 @@ const expiry = gauge('lxd_certificate_expiry_timestamp_seconds', {
 /** A cluster certificate with at most this lifetime is assumed to be renewed by ACME (`acme.domain`). */
 const MAX_ACME_LIFETIME_MS = 100 * 86_400_000;
 
+type Parsed = Pick<X509Certificate, 'fingerprint256' | 'validFrom' | 'validTo'>;
+
+/** The certificates of the previous cycle by their PEM text, because OpenSSL 3 is slow at parsing them. */
+const parsedByClient = new WeakMap<object, ReadonlyMap<string, Parsed>>();
+
 export const certificates: ClusterCollector = {
   name: 'certificates',
   help: 'Expiry of the certificates of the cluster, of rackwatch, of the trust store and of identities.',
@@ -22,9 +27,12 @@ export const certificates: ClusterCollector = {
   metrics: [expiry],
   async collect({ client, config, emit, reportItemError, signal }) {
     const facts = new Map<string, CertificateFacts>();
+    const [previous, parsed] = [parsedByClient.get(client), new Map<string, Parsed>()];
+    parsedByClient.set(client, parsed);
     const addCertificate = (kind: string, givenName: string, pem: string) => {
       try {
-        const { fingerprint256, validFrom, validTo } = new X509Certificate(pem);
+        const { fingerprint256, validFrom, validTo } = previous?.get(pem) ?? new X509Certificate(pem);
+        parsed.set(pem, { fingerprint256, validFrom, validTo });
         const isAcme = kind === 'cluster' && Date.parse(validTo) - Date.parse(validFrom) <= MAX_ACME_LIFETIME_MS;
         const name = isAcme ? 'acme' : givenName;
         const fingerprint = shortFingerprint({ fingerprint: normalizeFingerprint(fingerprint256) });

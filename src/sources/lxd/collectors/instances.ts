@@ -1,5 +1,6 @@
 import { codeOf } from '../../../engine/errors.ts';
 import { yieldIfNeeded } from '../../../engine/event-loop.ts';
+import { merge } from '../../../engine/merge.ts';
 import { type Emit, emitKnown, emitState, gauge, info } from '../../../engine/metric.ts';
 import type { Instance, Project, ServerInfo } from '../../../protocols/lxd/api.ts';
 import type { LxdCluster } from '../../../protocols/lxd/cluster.ts';
@@ -147,7 +148,7 @@ function emitInstance(emit: Emit, instance: Instance, facts: InstanceFacts): voi
   const instanceLabels = { project, name };
   const { architecture, expanded_config: config, type: kind } = instance;
   const image = { os: config?.['image.os'] ?? '', release: config?.['image.release'] ?? '' };
-  emit(metrics.instanceInfo, { ...instanceLabels, member, kind, architecture, ...image }, 1);
+  emit(metrics.instanceInfo, merge(instanceLabels, { member, kind, architecture, ...image }), 1);
   const state = facts.state === 'ready' ? 'running' : facts.state;
   emitState(emit, metrics.instanceState, instanceLabels, 'state', states, state);
   emitKnown(emit, metrics.cpuLimit, instanceLabels, facts.cpuLimit);
@@ -196,7 +197,7 @@ function emitDisks(
   instanceLabels: { readonly project: string; readonly name: string },
 ): void {
   for (const [device, { total = 0, usage }] of Object.entries(state?.disk ?? {})) {
-    if (usage > 0) emit(metrics.diskUsage, { ...instanceLabels, device }, usage);
-    if (total > 0) emit(metrics.diskSize, { ...instanceLabels, device }, total);
+    if (usage > 0) emit(metrics.diskUsage, merge(instanceLabels, { device }), usage);
+    if (total > 0) emit(metrics.diskSize, merge(instanceLabels, { device }), total);
   }
 }

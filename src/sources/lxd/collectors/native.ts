@@ -1,4 +1,5 @@
 import { codeOf, SourceError } from '../../../engine/errors.ts';
+import { merge } from '../../../engine/merge.ts';
 import { gauge } from '../../../engine/metric.ts';
 import type { CollectInput } from '../../../engine/source.ts';
 import { type RegroupOptions, regroupText } from '../../../engine/text/regroup-text.ts';
@@ -69,10 +70,11 @@ function withReadRates({ client, clock }: CollectInput<LxdMember, LxdConfig>, re
   const rates = ratesByMember.get(client) ?? new ReadRates();
   ratesByMember.set(client, rates);
   rates.update(relay.reads, clock.monotonic());
-  return relay.memory.map((memory) => ({
-    ...memory,
-    readBytesPerSecond: rates.of(`${memory.project}/${memory.name}`),
-  }));
+  return relay.memory.map((memory) =>
+    merge(memory, {
+      readBytesPerSecond: rates.of(`${memory.project}/${memory.name}`),
+    }),
+  );
 }
 
 /** A metrics-only identity cannot list instances. In that case, only an empty response counts as lacking them. */

@@ -1,4 +1,5 @@
 import { SourceError } from '../../../engine/errors.ts';
+import { merge } from '../../../engine/merge.ts';
 import { type Emit, emitKnown, gauge, info } from '../../../engine/metric.ts';
 import type { Rows } from '../../../protocols/snmp/client.ts';
 import { toNumber } from '../../../protocols/snmp/value.ts';
@@ -52,12 +53,12 @@ export const interfaces: SwitchCollector<SwitchConfig> = {
     const switchLabel = { switch: client.name };
     for (const { ifAlias, ifName, numericColumns } of allPorts)
       for (const { metric, name } of portMetrics)
-        emitKnown(emit, metric, { ...switchLabel, ifName, ifAlias }, numericColumns[name]);
+        emitKnown(emit, metric, merge(switchLabel, { ifName, ifAlias }), numericColumns[name]);
     const newErrors = client.countNewErrors(allPorts);
     const ports = allPorts.map((port) => describePort(port, roles, newErrors.get(port.ifName)));
-    for (const { ifName, role } of ports) if (role) emit(portInfo, { ...switchLabel, ifName, role }, 1);
+    for (const { ifName, role } of ports) if (role) emit(portInfo, merge(switchLabel, { ifName, role }), 1);
     for (const [column, count] of interfaceTable.missingRowCounts) {
-      emit(missingRows, { ...switchLabel, column }, count);
+      emit(missingRows, merge(switchLabel, { column }), count);
       if (count > 0)
         reportItemError(column, new SourceError('protocol', `the column is truncated: ${count} ports are missing`));
     }

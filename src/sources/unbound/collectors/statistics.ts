@@ -1,5 +1,6 @@
 import { statisticsToSamples } from '../../../config/service-statistics.ts';
 import { type Service, type ServiceClient, serviceLabels } from '../../../config/services.ts';
+import { merge } from '../../../engine/merge.ts';
 import { gauge, type Metric } from '../../../engine/metric.ts';
 import type { Collector } from '../../../engine/source.ts';
 import { type OpenFamily, renderSeries, renderValue } from '../../../engine/text/family-text.ts';
@@ -42,7 +43,7 @@ export const statistics: Collector<ServiceClient, UnboundFacts> = {
     }
     const values = readStatistics(text);
     for (const { labels, metric, value } of statisticsToSamples(families, values))
-      emit(metric, { ...service, ...labels }, value);
+      emit(metric, merge(service, labels), value);
     writeResponseTimes(values, service, family);
     return { service, answers: true };
   },
@@ -66,9 +67,9 @@ function writeResponseTimes(values: ReadonlyMap<string, number>, service: Servic
     totalQueries += queries;
     totalSeconds += (queries * (start + end)) / 2;
     if (end >= MIN_BUCKET_SECONDS && end <= MAX_BUCKET_SECONDS)
-      write(renderSeries(bucketMetric, { ...service, le: renderValue(end) }), totalQueries);
+      write(renderSeries(bucketMetric, merge(service, { le: renderValue(end) })), totalQueries);
   }
-  write(renderSeries(bucketMetric, { ...service, le: '+Inf' }), totalQueries);
+  write(renderSeries(bucketMetric, merge(service, { le: '+Inf' })), totalQueries);
   write(renderSeries(sumMetric, service), totalSeconds);
   write(renderSeries(countMetric, service), totalQueries);
 }
