@@ -42,6 +42,15 @@ export class FamilyText implements SealedFamily {
     return this.#shouldDrop() || this.#countIfNew(this.#writer.addText(series, value));
   }
 
+  /** Like `add` with the result of `renderSeries`, but faster. */
+  addSample<L extends string>(metric: Metric<L>, labels: Readonly<Record<L, string>>, value: string): boolean {
+    if (this.#shouldDrop()) return true;
+    const writer = this.#writer;
+    return this.#countIfNew(
+      writer.addPlain(metric, labels, value) ?? writer.addText(renderSeries(metric, labels), value),
+    );
+  }
+
   /** Like `add`, for bytes. The series is `text[from..to]` + `tail`, the value `text[valueFrom..valueTo]`. */
   addBytes(text: DataView, from: number, to: number, tail: DataView, valueFrom: number, valueTo: number): boolean {
     return this.#shouldDrop() || this.#countIfNew(this.#writer.addBytes(text, from, to, tail, valueFrom, valueTo));

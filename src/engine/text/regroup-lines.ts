@@ -4,7 +4,7 @@ import { escapeLabelValue, type OpenFamily } from './family-text.ts';
 import { type Destination, TextFamilies, type TextRules } from './regroup-family.ts';
 import { parseSample } from './regroup-sample.ts';
 import { LabelScanner, scanName, scanNumber } from './regroup-scan.ts';
-import { viewOf } from './series-text.ts';
+import { viewOf } from './series-bytes.ts';
 
 /** Longer lines are skipped. */
 export const MAX_LINE_BYTES = 64 * 1024;

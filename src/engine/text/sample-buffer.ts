@@ -1,5 +1,5 @@
 import type { Emit, Metric } from '../metric.ts';
-import { type Families, type FamilyHeader, FamilyText, renderSeries, renderValue } from './family-text.ts';
+import { type Families, type FamilyHeader, FamilyText, renderValue } from './family-text.ts';
 import { SeriesLimit } from './series-limit.ts';
 
 /** Some servers send large numbers as strings. */
@@ -19,7 +19,7 @@ export class SampleBuffer {
   readonly emit: Emit = <L extends string>(metric: Metric<L>, labels: Readonly<Record<L, string>>, value: number) => {
     const number = typeof value === 'string' && NUMERIC_STRING.test(value) ? Number(value) : value;
     if (typeof number !== 'number' || Number.isNaN(number)) this.nonNumericMetrics.add(metric.name);
-    else if (!this.family(metric).add(renderSeries(metric, labels), renderValue(number))) this.duplicates++;
+    else if (!this.family(metric).addSample(metric, labels, renderValue(number))) this.duplicates++;
   };
 
   /** Returns the family with this name, and creates it on first use. Later calls do not change its HELP or TYPE. */

@@ -1,9 +1,10 @@
+import type { Metric } from '../metric.ts';
+import { copy, viewOf, writePlain, writePlainSeries } from './series-bytes.ts';
+import { SeriesIndex } from './series-index.ts';
+
 /** Small enough that writing, copying or compressing one chunk is fast. */
 const CHUNK_BYTES = 128 * 1024;
 const FIRST_CHUNK_BYTES = 2048;
-
-/** Number of maps in `#positions`. Growing a single map of 500,000 entries would block the event loop too long. */
-const SHARDS = 8;
 
 const SPACE = 0x20;
 const LINE_FEED = 0x0a;
@@ -15,8 +16,8 @@ export class SeriesText {
   /** View of the chunk, for access to four bytes at a time. */
   #view = viewOf(this.#chunk);
   #usedBytes = 0;
-  /** Maps the hash of a series to its position (chunk index * CHUNK_BYTES + offset). Collisions use linear probing. */
-  readonly #positions: Map<number, number>[] = [];
+  /** The position of each line is its chunk index * CHUNK_BYTES + its offset. */
+  readonly #index = new SeriesIndex((position, seriesEnd) => this.#isSeriesAt(position, seriesEnd));
 
   /** Adds a sample line. Returns false for a duplicate series. */
   addText(series: string, value: string): boolean {
@@ -26,6 +27,22 @@ export class SeriesText {
     const end = start + this.#chunk.write(line, start);
     const seriesBytes = end - start === line.length ? series.length : Buffer.byteLength(series);
     return this.#commit(start + seriesBytes, end);
+  }
+
+  /** Like `addText`, but creates no strings. Adds nothing and returns undefined if `writePlainSeries` gives up. */
+  addPlain<L extends string>(
+    metric: Metric<L>,
+    labels: Readonly<Record<L, string>>,
+    value: string,
+  ): boolean | undefined {
+    this.#reserve(metric.name.length + value.length + 2);
+    const view = this.#view;
+    const seriesEnd = writePlainSeries(metric, labels, view, this.#usedBytes, this.#chunk.length - value.length - 2);
+    if (seriesEnd < 0) return undefined;
+    view.setUint8(seriesEnd, SPACE);
+    const valueEnd = writePlain(value, view, seriesEnd + 1);
+    view.setUint8(valueEnd, LINE_FEED);
+    return this.#commit(seriesEnd, valueEnd + 1);
   }
 
   /** Like `addText`, for bytes. The series is `text[from..to]` + `tail`, the value `text[valueFrom..valueTo]`. */
@@ -70,17 +87,9 @@ export class SeriesText {
   /** Keeps the line that was just written. Returns false for a duplicate series, which the next line overwrites. */
   #commit(seriesEnd: number, lineEnd: number): boolean {
     const hash = hashOf(this.#view, this.#usedBytes, seriesEnd);
-    const positions = this.#positions[hash & (SHARDS - 1)] ?? new Map<number, number>();
-    this.#positions[hash & (SHARDS - 1)] = positions;
-    for (let key = hash; ; key = (key + 1) | 0) {
-      const position = positions.get(key);
-      if (position === undefined) {
-        positions.set(key, this.#chunks.length * CHUNK_BYTES + this.#usedBytes);
-        this.#usedBytes = lineEnd;
-        return true;
-      }
-      if (this.#isSeriesAt(position, seriesEnd)) return false;
-    }
+    if (!this.#index.add(hash, this.#chunks.length * CHUNK_BYTES + this.#usedBytes, seriesEnd)) return false;
+    this.#usedBytes = lineEnd;
+    return true;
   }
 
   /** Whether the line at a position has the same series as the line that was just written. */
@@ -91,18 +100,6 @@ export class SeriesText {
     for (let i = this.#usedBytes; i < seriesEnd; i++) if (chunk[i] !== storedChunk[at++]) return false;
     return storedChunk[at] === SPACE;
   }
-}
-
-export const viewOf = ({ buffer, byteOffset, length }: Uint8Array): DataView =>
-  new DataView(buffer, byteOffset, length);
-
-/** Faster than Buffer.copy for a few bytes. Returns the end of the copy. */
-function copy(from: DataView, start: number, end: number, to: DataView, toStart: number): number {
-  let at = toStart;
-  let i = start;
-  for (; i + 4 <= end; i += 4, at += 4) to.setUint32(at, from.getUint32(i, true), true);
-  for (; i < end; i++) to.setUint8(at++, from.getUint8(i));
-  return at;
 }
 
 function hashOf(bytes: DataView, start: number, end: number): number {

@@ -1,6 +1,8 @@
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { gauge } from '../../../src/engine/metric.ts';
 import { expose } from '../../../src/engine/text/exposition.ts';
+import { renderSeries } from '../../../src/engine/text/family-text.ts';
 import { SampleBuffer } from '../../../src/engine/text/sample-buffer.ts';
 
 const size = gauge('size_bytes', { help: 'Size.', labels: ['pool', 'disk'] });
@@ -38,6 +40,34 @@ test('a repeated series is exposed once and counted', () => {
   buffer.emit(size, { pool: 'p', disk: 'b' }, 4);
   expect(buffer.duplicates).toBe(2);
   expect(textOf(buffer)).toContain('\nsize_bytes{pool="p",disk="a"} 1\nsize_bytes{pool="p",disk="b"} 4\n');
+});
+
+test('a label that a server sent as a number is written as text', () => {
+  const buffer = new SampleBuffer();
+  buffer.emit(size, { pool: 7 as unknown as string, disk: 'a' }, 1);
+  expect(textOf(buffer)).toContain('\nsize_bytes{pool="7",disk="a"} 1\n');
+});
+
+test('samples are written and counted like rendered series, also at the end of a chunk', () => {
+  const text = fc.oneof(
+    fc.constantFrom('', 'a', 'a b', 'a\nb', 'a\x7f', 'ä'),
+    fc.string(),
+    fc.nat(2100).map((length) => 'x'.repeat(length)),
+  );
+  const samples = fc.array(fc.record({ pool: text, disk: text, value: fc.integer() }), { size: 'medium' });
+  fc.assert(
+    fc.property(samples, (all) => {
+      const buffer = new SampleBuffer();
+      for (const { value, ...labels } of all) buffer.emit(size, labels, value);
+      const lines = new Map<string, string>();
+      for (const { value, ...labels } of all) {
+        const series = renderSeries(size, labels);
+        if (!lines.has(series)) lines.set(series, `${series} ${value}`);
+      }
+      expect(textOf(buffer).split('\n').slice(2, -1)).toEqual([...lines.values()]);
+      expect(buffer.duplicates).toBe(all.length - lines.size);
+    }),
+  );
 });
 
 test('uses the first header of a family', () => {
