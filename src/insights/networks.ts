@@ -5,7 +5,7 @@ import { membersByName } from '../model/index-of-members.ts';
 import { knownInstancePorts, networkNames, portsByNetwork } from '../model/index-of-networks.ts';
 import { knownList } from '../model/known-list.ts';
 import type { InstanceFacts } from '../sources/lxd/facts.ts';
-import { ovnFacts, type PortFacts } from '../sources/ovn/facts.ts';
+import { ovnFacts } from '../sources/ovn/facts.ts';
 
 const networkInfo = info('ovn_network_info', {
   help: 'Name and project of an OVN network in LXD.',
@@ -54,22 +54,24 @@ export const ports = defineInsight({
   derive({ facts, emit }) {
     const names = networkNames(facts);
     for (const { instance, port } of knownInstancePorts(facts)) {
-      const labels = labelsOf(port, instance, names.get(port.network)?.lxdNetwork);
-      if (port.state !== undefined) emit(portUp, labels, port.state === 'up' ? 1 : 0);
-      if (!instance || port.member === undefined) continue;
+      const { device, location, member, network, state } = port;
+      // Falls back to the instance UUID and the network name from OVN if the names in LXD are unknown.
+      const labels = {
+        project: instance?.project ?? '',
+        name: instance?.name ?? port.instanceUuid,
+        device,
+        network: names.get(network)?.lxdNetwork ?? network,
+        member: member ?? expectedMemberOf(instance),
+      };
+      if (state !== undefined) emit(portUp, labels, Number(state === 'up'));
+      if (!instance || member === undefined) continue;
       // The location `none` means a standalone server. It is the only member, whatever its name in Open vSwitch.
-      if (port.location === 'none' || port.member === instance.member) emit(portMismatch, labels, 0);
-      else if (membersByName(facts).has(port.member)) emit(portMismatch, labels, 1);
+      if (location === 'none' || member === instance.member) emit(portMismatch, labels, 0);
+      else if (membersByName(facts).has(member)) emit(portMismatch, labels, 1);
     }
   },
 });
 
-/** Falls back to the instance UUID and the network name from OVN if the names in LXD are unknown. */
-const labelsOf = (port: PortFacts, instance: InstanceFacts | undefined, network = port.network) => ({
-  project: instance?.project ?? '',
-  name: instance?.name ?? port.instanceUuid,
-  device: port.device,
-  network,
-  // The port of a running instance without a chassis belongs on the member of the instance.
-  member: port.member ?? (instance && isRunning(instance) ? instance.member : ''),
-});
+/** The port of a running instance without a chassis belongs on the member of the instance. */
+const expectedMemberOf = (instance: InstanceFacts | undefined): string =>
+  instance && isRunning(instance) ? instance.member : '';

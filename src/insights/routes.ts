@@ -79,9 +79,9 @@ export const routes = defineInsight({
       for (const expectedRoute of destination.expected) emit(expected, expectedRoute, 1);
     const audits = auditRouters(plan, facts);
     for (const audit of audits) {
-      for (const { labels, ...route } of routesOf(audit)) {
-        emit(received, labels, route.received ? 1 : 0);
-        emit(missing, labels, route.missing ? 1 : 0);
+      for (const route of routesOf(audit)) {
+        emit(received, route.labels, route.received ? 1 : 0);
+        emit(missing, route.labels, route.missing ? 1 : 0);
       }
       for (const route of audit.unexpected) emit(unexpected, { router: audit.router, ...route }, 1);
     }

@@ -68,4 +68,4 @@ export function runningElsewhere(member: string, { instances = [] }: ClusterView
   );
 }
 
-export const isRunning = ({ state }: InstanceFacts): boolean => state === 'running' || state === 'ready';
+export const isRunning = ({ state }: Pick<InstanceFacts, 'state'>): boolean => state === 'running' || state === 'ready';

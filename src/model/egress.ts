@@ -8,7 +8,7 @@ import { networkNames, networksByName } from './index-of-networks.ts';
 import { currentList } from './known-list.ts';
 import { oncePerView } from './once-per-view.ts';
 import { exchangedFamilies } from './redundancy/routing.ts';
-import { routeFaults } from './routes.ts';
+import { missingRoutesOf } from './routes.ts';
 import { uplinkOf } from './uplinks.ts';
 
 /** Segments of the path from a network to the internet, in order. */
@@ -64,10 +64,13 @@ function followToSwitch(
 
 /** Next hops of the network prefixes that are missing on all reachable routers. */
 function findLostNexthops(facts: FactsView): ReadonlySet<string> {
-  const { missingRoutes, unreachablePrefixes } = routeFaults(facts, { ignore: [], expect: [], origins: ['network'] });
-  return new Set(
-    missingRoutes.filter(({ prefix }) => unreachablePrefixes.includes(prefix)).map(({ nexthop }) => nexthop),
-  );
+  const { missingRoutes, unreachablePrefixes } = missingRoutesOf(facts, {
+    ignore: [],
+    expect: [],
+    origins: ['network'],
+  });
+  const unreachable = new Set(unreachablePrefixes);
+  return new Set(missingRoutes.filter(({ prefix }) => unreachable.has(prefix)).map(({ nexthop }) => nexthop));
 }
 
 const hasLostRoute = (network: NetworkFacts | undefined, lostNexthops: ReadonlySet<string>): boolean =>

@@ -1,4 +1,4 @@
-import { listAt } from '../engine/list-at.ts';
+import { groupBy, listAt } from '../engine/list-at.ts';
 import { type InstanceFacts, lxdFacts } from '../sources/lxd/facts.ts';
 import { knownList } from './known-list.ts';
 import { oncePerView } from './once-per-view.ts';
@@ -17,13 +17,17 @@ export const lacksDevices = ({ configUnknown, lastKnownState }: InstanceFacts): 
   configUnknown === true && lastKnownState === undefined;
 
 /** Instances by `volatile.uuid`, which is part of the names of their OVN ports. */
-export const instancesByUuid = oncePerView(
-  (facts): ReadonlyMap<string, InstanceFacts> =>
-    new Map(
-      (knownInstances(facts) ?? []).flatMap((instance) =>
-        instance.uuid === undefined ? [] : [[instance.uuid, instance] as const],
-      ),
-    ),
+export const instancesByUuid = oncePerView((facts): ReadonlyMap<string, InstanceFacts> => {
+  const byUuid = new Map<string, InstanceFacts>();
+  for (const instance of knownInstances(facts) ?? [])
+    if (instance.uuid !== undefined) byUuid.set(instance.uuid, instance);
+  return byUuid;
+});
+
+/** Instances by their current member. */
+export const instancesByMember = oncePerView(
+  (facts): ReadonlyMap<string, readonly InstanceFacts[]> =>
+    groupBy(knownInstances(facts) ?? [], ({ member }) => member),
 );
 
 /** Instances by `PROJECT/NAME`. */
@@ -35,8 +39,8 @@ export const instancesByName = oncePerView(
 export const instancesByAddress = oncePerView((facts): ReadonlyMap<string, readonly InstanceFacts[]> => {
   const byAddress = new Map<string, InstanceFacts[]>();
   for (const instance of knownInstances(facts) ?? [])
-    for (const address of instance.nics.flatMap(({ addresses }) => addresses))
-      listAt(byAddress, address).push(instance);
+    for (const { addresses } of instance.nics)
+      for (const address of addresses) listAt(byAddress, address).push(instance);
   return byAddress;
 });
 

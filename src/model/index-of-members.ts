@@ -25,8 +25,9 @@ export const membersByName = oncePerView((facts): ReadonlyMap<string, KnownMembe
 });
 
 /** Members that answer and are not evacuated, so that instances can move to them. */
-export const onlineMembers = (facts: FactsView): readonly KnownMember[] =>
-  [...membersByName(facts).values()].filter(({ answers, status }) => answers && status === 'online');
+export const onlineMembers = oncePerView((facts): readonly KnownMember[] =>
+  [...membersByName(facts).values()].filter(({ answers, status }) => answers && status === 'online'),
+);
 
 /** Host name or address of the member's API; empty if its URL is invalid. */
 export const apiHostOf = ({ url }: MemberFacts): string =>
@@ -49,4 +50,4 @@ export const powerByMember = oncePerView(
 
 /** Whether a known member is offline or does not answer rackwatch. False while no LXD target answers. */
 export const isMemberDown = (facts: FactsView, member: string): boolean =>
-  facts.of(lxdFacts).some(({ up }) => up) && membersByName(facts).get(member)?.answers === false;
+  membersByName(facts).get(member)?.answers === false && facts.of(lxdFacts).some(({ up }) => up);

@@ -29,9 +29,11 @@ function concatLists<F extends object, K extends ListKey<F>>(
   targets: readonly TargetFacts<F>[],
   key: K,
 ): readonly Item<F[K]>[] | undefined {
-  const lists = targets.flatMap(({ facts }) => {
+  const lists: (readonly Item<F[K]>[])[] = [];
+  for (const { facts } of targets) {
     const list = facts[key] as readonly Item<F[K]>[] | undefined;
-    return list ? [list] : [];
-  });
-  return lists.length > 1 ? lists.flat() : lists[0];
+    if (list) lists.push(list);
+  }
+  // Many times faster than `flat`.
+  return lists.length > 1 ? ([] as Item<F[K]>[]).concat(...lists) : lists[0];
 }

@@ -4,8 +4,10 @@ import type { FactsView } from '../engine/insight.ts';
 export function oncePerView<T>(derive: (facts: FactsView) => T): (facts: FactsView) => T {
   const cache = new WeakMap<FactsView, { readonly value: T }>();
   return (facts) => {
-    const entry = cache.get(facts) ?? { value: derive(facts) };
-    cache.set(facts, entry);
-    return entry.value;
+    const entry = cache.get(facts);
+    if (entry) return entry.value;
+    const value = derive(facts);
+    cache.set(facts, { value });
+    return value;
   };
 }

@@ -1,20 +1,36 @@
 import type { FactsView } from '../engine/insight.ts';
 import { type FrrRoutes, frrFacts } from '../sources/frr/facts.ts';
 import { families } from './routes/announcements.ts';
-import { type Audit, auditTable, type RouteAudit } from './routes/audit.ts';
+import { type Audit, auditDestination, auditTable, type RouteAudit } from './routes/audit.ts';
 import { type Plan, type PlanOptions, planRoutes } from './routes/plan.ts';
 
 /** Differences between expected routes and the tables of reachable routers. */
 export function routeFaults(facts: FactsView, config: PlanOptions) {
   const audits = auditRouters(planRoutes(facts, config), facts);
-  const expectedRoutes = audits.flatMap(routesOf);
+  const strayRoutes = audits.flatMap((audit) => audit.unexpected);
+  return {
+    ...findMissing(audits.flatMap(routesOf)),
+    strayRoutes: [...new Map(strayRoutes.map((route) => [`${route.prefix} ${route.nexthop}`, route])).values()],
+  };
+}
+
+/** Like `routeFaults`, without the search for stray routes, which walks through the whole tables. */
+export function missingRoutesOf(facts: FactsView, config: PlanOptions) {
+  const plan = planRoutes(facts, config);
+  const destinations = plan.destinations.filter(({ nexthops }) => nexthops.length > 0);
+  return findMissing(
+    requestTables(plan, facts).flatMap(({ router, table }) =>
+      destinations.flatMap((destination) => auditDestination(router, destination, table)?.routes ?? []),
+    ),
+  );
+}
+
+function findMissing(expectedRoutes: readonly RouteAudit[]) {
   const unreachablePrefixes = new Set(expectedRoutes.map(({ labels }) => labels.prefix));
   for (const route of expectedRoutes) if (route.received) unreachablePrefixes.delete(route.labels.prefix);
-  const strayRoutes = audits.flatMap((audit) => audit.unexpected);
   return {
     missingRoutes: expectedRoutes.filter((route) => route.missing).map(({ labels }) => labels),
     unreachablePrefixes: [...unreachablePrefixes],
-    strayRoutes: [...new Map(strayRoutes.map((route) => [`${route.prefix} ${route.nexthop}`, route])).values()],
   };
 }
 
@@ -22,12 +38,15 @@ interface RouterAudit extends Audit {
   readonly router: string;
 }
 
-/** Omits unreachable routers, because their routes are unknown. */
 export const auditRouters = (plan: Plan, facts: FactsView): readonly RouterAudit[] =>
+  requestTables(plan, facts).map(({ peers, router, table }) => ({ router, ...auditTable(plan, router, table, peers) }));
+
+/** Omits unreachable routers, because their routes are unknown. */
+const requestTables = (plan: Plan, facts: FactsView) =>
   facts.of(frrFacts).flatMap(({ facts: { peers = [], routes: table }, target: router, up }) => {
     if (!up || !table) return [];
     requestPrefixes(plan, table);
-    return [{ router, ...auditTable(plan, router, table, peers) }];
+    return [{ router, table, peers }];
   });
 
 export const routesOf = ({ destinations }: Audit): readonly RouteAudit[] =>

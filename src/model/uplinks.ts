@@ -47,12 +47,16 @@ export function uplinkOf(facts: FactsView, network: string, member: string): Upl
   return { physicalNetwork, bridge: inVswitch?.bridge ?? '', ports: [{ name, works }], lowerDevices, works };
 }
 
+const listPhysicalNetworks = oncePerView(
+  (facts): ReadonlySet<string> =>
+    new Set([...uplinksByMember(facts).values()].flat().map(({ physicalNetwork }) => physicalNetwork)),
+);
+
 /** Returns undefined if no member has physical ports, because the hosts may route the traffic instead. */
 function findInVswitch(facts: FactsView, member: string, uplinkName: string): UplinkFacts | undefined {
   const uplinks = uplinksByMember(facts).get(member);
   if (!uplinks) return undefined;
-  const allUplinks = [...uplinksByMember(facts).values()].flat();
-  const physicalNetworks = new Set(allUplinks.map(({ physicalNetwork }) => physicalNetwork));
+  const physicalNetworks = listPhysicalNetworks(facts);
   const candidates = uplinks.length > 0 ? uplinks.map((uplink) => uplink.physicalNetwork) : [...physicalNetworks];
   const [physicalNetwork, ...others] = physicalNetworks.has(uplinkName) ? [uplinkName] : candidates;
   if (physicalNetwork === undefined || others.length > 0) return undefined;
@@ -62,18 +66,25 @@ function findInVswitch(facts: FactsView, member: string, uplinkName: string): Up
 
 const parentsByMember = oncePerView((facts) => groupBy(currentUplinks(facts), ({ member }) => member));
 
+const linksByMember = oncePerView((facts) => groupBy(currentLinks(facts), ({ member }) => member));
+
+const hasOneUplinkNetwork = oncePerView(
+  (facts): boolean =>
+    [...networksByName(facts).values()].filter(({ kind }) => kind === 'physical' || kind === 'bridge').length === 1,
+);
+
 /** For identities that may not read the configuration of networks, and so do not see which uplink a network uses. */
-function soleUplinkName(facts: FactsView, member: string): string | undefined {
-  const candidates = [...networksByName(facts).values()].filter(({ kind }) => kind === 'physical' || kind === 'bridge');
-  return candidates.length === 1 ? parentsByMember(facts).get(member)?.[0]?.network : undefined;
-}
+const soleUplinkName = (facts: FactsView, member: string): string | undefined =>
+  hasOneUplinkNetwork(facts) ? parentsByMember(facts).get(member)?.[0]?.network : undefined;
 
 /** The parent of a physical network, or else the selected Linux bridge that is connected to its Open vSwitch bridge. */
 const findParent = (facts: FactsView, member: string, name: string, bridge = ''): LinkFacts | undefined =>
   parentsByMember(facts)
     .get(member)
     ?.find(({ network }) => network === name) ??
-  currentLinks(facts).find((link) => link.member === member && link.ovnBridge === bridge);
+  linksByMember(facts)
+    .get(member)
+    ?.find(({ ovnBridge }) => ovnBridge === bridge);
 
 /** The veths of uplinks whose Linux bridge is unknown. A managed bridge is no such case: the host routes its traffic. */
 export const listBlindUplinks = (facts: FactsView): readonly Pick<LinkFacts, 'device' | 'member'>[] =>

@@ -81,7 +81,7 @@ function joinPorts(facts: FactsView): readonly Join[] {
     ...measure(
       'port_chassis',
       requiredPorts,
-      ({ port: { chassis, state } }) => chassis !== undefined || state === 'disabled',
+      ({ port }) => port.chassis !== undefined || port.state === 'disabled',
       ({ instance, port: { device, instanceUuid, network } }) =>
         `port ${device} of instance ${instance ? instanceName(instance) : instanceUuid} on ${network}`,
     ),

@@ -1,13 +1,14 @@
 import { isIP } from 'node:net';
 import type { FactsView } from '../../engine/insight.ts';
-import { listAt } from '../../engine/list-at.ts';
+import { groupBy, listAt } from '../../engine/list-at.ts';
 import { type FrrPeer, frrFacts } from '../../sources/frr/facts.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { isRunning, viewCluster } from '../cluster-view.ts';
 import { servesDns } from '../dns.ts';
-import { knownInstances } from '../index-of-instances.ts';
+import { instanceName, knownInstances } from '../index-of-instances.ts';
 import { isMemberDown } from '../index-of-members.ts';
 import { isStoppedOnPurpose } from '../instances.ts';
+import { oncePerView } from '../once-per-view.ts';
 import { routesOfInstances } from '../routes/plan.ts';
 import { parsePrefix } from '../routes/prefix.ts';
 import { isLinkLocal, virtualAddresses } from '../vrrp.ts';
@@ -93,10 +94,10 @@ export const servesRoute = (facts: FactsView, instance: InstanceFacts, route: st
  * Whether routers have the route, but not through this instance. If no router has it, the insight `routes` decides
  * whether it is missing.
  */
-function isWithdrawn(facts: FactsView, { name, project }: InstanceFacts, route: string): boolean {
+function isWithdrawn(facts: FactsView, instance: InstanceFacts, route: string): boolean {
   const prefix = parsePrefix(route)?.text;
-  const nexthops = routesOfInstances(facts)
-    .filter((candidate) => candidate.name === name && candidate.project === project && candidate.prefix === prefix)
+  const nexthops = (routesByInstance(facts).get(instanceName(instance)) ?? [])
+    .filter((candidate) => candidate.prefix === prefix)
     .map(({ nexthop }) => nexthop);
   const paths = facts
     .of(frrFacts)
@@ -107,12 +108,17 @@ function isWithdrawn(facts: FactsView, { name, project }: InstanceFacts, route: 
   return nexthops.length > 0 && announced.length > 0 && !isAnnounced;
 }
 
+const routesByInstance = oncePerView((facts) => groupBy(routesOfInstances(facts), instanceName));
+
 function instancesByExternalRoute(facts: FactsView): ReadonlyMap<string, readonly InstanceFacts[]> {
   const byRoute = new Map<string, InstanceFacts[]>();
   for (const instance of knownInstances(facts) ?? []) {
     if (isStoppedOnPurpose(instance, viewCluster(facts))) continue;
-    const routes = new Set(instance.nics.flatMap(({ externalRoutes }) => externalRoutes));
-    for (const route of routes) listAt(byRoute, route).push(instance);
+    for (const { externalRoutes } of instance.nics)
+      for (const route of externalRoutes) {
+        const instances = listAt(byRoute, route);
+        if (instances.at(-1) !== instance) instances.push(instance);
+      }
   }
   return byRoute;
 }

@@ -58,15 +58,15 @@ export function announcementsOfInstance(
   // The route is optional if the instance is frozen (LXD announces it, lxd-bgp does not) or in the state `error` (its
   // member does not respond).
   const isRequired = isRunning(instance) ? true : instance.state === 'stopped' ? false : undefined;
-  const history = isRunning({ ...instance, state: instance.lastKnownState ?? '' }) && ({ wasRequired: true } as const);
-  return instance.nics.flatMap(({ externalRoutes, network: name }) => {
+  const announcements: Announcement[] = [];
+  for (const { externalRoutes, network: name } of instance.nics) {
     // Skip the lookup in the common case of no external routes.
     const network = name === undefined || externalRoutes.length === 0 ? undefined : networkOf(name);
-    if (!network || !isAnnounced(network, hasPeers)) return [];
-    return externalRoutes
-      .flatMap((route) => announce(network, route, 'instance', isRequired))
-      .map((announcement) => ({ ...announcement, ...history }));
-  });
+    if (!network || !isAnnounced(network, hasPeers)) continue;
+    for (const route of externalRoutes) announcements.push(...announce(network, route, 'instance', isRequired));
+  }
+  const wasRequired = isRunning({ state: instance.lastKnownState ?? '' });
+  return wasRequired ? announcements.map((announcement) => ({ ...announcement, wasRequired })) : announcements;
 }
 
 function announceSubnet(network: NetworkFacts, family: (typeof families)[number]): Announcement[] {

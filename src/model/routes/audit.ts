@@ -40,45 +40,44 @@ type Paths = NonNullable<ReturnType<FrrRoutes['paths']['get']>>;
 
 /** Compares a router's BGP table with the expected routes in `plan`. */
 export function auditTable(plan: Plan, router: string, table: FrrRoutes, peers: FrrFacts['peers']): Audit {
-  const { complete, paths } = table;
-  // With a complete table, prefixes without an entry have no path.
-  const destinations = plan.destinations.map((destination) => {
-    const { family, text } = destination.prefix;
-    const destinationPaths = paths.get(text) ?? (complete.includes(family) ? [] : undefined);
-    return destinationPaths && auditDestination(router, destination, destinationPaths);
-  });
+  const destinations = plan.destinations.map((destination) => auditDestination(router, destination, table));
   const prefixesToCheck: CheckedPrefix[] = destinations.filter((destination) => destination !== undefined);
-  for (const [prefix, prefixPaths] of paths) {
+  for (const [prefix, prefixPaths] of table.paths) {
     if (!plan.isKnown(prefix))
       prefixesToCheck.push({ prefix, disallowedNexthops: findDisallowedNexthops(prefixPaths, []) });
   }
   return { destinations, unexpected: findUnexpectedRoutes(plan, prefixesToCheck, peers) };
 }
 
-function auditDestination(
+/** Returns undefined if the prefix was not requested from the router yet. */
+export function auditDestination(
   router: string,
-  { allowed, nexthops, prefix: { text } }: Destination,
-  paths: Paths,
-): DestinationAudit {
-  const routes = nexthops.map((nexthop) => ({
-    labels: { router, prefix: text, nexthop },
-    ...auditRoute(nexthop, paths),
-  }));
+  { allowed, nexthops, prefix: { family, text } }: Destination,
+  table: FrrRoutes,
+): DestinationAudit | undefined {
+  // With a complete table, prefixes without an entry have no path.
+  const paths = table.paths.get(text) ?? (table.complete.includes(family) ? [] : undefined);
+  if (!paths) return undefined;
+  const routes = nexthops.map((nexthop) => auditRoute({ router, prefix: text, nexthop }, paths));
   const disallowedNexthops = findDisallowedNexthops(paths, allowed);
   return { prefix: text, routes, nexthopCount: countNexthops(paths), disallowedNexthops };
 }
 
 /** Paths kept during a graceful restart of the peer count as received, because the route still works. */
-function auditRoute(nexthop: string, paths: Paths): Pick<RouteAudit, 'missing' | 'received'> {
+function auditRoute(labels: RouteAudit['labels'], paths: Paths): RouteAudit {
+  const { nexthop } = labels;
   const matching = nexthop === '' ? paths : paths.filter(({ nexthops }) => nexthops.includes(nexthop));
-  return { received: matching.length > 0, missing: !matching.some(({ valid }) => valid) };
+  return { labels, received: matching.length > 0, missing: !matching.some(({ valid }) => valid) };
 }
 
 /** Ignores paths that are kept during a graceful restart. */
 function findDisallowedNexthops(paths: Paths, allowed: readonly string[]): readonly string[] {
   if (allowed.includes('')) return [];
-  const nexthops = paths.flatMap((path) => (path.stale ? [] : path.nexthops));
-  return [...new Set(nexthops.filter((nexthop) => !allowed.includes(nexthop)))];
+  const disallowed: string[] = [];
+  for (const { nexthops, stale } of paths)
+    for (const nexthop of nexthops)
+      if (!stale && !allowed.includes(nexthop) && !disallowed.includes(nexthop)) disallowed.push(nexthop);
+  return disallowed;
 }
 
 /**
@@ -106,14 +105,16 @@ function findUnexpectedRoutes(
  * such peers are only counted if there is no other next hop.
  */
 function countNexthops(paths: Paths): number {
-  const [directNexthops, relayNexthops] = [new Set<string>(), new Set<string>()];
+  const directNexthops: string[] = [];
+  const relayNexthops: string[] = [];
   for (const { internal, nexthops, peer, valid } of paths) {
     if (!valid) continue;
     for (const nexthop of nexthops) {
       // A link-local next hop is the peer itself, which has no other address on an unnumbered session.
       const isRelay = internal && (nexthop === peer || nexthop.startsWith('fe80:'));
-      (isRelay ? relayNexthops : directNexthops).add(nexthop);
+      const found = isRelay ? relayNexthops : directNexthops;
+      if (!found.includes(nexthop)) found.push(nexthop);
     }
   }
-  return directNexthops.size || relayNexthops.size;
+  return directNexthops.length || relayNexthops.length;
 }

@@ -103,22 +103,22 @@ function toDestination(announcements: readonly Announcement[]): Destination {
   };
 }
 
-const nexthopsOf = (announcements: readonly Announcement[]): readonly string[] => [
-  ...new Set(announcements.map(({ nexthop }) => nexthop)),
-];
+const nexthopsOf = (announcements: readonly Announcement[]): readonly string[] =>
+  removeDuplicates(announcements.map(({ nexthop }) => nexthop));
 
-const removeDuplicates = <T>(items: readonly T[]): readonly T[] => [
-  ...new Map(items.map((item) => [JSON.stringify(item), item])).values(),
-];
+/** Most lists have a single item. */
+const removeDuplicates = <T>(items: readonly T[]): readonly T[] =>
+  items.length < 2 ? items : [...new Map(items.map((item) => [JSON.stringify(item), item])).values()];
 
 /** One label set per external route of an instance. An empty `nexthop` matches any next hop. */
 export const routesOfInstances = oncePerView((facts) => {
   const announcements = announcementsOfInstances(facts) ?? [];
-  const routes = (knownInstances(facts) ?? []).flatMap(({ name, project }, index) =>
-    (announcements[index] ?? []).map(({ nexthop, prefix }) => ({ project, name, prefix: prefix.text, nexthop })),
+  return (knownInstances(facts) ?? []).flatMap(({ name, project }, index) =>
+    // Two devices on one network can have the same route.
+    removeDuplicates(
+      (announcements[index] ?? []).map(({ nexthop, prefix }) => ({ project, name, prefix: prefix.text, nexthop })),
+    ),
   );
-  // Two devices on one network can have the same route.
-  return removeDuplicates(routes);
 });
 
 /** The instances that have each external route, except stopped ones. */

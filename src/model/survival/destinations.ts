@@ -1,5 +1,5 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { listAt } from '../../engine/list-at.ts';
+import { groupBy, listAt } from '../../engine/list-at.ts';
 import {
   type InstanceFacts,
   lxdFacts,
@@ -7,7 +7,7 @@ import {
   type PlacementGroupFacts,
   type ProjectFacts,
 } from '../../sources/lxd/facts.ts';
-import { knownInstances } from '../index-of-instances.ts';
+import { instancesByMember, knownInstances } from '../index-of-instances.ts';
 import { membersByName, onlineMembers } from '../index-of-members.ts';
 import { knownList } from '../known-list.ts';
 import { oncePerView } from '../once-per-view.ts';
@@ -22,7 +22,10 @@ type PlacementRule = 'architecture' | 'scheduler' | 'cluster_group' | 'project' 
 /** Where an instance can move if its member is lost. */
 export interface Destination {
   readonly instance: InstanceFacts;
-  /** Members that may run it, regardless of free memory. Undefined if a placement scriptlet chooses among them. */
+  /**
+   * Members that may run it, regardless of free memory. Undefined if a placement scriptlet chooses among them.
+   * Instances with the same demands share this list.
+   */
   readonly members: readonly string[] | undefined;
   /** Set if the instance is pinned to its member, or if a placement rule excludes all candidates. */
   readonly obstacle?: Obstacle;
@@ -37,11 +40,17 @@ export function findDestinations(
   lostMember: string,
   members: readonly MemberFacts[] = onlineMembers(facts),
 ): readonly Destination[] {
-  const context = createContext(facts, lostMember);
+  const context = contextOf(facts);
   const candidates = members.filter(({ name }) => name !== lostMember);
-  return (knownInstances(facts) ?? [])
-    .filter((instance) => instance.member === lostMember && usesMemory(instance))
-    .map((instance) => findDestination(instance, candidates, context));
+  const placements = new Map<string, Placement>();
+  return (instancesByMember(facts).get(lostMember) ?? []).filter(usesMemory).map((instance) => {
+    const pinReason = findPinReason(instance, context);
+    if (pinReason) return { instance, members: [], obstacle: pinReason };
+    const demands = demandsOf(instance, context);
+    const placement = placements.get(demands) ?? place(instance, candidates, context);
+    placements.set(demands, placement);
+    return { instance, ...placement };
+  });
 }
 
 const usesMemory = ({ state }: InstanceFacts): boolean => ['running', 'ready', 'frozen'].includes(state);
@@ -63,22 +72,21 @@ interface Context {
   readonly managedNetworks: ReadonlySet<string> | undefined;
   readonly projects: ReadonlyMap<string, ProjectFacts>;
   readonly placementGroups: ReadonlyMap<string, PlacementGroupFacts>;
-  /** By placement group: the member of each instance of the group, except for instances on the lost member. */
+  /** By placement group: the member of each instance of the group. */
   readonly groupMembers: ReadonlyMap<string, readonly string[]>;
   readonly hasScriptlet: boolean;
 }
 
 const groupKey = (project: string, name: string): string => JSON.stringify([project, name]);
 
-function createContext(facts: FactsView, lostMember: string): Context {
+const contextOf = oncePerView((facts): Context => {
   const pools = knownList(facts, lxdFacts, 'pools') ?? [];
   const projects = knownList(facts, lxdFacts, 'projects') ?? [];
   const networks = knownList(facts, lxdFacts, 'networks');
   const placementGroups = knownList(facts, lxdFacts, 'placementGroups') ?? [];
   const groupMembers = new Map<string, string[]>();
   for (const { member, placementGroup, project } of knownInstances(facts) ?? [])
-    if (placementGroup !== undefined && member !== lostMember)
-      listAt(groupMembers, groupKey(project, placementGroup)).push(member);
+    if (placementGroup !== undefined) listAt(groupMembers, groupKey(project, placementGroup)).push(member);
   return {
     localPools: new Set(pools.filter(({ shared }) => !shared).map(({ name }) => name)),
     managedNetworks:
@@ -88,19 +96,28 @@ function createContext(facts: FactsView, lostMember: string): Context {
     groupMembers,
     hasScriptlet: facts.of(lxdFacts).some((target) => target.facts.placementScriptlet),
   };
+});
+
+type Placement = Omit<Destination, 'instance'>;
+
+/** Everything that `placementRules` read of the instances of one member. */
+function demandsOf({ architecture, clusterGroup, placementGroup, project }: InstanceFacts, context: Context): string {
+  const isProjectRelevant = placementGroup !== undefined || context.projects.get(project)?.clusterGroups;
+  if (!isProjectRelevant && clusterGroup === undefined) return architecture ?? '';
+  return JSON.stringify([architecture, clusterGroup, placementGroup, project]);
 }
 
-function findDestination(instance: InstanceFacts, members: readonly MemberFacts[], context: Context): Destination {
-  const pinReason = findPinReason(instance, context);
-  if (pinReason) return { instance, members: [], obstacle: pinReason };
+function place(instance: InstanceFacts, members: readonly MemberFacts[], context: Context): Placement {
   let candidates = members;
-  for (const [obstacle, allows] of placementRules) {
-    const allowed = candidates.filter((member) => allows(instance, member, context));
-    if (allowed.length === 0 && candidates.length > 0) return { instance, members: [], obstacle };
+  for (const [obstacle, testFor] of placementRules) {
+    const allows = testFor(instance, context);
+    if (!allows) continue;
+    const allowed = candidates.filter(allows);
+    if (allowed.length === 0 && candidates.length > 0) return { members: [], obstacle };
     candidates = allowed;
   }
   const isChosenByScriptlet = context.hasScriptlet && candidates.length > 0;
-  return { instance, members: isChosenByScriptlet ? undefined : candidates.map(({ name }) => name) };
+  return { members: isChosenByScriptlet ? undefined : candidates.map(({ name }) => name) };
 }
 
 const stoppingPolicies: ReadonlySet<string | undefined> = new Set(['stop', 'force-stop', 'stateful-stop']);
@@ -127,47 +144,54 @@ const personalities: Readonly<Record<string, readonly string[]>> = {
   mips64: ['mips'],
 };
 
-type PlacementTest = (instance: InstanceFacts, member: MemberFacts, context: Context) => boolean;
+/** Returns the test that a member must pass to run the instance, or undefined if any member may. */
+type PlacementTest = (instance: InstanceFacts, context: Context) => ((member: MemberFacts) => boolean) | undefined;
 
 /** Mirrors `GetCandidateMembers` of LXD and Incus, then LXD's placement groups. A rule passes if data is missing. */
 const placementRules: readonly (readonly [PlacementRule, PlacementTest])[] = [
   [
     'architecture',
-    ({ architecture: required }, { architecture: native }) =>
-      !required || !native || required === native || (personalities[native]?.includes(required) ?? false),
+    ({ architecture: required }) =>
+      ({ architecture: native }) =>
+        !required || !native || required === native || (personalities[native]?.includes(required) ?? false),
   ],
   [
     'scheduler',
-    ({ clusterGroup = '' }, { groups = [], scheduling }) =>
-      scheduling === undefined || (scheduling === 'group' && groups.includes(clusterGroup)),
+    ({ clusterGroup = '' }) =>
+      ({ groups, scheduling }) =>
+        scheduling === undefined || (scheduling === 'group' && (groups?.includes(clusterGroup) ?? false)),
   ],
   [
     'cluster_group',
     // A placement group takes precedence.
-    ({ clusterGroup, placementGroup }, { groups }) =>
-      clusterGroup === undefined || placementGroup !== undefined || (groups?.includes(clusterGroup) ?? true),
+    ({ clusterGroup, placementGroup }) =>
+      clusterGroup === undefined || placementGroup !== undefined
+        ? undefined
+        : ({ groups }) => groups?.includes(clusterGroup) ?? true,
   ],
   [
     'project',
-    ({ project }, { groups }, { projects }) => {
+    ({ project }, { projects }) => {
       const allowed = projects.get(project)?.clusterGroups;
-      return !allowed || !groups || groups.some((group) => allowed.includes(group));
+      return allowed && (({ groups }) => !groups || groups.some((group) => allowed.includes(group)));
     },
   ],
-  ['placement_group', allowsPlacementGroup],
+  ['placement_group', testPlacementGroup],
 ];
 
 /** Strict groups have one instance per member (spread) or all on one member (compact). Others allow any member. */
-function allowsPlacementGroup(
-  { placementGroup, project }: InstanceFacts,
-  { name }: MemberFacts,
+function testPlacementGroup(
+  { member: lostMember, placementGroup, project }: InstanceFacts,
   { groupMembers, placementGroups }: Context,
-): boolean {
-  const key = groupKey(project, placementGroup ?? '');
+): ReturnType<PlacementTest> {
+  if (placementGroup === undefined) return undefined;
+  const key = groupKey(project, placementGroup);
   const group = placementGroups.get(key);
-  const members = groupMembers.get(key) ?? [];
-  if (!group?.isStrict || members.length === 0) return true;
-  if (group.policy === 'spread') return !members.includes(name);
-  const countOn = (member: string) => members.filter((other) => other === member).length;
-  return countOn(name) === Math.max(...members.map(countOn));
+  if (!group?.isStrict) return undefined;
+  const byMember = groupBy(groupMembers.get(key) ?? [], (member) => member);
+  byMember.delete(lostMember);
+  if (byMember.size === 0) return undefined;
+  if (group.policy === 'spread') return ({ name }) => !byMember.has(name);
+  const largestCount = Math.max(...[...byMember.values()].map(({ length }) => length));
+  return ({ name }) => byMember.get(name)?.length === largestCount;
 }

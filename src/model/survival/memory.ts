@@ -1,4 +1,5 @@
 import type { FactsView } from '../../engine/insight.ts';
+import { listAt } from '../../engine/list-at.ts';
 import { type HostFacts, type InstanceFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import { instanceName, knownInstances } from '../index-of-instances.ts';
 import { hostsByMember, membersByName, onlineMembers } from '../index-of-members.ts';
@@ -32,18 +33,13 @@ export const memoryLosses = oncePerView((facts): readonly Loss[] => {
     facts.of(lxdFacts).some((target) => target.facts.instancesPartial) ||
     [...hosts.values()].some(({ memoryUsedBytes }) => memoryUsedBytes === undefined);
   const needs = memoryNeedsOf(facts);
+  const onlineHosts = candidates.map(({ name }) => withUsedMemory(hosts.get(name) as HostFacts, facts));
   return members.flatMap((member): Loss[] => {
     if (!member.answers) return [];
     const moving = findDestinations(facts, member.name).filter((destination) => !isPinnedToMember(destination));
-    const otherHosts = candidates
-      .filter(({ name }) => name !== member.name)
-      .map(({ name }) => hosts.get(name) as HostFacts);
+    const otherHosts = onlineHosts.filter((_, index) => candidates[index] !== member);
     const hasStrandedInstance = moving.some(({ members: targets }) => targets?.length === 0);
-    const margin = smallestMargin(
-      moving,
-      otherHosts.map((host) => withUsedMemory(host, facts)),
-      needs,
-    );
+    const margin = smallestMargin(moving, otherHosts, needs);
     if (margin === undefined)
       return hasStrandedInstance ? [{ member: member.name, resource: 'memory', survives: false }] : [];
     const survives = margin >= 0 && !hasStrandedInstance;
@@ -67,14 +63,14 @@ function memoryNeedsOf(facts: FactsView): ReadonlyMap<InstanceFacts, MemoryNeed>
   const usedWithoutCache = new Map(
     (knownList(facts, lxdFacts, 'memoryWithoutCache') ?? []).map((usage) => [instanceName(usage), usage.bytes]),
   );
-  return new Map(
-    (knownInstances(facts) ?? []).flatMap((instance, index) => {
-      const exactBytes = usedWithoutCache.get(instanceName(instance));
-      const bytes = neededBytesOf(instance, exactBytes ?? usedWithCache[index]);
-      const isExact = instance.kind === 'virtual-machine' || exactBytes !== undefined;
-      return bytes === undefined ? [] : [[instance, { bytes, isExact }] as const];
-    }),
-  );
+  const needs = new Map<InstanceFacts, MemoryNeed>();
+  for (const [index, instance] of (knownInstances(facts) ?? []).entries()) {
+    const exactBytes = usedWithoutCache.get(instanceName(instance));
+    const bytes = neededBytesOf(instance, exactBytes ?? usedWithCache[index]);
+    const isExact = instance.kind === 'virtual-machine' || exactBytes !== undefined;
+    if (bytes !== undefined) needs.set(instance, { bytes, isExact });
+  }
+  return needs;
 }
 
 function neededBytesOf({ kind, memoryLimitBytes: limit }: InstanceFacts, used: number | undefined): number | undefined {
@@ -97,22 +93,32 @@ function smallestMargin(
   hosts: readonly HostFacts[],
   needs: ReadonlyMap<InstanceFacts, MemoryNeed>,
 ): number | undefined {
-  const loads = moving.map(({ instance, members }) => ({ bytes: needs.get(instance)?.bytes, members }));
-  const knownLoads = loads.flatMap(({ bytes, members }) =>
-    bytes === undefined || !members ? [] : [{ bytes, members }],
-  );
-  if (knownLoads.length < loads.length) return undefined;
-  const memberSets = new Map(knownLoads.map(({ members }) => [members.join('\n'), new Set(members)]));
-  const margins = [new Set(hosts.map(({ member }) => member)), ...memberSets.values()].map((memberSet) => {
-    const required = knownLoads
-      .filter(({ members }) => members.every((name) => memberSet.has(name)))
-      .map(({ bytes }) => bytes);
-    const free = hosts.filter(({ member }) => memberSet.has(member)).map(freeBytesOf);
-    const margin = sum(free) - sum(required);
-    const marginOfLargest = Math.max(0, ...free) - Math.max(0, ...required);
-    return marginOfLargest < 0 ? Math.min(margin, marginOfLargest) : margin;
+  const loadsByMembers = new Map<readonly string[], number[]>();
+  for (const { instance, members } of moving) {
+    const bytes = needs.get(instance)?.bytes;
+    if (bytes === undefined || !members) return undefined;
+    listAt(loadsByMembers, members).push(bytes);
+  }
+  const restricted = [...loadsByMembers.keys()].filter(({ length }) => length < hosts.length);
+  const margins = restricted.map((destinations) => {
+    const memberSet = new Set(destinations);
+    return marginOn(
+      hosts.filter(({ member }) => memberSet.has(member)),
+      [...loadsByMembers].flatMap(([members, loads]) => (members.every((name) => memberSet.has(name)) ? loads : [])),
+    );
   });
-  return Math.min(...margins);
+  return Math.min(marginOn(hosts, [...loadsByMembers.values()].flat()), ...margins);
+}
+
+function marginOn(hosts: readonly HostFacts[], required: readonly number[]): number {
+  let [totalFree, largestFree] = [0, 0];
+  for (const host of hosts) {
+    totalFree += freeBytesOf(host);
+    largestFree = Math.max(largestFree, freeBytesOf(host));
+  }
+  const margin = totalFree - sum(required);
+  const marginOfLargest = largestFree - Math.max(0, ...required);
+  return marginOfLargest < 0 ? Math.min(margin, marginOfLargest) : margin;
 }
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);

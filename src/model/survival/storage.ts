@@ -1,4 +1,5 @@
 import type { FactsView } from '../../engine/insight.ts';
+import { groupBy } from '../../engine/list-at.ts';
 import { deriveForDomains } from '../failure-domains.ts';
 import { type PoolRedundancy, poolRedundancies } from '../redundancy/ceph-pools.ts';
 import { type DeviceClass, deviceClasses, type ServingOsd } from './device-classes.ts';
@@ -34,20 +35,30 @@ const survivesWithout = (member: string, tolerances: PoolRedundancy['tolerances'
  * and three copies. The margin is then negative, and equals the bytes on the lost host.
  */
 function recoveryLosses({ name, serving, copyLayouts, used }: DeviceClass, usableRatio: number): Loss[] {
-  return [...new Set(serving.map(({ member }) => member))].map((member) => {
-    const remaining = serving.filter((osd) => osd.member !== member);
-    const lostBytes = serving.reduce((sum, osd) => sum + (osd.member === member ? osd.used : 0), 0);
-    const margins = copyLayouts.map(({ copies, domainOf }) => {
-      const usableByDomain = sumBy(remaining, domainOf, ({ size }) => size * usableRatio);
-      const hasEnoughDomains = usableByDomain.size >= copies;
-      const bytes = hasEnoughDomains ? storableBytes([...usableByDomain.values()], copies) - used : -lostBytes;
-      return { hasEnoughDomains, bytes };
+  const usableOf = (osds: readonly ServingOsd[], lostMember?: string) => {
+    let bytes = 0;
+    for (const { member, size } of osds) if (member !== lostMember) bytes += size * usableRatio;
+    return bytes;
+  };
+  const layouts = copyLayouts.map(({ copies, domainOf }) => {
+    const domains = [...groupBy(serving, domainOf)].map(([domain, osds]) => ({ domain, osds, usable: usableOf(osds) }));
+    // Sorted here, so that `storableBytes` has little to do for each member.
+    return { copies, domainOf, domains: domains.toSorted((a, b) => b.usable - a.usable) };
+  });
+  return [...groupBy(serving, ({ member }) => member)].map(([member, lost]) => {
+    const lostBytes = lost.reduce((sum, osd) => sum + osd.used, 0);
+    const margins = layouts.map(({ copies, domainOf, domains }) => {
+      const affected = lost.map(domainOf);
+      const capacities: number[] = [];
+      for (const { domain, osds, usable } of domains) {
+        if (!affected.includes(domain)) capacities.push(usable);
+        else if (osds.some((osd) => osd.member !== member)) capacities.push(usableOf(osds, member));
+      }
+      const hasEnoughDomains = capacities.length >= copies;
+      return { hasEnoughDomains, bytes: hasEnoughDomains ? storableBytes(capacities, copies) - used : -lostBytes };
     });
     const bytes = Math.min(...margins.map((margin) => margin.bytes));
-    const margin = marginOf(
-      bytes,
-      remaining.reduce((sum, { size }) => sum + size * usableRatio, 0),
-    );
+    const margin = marginOf(bytes, usableOf(serving, member));
     const survives = bytes >= 0 && margins.every(({ hasEnoughDomains }) => hasEnoughDomains);
     return { member, resource: 'storage_recovery', name, survives, margin };
   });
@@ -59,7 +70,10 @@ function sumBy(
   bytesOf: (osd: ServingOsd) => number,
 ): ReadonlyMap<string, number> {
   const sums = new Map<string, number>();
-  for (const osd of osds) sums.set(keyOf(osd), (sums.get(keyOf(osd)) ?? 0) + bytesOf(osd));
+  for (const osd of osds) {
+    const key = keyOf(osd);
+    sums.set(key, (sums.get(key) ?? 0) + bytesOf(osd));
+  }
   return sums;
 }
 

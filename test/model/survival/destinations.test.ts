@@ -112,3 +112,18 @@ test('an instance has a destination although the other member is currently absen
   expect(instancesWithoutDestination(away)).toEqual([]);
   expect(instancesWithoutDestination(viewFacts([member('a')], [instance()]))).toEqual([]);
 });
+
+test('instances of one member have different destinations if any of their demands differs', () => {
+  const members = [
+    ...[member('a'), member('b'), member('c', { architecture: 'aarch64' })],
+    ...[member('d', { groups: ['gpu'] }), member('e', { groups: ['dmz'] })],
+  ];
+  const demands = [
+    ...[{}, { architecture: 'aarch64' }, { clusterGroup: 'gpu' }, { project: 'public' }],
+    ...[{ placementGroup: 'g' }, { placementGroup: 'g', project: 'other' }, { placementGroup: 'h' }, {}],
+  ];
+  const instances = [...demands, { placementGroup: 'g', member: 'b' }].map((more) => instance(more));
+  const projects = [{ name: 'public', ownNetworks: false, clusterGroups: ['dmz'] }];
+  const found = findDestinations(viewFacts(members, instances, { projects, ...strict('spread') }), 'a');
+  expect(found.map(({ members }) => members?.join(''))).toEqual(['bde', 'c', 'd', 'e', 'de', 'bde', 'bde', 'bde']);
+});
