@@ -8,7 +8,7 @@ import type { Layer } from '../../model/layers.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
-import { fateOf, isHostDown, isOff, type Reboot } from './reboot.ts';
+import { type Cluster, fateOf, isHostDown, isOff, type Judge, type Reboot } from './reboot.ts';
 import { note, type Outcome, unknown } from './result.ts';
 import type { RouterUnit } from './routing.ts';
 
@@ -33,19 +33,26 @@ const neededCompletely: ReadonlySet<string> = new Set(['members', 'osds', 'pools
 /** The sources that a yes depends on. */
 export const neededSources: readonly string[] = Object.keys(neededCollectors);
 
-/** Tests that rackwatch has read everything that the conditions need. */
-export const judgeCoverage = (reboot: Reboot, routers: readonly RouterUnit[]): readonly Outcome[] => [
-  ...judgeLists(reboot),
-  ...judgeLayers(reboot),
-  ...reboot.targets.filter((target) => isNeeded(reboot, target, routers)).flatMap(judgeTarget),
-];
+/** Returns a test of whether rackwatch has read everything that the conditions need. */
+export function prepareCoverage(cluster: Cluster, routers: readonly RouterUnit[]): Judge {
+  const [lists, layers] = [judgeLists(cluster), judgeLayers(cluster)];
+  const incomplete = cluster.targets.filter((target) => judgeTarget(target).length > 0);
+  return (reboot) => [
+    ...(membersByName(cluster.facts).has(reboot.member) ? lists : [unknownMembers]),
+    ...layers,
+    ...incomplete.filter((target) => isNeeded(reboot, target, routers)).flatMap(judgeTarget),
+  ];
+}
 
-function judgeLists({ facts, member, targets }: Reboot): readonly Outcome[] {
+const unknownMembers = unknown({
+  check: 'TargetSilent',
+  thing: 'cluster',
+  text: 'the members of the cluster are unknown',
+  remedy: 'configure the source lxd or incus, with the right to list the members',
+});
+
+function judgeLists({ facts, targets }: Cluster): readonly Outcome[] {
   const common = { check: 'TargetSilent', thing: 'cluster' };
-  if (!membersByName(facts).has(member)) {
-    const remedy = 'configure the source lxd or incus, with the right to list the members';
-    return [unknown({ ...common, text: 'the members of the cluster are unknown', remedy })];
-  }
   const unread = (['instances', 'pools', 'networks'] as const).filter((key) => !knownList(facts, lxdFacts, key));
   if (unread.length > 0) {
     const remedy = 'enable or repair the collectors instances, shared-storage and networks';
@@ -64,7 +71,7 @@ const hasFacts: Partial<Record<Layer['layer'], (facts: FactsView) => boolean>> =
   bgp: (facts) => knownList(facts, frrFacts, 'peers') !== undefined,
 };
 
-const judgeLayers = ({ facts, layers }: Reboot): readonly Outcome[] =>
+const judgeLayers = ({ facts, layers }: Cluster): readonly Outcome[] =>
   layers.flatMap(({ coverage, evidence, layer, source, title }) => {
     const common = { check: 'TargetSilent', thing: thingId('target', layer) };
     if (coverage === 'read') {

@@ -3,23 +3,33 @@ import { instanceId } from '../../checks/ids.ts';
 import { thingId } from '../../checks/things.ts';
 import { instanceName, instancesByName } from '../../model/index-of-instances.ts';
 import { currentList } from '../../model/known-list.ts';
+import { oncePerView } from '../../model/once-per-view.ts';
 import { chassisBehind } from '../../model/redundancy/gateways.ts';
 import { type Destination, isPinnedToMember } from '../../model/survival/destinations.ts';
 import { memoryLosses } from '../../model/survival/memory.ts';
 import { currentVswitches } from '../../model/uplinks.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { MAX_CHANGE_DELAY_MS, ovnFacts } from '../../sources/ovn/facts.ts';
-import { type Reboot, withoutRootPools } from './reboot.ts';
+import { type Cluster, type Judge, type Reboot, withoutRootPools } from './reboot.ts';
 import { already, hasReason, holds, note, type Outcome, unknown, wouldFail } from './result.ts';
 
-/** Tests that each instance that is not bound to the member has a destination, and can start there. */
-export function judgeInstances(reboot: Reboot): readonly Outcome[] {
+/** Returns a test that each instance that is not bound to the member has a destination, and can start there. */
+export function prepareInstances(cluster: Cluster): Judge {
+  const judgeOvn = prepareOvn(cluster);
+  return (reboot) => judgeInstances(reboot, judgeOvn);
+}
+
+type OvnJudge = (candidates: ReadonlySet<string>) => readonly Outcome[];
+
+function judgeInstances(reboot: Reboot, judgeOvn: OvnJudge): readonly Outcome[] {
   const mobile = reboot.destinations.filter((destination) => !isPinnedToMember(destination));
   if (mobile.length === 0) return [holds('instances', 'no running instance has to move')];
   const placement = mobile.flatMap(judgeDestination);
   if (hasReason(placement)) return placement;
-  const candidates = new Set(mobile.flatMap(({ members = [] }) => members));
-  const obstacles = [...judgeStorageAndNetworks(reboot, candidates), ...judgeOvn(reboot, candidates)];
+  const candidates = new Set<string>();
+  for (const members of new Set(mobile.map(({ members }) => members)))
+    for (const name of members ?? []) candidates.add(name);
+  const obstacles = [...judgeStorageAndNetworks(reboot, candidates), ...judgeOvn(candidates)];
   const text = `${plural(mobile.length, 'instance')} can move to ${enumerate([...candidates])}`;
   return [...(hasReason(obstacles) ? obstacles : [holds('instances', text)]), ...judgeMemory(reboot)];
 }
@@ -51,11 +61,16 @@ function judgeMemory({ facts, member }: Reboot): readonly Outcome[] {
   ];
 }
 
+const unavailable = oncePerView((facts) => ({
+  pools: currentList(facts, lxdFacts, 'failedPools'),
+  networks: currentList(facts, lxdFacts, 'failedNetworks'),
+}));
+
 /** LXD does not consider the state of pools and networks when it chooses a member. */
 function judgeStorageAndNetworks({ facts, moving }: Reboot, candidates: ReadonlySet<string>): readonly Outcome[] {
   const instances = [...moving].flatMap((name) => instancesByName(facts).get(name) ?? []);
-  const pools = currentList(facts, lxdFacts, 'failedPools')
-    .filter(({ member }) => member === undefined || candidates.has(member))
+  const pools = unavailable(facts)
+    .pools.filter(({ member }) => member === undefined || candidates.has(member))
     .filter(({ name }) => instances.some((instance) => instance.pools.includes(name)))
     .map(({ member, name }) =>
       already({
@@ -65,8 +80,8 @@ function judgeStorageAndNetworks({ facts, moving }: Reboot, candidates: Readonly
         remedy: 'repair the pool',
       }),
     );
-  const networks = currentList(facts, lxdFacts, 'failedNetworks')
-    .filter(({ member }) => candidates.has(member))
+  const networks = unavailable(facts)
+    .networks.filter(({ member }) => candidates.has(member))
     .filter(({ name, project }) =>
       instances.some(
         (instance) =>
@@ -85,7 +100,7 @@ function judgeStorageAndNetworks({ facts, moving }: Reboot, candidates: Readonly
 }
 
 /** An instance that moves needs ovn-northd, and the ovn-controller of its new member. */
-function judgeOvn({ facts, nowMs }: Reboot, candidates: ReadonlySet<string>): readonly Outcome[] {
+function prepareOvn({ facts, nowMs }: Cluster): OvnJudge {
   const chassis = currentList(facts, ovnFacts, 'chassis').filter(({ stale }) => !stale);
   const lagging = chassisBehind(chassis, nowMs);
   const stuck = new Set([
@@ -95,16 +110,17 @@ function judgeOvn({ facts, nowMs }: Reboot, candidates: ReadonlySet<string>): re
       controller === 'connected' ? [] : [member],
     ),
   ]);
-  const controllers = [...stuck]
-    .filter((member) => candidates.has(member))
-    .map((member) =>
-      already({
-        check: 'OvnChassisBehind',
-        thing: thingId('controller', member),
-        text: `ovn-controller of ${member} would not connect the instances that move there`,
-        remedy: 'restart it',
-      }),
-    );
+  const judgeControllers: OvnJudge = (candidates) =>
+    [...stuck]
+      .filter((member) => candidates.has(member))
+      .map((member) =>
+        already({
+          check: 'OvnChassisBehind',
+          thing: thingId('controller', member),
+          text: `ovn-controller of ${member} would not connect the instances that move there`,
+          remedy: 'restart it',
+        }),
+      );
   const northd = facts.of(ovnFacts).flatMap(({ facts: { hasChangesOfUnknownAge, northdStalledSinceMs = nowMs } }) => {
     const objection = {
       check: 'OvnNorthdStuck',
@@ -115,5 +131,5 @@ function judgeOvn({ facts, nowMs }: Reboot, candidates: ReadonlySet<string>): re
     if (nowMs - northdStalledSinceMs > MAX_CHANGE_DELAY_MS) return [already(objection)];
     return hasChangesOfUnknownAge ? [unknown(objection)] : [];
   });
-  return [...controllers, ...northd];
+  return (candidates) => [...judgeControllers(candidates), ...northd];
 }

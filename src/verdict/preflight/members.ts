@@ -1,38 +1,56 @@
 import { plural } from '../../checks/finding.ts';
 import { thingId } from '../../checks/things.ts';
+import type { FactsView } from '../../engine/insight.ts';
 import { viewCluster } from '../../model/cluster-view.ts';
 import { type KnownMember, membersByName } from '../../model/index-of-members.ts';
 import { knownList } from '../../model/known-list.ts';
 import { reportedPhase } from '../../model/maintenance.ts';
+import { oncePerView } from '../../model/once-per-view.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
-import { isOff, type Reboot, remainingMembers } from './reboot.ts';
-import { already, hasReason, holds, note, type Outcome, unknown } from './result.ts';
+import { countRemaining, isOff, type Reboot } from './reboot.ts';
+import { already, holds, note, type Outcome, unknown } from './result.ts';
 
 /** Tests that no other maintenance is going on, and that no member has failed without LXD knowing it yet. */
 export function judgeMembers(reboot: Reboot): readonly Outcome[] {
-  const members = [...membersByName(reboot.facts).values()];
-  const outcomes = members.flatMap((member) => judgeMember(reboot, member));
-  if (hasReason(outcomes) || members.length < 2) return outcomes;
-  const others = `${remainingMembers(reboot).size} of ${plural(members.length - 1, 'other member')}`;
+  const outcomes = listUnsettled(reboot.facts)
+    .filter(({ isChanging, name }) => isChanging || name !== reboot.member)
+    .map(({ outcome }) => outcome);
+  const { size } = membersByName(reboot.facts);
+  if (outcomes.length > 0 || size < 2) return outcomes;
+  const others = `${countRemaining(reboot)} of ${plural(size - 1, 'other member')}`;
   return [holds('quorum', `rackwatch reaches ${others}, and none is in maintenance`)];
 }
 
-function judgeMember({ facts, member: rebooted }: Reboot, member: KnownMember): readonly Outcome[] {
+/** A member that prevents the reboot of the others. */
+interface Unsettled {
+  readonly name: string;
+  readonly outcome: Outcome;
+  /** Set during an evacuation or a restore, which also prevents its own reboot. */
+  readonly isChanging?: true;
+}
+
+const listUnsettled = oncePerView((facts) =>
+  [...membersByName(facts).values()].flatMap((member) => judgeMember(facts, member) ?? []),
+);
+
+function judgeMember(facts: FactsView, member: KnownMember): Unsettled | undefined {
   const { answers, name } = member;
   const phase = reportedPhase(member, viewCluster(facts));
   const common = { check: 'MemberInMaintenance', thing: thingId('server', name), text: `${name} is ${phase}` };
   if (phase === 'evacuating' || phase === 'restoring')
-    return [already({ ...common, remedy: 'wait until the operation has ended' })];
-  if (name === rebooted) return [];
-  if (phase === 'evacuated') return [already({ ...common, remedy: 'restore it, or remove it from the cluster' })];
-  if (answers || isOff(facts, name)) return [];
+    return { name, isChanging: true, outcome: already({ ...common, remedy: 'wait until the operation has ended' }) };
+  if (phase === 'evacuated')
+    return { name, outcome: already({ ...common, remedy: 'restore it, or remove it from the cluster' }) };
+  if (answers || isOff(facts, name)) return undefined;
   const remedy = 'wait until it answers, or until the cluster reports it as offline';
-  return [unknown({ ...common, check: 'MemberSilent', text: `${name} does not answer`, remedy })];
+  return { name, outcome: unknown({ ...common, check: 'MemberSilent', text: `${name} does not answer`, remedy }) };
 }
+
+const knownOperations = oncePerView((facts) => knownList(facts, lxdFacts, 'operations'));
 
 /** The operations that a reboot would abort. */
 export function listOperations({ facts, member, nowMs }: Reboot): readonly Outcome[] {
-  const operations = knownList(facts, lxdFacts, 'operations');
+  const operations = knownOperations(facts);
   if (!operations) return [note('the running operations are unknown')];
   return (
     operations

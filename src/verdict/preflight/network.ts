@@ -1,14 +1,16 @@
 import { plural } from '../../checks/finding.ts';
 import { linkId } from '../../checks/ids.ts';
 import { thingId } from '../../checks/things.ts';
+import type { FactsView } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { networkTitle } from '../../model/index-of-networks.ts';
 import { currentList } from '../../model/known-list.ts';
 import { currentLinks } from '../../model/links.ts';
 import { meshLinks } from '../../model/mesh-links.ts';
+import { oncePerView } from '../../model/once-per-view.ts';
 import { gatewayRedundancies } from '../../model/redundancy/gateways.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
-import { type Cluster, type Reboot, remainingMembers } from './reboot.ts';
+import { type Cluster, countRemaining, type Reboot, runningMembers } from './reboot.ts';
 import { already, holds, type Outcome } from './result.ts';
 import type { Service, ServiceKind } from './service.ts';
 
@@ -61,17 +63,37 @@ export const listLinkRoles = ({ facts }: Cluster): readonly Service[] =>
     }));
 
 /** Tests the tunnels and mesh links between the remaining members. Their traffic may now take a detour over this one. */
-export function judgePaths(reboot: Reboot): readonly Outcome[] {
-  const remaining = remainingMembers(reboot);
-  return remaining.size < 2 ? [] : [...judgeTunnels(reboot, remaining), ...judgeMesh(reboot, remaining)];
+export const judgePaths = (reboot: Reboot): readonly Outcome[] =>
+  countRemaining(reboot) < 2 ? [] : [...judgeTunnels(reboot), ...judgeMesh(reboot)];
+
+/** One end of a connection between two members. */
+interface End {
+  readonly member: string;
+  readonly peer: string;
+  readonly up?: boolean | undefined;
 }
 
-function judgeTunnels({ facts }: Reboot, remaining: ReadonlySet<string>): readonly Outcome[] {
-  const tunnels = currentList(facts, ovnFacts, 'tunnels').filter(
-    ({ member, peer, up }) => up !== undefined && remaining.has(member) && remaining.has(peer),
-  );
-  const down = tunnels.filter(({ up }) => !up);
-  if (down.length === 0) return allUp(tunnels.length, 'tunnel end');
+/** Returns a function that lists the ends that are down, and counts all ends, without those from or to one member. */
+function indexEnds<E extends End>(facts: FactsView, all: readonly E[]) {
+  const running = runningMembers(facts);
+  const ends = all.filter(({ member, peer, up }) => up !== undefined && running.has(member) && running.has(peer));
+  const down = ends.filter(({ up }) => !up);
+  const counts = new Map<string, number>();
+  for (const { member, peer } of ends) {
+    counts.set(member, (counts.get(member) ?? 0) + 1);
+    if (peer !== member) counts.set(peer, (counts.get(peer) ?? 0) + 1);
+  }
+  return (without: string) => ({
+    count: ends.length - (counts.get(without) ?? 0),
+    down: down.filter(({ member, peer }) => member !== without && peer !== without),
+  });
+}
+
+const tunnelEnds = oncePerView((facts) => indexEnds(facts, currentList(facts, ovnFacts, 'tunnels')));
+
+function judgeTunnels({ facts, member: rebooted }: Reboot): readonly Outcome[] {
+  const { count, down } = tunnelEnds(facts)(rebooted);
+  if (down.length === 0) return allUp(count, 'tunnel end');
   const pairs = groupBy(down, ({ member, peer }) => [member, peer].toSorted().join(' and '));
   return [...pairs].map(([pair, [tunnel]]) =>
     already({
@@ -83,19 +105,19 @@ function judgeTunnels({ facts }: Reboot, remaining: ReadonlySet<string>): readon
   );
 }
 
-function judgeMesh({ facts }: Reboot, remaining: ReadonlySet<string>): readonly Outcome[] {
+const meshEnds = oncePerView((facts) => {
   const peers = new Map(meshLinks(facts).map((link) => [linkId(link), link.peerMember]));
-  // A link with an unknown peer may lead to a remaining member.
-  const links = currentLinks(facts).filter(
-    (link) =>
-      link.role === 'mesh' &&
-      link.up !== undefined &&
-      remaining.has(link.member) &&
-      remaining.has(peers.get(linkId(link)) ?? link.member),
-  );
-  const down = links.filter(({ up }) => !up);
-  if (down.length === 0) return allUp(links.length, 'mesh link');
-  return down.map((link) =>
+  const ends = currentLinks(facts)
+    .filter(({ role }) => role === 'mesh')
+    // A link with an unknown peer may lead to a remaining member.
+    .map((link) => ({ link, member: link.member, peer: peers.get(linkId(link)) ?? link.member, up: link.up }));
+  return indexEnds(facts, ends);
+});
+
+function judgeMesh({ facts, member }: Reboot): readonly Outcome[] {
+  const { count, down } = meshEnds(facts)(member);
+  if (down.length === 0) return allUp(count, 'mesh link');
+  return down.map(({ link }) =>
     already({
       check: 'MeshLinkDown',
       thing: linkId(link),

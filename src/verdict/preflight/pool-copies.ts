@@ -3,10 +3,31 @@ import { failureDomainOf } from '../../model/redundancy/ceph-pools.ts';
 import type { CephPoolFacts } from '../../sources/ceph/facts.ts';
 import type { OsdUnit } from './ceph.ts';
 
-/** A pool with a known size, and the OSDs that may hold its data. */
-export interface PlacedPool extends CephPoolFacts {
+/** A pool with the OSDs that may hold its data. */
+export interface PoolWithOsds extends CephPoolFacts {
+  /** The OSDs that are in, but do not work. */
+  readonly stopped: readonly OsdUnit[];
+  /** Number of copies for which CRUSH has a place, regardless of `size`. */
+  countPlaces(domain: string): number;
+}
+
+export interface PlacedPool extends PoolWithOsds {
   readonly size: number;
-  readonly osds: readonly OsdUnit[];
+}
+
+export const hasSize = (pool: PoolWithOsds): pool is PlacedPool => pool.size !== undefined;
+
+export function withOsds(pool: CephPoolFacts, osds: readonly OsdUnit[]): PoolWithOsds {
+  const places = new Map<string, number>();
+  return {
+    ...pool,
+    stopped: osds.filter(({ osd, works }) => osd.in !== false && !works),
+    countPlaces(domain) {
+      const count = places.get(domain) ?? countPlaces(pool, osds, domain);
+      places.set(domain, count);
+      return count;
+    },
+  };
 }
 
 /** Number of placement groups in the most frequent of these states. */
@@ -27,17 +48,16 @@ export const countDegraded = (pool: CephPoolFacts): number =>
  */
 export function isRecovering(pool: PlacedPool, domain: string): boolean {
   if (countDegraded(pool) === 0) return false;
-  const hasStoppedOsd = pool.osds.some(({ osd, works }) => osd.in !== false && !works);
   return (
     countPgs(pool, ...recoveryStates) > 0 ||
     countPgs(pool, 'degraded') > (pool.undersizedPgs ?? 0) ||
-    !(hasStoppedOsd || placedCopies(pool, domain) < pool.size)
+    !(pool.stopped.length > 0 || placedCopies(pool, domain) < pool.size)
   );
 }
 
 /** The lowest number of copies or chunks that a placement group can have after the `lost` OSDs have stopped. */
 export function remainingCopies(pool: PlacedPool, domain: string, lost: readonly OsdUnit[]): number {
-  const stopped = pool.osds.filter(({ osd, works }) => osd.in !== false && !works);
+  const { stopped } = pool;
   const copiesOn = (osds: readonly OsdUnit[]) => countDomains(osds, domain) * (pool.copiesPerDomain ?? 1);
   // A remapped placement group need not follow its rule, and can have a copy on each OSD of a host.
   const missing =
@@ -51,18 +71,18 @@ export function remainingCopies(pool: PlacedPool, domain: string, lost: readonly
 const countDomains = (osds: readonly OsdUnit[], domain: string): number =>
   new Set(osds.map(({ osd }) => osd.place?.get(domain) ?? failureDomainOf(osd, domain))).size;
 
-/**
- * Number of copies for which CRUSH has a place: fewer than `size` if too few failure domains are in. If the rule of an
- * undersized pool is unknown, it may be limited to the smallest device class.
- */
-function placedCopies(pool: PlacedPool, domain: string): number {
+/** Fewer than `size` if too few failure domains are in. */
+const placedCopies = (pool: PlacedPool, domain: string): number => Math.min(pool.size, pool.countPlaces(domain));
+
+/** If the rule of an undersized pool is unknown, it may be limited to the smallest device class. */
+function countPlaces(pool: CephPoolFacts, all: readonly OsdUnit[], domain: string): number {
   const isClassUnknown = pool.deviceClass === undefined && pool.rule === undefined && countDegraded(pool) > 0;
-  const classes = isClassUnknown ? [...groupBy(pool.osds, ({ osd }) => osd.deviceClass).values()] : [pool.osds];
+  const classes = isClassUnknown ? [...groupBy(all, ({ osd }) => osd.deviceClass).values()] : [all];
   const domainCounts = classes.map((osds) =>
     countDomains(
       osds.filter(({ osd }) => osd.in !== false),
       domain,
     ),
   );
-  return Math.min(pool.size, Math.min(...domainCounts) * (pool.copiesPerDomain ?? 1));
+  return Math.min(...domainCounts) * (pool.copiesPerDomain ?? 1);
 }

@@ -4,29 +4,39 @@ import { groupBy } from '../../engine/list-at.ts';
 import { mayHoldData } from '../../model/redundancy/ceph-pools.ts';
 import type { CephPoolFacts } from '../../sources/ceph/facts.ts';
 import { currentCeph, type OsdUnit } from './ceph.ts';
-import { countDegraded, countPgs, isRecovering, type PlacedPool, remainingCopies } from './pool-copies.ts';
-import { fateOf, isOff, type Reboot } from './reboot.ts';
+import { adviseOnLocation } from './judge-services.ts';
+import {
+  countDegraded,
+  countPgs,
+  hasSize,
+  isRecovering,
+  type PlacedPool,
+  type PoolWithOsds,
+  remainingCopies,
+  withOsds,
+} from './pool-copies.ts';
+import { type Cluster, fateOf, isOff, type Judge, type Reboot } from './reboot.ts';
 import { already, holds, note, type Outcome, unknown, wouldFail } from './result.ts';
-import { adviseOnLocation } from './service.ts';
 
-/** Tests that each placement group of each pool keeps `min_size` complete copies, as `ceph osd ok-to-stop` does. */
-export function judgePools(reboot: Reboot, osds: readonly OsdUnit[]): readonly Outcome[] {
-  const { pools = [] } = currentCeph(reboot) ?? {};
-  const hasOwnHost = osds.some(({ host }) => host.member === reboot.member && !host.instance);
-  return pools.flatMap((reported) => {
+/** Returns a test that each placement group keeps `min_size` complete copies, as `ceph osd ok-to-stop` does. */
+export function preparePools(cluster: Cluster, osds: readonly OsdUnit[]): Judge {
+  const ownHosts = new Set(osds.filter(({ host }) => !host.instance).map(({ host }) => host.member));
+  const pools = (currentCeph(cluster)?.pools ?? []).map((reported) => {
     const pool = { ...reported, ...reported.knownLayout };
     const usable = osds.filter(({ osd }) => mayHoldData(pool, osd));
-    // A host name that matches no member can be another name of this one, unless Ceph knows it by its own name.
-    const unlocated = usable.filter(
-      ({ host, works }) => works && fateOf(reboot, host) === 'unknown' && (!hasOwnHost || host.name === ''),
+    const byMember = groupBy(
+      usable.filter(({ works }) => works),
+      ({ host }) => host.member,
     );
-    const loss = {
-      own: usable.filter(({ host, works }) => works && host.member === reboot.member),
-      possible: [...groupBy(unlocated, ({ host }) => host.name).values()],
-      assumedMinSize: reported.minSize,
-    };
-    return judgePool(reboot, { ...pool, osds: usable }, loss);
+    const unlocated = [...groupBy(byMember.get(undefined) ?? [], ({ host }) => host.name)];
+    return { pool: withOsds(pool, usable), byMember, unlocated, assumedMinSize: reported.minSize };
   });
+  return (reboot) =>
+    pools.flatMap(({ assumedMinSize, byMember, pool, unlocated }) => {
+      // A host name that matches no member can be another name of this one, unless Ceph knows it by its own name.
+      const possible = unlocated.filter(([name]) => !ownHosts.has(reboot.member) || name === '').map(([, of]) => of);
+      return judgePool(reboot, pool, { own: byMember.get(reboot.member) ?? [], possible, assumedMinSize });
+    });
 }
 
 interface PoolLoss {
@@ -40,19 +50,19 @@ interface PoolLoss {
 
 const idOf = ({ name }: CephPoolFacts) => ({ check: 'CephPgsInactive', thing: thingId('cephpool', name) });
 
-function judgePool(reboot: Reboot, pool: CephPoolFacts & Pick<PlacedPool, 'osds'>, loss: PoolLoss): readonly Outcome[] {
-  const { inactivePgs, name, size } = pool;
+function judgePool(reboot: Reboot, pool: PoolWithOsds, loss: PoolLoss): readonly Outcome[] {
+  const { inactivePgs, name } = pool;
   const isUsed = loss.own.length + loss.possible.length > 0;
   if (inactivePgs && (isUsed || !isOff(reboot.facts, reboot.member))) {
     const text = `the pool ${name} has ${plural(inactivePgs, 'inactive placement group')}`;
-    return [already({ ...idOf(pool), text, remedy: adviseOnOsds(pool.osds) ?? 'wait until they are active' })];
+    return [already({ ...idOf(pool), text, remedy: adviseOnOsds(pool) ?? 'wait until they are active' })];
   }
   if (!isUsed) return [holds('storage', `the pool ${name} has no running OSD on ${reboot.member}`)];
-  if (size === undefined || inactivePgs === undefined || !pool.pgStates?.has('degraded')) {
+  if (!hasSize(pool) || inactivePgs === undefined || !pool.pgStates?.has('degraded')) {
     const text = `the size of the pool ${name}, or the state of its placement groups, is unknown`;
     return [unknown({ ...idOf(pool), text, remedy: 'make sure that rackwatch reads the active manager' })];
   }
-  return judgePgStates({ ...pool, size }) ?? judgeCopies(reboot, { ...pool, size }, loss);
+  return judgePgStates(pool) ?? judgeCopies(reboot, pool, loss);
 }
 
 function judgePgStates(pool: PlacedPool): readonly Outcome[] | undefined {
@@ -60,7 +70,7 @@ function judgePgStates(pool: PlacedPool): readonly Outcome[] | undefined {
     already({ ...idOf(pool), text: `the pool ${pool.name} has ${plural(count, `${state} placement group`)}`, remedy }),
   ];
   if (isRecovering(pool, pool.failureDomain ?? 'host'))
-    return object(countDegraded(pool), 'degraded', adviseOnOsds(pool.osds) ?? 'wait until Ceph has recovered');
+    return object(countDegraded(pool), 'degraded', adviseOnOsds(pool) ?? 'wait until Ceph has recovered');
   if (pool.inconsistentPgs) return object(pool.inconsistentPgs, 'inconsistent', 'repair them with ceph pg repair');
   const laggyPgs = countPgs(pool, 'laggy', 'wait');
   return laggyPgs > 0 ? object(laggyPgs, 'laggy', 'check the network between the OSDs') : undefined;
@@ -74,7 +84,7 @@ function judgeCopies(
   const { failureDomain, minSize, name, size } = pool;
   const required = minSize ?? assumedMinSize ?? 1;
   // An OSD that moves is only away for a moment. That is acceptable while no other copy is missing.
-  const isIntact = countDegraded(pool) === 0 && adviseOnOsds(pool.osds) === undefined;
+  const isIntact = countDegraded(pool) === 0 && pool.stopped.length === 0;
   const lost = own.filter(({ host }) => !isIntact || fateOf(reboot, host) === 'stops');
   const keptWith = (domain: string, hosts: PoolLoss['possible']) =>
     Math.min(...[[], ...hosts].map((osds) => remainingCopies(pool, domain, [...lost, ...osds])));
@@ -114,14 +124,14 @@ const missingSetting = (pool: PlacedPool, key: string): Outcome =>
     'then',
   );
 
-function adviseOnOsds(osds: readonly OsdUnit[]): string | undefined {
-  const stopped = osds.filter(({ osd, works }) => osd.in !== false && !works).map(({ name }) => name);
+function adviseOnOsds(pool: PoolWithOsds): string | undefined {
+  const stopped = pool.stopped.map(({ name }) => name);
   if (stopped.length === 0) return undefined;
   return `start ${enumerate(stopped)}, or mark ${stopped.length === 1 ? 'it' : 'them'} out, and wait for the recovery`;
 }
 
 const adviseOnCopies = (pool: PlacedPool): string =>
-  adviseOnOsds(pool.osds) ??
+  adviseOnOsds(pool) ??
   (countPgs(pool, 'remapped') > 0
     ? `wait until no placement group is remapped (now ${countPgs(pool, 'remapped')})`
     : 'give the pool more copies than min_size, each on another server');

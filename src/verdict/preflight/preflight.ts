@@ -8,17 +8,17 @@ import { membersByName } from '../../model/index-of-members.ts';
 import { causesFirst, findingsOf, type Verdict } from '../verdict.ts';
 import { listHaproxyServices, listOvnBalancers } from './balancers.ts';
 import { judgeCephState, listCephServices, listOsds } from './ceph.ts';
-import { judgeCoverage, judgeFreshness } from './coverage.ts';
+import { judgeFreshness, prepareCoverage } from './coverage.ts';
 import { listDnsServices } from './dns.ts';
-import { judgeInstances } from './instances.ts';
+import { prepareInstances } from './instances.ts';
+import { prepareServices } from './judge-services.ts';
 import { judgeMembers, listOperations } from './members.ts';
 import { judgePaths, listGateways, listLinkRoles } from './network.ts';
-import { judgePools } from './pools.ts';
+import { preparePools } from './pools.ts';
 import { judgeOvnMembers, listClusterDatabase, listOvnDatabases } from './quorums.ts';
-import { isHostDown, planReboot, type Reboot, toCluster } from './reboot.ts';
-import { holds, type Note, type Outcome, type Preflight, type Reason } from './result.ts';
+import { isHostDown, type Judge, planReboot, type Reboot, toCluster } from './reboot.ts';
+import { holds, type Note, type Preflight, type Reason } from './result.ts';
 import { listAnycastAddresses, listRouters, listRoutingServices } from './routing.ts';
-import { judgeServices, type Unit } from './service.ts';
 
 export type { Preflight } from './result.ts';
 
@@ -29,12 +29,18 @@ interface PreflightOptions {
   readonly freshnessFailures?: ReadonlyMap<string, string> | undefined;
 }
 
-/** Returns a function that tests the conditions for the reboot of a member. All members share the lists of services. */
+/**
+ * Returns a function that tests the conditions for the reboot of a member. What all members share is computed here, so
+ * that the answers for all of them cost little more than one.
+ */
 export function preparePreflight(input: CheckInput, options: PreflightOptions = {}): (member: string) => Preflight {
   const inventory = listInventory(input);
+  const judgeReboot = prepareConditions(inventory);
+  const listUnits = prepareUnits(inventory);
+  const faults = options.verdict ? listFaults(options.verdict) : [];
   return (member) => {
     const reboot = planReboot(inventory.cluster, member);
-    const outcomes = [...judgeReboot(reboot, inventory), ...judgeFreshness(options.freshnessFailures ?? new Map())];
+    const outcomes = [...judgeReboot(reboot), ...judgeFreshness(options.freshnessFailures ?? new Map())];
     const reasons = outcomes
       .flatMap((outcome) => ('reason' in outcome ? [outcome.reason] : []))
       .toSorted((a, b) => rankOf(a) - rankOf(b));
@@ -45,10 +51,10 @@ export function preparePreflight(input: CheckInput, options: PreflightOptions = 
       conditions: outcomes.flatMap((outcome) => ('condition' in outcome ? [outcome.condition] : [])),
       notes: [
         ...outcomes.flatMap((outcome) => ('note' in outcome ? [outcome.note] : [])),
-        ...(options.verdict ? listFaults(options.verdict, reasons) : []),
+        ...faults.filter(({ thing }) => !reasons.some((reason) => reason.thing === thing)),
       ],
       ...describeEvacuation(reboot),
-      units: listUnits(reboot, [...inventory.osds, ...inventory.services.flatMap(({ units }) => units)]),
+      units: listUnits(member),
     };
   };
 }
@@ -71,35 +77,44 @@ function listInventory(input: CheckInput) {
   return { cluster, routers, cephServices, services, osds: listOsds(cluster) };
 }
 
-function judgeReboot(reboot: Reboot, inventory: ReturnType<typeof listInventory>): readonly Outcome[] {
-  const { cephServices, osds, routers, services } = inventory;
-  const general = [...judgeMembers(reboot), ...judgeCoverage(reboot, routers), ...listOperations(reboot)];
-  const judgeStorage = () => [...judgeCephState(reboot, osds), ...judgePools(reboot, osds)];
-  if (membersByName(reboot.facts).size !== 1)
-    return [
+type Inventory = ReturnType<typeof listInventory>;
+
+function prepareConditions({ cephServices, cluster, osds, routers, services }: Inventory): Judge {
+  const general = [judgeMembers, prepareCoverage(cluster, routers), listOperations];
+  const storage = [(reboot: Reboot) => judgeCephState(reboot, osds), preparePools(cluster, osds)];
+  const all =
+    (...judges: readonly Judge[]): Judge =>
+    (reboot) =>
+      judges.flatMap((judge) => judge(reboot));
+  if (membersByName(cluster.facts).size !== 1) {
+    const ovnMembers = judgeOvnMembers(cluster);
+    return all(
       ...general,
-      ...judgeServices(reboot, [...listClusterDatabase(reboot), ...services]),
-      ...judgeOvnMembers(reboot),
-      ...judgeStorage(),
-      ...judgePaths(reboot),
-      ...judgeInstances(reboot),
-    ];
+      (reboot) => prepareServices(cluster, listClusterDatabase(reboot))(reboot),
+      prepareServices(cluster, services),
+      () => ovnMembers,
+      ...storage,
+      judgePaths,
+      prepareInstances(cluster),
+    );
+  }
   // The reboot of a single server always interrupts its services. It must not stop a Ceph cluster that others share.
   const isCephShared = new Set(osds.map(({ host }) => host.member ?? host.name)).size > 1;
-  return [
-    holds('instances', `${reboot.member} is the only member, so all its instances and services stop until it is back`),
+  return all(
+    ({ member }) => [
+      holds('instances', `${member} is the only member, so all its instances and services stop until it is back`),
+    ],
     ...general,
-    ...(isCephShared ? [...judgeServices(reboot, cephServices), ...judgeStorage()] : []),
-  ];
+    ...(isCephShared ? [prepareServices(cluster, cephServices), ...storage] : []),
+  );
 }
 
 const rankOf = ({ isUnknown, when }: Reason): number => (isUnknown ? 2 : 0) + (when === 'then' ? 1 : 0);
 
 /** The faults that no other fault explains, including accepted ones. */
-const listFaults = (verdict: Verdict, reasons: readonly Reason[]): readonly Note[] =>
+const listFaults = (verdict: Verdict): readonly Note[] =>
   findingsOf(verdict)
     .filter(({ cause, isPending, isUnconfirmed, state }) => !cause && !isPending && (state !== 'info' || isUnconfirmed))
-    .filter(({ thing }) => !reasons.some((reason) => reason.thing === thing))
     .toSorted(causesFirst)
     .map(({ check, text, thing }) => ({ text, check, thing }));
 
@@ -110,17 +125,25 @@ const describeEvacuation = ({ destinations }: Reboot): Pick<Preflight, 'moves' |
   stops: destinations.filter(({ members }) => members?.length === 0).map(({ instance }) => instanceName(instance)),
 });
 
-/** A daemon with several functions works if any of them does. */
-function listUnits({ facts, member }: Reboot, all: readonly Unit[]): Preflight['units'] {
-  const { answers = false, status } = membersByName(facts).get(member) ?? {};
-  const own = all.filter(({ host }) => (host.instance ? homeMemberOf(host.instance) : host.member) === member);
-  return [
-    { thing: thingId('server', member), works: answers && status === 'online' },
-    ...[...groupBy(own, ({ thing }) => thing)].flatMap(([thing, units]) =>
-      thing === undefined ? [] : [{ thing, works: units.some(({ host, works }) => works && !isHostDown(facts, host)) }],
-    ),
-    ...(knownInstances(facts) ?? [])
-      .filter((instance) => homeMemberOf(instance) === member)
-      .map((instance) => ({ thing: instanceId(instance), works: instance.member === member && isRunning(instance) })),
-  ];
+/** Returns a function that lists the units of a member. A daemon with several functions works if any of them does. */
+function prepareUnits({ cluster: { facts }, osds, services }: Inventory): (member: string) => Preflight['units'] {
+  const daemons = groupBy(
+    [...osds, ...services.flatMap(({ units }) => units)].filter(({ thing }) => thing !== undefined),
+    ({ host }) => (host.instance ? homeMemberOf(host.instance) : host.member),
+  );
+  const instances = groupBy(knownInstances(facts) ?? [], homeMemberOf);
+  return (member) => {
+    const { answers = false, status } = membersByName(facts).get(member) ?? {};
+    return [
+      { thing: thingId('server', member), works: answers && status === 'online' },
+      ...[...groupBy(daemons.get(member) ?? [], ({ thing = '' }) => thing)].map(([thing, units]) => ({
+        thing,
+        works: units.some(({ host, works }) => works && !isHostDown(facts, host)),
+      })),
+      ...(instances.get(member) ?? []).map((instance) => ({
+        thing: instanceId(instance),
+        works: instance.member === member && isRunning(instance),
+      })),
+    ];
+  };
 }

@@ -1,6 +1,7 @@
 import { enumerate } from '../../checks/finding.ts';
 import { thingId } from '../../checks/things.ts';
 import { membersByName } from '../../model/index-of-members.ts';
+import { oncePerView } from '../../model/once-per-view.ts';
 import { databaseQuorum, knownDatabases, type ListedDatabase, unconfiguredMembers } from '../../model/ovn-voters.ts';
 import { isVoter, possibleVoters } from '../../model/redundancy/lxd.ts';
 import { majorityOf } from '../../model/redundancy/row.ts';
@@ -16,14 +17,17 @@ const clusterDatabase: ServiceKind = {
   isNeededToStart: true,
 };
 
+const databaseMembers = oncePerView((facts) => {
+  const members = [...membersByName(facts).values()];
+  const successors = possibleVoters(members).filter((one) => one.status === 'online' && one.answers && !isVoter(one));
+  return { successors, voters: members.filter(isVoter) };
+});
+
 /** Before LXD stops, it hands its voter role over to an online member that is not a voter yet, if there is one. */
 export function listClusterDatabase({ facts, member }: Reboot): readonly Service[] {
-  const members = [...membersByName(facts).values()];
-  const successor = possibleVoters(members).find(
-    (other) => other.name !== member && other.status === 'online' && other.answers && !isVoter(other),
-  );
-  const units = members
-    .filter(isVoter)
+  const { successors, voters } = databaseMembers(facts);
+  const successor = successors.find(({ name }) => name !== member);
+  const units = voters
     .map((voter) => (voter.name === member && voter.answers ? (successor ?? voter) : voter))
     .map(({ answers, name }) => ({
       name,
@@ -77,7 +81,7 @@ export const listOvnDatabases = ({ facts, locate }: Cluster): readonly Service[]
 const USUAL_SERVERS = 3;
 
 /** Reports the databases whose majority cannot be counted. */
-export const judgeOvnMembers = ({ facts }: Reboot): readonly Outcome[] => knownDatabases(facts).flatMap(judgeMembers);
+export const judgeOvnMembers = ({ facts }: Cluster): readonly Outcome[] => knownDatabases(facts).flatMap(judgeMembers);
 
 function judgeMembers(database: ListedDatabase): readonly Outcome[] {
   const { db, members, servers } = database;

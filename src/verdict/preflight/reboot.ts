@@ -8,6 +8,7 @@ import { oncePerView } from '../../model/once-per-view.ts';
 import { type Destination, findDestinations } from '../../model/survival/destinations.ts';
 import { createLocator, type Host, type Locate } from '../../model/survival/hosts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
+import type { Outcome } from './result.ts';
 
 /** The facts that are the same for the reboot of any member. */
 export interface Cluster
@@ -27,6 +28,9 @@ export interface Reboot extends Cluster {
   /** Names of the instances that the evacuation moves. */
   readonly moving: ReadonlySet<string>;
 }
+
+/** Tests some conditions of a reboot. It is prepared once, with everything that is the same for all members. */
+export type Judge = (reboot: Reboot) => readonly Outcome[];
 
 export function planReboot(cluster: Cluster, member: string): Reboot {
   // No further evacuation moves what still runs on an evacuated member.
@@ -69,6 +73,11 @@ export function isOff(facts: FactsView, name: string): boolean {
 export const isHostDown = (facts: FactsView, { instance, member = '' }: Host): boolean =>
   isOff(facts, member) || (instance !== undefined && !instance.configUnknown && !isRunning(instance));
 
-/** The other members that are not off. */
-export const remainingMembers = ({ facts, member }: Reboot): ReadonlySet<string> =>
-  new Set([...membersByName(facts).keys()].filter((name) => name !== member && !isOff(facts, name)));
+/** The members that are not off. */
+export const runningMembers = oncePerView(
+  (facts): ReadonlySet<string> => new Set([...membersByName(facts).keys()].filter((name) => !isOff(facts, name))),
+);
+
+/** Number of the other members that are not off. */
+export const countRemaining = ({ facts, member }: Reboot): number =>
+  runningMembers(facts).size - (runningMembers(facts).has(member) ? 1 : 0);
