@@ -53,8 +53,8 @@ export const ports = defineInsight({
   metrics: [portUp, portMismatch],
   derive({ facts, emit }) {
     const names = networkNames(facts);
-    for (const { instance, port } of knownInstancePorts(facts)) {
-      const { device, location, member, network, state } = port;
+    for (const { instance, network, port } of knownInstancePorts(facts)) {
+      const { device, member, state } = port;
       // Falls back to the instance UUID and the network name from OVN if the names in LXD are unknown.
       const labels = {
         project: instance?.project ?? '',
@@ -66,7 +66,7 @@ export const ports = defineInsight({
       if (state !== undefined) emit(portUp, labels, Number(state === 'up'));
       if (!instance || member === undefined) continue;
       // The location `none` means a standalone server. It is the only member, whatever its name in Open vSwitch.
-      if (location === 'none' || member === instance.member) emit(portMismatch, labels, 0);
+      if (member === instance.member || port.location === 'none') emit(portMismatch, labels, 0);
       else if (membersByName(facts).has(member)) emit(portMismatch, labels, 1);
     }
   },

@@ -15,6 +15,8 @@ interface NetworkNames {
 /** An OVN port, and the LXD instance that it belongs to. */
 interface KnownPort {
   readonly port: PortFacts;
+  /** A copy of `port.network`. V8 gives each port a hidden class of its own, which makes each access slow. */
+  readonly network: string;
   /** Undefined if LXD has no instance with this UUID. */
   readonly instance: InstanceFacts | undefined;
 }
@@ -23,12 +25,12 @@ interface KnownPort {
 export const knownInstancePorts = oncePerView((facts): readonly KnownPort[] => {
   const instances = instancesByUuid(facts);
   const ports = knownList(facts, ovnFacts, 'ports') ?? [];
-  return ports.map((port) => ({ port, instance: instances.get(port.instanceUuid) }));
+  return ports.map((port) => ({ port, network: port.network, instance: instances.get(port.instanceUuid) }));
 });
 
 /** Ports by network name in OVN. */
 export const portsByNetwork = oncePerView(
-  (facts): ReadonlyMap<string, readonly KnownPort[]> => groupBy(knownInstancePorts(facts), ({ port }) => port.network),
+  (facts): ReadonlyMap<string, readonly KnownPort[]> => groupBy(knownInstancePorts(facts), ({ network }) => network),
 );
 
 /** Networks of LXD by `PROJECT/NAME`, such as `default/web`. */

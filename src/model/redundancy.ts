@@ -52,9 +52,6 @@ function applyOverride(row: RedundancyRow, overrides: readonly Override[]): Redu
     ({ component, member = row.member, name = row.name }) =>
       component === row.component && member === row.member && name === row.name,
   );
-  return {
-    ...row,
-    expected: override?.expected ?? row.expected,
-    minimum: override?.minimum ?? row.minimum,
-  };
+  if (!override) return row;
+  return { ...row, expected: override.expected ?? row.expected, minimum: override.minimum ?? row.minimum };
 }

@@ -61,16 +61,18 @@ function judgeMemory({ facts, member }: Reboot): readonly Outcome[] {
   ];
 }
 
-const unavailable = oncePerView((facts) => ({
-  pools: currentList(facts, lxdFacts, 'failedPools'),
-  networks: currentList(facts, lxdFacts, 'failedNetworks'),
+const listFailed = oncePerView((facts) => ({
+  failedPools: currentList(facts, lxdFacts, 'failedPools'),
+  failedNetworks: currentList(facts, lxdFacts, 'failedNetworks'),
 }));
 
 /** LXD does not consider the state of pools and networks when it chooses a member. */
 function judgeStorageAndNetworks({ facts, moving }: Reboot, candidates: ReadonlySet<string>): readonly Outcome[] {
+  const { failedNetworks, failedPools } = listFailed(facts);
+  if (failedPools.length + failedNetworks.length === 0) return [];
   const instances = [...moving].flatMap((name) => instancesByName(facts).get(name) ?? []);
-  const pools = unavailable(facts)
-    .pools.filter(({ member }) => member === undefined || candidates.has(member))
+  const pools = failedPools
+    .filter(({ member }) => member === undefined || candidates.has(member))
     .filter(({ name }) => instances.some((instance) => instance.pools.includes(name)))
     .map(({ member, name }) =>
       already({
@@ -80,8 +82,8 @@ function judgeStorageAndNetworks({ facts, moving }: Reboot, candidates: Readonly
         remedy: 'repair the pool',
       }),
     );
-  const networks = unavailable(facts)
-    .networks.filter(({ member }) => candidates.has(member))
+  const networks = failedNetworks
+    .filter(({ member }) => candidates.has(member))
     .filter(({ name, project }) =>
       instances.some(
         (instance) =>
