@@ -11,11 +11,14 @@ const recordings = [
   { scenario: 'rolling-reboot', speed: 3 },
 ] as const;
 
-/** Each picture shows these minutes of a recording. The first minutes have no rates yet. */
+/**
+ * Each picture shows the `last` minutes up to the minute `to` of a recording. Rates are too low at its start, and its
+ * last scrape can be aborted.
+ */
 const pictures = [
-  { dashboard: 'overview', scenario: 'member-dies', from: 4, to: 14 },
-  { dashboard: 'cluster', scenario: 'member-dies', from: 9, to: 21 },
-  { dashboard: 'maintenance', scenario: 'rolling-reboot', from: 12, to: 21 },
+  { dashboard: 'overview', scenario: 'member-dies', to: 13.75, last: 6 },
+  { dashboard: 'cluster', scenario: 'member-dies', to: 20.5, last: 12 },
+  { dashboard: 'maintenance', scenario: 'rolling-reboot', to: 20.5, last: 9 },
 ] as const;
 
 /**
@@ -33,8 +36,8 @@ export async function drawDashboards(data: string, log: (line: string) => void):
     ),
   );
   const out = join(root, 'dashboards/pictures');
-  for (const { dashboard, from, scenario, to } of pictures) {
-    const range = ['--data', join(data, scenario), '--minutes', String(to), '--last', String(to - from)];
+  for (const { dashboard, last, scenario, to } of pictures) {
+    const range = ['--data', join(data, scenario), '--minutes', String(to), '--last', String(last)];
     await runProgram(
       'npm',
       ['run', '-s', 'dashboards:preview', '--', ...range, '--only', dashboard, '--out', out],
