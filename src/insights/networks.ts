@@ -53,8 +53,8 @@ export const ports = defineInsight({
   metrics: [portUp, portMismatch],
   derive({ facts, emit }) {
     const names = networkNames(facts);
-    for (const { instance, network, port } of knownInstancePorts(facts)) {
-      const { device, member, state } = port;
+    for (const port of knownInstancePorts(facts)) {
+      const { device, instance, member, network, state } = port;
       // Falls back to the instance UUID and the network name from OVN if the names in LXD are unknown.
       const labels = {
         project: instance?.project ?? '',

@@ -13,10 +13,7 @@ interface NetworkNames {
 }
 
 /** An OVN port, and the LXD instance that it belongs to. */
-interface KnownPort {
-  readonly port: PortFacts;
-  /** A copy of `port.network`. V8 gives each port a hidden class of its own, which makes each access slow. */
-  readonly network: string;
+interface KnownPort extends PortFacts {
   /** Undefined if LXD has no instance with this UUID. */
   readonly instance: InstanceFacts | undefined;
 }
@@ -25,7 +22,8 @@ interface KnownPort {
 export const knownInstancePorts = oncePerView((facts): readonly KnownPort[] => {
   const instances = instancesByUuid(facts);
   const ports = knownList(facts, ovnFacts, 'ports') ?? [];
-  return ports.map((port) => ({ port, network: port.network, instance: instances.get(port.instanceUuid) }));
+  // V8 gives each object that starts with a spread a hidden class of its own, so these copies are faster to read.
+  return ports.map((port) => ({ instance: instances.get(port.instanceUuid), ...port }));
 });
 
 /** Ports by network name in OVN. */
@@ -56,8 +54,8 @@ export const networkNames = oncePerView((facts): ReadonlyMap<string, NetworkName
   const projectOf = networkProjectLookup(facts);
   const names = new Map<string, NetworkNames>();
   for (const [network, ports] of portsByNetwork(facts)) {
-    for (const { instance, port } of ports) {
-      const lxdNetwork = instance?.nics.find(({ device }) => device === port.device)?.network;
+    for (const { device, instance } of ports) {
+      const lxdNetwork = instance?.nics.find((nic) => nic.device === device)?.network;
       if (!instance || lxdNetwork === undefined) continue;
       names.set(network, { lxdNetwork, project: projectOf(instance.project) });
       break;

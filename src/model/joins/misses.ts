@@ -76,13 +76,13 @@ function joinPorts(facts: FactsView): readonly Join[] {
       // Without their UUIDs, the ports of instances on a silent member cannot match.
       knownInstances(facts)?.some(lacksDevices) === false ? ports : [],
       ({ instance }) => instance !== undefined,
-      ({ port: { device, instanceUuid, network } }) => `port ${device} of instance ${instanceUuid} on ${network}`,
+      ({ device, instanceUuid, network }) => `port ${device} of instance ${instanceUuid} on ${network}`,
     ),
     ...measure(
       'port_chassis',
       requiredPorts,
-      ({ port }) => port.chassis !== undefined || port.state === 'disabled',
-      ({ instance, port: { device, instanceUuid, network } }) =>
+      ({ chassis, state }) => chassis !== undefined || state === 'disabled',
+      ({ device, instance, instanceUuid, network }) =>
         `port ${device} of instance ${instance ? instanceName(instance) : instanceUuid} on ${network}`,
     ),
   ];
