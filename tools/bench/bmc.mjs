@@ -11,6 +11,7 @@ import { parseConfig } from '../../dist/config/problems.js';
 import { configSchema } from '../../dist/config/schema.js';
 import { bmc } from '../../dist/sources/bmc/index.js';
 import { cpuMsFor, median } from './cost.mjs';
+import { labRoot, newestExporter } from './exporters.mjs';
 import { withLabs } from './labs.mjs';
 import { cpuMsOf, exactCpuMsOf, freePort } from './process.mjs';
 import { scaled } from './short.mjs';
@@ -69,10 +70,10 @@ const mean = (values) => values.reduce((sum, value) => sum + value, 0) / values.
 const lab = (name, ...args) =>
   execFileSync('bash', [fileURLToPath(new URL(`../../test/support/labs/bmc/${name}`, import.meta.url)), ...args]);
 
-/** Compares rackwatch with Debian's prometheus-ipmi-exporter (FreeIPMI) on the same simulated BMC. */
+/** Compares rackwatch with the newest ipmi_exporter (FreeIPMI) on the same simulated BMC. */
 async function compareWithExporter(report) {
   const home = mkdtempSync(join(tmpdir(), 'rackwatch-bench-bmc-'));
-  const boardPid = Number(readFileSync(join(process.env.TMPDIR ?? tmpdir(), 'rackwatch-lab/bmc/bmc1/pid'), 'utf8'));
+  const boardPid = Number(readFileSync(join(labRoot, 'bmc/bmc1/pid'), 'utf8'));
   const proxy = await startProxy();
   process.env.BMC_BENCH_ADMIN = 'ADMIN';
   const defaults = {
@@ -144,7 +145,7 @@ export async function startExporter(home) {
   writeFileSync(config, stringify({ modules: { default: module } }));
   const port = await freePort();
   const args = [`--config.file=${config}`, `--web.listen-address=127.0.0.1:${port}`, '--log.level=error'];
-  const child = spawn('prometheus-ipmi-exporter', args, { stdio: 'ignore', env: { ...process.env, HOME: home } });
+  const child = spawn(newestExporter('ipmi'), args, { stdio: 'ignore', env: { ...process.env, HOME: home } });
   const scrape = async (target) => {
     const response = await fetch(`http://127.0.0.1:${port}/ipmi?target=${target}`);
     const text = await response.text();

@@ -5,22 +5,22 @@ import { Agent, get } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { labRoot, newestExporter } from './exporters.mjs';
 import { withLabs } from './labs.mjs';
-import { cpuMsOf, freePort } from './process.mjs';
+import { exactCpuMsOf, freePort } from './process.mjs';
 import { inRenders } from './prom-client.mjs';
 import { scaled } from './short.mjs';
 
-/** Compares the CPU time of rackwatch and Debian's prometheus-frr-exporter for scrapes of the same router. */
+/** Compares the CPU time of rackwatch and frr_exporter for scrapes of the same router. */
 
 const root = join(import.meta.dirname, '../..');
-const labRoot = join(process.env.TMPDIR ?? tmpdir(), 'rackwatch-lab');
 const labs = join(labRoot, 'frr');
 const newer = process.env.RACKWATCH_NEWER ?? join(labRoot, 'newer');
 const tree = process.env.TREE_FRR103 ?? join(newer, 'trees/frr103');
 const script = (name, ...args) =>
   execFileSync('bash', [join(root, 'test/support/labs/frr', name), ...args], { stdio: 'ignore' });
 
-export const needs = ['frr', 'frr103'];
+export const needs = ['frr', 'frr103', 'frr exporter'];
 
 async function serve(command, args, port) {
   const child = spawn(command, args, { stdio: ['ignore', 'ignore', 'pipe'] });
@@ -41,19 +41,13 @@ async function serve(command, args, port) {
   throw new Error(`${[command, ...args].join(' ')} shows no peers:\n${errors}`);
 }
 
-/**
- * Version 1.4 is from Debian 13. Version 1.1.4 from Debian 12 runs vtysh for BFD, which only uses the default path, so
- * the router's folder is mounted there in a separate mount namespace.
- */
+/** @param release `1.4` from Debian 13, or `newest`, whose collectors for zebra are turned off because 1.4 lacks them */
 export async function serveExporter(release, folder, ...flags) {
   const port = await freePort();
-  const args = [`--web.listen-address=127.0.0.1:${port}`, '--collector.bgp6', '--no-collector.ospf', ...flags];
-  if (release === '1.4') {
-    const program = join(tree, 'usr/bin/prometheus-frr-exporter');
-    return serve(program, [...args, `--frr.socket.dir-path=${folder}`], port);
-  }
-  const mount = 'mkdir -p /run/frr; mount --bind "$0" /run/frr; exec prometheus-frr-exporter "$@"';
-  return serve('unshare', ['-m', 'bash', '-c', mount, folder, ...args], port);
+  const args = [`--web.listen-address=127.0.0.1:${port}`, `--frr.socket.dir-path=${folder}`, ...flags];
+  args.push('--collector.bgp6', '--no-collector.ospf');
+  if (release === '1.4') return serve(join(tree, 'usr/bin/prometheus-frr-exporter'), args, port);
+  return serve(newestExporter('frr'), [...args, '--no-collector.route', '--no-collector.status'], port);
 }
 
 async function serveRackwatch(folder, daemons, collectors) {
@@ -96,18 +90,18 @@ const scrape = ({ url }) =>
  */
 async function compare(servers, { daemon, rounds, warmUp }) {
   for (let i = 0; i < warmUp; i++) for (const server of servers) await scrape(server);
-  const results = servers.map(({ pid }) => ({ cpu: -cpuMsOf(pid), daemon: 0, walls: [] }));
+  const results = servers.map(({ pid }) => ({ cpu: -exactCpuMsOf(pid), daemon: 0, walls: [] }));
   for (let i = 0; i < rounds; i++) {
     for (const [index, server] of servers.entries()) {
-      const before = cpuMsOf(daemon);
+      const before = exactCpuMsOf(daemon);
       const started = performance.now();
       await scrape(server);
       results[index].walls.push(performance.now() - started);
-      results[index].daemon += cpuMsOf(daemon) - before;
+      results[index].daemon += exactCpuMsOf(daemon) - before;
     }
   }
   return results.map((result, index) => ({
-    cpu: (result.cpu + cpuMsOf(servers[index].pid)) / rounds,
+    cpu: (result.cpu + exactCpuMsOf(servers[index].pid)) / rounds,
     daemon: result.daemon / rounds,
     wall: result.walls.sort((a, b) => a - b)[Math.floor(rounds / 2)],
   }));
@@ -124,73 +118,66 @@ const stopAll = (servers) => {
   for (const server of servers) server.stop();
 };
 
+/** Scrapes before each measurement. V8 keeps compiling for thousands of them; 5,760 are a day in production. */
+const stages = scaled([0, 1500, 5760], [0]);
+
+const withDaemon = ({ daemon, wall }) => `${wall.toFixed(1)} ms wall, and ${daemon.toFixed(1)} ms of bgpd`;
+
+/** @param results of frr_exporter 1.4.0, of the newest one, and of rackwatch */
+function reportSameMetrics(report, name, [older, newest, rackwatch], atMost) {
+  report(`${name}: frr_exporter 1.4.0`, older.cpu, 'ms CPU', withDaemon(older));
+  report(`${name}: the newest frr_exporter`, newest.cpu, 'ms CPU', withDaemon(newest));
+  report(`${name}: rackwatch, same metrics`, rackwatch.cpu, 'ms CPU', withDaemon(rackwatch));
+  report('  relative to 1.4.0', rackwatch.cpu / older.cpu, 'of CPU', '', atMost);
+  report('  relative to the newest', rackwatch.cpu / newest.cpu, 'of CPU');
+}
+
+function reportDetails(report, name, [newest, rackwatch]) {
+  report(`${name}: the newest frr_exporter, with details`, newest.cpu, 'ms CPU', withDaemon(newest));
+  report(`${name}: rackwatch, all collectors`, rackwatch.cpu, 'ms CPU', withDaemon(rackwatch));
+  report('  relative to the newest', rackwatch.cpu / newest.cpu, 'of CPU');
+}
+
 async function twelvePeers(report) {
   const folder = join(labs, '8/run/r1');
   const daemon = pidOf(folder, 'bgpd');
-  const sameCollectors = await serveRackwatch(folder, ['bgpd', 'bfdd', 'vrrpd'], peerCollectorsOnly);
   const servers = [
     await serveExporter('1.4', folder, '--collector.vrrp'),
-    sameCollectors,
-    await serveExporter('1.4', folder, '--collector.vrrp', ...detailFlags),
+    await serveExporter('newest', folder, '--collector.vrrp'),
+    await serveRackwatch(folder, ['bgpd', 'bfdd', 'vrrpd'], peerCollectorsOnly),
+  ];
+  const rounds = scaled(400, 20);
+  let scrapes = 0;
+  for (const stage of stages) {
+    const results = await compare(servers, { daemon, rounds, warmUp: stage - scrapes });
+    reportSameMetrics(report, `12 peers, after ${stage} scrapes`, results, stage > 0 ? 1 : undefined);
+    scrapes = stage + rounds;
+  }
+  stopAll(servers);
+  const detailed = [
+    await serveExporter('newest', folder, '--collector.vrrp', ...detailFlags),
     await serveRackwatch(folder, daemonNames, {}),
   ];
-  // V8 keeps optimising for more than a thousand scrapes of 5 ms, which take six hours in production.
-  const [exporter, rackwatch, exporterDetails, allCollectors] = await compare(servers, {
-    daemon,
-    rounds: scaled(400, 20),
-    warmUp: scaled(1500, 1),
-  });
-  const oldExporter = await serveExporter('1.1', folder, '--collector.vrrp');
-  const [withVtysh, besideVtysh] = await compare([oldExporter, sameCollectors], {
-    daemon,
-    rounds: scaled(30, 3),
-    warmUp: scaled(10, 1),
-  });
-  stopAll([...servers, oldExporter]);
-  const note = ({ daemon: daemonMs }) => `and ${daemonMs.toFixed(1)} ms of bgpd`;
-  report(
-    '12 peers: frr_exporter 1.1.4, bgp bgp6 bfd vrrp',
-    withVtysh.cpu,
-    'ms CPU',
-    `${note(withVtysh)}, with its vtysh`,
-  );
-  report('12 peers: frr_exporter 1.4.0, bgp bgp6 bfd vrrp', exporter.cpu, 'ms CPU', note(exporter));
-  report('12 peers: rackwatch, same metrics', rackwatch.cpu, 'ms CPU', note(rackwatch));
-  report('12 peers: same metrics, rackwatch / frr_exporter 1.1.4', besideVtysh.cpu / withVtysh.cpu, 'of CPU', '', 1);
-  report('12 peers: same metrics, rackwatch / frr_exporter 1.4.0', rackwatch.cpu / exporter.cpu, 'of CPU', '', 1);
-  report('12 peers: frr_exporter 1.4.0, with all its details', exporterDetails.cpu, 'ms CPU', note(exporterDetails));
-  report(
-    '12 peers: rackwatch, all collectors',
-    allCollectors.cpu,
-    'ms CPU',
-    `${note(allCollectors)}; details, routes, daemons, table`,
-  );
+  reportDetails(report, '12 peers', await compare(detailed, { daemon, rounds, warmUp: scaled(1500, 1) }));
+  stopAll(detailed);
 }
 
 async function twoHundredPeers(report) {
   // The other routers are nearly idle.
   script('scale.sh', '8', ...scaled([], ['20', '200', '100']));
   const folder = join(labs, '8/run/s');
-  const daemon = pidOf(folder, 'bgpd');
   const servers = [
     await serveExporter('1.4', folder, '--no-collector.bfd'),
+    await serveExporter('newest', folder, '--no-collector.bfd'),
     await serveRackwatch(folder, ['bgpd'], peerCollectorsOnly),
-    await serveExporter('1.4', folder, '--no-collector.bfd', ...detailFlags),
+    await serveExporter('newest', folder, '--no-collector.bfd', ...detailFlags),
     await serveRackwatch(folder, ['bgpd', 'zebra'], {}),
   ];
-  const [exporter, sameCollectors, exporterDetails, rackwatch] = await compare(servers, {
-    daemon,
-    rounds: scaled(100, 10),
-    warmUp: scaled(150, 1),
-  });
-  const note = ({ daemon: daemonMs, wall }) => `${wall.toFixed(0)} ms wall, and ${daemonMs.toFixed(1)} ms of bgpd`;
-  report('200 peers, 50k routes: frr_exporter 1.4.0, bgp bgp6', exporter.cpu, 'ms CPU', note(exporter));
-  report('200 peers, 50k routes: rackwatch, same metrics', sameCollectors.cpu, 'ms CPU', note(sameCollectors));
-  report('200 peers, 50k routes: same metrics, CPU ratio', sameCollectors.cpu / exporter.cpu, 'of CPU', '', 1);
-  report('200 peers, 50k routes: same metrics, time ratio', sameCollectors.wall / exporter.wall, 'of time', '', 1);
-  report('200 peers: frr_exporter, with all its details', exporterDetails.cpu, 'ms CPU', note(exporterDetails));
-  report('200 peers: rackwatch, all collectors', rackwatch.cpu, 'ms CPU', note(rackwatch));
-  await reportWaits(report, folder, { 'not scraped': undefined, frr_exporter: servers[0], rackwatch: servers[3] });
+  const daemon = pidOf(folder, 'bgpd');
+  const results = await compare(servers, { daemon, rounds: scaled(100, 10), warmUp: scaled(150, 1) });
+  reportSameMetrics(report, '200 peers, 50k routes', results, 1);
+  reportDetails(report, '200 peers, 50k routes', results.slice(3));
+  await reportWaits(report, folder, { 'not scraped': undefined, frr_exporter: servers[1], rackwatch: servers[4] });
   stopAll(servers);
 }
 

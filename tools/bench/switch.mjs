@@ -8,6 +8,7 @@ import { stringify } from 'yaml';
 import { SnmpClient } from '../../dist/protocols/snmp/client.js';
 import * as mib from '../../dist/sources/switch/mib.js';
 import { cpuMsFor } from './cost.mjs';
+import { newestExporter } from './exporters.mjs';
 import { cpuMsOf, freePort } from './process.mjs';
 import { scaled } from './short.mjs';
 
@@ -19,7 +20,7 @@ export const needs = ['snmp exporter'];
 /** Tables that are read in every cycle. Single values are the same for both programs. */
 const tables = Object.values(mib).filter((columns) => typeof columns === 'object' && columns !== mib.scalars);
 
-/** Compares rackwatch with Debian's prometheus-snmp-exporter for the same columns of a simulated C3750X. */
+/** Compares rackwatch with the newest snmp_exporter for the same columns of a simulated C3750X. */
 export async function run(report) {
   const home = mkdtempSync(join(tmpdir(), 'rackwatch-bench-switch-'));
   const agent = startAgent(home);
@@ -122,16 +123,17 @@ async function startExporter(home, agentPort) {
         ...{ name, oid, type: 'gauge', help: name },
         indexes: [{ labelname: 'ifIndex', type: 'gauge' }],
       })),
-    version: 2,
     max_repetitions: 25,
     timeout: '5s',
-    auth: { community: 'single' },
   };
   const config = join(home, 'snmp.yml');
-  writeFileSync(config, stringify({ switch: module }));
+  writeFileSync(
+    config,
+    stringify({ auths: { public_v2: { version: 2, community: 'single' } }, modules: { switch: module } }),
+  );
   const port = await freePort();
   const args = [`--config.file=${config}`, `--web.listen-address=127.0.0.1:${port}`, '--log.level=error'];
-  const child = spawn('prometheus-snmp-exporter', args, { stdio: 'ignore' });
+  const child = spawn(newestExporter('snmp'), args, { stdio: 'ignore' });
   const scrape = async () => {
     const response = await fetch(`http://127.0.0.1:${port}/snmp?target=127.0.0.1:${agentPort}&module=switch`);
     const text = await response.text();

@@ -39,7 +39,7 @@ const PAUSE_MS = 50;
 const IDLE_MS = scaled(15_000, 200);
 
 const labs = ['lxd', 'ceph', 'ovn', 'frr', 'bmc'];
-export const needs = [...labs, 'frr103', 'ipmi exporter'];
+export const needs = [...labs, 'frr exporter', 'ipmi exporter'];
 
 export async function run(report) {
   const rack = await loadLab('rack');
@@ -109,7 +109,7 @@ async function measurePeers(report, open, { bmc, frr }) {
   const routers = [];
   try {
     const flags = ['--collector.vrrp', ...detailFlags, '--collector.bgp.accepted-filtered-prefixes'];
-    for (const { sockets } of frr.routers) routers.push(await serveExporter('1.4', sockets, ...flags));
+    for (const { sockets } of frr.routers) routers.push(await serveExporter('newest', sockets, ...flags));
     const daemons = ['bgpd', 'zebra', 'bfdd', 'vrrpd', 'staticd', 'watchfrr'];
     const routerCosts = await compare(report, 'FRR, three routers', daemons, await open('frr'), async () => {
       for (const { url } of routers) await (await fetch(url)).text();

@@ -19,20 +19,20 @@ packages=(
 system_packages=(
   mmdebstrap gpg gpgv debian-archive-keyring
   ceph-mgr-dashboard ceph-prometheus-alerts libfaketime
-  python3-pyghmi prometheus-ipmi-exporter victoria-metrics
+  python3-pyghmi victoria-metrics
   unbound nsd haproxy dnsperf bind9-dnsutils gcc libc6-dev
-  snmp snmpd snmpsim prometheus-snmp-exporter
+  snmp snmpd snmpsim
   chromium systemd debhelper lintian
 )
 
 # Trees of newer/tree.sh, and `newest` for newest.sh.
 newer_releases_of() {
   case $1 in
-    alerts | cli | http) echo newest ;;
-    bench) echo frr103 services13 ;;
+    alerts | bmc | cli | http | switch) echo newest ;;
+    bench) echo frr103 services13 newest ;;
     ceph) echo ceph18 ceph20 ;;
     e2e) echo ovn25 frr103 ;;
-    frr) echo frr103 frr107 ;;
+    frr) echo frr103 frr107 newest ;;
     guest) echo guest6 ;;
     incus) echo incus6 incus7 incus75 ovn25 ;;
     lxd) echo incus6 ;;

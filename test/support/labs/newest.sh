@@ -1,18 +1,17 @@
 #!/bin/bash
-# Downloads the latest Prometheus, Alertmanager, Compose and OVN from Debian sid to
-# ${TMPDIR:-/tmp}/rackwatch-lab/newest: `bin` contains prometheus, promtool, prometheus-alertmanager, amtool and
-# docker-compose, `root` all packages (used for the schemas of OVN), and `versions` the versions. The programs are
-# static and run on any Debian release. Does not install anything or change apt's lists and caches. Remove the folder to
-# download them again.
+# Downloads the latest Prometheus, Alertmanager, Compose, OVN and exporters from Debian sid to
+# ${TMPDIR:-/tmp}/rackwatch-lab/newest: `bin` contains the programs, `root` all packages (used for the schemas of OVN),
+# and `versions` the versions. The programs need at most the C library of Debian 12. Does not install anything or change
+# apt's lists and caches. Remove the folder to download them again.
 set -euo pipefail
 newest=${TMPDIR:-/tmp}/rackwatch-lab/newest
-packages=(prometheus promtool prometheus-alertmanager docker-compose ovn-central)
+packages=(prometheus promtool prometheus-alertmanager docker-compose ovn-central prometheus-{frr,ipmi,snmp}-exporter)
 programs=(
-  usr/bin/{prometheus,promtool,prometheus-alertmanager,amtool}
+  usr/bin/{prometheus,promtool,prometheus-alertmanager,amtool,prometheus-{frr,ipmi,snmp}-exporter}
   usr/libexec/docker/cli-plugins/docker-compose
 )
 
-if grep -qs ovn-central "$newest/versions"; then
+if grep -qs snmp-exporter "$newest/versions"; then
   cat "$newest/versions"
   exit 0
 fi

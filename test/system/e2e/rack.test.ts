@@ -28,7 +28,7 @@ const FAN5 = 0x45;
 const kinds = ['current', 'expected', 'minimum', 'faults_tolerated'];
 
 /** Five real systems and one rackwatch. Labs with one source cannot test their combination. */
-describeLab(['lxd', 'ceph', 'ovn', 'frr', 'frr103', 'bmc', 'ipmi exporter'], () => {
+describeLab(['lxd', 'ceph', 'ovn', 'frr', 'frr103', 'bmc'], () => {
   let rackwatch: Rackwatch;
   const figuresOf = (page: Page, component: string, labels: Readonly<Record<string, string>> = {}) =>
     kinds.map((kind) => page.value(`rackwatch_redundancy_${kind}`, { component, ...labels }));
