@@ -1,14 +1,15 @@
 import type { Logger } from 'pino';
 import { createLimits } from './checks/limits.ts';
-import { configuredInsights, configuredSources, loadConfig, settingsDigests } from './config/load.ts';
+import { configuredInsights, configuredSources, settingsDigests } from './config/load.ts';
 import { listOwnCertificates } from './config/own-certificates.ts';
+import { Reloader, type ReloadOptions } from './config/reloader.ts';
 import type { Config } from './config/schema.ts';
 import { type Clock, systemClock } from './engine/clock.ts';
 import { describeError } from './engine/errors.ts';
 import { yieldIfNeeded } from './engine/event-loop.ts';
-import { type AnyInsight, type FactsView, factsView } from './engine/insight.ts';
+import { type FactsView, factsView } from './engine/insight.ts';
 import type { Emit } from './engine/metric.ts';
-import type { AnySource, DiscoveredAddress } from './engine/source.ts';
+import type { DiscoveredAddress } from './engine/source.ts';
 import type { DescribedTarget } from './engine/source-runtime.ts';
 import type { TargetView } from './engine/target.ts';
 import { allTargets, type PoolOptions, type TargetFilter, TargetPool } from './engine/target-pool.ts';
@@ -18,22 +19,15 @@ import type { InsightResult } from './insights/run-insight.ts';
 import { matchMembers } from './model/joins/match-members.ts';
 import type { FailureImpact } from './model/next-failure/next-failure.ts';
 import { createProcessRegistry } from './telemetry/process-metrics.ts';
-import { emitTarget, type ProcessErrors, type ReloadState, renderSelfMetrics } from './telemetry/self-metrics.ts';
+import { emitTarget, type ProcessErrors, renderSelfMetrics } from './telemetry/self-metrics.ts';
 import { Assessment, type AssessmentSettings } from './verdict/assessment.ts';
 import { neededSources } from './verdict/preflight/coverage.ts';
 import type { Preflight } from './verdict/preflight/preflight.ts';
 import { UpdateSchedule } from './verdict/update-schedule.ts';
 import type { Verdict } from './verdict/verdict.ts';
 
-export interface AppOptions {
+export interface AppOptions extends ReloadOptions {
   readonly config: Config;
-  /** File that `reload` reads. Without it, a reload fails. */
-  readonly configFile?: string;
-  /** Applied to each reloaded configuration. `serve --source` uses it to select its sources and its state file. */
-  readonly pick?: (config: Config) => Config;
-  readonly sources: readonly AnySource[];
-  readonly insights: readonly AnyInsight[];
-  readonly log: Logger;
   readonly clock?: Clock;
   /** Only `serve` writes the state file. Other commands just read it. */
   readonly writesStateFile?: boolean;
@@ -67,9 +61,6 @@ const SELF_SOURCE = 'rackwatch';
 /** Time reserved within the scrape timeout for rendering and sending the response. */
 const RESPONSE_RESERVE_MS = 500;
 
-/** Maximum length of the error message for an invalid configuration, which has one line per problem. */
-export const MAX_CONFIG_ERROR_LENGTH = 20_000;
-
 /** The application without HTTP and CLI: configuration, targets, insights and checks. */
 export class App {
   readonly demo: DemoControls | undefined;
@@ -77,13 +68,10 @@ export class App {
   readonly registry = createProcessRegistry();
   readonly #options: AppOptions;
   readonly #clock: Clock;
-  readonly #reloadState: ReloadState;
+  readonly #reloader: Reloader;
   #config: Config;
   #pool: TargetPool;
   #oldPoolsClosed: Promise<unknown> = Promise.resolve();
-  /** Resolves when the most recently started reload has finished, even if it failed. */
-  #reloadFinished: Promise<void> = Promise.resolve();
-  #queuedReload: Promise<void> | undefined;
   readonly #assessment: Assessment;
   readonly #updates: UpdateSchedule;
 
@@ -93,7 +81,7 @@ export class App {
     this.#config = options.config;
     this.demo = options.demo;
     this.log = options.log;
-    this.#reloadState = { successful: true, lastSuccessAt: this.#clock.now() };
+    this.#reloader = new Reloader(options, this.#clock, (config) => this.#apply(config));
     this.#pool = this.#openPool(options.config);
     const { writesStateFile = false, log } = options;
     this.#assessment = new Assessment(this.#settingsOf(options.config), { log, writesStateFile, clock: this.#clock });
@@ -225,44 +213,20 @@ export class App {
 
   /** Reloads the configuration file. If that fails, throws and keeps the old configuration. */
   reload(): Promise<void> {
-    // Calls that arrive during a reload are merged into one queued reload, which reads the file again afterwards.
-    this.#queuedReload ??= this.#reloadFinished.then(() => {
-      this.#queuedReload = undefined;
-      const reloading = this.#reloadNow();
-      this.#reloadFinished = reloading.catch(() => undefined);
-      return reloading;
-    });
-    return this.#queuedReload;
+    return this.#reloader.reload();
   }
 
-  async #reloadNow(): Promise<void> {
-    try {
-      if (!this.#options.configFile) throw new Error('there is no configuration file to reload');
-      const { configFile, pick = (fullConfig) => fullConfig } = this.#options;
-      const config = pick(
-        loadConfig(configFile, this.#options.sources, this.#options.insights, (line) => this.log.warn(line)),
-      );
-      const oldPool = this.#pool;
-      const newPool = this.#openPool(config, oldPool);
-      this.#pool = newPool;
-      for (const key of ['listen', 'web_config_file'] as const)
-        if (config[key] !== this.#config[key]) this.log.warn(`the new ${key} takes effect at the next start`);
-      this.#config = config;
-      this.#assessment.configure(this.#settingsOf(config));
-      this.log.level = config.log.level;
-      this.#reloadState.successful = true;
-      this.#reloadState.lastSuccessAt = this.#clock.now();
-      this.log.info('configuration reloaded');
-      this.#oldPoolsClosed = Promise.all([this.#oldPoolsClosed, oldPool.retire(newPool)]);
-      await this.#oldPoolsClosed;
-    } catch (error) {
-      this.#reloadState.successful = false;
-      this.log.error(
-        { reason: describeError(error, MAX_CONFIG_ERROR_LENGTH) },
-        'configuration not reloaded; keeping the old one',
-      );
-      throw error;
-    }
+  /** Switches to a reloaded configuration at once. Resolves when the sources that it replaces are closed. */
+  #apply(config: Config): Promise<unknown> {
+    const oldPool = this.#pool;
+    this.#pool = this.#openPool(config, oldPool);
+    for (const key of ['listen', 'web_config_file'] as const)
+      if (config[key] !== this.#config[key]) this.log.warn(`the new ${key} takes effect at the next start`);
+    this.#config = config;
+    this.#assessment.configure(this.#settingsOf(config));
+    this.log.level = config.log.level;
+    this.#oldPoolsClosed = Promise.all([this.#oldPoolsClosed, oldPool.retire(this.#pool)]);
+    return this.#oldPoolsClosed;
   }
 
   async close(): Promise<void> {
@@ -317,7 +281,7 @@ export class App {
     const processErrors = this.#options.processErrors?.();
     const isDemo = this.demo !== undefined;
     const chunks = expose([
-      renderSelfMetrics({ views, insights, reload: this.#reloadState, isDemo, processErrors, conclusions }),
+      renderSelfMetrics({ views, insights, reload: this.#reloader.state, isDemo, processErrors, conclusions }),
       ...views.flatMap((view) => view.snapshot?.texts ?? []),
       ...insights.flatMap((insight) => insight.text ?? []),
     ]);

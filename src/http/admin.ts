@@ -1,6 +1,7 @@
 import type { FastifyInstance } from 'fastify';
 import { stringify } from 'yaml';
-import { type App, MAX_CONFIG_ERROR_LENGTH } from '../app.ts';
+import type { App } from '../app.ts';
+import { MAX_CONFIG_ERROR_LENGTH } from '../config/reloader.ts';
 import { describeError } from '../engine/errors.ts';
 
 export function adminRoutes(server: FastifyInstance, app: App): void {

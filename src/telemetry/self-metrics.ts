@@ -117,7 +117,8 @@ export const selfMetrics: readonly Metric[] = Object.values(metrics);
 interface SelfMetricsInput {
   readonly views: readonly TargetView[];
   readonly insights: readonly InsightResult[];
-  readonly reload: ReloadState;
+  /** `lastSuccessAt` is in milliseconds since the epoch. */
+  readonly reload: { readonly successful: boolean; readonly lastSuccessAt: number };
   readonly isDemo: boolean;
   readonly processErrors: ProcessErrors | undefined;
   /** Results for the whole cluster. Absent if the scrape selects only some sources or targets. */
@@ -131,12 +132,6 @@ interface Conclusions {
   /** Whether each member can be rebooted now. */
   readonly rebootReadiness: ReadonlyMap<string, Pick<Preflight, 'answer'>>;
   readonly emitExpectations: (emit: Emit) => void;
-}
-
-export interface ReloadState {
-  successful: boolean;
-  /** Milliseconds since the epoch. */
-  lastSuccessAt: number;
 }
 
 /** Counts of uncaught errors (`faults`) and dropped log lines since the process started. */
