@@ -1,5 +1,6 @@
 import { codeOf, describeError } from '../engine/errors.ts';
 import type { AnyInsight, InsightInput } from '../engine/insight.ts';
+import { merge } from '../engine/merge.ts';
 import type { Failure } from '../engine/snapshot.ts';
 import type { Families } from '../engine/text/family-text.ts';
 import { SampleBuffer } from '../engine/text/sample-buffer.ts';
@@ -24,8 +25,8 @@ export function runInsight(insight: AnyInsight, input: Omit<InsightInput, 'emit'
     duplicates: buffer.duplicates,
   });
   try {
-    insight.derive({ ...input, config: input.config as Record<string, unknown>, emit: buffer.emit });
-    return { ...commonFields(), text: buffer.seal() };
+    insight.derive(merge(input, { config: input.config as Record<string, unknown>, emit: buffer.emit }));
+    return merge(commonFields(), { text: buffer.seal() });
   } catch (error) {
     return { ...commonFields(), failure: { code: codeOf(error), message: describeError(error) } };
   }

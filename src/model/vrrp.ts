@@ -1,6 +1,8 @@
 import type { FactsView } from '../engine/insight.ts';
 import { groupBy } from '../engine/list-at.ts';
+import { merge } from '../engine/merge.ts';
 import { type FrrVirtualRouter, frrFacts } from '../sources/frr/facts.ts';
+import { oncePerView } from './once-per-view.ts';
 import { parsePrefix } from './routes/prefix.ts';
 
 interface MasterCount extends Pick<VirtualAddress, 'vrid' | 'afi' | 'address'> {
@@ -55,7 +57,7 @@ interface AddressInstance extends VrrpInstance {
  * Interface names are local to a router, so they are only used if one router has the same VRID and address twice.
  * Excludes virtual routers that are shut down everywhere.
  */
-export function virtualAddresses(facts: FactsView): readonly VirtualAddress[] {
+export const virtualAddresses = oncePerView((facts): readonly VirtualAddress[] => {
   const vrrpInstances = facts.of(frrFacts).flatMap(({ facts: { vrrp = [] }, target: router, up }) =>
     vrrp.map((virtual): VrrpInstance => {
       const { master, shutdown, state } = virtual;
@@ -66,14 +68,14 @@ export function virtualAddresses(facts: FactsView): readonly VirtualAddress[] {
     identifyingAddresses(instance, vrrpInstances).map((address): AddressInstance => {
       // Only a link-local address needs the subnets: any other address identifies its LAN by itself.
       const subnets = isLinkLocal(address) ? instance.subnets : [];
-      return { ...instance, subnets, address };
+      return merge(instance, { subnets, address });
     }),
   );
   const byAddress = groupBy(addressInstances, ({ address, virtual: { afi, vrid } }) => `${vrid} ${afi} ${address}`);
   return [...byAddress.values()]
     .flatMap(toAddresses)
     .filter(({ holders }) => !holders.every(({ shutdown }) => shutdown));
-}
+});
 
 export const isLinkLocal = (address: string): boolean => /^fe[89ab]/i.test(address);
 

@@ -22,8 +22,8 @@ export const frrThings = createLister(frrFacts, (facts) => [
     facts.bfdSessions.every(isIdentified) && {
       kind: 'bfd_session',
       things: staticSessions(facts.bfdSessions, facts.peers).map((session) => ({
-        ...sessionNames(session),
         of: daemonId('bfdd'),
+        ...sessionNames(session),
       })),
       // FRR removes the session of a peer that an administrator shuts down.
       unread: facts.peers.flatMap(({ adminDown, name, vrf }) => (adminDown ? `${vrf} ${name}` : [])),

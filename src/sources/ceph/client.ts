@@ -15,6 +15,7 @@ import { HttpTextClient } from '../../protocols/ceph/manager/http-text.ts';
 import { type ManagerAnswer, Managers } from '../../protocols/ceph/manager/managers.ts';
 import { mergeSamples, parseSamples, type Samples } from '../../protocols/ceph/manager/samples.ts';
 import { MonitorProbe, type ProbedMonitor } from '../../protocols/ceph/monitor/probe.ts';
+import { Memo } from '../../protocols/memo.ts';
 import { withTimeout } from '../../protocols/with-timeout.ts';
 import { type CephSettings, loadMonitors } from './config.ts';
 import { type CycleData, type Freshness, FreshnessTracker } from './freshness-tracker.ts';
@@ -69,7 +70,7 @@ export class CephClient {
   /** True in the first cycle and after outdated or contradictory data. Standby managers are then queried again. */
   #shouldQueryStandbys = true;
   /** The collectors of a cycle have the same signal and share one reading. */
-  readonly #readings = new WeakMap<AbortSignal, Promise<Reading>>();
+  readonly #readings = new Memo();
   readonly #closed = new AbortController();
   #managerMetrics: ManagerMetrics | undefined;
   #lastCluster: Cluster | undefined;
@@ -93,11 +94,7 @@ export class CephClient {
    * an unexpected error.
    */
   async read(signal: AbortSignal): Promise<Reading> {
-    let reading = this.#readings.get(signal);
-    if (!reading) {
-      reading = this.#read(signal);
-      this.#readings.set(signal, reading);
-    }
+    const reading = this.#readings.perCycle(signal, 'reading', () => this.#read(signal));
     await reading;
     await yieldIfNeeded();
     return reading;

@@ -33,13 +33,14 @@ export class Router {
   }
 
   /**
-   * Checks that a daemon works, and returns its version. Skips `show version` if the daemon is already connected and
-   * watchfrr reports it as up. watchfrr tests each daemon every five seconds.
+   * Checks that a daemon works, and returns its version. Skips `show version` if the daemon has answered in this
+   * cycle, or if it is already connected and watchfrr reports it as up. watchfrr tests each daemon every five seconds.
    * @throws SourceError
    */
   async checkDaemon(daemon: Daemon, signal: AbortSignal): Promise<Build> {
     const watchdog = await this.readWatchdog(signal);
-    const isUp = watchdog?.daemons.some(({ name, up }) => name === daemon && up);
+    const isUp =
+      this.#answeredIn(signal).has(daemon) || watchdog?.daemons.some(({ name, up }) => name === daemon && up);
     return isUp ? this.readBuild(daemon, signal) : (await this.#run(showVersion(daemon), signal)).build;
   }
 
@@ -130,8 +131,13 @@ export class Router {
     return this.#transport.close();
   }
 
+  #answeredIn(cycle: AbortSignal): Set<Daemon> {
+    return this.#replies.perCycle(cycle, 'answered', () => new Set());
+  }
+
   /** Runs a command, unless it has already run in this cycle. */
   #run(command: Command, signal: AbortSignal): Promise<Reply> {
+    const answered = this.#answeredIn(signal);
     return this.#replies.perCycle(signal, `${command.daemon} ${command.text}`, async () => {
       const { name, version } = await this.readBuild(command.daemon, signal);
       if (!isAtLeast(version, OLDEST_SUPPORTED))
@@ -139,6 +145,7 @@ export class Router {
       const reply = await this.#transport.run(command, signal);
       if (reply.status > WARNING_STATUS)
         throw new SourceError('unsupported', `FRR ${name} does not support ${command.text}: ${firstLine(reply.text)}`);
+      answered.add(command.daemon);
       return reply;
     });
   }
