@@ -4,17 +4,27 @@ import { SeriesIndex } from './series-index.ts';
 
 /** Small enough that writing, copying or compressing one chunk is fast. */
 const CHUNK_BYTES = 128 * 1024;
-const FIRST_CHUNK_BYTES = 2048;
+const FIRST_CHUNK_BYTES = 4096;
 
 const SPACE = 0x20;
 const LINE_FEED = 0x0a;
 
+function createFirstChunk() {
+  const chunk: Buffer = Buffer.allocUnsafeSlow(FIRST_CHUNK_BYTES);
+  return { chunk, view: viewOf(chunk) };
+}
+
+/** The first chunks of finished families. Allocating one costs more than writing a small family. */
+const spareChunks: ReturnType<typeof createFirstChunk>[] = [];
+const MAX_SPARE_CHUNKS = 256;
+
 /** Stores unique sample lines in buffers. An object per line would make garbage collection slow for large families. */
 export class SeriesText {
   readonly #chunks: Buffer[] = [];
-  #chunk: Buffer = Buffer.allocUnsafeSlow(FIRST_CHUNK_BYTES);
+  readonly #first = spareChunks.pop() ?? createFirstChunk();
+  #chunk = this.#first.chunk;
   /** View of the chunk, for access to four bytes at a time. */
-  #view = viewOf(this.#chunk);
+  #view = this.#first.view;
   #usedBytes = 0;
   /** The position of each line is its chunk index * CHUNK_BYTES + its offset. */
   readonly #index = new SeriesIndex((position, seriesEnd) => this.#isSeriesAt(position, seriesEnd));
@@ -57,10 +67,12 @@ export class SeriesText {
     return this.#commit(seriesEnd, valueEnd + 1);
   }
 
+  /** Must be the last call. */
   finish(): readonly Buffer[] {
     // Copied to release unused space: a chunk grows by doubling.
     if (this.#usedBytes > 0) this.#chunks.push(Buffer.from(this.#chunk.subarray(0, this.#usedBytes)));
-    this.#usedBytes = 0;
+    const isFirstKept = this.#chunks[0]?.buffer === this.#first.chunk.buffer;
+    if (!isFirstKept && spareChunks.length < MAX_SPARE_CHUNKS) spareChunks.push(this.#first);
     return this.#chunks;
   }
 

@@ -96,3 +96,16 @@ test('a large buffer keeps every line', () => {
   expect(text.length).toBeGreaterThan(256 * 1024);
   expect(text.split('\n').filter((line) => line.startsWith('size_bytes'))).toHaveLength(10_000);
 });
+
+test('a finished family keeps its text while later ones are written', () => {
+  const metric = gauge('sample_length', { help: 'Length.', labels: ['text'] });
+  const render = (...texts: string[]) => {
+    const buffer = new SampleBuffer();
+    for (const text of texts) buffer.emit(metric, { text }, 1);
+    return buffer.seal().get(metric.name)?.chunks ?? [];
+  };
+  // A line that is longer than a chunk ends the first chunk.
+  const families = [['a'], ['b', 'x'.repeat(200_000)], ['c'], ['d']];
+  const texts = families.map((labels) => render(...labels)).map((chunks) => Buffer.concat(chunks).toString());
+  expect(texts).toEqual(families.map((labels) => labels.map((text) => `sample_length{text="${text}"} 1\n`).join('')));
+});

@@ -150,3 +150,15 @@ test('routes disappear with zebra, and are read again when it returns', async ()
   expect(await countRoutes()).toEqual([0, ['r1/routes']]);
   daemons.splice(1, 1);
 });
+
+test('without watchfrr, the reply of bfdd shows that its cached counters are valid', async () => {
+  await frr.close();
+  const bfdd = daemons[names.indexOf('bfdd')] as FakeVty;
+  frr = openFrr({
+    routers: [{ name: 'r1', sockets: { bgpd: `${daemons[2]?.folder}/bgpd.vty`, bfdd: `${bfdd.folder}/bfdd.vty` } }],
+  });
+  await scrapeAfter(0);
+  const before = bfdd.commands.length;
+  await scrapeAfter(15);
+  expect(bfdd.commands.slice(before)).toEqual(['show bfd peers json']);
+});
