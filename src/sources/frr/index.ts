@@ -38,6 +38,8 @@ export const frr = defineSource<typeof frrConfig, RouterClient, FrrFacts>({
       },
     };
   },
-  describe: async ({ client, signal }) => ({ version: (await client.router.readBuild('zebra', signal)).name }),
+  describe: async ({ client: { router }, signal }) => ({
+    version: (await router.readBuild(router.mainDaemon, signal)).name,
+  }),
   collectors: [daemons, bgp, neighbors, prefixes, routes, vrrp, bfd, ospf, pim, rpki],
 });

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { eventually } from '../../support/eventually.ts';
 import { type FakeVty, startFakeVty, type VtyAnswer } from '../../support/fakes/vty-server.ts';
 import { type OpenFrr, openFrr } from './open-frr.ts';
@@ -151,14 +151,25 @@ test('routes disappear with zebra, and are read again when it returns', async ()
   daemons.splice(1, 1);
 });
 
-test('without watchfrr, the reply of bfdd shows that its cached counters are valid', async () => {
-  await frr.close();
-  const bfdd = daemons[names.indexOf('bfdd')] as FakeVty;
-  frr = openFrr({
-    routers: [{ name: 'r1', sockets: { bgpd: `${daemons[2]?.folder}/bgpd.vty`, bfdd: `${bfdd.folder}/bfdd.vty` } }],
+describe('with only the sockets of bgpd and bfdd', () => {
+  const daemon = (name: string) => daemons[names.indexOf(name)] as FakeVty;
+  beforeEach(async () => {
+    await frr.close();
+    const sockets = Object.fromEntries(['bgpd', 'bfdd'].map((name) => [name, `${daemon(name).folder}/${name}.vty`]));
+    frr = openFrr({ routers: [{ name: 'r1', sockets }] });
   });
-  await scrapeAfter(0);
-  const before = bfdd.commands.length;
-  await scrapeAfter(15);
-  expect(bfdd.commands.slice(before)).toEqual(['show bfd peers json']);
+
+  test('the version is that of bgpd, and nothing is said about zebra', async () => {
+    const { failures, text } = await frr.scrape();
+    expect(failures).toEqual({});
+    expect(text).toContain('frr_info{router="r1",version="8.4.4"} 1');
+    expect(text).not.toContain('frr_status_up');
+  });
+
+  test('the reply of bfdd shows that its cached counters are valid', async () => {
+    await scrapeAfter(0);
+    const before = daemon('bfdd').commands.length;
+    await scrapeAfter(15);
+    expect(daemon('bfdd').commands.slice(before)).toEqual(['show bfd peers json']);
+  });
 });

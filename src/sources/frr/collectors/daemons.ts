@@ -24,15 +24,16 @@ export const daemons: FrrCollector = {
     const watchdog = await client.router.readWatchdog(signal);
     for (const daemon of watchdog?.daemons ?? []) emit(daemonUp, { router, daemon: daemon.name }, daemon.up ? 1 : 0);
     emitKnown(emit, readingConfig, { router }, watchdog?.readingConfiguration);
-    const zebra = await client.router.checkDaemon('zebra', signal).catch((error: unknown) => {
+    const { mainDaemon } = client.router;
+    const build = await client.router.checkDaemon(mainDaemon, signal).catch((error: unknown) => {
       // If zebra is down, the collector still exposes the data of watchfrr.
       if (!watchdog) throw error;
     });
-    const { name: version, os } = zebra ?? (await client.router.readBuild('watchfrr', signal));
+    const { name: version, os } = build ?? (await client.router.readBuild('watchfrr', signal));
     emit(versionInfo, { router, version }, 1);
     // With vtysh, a response to `show version` does not prove that zebra works.
     const isZebraDown = watchdog?.daemons.some((daemon) => daemon.name === 'zebra' && !daemon.up) ?? false;
-    if (zebra && !isZebraDown) emit(zebraUp, { router, version, os }, 1);
+    if (build && mainDaemon === 'zebra' && !isZebraDown) emit(zebraUp, { router, version, os }, 1);
     const { lxd } = config.routers.find(({ name }) => name === router) ?? {};
     return {
       version,

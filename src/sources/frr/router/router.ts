@@ -1,7 +1,7 @@
 import { codeOf, SourceError } from '../../../engine/errors.ts';
 import { Memo } from '../../../protocols/memo.ts';
 import { WARNING_STATUS } from '../../../protocols/vty/codec.ts';
-import { type Command, type Daemon, showVersion, showWatchfrr } from '../../../protocols/vty/commands.ts';
+import { type Command, type Daemon, daemons, showVersion, showWatchfrr } from '../../../protocols/vty/commands.ts';
 import { firstLine, parseJson } from '../../../protocols/vty/json.ts';
 import { maxSafeReplyBytes, OLDEST_SUPPORTED } from '../../../protocols/vty/safety.ts';
 import type { Reply, Transport } from '../../../protocols/vty/transport.ts';
@@ -30,6 +30,11 @@ export class Router {
 
   get maxAges(): MaxAges {
     return this.#transport.runsCommandsTogether ? NO_CACHE : MAX_AGES;
+  }
+
+  /** The daemon that shows whether the router is reachable, and its version: zebra, unless its socket is not listed. */
+  get mainDaemon(): Daemon {
+    return daemons.find((daemon) => daemon !== 'watchfrr' && this.#transport.isConfigured(daemon)) ?? 'watchfrr';
   }
 
   /**
@@ -112,8 +117,8 @@ export class Router {
     } catch (error) {
       const isUnreachable = ['connect', 'not_found'].includes(codeOf(error));
       if (!isUnreachable || (await this.readWatchdog(signal))) throw error;
-      // If zebra does not answer either, the whole router is unreachable.
-      await this.checkDaemon('zebra', signal);
+      // If the main daemon does not answer either, the whole router is unreachable.
+      await this.checkDaemon(this.mainDaemon, signal);
       return undefined;
     }
   }
