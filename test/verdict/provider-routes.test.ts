@@ -5,7 +5,10 @@ import { router } from './small-cluster.ts';
 const WELL = 'All is well.';
 const installed = (count: number) => ({ installedRoutes: [{ vrf: 'default', afi: 'ipv4', count }] });
 const table = (prefix: string, paths: readonly object[]) => ({
-  routes: { complete: ['ipv4', 'ipv6'], paths: new Map([[prefix, paths.map((path) => ({ valid: true, ...path }))]]) },
+  routes: {
+    complete: ['ipv4', 'ipv6'],
+    paths: new Map([[prefix, paths.map((path) => ({ valid: true, nexthops: [], ...path }))]]),
+  },
 });
 
 describe('the default route', () => {
