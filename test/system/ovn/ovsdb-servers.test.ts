@@ -158,6 +158,7 @@ describeLab('ovn', () => {
     expect(first?.certificate).toEqual({
       fingerprint: fingerprint256.replaceAll(':', '').toLowerCase(),
       expiresAt: Date.parse(validTo) / 1000,
+      organization: 'rackwatch lab',
     });
   });
 

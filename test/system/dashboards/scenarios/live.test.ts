@@ -31,6 +31,7 @@ const emptyWhenHealthy: readonly string[] = [
   'rackwatch / Server: Other sensors',
   'rackwatch / Server: File systems',
   'rackwatch / Server: Software RAID',
+  'rackwatch / Server: ZFS pools',
   'rackwatch / Server: Clock error',
   'rackwatch / Server: NTP sync',
   'rackwatch / Exporter: Dropped alerts and failed rules',

@@ -91,6 +91,8 @@ export class Reader {
   async countsTwice(series: readonly Series[], target: Target, values: Values, at: number): Promise<boolean> {
     // The busiest series differ between scrapes, and therefore between replicas.
     if (target.expr.includes('topk(')) return false;
+    // Each replica measures its own durations, whose maximum can be far above those of either replica.
+    if (target.expr.includes('rackwatch_insight_duration_seconds')) return false;
     // Panels about rackwatch itself show each replica.
     if (series.some(({ metric }) => 'instance' in metric)) return false;
     for (const replica of this.#replicas) {
