@@ -91,8 +91,18 @@ test.each([
   expect(result.output).toContain(`left behind: ${leftBehind}`);
 });
 
-test('repeats a restore that LXD refuses at first', async () => {
-  expect(await run(['a'], { restore: '[ -e tried ] || { : >tried; exit 1; }' })).toMatchObject({ code: 0 });
+test.each([
+  ['repeats a restore that LXD refuses, and starts what it has stopped', '', ['lxc start pg1 --project db.eu']],
+  ['starts nothing after a restore that succeeds at once', 'tried', []],
+])('%s', async (_, file, starts) => {
+  const hooks = {
+    restore: '[ -e tried ] || { : >tried; exit 1; }',
+    'list-running': 'echo server.a,instance.db.eu.pg1,instance.web.blog; exit',
+    'instances/pg1': `echo '{ "status": "Stopped" }'; exit`,
+    'instances/blog': `echo '{ "status": "Running" }'; exit`,
+  };
+  const { calls, code } = await run(['a'], hooks, file ? { [file]: '' } : {});
+  expect([code, calls.filter((call) => call.startsWith('lxc start'))]).toEqual([0, starts]);
 });
 
 test.each([
