@@ -175,7 +175,9 @@ async function twoHundredPeers(report) {
   ];
   const daemon = pidOf(folder, 'bgpd');
   const results = await compare(servers, { daemon, rounds: scaled(100, 10), warmUp: scaled(150, 1) });
-  reportSameMetrics(report, '200 peers, 50k routes', results, 1);
+  reportSameMetrics(report, '200 peers, first measurement', results, 1);
+  const later = await compare(servers.slice(0, 3), { daemon, rounds: scaled(100, 1), warmUp: 0 });
+  reportSameMetrics(report, '200 peers, the next scrapes', later, 1);
   reportDetails(report, '200 peers, 50k routes', results.slice(3));
   await reportWaits(report, folder, { 'not scraped': undefined, frr_exporter: servers[1], rackwatch: servers[4] });
   stopAll(servers);
