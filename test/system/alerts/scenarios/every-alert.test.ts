@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { play, type ScenarioRun } from '../../../../src/demo/scenario.ts';
 import { findScenario, scenarios } from '../../../../src/demo/scenarios/index.ts';
-import { isMonitoringFault, type MonitoringFault, type Proof, proofs } from '../../../../tools/proof/faults.ts';
 import { describeLab, until } from '../../../support/labs/lab.ts';
 import { slowdown } from '../../../support/labs/slowdown.ts';
+import { isMonitoringFault, type MonitoringFault, type Proof, proofs } from './faults.ts';
 import { startWatchedStack, type WatchedStack } from './watched-stack.ts';
 
 /** Faults end after half an hour of simulated time, which is two minutes of the test. Some values are read once a minute. */

@@ -1,5 +1,4 @@
-import { faultsWithoutPromql } from '../../src/checks/index.ts';
-import { scenarios } from '../../src/demo/scenarios/index.ts';
+import { faultsWithoutPromql } from '../../../../src/checks/index.ts';
 
 /** Faults of the monitoring itself, which no scenario of the demo covers, with their description. */
 export const monitoringFaults = {
@@ -30,28 +29,12 @@ export interface Proof {
   readonly fault: string;
   /** Labels that identify the alert of this fault. */
   readonly labels: Readonly<Record<string, string>>;
-  /** Measured seconds from the fault to the notification with the shipped intervals. */
-  readonly notifiedAfterSeconds?: number;
 }
 
-/**
- * Alerts that real daemons trigger in `test/system/alerts/scenarios/real-faults.test.ts`: seconds from the fault to the notification
- * with the shipped intervals.
- */
-export const realFaults: ReadonlyMap<string, number> = new Map([
-  ['BmcPsuFailed', 151],
-  ['CephOsdDown', 335],
-  ['BgpTransitPeerDown', 229],
-  ['OvnChassisBehind', 334],
-  ['MemberOffline', 91],
-  ['BgpTransitLost', 74],
-  ['OvnGatewayUnbound', 154],
-]);
-
-type Row = readonly [alert: string, fault: string, labels?: Proof['labels'], notifiedAfterSeconds?: number];
+type Row = readonly [alert: string, fault: string, labels?: Proof['labels']];
 
 const hardware: readonly Row[] = [
-  ['BmcPsuFailed', 'psu-fails', { member: 'abydos', psu: 'PS2' }, 185],
+  ['BmcPsuFailed', 'psu-fails', { member: 'abydos', psu: 'PS2' }],
   ['BmcPsuInputLost', 'psu-input-lost', { member: 'langara', psu: 'PS1' }],
   ['BmcPsuRemoved', 'psu-removed', { member: 'langara', psu: 'PS2' }],
   ['BmcPsuFailurePredicted', 'psu-expects-to-fail', { member: 'abydos', psu: 'PS1' }],
@@ -84,7 +67,7 @@ const ceph: readonly Row[] = [
   ['CephFlagLeftSet', 'flag-left', { flag: 'norebalance' }],
   ['CephScrubDisabled', 'scrub-paused', { flag: 'noscrub' }],
   ['CephDataStale', 'quorum-lost'],
-  ['CephOsdDown', 'osd-fails', { osd: '5', member: 'langara' }, 353],
+  ['CephOsdDown', 'osd-fails', { osd: '5', member: 'langara' }],
   ['CephMonitorDown', 'quorum-lost', { mon: 'langara' }],
   ['CephOsdSlow', 'osd-slow', { osd: '1' }],
   ['CephPgsInconsistent', 'scrub-errors', { pool: 'lxd-ssd' }],
@@ -118,7 +101,7 @@ const routing: readonly Row[] = [
   ['BgpTransitLost', 'transit-lost', { afi: 'ipv4' }],
   ['BgpTransitGone', 'bgp-gone', { afi: 'ipv4' }],
   ['VrrpMasterCount', 'vrrp-conflict', { vrid: '10' }],
-  ['BgpTransitPeerDown', 'session-lost', { peer: '192.0.2.1' }, 391],
+  ['BgpTransitPeerDown', 'session-lost', { peer: '192.0.2.1' }],
   ['BgpTransitSessionDown', 'session-lost', { router: 'frr1', peer: '192.0.2.1' }],
   ['BgpSessionDown', 'router-session-lost', { peer: '172.17.0.3' }],
   ['BgpSessionFlapping', 'session-flaps', { peer: '192.0.2.2' }],
@@ -278,19 +261,6 @@ export const proofs: readonly Proof[] = [
   findings,
 ]
   .flat()
-  .map(([alert, fault, labels = {}, notifiedAfterSeconds]) => ({
-    alert,
-    fault,
-    labels,
-    ...(notifiedAfterSeconds === undefined ? {} : { notifiedAfterSeconds }),
-  }));
+  .map(([alert, fault, labels = {}]) => ({ alert, fault, labels }));
 
 export const isMonitoringFault = (name: string): name is MonitoringFault => name in monitoringFaults;
-
-/** Describes the fault. @throws for an unknown name */
-export function describeFault(fault: string): string {
-  if (isMonitoringFault(fault)) return monitoringFaults[fault];
-  const scenario = scenarios.find(({ name }) => name === fault);
-  if (!scenario) throw new Error(`unknown scenario or monitoring fault: ${fault}`);
-  return scenario.help;
-}

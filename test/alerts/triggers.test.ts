@@ -1,0 +1,15 @@
+import { expect, test } from 'vitest';
+import { scenarios } from '../../src/demo/scenarios/index.ts';
+import { monitoringFaults, proofs } from '../system/alerts/scenarios/faults.ts';
+import { alerts } from './shipped.ts';
+
+test('every alert has exactly one fault, and every fault belongs to an alert', () => {
+  expect(proofs.map(({ alert }) => alert).toSorted()).toEqual(alerts.map(({ alert }) => alert).toSorted());
+});
+
+test('all scenarios and monitoring faults exist, and each monitoring fault triggers an alert', () => {
+  const scenarioNames = scenarios.map(({ name }) => name);
+  const used = new Set(proofs.map(({ fault }) => fault));
+  expect([...used].filter((name) => !scenarioNames.includes(name) && !(name in monitoringFaults))).toEqual([]);
+  expect(Object.keys(monitoringFaults).filter((name) => !used.has(name))).toEqual([]);
+});
