@@ -16,6 +16,7 @@ export interface Build {
 
 /** A running `rackwatch serve`. */
 export interface Server {
+  readonly url: string;
   get(path: string): Promise<Response>;
   /** Scrapes, and returns the metrics. */
   scrape(): Promise<string>;
@@ -52,10 +53,11 @@ export class Installation {
     const address = `127.0.0.1:${await freePort()}`;
     const words = [...shortRunFlags, this.#main, 'serve', '--config', this.#file, '--listen', address, ...args];
     const child = start('released', process.execPath, words);
-    const get = (path: string) => fetch(`http://${address}${path}`);
+    const url = `http://${address}`;
+    const get = (path: string) => fetch(url + path);
     try {
-      await waitHealthy(`http://${address}`, child);
-      const result = await use({ get, scrape: async () => (await get('/metrics')).text() });
+      await waitHealthy(url, child);
+      const result = await use({ url, get, scrape: async () => (await get('/metrics')).text() });
       const complaint = /^.*(cannot read the|cannot be read).*$/m.exec(child.output());
       if (complaint) throw new Error(complaint[0]);
       return result;

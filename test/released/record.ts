@@ -14,7 +14,9 @@ import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { parse, stringify } from 'yaml';
 import { listKeys } from './config-keys.ts';
+import { withRack } from './installation.ts';
 import { parseMetrics } from './metrics.ts';
+import { recordSetup } from './record-setup.ts';
 import { restart, watchFaults, watchHealthy } from './situations.ts';
 
 /**
@@ -102,6 +104,7 @@ async function writeSituations(): Promise<void> {
   const build = { main: join(tree, 'dist/main.js'), startDemoRack };
   const stateFolder = join(folder, 'state');
   for (const path of [stateFolder, join(folder, 'json')]) mkdirSync(path);
+  await withRack(build, (rack) => recordSetup(tree, rack, folder));
   await watchHealthy(build, stateFolder);
   copyFileSync(join(stateFolder, 'state.json'), join(folder, 'state.json'));
   await watchFaults(build, stateFolder);

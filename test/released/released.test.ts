@@ -44,7 +44,7 @@ const OLD_KEYS = ['sources.frr.lxd.socket', 'sources.frr.routers[].lxd.socket'];
 const LABELS_OF_EXPRESSIONS = ['CephHealthReduced maintenance=expected'];
 
 test('each released commit has its files', () => {
-  expect(releases).toEqual(expect.arrayContaining(['50d1b83', 'c88e6a2', 'aac7411']));
+  expect(releases).toEqual(expect.arrayContaining(['50d1b83', 'c88e6a2', 'aac7411', 'cb10dc5']));
 });
 
 describe.each(releases)('files of %s', (release) => {
@@ -78,7 +78,10 @@ describe.each(releases)('files of %s', (release) => {
 
   test('queries of released dashboards use existing metrics and labels', () => {
     const problems = linesOf(release, 'queries.txt').flatMap((query) => {
-      const withValues = query.replaceAll(/\$__\w+/g, '5m').replaceAll(/\$\{?\w+(:\w+)?\}?/g, 'any');
+      const withValues = query
+        .replaceAll('$price', '1')
+        .replaceAll(/\$__\w+/g, '5m')
+        .replaceAll(/\$\{?\w+(:\w+)?\}?/g, 'any');
       return labelsOf(withValues, catalogue).problems.map((problem) => `${query}: ${problem}`);
     });
     expect(problems).toEqual([]);

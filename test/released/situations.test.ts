@@ -1,4 +1,4 @@
-import { copyFileSync, readdirSync, readFileSync } from 'node:fs';
+import { copyFileSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { startDemoRack } from '../../src/demo/index.ts';
@@ -51,6 +51,19 @@ function storedFieldsIn(verdict: unknown): Record<string, object> {
   );
 }
 
+type StoredFault = Readonly<Record<string, unknown>>;
+
+const listsOfFaults = [
+  ['state.json.history', 'entries'],
+  ['state.json.seen', 'faults'],
+] as const;
+
+const summarizeFault = ({ check, endedMs, fromMs, thing, toMs }: StoredFault) => ({
+  key: renamed[`${check} ${thing}`] ?? `${check} ${thing}`,
+  fromMs,
+  hasEnded: (toMs ?? endedMs) !== undefined,
+});
+
 test.each(releasesWith('state.json'))('the things of the state file of %s are recognised', async (release) => {
   const folder = temporaryFolder();
   copyFileSync(pathOf(release, 'state.json'), join(folder, 'state.json'));
@@ -93,6 +106,16 @@ describe.each(releasesWith('state'))('after an upgrade from %s during faults', (
     const { missed } = readJson(currentFile('state.json.missed'));
     expect(missed.find(({ name }: Thing) => name === MISSING_SOURCE).observedMs).toBeGreaterThan(ABSENCE_MS);
   });
+
+  test.each(listsOfFaults.filter(([file]) => existsSync(releasedFile(file))))(
+    'lasting faults in %s continue, and those that have ended are kept',
+    (file, list) => {
+      const faultsIn = (path: string) => (readJson(path)[list] as readonly StoredFault[]).map(summarizeFault);
+      const released = faultsIn(releasedFile(file)).filter(({ key }) => !key.endsWith(ACCEPTED_SOURCE));
+      expect(new Set(released.map(({ hasEnded }) => hasEnded))).toEqual(new Set([true, false]));
+      expect(faultsIn(currentFile(file))).toEqual(expect.arrayContaining(released));
+    },
+  );
 
   test.each(readdirSync(pathOf(release, 'json')))('%s has all released fields with their types', (file) => {
     const fields = listFields(current.json[file.replace('.json', '')]);

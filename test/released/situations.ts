@@ -4,6 +4,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { DemoRack } from '../../src/demo/index.ts';
+import { startProgram } from '../cli/program.ts';
 import { temporaryFolder } from '../support/temporary.ts';
 import { type Build, Installation, type Server, withRack } from './installation.ts';
 
@@ -20,6 +21,10 @@ const routes = [
   ...['/metrics', '/metrics?source=ceph', '/metrics?source=rackwatch', '/metrics?source=bmc&target=abydos'],
   ...['/metrics?source=no-such', '/probe', '/api/verdict', '/api/preflight', '/api/preflight?member=no-such'],
   ...['/service-discovery/lxd', '/service-discovery/lxd?port=9100', '/service-discovery/lxd?port=no-such'],
+  ...['/rack', '/servers', '/servers/abydos', '/servers/no-such', '/instances', '/instances/web/blog', '/storage'],
+  ...['/pools/local', '/ceph-pools/lxd-ssd', '/osds/5', '/network', '/networks/web/web', '/routers/frr1'],
+  ...['/switches/sw01', '/services', '/history', '/monitoring', '/search?q=web', '/assets/style.css'],
+  ...['/runbooks', '/runbooks/InstanceDown', '/runbooks/InstanceDown.md'],
 ];
 
 /** Scrapes until the number of known things is stable, because some collectors continue where the last cycle stopped. */
@@ -56,9 +61,21 @@ function causeFaults({ insights, sources, state: { faults } }: DemoRack) {
   return { insights, sources: Object.fromEntries(remaining) };
 }
 
+/** Causes a fault and repairs it, so that only the history and the recent faults have it. */
+const watchRepair = (build: Build, stateFolder: string, { insights, sources, state: { faults } }: DemoRack) => {
+  const config = { sources, insights };
+  return new Installation(build, stateFolder, config).serve([], async (server) => {
+    faults.readings.set('langara/System Temp', 82);
+    await readEverything(server);
+    faults.readings.clear();
+    await readEverything(server);
+  });
+};
+
 /** Continues with the state of `watchHealthy`, until the folder has every kind of file that rackwatch writes. */
 export const watchFaults = (build: Build, stateFolder: string): Promise<void> =>
   withRack(build, async (rack) => {
+    await watchRepair(build, stateFolder, rack);
     const installation = new Installation(build, stateFolder, causeFaults(rack));
     const accept = async (...args: readonly string[]) => {
       if ((await installation.run('accept', ...args)).code !== 0) throw new Error(`accept ${args.join(' ')} failed`);
@@ -94,6 +111,7 @@ export function restart(build: Build, storedFolder: string): Promise<Restart> {
     const { routeLines, ...responses } = await installation.serve([], async (server) => ({
       verdict: await readVerdict(server),
       preflight: await readJson(server, '/api/preflight?member=abydos'),
+      status: JSON.parse((await startProgram(build.main, ['status', '--json', '--url', server.url]).ended).stdout),
       discovery: await readJson(server, '/service-discovery/lxd'),
       routeLines: await describeRoutes(server),
     }));
@@ -105,13 +123,13 @@ export function restart(build: Build, storedFolder: string): Promise<Restart> {
 /** Longer than any run of the tests, and shorter than `forget_after`. */
 export const ABSENCE_MS = 12 * 3_600_000;
 
-/** Makes the stored verdicts new, because rackwatch ignores them after an hour, and the absences long. */
+/** Makes the stored verdicts and the ends of faults new, because rackwatch drops old ones, and the absences long. */
 function copyWithOtherTimes(storedFolder: string): string {
   const folder = temporaryFolder();
   cpSync(storedFolder, folder, { recursive: true });
-  for (const name of readdirSync(folder).filter((file) => /\.(verdict|missed)$/.test(file))) {
+  for (const name of readdirSync(folder).filter((file) => /\.(verdict|missed|history|seen)$/.test(file))) {
     const text = readFileSync(join(folder, name), 'utf8')
-      .replace(/"atMs":\d+/, `"atMs":${Date.now()}`)
+      .replaceAll(/"(atMs|toMs|endedMs)":\d+/g, `"$1":${Date.now()}`)
       .replaceAll(/"observedMs":[\d.]+/g, `"observedMs":${ABSENCE_MS}`);
     writeFileSync(join(folder, name), text);
   }
