@@ -1,4 +1,4 @@
-import { mkdtempSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -21,7 +21,7 @@ const setupFiles = [pathOf('support/set-up.ts')];
 const unit = {
   name: 'unit',
   include: ['test/**/*.test.ts'],
-  exclude: ['test/{labs,system}/**', '**/node_modules/**'],
+  exclude: ['test/{labs,system,explore}/**', '**/node_modules/**'],
   setupFiles,
   // Only for hanging tests. A busy machine can be a hundred times slower than an idle one.
   testTimeout: 600_000,
@@ -43,8 +43,11 @@ const guestFiles = 'test/system/guest/**/*.test.ts';
  * (support/labs/lock.ts). Files in a folder `scenarios` use shortened intervals, which other tests must not delay. They
  * run afterwards, and the guests last.
  */
-function labProjects(tier: 'labs' | 'system', groupOrder: number) {
-  const scenarios = `test/${tier}/*/scenarios/**/*.test.ts`;
+function labProjects(tier: 'labs' | 'system' | 'explore', groupOrder: number, otherFiles: readonly string[] = []) {
+  const scenarios = [
+    `test/${tier}/*/scenarios/**/*.test.ts`,
+    ...otherFiles.filter((file) => file.includes('/scenarios/')),
+  ];
   // Only for hanging tests: each wait and each program has a timeout of its own, whose error names the cause.
   const timeout = 900_000 * slowdown;
   const common = { setupFiles, testTimeout: timeout, hookTimeout: timeout, env: { RACKWATCH_TEST_TIER: tier } };
@@ -52,8 +55,8 @@ function labProjects(tier: 'labs' | 'system', groupOrder: number) {
     {
       ...common,
       name: tier,
-      include: [`test/${tier}/**/*.test.ts`],
-      exclude: [scenarios, guestFiles],
+      include: [`test/${tier}/**/*.test.ts`, ...otherFiles],
+      exclude: [...scenarios, guestFiles],
       // Includes the workers that wait for a lab.
       maxWorkers: 9,
       sequence: { groupOrder },
@@ -61,7 +64,7 @@ function labProjects(tier: 'labs' | 'system', groupOrder: number) {
     {
       ...common,
       name: `${tier} scenarios`,
-      include: [scenarios],
+      include: scenarios,
       // Each scenario uses more than half a core, and with three on two cores, Alertmanagers send messages twice.
       maxWorkers: 2,
       sequence: { groupOrder: groupOrder + 1 },
@@ -72,7 +75,12 @@ function labProjects(tier: 'labs' | 'system', groupOrder: number) {
   ];
 }
 
-/** The folder of a test decides its tier: `npm run test:system` runs test/system, and `npm test` all others. */
+/** Files of test/system with a lab `newest …`. `test:explore` runs them with the programs of sid. */
+const withNewestPrograms = readdirSync(pathOf('system'), { recursive: true, encoding: 'utf8' })
+  .filter((file) => file.endsWith('.test.ts') && readFileSync(pathOf(`system/${file}`), 'utf8').includes("'newest "))
+  .map((file) => `test/system/${file}`);
+
+/** The folder of a test decides its tier: test/system and test/explore have their own scripts, and `npm test` the rest. */
 export default defineConfig({
   test: {
     root: pathOf('..'),
@@ -81,6 +89,11 @@ export default defineConfig({
     // Keeps translated modules for the next run.
     experimental: { fsModuleCache: true },
     reporters: ['default', pathOf('support/labs/totals-reporter.ts')],
-    projects: [unit, ...labProjects('labs', 1), ...labProjects('system', 3)].map((test) => ({ test })),
+    projects: [
+      unit,
+      ...labProjects('labs', 1),
+      ...labProjects('system', 3),
+      ...labProjects('explore', 6, withNewestPrograms),
+    ].map((test) => ({ test })),
   },
 });

@@ -12,7 +12,7 @@ jobs:
   test:
     uses: ./.github/workflows/test.yml
     with:
-      full: true
+      tiers: '["full", "full guest", "explore releases"]'
     permissions:
       contents: read
 

@@ -1,4 +1,4 @@
-# The short tier for each push. The full tier weekly, on request, and before a release (release.yml).
+# The short tier for each push, and all tiers weekly and on request. release.yml names its own.
 name: test
 on:
   push:
@@ -9,9 +9,10 @@ on:
   workflow_dispatch:
   workflow_call:
     inputs:
-      full:
-        type: boolean
-        default: false
+      tiers:
+        description: arguments of .ci/run for each job, as a JSON list
+        type: string
+        required: true
 permissions:
   contents: read
 
@@ -24,15 +25,12 @@ jobs:
       # The labs create namespaces and mounts, and their daemons need an init process and a real file system.
       options: --privileged --init
       volumes: ["labs:/tmp"]
-    env:
-      FULL: ${{ inputs.full || github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' }}
+    strategy:
+      fail-fast: false
+      matrix:
+        tier: ${{ fromJSON(inputs.tiers || (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && '["full", "full guest", "explore"]' || '[""]') }}
     steps:
       - uses: actions/checkout@v4
       # The checkout belongs to the user of the runner.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - if: env.FULL != 'true'
-        run: .ci/run
-      - if: env.FULL == 'true'
-        run: .ci/run full
-      - if: env.FULL == 'true'
-        run: .ci/run full guest
+      - run: .ci/run ${{ matrix.tier }}

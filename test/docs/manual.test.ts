@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { sources } from '../../src/sources/index.ts';
 import { root } from '../../tools/docs/generated-files.ts';
 import { readMenu } from '../../tools/docs/menu.ts';
-import { block } from '../system/packaging/readme.ts';
+import { block } from './recipes.ts';
 
 const read = (file: string): string => readFileSync(root + file, 'utf8');
 

@@ -57,7 +57,7 @@ async function runOne(area) {
   console.log(area);
   const missing = needs.flatMap(missingFor);
   if (missing.length > 0) {
-    console.log(`  CANNOT RUN: missing ${missing.join(', ')}; ".ci/run full bench" installs it`);
+    console.log(`  CANNOT RUN: missing ${missing.join(', ')}; ".ci/run explore bench" installs it`);
     failed++;
     return;
   }

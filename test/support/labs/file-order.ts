@@ -1,7 +1,7 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /**
- * The longest files of test/system, in the order in which they start. Those that need all labs come first.
+ * The longest files of test/system and test/explore, in the order in which they start. Those that need all labs come first.
  */
 const FIRST = [
   ...['e2e/rolling-reboot', 'e2e/rack', 'ceph/preflight', 'incus/cluster', 'ceph/releases', 'services/servers'],
@@ -9,9 +9,7 @@ const FIRST = [
   ...['packaging/debian-package', 'ceph/drills', 'lxd/cluster', 'frr/newer', 'incus/rights', 'frr/cluster'],
   ...['insights/redundancy', 'ovn/failover', 'packaging/lxd-instance', 'frr/large-router', 'lxd/maintenance'],
   ...['e2e/preflight', 'http/browser', 'ovn/ordinary-work', 'ovn/incus-daemons'],
-  ...['rolling-reboot', 'real-faults', 'every-alert', 'live', 'newest-delivery', 'delivery'].map(
-    (name) => `scenarios/${name}`,
-  ),
+  ...['rolling-reboot', 'real-faults', 'every-alert', 'live', 'delivery'].map((name) => `scenarios/${name}`),
 ];
 
 function rankOf({ moduleId }: TestSpecification): number {

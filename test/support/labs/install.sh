@@ -1,7 +1,7 @@
 #!/bin/bash
 # Installs the programs of the labs, as root on Debian 12. Skips installed ones.
 #   install.sh           the packages for `npm test`
-#   install.sh AREA...   also those of test/system, and the newer releases that these areas need, in
+#   install.sh AREA...   also those of test/system, and the newer releases that these areas of .ci/run need, in
 #                        ${TMPDIR:-/tmp}/rackwatch-lab
 set -euo pipefail
 cd "$(dirname "$0")"
@@ -25,20 +25,22 @@ system_packages=(
   chromium systemd debhelper lintian
 )
 
-# Trees of newer/tree.sh, and `newest` for newest.sh.
+# Trees of newer/tree.sh, and suites of newest.sh.
 newer_releases_of() {
   case $1 in
-    alerts | bmc | cli | http | switch) echo newest ;;
-    bench) echo frr103 services13 newest ;;
-    ceph) echo ceph18 ceph20 ;;
+    alerts | cli | http) echo trixie ;;
+    ceph) echo ceph18 ;;
     e2e) echo ovn25 frr103 ;;
-    frr) echo frr103 frr107 newest ;;
+    frr) echo frr103 ;;
     guest) echo guest6 ;;
-    incus) echo incus6 incus7 incus75 ovn25 ;;
+    incus) echo incus6 incus7 ovn25 ;;
     lxd) echo incus6 ;;
-    ovn) echo ovn25 newest incus6 incus7 ;;
-    packaging) echo systemd13 monitor13 incus6 newest ;;
+    ovn) echo ovn25 trixie incus6 incus7 ;;
+    packaging) echo systemd13 monitor13 incus6 trixie ;;
     services) echo services13 ;;
+    # Only these parts of `.ci/run explore` use sid and experimental.
+    bench) echo frr103 services13 sid ;;
+    releases) echo ceph20 frr107 incus75 sid ;;
   esac
 }
 
@@ -61,4 +63,4 @@ DEBIAN_MIRROR=$(bash mirror.sh)
 export DEBIAN_MIRROR
 # Each job uses at most one core, and often waits for the network or the disk.
 for area in "$@"; do newer_releases_of "$area"; done | tr ' ' '\n' | sort -u |
-  xargs -r -n 1 -P 3 bash -c 'if [ "$0" = newest ]; then bash newest.sh; else bash newer/tree.sh "$0"; fi'
+  xargs -r -n 1 -P 3 bash -c 'case $0 in trixie | sid) bash newest.sh "$0" ;; *) bash newer/tree.sh "$0" ;; esac'

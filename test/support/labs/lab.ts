@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, test } from 'vitest';
 import { lockLabs } from './lock.ts';
-import { type LabName, labsRequired, missingFor, needsNewerRelease } from './needs.ts';
+import { type LabName, labsRequired, missingFor, needsNewerRelease, unstableLabs } from './needs.ts';
 import { suiteName } from './skipped-labs.ts';
 import { slowdown } from './slowdown.ts';
 
@@ -34,6 +34,8 @@ export function describeLab(needs: LabName | readonly LabName[], suite: () => vo
   const labs = [needs].flat();
   if (process.env.RACKWATCH_TEST_TIER === 'labs' && labs.some(needsNewerRelease))
     throw new Error(`${suiteName(labs)} needs programs that are not in Debian 12: move the test to test/system`);
+  if (process.env.RACKWATCH_TEST_TIER === 'system' && labs.some((lab) => unstableLabs.includes(lab)))
+    throw new Error(`${suiteName(labs)} needs programs that are not in Debian 12 or 13: move the test to test/explore`);
   const missing = labs.flatMap((lab) => missingFor(lab).map((requirement) => `${requirement} (lab ${lab})`));
   const name = suiteName(labs);
   if (missing.length > 0 && labsRequired) {

@@ -2,15 +2,21 @@ import { accessSync, constants } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 
-const newestFolder = join(process.env.TMPDIR ?? tmpdir(), 'rackwatch-lab', 'newest');
+/** Folder in which `newest.sh` unpacks the packages of a suite of Debian. */
+const folderOf = (suite: string): string => join(process.env.TMPDIR ?? tmpdir(), 'rackwatch-lab', suite);
 
-/** Folder in which `newest.sh` installs Debian's newest servers. */
+/** The labs `newest …` use Debian 13 in the full tier, and sid in `npm run test:explore`. */
+const newestFolder = folderOf(process.env.RACKWATCH_TEST_TIER === 'explore' ? 'sid' : 'trixie');
+
 export const newestPrograms = join(newestFolder, 'bin');
 
-/** Folder with the schemas of Debian's newest OVN. */
+/** Folder with the schemas of the newest OVN. */
 export const newestSchemas = join(newestFolder, 'root', 'usr', 'share', 'ovn');
 
 const newest = (names: string): string => names.replaceAll(/\S+/g, (name) => join(newestPrograms, name));
+
+/** A peer of the benchmarks. */
+const exporter = (name: string): string => join(folderOf('sid'), 'bin', `prometheus-${name}-exporter`);
 
 /** Folder of the labs with newer releases. */
 export const newerFolder =
@@ -46,10 +52,10 @@ const binaries = {
   reboot: 'ethtool rados unbound busybox dig curl jq',
   pyghmi: 'fakebmc ipmitool',
   snmp: 'snmpd snmpsimd snmpget snmpwalk',
-  'snmp exporter': `snmpsimd ${newest('prometheus-snmp-exporter')}`,
+  'snmp exporter': `snmpsimd ${exporter('snmp')}`,
   bmc: 'ipmi_sim socat ipmitool ipmi-sensors',
-  'ipmi exporter': newest('prometheus-ipmi-exporter'),
-  'frr exporter': newest('prometheus-frr-exporter'),
+  'ipmi exporter': exporter('ipmi'),
+  'frr exporter': exporter('frr'),
   'key tools': 'openssl ssh-keygen',
   shellcheck: 'shellcheck',
   promtool: 'promtool',
@@ -81,15 +87,24 @@ const withoutRoot: readonly LabName[] = [
   'chromium',
 ];
 
-/** Whether the lab has programs that are not from Debian 12. Other releases of Debian change without notice. */
+/** Whether the lab has programs that are not from Debian 12. */
 export const needsNewerRelease = (lab: LabName): boolean =>
   binaries[lab].split(' ').some((binary) => binary.startsWith('/') && !/^\/(usr|lib)\//.test(binary));
 
-/** Prometheus and Alertmanager of Debian's stable release, and the newest ones in Debian. */
-export const alertLabs = ['alertmanager', 'newest alertmanager'] as const;
-export type AlertLab = (typeof alertLabs)[number];
+/** Labs with programs of sid or experimental, which change without notice. */
+export const unstableLabs: readonly LabName[] = [
+  'ceph20',
+  'frr107',
+  'incus75',
+  'snmp exporter',
+  'ipmi exporter',
+  'frr exporter',
+];
 
-/** Command to start one of the programs of `alertLabs`. */
+/** Prometheus and Alertmanager of Debian 12, or the newest ones of the tier. */
+export type AlertLab = 'alertmanager' | 'newest alertmanager';
+
+/** Command to start a program of this lab. */
 export const programOf = (lab: AlertLab, name: string): string => (lab === 'alertmanager' ? name : newest(name));
 
 export const labNames = Object.keys(binaries) as LabName[];

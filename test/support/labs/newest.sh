@@ -1,17 +1,20 @@
 #!/bin/bash
-# Downloads the latest Prometheus, Alertmanager, Compose, OVN and exporters from Debian sid to
-# ${TMPDIR:-/tmp}/rackwatch-lab/newest: `bin` contains the programs, `root` all packages (used for the schemas of OVN),
+# newest.sh SUITE: downloads Prometheus, Alertmanager, Compose and OVN of trixie or sid, and the exporters of sid, to
+# ${TMPDIR:-/tmp}/rackwatch-lab/SUITE: `bin` contains the programs, `root` all packages (used for the schemas of OVN),
 # and `versions` the versions. The programs need at most the C library of Debian 12. Does not install anything or change
 # apt's lists and caches. Remove the folder to download them again.
 set -euo pipefail
-newest=${TMPDIR:-/tmp}/rackwatch-lab/newest
-packages=(prometheus promtool prometheus-alertmanager docker-compose ovn-central prometheus-{frr,ipmi,snmp}-exporter)
-programs=(
-  usr/bin/{prometheus,promtool,prometheus-alertmanager,amtool,prometheus-{frr,ipmi,snmp}-exporter}
-  usr/libexec/docker/cli-plugins/docker-compose
-)
+suite=${1:-}
+[[ $suite =~ ^(trixie|sid)$ ]] || { echo 'usage: newest.sh trixie|sid' >&2; exit 2; }
+newest=${TMPDIR:-/tmp}/rackwatch-lab/$suite
+packages=(prometheus promtool prometheus-alertmanager docker-compose ovn-central)
+programs=(usr/bin/{prometheus,promtool,prometheus-alertmanager,amtool} usr/libexec/docker/cli-plugins/docker-compose)
+if [ "$suite" = sid ]; then
+  packages+=(prometheus-{frr,ipmi,snmp}-exporter)
+  programs+=(usr/bin/prometheus-{frr,ipmi,snmp}-exporter)
+fi
 
-if grep -qs snmp-exporter "$newest/versions"; then
+if [ -e "$newest/versions" ]; then
   cat "$newest/versions"
   exit 0
 fi
@@ -22,7 +25,7 @@ trap 'rm -rf "$work"' EXIT
 mirror=$(bash "$(dirname "$0")/mirror.sh")
 mkdir -p "$work"/{etc/apt/{apt.conf.d,preferences.d,trusted.gpg.d},lists/partial,archives/partial,dpkg,debs,new/bin}
 touch "$work/dpkg/status"
-echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror sid main" \
+echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror $suite main" \
   >"$work/etc/apt/sources.list"
 apt=(
   apt-get -qq -o Dir::Etc="$work/etc/apt" -o Dir::State::Lists="$work/lists" -o Dir::State::status="$work/dpkg/status"
@@ -31,7 +34,7 @@ apt=(
 )
 for attempt in 1 2 3; do
   { "${apt[@]}" update && (cd "$work/debs" && "${apt[@]}" download "${packages[@]}"); } && break
-  [ $attempt -lt 3 ] || { echo 'could not fetch the newest packages of Debian' >&2; exit 1; }
+  [ $attempt -lt 3 ] || { echo "could not fetch the packages of $suite" >&2; exit 1; }
   sleep $((attempt * 5))
 done
 

@@ -8,7 +8,7 @@ const OWN = '10.98.0.0/24';
 const TEST_MS = 300_000;
 
 /** Sessions stay up, and routes are lost in another way on each router. */
-describeLab('frr', () => {
+describeLab(['frr', 'frr103'], () => {
   const version = frrVersions.at(-1) ?? '10';
   const configure = (router: string, ...lines: string[]) => vtysh(version, router, 'configure terminal', ...lines);
   const inBgp = ['router bgp 64512', 'address-family ipv4 unicast'];

@@ -1,8 +1,7 @@
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { testMissing } from '../../sources/frr/on-routers/missing.ts';
 import { type OpenFrr, openFrr } from '../../sources/frr/open-frr.ts';
-import { ask, frrVersions, livePids, socketsOf, startFrr, startLargeFrr, stopFrr } from '../../support/labs/frr.ts';
+import { ask, frrVersions, livePids, socketsOf, startLargeFrr, stopFrr } from '../../support/labs/frr.ts';
 import { describeLab, until } from '../../support/labs/lab.ts';
 import { Page } from '../../support/labs/page.ts';
 import { startVtyRelay, type VtyPace, type VtyRelay } from '../../support/labs/vty-relay.ts';
@@ -10,13 +9,6 @@ import { startVtyRelay, type VtyPace, type VtyRelay } from '../../support/labs/v
 const SAFE_REPLY_BYTES = 128 * 1024;
 /** With this pace, a summary takes about half a second. */
 const slowPace: VtyPace = { bytes: 4096, pauseMs: 20 };
-
-// This block is first, because newer.test.ts uses the routers of another release at the same time.
-describeLab('frr107', () => {
-  beforeAll(() => startFrr('107'), 400_000);
-  afterAll(() => stopFrr('107'));
-  testMissing('107');
-});
 
 describeLab(['frr', 'frr103'], () => {
   describe.each(frrVersions)('FRR %s with 200 neighbours and 50,000 routes', (version) => {

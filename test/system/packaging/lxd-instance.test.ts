@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { adapt, block, fromDocs, unit } from '../../docs/recipes.ts';
 import { describeLab, run, until } from '../../support/labs/lab.ts';
 import {
   askFrom,
@@ -16,7 +17,6 @@ import {
   stopCluster,
 } from '../../support/labs/lxd.ts';
 import { Page } from '../../support/labs/page.ts';
-import { adapt, block, fromDocs, unit } from './readme.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { rackwatch } from '../../cli/program.ts';
+import { adapt, fromDocs, unit } from '../../docs/recipes.ts';
 import { describeLab, run } from '../../support/labs/lab.ts';
-import { adapt, fromDocs, unit } from './readme.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 

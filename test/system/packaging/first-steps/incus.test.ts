@@ -1,9 +1,9 @@
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, test } from 'vitest';
+import { block } from '../../../docs/recipes.ts';
 import { incusLab } from '../../../support/labs/incus.ts';
 import { describeLab, run } from '../../../support/labs/lab.ts';
 import { temporaryFolder } from '../../../support/temporary.ts';
-import { block } from '../readme.ts';
 import { walkThrough } from './walk-through.ts';
 
 const fileOf = (path: string): string => fileURLToPath(new URL(`../../../../${path}`, import.meta.url));

@@ -1,8 +1,8 @@
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, test } from 'vitest';
+import { block } from '../../../docs/recipes.ts';
 import { describeLab, run } from '../../../support/labs/lab.ts';
 import { lxc, shell, startSingle, stopSingle } from '../../../support/labs/lxd.ts';
-import { block } from '../readme.ts';
 import { walkThrough } from './walk-through.ts';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));

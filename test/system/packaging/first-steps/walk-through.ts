@@ -1,10 +1,10 @@
 import { appendFileSync, mkdirSync } from 'node:fs';
 import { expect, onTestFinished } from 'vitest';
 import { createIdentity } from '../../../../src/self-signed.ts';
+import { block, fromDocs } from '../../../docs/recipes.ts';
 import { openHttpSink } from '../../../support/labs/http-sink.ts';
 import { openInbox } from '../../../support/labs/inbox.ts';
 import { until } from '../../../support/labs/lab.ts';
-import { block, fromDocs } from '../readme.ts';
 import { bootMonitoringHost, type Dialogue, type MonitoringHost, type Network } from './monitoring-host.ts';
 
 export interface Setup {

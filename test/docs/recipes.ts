@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
-const root = fileURLToPath(new URL('../../../', import.meta.url));
+const root = fileURLToPath(new URL('../../', import.meta.url));
 /** The README repeats commands of these pages, which test/docs/manual.test.ts compares. */
 const pages = readdirSync(`${root}docs`).filter((name) => name.endsWith('.md'));
 const text = pages.map((page) => readFileSync(`${root}docs/${page}`, 'utf8')).join('\n');

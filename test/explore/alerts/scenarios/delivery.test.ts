@@ -1,4 +1,4 @@
 import { describeLab } from '../../../support/labs/lab.ts';
-import { testDelivery } from './delivery.ts';
+import { testDelivery } from '../../../system/alerts/scenarios/delivery.ts';
 
 describeLab('newest alertmanager', () => testDelivery('newest alertmanager'));

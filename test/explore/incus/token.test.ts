@@ -1,0 +1,12 @@
+import { afterAll, beforeAll } from 'vitest';
+import { testTokens } from '../../cli/init/with-server.ts';
+import { incusLab } from '../../support/labs/incus.ts';
+import { describeLab } from '../../support/labs/lab.ts';
+
+describeLab('incus75', () => {
+  const lab = incusLab('75');
+  beforeAll(lab.start, 400_000);
+  afterAll(lab.stop);
+
+  testTokens('incus', (...args) => lab.incus('m2', ...args), true);
+});
