@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { parse, stringify } from 'yaml';
+import { parse } from 'yaml';
 import { temporaryFolder } from '../support/temporary.ts';
 
 interface Rule {
@@ -19,7 +19,7 @@ interface TestFile {
 
 /**
  * Splits a test file of promtool into one file per test, with only the rules that the test needs. promtool evaluates all
- * rules in each test, which takes up to thirty times as long.
+ * rules in each test, which takes up to thirty times as long. The files are JSON, which is valid YAML and faster to write.
  * @returns paths of the new files
  */
 export function isolateTests(path: string): string[] {
@@ -31,11 +31,11 @@ export function isolateTests(path: string): string[] {
     const files = rules.map(({ groups }, file) => {
       const name = `rules-${index}-${file}.yml`;
       const filtered = groups.map((group) => ({ ...group, rules: group.rules.filter((rule) => needed.has(rule)) }));
-      writeFileSync(`${folder}/${name}`, stringify({ groups: filtered }));
+      writeFileSync(`${folder}/${name}`, JSON.stringify({ groups: filtered }));
       return name;
     });
     const testFile = `${folder}/test-${index}.yml`;
-    writeFileSync(testFile, stringify({ ...settings, rule_files: files, tests: [test] }));
+    writeFileSync(testFile, JSON.stringify({ ...settings, rule_files: files, tests: [test] }));
     return testFile;
   });
 }

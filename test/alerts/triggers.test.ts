@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { scenarios } from '../../src/demo/scenarios/index.ts';
+import { expectations } from '../support/scenarios/expectations.ts';
 import { monitoringFaults, proofs } from '../system/alerts/scenarios/faults.ts';
 import { alerts } from './shipped.ts';
 
@@ -12,4 +13,8 @@ test('all scenarios and monitoring faults exist, and each monitoring fault trigg
   const used = new Set(proofs.map(({ fault }) => fault));
   expect([...used].filter((name) => !scenarioNames.includes(name) && !(name in monitoringFaults))).toEqual([]);
   expect(Object.keys(monitoringFaults).filter((name) => !used.has(name))).toEqual([]);
+});
+
+test('every scenario has an expectation', () => {
+  expect(Object.keys(expectations)).toEqual(scenarios.map(({ name }) => name));
 });

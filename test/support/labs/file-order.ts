@@ -1,11 +1,12 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /**
- * The longest files of test/system and test/explore, in the order in which they start. Those that need all labs come first.
+ * The longest files with labs, in the order in which they start. Those that need all labs come first.
  */
 const FIRST = [
   ...['e2e/rolling-reboot', 'e2e/rack', 'ceph/preflight', 'incus/cluster', 'ceph/releases', 'services/servers'],
   ...['first-steps/lxd', 'first-steps/incus', 'agreement/first-half', 'agreement/second-half'],
+  ...['alerts/agreement', 'alerts/disturbed-scrapes', 'checks/demo-scenarios'],
   ...['packaging/debian-package', 'ceph/drills', 'lxd/cluster', 'frr/newer', 'incus/rights', 'frr/cluster'],
   ...['insights/redundancy', 'ovn/failover', 'packaging/lxd-instance', 'frr/large-router', 'lxd/maintenance'],
   ...['e2e/preflight', 'http/browser', 'ovn/ordinary-work', 'ovn/incus-daemons'],

@@ -1,3 +1,3 @@
-import { testScenarios } from './scenario-tests.ts';
+import { testOtherScenarios } from '../../../alerts/agreement/scenario-tests.ts';
 
-testScenarios(0);
+testOtherScenarios(0);

@@ -1,6 +1,6 @@
-import type { Scenario, Step } from '../../../../src/demo/scenario.ts';
-import { passTimeTo } from '../../../support/scenarios/simulated-time.ts';
-import type { WatchedDemo } from '../../../support/scenarios/watched-demo.ts';
+import type { Scenario, Step } from '../../../src/demo/scenario.ts';
+import { passTimeTo } from '../../support/scenarios/simulated-time.ts';
+import type { WatchedDemo } from '../../support/scenarios/watched-demo.ts';
 
 /** The longest interval of scrapes that the rules support. */
 export const INTERVAL_SECONDS = 120;

@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
-import type { LabelSet } from '../../../alerts/shipped.ts';
-import { Page, seriesOf } from '../../../support/labs/page.ts';
-import { temporaryFolder } from '../../../support/temporary.ts';
+import { Page, seriesOf } from '../../support/labs/page.ts';
+import { temporaryFolder } from '../../support/temporary.ts';
+import type { LabelSet } from '../shipped.ts';
 import { INTERVAL_SECONDS } from './recording.ts';
 import { inputsOf, type Rule } from './rule-inputs.ts';
 import type { Series } from './series.ts';

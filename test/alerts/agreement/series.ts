@@ -1,4 +1,4 @@
-import { Page, type Sample, seriesOf } from '../../../support/labs/page.ts';
+import { Page, type Sample, seriesOf } from '../../support/labs/page.ts';
 import { INTERVAL_SECONDS, type Recording } from './recording.ts';
 
 /** A series as Prometheus would have stored it. */

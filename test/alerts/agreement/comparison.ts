@@ -1,6 +1,6 @@
-import { type DatedFinding, labelSetsOf } from '../../../../src/checks/finding.ts';
-import { faults, faultsWithoutPromql } from '../../../../src/checks/index.ts';
-import { isMuted, type LabelSet } from '../../../alerts/shipped.ts';
+import { type DatedFinding, labelSetsOf } from '../../../src/checks/finding.ts';
+import { faults, faultsWithoutPromql } from '../../../src/checks/index.ts';
+import { isMuted, type LabelSet } from '../shipped.ts';
 import type { Outcome, Outcomes } from './outcomes.ts';
 
 const thingLabelsOf = (name = '') => faults.find((fault) => fault.name === name)?.alert.thingLabels;

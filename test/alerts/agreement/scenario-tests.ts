@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { Scenario } from '../../../../src/demo/scenario.ts';
-import { scenarios } from '../../../../src/demo/scenarios/index.ts';
-import { describeLab } from '../../../support/labs/lab.ts';
-import { runLast } from '../../../support/labs/priority.ts';
-import { expectations } from '../../../support/scenarios/expectations.ts';
+import type { Scenario } from '../../../src/demo/scenario.ts';
+import { findScenario, scenarios } from '../../../src/demo/scenarios/index.ts';
+import { describeLab } from '../../support/labs/lab.ts';
+import { runLast } from '../../support/labs/priority.ts';
+import { expectations } from '../../support/scenarios/expectations.ts';
 import { findDifferences, findErrorsOfAcceptance } from './comparison.ts';
 import { intendedDifferences } from './differences.ts';
 import { play } from './outcomes.ts';
@@ -26,12 +26,27 @@ async function expectAgreement({ name, steps }: Scenario): Promise<void> {
   expect({ unintended, unusedRows }).toEqual({ unintended: [], unusedRows: [] });
 }
 
-/** Tests every other scenario, so that two files use two cores. */
-export function testScenarios(half: 0 | 1): void {
+/** The most important faults of each layer. */
+const mainScenarios = [
+  ...['member-dies', 'rolling-reboot', 'psu-fails', 'osd-fails', 'quorum-lost', 'copies-lost', 'raft-lost'],
+  ...['gateway-lost', 'port-down', 'transit-lost', 'link-lost', 'instance-down', 'dns-lost', 'web-lost'],
+  'certificate-ends',
+].map((name) => findScenario(name));
+
+export function testMainScenarios(): void {
   runLast();
   describeLab('promtool', () => {
-    if (half === 0) test('the healthy cluster has no alert and no finding', expectNoFault);
-    for (const scenario of scenarios.filter((_, index) => index % 2 === half))
+    test('the healthy cluster has no alert and no finding', expectNoFault);
+    for (const scenario of mainScenarios) test(scenario.name, () => expectAgreement(scenario));
+  });
+}
+
+/** Tests every other one of the remaining scenarios, so that two files use two cores. */
+export function testOtherScenarios(half: 0 | 1): void {
+  const others = scenarios.filter((scenario) => !mainScenarios.includes(scenario));
+  runLast();
+  describeLab('promtool', () => {
+    for (const scenario of others.filter((_, index) => index % 2 === half))
       test(scenario.name, () => expectAgreement(scenario));
   });
 }

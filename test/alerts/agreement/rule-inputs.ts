@@ -1,6 +1,6 @@
 import { parser } from '@prometheus-io/lezer-promql';
-import { type LabelSet, matches, rules } from '../../../alerts/shipped.ts';
-import { seriesOf as familiesOf } from '../../../support/promql.ts';
+import { seriesOf as familiesOf } from '../../support/promql.ts';
+import { type LabelSet, matches, rules } from '../shipped.ts';
 import type { Series } from './series.ts';
 
 export type Rule = (typeof rules)[number];

@@ -1,11 +1,11 @@
 import { vi } from 'vitest';
-import { type AlertSeries, seriesOfFindings } from '../../../../src/checks/alert-series.ts';
-import type { DatedFinding } from '../../../../src/checks/finding.ts';
-import type { Scenario } from '../../../../src/demo/scenario.ts';
-import { groupBy } from '../../../../src/engine/list-at.ts';
-import { AcceptedAlerts } from '../../../../src/verdict/accepted-alerts.ts';
-import type { LabelSet } from '../../../alerts/shipped.ts';
-import { watchDemo } from '../../../support/scenarios/watched-demo.ts';
+import { type AlertSeries, seriesOfFindings } from '../../../src/checks/alert-series.ts';
+import type { DatedFinding } from '../../../src/checks/finding.ts';
+import type { Scenario } from '../../../src/demo/scenario.ts';
+import { groupBy } from '../../../src/engine/list-at.ts';
+import { AcceptedAlerts } from '../../../src/verdict/accepted-alerts.ts';
+import { watchDemo } from '../../support/scenarios/watched-demo.ts';
+import type { LabelSet } from '../shipped.ts';
 import { evaluate } from './promtool.ts';
 import { record, withLastScrape } from './recording.ts';
 import { familiesOfAlerts, rulesOf, rulesThatRead } from './rule-inputs.ts';

@@ -1,0 +1,3 @@
+import { testMainScenarios } from '../../alerts/agreement/scenario-tests.ts';
+
+testMainScenarios();

@@ -1,0 +1,10 @@
+/** Selects the cases of a tier, for suites that are too expensive for the short one. */
+export type Selection = <T>(cases: readonly T[]) => readonly T[];
+
+const isInSample = (index: number): boolean => index % 3 === 0;
+
+/** For the short tier. */
+export const sample: Selection = (cases) => cases.filter((_, index) => isInSample(index));
+
+/** For the full tier, which also runs the short one. */
+export const rest: Selection = (cases) => cases.filter((_, index) => !isInSample(index));
