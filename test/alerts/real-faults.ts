@@ -4,14 +4,15 @@ import { vtysh } from '../support/labs/frr.ts';
 import { killServer, startCluster } from '../support/labs/lxd.ts';
 import { hypervisorPid, kill, nbctl, startHypervisors } from '../support/labs/ovn.ts';
 import { rackFrr } from '../support/labs/rack.ts';
+import type { LabelSet } from './shipped.ts';
 
 /** A fault of a real daemon, and the expected notification. */
 export interface Fault {
   readonly name: string;
   readonly alert: string;
   readonly receiver: 'mail' | 'pager';
-  /** Part of the summary: name of the thing, and its member if there is one. */
-  readonly summary: string;
+  /** Identify the thing. The summary must contain their values. */
+  readonly labels: LabelSet;
   cause(): Promise<unknown>;
   repair(): Promise<unknown>;
 }
@@ -45,7 +46,7 @@ export const firstFaults: readonly Fault[] = [
     name: 'a power supply fails in the simulator',
     alert: 'BmcPsuFailed',
     receiver: 'mail',
-    summary: 'Power supply PS1 of m1 has failed',
+    labels: { member: 'm1', psu: 'PS1' },
     cause: () => failSupply(1),
     repair: () => failSupply(0),
   },
@@ -53,7 +54,7 @@ export const firstFaults: readonly Fault[] = [
     name: 'an OSD is stopped',
     alert: 'CephOsdDown',
     receiver: 'mail',
-    summary: 'OSD 3 (ssd) on m2 is down',
+    labels: { member: 'm2', osd: '3', device_class: 'ssd' },
     cause: () => killDaemon('osd.3', 'SIGTERM'),
     repair: () => startDaemon('osd.3'),
   },
@@ -61,7 +62,7 @@ export const firstFaults: readonly Fault[] = [
     name: 'a provider shuts its BGP sessions',
     alert: 'BgpTransitPeerDown',
     receiver: 'mail',
-    summary: "No router has a session with the provider's router 192.0.2.1 (ipv4)",
+    labels: { peer: '192.0.2.1', afi: 'ipv4' },
     cause: () => provider('p1', 'neighbor C4 shutdown'),
     repair: () => provider('p1', 'no neighbor C4 shutdown'),
   },
@@ -69,7 +70,7 @@ export const firstFaults: readonly Fault[] = [
     name: 'the chassis of a gateway dies',
     alert: 'OvnChassisBehind',
     receiver: 'mail',
-    summary: 'ovn-controller on m2 is',
+    labels: { member: 'm2' },
     async cause() {
       for (const daemon of ['controller', 'vswitchd'] as const) await kill(hypervisorPid(2, daemon));
       // The databases only detect the failure after a change that the chassis does not confirm.
@@ -81,7 +82,7 @@ export const firstFaults: readonly Fault[] = [
     name: 'an LXD member is killed',
     alert: 'MemberOffline',
     receiver: 'pager',
-    summary: 'Member m3 is offline',
+    labels: { member: 'm3' },
     cause: () => killServer('m3'),
     repair: startCluster,
   },
@@ -93,7 +94,7 @@ export const secondFaults: readonly Fault[] = [
     name: 'the other provider shuts its BGP sessions as well',
     alert: 'BgpTransitLost',
     receiver: 'pager',
-    summary: 'No session with any provider (ipv4)',
+    labels: { afi: 'ipv4' },
     cause: () => provider('p2', 'neighbor C4 shutdown'),
     repair: () => provider('p2', 'no neighbor C4 shutdown'),
   },
@@ -101,7 +102,7 @@ export const secondFaults: readonly Fault[] = [
     name: 'all chassis are taken from the group of a network',
     alert: 'OvnGatewayUnbound',
     receiver: 'pager',
-    summary: `Network ${UNBOUND_NETWORK} has no gateway`,
+    labels: { network: UNBOUND_NETWORK },
     cause: () =>
       nbctl(
         '--wait=sb',

@@ -10,9 +10,6 @@ const found = (observed: Parameters<typeof findingsOf>[0], nowMs = 0) =>
 test('faults of the Open vSwitch of a member', () => {
   expect(found(vswitch({ controller: 'connected', connectionsRatio: 0.5 }))).toEqual([]);
   expect(found(vswitch({ controller: 'disconnected' }))).toEqual(['OvnControllerCutOff controller.m1']);
-  expect(findingsOf(vswitch({ controller: 'silent' })).map(({ text }) => text)).toEqual([
-    'ovn-controller of m1 does not answer',
-  ]);
   expect(found(vswitch({ connectionsRatio: 0.95 }))).toEqual(['ConnectionsNearlyFull connections.m1']);
   const failedInterfaces = [{ name: 'fast40', error: 'Device or resource busy' }];
   expect(found(vswitch({ failedInterfaces }))).toEqual(['OvnVswitchPortFailed link.m1.fast40']);

@@ -16,3 +16,10 @@ export async function expectPagesWithFiles(get: (path: string) => Promise<string
     expect.arrayContaining(['/assets/style.css', '/assets/idiomorph.js', '/assets/ui/format.js']),
   );
 }
+
+/** Returns the body of a URL, and fails unless the status is 200. */
+export async function fetchText(url: string): Promise<string> {
+  const response = await fetch(url);
+  expect(response.status, url).toBe(200);
+  return response.text();
+}

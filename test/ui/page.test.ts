@@ -197,3 +197,14 @@ test('every item of the rack links to an existing dashboard with valid variables
   // Items of the kinds `component` and `finding` only exist during faults.
   expect(itemKinds.filter((kind) => !linked.has(kind) && kind !== 'finding')).toEqual(['component']);
 });
+
+test.each([
+  ['/', '<title>OK · Overview · rackwatch</title>'],
+  ['/rack', 'gw web/web'],
+  // test/system/http/browser.test.ts finds these controls by their names.
+  ['/instances', '"Name or address"'],
+  ['/instances', '>Filter<'],
+  ['/instances', '>Next<'],
+])('%s contains %s', async (path, text) => {
+  expect((await statusServer.inject(path)).body).toContain(text);
+});

@@ -155,7 +155,7 @@ function hostsBySystemId(facts: FactsView): ReadonlyMap<string, readonly string[
   return new Map([...writersById, ...[...membersById].filter(([, members]) => members.length > 1)]);
 }
 
-const controllerProblems = {
+export const controllerProblems = {
   disconnected: 'has no connection to the southbound database',
   silent: 'does not answer',
   stopped: 'is not running',

@@ -57,7 +57,7 @@ function findStuckNorthd(ovn: Partial<OvnFacts>, { nowMs }: CheckInput): readonl
 }
 
 /** The end of the finding's text for each status of ovn-northd. */
-const northdStatusTexts: Readonly<Record<string, string>> = {
+export const northdStatusTexts: Readonly<Record<string, string>> = {
   paused: 'is paused',
   silent: 'does not answer',
   stopped: 'is not running',

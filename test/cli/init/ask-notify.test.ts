@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { proposeUrl } from '../../../src/cli/init/own-address.ts';
 import { askUser } from '../../../src/cli/init/prompt.ts';
 import { startPlatform } from './fake-platform.ts';
+import { firstDialogue } from './first-dialogue.ts';
 import { runInit } from './run-init.ts';
 
 const initWith = async (...answers: readonly string[]) => runInit({ endpoint: await startPlatform({}) }, {}, answers);
@@ -104,4 +105,12 @@ test('a terminal shows a typed answer, but not a secret or what is typed ahead',
   prompt.close();
   await expect.poll(() => shown).toContain('abydos');
   expect(shown).not.toContain('hunter');
+});
+
+test('asks the questions that the lab of the first steps answers, and no others', async () => {
+  const dialogue = firstDialogue('192.0.2.1:587', 'http://192.0.2.1');
+  const { config, output } = await initWith(...dialogue.map(([, answer]) => answer));
+  const questions = output.split('\n').filter((line) => line.endsWith(': '));
+  expect(questions).toEqual(dialogue.map(([question]) => expect.stringContaining(question)));
+  expect(output).toContain(`Then open ${config.links.rackwatch}/\n`);
 });

@@ -27,9 +27,9 @@ describeLab('ceph20', () => {
     await lab.stop();
   });
 
-  const statesAt = async (sentence: RegExp) =>
-    (await Promise.all(watchers.map((rackwatch) => rackwatch.verdictUntil(sentence, 180_000)))).map(
-      ({ state }) => state,
+  const statesAt = async (state: 'broken' | 'degraded', check: string) =>
+    (await Promise.all(watchers.map((rackwatch) => rackwatch.verdictUntil(state, check, 180_000)))).map(
+      ({ parts }) => parts.find(({ part }) => part === 'storage')?.state,
     );
 
   /** rackwatch gives a manager much more time until it has measured the interval of its collections. */
@@ -52,17 +52,17 @@ describeLab('ceph20', () => {
 
   test('an OSD that hangs and stays up is an outage, with and without a key', { timeout: 500_000 }, async () => {
     await lab.command('osd', 'set', 'nodown');
-    await statesAt(/^Degraded: .*nodown/);
+    await statesAt('degraded', 'CephFlagLeftSet');
     await watchSomeCollections();
     const pid = lab.pid('osd.0');
     const writing = lab.write('rbd_hdd', 20);
     process.kill(pid, 'SIGSTOP');
     try {
-      expect(await statesAt(/Ceph does not complete writes/)).toEqual(['broken', 'broken']);
+      expect(await statesAt('broken', 'CephWritesStalled')).toEqual(['broken', 'broken']);
     } finally {
       process.kill(pid, 'SIGCONT');
     }
     await writing;
-    expect(await statesAt(/^Degraded: /)).toEqual(['degraded', 'degraded']);
+    expect(await statesAt('degraded', 'CephFlagLeftSet')).toEqual(['degraded', 'degraded']);
   });
 });

@@ -53,9 +53,7 @@ describeLab('incus75', () => {
     expect(metrics.page.labelValues('incus_procs_total', 'project')).toEqual(['default', 'web']);
     const projectMetrics = await dump(config('mweb'));
     expect(findFailed(projectMetrics)).toContain('native');
-    expect(projectMetrics.errors.join('\n')).toMatch(
-      /native: .*is the certificate restricted to projects\?.*\(forbidden\)/,
-    );
+    expect(projectMetrics.errors.join('\n')).toMatch(/native: .*\(forbidden\)/);
     const { certificate, key_file } = lab.source('mweb');
     const { sources, ...rest } = config('client');
     const withMetrics = { ...rest, sources: { incus: { ...sources.incus, metrics: { certificate, key_file } } } };

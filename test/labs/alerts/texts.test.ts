@@ -48,6 +48,18 @@ describeLab('promtool', () => {
     expect([...new Set(empty)]).toEqual([]);
   });
 
+  test.each([
+    ['MemberOffline', /^Member \w+ is offline$/],
+    ['MemberHealedAway', /^\w+ has failed, and its instances were started on other members$/],
+    ['BgpTransitPeerDown', /^No router has a session with the provider's router [\d.]+ \(ipv4\)$/],
+    ['OvnChassisBehind', /^ovn-controller on \w+ is \d+ changes behind$/],
+    ['OvnDatabaseNoQuorum', /^OVN's \w+bound database has no quorum$/],
+    ['RackwatchDown', /^No scrape of rackwatch succeeds$/],
+    ['RackwatchScrapesFailing', /^Only \S+ of the scrapes of rackwatch at \S+ succeed$/],
+  ])('the summary of %s, which test/system delivers, is %s', (name, summary) => {
+    expect(rendered.find((alert) => alert.test.name === name)?.annotations['summary']).toMatch(summary);
+  });
+
   test('texts with branches and values are as reviewed', async () => {
     const entries = alerts.flatMap(({ alert }) => {
       const texts = new Set(rendered.filter(({ test: { name } }) => name === alert).flatMap(computedTextsOf));

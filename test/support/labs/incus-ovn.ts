@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { FindingResponse, VerdictResponse } from '../../../src/http/responses/verdict.ts';
+import type { FindingResponse } from '../../../src/http/responses/verdict.ts';
 import { incusLab, type Member, type OvnClusterId } from './incus.ts';
 import { run, script, until } from './lab.ts';
 import { newerFolder } from './needs.ts';
@@ -62,17 +62,26 @@ export function incusOvnLab(id: OvnClusterId) {
 /** Findings that affect the state of the cluster, after a new scrape. */
 export async function readFaults(rackwatch: Rackwatch): Promise<readonly FindingResponse[]> {
   await rackwatch.scrape({ timeoutSeconds: 40 });
-  const { parts } = (await (await fetch(`${rackwatch.url}/api/verdict`)).json()) as VerdictResponse;
+  const { parts } = await rackwatch.verdict();
   return parts.flatMap(({ findings }) => findings).filter(({ state }) => state !== 'info');
 }
 
-/** Scrapes until the texts of the faults contain this one, or until there is no fault. */
-export function waitForFault(rackwatch: Rackwatch, text: string | undefined): Promise<readonly FindingResponse[]> {
+/**
+ * Scrapes until a fault has this key, `CHECK THING`, or until there is no fault.
+ * @param problem part of its text, for checks that report several problems with one key
+ */
+export function waitForFault(
+  rackwatch: Rackwatch,
+  key: string | undefined,
+  problem = '',
+): Promise<readonly FindingResponse[]> {
   const read = async () => {
     const faults = await readFaults(rackwatch);
-    const texts = faults.map((fault) => fault.text);
-    if (text === undefined ? texts.length === 0 : texts.includes(text)) return faults;
-    throw new Error(`the faults are: ${texts.join('; ')}`);
+    const isFound = faults.some(
+      (fault) => fault.key === key && fault.state !== 'unknown' && fault.text.includes(problem),
+    );
+    if (key === undefined ? faults.length === 0 : isFound) return faults;
+    throw new Error(`the faults are: ${faults.map((fault) => `${fault.key}: ${fault.text}`).join('; ')}`);
   };
-  return until(read, { what: text ?? 'all is well', timeoutMs: 180_000, everyMs: 1000 });
+  return until(read, { what: key ?? 'all is well', timeoutMs: 180_000, everyMs: 1000 });
 }

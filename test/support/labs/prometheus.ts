@@ -35,10 +35,20 @@ interface Target {
   readonly lastError: string;
 }
 
+/** An alert that is pending or firing. */
+interface ActiveAlert {
+  readonly labels: Readonly<Record<string, string>>;
+  readonly annotations: Readonly<Record<string, string>>;
+  readonly state: string;
+  readonly activeAt: string;
+}
+
 /** A local Prometheus. */
 export interface Prometheus {
   readonly url: string;
   query(promql: string): Promise<readonly Result[]>;
+  /** The alerts that have these labels. */
+  alerts(labels: ActiveAlert['labels']): Promise<readonly ActiveAlert[]>;
   /** State of each target. */
   targets(): Promise<readonly Target[]>;
   /** Prometheus' own metrics. */
@@ -73,6 +83,12 @@ export async function startPrometheus(
   return {
     url,
     query: (promql) => query(url, promql),
+    alerts: async (wanted) => {
+      const { data } = (await (await fetch(`${url}/api/v1/alerts`)).json()) as { data: { alerts: ActiveAlert[] } };
+      return data.alerts.filter(({ labels }) =>
+        Object.entries(wanted).every(([name, value]) => labels[name] === value),
+      );
+    },
     targets: async () => {
       const { data } = (await (await fetch(`${url}/api/v1/targets`)).json()) as { data: { activeTargets: Target[] } };
       return data.activeTargets;

@@ -31,8 +31,10 @@ export interface Rackwatch {
   scrape(options?: ScrapeOptions): Promise<Page>;
   /** Repeats scrapes until the page matches a condition, and returns it. */
   scrapeUntil(what: string, satisfies: (page: Page) => boolean, timeoutMs?: number): Promise<Page>;
-  /** Repeats scrapes until the sentence of the verdict matches, and returns the verdict. */
-  verdictUntil(sentence: RegExp, timeoutMs?: number): Promise<VerdictResponse>;
+  /** The verdict of the last read. */
+  verdict(): Promise<VerdictResponse>;
+  /** Repeats scrapes until the verdict has this state and a finding of this check, and returns the verdict. */
+  verdictUntil(state: VerdictResponse['state'], check: string, timeoutMs?: number): Promise<VerdictResponse>;
   /** Replaces the configuration file; takes effect after `reload`. */
   configure(config: unknown): void;
   /** POST /-/reload; resolves to status and text. */
@@ -77,7 +79,8 @@ export async function startRackwatch(initialConfig: object, namespace?: string):
     configure,
     scrape: (options) => scrape(url, options),
     scrapeUntil: (what, satisfies, timeoutMs = 60_000) => scrapeUntil(url, what, satisfies, timeoutMs),
-    verdictUntil: (sentence, timeoutMs = 60_000) => verdictUntil(url, sentence, timeoutMs),
+    verdict: () => fetchVerdict(url),
+    verdictUntil: (state, check, timeoutMs = 60_000) => verdictUntil(url, state, check, timeoutMs),
     reload: async () => {
       const response = await fetch(`${url}/-/reload`, { method: 'POST' });
       return { status: response.status, text: await response.text() };
@@ -87,14 +90,17 @@ export async function startRackwatch(initialConfig: object, namespace?: string):
   };
 }
 
-async function verdictUntil(url: string, sentence: RegExp, timeoutMs: number): Promise<VerdictResponse> {
+const fetchVerdict = async (url: string) => (await (await fetch(`${url}/api/verdict`)).json()) as VerdictResponse;
+
+async function verdictUntil(url: string, state: string, check: string, timeoutMs: number): Promise<VerdictResponse> {
   let last: VerdictResponse | undefined;
   const read = async () => {
     await scrape(url);
-    last = (await (await fetch(`${url}/api/verdict`)).json()) as VerdictResponse;
-    return sentence.test(last.sentence) ? last : undefined;
+    last = await fetchVerdict(url);
+    const findings = last.parts.flatMap((part) => part.findings);
+    return last.state === state && findings.some((one) => one.check === check && one.state === state) && last;
   };
-  return until(read, { what: `the verdict matches ${sentence}`, everyMs: 2000, timeoutMs }).catch((error: Error) => {
+  return until(read, { what: `${check} is ${state}`, everyMs: 2000, timeoutMs }).catch((error: Error) => {
     throw new Error(`${error.message}. ${last?.sentence}`, { cause: error });
   });
 }

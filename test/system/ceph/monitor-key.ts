@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { SourceError } from '../../../src/engine/errors.ts';
 import { requiredCapabilities } from '../../../src/protocols/ceph-monitor/commands.ts';
 import type { Mode } from '../../../src/protocols/ceph-monitor/handshake.ts';
 import { type Page, type WatchedCeph, watchCeph } from '../../sources/ceph/page.ts';
@@ -126,14 +127,14 @@ export function testMonitorKey(lab: CephLab): void {
 
   describe('a rejected login is reported with its reason, and the managers are still used', () => {
     test.each([
-      ['a key without access to monitors', 'nothing', () => createRightless(lab, keyring), /auth: .*rejects the login/],
+      ['a key without access to monitors', 'nothing', () => createRightless(lab, keyring), /auth: /],
       [
         'a key with too few capabilities',
         'little',
         () => createKey('little', 'allow command "status"'),
         /forbidden: .*quorum_status/,
       ],
-      ['a wrong key', 'rackwatch', () => writeWrongKey(keyring), /auth: .*wrong key/],
+      ['a wrong key', 'rackwatch', () => writeWrongKey(keyring), /auth: /],
     ])('%s', async (_, user, prepare, reason) => {
       const other = watch({ monitor_keyring: await prepare(), monitor_user: `client.${user}` });
       const page = await other.scrape();
@@ -151,7 +152,7 @@ export function testMonitorKey(lab: CephLab): void {
         await client.connect(AbortSignal.timeout(20_000));
         return client.current?.mode;
       } catch (error) {
-        return (error as Error).message.replace(/^\S+ /, '');
+        return (error as SourceError).code;
       } finally {
         await client.close();
       }
@@ -161,7 +162,7 @@ export function testMonitorKey(lab: CephLab): void {
       ['crc', 'secure'],
     ] as const) {
       await lab.command('config', 'set', 'mon', 'ms_mon_service_mode', allowed);
-      await until(async () => (await connect(other)) === `the monitor only allows the mode ${allowed}`, {
+      await until(async () => (await connect(other)) === 'unsupported', {
         what: `only ${allowed} is taken`,
       });
       expect(await connect(allowed)).toBe(allowed);

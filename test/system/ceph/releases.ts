@@ -193,7 +193,7 @@ export function testRelease(release: NewerCeph): void {
       // The previous data disappears first, when it is stale.
       watched.advance(60_000);
       await watched.scrape();
-      return /takes .* s, longer than its scrape_interval/.test(watched.failures()['health'] ?? '');
+      return /mgr\/prometheus\/scrape_interval/.test(watched.failures()['health'] ?? '');
     };
     await until(isReported, { what: 'the reason is reported', everyMs: 500, timeoutMs: 100_000 });
   });

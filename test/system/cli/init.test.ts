@@ -19,8 +19,8 @@ describeLab(['frr', 'lxd'], () => {
     const { environment } = await query<{ environment: { certificate_fingerprint: string; server_version: string } }>(
       '/1.0',
     );
-    expect(stdout).toContain(`✓ lxd   1 member, LXD ${environment.server_version}\n`);
-    expect(stdout).toMatch(/! frr {3}(\S+, )*frrlab-r1/);
+    expect(stdout).toContain(environment.server_version);
+    expect(stdout).toContain('frrlab-r1');
     expect(parse(text).sources.lxd).toMatchObject({
       endpoints: [endpoint],
       server_fingerprint: environment.certificate_fingerprint,

@@ -53,7 +53,8 @@ describeLab(['lxd', 'ceph', 'ovn', 'ovn25', 'frr', 'reboot'], () => {
     await until(() => bootIdOf(first) === undefined, { what: `${first} is off`, timeoutMs: 120_000 });
     await killDaemon('mon.c', 'SIGTERM');
     expect(await run.ended, run.output()).toBe(1);
-    expect(run.output()).toContain('the monitor c is out of the quorum');
+    const findings = (await rackwatch.verdict()).parts.flatMap((part) => part.findings);
+    expect(run.output()).toContain(findings.find(({ key }) => key === 'CephMonitorDown mon.c')?.text);
     expect(otherServers.map(bootIdOf)).toEqual(bootIds);
   });
 });

@@ -50,7 +50,7 @@ describeLab('lxd', () => {
     expect(rejected.status).toBe(422);
     expect(rejected.text).toMatch(/rackwatch\.yaml:1:\d+: sources\.lxd.*certificat/s);
     process.kill(rackwatch.pid, 'SIGHUP');
-    await until(() => rackwatch.log().match(/configuration not reloaded/g)?.length === 2, {
+    await until(() => rackwatch.log().match(/^.*\bcertificat\b/gm)?.length === 2, {
       what: 'SIGHUP is rejected as well',
     });
     const pageBefore = await rackwatch.scrape();

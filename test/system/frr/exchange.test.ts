@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { frrVersions, socketsOf, startFrr, stopFrr, vtysh } from '../../support/labs/frr.ts';
-import { describeLab, until } from '../../support/labs/lab.ts';
+import { describeLab } from '../../support/labs/lab.ts';
+import type { Page } from '../../support/labs/page.ts';
 import { type Rackwatch, startRackwatch } from '../../support/labs/rackwatch.ts';
 
 const OWN = '10.98.0.0/24';
@@ -20,9 +21,13 @@ describeLab(['frr', 'frr103'], () => {
       sources: { frr: { routers, roles: { transit: [64500] }, prefixes: [OWN] } },
     });
     running.push(rackwatch);
-    const isExchanging = async () =>
-      (await rackwatch.verdictUntil(/./)).verified.includes('2 of 2 sessions with providers exchange routes');
-    await until(isExchanging, { what: `${name} exchanges routes`, everyMs: 1000 });
+    const countSessions = (page: Page, direction: string) =>
+      page
+        .find(`frr_bgp_peer_prefixes_${direction}_count_total`, { afi: 'ipv4', peer_as: '64500' })
+        .filter(({ value }) => value > 0).length;
+    await rackwatch.scrapeUntil(`${name} exchanges routes`, (page) =>
+      ['received', 'advertised'].every((direction) => countSessions(page, direction) === 2),
+    );
     return rackwatch;
   }
 
@@ -50,19 +55,22 @@ describeLab(['frr', 'frr103'], () => {
     [
       'r1',
       [...inBgp, 'neighbor CORE route-map MISSPELT out'],
-      /^Broken: no router advertises IPv4 routes to a provider/,
+      'BgpTransitWithoutRoutes',
+      'route.providers.default.advertised.ipv4',
     ],
     [
       'r2',
       ['route-map NONE deny 10', 'exit', 'ip protocol bgp route-map NONE'],
-      /^Broken: r2 receives IPv4 routes, but has installed none/,
+      'BgpRoutesNotInstalled',
+      'route.r2.kernel.default.ipv4',
     ],
-    ['r3', ['no ip prefix-list OWN seq 5'], /^Broken: 10\.98\.0\.0\/24 is no longer advertised to any provider/],
+    ['r3', ['no ip prefix-list OWN seq 5'], 'BgpTransitWithoutRoutes', `prefix.${OWN}.advertised`],
   ] as const;
 
-  test.concurrent.each(cases)('%s after %j', { timeout: TEST_MS }, async (router, lines, sentence) => {
+  test.concurrent.each(cases)('%s after %j', { timeout: TEST_MS }, async (router, lines, check, thing) => {
     const rackwatch = await watch(router);
     await configure(router, ...lines);
-    expect((await rackwatch.verdictUntil(sentence, TEST_MS - 60_000)).state).toBe('broken');
+    const { incidents } = await rackwatch.verdictUntil('broken', check, TEST_MS - 60_000);
+    expect(incidents[0]?.cause).toMatchObject({ check, thing });
   });
 });

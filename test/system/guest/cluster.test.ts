@@ -18,7 +18,7 @@ import { describeLab, until } from '../../support/labs/lab.ts';
 import type { Page } from '../../support/labs/page.ts';
 import { doctor, type Rackwatch, startRackwatch } from '../../support/labs/rackwatch.ts';
 import { slowdown } from '../../support/labs/slowdown.ts';
-import { fetchVerdict, slowWaiting, waitFor, waitForOk } from './observer.ts';
+import { slowWaiting, waitFor, waitForOk } from './observer.ts';
 
 // Each step has a timeout of its own, and the guests need minutes for some of them.
 vi.setConfig({ testTimeout: 2_400_000 * slowdown, hookTimeout: 2_400_000 * slowdown });
@@ -52,7 +52,7 @@ describeLab('guest', () => {
     rackwatch = await startRackwatch(guestConfig, rackNamespace);
     // Nobody has scraped yet, so this needs the clock of `serve`.
     const isOk = async () => {
-      expect(await fetchVerdict(rackwatch)).toMatchObject({ state: 'ok' });
+      expect(await rackwatch.verdict()).toMatchObject({ state: 'ok' });
       return true;
     };
     await until(isOk, { what: 'the verdict is ok without a scrape', ...slowWaiting });
@@ -91,10 +91,10 @@ describeLab('guest', () => {
     const { code, report } = await doctor(guestConfig, rackNamespace);
     expect(report).toMatchObject({ ok: true, missing: [], verdict: { state: 'ok' } });
     expect(code).toBe(0);
-    const subjects = report.not_verified.map(({ subject }) => subject).join('\n');
-    expect(subjects).toContain('the carrier of eth2, eth3, eth4, eth5 of');
-    expect(subjects).toContain('memory');
-    expect(subjects).toContain('northd');
+    expect(report.not_verified.flatMap(({ alerts }) => alerts)).toEqual(
+      expect.arrayContaining(['MeshBondLegLost', 'MemberMemoryFull', 'OvnNorthdStuck']),
+    );
+    expect(report.not_verified.map(({ subject }) => subject).join()).toContain('eth2, eth3, eth4, eth5');
   });
 
   test('a pulled cable is found by the switch, and in the mesh by the missing packets of LACP', async () => {

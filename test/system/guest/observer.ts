@@ -17,12 +17,9 @@ export interface Observation {
 /** The pause leaves the guests time for their heartbeats. */
 export const slowWaiting = { timeoutMs: 480_000, everyMs: 10_000 } as const;
 
-export const fetchVerdict = async ({ url }: Rackwatch): Promise<VerdictResponse> =>
-  (await (await fetch(`${url}/api/verdict`)).json()) as VerdictResponse;
-
 async function observe(rackwatch: Rackwatch): Promise<Observation> {
   const page = await rackwatch.scrape({ timeoutSeconds: SCRAPE_TIMEOUT_SECONDS });
-  const verdict = await fetchVerdict(rackwatch);
+  const verdict = await rackwatch.verdict();
   const findings = verdict.parts.flatMap((part) => part.findings).filter(({ state }) => state !== 'info');
   const causes = findings.flatMap(({ cause, key }) => (cause ? [] : [key])).sort();
   return { page, verdict, findings, causes };

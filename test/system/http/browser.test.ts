@@ -24,6 +24,12 @@ const nextUpdate = (page: Page) =>
     () => new Promise((resolve) => document.addEventListener('updated', () => resolve(true), { once: true })),
   );
 
+/** Waits until icon and title show this state. */
+async function waitForState(page: Page, state: string): Promise<void> {
+  await page.locator(`link[rel=icon][href="./assets/${state}.svg"]`).waitFor({ state: 'attached' });
+  expect(await page.title()).toMatch(new RegExp(`^${state}`, 'i'));
+}
+
 describeLab('chromium', () => {
   let demo: Awaited<ReturnType<typeof startDemoInBrowser>>;
   beforeAll(async () => {
@@ -50,8 +56,7 @@ describeLab('chromium', () => {
   test('the demo prints a few lines, and its first page has a past', async () => {
     expect(demo.output().split('\n').length).toBeLessThan(12);
     const page = await demo.open('?range=day');
-    await page.getByRole('heading', { name: 'All is well' }).waitFor();
-    expect(await page.title()).toBe('OK · Overview · rackwatch');
+    await waitForState(page, 'ok');
     expect(await page.locator('.tile').count()).toBe(7);
     const values = await page.locator('[data-values]').first().getAttribute('data-values');
     expect(values?.split(',').filter(Boolean)).toHaveLength(144);
@@ -142,13 +147,14 @@ describeLab('chromium', () => {
       'solid',
     ]);
     await page.keyboard.press('Enter');
-    await page.getByRole('heading', { level: 1, name: /^langara is powered off, and 19 instances/ }).waitFor();
-    expect(await page.title()).toMatch(/^Broken/);
-    expect(await page.locator('link[rel=icon]').getAttribute('href')).toBe('./assets/broken.svg');
+    const runbook = page.locator('a[href*="runbooks/BmcPoweredOff"]').first();
+    await runbook.waitFor();
+    await page.getByRole('heading', { level: 1, name: /langara.*\b19\b/ }).waitFor();
+    await waitForState(page, 'broken');
     await page.getByText('Accept…').first().press('Enter');
     expect(await page.locator('.command:visible').textContent()).toContain('BmcPoweredOff server.langara');
     await page.keyboard.press('Escape');
-    await page.getByRole('link', { name: 'Runbook of BmcPoweredOff' }).click();
+    await runbook.click();
     await page.getByRole('heading', { name: 'Diagnosis' }).waitFor();
   });
 

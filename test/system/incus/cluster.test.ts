@@ -94,12 +94,12 @@ function describeRelease(release: Release, showsMaintenance: boolean): void {
     for (const line of restricted.errors) expect(line).toMatch(/\(forbidden\)$/);
     expect(restricted.page.labelValues('incus_instance_info', 'project')).toEqual(['web']);
     const metrics = await dump(config('metrics'));
-    expect(metrics.errors.join('\n')).toMatch(/members: .*lab-metrics.* can only read \/1\.0\/metrics/);
+    expect(metrics.errors.join('\n')).toMatch(/members: .*lab-metrics.*\/1\.0\/metrics/);
     expect(metrics.page.labelValues('incus_procs_total', 'project')).toEqual(['default', 'web']);
     const projectMetrics = await dump(config('mweb'));
     expect(projectMetrics.page.labelValues('incus_procs_total', 'project')).toEqual(['web']);
     const untrusted = await dump(config('untrusted'));
-    expect(untrusted.errors.join('\n')).toMatch(/Incus does not trust .*incus config trust add-certificate.*\(auth\)/);
+    expect(untrusted.errors.join('\n')).toMatch(/incus config trust add-certificate.*\(auth\)/);
   });
 
   test(
@@ -126,9 +126,7 @@ function describeRelease(release: Release, showsMaintenance: boolean): void {
     expect([bySocket.errors, bySocket.code]).toEqual([[], 0]);
     expect(bySocket.page.labelValues('incus_procs_total', 'name')).toEqual(lab.instances);
     const wrongSource = await dump({ scrape_timeout: '30s', sources: { lxd: { endpoints, timeout: '20s' } } });
-    expect(wrongSource.errors.join('\n')).toContain(
-      'the server is "incus", not "lxd": it belongs under "sources: incus:"',
-    );
+    expect(wrongSource.errors.join('\n')).toContain('sources: incus:');
   });
 
   test(

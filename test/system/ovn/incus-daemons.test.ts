@@ -1,4 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { controllerProblems } from '../../../src/checks/network/ovn-controllers.ts';
+import { northdStatusTexts } from '../../../src/checks/network/ovn-northd.ts';
 import { incusOvnLab, readFaults, waitForFault } from '../../support/labs/incus-ovn.ts';
 import { describeLab, until } from '../../support/labs/lab.ts';
 import { doctor, type Rackwatch, startRackwatch } from '../../support/labs/rackwatch.ts';
@@ -27,24 +29,21 @@ describeLab('incus ovn', () => {
   });
 
   test('`doctor` lists the daemons that it cannot see without a control socket', async () => {
-    const listSubjects = async (controlSockets: boolean) =>
-      (await doctor(configOf(controlSockets))).report.not_verified.flatMap(({ source, subject }) =>
-        source === 'ovn' ? [subject] : [],
+    const listAlerts = async (controlSockets: boolean) =>
+      (await doctor(configOf(controlSockets))).report.not_verified.flatMap(({ alerts, source }) =>
+        source === 'ovn' ? alerts : [],
       );
-    expect(await listSubjects(false)).toEqual([
-      'whether an ovn-northd runs while no network changes',
-      'whether ovn-controller hangs on m1, m2, m3',
-    ]);
-    expect(await listSubjects(true)).toEqual([]);
+    expect(await listAlerts(false)).toEqual(['OvnNorthdStuck', 'OvnChassisBehind']);
+    expect(await listAlerts(true)).toEqual([]);
   });
 
   test('a stopped ovn-northd is found by its socket, and without one when a deleted port stays bound', async () => {
     await lab.exit('northd');
-    await waitForFault(local, 'the ovn-northd on the host of rackwatch is not running');
+    await waitForFault(local, 'OvnNorthdCutOff northd.local', northdStatusTexts['stopped']);
     expect(await readFaults(remote)).toEqual([]);
     await lab.incus('stop -f @a1');
     expect((await doctor(configOf(false))).report.verdict.state).toBe('unknown');
-    await waitForFault(remote, 'ovn-northd does not process network changes');
+    await waitForFault(remote, 'OvnNorthdStuck northd.active');
     const page = await remote.scrape();
     expect([page.value('ovn_nb_cfg'), page.value('ovn_northd_overdue_changes')]).toEqual([0, 1]);
     await lab.start('northd');
@@ -55,8 +54,8 @@ describeLab('incus ovn', () => {
   test('a hanging ovn-northd is found when a new forward does not arrive', async () => {
     lab.signal('northd', 'SIGSTOP');
     await lab.incus('network forward create core 203.0.113.10 target_address=10.10.1.11');
-    await waitForFault(local, 'the ovn-northd on the host of rackwatch does not answer');
-    await waitForFault(remote, 'ovn-northd does not process network changes');
+    await waitForFault(local, 'OvnNorthdCutOff northd.local', northdStatusTexts['silent']);
+    await waitForFault(remote, 'OvnNorthdStuck northd.active');
     lab.signal('northd', 'SIGCONT');
     await waitUntilWell();
   });
@@ -66,11 +65,11 @@ describeLab('incus ovn', () => {
     await lab.exit('m3', '--restart');
     await lab.vsctl('m3', 'set', 'Open_vSwitch', '.', 'external_ids:ovn-match-northd-version=true');
     await lab.start('controller', 'm3', 'old');
-    await waitForFault(local, 'ovn-controller of m2 does not answer');
-    await waitForFault(local, 'ovn-controller of m3 ignores all changes, because ovn-northd has another version');
+    await waitForFault(local, 'OvnControllerCutOff controller.m2', controllerProblems.silent);
+    await waitForFault(local, 'OvnControllerCutOff controller.m3', controllerProblems.mismatched);
     for (const n of [1, 2, 3]) await lab.incus(`restart -f @a${n}`);
-    await waitForFault(remote, 'ovn-controller of m2 does not bind new ports');
-    const faults = await waitForFault(remote, 'ovn-controller of m3 does not bind new ports');
+    await waitForFault(remote, 'OvnChassisBehind controller.m2');
+    const faults = await waitForFault(remote, 'OvnChassisBehind controller.m3');
     const roots = faults.filter(({ cause }) => !cause).map(({ thing }) => thing);
     expect(roots.toSorted()).toEqual(['controller.m2', 'controller.m3']);
     const page = await remote.scrape();
@@ -85,8 +84,8 @@ describeLab('incus ovn', () => {
 
   test('a stopped ovn-controller is found at once, and the ports of its member are down', async () => {
     await lab.exit('m3');
-    await waitForFault(local, 'ovn-controller of m3 is not running');
-    await waitForFault(remote, 'the port eth0 of default/n106-a3 is bound to no chassis');
+    await waitForFault(local, 'OvnControllerCutOff controller.m3', controllerProblems.stopped);
+    await waitForFault(remote, 'OvnPortDown nic.default.n106-a3.eth0');
     const isDown = async () => (await remote.scrape()).value('ovn_port_up', { name: 'n106-a3', member: 'm3' }) === 0;
     expect(await until(isDown, { what: 'the port is down' })).toBe(true);
     await lab.start('controller', 'm3');

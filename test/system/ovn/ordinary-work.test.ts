@@ -108,7 +108,7 @@ function describeCluster(id: OvnClusterId): void {
     expect(names.toSorted()).toEqual(['default/core', 'default/isolated', 'shop/default']);
     expect(page.value('rackwatch_network_egress', { project: 'shop', network: 'default' })).toBe(1);
     expect(page.value('rackwatch_redundancy_expected', { component: 'anycast_origin' })).toBe(2);
-    expect(await (await fetch(`${rackwatch.url}/rack`)).text()).toContain('gw shop/default');
+    expect(await (await fetch(`${rackwatch.url}/rack`)).text()).toContain('shop/default');
   });
 
   test('delete: the cluster is never degraded, and nothing is missing', async () => {
@@ -122,8 +122,9 @@ function describeCluster(id: OvnClusterId): void {
   test('the gateway of a network that Incus still lists is missing if it is removed from OVN', async () => {
     const [router = ''] = /incus-net\d+-lr/.exec(await lab.nbctl('lr-list')) ?? [];
     await lab.nbctl('lr-del', router);
-    const faults = await waitForFault(rackwatch, 'the gateway of default/core is gone');
-    expect(faults.map(({ thing }) => thing)).toContain(`missing.ovn.ovn.gateway.cr-${router}-lrp-ext`);
+    const key = `ExpectedMissing missing.ovn.ovn.gateway.cr-${router}-lrp-ext`;
+    const faults = await waitForFault(rackwatch, key);
+    expect(faults.find((fault) => fault.key === key)?.text).toContain('default/core');
   });
 }
 

@@ -180,7 +180,6 @@ describeLab('ovn', () => {
     const secure = open({ northbound: [remote('nb', 1).replace('tcp', 'ssl')], tls: tlsFiles('client') });
     await expect(secure.readNorthbound(deadline())).rejects.toMatchObject({
       code: 'tls',
-      message: /use tcp: instead of ssl:/,
     });
   });
 });

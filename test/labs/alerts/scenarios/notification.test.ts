@@ -21,6 +21,27 @@ describeLab('alertmanager', () => {
     await stack?.close();
   });
 
+  test('the mail contains the fault, its severity, the first step and links', async () => {
+    stack.state.faults.failedSupplies.add('abydos/PS2');
+    const findMail = () => stack.inbox.mails.find(({ subject }) => subject.includes('PS2'));
+    const { html, subject, text } = await until(findMail, { what: 'a mail about the power supply' });
+    expect(subject).toBe('Power supply PS2 of abydos has failed [rack1]');
+    expect(text.split('\n').filter(Boolean)).toEqual([
+      'WARNING: Power supply PS2 of abydos has failed',
+      expect.stringMatching(/^abydos only has its other power supply\. ipmitool/),
+      'The cluster is degraded.',
+      expect.stringMatching(/^since \d{4}-\d\d-\d\d \d\d:\d\d UTC$/),
+      'runbook: https://git.example.net/rackwatch/alerts/runbooks/BmcPsuFailed.md',
+      expect.stringMatching(
+        /^dashboard: https:\/\/grafana\.example\.net\/d\/rackwatch-hardware\?from=\d+&to=now&viewPanel=\d+&var-cluster=rack1&var-member=abydos$/,
+      ),
+      expect.stringMatching(/^query: http:.*\/graph\?g0\.expr=.*bmc_psu_failed/),
+      expect.stringMatching(/^Silence: http:.*\/#\/silences\/new\?filter=%7Balertname%3D%22BmcPsuFailed%22%2C.*%7D$/),
+    ]);
+    expect(html).toContain('name="viewport"');
+    expect(html).toContain('<a href="https://git.example.net/rackwatch/alerts/runbooks/BmcPsuFailed.md"');
+  });
+
   test('a fault of the demo reaches pager and mail through the shipped rules and routes', async () => {
     expect(stack.differences).toEqual([]);
     for (const peer of ['192.0.2.1', '192.0.2.2']) stack.state.faults.downPeers.add(peer);
@@ -30,7 +51,12 @@ describeLab('alertmanager', () => {
     expect(page).toMatchObject({
       routing_key: PAGER_KEY,
       event_action: 'trigger',
-      payload: { summary: SUMMARY, severity: 'critical' },
+      payload: {
+        summary: SUMMARY,
+        severity: 'critical',
+        custom_details: { alerts: expect.stringContaining('no internet access') },
+      },
+      links: [{ text: 'Runbook' }, { text: 'Dashboard' }],
     });
     expect(mail.to).toBe('operator@example.net');
     expect(mail.text).toContain('CRITICAL: No session with any provider (ipv4)');

@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type AlertingStack, startAlertingStack } from '../../../alerts/alerting-stack.ts';
 import { describeLab, until } from '../../../support/labs/lab.ts';
 import { slowdown } from '../../../support/labs/slowdown.ts';
+import { waitForSummary } from './summary.ts';
 
 /** Factor by which all intervals are shortened. */
 const SPEED = 20 / slowdown;
@@ -9,6 +10,8 @@ const SPEED = 20 / slowdown;
 /** Counts the messages of one incident: a server loses its power, LXD heals it, and it is repaired and restored. */
 describeLab('alertmanager', () => {
   let stack: AlertingStack;
+  let offline: string;
+  let healed: string;
 
   beforeAll(async () => {
     stack = await startAlertingStack(SPEED);
@@ -33,17 +36,18 @@ describeLab('alertmanager', () => {
     for (const alertname of ['CephOsdDown', 'OvnDatabaseServerDown', 'BmcPoweredOff'])
       await until(async () => (await firing(`alertname="${alertname}"`)).length > 0, { what: `${alertname} fires` });
     await waitForMails();
-    expect(subjects()).toEqual(['Member langara is offline [rack1]']);
+    offline = await waitForSummary(stack.prometheus, 'MemberOffline', { member: 'langara' });
+    expect(subjects()).toEqual([expect.stringContaining(offline)]);
     expect(stack.inbox.pages).toMatchObject([{ event_action: 'trigger', payload: { class: 'MemberOffline' } }]);
     const { text = '' } = stack.inbox.mails[0] ?? {};
-    expect(text).toMatch(/^CRITICAL: Member langara is offline\n/);
-    expect(text).toMatch(/^The cluster is broken, with \d+ instances down, mainly because of langara\.$/m);
+    expect(text.split('\n')[0]).toContain(offline);
+    expect(text).toMatch(/\bbroken\b.*\d+.*\blangara\b/);
   });
 
   test('its healing updates the incident of the pager, and opens no other', async () => {
     stack.state.heal('langara');
-    const isUpdated = () =>
-      stack.inbox.pages.some(({ payload }) => payload.custom_details['alerts']?.includes('started on other members'));
+    healed = await waitForSummary(stack.prometheus, 'MemberHealedAway', { member: 'langara' });
+    const isUpdated = () => stack.inbox.pages.some(({ payload }) => payload.custom_details['alerts']?.includes(healed));
     await until(isUpdated, { what: 'the pager has received the healing' });
     expect(incidents().size).toBe(1);
   });
@@ -58,9 +62,10 @@ describeLab('alertmanager', () => {
     await waitForMails();
     expect(await firing('severity=~"critical|warning"')).toEqual([]);
     expect(incidents().size).toBe(1);
-    expect(subjects().filter((subject) => !/langara (is offline|has failed)/.test(subject))).toEqual([]);
+    const isAboutOthers = (text: string) => !text.includes(offline) && !text.includes(healed);
+    expect(subjects().filter(isAboutOthers)).toEqual([]);
     expect(subjects().at(-1)).toMatch(/^Resolved: /);
     const resolved = stack.inbox.mails.flatMap(({ text = '' }) => text.match(/(?<=^Resolved: ).*/gm) ?? []);
-    expect(resolved.filter((summary) => !/langara (is offline|has failed)/.test(summary))).toEqual([]);
+    expect(resolved.filter(isAboutOthers)).toEqual([]);
   });
 });

@@ -6,6 +6,7 @@ import { readShipped } from '../../../alerts/shipped.ts';
 import { until } from '../../../support/labs/lab.ts';
 import type { AlertLab } from '../../../support/labs/needs.ts';
 import { slowdown } from '../../../support/labs/slowdown.ts';
+import { waitForSummary } from './summary.ts';
 
 /** Factor by which all intervals are shortened. */
 const SPEED = 20 / slowdown;
@@ -26,8 +27,8 @@ export function testDelivery(lab: AlertLab): void {
   });
 
   const mailsAbout = (text: string) => stack.inbox.mails.filter(({ subject }) => subject.includes(text));
-  const pagesAbout = (text: string) =>
-    stack.inbox.pages.filter(({ payload }) => payload.custom_details['alerts']?.includes(text));
+  const mailsOf = (alert: string) => stack.inbox.mails.filter(({ text }) => text.includes(`/runbooks/${alert}.md`));
+  const pagesOf = (alert: string) => stack.inbox.pages.filter(({ payload }) => payload.class === alert);
   const alertsNamed = async (name: string) =>
     (await stack.alertmanagers.at(-1)?.alerts())?.filter(({ labels }) => labels['alertname'] === name) ?? [];
 
@@ -58,71 +59,51 @@ export function testDelivery(lab: AlertLab): void {
     report('the power supply', began, mailsAbout('PS2')[0]);
     expect(mailsAbout('PS2')[0]).toMatchObject({
       to: 'operator@example.net',
-      subject: 'Power supply PS2 of abydos has failed [rack1]',
+      subject: expect.stringContaining(await waitForSummary(stack.prometheus, 'BmcPsuFailed')),
       secure: true,
       user: 'rackwatch@example.net',
     });
     expect(stack.inbox.pages).toEqual([]);
   });
 
-  test('the mail contains the fault, its severity, the first step and links', () => {
-    const { html = '', text = '' } = mailsAbout('PS2')[0] ?? {};
-    expect(text.split('\n').filter(Boolean)).toEqual([
-      'WARNING: Power supply PS2 of abydos has failed',
-      expect.stringMatching(/^abydos only has its other power supply\. ipmitool/),
-      'The cluster is degraded.',
-      expect.stringMatching(/^since \d{4}-\d\d-\d\d \d\d:\d\d UTC$/),
-      'runbook: https://git.example.net/rackwatch/alerts/runbooks/BmcPsuFailed.md',
-      expect.stringMatching(
-        /^dashboard: https:\/\/grafana\.example\.net\/d\/rackwatch-hardware\?from=\d+&to=now&viewPanel=\d+&var-cluster=rack1&var-member=abydos$/,
-      ),
-      expect.stringMatching(/^query: http:.*\/graph\?g0\.expr=.*bmc_psu_failed/),
-      expect.stringMatching(/^Silence: http:.*\/#\/silences\/new\?filter=%7Balertname%3D%22BmcPsuFailed%22%2C.*%7D$/),
-    ]);
-    expect(html).toContain('name="viewport"');
-    expect(html).toContain('<a href="https://git.example.net/rackwatch/alerts/runbooks/BmcPsuFailed.md"');
-  });
-
   test('lost transit reaches the pager after two rejections, mutes alerts on its parts, and resolves with the same key', async () => {
     stack.inbox.refuse(2);
     const began = Date.now();
     for (const peer of ['192.0.2.1', '192.0.2.2']) stack.state.faults.downPeers.add(peer);
-    await until(() => pagesAbout('No session with any provider').length > 0, { what: 'a page' });
-    report('the transit', began, pagesAbout('No session with any provider')[0]);
+    await until(() => pagesOf('BgpTransitLost').length > 0, { what: 'a page' });
+    report('the transit', began, pagesOf('BgpTransitLost')[0]);
+    const summary = await waitForSummary(stack.prometheus, 'BgpTransitLost');
     expect(stack.inbox.refused()).toBe(2);
     await until(async () => (await alertsNamed('BgpTransitPeerDown')).length === 2, {
       what: 'the parts have alerts as well',
     });
     for (const alert of await alertsNamed('BgpTransitPeerDown')) expect(alert.status.inhibitedBy).toHaveLength(1);
     await settle();
-    expect(mailsAbout("provider's router")).toEqual([]);
-    expect(pagesAbout('No session with any provider')).toHaveLength(1);
+    expect(mailsOf('BgpTransitPeerDown')).toEqual([]);
+    expect(pagesOf('BgpTransitLost')).toHaveLength(1);
     // The alert would have been resolved by then if lost scrapes ended it.
     expect(mailsAbout('PS2')).toHaveLength(1);
     stack.state.faults.downPeers.clear();
     stack.state.faults.failedSupplies.delete('abydos/PS2');
-    await until(() => pagesAbout('No session with any provider').length > 1, { what: 'the page is resolved' });
+    await until(() => pagesOf('BgpTransitLost').length > 1, { what: 'the page is resolved' });
     await until(() => mailsAbout('PS2').length > 1, { what: 'a mail about the repair' });
     await settle();
-    expect(mailsAbout('PS2').map(({ subject }) => subject)).toEqual([
-      'Power supply PS2 of abydos has failed [rack1]',
-      'Resolved: Power supply PS2 of abydos has failed [rack1]',
-    ]);
-    const [trigger, ...laterPages] = pagesAbout('No session with any provider');
+    const subjects = mailsAbout('PS2').map(({ subject }) => subject);
+    expect(subjects.slice(1)).toEqual([`Resolved: ${subjects[0]}`]);
+    const [trigger, ...laterPages] = pagesOf('BgpTransitLost');
     expect(trigger).toMatchObject({
       routing_key: PAGER_KEY,
       event_action: 'trigger',
       payload: {
-        summary: 'No session with any provider (ipv4) [rack1]',
+        summary: expect.stringContaining(summary),
         severity: 'critical',
         component: 'frr',
-        custom_details: { alerts: expect.stringContaining('no internet access') },
+        custom_details: { alerts: expect.stringContaining(summary) },
       },
       links: [
-        { href: 'https://git.example.net/rackwatch/alerts/runbooks/BgpTransitLost.md', text: 'Runbook' },
+        { href: 'https://git.example.net/rackwatch/alerts/runbooks/BgpTransitLost.md' },
         {
           href: expect.stringMatching(/^https:\/\/grafana\.example\.net\/d\/rackwatch-routing\?.*&var-cluster=rack1$/),
-          text: 'Dashboard',
         },
       ],
     });
@@ -130,7 +111,7 @@ export function testDelivery(lab: AlertLab): void {
   });
 
   test('the lost scrapes are reported as well', async () => {
-    await until(() => mailsAbout('of the scrapes of rackwatch').length > 0, { what: 'a mail about the scrapes' });
+    await until(() => mailsOf('RackwatchScrapesFailing').length > 0, { what: 'a mail about the scrapes' });
   });
 
   test('silences for a maintenance without LXD mute alerts until they end', async () => {
@@ -147,9 +128,9 @@ export function testDelivery(lab: AlertLab): void {
       (await alertsNamed('CephOsdDown')).some(({ status }) => status.silencedBy.length > 0);
     await until(isSilenced, { what: 'the alert is silenced on the other Alertmanager' });
     await settle();
-    expect(mailsAbout('OSD 5')).toEqual([]);
+    expect(mailsOf('CephOsdDown')).toEqual([]);
     await first?.amtool('silence', 'expire', ...ids);
-    await until(() => mailsAbout('OSD 5').length > 0, { what: 'the delayed mail' });
+    await until(() => mailsOf('CephOsdDown').length > 0, { what: 'the delayed mail' });
   });
 
   test('one of two Alertmanagers stops, and no notification is lost', async () => {
@@ -157,8 +138,8 @@ export function testDelivery(lab: AlertLab): void {
     stack.state.faults.downDatabases.add('OVN_Northbound/langara').add('OVN_Northbound/orilla');
     stack.state.faults.unboundNetworks.add(networks[2]?.name ?? '');
     // Both alerts belong to one component, but each has its own page.
-    for (const summary of ['northbound database has no quorum', 'has no gateway'])
-      await until(() => pagesAbout(summary).length > 0, { what: `a page from the other Alertmanager: ${summary}` });
+    for (const alert of ['OvnDatabaseNoQuorum', 'OvnGatewayUnbound'])
+      await until(() => pagesOf(alert).length > 0, { what: `a page from the other Alertmanager: ${alert}` });
     await settle();
     expect(new Set(stack.inbox.pages.map(({ dedup_key }) => dedup_key)).size).toBe(3);
   });

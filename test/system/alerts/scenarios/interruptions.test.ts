@@ -8,15 +8,13 @@ import { describeLab, until } from '../../../support/labs/lab.ts';
 import { runFirst } from '../../../support/labs/priority.ts';
 import { slowdown } from '../../../support/labs/slowdown.ts';
 import { episodesOf } from './episodes.ts';
+import { waitForSummary } from './summary.ts';
 
 /** Factor by which all intervals are shortened. */
 const SPEED = 10 / slowdown;
 
 /** Longer than the five minutes in which rules use the last values, plus five minutes of `keep_firing_for`. */
 const OUTAGE_MINUTES = 11;
-
-const SUPPLY_FAILED = 'Power supply PS2 of abydos has failed [rack1]';
-const RACKWATCH_DOWN = 'No scrape of rackwatch succeeds [rack1]';
 
 const METRICS = `rackwatch_build_info 1
 rackwatch_target_up{source="bmc",target="abydos"} 1
@@ -40,6 +38,7 @@ describeLab('alertmanager', () => {
     else response.writeHead(200, { 'content-type': 'application/json' }).end('[]');
   });
   let stack: Messengers;
+  let aboutSupply: unknown;
 
   const subjects = () => stack.inbox.mails.map(({ subject }) => subject);
   const holds = async (query: string) => (await stack.prometheus.query(query)).length > 0;
@@ -55,7 +54,8 @@ describeLab('alertmanager', () => {
     const options = { port, targets: 1, speed: SPEED, silent: 'alertname="RackwatchDown"' };
     const prometheusFlags = [gracePeriodFlag(), `--rules.alert.resend-delay=${60_000 / SPEED}ms`];
     stack = await startMessengers({ ...options, lab: 'alertmanager', prometheusFlags });
-    await until(() => subjects().includes(SUPPLY_FAILED), { what: 'the mail about the power supply' });
+    aboutSupply = expect.stringContaining(await waitForSummary(stack.prometheus, 'BmcPsuFailed'));
+    await until(() => subjects().length > 0, { what: 'the mail about the power supply' });
   });
 
   afterAll(async () => {
@@ -66,9 +66,7 @@ describeLab('alertmanager', () => {
 
   test('an alert keeps its start time when Prometheus restarts', async () => {
     const findStart = async () => {
-      const response = await fetch(`${stack.prometheus.url}/api/v1/alerts`);
-      const { data } = (await response.json()) as { data: { alerts: readonly ActiveAlert[] } };
-      const alert = data.alerts.find(({ labels }) => labels.alertname === 'BmcPsuFailed');
+      const [alert] = await stack.prometheus.alerts({ alertname: 'BmcPsuFailed' });
       // Prometheus stores the start in whole seconds.
       return alert?.state === 'firing' && Math.floor(Date.parse(alert.activeAt) / 1000);
     };
@@ -76,7 +74,7 @@ describeLab('alertmanager', () => {
     await stack.prometheus.restart();
     expect(await until(findStart, { what: 'the alert fires after the restart' })).toBe(before);
     await waitForPings(2);
-    expect(subjects()).toEqual([SUPPLY_FAILED]);
+    expect(subjects()).toEqual([aboutSupply]);
   });
 
   test(
@@ -90,6 +88,7 @@ describeLab('alertmanager', () => {
         timeoutMs: 100_000,
         everyMs: 500,
       });
+      const aboutOutage = expect.stringContaining(await waitForSummary(stack.prometheus, 'RackwatchDown'));
       isDown = false;
       await until(() => stack.inbox.pages.length > 1, {
         what: 'the page is resolved',
@@ -98,15 +97,9 @@ describeLab('alertmanager', () => {
       // Longer than the group_interval of mails.
       await waitForPings(6);
       expect(await episodesOf(stack.prometheus, 'alertname="BmcPsuFailed"', began)).toMatchObject([{ count: 1 }]);
-      expect(subjects()).toEqual([SUPPLY_FAILED, RACKWATCH_DOWN, `Resolved: ${RACKWATCH_DOWN}`]);
+      expect(subjects()).toEqual([aboutSupply, aboutOutage, `Resolved: ${subjects()[1]}`]);
       expect(stack.inbox.pages.map(({ event_action }) => event_action)).toEqual(['trigger', 'resolve']);
     },
     300_000 * slowdown,
   );
 });
-
-interface ActiveAlert {
-  readonly labels: { readonly alertname: string };
-  readonly state: string;
-  readonly activeAt: string;
-}

@@ -23,6 +23,8 @@ describeLab(['lxd', 'ceph', 'ovn', 'frr', 'bmc', 'alertmanager'], () => {
   let rackwatch: Rackwatch;
   let messengers: Messengers;
   const causedAt = new Map<Fault, number>();
+  /** The summary of an alert can change with its value. */
+  const summaries = new Map<string, Fault>();
 
   beforeAll(async () => {
     await startRack();
@@ -62,15 +64,26 @@ describeLab(['lxd', 'ceph', 'ovn', 'frr', 'bmc', 'alertmanager'], () => {
   const received = (receiver: Fault['receiver']): readonly (Mail | Page)[] =>
     receiver === 'pager' ? messengers.inbox.pages : messengers.inbox.mails;
   /** Messages that list the fault as firing or as resolved. */
-  const messagesAbout = ({ receiver, summary }: Fault, state: 'firing' | 'resolved') =>
-    received(receiver).filter((message) => {
-      const lines = textOf(message).split('\n');
-      return lines.some((line) => line.includes(summary) && line.startsWith('Resolved: ') === (state === 'resolved'));
+  const messagesAbout = (fault: Fault, state: 'firing' | 'resolved') =>
+    received(fault.receiver).filter((message) => {
+      const lines = textOf(message)
+        .split('\n')
+        .filter((line) => line.startsWith('Resolved: ') === (state === 'resolved'));
+      return [...summaries].some(([summary, owner]) => owner === fault && lines.some((line) => line.includes(summary)));
     });
 
+  async function noteSummaries(fault: Fault): Promise<void> {
+    for (const { annotations } of await messengers.prometheus.alerts({ alertname: fault.alert, ...fault.labels })) {
+      const { summary = '' } = annotations;
+      for (const value of Object.values(fault.labels)) expect(summary).toContain(value);
+      summaries.set(summary, fault);
+    }
+  }
+
   const expectMessages = async (faults: readonly Fault[], state: 'firing' | 'resolved') => {
-    const isReported = () => {
-      const missing = faults.filter((fault) => messagesAbout(fault, state).length === 0).map(({ summary }) => summary);
+    const isReported = async () => {
+      await Promise.all(faults.map(noteSummaries));
+      const missing = faults.filter((fault) => messagesAbout(fault, state).length === 0).map(({ alert }) => alert);
       if (missing.length === 0) return true;
       throw new Error(`not notified: ${missing.join('; ')}. Notified: ${[...notifications(messengers)].join('; ')}`);
     };

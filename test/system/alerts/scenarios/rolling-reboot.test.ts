@@ -9,6 +9,7 @@ import { describeLab, until } from '../../../support/labs/lab.ts';
 import { type Prometheus, startPrometheus } from '../../../support/labs/prometheus.ts';
 import { slowdown } from '../../../support/labs/slowdown.ts';
 import { type Episode, episodesOf } from './episodes.ts';
+import { waitForSummary } from './summary.ts';
 
 /**
  * Factor by which all intervals are shortened: 45 minutes of reboots take less than four. With a higher factor, alerts
@@ -94,12 +95,16 @@ describeLab('alertmanager', () => {
     faults.downOsds.add(5);
     faults.downPeers.add('192.0.2.1');
     const arrivalOf = (text: string) => stack.inbox.mails.find(({ subject }) => subject.includes(text))?.at ?? 0;
-    const subjects = ['Power supply PS2 of abydos', 'OSD 5 ', '192.0.2.1'];
+    const subjects = [
+      await waitForSummary(stack.prometheus, 'BmcPsuFailed', { member: 'abydos', psu: 'PS2' }),
+      await waitForSummary(stack.prometheus, 'CephOsdDown', { osd: '5' }),
+      '192.0.2.1',
+    ];
     await until(() => subjects.every(arrivalOf), { what: `mails about ${subjects.join(', ')}`, timeoutMs: 150_000 });
     expect(await isInMaintenance()).toBe(true);
     for (const subject of subjects) {
       const seconds = ((arrivalOf(subject) - began) * SPEED) / 1000;
-      process.stdout.write(`${subject.trim()}: notified after ${Math.round(seconds)} s of simulated time\n`);
+      process.stdout.write(`${subject}: notified after ${Math.round(seconds)} s of simulated time\n`);
     }
     expect(urgentSubjects().filter((text) => !subjects.some((subject) => text.includes(subject)))).toEqual([]);
   });

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type BuiltDashboard, type BuiltPanel, built, contentPanels, type Target } from '../../../dashboards/built.ts';
+import { emptyColumns, emptyWhenHealthy, emptyWithOneValue } from '../../../dashboards/empty-panels.ts';
 import { freePort } from '../../../support/free-port.ts';
 import { type DemoPrometheus, startDemoPrometheus } from '../../../support/labs/demo-prometheus.ts';
 import { describeLab, until } from '../../../support/labs/lab.ts';
@@ -14,70 +15,6 @@ const SPEED = 10;
 const MIN_SCRAPES = 15;
 /** Scrapes in ten minutes at an interval of 15 seconds. */
 const TEN_MINUTES_IN_SCRAPES = 40;
-
-/** Panels without data on a healthy rack, because it lacks the hardware or program, or the instance lacks the service. */
-const emptyWhenHealthy: readonly string[] = [
-  'rackwatch / Hardware: Inlet temperature',
-  'rackwatch / Hardware: Fan speed in percent',
-  'rackwatch / Hardware: Network ports',
-  'rackwatch / Hardware: Firmware of parts',
-  'rackwatch / Instance: DNS responses',
-  'rackwatch / Instance: DNS queries',
-  'rackwatch / Instance: HTTP requests',
-  'rackwatch / Instance: VM agent',
-  'rackwatch / Network: RAFT: unapplied entries',
-  'rackwatch / Network: Exhausted NAT ports',
-  'rackwatch / Server: States of discrete sensors',
-  'rackwatch / Server: Other sensors',
-  'rackwatch / Server: File systems',
-  'rackwatch / Server: Software RAID',
-  'rackwatch / Server: ZFS pools',
-  'rackwatch / Server: Clock error',
-  'rackwatch / Server: NTP sync',
-  'rackwatch / Exporter: Dropped alerts and failed rules',
-  'rackwatch / Exporter: Configuration and mesh',
-  'rackwatch / Exporter: Failed notifications',
-];
-
-/** Columns without data on a healthy rack, by panel and query. For example, no pool has a quota. */
-const emptyColumns: readonly string[] = [
-  ...['rackwatch / Storage: Pools F', 'rackwatch / Storage: Pools H'],
-  // Only during a fault, with a state file, or with node_exporter.
-  ...['B', 'C', 'D', 'E'].map((query) => `rackwatch / Exporter: Errors of the process ${query}`),
-  ...['rackwatch / Instance: OOM kills and crashes B', 'rackwatch / Network: Tracked connections B'],
-  ...['rackwatch / Switch: Fibres E', 'rackwatch / Routing: Daemons and RPKI caches B'],
-  // No simulated BMC reports energy.
-  'rackwatch / Hardware: Power and its limits E',
-  // The BMC that reports drives does not report the input power of its supplies.
-  'rackwatch / Server: Power supplies C',
-  // No BMC reports both input and output power of its supplies.
-  ...['rackwatch / Hardware: Power supplies G', 'rackwatch / Server: Power supplies G'],
-];
-/** Queries without data if only one BMC, member, network or pool is selected. */
-const emptyWithOneValue: readonly string[] = [
-  'rackwatch / Hardware: Power supplies C',
-  'rackwatch / Hardware: Free space in the event log A',
-  'rackwatch / Instances: Newest image by project A',
-  'rackwatch / Network: Backends down A',
-  'rackwatch / Network: Backends up A',
-  'rackwatch / Network: Gateways by member A',
-  'rackwatch / Network: MAC bindings A',
-  'rackwatch / Network: Networks A',
-  'rackwatch / Network: Networks B',
-  'rackwatch / Network: Networks C',
-  'rackwatch / Network: Networks D',
-  'rackwatch / Network: Networks E',
-  'rackwatch / Network: Networks F',
-  'rackwatch / Network: Networks G',
-  'rackwatch / Network: Path to the internet C',
-  'rackwatch / Storage: Storage pools A',
-  'rackwatch / Storage: Storage pools B',
-  'rackwatch / Storage: Storage pools C',
-  'rackwatch / Storage: Storage pools over time A',
-  'rackwatch / Exporter: Dropped series and samples B',
-  'rackwatch / Exporter: Dropped series and samples C',
-  'rackwatch / Exporter: Dropped series and samples D',
-];
 
 function mayBeEmpty(panel: string, query: string, choice: Choice): boolean {
   const columns = choice === 'All' ? emptyColumns : [...emptyColumns, ...emptyWithOneValue];
@@ -170,16 +107,6 @@ describeLab(['prometheus', 'victoria metrics'], () => {
       await victoria.stop();
     }
   }, 200_000);
-
-  test('panels that may be empty when healthy are in collapsed rows, and say what they need', () => {
-    const names = built.flatMap(([, dashboard]) =>
-      dashboard.panels
-        .flatMap((row) => row.panels ?? [])
-        .filter(({ fieldConfig }) => fieldConfig?.defaults.noValue?.includes('needs'))
-        .map(({ title }) => `${dashboard.title}: ${title}`),
-    );
-    expect(emptyWhenHealthy.filter((name) => !names.includes(name))).toEqual([]);
-  });
 
   test.each(scenarios)('%s breaks no query', async (name, hasHappened) => {
     demo.runner.play(name);

@@ -1,10 +1,12 @@
-import { appendFileSync, mkdirSync } from 'node:fs';
+import { appendFileSync, mkdirSync, readFileSync } from 'node:fs';
 import { expect, onTestFinished } from 'vitest';
 import { createIdentity } from '../../../../src/self-signed.ts';
+import { firstDialogue, PASSWORD, TOPIC } from '../../../cli/init/first-dialogue.ts';
 import { block, fromDocs } from '../../../docs/recipes.ts';
 import { openHttpSink } from '../../../support/labs/http-sink.ts';
 import { openInbox } from '../../../support/labs/inbox.ts';
 import { until } from '../../../support/labs/lab.ts';
+import { expectPagesWithFiles, fetchText } from '../../../support/page-files.ts';
 import { bootMonitoringHost, type Dialogue, type MonitoringHost, type Network } from './monitoring-host.ts';
 
 export interface Setup {
@@ -19,9 +21,6 @@ export interface Setup {
   readonly start: (host: MonitoringHost, dialogue: Dialogue) => Promise<{ screen: string; cwd: string }>;
 }
 
-const PASSWORD = 'hunter2';
-const TOPIC = 'http://127.0.0.1:2586/hunter2';
-
 /** A mail server with a login and a certificate that the host trusts, a webhook, and ntfy. */
 async function openReceivers(host: MonitoringHost, address: string) {
   const identity = createIdentity({ commonName: 'mail', usage: 'server', hosts: [address] });
@@ -31,28 +30,9 @@ async function openReceivers(host: MonitoringHost, address: string) {
   const sink = await openHttpSink(address);
   onTestFinished(() => inbox.close().then(sink.close));
   await host.asRoot('systemd-run ntfy serve --config /dev/null --listen-http 127.0.0.1:2586');
-  const dialogue: Dialogue = [
-    ['Notify by', 'mail'],
-    ['Recipients', 'ops@example.org'],
-    ['Sender', ''],
-    ['Mail server', `${address}:${inbox.smtpPort}`],
-    ['User', 'ops'],
-    ['Password', PASSWORD],
-    ['Also notify by', 'webhook'],
-    ['URL', `${sink.url}/${PASSWORD}`],
-    ['Also notify by', 'ntfy'],
-    ['URL of the topic', TOPIC],
-    ['Access token', ''],
-    ['Also notify by', ''],
-    ['Address at which you open rackwatch', ''],
-  ];
+  const dialogue = firstDialogue(`${address}:${inbox.smtpPort}`, sink.url);
   return { inbox, sink, dialogue };
 }
-
-const open = async (url: string): Promise<string> => {
-  const response = await fetch(url);
-  return response.ok ? response.text() : `HTTP ${response.status}`;
-};
 
 /** Follows docs/first-cluster.md with the shipped intervals, from the token to the messages about a stopped instance. */
 export async function walkThrough({ network, onCluster, ownAddress, start, stopCommands, tokenCommand }: Setup) {
@@ -60,11 +40,14 @@ export async function walkThrough({ network, onCluster, ownAddress, start, stopC
   onTestFinished(host.stop);
   const { dialogue, inbox, sink } = await openReceivers(host, ownAddress);
   const token = (await onCluster(tokenCommand)).trim().split('\n').at(-1) ?? '';
-  const { cwd, screen } = await start(host, [['Token, or nothing', token], ...dialogue]);
+  const { cwd, screen } = await start(host, [['Token', token], ...dialogue]);
   expect([screen.includes(token.slice(0, 30)), screen.includes(PASSWORD)]).toEqual([false, false]);
   const url = `http://${network.address}:9947`;
-  expect(screen).toContain(`Then open ${url}/`);
-  await until(async () => (await open(`${url}/instances`)).includes('canary'), { what: 'the page shows the cluster' });
+  expect(screen).toContain(`${url}/`);
+  await until(async () => (await fetchText(`${url}/instances`)).includes('canary'), {
+    what: 'the page shows the cluster',
+  });
+  await expectPagesWithFiles((path) => fetchText(url + path));
 
   const startMonitoring = block('sh', /^sudo rackwatch configure --for debian$/m);
   for (const command of startMonitoring.trim().split('\n')) expect(screen).toContain(command);
@@ -76,8 +59,10 @@ export async function walkThrough({ network, onCluster, ownAddress, start, stopC
     everyMs: 3000,
     timeoutMs: 180_000,
   });
-  expect(await host.run(block('sh', /^rackwatch rehearse MemberOffline$/m), cwd)).toContain('email accepted');
-  expect(await host.run('rackwatch upgrade-check', cwd)).toContain('Nothing to change');
+  // `run` rejects unless the exit code is 0.
+  await host.run(block('sh', /^rackwatch rehearse MemberOffline$/m), cwd);
+  expect(inbox.mails.map(({ subject }) => subject)).toContainEqual(expect.stringContaining('MemberOffline'));
+  await host.run('rackwatch upgrade-check', cwd);
 
   const mail = await until(() => inbox.mails.find(({ text }) => text.includes('canary')), {
     what: 'a mail',
@@ -90,6 +75,9 @@ export async function walkThrough({ network, onCluster, ownAddress, start, stopC
   expect(title).toBe(mail.subject);
   const runbook = `${url}/runbooks/InstanceDown.md`;
   for (const text of [mail.text, posted.body, message]) expect(text).toContain(runbook);
-  expect(await open(runbook)).toContain('Diagnosis');
-  expect(await host.run(fromDocs(/^\| packages of Debian \| `(.+)` \|$/m), cwd)).toContain('No file in /etc changed.');
+  expect(await fetchText(runbook)).toContain('Diagnosis');
+  const readChecksums = () => readFileSync(host.hostPath('/etc/prometheus/rackwatch-checksums.json'), 'utf8');
+  const checksums = readChecksums();
+  await host.run(fromDocs(/^\| packages of Debian \| `(.+)` \|$/m), cwd);
+  expect(readChecksums()).toBe(checksums);
 }

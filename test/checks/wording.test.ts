@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest';
+import { ceph, instance, lxd, router } from '../verdict/small-cluster.ts';
+import { findingsOf, verdictOf } from './judging.ts';
+
+// The tests with real daemons compare the keys of these findings.
+
+const ovn = (facts: object) => ({ ovn: [{ facts }] });
+const northd = (status: string) => ovn({ northd: { status, connected: false } });
+const controller = (status: string) =>
+  ovn({ vswitch: { member: 'a', failedInterfaces: [], uplinks: [], controller: status } });
+const unboundPort = {
+  ...lxd({ instances: [instance('web', 'a')] }),
+  ...ovn({ ports: [{ network: 'incus-net1', instanceUuid: 'web', device: 'eth0', location: 'a', state: 'down' }] }),
+};
+const mons = { mons: ['a', 'b', 'c'].map((name) => ({ name, inQuorum: name !== 'c' })) };
+
+test.each([
+  ['OvnNorthdCutOff northd.local', 'the ovn-northd on the host of rackwatch is not running', northd('stopped')],
+  ['OvnNorthdCutOff northd.local', 'the ovn-northd on the host of rackwatch does not answer', northd('silent')],
+  ['OvnControllerCutOff controller.a', 'ovn-controller of a is not running', controller('stopped')],
+  ['OvnControllerCutOff controller.a', 'ovn-controller of a does not answer', controller('silent')],
+  [
+    'OvnControllerCutOff controller.a',
+    'ovn-controller of a ignores all changes, because ovn-northd has another version',
+    controller('mismatched'),
+  ],
+  ['OvnPortDown nic.p.web.eth0', 'the port eth0 of p/web is bound to no chassis', unboundPort],
+  ['CephMonitorDown mon.c', 'the monitor c is out of the quorum', ceph([], [], { mons })],
+  [
+    'CephFlagLeftSet ceph.ceph.nodown',
+    'the flag nodown is set in Ceph',
+    ceph([], [], { health: { flags: ['nodown'] } }),
+  ],
+])('%s: %s', (key, text, observed) => {
+  expect(findingsOf(observed).map((found) => [`${found.check} ${found.thing}`, found.text])).toContainEqual([
+    key,
+    text,
+  ]);
+});
+
+test('the exchange of routes is listed as verified', () => {
+  expect(verdictOf({ frr: [router('r1'), router('r2')] }).verified).toContain(
+    '2 of 2 sessions with providers exchange routes',
+  );
+});
+
+test('the daemons of OVN without a control socket are listed as not verified', () => {
+  const observed = ovn({
+    networks: [{ network: 'incus-net1' }],
+    chassis: ['a', 'b'].map((member) => ({ chassis: member, member, encapAddresses: [] })),
+    databases: ['northbound', 'southbound'].map((db) => ({ db, servers: [] })),
+  });
+  expect(verdictOf(observed).notVerified.map(({ subject }) => subject)).toEqual([
+    'whether an ovn-northd runs while no network changes',
+    'whether ovn-controller hangs on a, b',
+  ]);
+});

@@ -1,0 +1,20 @@
+export const PASSWORD = 'hunter2';
+export const TOPIC = 'http://127.0.0.1:2586/hunter2';
+
+/** The questions of `init` about notifications, and the answers of the lab of the first steps. */
+export const firstDialogue = (mailServer: string, webhook: string) =>
+  [
+    ['Notify by', 'mail'],
+    ['Recipients', 'ops@example.org'],
+    ['Sender', ''],
+    ['Mail server', mailServer],
+    ['User', 'ops'],
+    ['Password', PASSWORD],
+    ['Also notify by', 'webhook'],
+    ['URL', `${webhook}/${PASSWORD}`],
+    ['Also notify by', 'ntfy'],
+    ['URL of the topic', TOPIC],
+    ['Access token', ''],
+    ['Also notify by', ''],
+    ['Address at which you open rackwatch', ''],
+  ] as const;
