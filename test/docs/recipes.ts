@@ -38,3 +38,7 @@ export function adapt(recipe: string, replacements: Readonly<Record<string, stri
 
 /** The systemd unit in docs/deployment.md. */
 export const unit = block('ini', /^ExecStart=.* serve /m);
+
+/** The configuration beside that unit, and the command that creates its key. */
+export const exampleConfig = block('yaml', /^listen:[\s\S]*cluster\.crt/);
+export const createKey = block('sh', /^openssl req/);

@@ -12,6 +12,12 @@ export const listFiles = (folder: string, ...args: readonly string[]): readonly 
     .split('\0')
     .filter(Boolean);
 
+/** Writes the npm package of the built checkout to this folder, and returns its path. */
+export function packInto(folder: string): string {
+  const args = ['pack', '--silent', '--ignore-scripts', '--pack-destination', folder];
+  return join(folder, execFileSync('npm', args, { cwd: root, encoding: 'utf8' }).trim());
+}
+
 /** Paths of keys, passwords and configurations in a checkout, according to the documentation. */
 export function secretPaths(): readonly string[] {
   const alertmanager = [...read('alerts/alertmanager.yml').matchAll(/_file: \/etc\/alertmanager\/(\S+)/g)];

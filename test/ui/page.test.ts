@@ -199,7 +199,7 @@ test('every item of the rack links to an existing dashboard with valid variables
 });
 
 test.each([
-  ['/', '<title>OK · Overview · rackwatch</title>'],
+  ['/', '<title>OK · Overview · rack · rackwatch</title>'],
   ['/rack', 'gw web/web'],
   // test/system/http/browser.test.ts finds these controls by their names.
   ['/instances', '"Name or address"'],

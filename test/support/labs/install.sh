@@ -14,7 +14,7 @@ packages=(
   frr frr-pythontools gobgpd iproute2 ethtool openssh-client prometheus-frr-exporter
   openipmi socat ipmitool freeipmi-tools
   prometheus prometheus-node-exporter prometheus-alertmanager
-  git procps shellcheck
+  git procps shellcheck systemd
 )
 system_packages=(
   mmdebstrap gpg gpgv debian-archive-keyring
@@ -22,7 +22,7 @@ system_packages=(
   python3-pyghmi victoria-metrics
   unbound nsd haproxy dnsperf bind9-dnsutils gcc libc6-dev
   snmp snmpd snmpsim
-  chromium systemd debhelper lintian
+  chromium debhelper lintian
 )
 
 # Trees of newer/tree.sh, and suites of newest.sh.

@@ -1,10 +1,11 @@
-import { copyFileSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { adapt, block, fromDocs, unit } from '../../docs/recipes.ts';
-import { describeLab, run, until } from '../../support/labs/lab.ts';
+import type { Report } from '../../../src/cli/doctor/report.ts';
+import { adapt, block, createKey, exampleConfig, fromDocs, unit } from '../../docs/recipes.ts';
+import { packInto } from '../../packaging/checkout.ts';
+import { describeLab, until } from '../../support/labs/lab.ts';
 import {
   askFrom,
   clusterMembers,
@@ -17,45 +18,26 @@ import {
   stopCluster,
 } from '../../support/labs/lxd.ts';
 import { Page } from '../../support/labs/page.ts';
+import { expectPagesWithFiles } from '../../support/page-files.ts';
 
-const root = fileURLToPath(new URL('../../..', import.meta.url));
-
-/** A free address on the network of the members' API. */
+/** The address that the image of the lab has on the network of the members' API. */
 const ADDRESS = '10.199.0.30';
 
-const recipe = block('sh', /lxc launch/);
-const [identity = ''] = /^openssl [\s\S]+? -out \S+$/m.exec(block('sh', /openssl req/)) ?? [];
-
-/** The configuration of the manual for this cluster, with the changes of the recipe. */
-const configuration = adapt(block('yaml', /^listen:[\s\S]*lxd:[\s\S]*links:/), {
-  '127.0.0.1:9947': fromDocs(/such as `(0\.0\.0\.0:\d+)`/),
+// Only the addresses of the members and the name of the image differ from the manual.
+const configuration = adapt(exampleConfig, {
   'https://10.0.0.11:8443, https://10.0.0.12:8443': `${endpoint('m1')}, ${endpoint('m2')}`,
-  'key_file: /etc/rackwatch/lxd.key': `key_file: ${fromDocs(/Write `key_file: (\S+)` in the configuration/)}`,
-  'bond-sw01.50': 'eth0',
-  '"bond-mesh*"': 'lxdbr8',
 });
-
-/** Files of a checkout after `npm ci`. */
-const checkoutFiles = ['package.json', 'package-lock.json', 'node_modules', 'dist'];
-
-const address = `lxc exec rackwatch --project monitoring -- sh -c 'echo ${ADDRESS}/24 >/etc/address'`;
-const doctor = 'node /opt/rackwatch/dist/main.js doctor --config /etc/rackwatch/rackwatch.yaml';
-
-/**
- * Replaces services that this machine lacks: npm's registry, an image server and DHCP. `doctor` reports data that the
- * identity cannot read.
- */
-const replacements = {
-  'npm ci && ': '',
-  'ubuntu:24.04': 'systemd',
-  'limits.memory=512MiB\n': `limits.memory=512MiB\n${address}\n`,
-  [doctor]: `${doctor} || test $? -eq 1`,
-};
+const recipe = adapt(block('sh', /lxc launch/), { 'ubuntu:24.04': 'systemd' });
 
 const runInside = (...command: string[]) => lxc('m1', 'exec', 'rackwatch', '--project', 'monitoring', '--', ...command);
 
 /** Response that Prometheus gets from a server of the cluster, whether the instance runs there or not. */
 const scrape = async () => new Page(await askFrom('m3', `http://${ADDRESS}:9947/metrics`));
+
+function failedCollectors(page: Page) {
+  const failed = page.find('rackwatch_collector_success').filter(({ value }) => value === 0);
+  return [...new Set(failed.map(({ labels }) => labels.collector))].sort();
+}
 
 /** Waits for a page with all targets, and fails with the journal. */
 const waitForPage = () =>
@@ -71,25 +53,19 @@ const waitForPage = () =>
 
 describeLab(['lxd', 'systemd'], () => {
   let folder: string;
-  let report: string;
 
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'rackwatch-recipe-'));
     await startCluster();
     await startManagement();
     await lxc('m1', 'project', 'create', 'mail');
-    // Without files that other test runs write meanwhile.
-    await run('rsync', [
-      '-a',
-      '--exclude=.vite*',
-      ...checkoutFiles.map((name) => realpathSync(join(root, name))),
-      folder,
-    ]);
-    await shell('m1', identity, folder);
+    packInto(folder);
+    await shell('m1', createKey, folder);
     copyFileSync(serverCertificate('m1'), join(folder, 'cluster.crt'));
     writeFileSync(join(folder, 'rackwatch.yaml'), configuration);
     writeFileSync(join(folder, 'rackwatch.service'), unit);
-    report = await shell('m1', adapt(recipe, replacements), folder);
+    // Rejects if any command fails, including `doctor`.
+    await shell('m1', recipe, folder);
   });
 
   const push = async (path: string, text: string) => {
@@ -97,18 +73,15 @@ describeLab(['lxd', 'systemd'], () => {
     await lxc('m1', 'file', 'push', '-p', '--project', 'monitoring', join(folder, 'file'), `rackwatch${path}`);
   };
 
-  test('all commands of the recipe succeed, and `doctor` reaches all targets and names unreadable data', () => {
-    for (const target of ['cluster', 'instances', ...clusterMembers])
-      expect(report).toMatch(new RegExp(`^lxd +${target} +yes `, 'm'));
-    const missing = [...report.matchAll(/^ {2}lxd: (\w+) of .*: permission denied \(forbidden\)$/gm)];
-    expect(missing.map(([, collector]) => collector).sort()).toEqual(['links', 'warnings']);
+  test('the service serves its pages, the stylesheet and a runbook to other hosts', async () => {
+    await waitForPage();
+    await expectPagesWithFiles((path) => askFrom('m3', `http://${ADDRESS}:9947${path}`));
   });
 
   test('the page shows the cluster, and the instances of projects that the identity can access', async () => {
     const page = await waitForPage();
     expect(page.find('rackwatch_target_up').map(({ value }) => value)).toEqual([1, 1, 1, 1, 1]);
-    const failed = page.find('rackwatch_collector_success').filter(({ value }) => value === 0);
-    expect([...new Set(failed.map(({ labels }) => labels.collector))].sort()).toEqual(['links', 'warnings']);
+    expect(failedCollectors(page)).toEqual([]);
     expect(page.labelValues('lxd_cluster_member_info', 'member')).toEqual([...clusterMembers]);
     const names = ['k1', 'k2', 'k3', 'rackwatch'];
     expect(page.labelValues('lxd_instance_info', 'name')).toEqual(names);
@@ -129,17 +102,17 @@ describeLab(['lxd', 'systemd'], () => {
     expect(await ownerAndMode('/run/credentials/rackwatch.service/lxd.key')).toBe(`${uid} 400\n`);
   });
 
-  test('denied collectors can be disabled, and `systemctl reload` applies that', async () => {
-    const disabledCollectors = fromDocs(/`(collectors: \{ warnings: false \})` under `lxd`/);
-    const text = configuration.replace(/^ *links:\n( *- .*\n)+/m, '').concat(`    ${disabledCollectors}\n`);
+  test('`systemctl reload` applies a configuration with links and warnings, which the certificate cannot read', async () => {
+    const text = adapt(configuration, { 'collectors: { warnings: false }': 'links: [{ device: eth0, role: wan }]' });
     await push('/etc/rackwatch/rackwatch.yaml', text);
     await runInside('systemctl', 'reload', 'rackwatch');
-    const collectors = async (value: number) =>
-      (await scrape()).find('rackwatch_collector_success').filter((sample) => sample.value === value);
-    const isDone = async () =>
-      (await collectors(0)).length === 0 && (await collectors(1)).length > clusterMembers.length;
-    await until(isDone, { what: 'no collector fails' });
-    expect(await runInside(...doctor.split(' '))).toMatch(/^OK: /m);
+    await until(async () => failedCollectors(await scrape()).join() === 'links,warnings', { what: 'both are denied' });
+    const report: Report = JSON.parse(
+      await runInside('sh', '-c', 'node /opt/rackwatch/dist/main.js doctor --json 2>/dev/null; test $? -eq 1'),
+    );
+    expect(new Set(report.missing.map(({ code, collector }) => `${collector} ${code}`))).toEqual(
+      new Set(['links forbidden', 'warnings forbidden']),
+    );
   });
 
   test('the service runs again after a restart of its instance', async () => {
@@ -152,7 +125,7 @@ describeLab(['lxd', 'systemd'], () => {
     await runInside('systemctl', 'daemon-reload');
     await runInside('systemctl', 'restart', 'rackwatch');
     const journal = () => runInside('journalctl', '--no-pager', '--unit', 'rackwatch');
-    const unreadableKey = /\/lxd\.key'? (?:cannot be read by|does not exist)/;
+    const unreadableKey = /\/lxd\.key\b/;
     await until(async () => unreadableKey.test(await journal()), { what: 'the service has no key', timeoutMs: 20_000 });
     const text = block('ini', /zzzz-key/);
     await push(fromDocs(/^# (\/etc\/systemd\/system\/rackwatch\.service\.d\/\S+)$/m), text);

@@ -1,6 +1,6 @@
 #!/bin/bash
 # systemd-image.sh PLAIN.tar.gz OUT.tar: adds systemd of this machine and the libraries of Node to the image of
-# image.sh. /etc/address sets the network address: `ADDRESS/BITS`.
+# image.sh. Its address is fixed, because the lab has no DHCP.
 set -eu
 . "$(dirname "$0")/unpacked.sh"
 unpack "$1"
@@ -20,7 +20,7 @@ cat >"$root$units/address.service" <<'UNIT'
 Before=network-online.target
 [Service]
 Type=oneshot
-ExecStart=/bin/sh -c 'ip link set eth0 up && ip addr replace "$(cat /etc/address)" dev eth0'
+ExecStart=/bin/sh -c 'ip link set eth0 up && ip addr replace 10.199.0.30/24 dev eth0'
 UNIT
 ln -sf ../lib/systemd/systemd "$root/sbin/init"
 : >"$root/etc/machine-id"

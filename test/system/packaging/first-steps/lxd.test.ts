@@ -1,11 +1,9 @@
-import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, test } from 'vitest';
 import { block } from '../../../docs/recipes.ts';
-import { describeLab, run } from '../../../support/labs/lab.ts';
+import { packInto } from '../../../packaging/checkout.ts';
+import { describeLab } from '../../../support/labs/lab.ts';
 import { lxc, shell, startSingle, stopSingle } from '../../../support/labs/lxd.ts';
 import { walkThrough } from './walk-through.ts';
-
-const root = fileURLToPath(new URL('../../../..', import.meta.url));
 
 describeLab(['lxd', 'monitoring host'], () => {
   beforeAll(async () => {
@@ -22,7 +20,7 @@ describeLab(['lxd', 'monitoring host'], () => {
       tokenCommand: block('sh', /^lxc config trust add --name rackwatch$/m),
       stopCommands: block('sh', /^lxc stop --force canary$/m),
       async start(host, dialogue) {
-        await run('npm', ['pack', '--silent', '--ignore-scripts', '--pack-destination', host.home, root]);
+        packInto(host.home);
         await host.run(block('sh', /^sudo npm install --global/m));
         const screen = await host.type(block('sh', /^mkdir .* rackwatch init$/m), dialogue);
         host.start(block('sh', /^rackwatch serve$/m), '~/rackwatch');

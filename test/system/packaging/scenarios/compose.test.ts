@@ -6,6 +6,7 @@ import { type Copies, copyShipped } from '../../../alerts/copies.ts';
 import { type LabelSet, readShipped } from '../../../alerts/shipped.ts';
 import { describeLab, until } from '../../../support/labs/lab.ts';
 import { slowdown } from '../../../support/labs/slowdown.ts';
+import { expectPagesWithFiles } from '../../../support/page-files.ts';
 import { canRun, compose, type Host, startHost } from './containers.ts';
 
 const alerts = fileURLToPath(new URL('../../../../alerts', import.meta.url));
@@ -90,6 +91,8 @@ describeLab(['newest compose', 'newest alertmanager', 'bundle'], () => {
     await expectHealthy(profile);
     expect(profile.withoutProgram).toEqual(['grafana']);
   });
+
+  test('the demo serves its pages', () => expectPagesWithFiles((path) => demo.ask(`http://127.0.0.1:9947${path}`)));
 
   test('the demo scrapes itself and its rack, and its alerts arrive without a configured receiver', async () => {
     await wait(demo, 'all targets are up', async () => (await query(demo, 9090, 'up == 1')).length === 3);

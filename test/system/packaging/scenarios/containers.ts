@@ -1,7 +1,8 @@
-import { chownSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { chownSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { dockerfile, imageFiles } from '../../../packaging/image.ts';
 import { run, until } from '../../../support/labs/lab.ts';
 import { newestPrograms } from '../../../support/labs/needs.ts';
 import { runFirst } from '../../../support/labs/priority.ts';
@@ -38,7 +39,6 @@ export async function resolveServices(options: readonly string[], env: Readonly<
   return (JSON.parse(text) as { services: Readonly<Record<string, ComposedService>> }).services;
 }
 
-const dockerfile = readFileSync(join(root, 'Dockerfile'), 'utf8');
 const inDockerfile = (pattern: RegExp): readonly string[] =>
   JSON.parse(pattern.exec(dockerfile)?.[1] ?? '') as string[];
 
@@ -58,13 +58,11 @@ const imageOf = ({ image }: ComposedService): string => image?.replace(/:.*/, ''
 /** Whether the programs of its image are installed. */
 export const canRun = (service: ComposedService): boolean => imageOf(service) in entrypoints;
 
-/** Files of the images, and where they are on this machine. */
-const images = [
+/** Files of the image of a service, and where they are on this machine. */
+const filesOf = (service: ComposedService): readonly string[] => [
   `${dirname(newestPrograms)}:/opt/newest:ro`,
   `${process.execPath}:/opt/node/node:ro`,
-  `${root}dist:/app/dist:ro`,
-  `${root}package.json:/app/package.json:ro`,
-  `${realpathSync(`${root}node_modules`)}:/app/node_modules:ro`,
+  ...(imageOf(service) === 'rackwatch' ? imageFiles.map(({ source, target }) => `${source}:${target}:ro`) : []),
 ];
 
 /** Simulates a host with containers, which share its network with the monitored cluster. */
@@ -104,7 +102,14 @@ export async function startHost(): Promise<Host> {
         return `${hostPath}:${target}${read_only ? ':ro' : ''}`;
       });
       const command = [...(entrypoints[imageOf(service)] ?? []), ...(service.command ?? [])];
-      const args = [labFile('contain.sh'), String(net.pid), ...images, ...mounts, '--', ...asUser(service, command)];
+      const args = [
+        labFile('contain.sh'),
+        String(net.pid),
+        ...filesOf(service),
+        ...mounts,
+        '--',
+        ...asUser(service, command),
+      ];
       containers.set(name, start(`bundle-${name}`, 'bash', args));
     },
     checkHealth: (name, service) => {

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { runCommand } from '../../../cli/run-command.ts';
 import { describeLab, until } from '../../../support/labs/lab.ts';
+import { expectPagesWithFiles } from '../../../support/page-files.ts';
 import { canRun, resolveServices, startHost } from './containers.ts';
 
 describeLab(['newest compose', 'newest alertmanager', 'bundle'], () => {
@@ -33,6 +34,6 @@ describeLab(['newest compose', 'newest alertmanager', 'bundle'], () => {
     for (const [name, service] of runnable) await wait(name, () => host.checkHealth(name, service).then(() => true));
     await wait('a heartbeat', async () => JSON.parse(await host.ask('http://127.0.0.1:8080/')).pings > 0);
     await wait('the state file', () => existsSync(join(state, 'state.json')));
-    expect(await host.ask('http://127.0.0.1:9947/runbooks/InstanceDown.md')).toContain('Diagnosis');
+    await expectPagesWithFiles((path) => host.ask(`http://127.0.0.1:9947${path}`));
   });
 });

@@ -1,24 +1,32 @@
-import { execFileSync, spawn } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { expectPagesWithFiles } from '../../support/page-files.ts';
+import { block } from '../../docs/recipes.ts';
+import { packInto } from '../../packaging/checkout.ts';
 import { temporaryFolder } from '../../support/temporary.ts';
+import { expectDemoPages } from './demo-pages.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 
-/** The published package, installed in an empty folder. Not a unit test, because npm is slow. Only needs Node. */
+/** The published package, installed as in the manual. Not a unit test, because npm is slow. Only needs Node. */
 const folder = temporaryFolder();
-const installed = join(folder, 'node_modules/rackwatch');
-const program = join(installed, 'dist/main.js');
+const installed = join(folder, 'lib/node_modules/rackwatch');
+const program = join(folder, 'bin/rackwatch');
 
 beforeAll(() => {
-  execFileSync('npm', ['pack', '--silent', '--ignore-scripts', '--pack-destination', folder], { cwd: root });
-  const [tarball = ''] = readdirSync(folder).filter((name) => name.endsWith('.tgz'));
+  packInto(folder);
   // Without a registry: the package contains its dependencies, and each of them must support this Node.
-  const options = ['--offline', '--engine-strict', '--ignore-scripts', '--no-audit', '--no-fund', '--prefix', folder];
-  execFileSync('npm', ['install', ...options, join(folder, tarball)], { cwd: folder, stdio: 'pipe' });
+  const env = {
+    ...process.env,
+    npm_config_prefix: folder,
+    npm_config_offline: 'true',
+    npm_config_engine_strict: 'true',
+  };
+  // This prefix needs no root.
+  const commands = `sudo() { "$@"; }\n${block('sh', /^sudo npm install --global/m)}`;
+  execFileSync('sh', ['-ec', commands], { cwd: folder, env, stdio: 'pipe' });
 });
 
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -58,25 +66,8 @@ test('the package contains its rules and the schema of the configuration', () =>
 });
 
 test('the package installs the reboot script', () => {
-  const script = join(folder, 'node_modules/.bin/rackwatch-reboot');
+  const script = join(folder, 'bin/rackwatch-reboot');
   expect(execFileSync(script, ['--help'], { encoding: 'utf8' })).toMatch(/^usage: rackwatch-reboot/);
 });
 
-test('the demo starts from the package, and serves its pages', async () => {
-  const demo = spawn(process.execPath, [program, 'demo', '--listen', '127.0.0.1:0'], {
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
-  const ended = new Promise((resolve) => demo.once('close', resolve));
-  let output = '';
-  for await (const chunk of demo.stdout) {
-    output += String(chunk);
-    if (output.includes('http://127.0.0.1:')) break;
-  }
-  const [url] = /http:\/\/127\.0\.0\.1:\d+/.exec(output) ?? [];
-  await expectPagesWithFiles(async (path) => {
-    const response = await fetch(url + path);
-    expect(response.status, path).toBe(200);
-    return response.text();
-  }).finally(() => demo.kill('SIGTERM'));
-  expect(await ended).toBe(0);
-});
+test('the demo starts from the package, and serves its pages', () => expectDemoPages(program));
