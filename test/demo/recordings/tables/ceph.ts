@@ -25,6 +25,6 @@ export const lostQuorum = fault('quorum-lost', 'quorum-lost.json', ['CephQuorumL
 export const cephFaults: FaultTable = {
   recorded: [...pageFaults, unfoundObjects, deadMonitor, lostQuorum],
   unrecorded: {
-    CephWritesStalled: 'the demo does not play it; test/system/ceph/stall.test.ts causes it in a real cluster',
+    CephWritesStalled: 'the demo does not play it; test/explore/ceph/stall.test.ts causes it in a real cluster',
   },
 };
