@@ -23,7 +23,11 @@ boot='
   pivot_root . mnt
   exec chroot . sh -c "umount -l /mnt && exec env -i container=lab PATH=$PATH /usr/lib/systemd/systemd"
 '
-setsid unshare --mount --propagation private --pid --fork --kill-child --uts --ipc --net --cgroup \
+# Systems in the same cgroup would share the cgroups of their services, and stop each other's processes.
+cgroup=$(findmnt -nf -t cgroup2 -o TARGET)/rackwatch-lab-$$
+mkdir -p "$cgroup"
+setsid sh -ec 'echo $$ >"$0/cgroup.procs"; exec "$@"' "$cgroup" \
+  unshare --mount --propagation private --pid --fork --kill-child --uts --ipc --net --cgroup \
   bash -euc "$boot" boot "$tree" "$folder" <"/dev/null" >"$folder/log" 2>&1 &
 echo $! >"$folder/pid"
 for _ in $(seq 600); do
