@@ -19,7 +19,7 @@ const [credential, keyFile] = setting('LoadCredential').split(':');
 
 /** Starts the unit as systemd does. test/system/packaging/lxd-instance.test.ts runs it in a booted system. */
 const startUnit = `export CREDENTIALS_DIRECTORY=/run/credentials RUNTIME_DIRECTORY=/run/${setting('RuntimeDirectory')}
-install -d -o ${DYNAMIC_USER} $CREDENTIALS_DIRECTORY $RUNTIME_DIRECTORY
+install -d -o ${DYNAMIC_USER} $CREDENTIALS_DIRECTORY $RUNTIME_DIRECTORY /var/lib/${setting('StateDirectory')}
 install -m 0400 -o ${DYNAMIC_USER} ${keyFile} $CREDENTIALS_DIRECTORY/${credential}
 cd /
 exec setpriv --reuid=${DYNAMIC_USER} --regid=${DYNAMIC_USER} --clear-groups ${setting('ExecStart')}`;
