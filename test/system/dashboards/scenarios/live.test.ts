@@ -63,8 +63,9 @@ describeLab(['prometheus', 'victoria metrics'], () => {
       { url: `${store.url}/api/v1/write`, queue_config: { batch_send_deadline: '1s', max_backoff: '1s' } },
     ]);
     reader = new Reader(demo);
-    // After an incomplete first scrape, the readiness for a reboot is unknown for a minute.
-    const history = `min(count_over_time(rackwatch_target_up[5m])) >= ${MIN_SCRAPES} and on () rackwatch_preflight_ready`;
+    // After an incomplete first scrape, the readiness of some or all members for a reboot is unknown for a minute.
+    const allAnswers = 'count(rackwatch_preflight_ready) == count(lxd_cluster_member_info)';
+    const history = `min(count_over_time(rackwatch_target_up[5m])) >= ${MIN_SCRAPES} and on () ${allAnswers}`;
     const isFull = async () => (await demo.prometheus.query(history)).length > 0;
     await until(isFull, { what: 'there is history', everyMs: 1000, timeoutMs: 150_000 });
   }, 180_000);
