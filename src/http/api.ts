@@ -80,7 +80,7 @@ export function preflightRoute(server: FastifyInstance, app: App): void {
     await app.read(app.deadline());
     try {
       const result = await app.confirmedPreflight(member);
-      return await reply.header('cache-control', 'no-store').send(toPreflightResponse(result));
+      return await reply.header('cache-control', 'no-store').send(toPreflightResponse(result, app.demo !== undefined));
     } catch (error) {
       return sendSourceError(reply, error);
     }

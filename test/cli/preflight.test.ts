@@ -14,7 +14,8 @@ const reason = {
   thing: 'osd.1',
   remedy: 'start osd.1',
 } as const;
-const lists = { reasons: [], conditions: [], notes: [], moves: [], stops: [], units: [] };
+const identity = { certificate: 'ab12', cephFsid: '05263375', osds: [] };
+const lists = { reasons: [], conditions: [], notes: [], moves: [], stops: [], units: [], identity };
 const yes: Preflight = { member: 'a', answer: 'yes', ...lists };
 const no: Preflight = { ...yes, answer: 'no', reasons: [reason] };
 

@@ -46,6 +46,11 @@ test('the case of the member name does not matter', async () => {
   expect(response.json<Preflight>()).toMatchObject({ member: 'langara', answer: 'yes' });
 });
 
+test('the answer identifies the cluster', async () => {
+  const { identity } = (await ask('?member=langara')).json<Preflight>();
+  expect(identity).toMatchObject({ isSimulated: false, certificate: expect.stringMatching(/^[0-9a-f]{64}$/) });
+});
+
 test.each([
   ['?member=langar', 404, 'there is no member langar; there are: abydos, langara, orilla\n'],
   ['', 400, 'name one member: /api/preflight?member=NAME\n'],

@@ -10,6 +10,20 @@ export interface PreflightResponse {
   readonly moves: readonly { readonly instance: string; readonly to: readonly string[] }[];
   readonly stops: readonly string[];
   readonly units: readonly { readonly thing: string; readonly works: boolean }[];
+  /** Absent if rackwatch does not answer, or is an older release. */
+  readonly identity?: IdentityResponse;
+}
+
+export interface IdentityResponse {
+  /** Whether the answer is from `rackwatch demo`. */
+  readonly isSimulated: boolean;
+  readonly certificate?: string | undefined;
+  readonly cephFsid?: string | undefined;
+  readonly osds: readonly {
+    readonly id: number;
+    readonly host?: string | undefined;
+    readonly address?: string | undefined;
+  }[];
 }
 
 export interface ReasonResponse {
@@ -21,7 +35,7 @@ export interface ReasonResponse {
   readonly remedy: string;
 }
 
-export const toPreflightResponse = (result: Preflight): PreflightResponse => ({
+export const toPreflightResponse = (result: Preflight, isSimulated = false): PreflightResponse => ({
   member: result.member,
   answer: result.answer,
   reasons: result.reasons.map(({ check, isUnknown, remedy, text, thing, when }) => ({
@@ -37,4 +51,10 @@ export const toPreflightResponse = (result: Preflight): PreflightResponse => ({
   moves: result.moves.map(({ instance, to }) => ({ instance, to })),
   stops: result.stops,
   units: result.units.map(({ thing, works }) => ({ thing, works })),
+  identity: {
+    isSimulated,
+    certificate: result.identity.certificate,
+    cephFsid: result.identity.cephFsid,
+    osds: result.identity.osds.map(({ address, host, id }) => ({ id, host, address })),
+  },
 });

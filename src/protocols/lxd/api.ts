@@ -23,6 +23,7 @@ export interface ServerInfo {
     readonly architectures?: readonly string[];
     /** PEM certificate of the cluster or of the standalone server. Absent for untrusted clients. */
     readonly certificate?: string;
+    readonly certificate_fingerprint?: string;
     readonly storage_supported_drivers?: readonly { readonly Name: string; readonly Remote: boolean }[];
   };
 }

@@ -36,6 +36,8 @@ export interface CephFacts {
   };
   /** Whether the manager reads the pools in each collection, as it does since 20.2. Blocked pools then freeze its metrics. */
   readonly managerReadsPools: boolean;
+  /** Id of the cluster. Only known from the monitors. */
+  readonly fsid: string | undefined;
   /** Grows with each election of the monitors. Only known from them. */
   readonly electionEpoch: number | undefined;
   /** Write operations that clients have completed in all pools. */

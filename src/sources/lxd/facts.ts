@@ -18,6 +18,8 @@ export {
 export interface LxdFacts extends LimitFacts, HostNetworkFacts {
   readonly clustered: boolean;
   readonly serverVersion: string;
+  /** SHA-256 of the certificate of the cluster or of the standalone server. */
+  readonly certificateFingerprint: string;
   /** Name of the release, such as `Incus 6.0.4`, if it never refreshes `/1.0/resources`. */
   readonly frozenRelease: string;
   /** `cluster.healing_threshold`; 0 if healing is disabled, missing if the configuration is unreadable. */

@@ -10,6 +10,7 @@ import { listHaproxyServices, listOvnBalancers } from './balancers.ts';
 import { judgeCephState, listCephServices, listOsds } from './ceph.ts';
 import { judgeFreshness, prepareCoverage } from './coverage.ts';
 import { listDnsServices } from './dns.ts';
+import { identify } from './identity.ts';
 import { prepareInstances } from './instances.ts';
 import { prepareServices } from './judge-services.ts';
 import { judgeMembers, listOperations } from './members.ts';
@@ -38,6 +39,7 @@ export function preparePreflight(input: CheckInput, options: PreflightOptions = 
   const judgeReboot = prepareConditions(inventory);
   const listUnits = prepareUnits(inventory);
   const faults = options.verdict ? listFaults(options.verdict) : [];
+  const identity = identify(input.facts);
   return (member) => {
     const reboot = planReboot(inventory.cluster, member);
     const outcomes = [...judgeReboot(reboot), ...judgeFreshness(options.freshnessFailures ?? new Map())];
@@ -55,6 +57,7 @@ export function preparePreflight(input: CheckInput, options: PreflightOptions = 
       ],
       ...describeEvacuation(reboot),
       units: listUnits(member),
+      identity,
     };
   };
 }

@@ -1,3 +1,5 @@
+import type { Identity } from './identity.ts';
+
 /** Whether a member can be rebooted now, with the proof or the reasons against it. */
 export interface Preflight {
   readonly member: string;
@@ -18,6 +20,7 @@ export interface Preflight {
   readonly stops: readonly string[];
   /** The daemons and instances that belong to the member. */
   readonly units: readonly { readonly thing: string; readonly works: boolean }[];
+  readonly identity: Identity;
 }
 
 export interface Reason {

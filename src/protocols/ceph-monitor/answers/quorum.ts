@@ -4,6 +4,7 @@ import { entriesAt, itemAt, itemsAt, numberAt, requireItem, textAt, textsAt } fr
 export function decodeQuorum(answer: unknown) {
   const status = requireItem(answer, 'quorum_status');
   return {
+    fsid: textAt(itemAt(status, 'monmap'), 'fsid'),
     /** Names of the monitors in the quorum; empty during an election. */
     members: textsAt(status, 'quorum_names'),
     leader: textAt(status, 'quorum_leader_name'),

@@ -71,7 +71,7 @@ export const monitorData: CephCollector = {
     emitQuorum(emit, data, (mon) => memberOf(config, hosts.get(mon)));
     emitHealth(emit, data);
     emitDaemons(emit, data, config);
-    return { electionEpoch: data.answers.quorum?.electionEpoch };
+    return { electionEpoch: data.answers.quorum?.electionEpoch, fsid: data.answers.quorum?.fsid };
   },
 };
 

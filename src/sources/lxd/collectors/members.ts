@@ -54,7 +54,10 @@ export const members: ClusterCollector = {
     return {
       clustered: topology.clustered,
       serverVersion: environment?.server_version ?? '',
-      ...knownFacts({ frozenRelease: client.frozenRelease }),
+      ...knownFacts({
+        frozenRelease: client.frozenRelease,
+        certificateFingerprint: environment?.certificate_fingerprint,
+      }),
       members: facts,
       statesShowMaintenance,
       ...(config?.['instances.placement.scriptlet'] ? { placementScriptlet: true } : {}),
