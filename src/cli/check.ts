@@ -5,6 +5,7 @@ import { sources } from '../sources/index.ts';
 import { readShippedAlerts } from './alerts/shipped-alerts.ts';
 import { listDisabledFeatures } from './alerts/switched-off.ts';
 import { findMissingAddress } from './listen-address.ts';
+import { describeOpenPort } from './open-port.ts';
 import type { CliOptions } from './options.ts';
 
 /** Validates a configuration, and the files and environment variables that it refers to. Uses no network. */
@@ -18,9 +19,9 @@ export async function check({ config: file = '', strict = false }: CliOptions): 
   for (const line of warnings) process.stderr.write(`${line} (warning)\n`);
   if (problems.length > 0 || (strict && warnings.length > 0)) return 1;
   const notes = listDisabledFeatures(config, sources, insights, readShippedAlerts).map(
-    ({ alerts, name, source }) => `${source}: ${name} is off; it disables ${alerts.join(', ')}\n`,
+    ({ alerts, name, source }) => `${source}: ${name} is off; it disables ${alerts.join(', ')}`,
   );
-  process.stdout.write(`${notes.join('')}${file}: OK\n`);
+  process.stdout.write([...describeOpenPort(config), ...notes, `${file}: OK\n`].join('\n'));
   return 0;
 }
 

@@ -69,7 +69,7 @@ const definitions = {
   status: {
     help: 'print the state of the cluster, its incidents and its servers, according to the running rackwatch',
     extraHelp:
-      'Without --url, it asks the listen address of the configuration. It exits with 0 if all is well, with 3 if the state is unknown or rackwatch does not answer, and with 4 if the cluster is degraded or in maintenance.',
+      'Without --url, it uses the listen address and the login of the configuration. It exits with 0 if all is well, with 3 if the state is unknown or rackwatch does not answer, and with 4 if the cluster is degraded or in maintenance.',
     failureCondition: 'the cluster is broken',
     optionNames: ['url', 'config', 'json'],
   },
@@ -86,7 +86,7 @@ const definitions = {
   preflight: {
     help: 'check whether a member can be rebooted now, and list the conditions that hold or the reasons against it',
     extraHelp:
-      'It asks the running rackwatch at --url, or reads the systems itself with --config. It exits with 3 if facts are missing or rackwatch does not answer. Reboot only if it exits with 0.',
+      'It asks the running rackwatch, or reads the systems itself with --config. It exits with 3 if facts are missing or rackwatch does not answer. Reboot only if it exits with 0.',
     failureCondition: 'the member cannot be rebooted now, or not before --wait ends',
     optionNames: ['url', 'config', 'wait', 'json', 'list-running', 'expect'],
     argument: { name: 'MEMBER' },

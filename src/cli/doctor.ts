@@ -7,6 +7,7 @@ import { showProgress } from './doctor/progress.ts';
 import { isOk } from './doctor/report.ts';
 import { renderReport, shouldUseColour } from './doctor/text.ts';
 import { openApp, pickSources } from './open-app.ts';
+import { describeOpenPort } from './open-port.ts';
 import type { CliOptions } from './options.ts';
 
 /** Reads every target once and prints a report. Returns 1 if a read fails or a configured name matches nothing. */
@@ -19,6 +20,7 @@ export async function doctor({
   const app = openApp(file, { config: pickSources(config, sourceNames, file), log: createLogger('silent') });
   for (const line of problems) process.stderr.write(`${line}\n`);
   for (const line of warnings) process.stderr.write(`${line} (warning)\n`);
+  if (problems.length === 0) for (const line of describeOpenPort(config)) process.stderr.write(`${line}\n`);
   const endProgress = showProgress(app, process.stderr);
   try {
     const fullReport = await examine(app, sources, insights).finally(endProgress);

@@ -18,13 +18,13 @@ import { askForReceivers } from './init/ask-notify.ts';
 import { discover, offerOvnKeys, offerRoles } from './init/discover.ts';
 import { expandAddressRange } from './init/discover-bmc.ts';
 import { checkWritable, copyKeys, createSecretsFolder, prepareStateFile, saveSecret } from './init/files.ts';
+import { describeLogin, offerLogin } from './init/login.ts';
 import { mergeConfig } from './init/merge.ts';
 import { askForOwnAddress } from './init/own-address.ts';
 import { type Probes, systemProbes } from './init/probes.ts';
 import { acceptDefaults, askUser, type Prompt } from './init/prompt.ts';
 import { type Discovery, renderConfig, type Settings } from './init/render.ts';
 import { describeDiscovery } from './init/summary.ts';
-import { DEFAULT_LISTEN } from './listen-address.ts';
 import type { CliOptions } from './options.ts';
 import { replaceFile } from './replace-file.ts';
 import { suggestCommand } from './suggest-command.ts';
@@ -53,7 +53,7 @@ export async function setUp(options: CliOptions, prompt: Prompt, probes: Probes)
   if (!old?.sources['frr']) discovery = await offerRoles(discovery, prompt);
   const needsStateFile = !old || (access.isNew && old.expectations.state_file === undefined);
   const settings = {
-    ...(await askForNotifications(prompt, folder, old)),
+    ...(await askForNotifications(prompt, probes, folder, old)),
     ...(needsStateFile && { expectations: { state_file: prepareStateFile(folder) } }),
   };
   const result = writeConfig(file, copyKeys(discovery, folder), settings);
@@ -62,19 +62,25 @@ export async function setUp(options: CliOptions, prompt: Prompt, probes: Probes)
     ...describeDiscovery(discovery, config, file),
     '',
     result,
-    ...(settings.listen
-      ? [`! Every host that reaches ${settings.listen} can read the pages. web_config_file adds a login.`]
+    ...(old && settings.listen
+      ? [`! After a restart, rackwatch no longer answers at ${old.listen}. Update the Prometheus that scrapes it.`]
       : []),
-    ...finishFolder(file, config),
+    ...finishFolder(file, config, describeLogin(config, settings.listen !== undefined)),
   ];
 }
 
-async function askForNotifications(prompt: Prompt, folder: string, old: Config | undefined): Promise<Settings> {
+async function askForNotifications(
+  prompt: Prompt,
+  probes: Probes,
+  folder: string,
+  old: Config | undefined,
+): Promise<Settings> {
   if (old?.notify.length) return {};
   const notify = await askForReceivers(prompt, (name, value) => saveSecret(folder, name, value));
   if (notify.length === 0) return {};
   if (old?.links.rackwatch !== undefined) return { notify };
-  return { ...(await askForOwnAddress(prompt, old?.listen ?? DEFAULT_LISTEN, old?.hosts ?? [])), notify };
+  const address = await askForOwnAddress(prompt, probes, old);
+  return { ...address, ...(address.listen && (await offerLogin(prompt, folder, old?.web_config_file))), notify };
 }
 
 /** @returns a sentence about the change */
@@ -93,10 +99,10 @@ function writeConfig(file: string, discovery: Discovery, settings: Settings): st
 }
 
 /** Writes the files of the other programs, unless the folder has some from elsewhere. @returns the next steps */
-function finishFolder(file: string, config: Config): readonly string[] {
+function finishFolder(file: string, config: Config, login: readonly string[]): readonly string[] {
   const folder = dirname(resolve(file));
   const start = folder === SERVICE_FOLDER ? 'sudo systemctl restart rackwatch' : suggestCommand('serve', file);
-  const next = [`Next: ${start}`, `Then open ${describeSite(config).url}/`];
+  const next = [`Next: ${start}`, `Then open ${describeSite(config).url}/`, ...login];
   if (hasForeignAlerts(folder))
     return [`alerts/ is kept. ${suggestCommand('configure', file)} writes its files from notify:.`, '', ...next];
   return [

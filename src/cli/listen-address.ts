@@ -3,12 +3,13 @@ import { networkInterfaces } from 'node:os';
 
 export const DEFAULT_LISTEN = '127.0.0.1:9947';
 
-/** Wildcard and loopback addresses, which every machine has. */
-const localAddresses = new BlockList();
-localAddresses.addAddress('0.0.0.0');
-localAddresses.addAddress('::', 'ipv6');
-localAddresses.addAddress('::1', 'ipv6');
-localAddresses.addSubnet('127.0.0.0', 8);
+const familyOf = (ip: string) => (isIP(ip) === 6 ? 'ipv6' : 'ipv4');
+
+const loopback = new BlockList();
+loopback.addAddress('::1', 'ipv6');
+loopback.addSubnet('127.0.0.0', 8);
+
+export const isLoopback = (host: string): boolean => /^localhost$/i.test(host) || loopback.check(host, familyOf(host));
 
 /** Removes the brackets around an IPv6 address. Other hosts are returned unchanged. */
 export const stripBrackets = (host: string): string => host.replace(/^\[|\]$/g, '');
@@ -29,11 +30,9 @@ export function localAddressOf(listen: string): string {
 /** Returns the IP address in `listen` if no interface has it yet, as with a virtual IP. Ignores host names. */
 export function findMissingAddress(listen: string): string | undefined {
   const [address = ''] = splitAddress(listen).host.split('%');
-  if (isIP(address) === 0) return undefined;
-  const familyOf = (ip: string) => (isIP(ip) === 6 ? 'ipv6' : 'ipv4');
-  const interfaceAddresses = new BlockList();
-  for (const { address: ip } of Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? []))
-    interfaceAddresses.addAddress(ip, familyOf(ip));
-  const isPresent = [localAddresses, interfaceAddresses].some((list) => list.check(address, familyOf(address)));
-  return isPresent ? undefined : address;
+  if (isIP(address) === 0 || isLoopback(address)) return undefined;
+  const present = new BlockList();
+  const own = Object.values(networkInterfaces()).flatMap((addresses = []) => addresses.map((one) => one.address));
+  for (const ip of ['0.0.0.0', '::', ...own]) present.addAddress(ip, familyOf(ip));
+  return present.check(address, familyOf(address)) ? undefined : address;
 }

@@ -69,7 +69,11 @@ export const options = {
     value: 'NAME',
     help: 'value of the label cluster of the test alert, for routes that match on it; the default value is rehearsal',
   },
-  url: { type: 'string', value: 'URL', help: 'URL of the running rackwatch; http://127.0.0.1:9947 by default' },
+  url: {
+    type: 'string',
+    value: 'URL',
+    help: 'URL of the running rackwatch; by default, its configured address or http://127.0.0.1:9947',
+  },
   wait: { type: 'string', value: 'DURATION', help: 'how long to wait until the member can be rebooted: 30m' },
   'list-running': { type: 'boolean', help: 'print the ids of all that runs on the member, and the answer to stderr' },
   expect: { type: 'string', value: 'IDS', help: 'also require that these ids from --list-running run again' },

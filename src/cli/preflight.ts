@@ -6,7 +6,7 @@ import type { PreflightResponse } from '../http/responses/preflight.ts';
 import type { CliOptions } from './options.ts';
 import { listRunning, requireRunning } from './preflight-running.ts';
 import { renderPreflight } from './preflight-text.ts';
-import { openRackwatchApi } from './server-url.ts';
+import { openRackwatchApi } from './running-rackwatch.ts';
 
 const exitCodes = { yes: 0, no: 1, unknown: 3 } as const;
 
@@ -22,7 +22,7 @@ interface Client {
 
 /** Reports whether a member can be rebooted now. With `--wait`, it repeats the check until the answer is yes. */
 export async function preflight(options: CliOptions, member: string): Promise<number> {
-  const { config, expect: expected = '', json = false, url = 'http://127.0.0.1:9947', wait = '0s' } = options;
+  const { config, expect: expected = '', json = false, url, wait = '0s' } = options;
   const waitMs = parseWait(wait);
   const client = config === undefined ? connectToRackwatch(url, member) : await connectToTargets(config, member);
   try {
@@ -71,7 +71,7 @@ function unknownResult(member: string, error: unknown): PreflightResponse {
   return { member, answer: 'unknown', reasons: [reason], conditions: [], notes: [], moves: [], stops: [], units: [] };
 }
 
-function connectToRackwatch(address: string, member: string): Client {
+function connectToRackwatch(address: string | undefined, member: string): Client {
   const api = openRackwatchApi(address);
   const path = `/api/preflight?member=${encodeURIComponent(member)}`;
   return {

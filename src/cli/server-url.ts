@@ -1,5 +1,4 @@
 import { basic } from '../protocols/http/authorization.ts';
-import { JsonApi } from '../protocols/prometheus/api.ts';
 
 export interface ServerUrl {
   /** Without credentials, for requests and messages. */
@@ -22,12 +21,4 @@ export function splitUrlCredentials(text: string): ServerUrl {
   } catch {
     throw new Error('encode special characters in the user and password of an address: %2F for /, %25 for %');
   }
-}
-
-/** A client of the running rackwatch at the address of `--url`. */
-export function openRackwatchApi(address: string): JsonApi {
-  const { authorization, url } = splitUrlCredentials(address);
-  if (!URL.canParse(url) || !/^https?:/.test(url))
-    throw new Error(`--url ${url}: not an address like http://HOST:PORT`);
-  return new JsonApi({ url, authorization: authorization === undefined ? undefined : () => authorization });
 }

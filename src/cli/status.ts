@@ -1,10 +1,6 @@
-import { tryReadText } from '../config/configured-file.ts';
-import { parseYaml } from '../config/yaml-file.ts';
 import { describeError } from '../engine/errors.ts';
-import { findConfig } from './default-config.ts';
-import { DEFAULT_LISTEN, localAddressOf } from './listen-address.ts';
 import type { CliOptions } from './options.ts';
-import { openRackwatchApi } from './server-url.ts';
+import { openRackwatchApi } from './running-rackwatch.ts';
 import { renderStatus, type Status } from './status-text.ts';
 
 /** 2 stands for a wrong command line. */
@@ -14,7 +10,7 @@ const TIMEOUT_MS = 30_000;
 
 /** Prints the state of the cluster according to the running rackwatch. */
 export async function status({ config, json = false, url }: CliOptions): Promise<number> {
-  const answer = await ask(() => url ?? configuredUrl(config)).catch((error: unknown) => ({
+  const answer = await ask(url, config).catch((error: unknown) => ({
     state: 'unknown' as const,
     headline: `rackwatch does not answer: ${describeError(error)}`,
   }));
@@ -24,8 +20,8 @@ export async function status({ config, json = false, url }: CliOptions): Promise
   return exitCodes[answer.state];
 }
 
-async function ask(getUrl: () => string): Promise<Status> {
-  const api = openRackwatchApi(getUrl());
+async function ask(url: string | undefined, config: string | undefined): Promise<Status> {
+  const api = openRackwatchApi(url, config);
   try {
     const answer = (await api.get('/api/verdict', AbortSignal.timeout(TIMEOUT_MS))) as Partial<Status> | null;
     if (!answer?.incidents || !answer.servers || !Object.hasOwn(exitCodes, answer.state ?? ''))
@@ -34,13 +30,4 @@ async function ask(getUrl: () => string): Promise<Status> {
   } finally {
     await api.close();
   }
-}
-
-/** Only reads `listen`, because a user who may not read the configuration can still ask the service. */
-function configuredUrl(config: string | undefined): string {
-  const file = config ?? findConfig();
-  const { fault, text = '' } = file === undefined ? {} : tryReadText(file);
-  if (config !== undefined && fault !== undefined) throw new Error(`${config} ${fault}`);
-  const { listen } = (parseYaml(text, file ?? '').value ?? {}) as { listen?: unknown };
-  return `http://${localAddressOf(typeof listen === 'string' ? listen : DEFAULT_LISTEN)}`;
 }

@@ -17,9 +17,9 @@ export async function expectPagesWithFiles(get: (path: string) => Promise<string
   );
 }
 
-/** Returns the body of a URL, and fails unless the status is 200. */
-export async function fetchText(url: string): Promise<string> {
-  const response = await fetch(url);
+/** Returns the body of a URL, and fails unless the status is 200. @param login `USER:PASSWORD` */
+export async function fetchText(url: string, login?: string): Promise<string> {
+  const response = await fetch(url, { headers: login ? { authorization: `Basic ${btoa(login)}` } : {} });
   expect(response.status, url).toBe(200);
   return response.text();
 }

@@ -3,6 +3,7 @@ import { createLimits } from '../../checks/limits.ts';
 import type { Config } from '../../config/schema.ts';
 import { renderRuleFiles } from '../../rules/render.ts';
 import { groupsOf, type Rule } from '../../rules/rule.ts';
+import { findOwnPassword, OWN_USER } from '../own-login.ts';
 import { readShipped, toYamlFile } from './shipped.ts';
 import type { Site } from './site.ts';
 import type { GeneratedFile } from './written-files.ts';
@@ -49,11 +50,35 @@ function forSources(job: Job, sources: Config['sources']): readonly Job[] {
   return discoveries.length > 0 ? [{ ...job, http_sd_configs: discoveries }] : [];
 }
 
+/** Relative to prometheus.yml. */
+export const PASSWORD_COPY = 'secrets/rackwatch.password';
+
+/** A copy of the password of rackwatch, because Prometheus runs as another user or in a container. */
+export function renderLogin({ web_config_file: webConfig }: Config): readonly GeneratedFile[] {
+  const password = findOwnPassword(webConfig);
+  return password ? [{ path: PASSWORD_COPY, text: password.reveal(), isSecret: true }] : [];
+}
+
+/** Only requests to rackwatch get the login: the job `node` uses it for its discovery, but not for its targets. */
+function withLogin(job: Job, passwordFile: string | undefined): Job {
+  if (passwordFile === undefined) return job;
+  const login = { basic_auth: { username: OWN_USER, password_file: passwordFile } };
+  return {
+    ...job,
+    ...(['rackwatch', 'bmc'].includes(job.job_name) && login),
+    ...(job.http_sd_configs && { http_sd_configs: job.http_sd_configs.map((entry) => ({ ...entry, ...login })) }),
+  };
+}
+
 /** Prometheus expands `$NAME` in replacements and external labels. */
 const escapeDollars = (text: string): string => text.replaceAll('$', () => '$$');
 
 /** A shipped configuration with the address of rackwatch and the name of the cluster. */
-export function renderPrometheus(name: string, { links, sources }: Config, { address, cluster }: Site): GeneratedFile {
+export function renderPrometheus(
+  name: string,
+  { links, sources, web_config_file: webConfig }: Config,
+  { address, cluster }: Site,
+): GeneratedFile {
   const shipped = readPrometheusConfig(name, address);
   // With `links.cluster`, the pages select series by this label, and queries do not see external labels.
   const needsLabel = ({ job_name }: Job) => links.cluster !== undefined && clusterJobs.includes(job_name);
@@ -65,19 +90,21 @@ export function renderPrometheus(name: string, { links, sources }: Config, { add
     },
     scrape_configs: shipped.scrape_configs
       .flatMap((job) => forSources(job, sources))
+      .map((job) => withLogin(job, findOwnPassword(webConfig) && PASSWORD_COPY))
       .map((job) => (needsLabel(job) ? withClusterLabel(job, cluster) : job)),
   };
   return { path: name, text: toYamlFile(config) };
 }
 
 /** The entries for a Prometheus that also serves others, and may already scrape node_exporter. */
-export function prometheusAdditions(rulesFolder: string, { address, cluster }: Site): object {
+export function prometheusAdditions(rulesFolder: string, { address, cluster }: Site, passwordFile?: string): object {
   const { global, scrape_configs: jobs } = readPrometheusConfig('prometheus.yml', address);
   const { scrape_interval, scrape_timeout } = global;
   return {
     rule_files: [`${rulesFolder}/*.yml`],
     scrape_configs: jobs
       .filter(({ job_name }) => job_name === 'rackwatch')
+      .map((job) => withLogin(job, passwordFile))
       .map(({ job_name, ...keys }) =>
         withClusterLabel({ job_name, ...{ scrape_interval, scrape_timeout }, ...keys }, cluster),
       ),

@@ -1,7 +1,8 @@
 import { BlockList, isIP } from 'node:net';
-import { networkInterfaces } from 'node:os';
+import type { Config } from '../../config/schema.ts';
 import { isWebUrl } from '../configure/integrations.ts';
-import { splitAddress, stripBrackets } from '../listen-address.ts';
+import { bracketIPv6, DEFAULT_LISTEN, isLoopback, splitAddress, stripBrackets } from '../listen-address.ts';
+import type { Probes } from './probes.ts';
 import type { Prompt } from './prompt.ts';
 import type { Settings } from './render.ts';
 
@@ -15,43 +16,49 @@ for (const [network, bits] of [
 ] as const)
   privateAddresses.addSubnet(network, bits);
 
-/** Bridges of containers, which other hosts do not reach. */
-const localBridges = /^(docker|lxdbr|incusbr|virbr|lxdfan|br-[\da-f]{12}$)/;
-
-/** The IPv4 addresses of this host, except those of local bridges. */
-export const listOwnAddresses = (): readonly string[] =>
-  Object.entries(networkInterfaces())
-    .flatMap(([name, addresses = []]) => (localBridges.test(name) ? [] : addresses))
-    .flatMap(({ address, family, internal }) => (family === 'IPv4' && !internal ? [address] : []));
-
-/** A host with a public address gets loopback as the proposal, because the pages need no login. */
-export function proposeUrl(port: number, addresses: readonly string[]): string {
-  const isPrivate = addresses.every((address) => privateAddresses.check(address));
-  return `http://${(isPrivate && addresses[0]) || '127.0.0.1'}:${port}`;
-}
+/** Never a public address, because the password would cross the internet without TLS. */
+const proposeHost = (probes: Probes): string =>
+  probes.listOwnAddresses().find((address) => privateAddresses.check(address)) ?? '127.0.0.1';
 
 /** Asks for the base of the links in messages. @returns it, and the keys that make rackwatch answer there */
-export async function askForOwnAddress(prompt: Prompt, listen: string, hosts: readonly string[]): Promise<Settings> {
-  const { host: listenHost, port } = splitAddress(listen);
-  const isOnLoopback = listenHost === '127.0.0.1';
-  const proposal = proposeUrl(
-    port,
-    isIP(listenHost) === 4 && !/^(127|0)\./.test(listenHost) ? [listenHost] : listOwnAddresses(),
-  );
-  const answer = await prompt.ask('Address at which you open rackwatch, for the links in messages', proposal);
-  const text = answer.includes('://') ? answer : `http://${answer}${/:\d+$/.test(answer) ? '' : `:${port}`}`;
-  if (!isWebUrl(text)) {
-    process.stdout.write('  Not an address such as http://HOST:PORT.\n');
-    return askForOwnAddress(prompt, listen, hosts);
-  }
-  const url = new URL(text);
+export async function askForOwnAddress(prompt: Prompt, probes: Probes, old: Config | undefined): Promise<Settings> {
+  const { host: listenHost, port } = splitAddress(old?.listen ?? DEFAULT_LISTEN);
+  // A Prometheus may already scrape the address of an existing configuration, so the default keeps it.
+  const proposal = old && !['', '::', '0.0.0.0'].includes(listenHost) ? bracketIPv6(listenHost) : proposeHost(probes);
+  const url = await askForUrl(prompt, proposal, port);
   const host = stripBrackets(url.hostname);
   // Any other scheme or port is that of a reverse proxy.
-  const isDirect = url.protocol === 'http:' && Number(url.port) === port && !/^(localhost|127\..*)$/.test(host);
+  const isDirect = url.protocol === 'http:' && Number(url.port) === port && !isLoopback(host);
+  const address = isDirect && isLoopback(listenHost) ? await chooseAddress(host, prompt, probes) : undefined;
+  const hosts = old?.hosts ?? [];
   const needsHostsEntry = isIP(host) === 0 && host.includes('.') && !hosts.includes(host);
   return {
-    ...(isDirect && isOnLoopback && { listen: `${isIP(host) === 6 ? '[::]' : '0.0.0.0'}:${port}` }),
+    ...(address && !isLoopback(address) && { listen: `${bracketIPv6(address)}:${port}` }),
     ...(needsHostsEntry && { hosts: [...hosts, host] }),
     links: { rackwatch: `${url.origin}${url.pathname}`.replace(/\/+$/, '') },
   };
+}
+
+async function askForUrl(prompt: Prompt, proposal: string, port: number): Promise<URL> {
+  for (;;) {
+    const question = 'Address at which you open rackwatch, for the links in messages';
+    const answer = await prompt.ask(question, `http://${proposal}:${port}`);
+    const host = isIP(answer) === 6 ? `[${answer}]` : answer;
+    const text = host.includes('://') ? host : `http://${host}${/:\d+$/.test(host) ? '' : `:${port}`}`;
+    if (isWebUrl(text)) return new URL(text);
+    process.stdout.write('  Not an address such as http://HOST:PORT.\n');
+  }
+}
+
+/** The address of this host that `host` stands for. Behind NAT, or without a DNS record, only the user knows it. */
+async function chooseAddress(host: string, prompt: Prompt, probes: Probes): Promise<string> {
+  const candidates = isIP(host) === 0 ? await probes.resolve(host) : [host];
+  const own = probes.listOwnAddresses().find((address) => candidates.includes(address));
+  if (own) return own;
+  for (;;) {
+    const question = `  IP address of this host to listen on for ${host}, or 0.0.0.0 for all`;
+    const answer = stripBrackets(await prompt.ask(question, proposeHost(probes)));
+    if (isIP(answer) !== 0) return answer;
+    process.stdout.write('  Not an IP address.\n');
+  }
 }

@@ -1,10 +1,13 @@
+import { lookup } from 'node:dns/promises';
 import { existsSync, readdirSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
+import { networkInterfaces } from 'node:os';
 import { connect as connectWithTls } from 'node:tls';
 import { fetch } from 'undici';
 import { tryReadText } from '../../config/configured-file.ts';
 import { parseMonitor } from '../../protocols/ceph/monitor/address.ts';
 import { MonitorProbe } from '../../protocols/ceph/monitor/probe.ts';
+import { packageFolder } from '../configure/shipped.ts';
 
 /** All that `init` tries on its own: default ports on the addresses of the cluster, and files of this host. */
 export interface Probes {
@@ -18,7 +21,17 @@ export interface Probes {
   readFile(file: string): string | undefined;
   listFolder(folder: string): readonly string[];
   exists(path: string): boolean;
+  /** The addresses at which other hosts can reach this one. */
+  listOwnAddresses(): readonly string[];
+  /** Empty if the name is unknown. */
+  resolve(name: string): Promise<readonly string[]>;
 }
+
+/** Bridges of containers, which other hosts do not reach. */
+const localBridges = /^(docker|lxdbr|incusbr|virbr|lxdfan|br-[\da-f]{12}$)/;
+
+/** The health check of the image and the shipped docker-compose.yml expect rackwatch on loopback. */
+const isInImage = packageFolder === '/app';
 
 const TIMEOUT_MS = 3000;
 
@@ -56,6 +69,11 @@ export const systemProbes: Probes = {
     }
   },
   exists: existsSync,
+  listOwnAddresses: () =>
+    Object.entries(isInImage ? {} : networkInterfaces())
+      .flatMap(([name, addresses = []]) => (localBridges.test(name) ? [] : addresses))
+      .flatMap(({ address, internal, scopeid }) => (internal || scopeid ? [] : [address])),
+  resolve: async (name) => (await lookup(name, { all: true }).catch(() => [])).map(({ address }) => address),
 };
 
 /** Closes the socket after the event or a failure. Returns the argument of the event, the error, or `unreachable`. */

@@ -36,6 +36,7 @@ const schemaFile = fileURLToPath(new URL('../../../src/config/rackwatch.schema.j
 /** The keys of the configuration that `init` sets, besides the sources. */
 export interface Settings {
   readonly listen?: string;
+  readonly web_config_file?: string;
   readonly hosts?: readonly string[];
   readonly links?: { readonly rackwatch: string };
   readonly notify?: readonly object[];
@@ -50,7 +51,9 @@ export function renderConfig(discovery: Discovery, { listen, ...settings }: Sett
     ...(existsSync(schemaFile) ? [`# yaml-language-server: $schema=${schemaFile}`] : []),
     '# Written by `rackwatch init`. Running it again adds new sources and keeps existing lines.',
     '# Paths are relative to the folder of this file.',
-    ...(listen ? yamlLines({ listen }) : ['listen: 127.0.0.1:9947 # use "[::]:9947" to allow other hosts']),
+    ...(listen
+      ? yamlLines({ listen })
+      : ['listen: 127.0.0.1:9947 # before you allow other hosts, add a login with web_config_file']),
     ...Object.entries(settings).flatMap(([key, value]) => yamlLines({ [key]: value })),
     'sources:',
     ...sections.flat().map((line) => (line === '' ? '' : `  ${line}`)),

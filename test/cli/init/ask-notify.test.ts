@@ -2,7 +2,6 @@ import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { expect, test } from 'vitest';
-import { proposeUrl } from '../../../src/cli/init/own-address.ts';
 import { askUser } from '../../../src/cli/init/prompt.ts';
 import { startPlatform } from './fake-platform.ts';
 import { firstDialogue } from './first-dialogue.ts';
@@ -54,26 +53,6 @@ test('explains a wrong answer without repeating it, and asks again', async () =>
   expect(output).not.toContain('hunter2');
 });
 
-test.each([
-  ['localhost', 'http://localhost:9947', '127.0.0.1:9947', undefined],
-  ['10.0.0.5', 'http://10.0.0.5:9947', '0.0.0.0:9947', undefined],
-  ['http://[fd00::5]:9947/', 'http://[fd00::5]:9947', '[::]:9947', undefined],
-  ['mon.example.org', 'http://mon.example.org:9947', '0.0.0.0:9947', ['mon.example.org']],
-  ['https://mon.example.org/rack/', 'https://mon.example.org/rack', '127.0.0.1:9947', ['mon.example.org']],
-])('makes rackwatch answer at %s', async (answer, url, listen, hosts) => {
-  const { config, output } = await initWith('webhook', 'http://192.0.2.1/', '', answer);
-  expect([config.links.rackwatch, config.listen, config.hosts]).toEqual([url, listen, hosts]);
-  expect(output.includes('can read the pages')).toBe(listen !== '127.0.0.1:9947');
-});
-
-test.each([
-  [['192.168.1.5', '10.0.0.5'], 'http://192.168.1.5:9947'],
-  [['10.0.0.5', '203.0.113.5'], 'http://127.0.0.1:9947'],
-  [[], 'http://127.0.0.1:9947'],
-])('with the addresses %j, proposes %s', (addresses, url) => {
-  expect(proposeUrl(9947, addresses)).toBe(url);
-});
-
 test('a second run adds receivers to a file that has none', async () => {
   const { file } = await initWith();
   const { config, folder, output } = await runInit({ config: file }, {}, [
@@ -82,8 +61,8 @@ test('a second run adds receivers to a file that has none', async () => {
     '',
     '10.0.0.5',
   ]);
-  expect(config).toMatchObject({ listen: '0.0.0.0:9947', notify: [{ slack: { url_file: 'secrets/slack.url' } }] });
-  expect(output).toContain(`Added to ${file}: listen, links.rackwatch, notify.`);
+  expect(config).toMatchObject({ listen: '10.0.0.5:9947', notify: [{ slack: { url_file: 'secrets/slack.url' } }] });
+  expect(output).toContain(`Added to ${file}: listen, links.rackwatch, web_config_file, notify.`);
   expect(readFileSync(join(folder, 'alerts/alertmanager.yml'), 'utf8')).toContain('slack_configs');
 });
 

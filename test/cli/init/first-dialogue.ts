@@ -17,4 +17,9 @@ export const firstDialogue = (mailServer: string, webhook: string) =>
     ['Access token', ''],
     ['Also notify by', ''],
     ['Address at which you open rackwatch', ''],
+    ['Require a login', ''],
   ] as const;
+
+/** `USER:PASSWORD` from the output of `init`. */
+export const readLogin = (screen: string): string =>
+  /Log in as (\w+) with the password (\w{20,})/.exec(screen)?.slice(1).join(':') ?? '';

@@ -17,11 +17,14 @@ export interface Surroundings {
   /** Schemes by `HOST:PORT`, without brackets. */
   readonly databases?: Readonly<Record<string, 'ssl' | 'tcp'>>;
   readonly files?: Readonly<Record<string, string>>;
+  readonly ownAddresses?: readonly string[];
+  /** Addresses by host name. */
+  readonly names?: Readonly<Record<string, readonly string[]>>;
 }
 
 /** Probes that open no connection, and read real files only in `folder`. */
 export const fakeProbes = (
-  { databases = {}, files = {}, managers = {}, monitors = [] }: Surroundings,
+  { databases = {}, files = {}, managers = {}, monitors = [], names = {}, ownAddresses = ['10.0.0.5'] }: Surroundings,
   folder = '/nowhere',
 ): Probes => ({
   readManager: async (url) => managers[url],
@@ -31,6 +34,8 @@ export const fakeProbes = (
   listFolder: (parent) =>
     Object.keys(files).flatMap((file) => (dirname(file) === parent ? file.slice(parent.length + 1) : [])),
   exists: (path) => path in files,
+  listOwnAddresses: () => ownAddresses,
+  resolve: async (name) => names[name] ?? [],
 });
 
 function tryRead(file: string): string | undefined {

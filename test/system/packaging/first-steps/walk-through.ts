@@ -1,7 +1,7 @@
 import { appendFileSync, mkdirSync, readFileSync } from 'node:fs';
 import { expect, onTestFinished } from 'vitest';
 import { createIdentity } from '../../../../src/self-signed.ts';
-import { firstDialogue, PASSWORD, TOPIC } from '../../../cli/init/first-dialogue.ts';
+import { firstDialogue, PASSWORD, readLogin, TOPIC } from '../../../cli/init/first-dialogue.ts';
 import { block, fromDocs } from '../../../docs/recipes.ts';
 import { openHttpSink } from '../../../support/labs/http-sink.ts';
 import { openInbox } from '../../../support/labs/inbox.ts';
@@ -44,16 +44,19 @@ export async function walkThrough({ network, onCluster, ownAddress, start, stopC
   expect([screen.includes(token.slice(0, 30)), screen.includes(PASSWORD)]).toEqual([false, false]);
   const url = `http://${network.address}:9947`;
   expect(screen).toContain(`${url}/`);
-  await until(async () => (await fetchText(`${url}/instances`)).includes('canary'), {
+  const login = readLogin(screen);
+  await until(async () => (await fetchText(`${url}/instances`, login)).includes('canary'), {
     what: 'the page shows the cluster',
   });
-  await expectPagesWithFiles((path) => fetchText(url + path));
+  await expectPagesWithFiles((path) => fetchText(url + path, login));
+  expect((await fetch(`${url}/metrics`)).status).toBe(401);
 
   const startMonitoring = block('sh', /^sudo rackwatch configure --for debian$/m);
   for (const command of startMonitoring.trim().split('\n')) expect(screen).toContain(command);
   await host.run(startMonitoring, cwd);
   await onCluster(stopCommands);
-  const status = () => host.run(`${block('sh', /^rackwatch status$/m).trim()} || echo "exit $?"`, cwd);
+  const sudo = cwd === '~' ? 'sudo ' : '';
+  const status = () => host.run(`${sudo}${block('sh', /^rackwatch status$/m).trim()} || echo "exit $?"`, cwd);
   await until(async () => /InstanceDown instance\.default\.canary\n.*exit 1\n$/s.test(await status()), {
     what: 'status',
     everyMs: 3000,
@@ -75,7 +78,7 @@ export async function walkThrough({ network, onCluster, ownAddress, start, stopC
   expect(title).toBe(mail.subject);
   const runbook = `${url}/runbooks/InstanceDown.md`;
   for (const text of [mail.text, posted.body, message]) expect(text).toContain(runbook);
-  expect(await fetchText(runbook)).toContain('Diagnosis');
+  expect(await fetchText(runbook, login)).toContain('Diagnosis');
   const readChecksums = () => readFileSync(host.hostPath('/etc/prometheus/rackwatch-checksums.json'), 'utf8');
   const checksums = readChecksums();
   await host.run(fromDocs(/^\| packages of Debian \| `(.+)` \|$/m), cwd);
