@@ -24,8 +24,9 @@ COPY alerts/rules alerts/rules
 COPY alerts/runbooks alerts/runbooks
 COPY alerts/templates alerts/templates
 COPY dashboards dashboards
-# To be copied to a host with the clients of the cluster: docs/rolling-reboot.md.
-COPY bin/rackwatch-reboot /usr/local/bin/
+# It needs the clients of the cluster, which this image lacks: docs/rolling-reboot.md.
+COPY bin/rackwatch-reboot bin/
+RUN ln -s /app/bin/rackwatch-reboot /usr/local/bin/
 # For `state_file`. A new volume gets this owner.
 RUN install --directory --owner=node --group=node /var/lib/rackwatch
 # Fixed uid, so that mounted files can be made readable: chown 1000.

@@ -25,6 +25,9 @@ const lab = (...args: readonly string[]) => run('bash', [runScript, ...args], { 
 /** Runs `incus`. Each member is a remote; send commands that wait for an operation to the member that runs it. */
 export const incus = (...args: readonly string[]): Promise<string> => lab('cli', ...args);
 
+/** A folder with `incus`, `ceph` and `ssh` for this lab. */
+export const guestPrograms = fileURLToPath(new URL('guest/bin', import.meta.url));
+
 export const inGuest = (guest: Guest, shellCommand: string): Promise<string> => lab('on', guest, shellCommand);
 
 /** eth0 and eth1 are the legs of bond-sw01, eth2 and eth3 of bond-mesh01, eth4 and eth5 of bond-mesh02. */

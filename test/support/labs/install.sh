@@ -14,7 +14,7 @@ packages=(
   frr frr-pythontools gobgpd iproute2 ethtool openssh-client prometheus-frr-exporter
   openipmi socat ipmitool freeipmi-tools
   prometheus prometheus-node-exporter prometheus-alertmanager
-  git procps shellcheck systemd
+  git procps systemd
 )
 system_packages=(
   mmdebstrap gpg gpgv debian-archive-keyring
@@ -33,7 +33,7 @@ newer_releases_of() {
     e2e) echo ovn25 frr103 ;;
     frr) echo frr103 ;;
     guest) echo guest6 ;;
-    incus) echo incus6 incus7 ovn25 ;;
+    incus | reboot) echo incus6 incus7 ovn25 ;;
     lxd) echo incus6 ;;
     ovn) echo ovn25 trixie incus6 incus7 ;;
     packaging) echo systemd13 monitor13 incus6 trixie ;;

@@ -57,7 +57,6 @@ const binaries = {
   'ipmi exporter': exporter('ipmi'),
   'frr exporter': exporter('frr'),
   'key tools': 'openssl ssh-keygen',
-  shellcheck: 'shellcheck',
   promtool: 'promtool',
   prometheus: 'prometheus promtool',
   'victoria metrics': 'victoria-metrics vmalert',
@@ -78,7 +77,6 @@ export type LabName = keyof typeof binaries;
 /** Labs that any user can run. The others create network namespaces or use the trees. */
 const withoutRoot: readonly LabName[] = [
   'key tools',
-  'shellcheck',
   'promtool',
   'prometheus',
   'alertmanager',

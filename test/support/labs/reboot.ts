@@ -76,18 +76,17 @@ export function rackwatchConfig(): object {
   };
 }
 
-const rebootFile = (name: string): string => fileURLToPath(new URL(`reboot/${name}`, import.meta.url));
+export const rebootProgram = fileURLToPath(new URL('../../../bin/rackwatch-reboot', import.meta.url));
+
+export const rebootFile = (name: string): string => fileURLToPath(new URL(`reboot/${name}`, import.meta.url));
 
 /**
- * Runs commands like on a host outside of the cluster, with the real `lxc` and `ceph`, and with `ssh` and `rackwatch`
- * of `reboot/bin`.
+ * Runs the loop like on a host outside of the cluster, with the real `lxc` and `ceph`, and with `ssh` of `reboot/bin`.
  * @param maxWait replaces the 30 minutes of `--wait`
  */
-export function runOutside(commands: string, url: string, maxWait = '30m'): Running {
-  return start('rolling-reboot', 'bash', ['-c', commands], {
+export function runOutside(command: string, url: string, maxWait = '30m'): Running {
+  return start('rolling-reboot', 'bash', ['-c', `${command.trim()} --url ${url} --wait ${maxWait}`], {
     env: {
-      RACKWATCH_URL: url,
-      LONGEST_WAIT: maxWait,
       CEPH_CONF: cephConf,
       LXD_DIR: join(socket('m1'), '..'),
       PATH: `${rebootFile('bin')}:${process.env['PATH']}`,
@@ -103,7 +102,7 @@ export interface Losses {
 }
 
 /** Service and location of each client: next to a provider's router, on OVN's uplink network, or anywhere. */
-const clients = {
+const serviceClients = {
   'DNS: a resolver on each server, with one address that LXD announces to FRR by BGP': [
     ...['ip', 'netns', 'exec', 'frr8-p1', process.execPath],
     ...[rebootFile('client.mjs'), 'resolve', '10.98.0.53'],
@@ -119,7 +118,9 @@ const clients = {
  * Starts clients that send requests continuously.
  * @returns a function that stops them and returns their lost requests
  */
-export function startClients(): () => Promise<Readonly<Record<string, Losses>>> {
+export function startClients(
+  clients: Readonly<Record<string, readonly [string, ...string[]]>> = serviceClients,
+): () => Promise<Readonly<Record<string, Losses>>> {
   const running = Object.entries(clients).map(([name, [command, ...args]]) => {
     return [name, start('client', command, args, { env: { CEPH_CONF: cephConf } })] as const;
   });

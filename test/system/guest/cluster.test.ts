@@ -5,6 +5,7 @@ import {
   fetchFromProvider,
   type Guest,
   guestConfig,
+  guestPrograms,
   guests,
   incus,
   inGuest,
@@ -16,7 +17,9 @@ import {
 } from '../../support/labs/guest.ts';
 import { describeLab, until } from '../../support/labs/lab.ts';
 import type { Page } from '../../support/labs/page.ts';
+import { start } from '../../support/labs/process.ts';
 import { doctor, type Rackwatch, startRackwatch } from '../../support/labs/rackwatch.ts';
+import { rebootFile, rebootProgram, startClients } from '../../support/labs/reboot.ts';
 import { slowdown } from '../../support/labs/slowdown.ts';
 import { slowWaiting, waitFor, waitForOk } from './observer.ts';
 
@@ -171,6 +174,40 @@ describeLab('guest', () => {
       expect(page.value('ovn_port_up', { ...www2, member })).toBe(1);
       expect(page.value('rackwatch_preflight_ready', { member: 'langara' })).toBe(0);
     });
+  });
+
+  test('rackwatch-reboot reboots all members while a client sends requests', async () => {
+    // The databases of OVN and the router run outside the guests.
+    const insights = { survival: { servers: { '10.77.101.1': 'rack', frr01: 'rack' } } };
+    rackwatch.configure({ ...guestConfig, read_interval: false, insights });
+    expect(await rackwatch.reload()).toMatchObject({ status: 200 });
+    const readBoots = () => Promise.all(guests.map((guest) => inGuest(guest, 'cat /proc/sys/kernel/random/boot_id')));
+    const readInstances = () => incus('list', '--all-projects', '--columns=nsL', '--format=csv');
+    const [boots, instances] = [await readBoots(), await readInstances()];
+    await waitForForward();
+    const client = [
+      'ip',
+      'netns',
+      'exec',
+      'rwg-provider',
+      process.execPath,
+      rebootFile('client.mjs'),
+      'fetch',
+    ] as const;
+    const stopClients = startClients({ forward: [...client, `http://${FORWARD}/`] });
+    const env = { PATH: `${guestPrograms}:${process.env['PATH']}` };
+    const round = start('reboot-guests', rebootProgram, ['--all', '--client', 'incus', '--url', rackwatch.url], {
+      env,
+    });
+    const status = await round.ended;
+    const { lost = 0, requests = 0 } = (await stopClients())['forward'] ?? {};
+    process.stdout.write(`${lost} of ${requests} requests were lost\n`);
+    expect(status, round.output()).toBe(0);
+    expect((await readBoots()).filter((boot) => boots.includes(boot))).toEqual([]);
+    expect(await readInstances()).toBe(instances);
+    await waitForForward();
+    // www1 has no replica, and is stopped for its two moves.
+    expect(lost).toBeLessThan(requests / 2);
   });
 
   // Last, because the member does not return.

@@ -2,9 +2,12 @@ import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { oneSource } from '../../cli/program.ts';
+import { block } from '../../docs/recipes.ts';
 import { copyWithSecrets, secretPaths } from '../../packaging/checkout.ts';
+import { FakeCluster } from '../../reboot/fake-cluster.ts';
+import { installPrograms } from '../../reboot/fake-programs.ts';
 import { describeLab, run, script, until } from '../../support/labs/lab.ts';
 import { newerFolder } from '../../support/labs/needs.ts';
 import { expectPagesWithFiles } from '../../support/page-files.ts';
@@ -98,6 +101,44 @@ describeLab('debian package', () => {
       what: 'rackwatch answers at the configured address',
     });
     expect(readFileSync(hostPath('/etc/rackwatch/rackwatch.yaml'), 'utf8')).toBe(oneSource);
+  });
+
+  test('the weekly timer of the manual reboots what needs it, and continues after a stop', async () => {
+    const cluster = new FakeCluster();
+    cluster.member('a').needsReboot = false;
+    let restores = 0;
+    await installPrograms(
+      hostPath('/usr/local/bin'),
+      cluster,
+      (call) => call.includes('"action":"restore"') && ++restores === 1,
+    );
+    const unit = '/etc/systemd/system/rackwatch-reboot';
+    onTestFinished(
+      async () =>
+        void (await inside(`systemctl disable --now rackwatch-reboot.timer; rm -r ${unit}.* /usr/local/bin/*`)),
+    );
+    for (const file of [`${unit}.service`, `${unit}.timer`])
+      writeFileSync(hostPath(file), block('ini', new RegExp(`^# ${file}`)));
+    expect(await inside(`systemd-analyze verify ${unit}.*`)).toBe('');
+    await inside(block('sh', /enable --now rackwatch-reboot/));
+    expect(await inside('systemctl show -P NextElapseUSecRealtime rackwatch-reboot.timer')).toMatch(/^Tue .* 03:00:00/);
+
+    // Instead of waiting for Tuesday.
+    mkdirSync(hostPath(`${unit}.timer.d`));
+    writeFileSync(hostPath(`${unit}.timer.d/now.conf`), '[Timer]\nOnActiveSec=1ms\nAccuracySec=1ms\n');
+    await inside('systemctl daemon-reload; systemctl restart rackwatch-reboot.timer');
+    await until(() => restores, { what: 'the restore hangs', timeoutMs: 300_000 });
+    await inside('systemctl stop rackwatch-reboot.service');
+    expect(cluster.left).toEqual(['user.rackwatch.reboot']);
+    const errors = await inside('journalctl --sync; journalctl -t rackwatch-reboot -p err -o cat');
+    expect(errors).toMatch(/^error: .*SIGTERM\n$/);
+
+    await expect(inside('systemctl start rackwatch-reboot.service')).rejects.toThrow();
+    await inside('PATH=/usr/local/bin:$PATH rackwatch-reboot --resume && systemctl start rackwatch-reboot.service');
+    expect(cluster).toMatchObject({
+      changes: ['set noout', 'evacuate b', 'reboot b', 'unset noout', 'restore b'],
+      left: [],
+    });
   });
 
   test('removal keeps the configuration, and purge deletes everything', async () => {

@@ -1,0 +1,58 @@
+import { z } from 'zod';
+import type { Api } from './api.ts';
+import { NotYet } from './attempts.ts';
+import type { Evacuation } from './steps.ts';
+
+const serverSchema = z.object({
+  config: z.record(z.string(), z.unknown()).nullish(),
+  environment: z.object({
+    certificate_fingerprint: z.string(),
+    server_clustered: z.boolean(),
+    os_name: z.string().optional(),
+  }),
+});
+const memberSchema = z.object({ server_name: z.string(), url: z.string(), status: z.string() });
+const instanceSchema = z.object({
+  name: z.string(),
+  project: z.string(),
+  location: z.string(),
+  status: z.string(),
+  config: z.record(z.string(), z.string()).nullish(),
+});
+const operationsSchema = z.object({ running: z.array(z.object({ description: z.string() })).nullish() });
+
+export const readServer = (api: Api, member?: string) =>
+  api.get(member ? `/1.0?target=${member}` : '/1.0', serverSchema);
+
+export const listMembers = (api: Api) => api.get('/1.0/cluster/members?recursion=1', z.array(memberSchema));
+
+/** In lower case. */
+export const readStatus = async (api: Api, member: string): Promise<string> =>
+  (await listMembers(api)).find(({ server_name: name }) => name === member)?.status.toLowerCase() ?? 'removed';
+
+export const listInstances = (api: Api) =>
+  api.get('/1.0/instances?recursion=1&all-projects=true', z.array(instanceSchema));
+
+/** Without `mode`, the `cluster.evacuate` of each instance applies. `force` would skip the quorum check of LXD 6.9. */
+export const changeMember = (api: Api, member: string, action: 'evacuate' | 'restore', limitMs: number) =>
+  api.operate('POST', `/1.0/cluster/members/${member}/state`, { action }, limitMs);
+
+/** Most releases report the final status while the operation still runs. @throws NotYet until it has ended */
+export async function readSettledStatus(api: Api, member: string): Promise<string> {
+  const { running } = await api.get('/1.0/operations?recursion=1', operationsSchema);
+  const busy = running?.find(({ description }) => /^(Evacuating|Restoring) cluster member/.test(description));
+  if (busy) throw new NotYet(`the operation "${busy.description}" is running`);
+  const status = await readStatus(api, member);
+  if (status === 'offline') throw new NotYet(`${member} is offline`);
+  return status;
+}
+
+/** The status is no proof, because LXD 6.9 leaves a member evacuated after a failed evacuation. */
+export async function readEvacuation(api: Api, member: string): Promise<Evacuation> {
+  const status = await readSettledStatus(api, member);
+  if (status === 'online') return 'none';
+  const remaining = (await listInstances(api)).filter(({ location }) => location === member);
+  return status === 'evacuated' && remaining.every((instance) => instance.status === 'Stopped')
+    ? 'complete'
+    : 'partial';
+}
