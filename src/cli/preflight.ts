@@ -68,7 +68,8 @@ function unknownResult(member: string, error: unknown): PreflightResponse {
   const text = `rackwatch does not answer: ${describeError(error)}`;
   const remedy = 'start rackwatch, correct --url, or use --config';
   const reason = { when: 'now', isUnknown: true, text, check: 'RackwatchDown', thing: 'rackwatch', remedy } as const;
-  return { member, answer: 'unknown', reasons: [reason], conditions: [], notes: [], moves: [], stops: [], units: [] };
+  const lists = { conditions: [], notes: [], moves: [], stops: [], units: [] };
+  return { member, answer: 'unknown', reasons: [reason], ...lists, identity: { isSimulated: false, osds: [] } };
 }
 
 function connectToRackwatch(address: string | undefined, member: string): Client {

@@ -10,7 +10,7 @@ export interface PreflightResponse {
   readonly moves: readonly { readonly instance: string; readonly to: readonly string[] }[];
   readonly stops: readonly string[];
   readonly units: readonly { readonly thing: string; readonly works: boolean }[];
-  /** Absent if rackwatch does not answer, or is an older release. */
+  /** Absent if rackwatch is an older release. */
   readonly identity?: IdentityResponse;
 }
 
